@@ -5,7 +5,7 @@ import { brotliCompressSync } from "node:zlib";
 
 const [from, to] = process.argv.slice(2);
 for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
-  if (!entry.isFile()) continue;
+  if (!entry.isFile() || entry.name.endsWith(".br")) continue;
   const file = join(entry.parentPath, entry.name);
   const packed = `${join(to, file.slice(from.length))}.br`;
   mkdirSync(dirname(packed), { recursive: true });

@@ -6,7 +6,11 @@ use fencelab::{
     wording::{self, Lang},
 };
 use fencelab_picture::stand_alone;
-use std::path::Path;
+use roxmltree::{Document, ParsingOptions};
+use std::{fs::File, io::Read, path::Path};
+
+/// How much of a file is read to find out whether it's an SVG.
+const SVG_BYTES_MAX: u64 = 64 << 20;
 
 /// Draws a timeline to a file or to standard output.
 pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: Lang) -> Answer {
@@ -20,6 +24,15 @@ pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: 
             Lang::Zh => "这是时间线文件，请把图存成另一个文件，例如.svg",
             Lang::En => {
                 "this is a timeline; choose another file for the picture, such as one ending in .svg"
+            }
+        };
+        return Answer::failure(files::about(path, what, lang));
+    }
+    if let Some(path) = output.filter(|path| !may_replace(path)) {
+        let what = match lang {
+            Lang::Zh => "这个文件已经存在，而且不是SVG，所以没有覆盖。请换一个文件名",
+            Lang::En => {
+                "this file exists and isn't an SVG, so it stays as it is; choose another name"
             }
         };
         return Answer::failure(files::about(path, what, lang));
@@ -47,5 +60,23 @@ pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: 
         None => Answer::new(svg, 0),
         Some(Ok(())) => Answer::new(String::new(), 0),
         Some(Err(error)) => Answer::failure(error),
+    }
+}
+
+/// Whether writing there destroys nothing but a picture. The content decides, not the name.
+fn may_replace(path: &Path) -> bool {
+    if !path.is_file() {
+        return true;
+    }
+    let mut bytes = Vec::new();
+    match File::open(path).and_then(|file| file.take(SVG_BYTES_MAX).read_to_end(&mut bytes)) {
+        Err(_) => false,
+        // Scripts get such a file from `mktemp`.
+        Ok(0) => true,
+        Ok(_) => {
+            let options = ParsingOptions { allow_dtd: true, ..ParsingOptions::default() };
+            Document::parse_with_options(&String::from_utf8_lossy(&bytes), options)
+                .is_ok_and(|document| document.root_element().tag_name().name() == "svg")
+        }
     }
 }

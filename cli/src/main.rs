@@ -107,7 +107,7 @@ enum Command {
     Draw {
         /// The timeline
         file: PathBuf,
-        /// The picture's file. Default: standard output
+        /// The picture's file; only an SVG is replaced. Default: standard output
         #[arg(short, long)]
         output: Option<PathBuf>,
         /// Light or dark colours
@@ -163,7 +163,7 @@ enum Command {
         /// The folder of lessons
         #[arg(default_value = ".")]
         lessons: PathBuf,
-        /// Where the site goes: a folder of its own; without it, to `site` in the folder of lessons
+        /// Where the site goes; without it, to `site` in the folder of lessons. Your own files there stay
         #[arg(short, long)]
         output: Option<PathBuf>,
         /// Where it will be hosted: /folder/, or https://host/folder/ for a sitemap and previews of links

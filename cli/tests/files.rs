@@ -133,6 +133,28 @@ mod unix {
     }
 
     #[test]
+    fn a_picture_replaces_nothing_but_a_picture() {
+        let folder = folder("only-svg");
+        let drawn = fencelab(&["draw", "-"], TEXT).1;
+        let saved = "\u{feff}<?xml version=\"1.0\"?>\r\n<!-- x -->\r\n<!DOCTYPE svg>\r\n<svg/>";
+        for (name, before, is_replaced) in [
+            ("en.md", "A lesson.\n", false),
+            ("zh.md", "<svg></svg>\n\nA lesson that opens with a picture.\n", false),
+            ("page.html", "<html><svg/></html>", false),
+            ("notes.svg", "Not a picture.", false),
+            ("empty", "", true),
+            ("drawn", &drawn, true),
+            ("saved.svg", saved, true),
+        ] {
+            let output = file(&folder, name, before);
+            let (code, _, err) = fencelab(&["draw", "-", "-o", path(&output)], TEXT);
+            let wanted = if is_replaced { (Some(0), &*drawn) } else { (Some(2), before) };
+            assert_eq!((code, &*text(&output)), wanted, "{name}: {err}");
+            assert_eq!(err.contains("isn't an SVG"), !is_replaced, "{name}: {err}");
+        }
+    }
+
+    #[test]
     fn a_file_keeps_its_links_and_its_permissions() {
         let folder = folder("kept");
         let timeline = file(&folder, "a.tl", TEXT);

@@ -1,114 +1,115 @@
-//! The folder of a site: the old site stays until the new one is complete, and nothing else is ever removed.
+//! The folder of a site: the old site stays until the new one is complete, and a build replaces or deletes only what an
+//! earlier build wrote.
+
+mod manifest;
+#[cfg(test)]
+mod tests;
 
 use crate::{files::unreadable, problem::Problem};
-use std::path::Path;
+use manifest::{Manifest, hash_of};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
-/// What stands at the top of some sites, and not of others.
-const SOMETIMES: [&str; 7] =
-    ["en", "zh", "card.png", "robots.txt", "sitemap.xml", "reload.js", "version.txt"];
+/// Refuses a site that would contain its own sources, which the web server would then publish.
+pub fn check_apart(lessons: &Path, out: &Path) -> Result<(), Problem> {
+    if !real(lessons).starts_with(real(out)) {
+        return Ok(());
+    }
+    let lessons = lessons.display();
+    Err(Problem::new(
+        format!("the lessons ({lessons}) are inside this folder: choose another one for the site"),
+        format!("课程（{lessons}）就在这个文件夹里：给网站换一个文件夹"),
+    )
+    .at(out.display()))
+}
 
-/// What stands at the top of each site, and of few other folders.
-const ALWAYS: &str = "offline";
-
-/// Has `write` fill an empty folder, and puts that in the place of `out`. If it fails, or if there's anything but a site
-/// in `out`, that stays as it is.
+/// Has `write` fill an empty folder, and moves its files to `out`. If it fails, or if somebody's own file is in the way,
+/// `out` stays as it is.
 pub fn replace(
     out: &Path,
     write: impl FnOnce(&Path) -> Result<(), Problem>,
 ) -> Result<(), Problem> {
     // A web server may serve the folder behind a link.
-    let real = if out.is_symlink() { out.canonicalize().ok() } else { None };
-    let out = real.as_deref().unwrap_or(out);
-    let name = out.file_name().ok_or_else(|| not_alone(out, out))?.to_string_lossy();
-    // Hidden, because nobody has a folder with such a name, which is removed. Each build has its own.
-    let new = out.with_file_name(format!(".{name}.{}.new", std::process::id()));
-    clear(&new)?;
-    std::fs::create_dir_all(&new).map_err(|error| unreadable(&new, &error))?;
-    if let Err(problem) = write(&new).and_then(|()| is_site(out, &new)) {
-        clear(&new)?;
-        return Err(problem);
+    let out = &real(out);
+    if out.is_file() {
+        return Err(in_the_way(out));
     }
-    clear(out)?;
-    std::fs::rename(&new, out).map_err(|error| unreadable(out, &error))
+    // Beside the site, so that an interrupted build leaves nothing in what gets published.
+    let parent = out.parent().unwrap_or(out);
+    let new = fs::create_dir_all(parent)
+        .and_then(|()| tempfile::Builder::new().prefix(".fencelab-").tempdir_in(parent))
+        .map_err(|error| unreadable(parent, &error))?;
+    write(new.path())?;
+    install(new.path(), out)
 }
 
-fn is_site(out: &Path, new: &Path) -> Result<(), Problem> {
-    if !out.exists() {
-        return Ok(());
+fn install(from: &Path, out: &Path) -> Result<(), Problem> {
+    let new = Manifest::of_folder(from)?;
+    let old = Manifest::read(out, &new);
+    for (name, hash) in &new.files {
+        let file = out.join(name);
+        if let Some(obstacle) = obstacle(out, name) {
+            return Err(in_the_way(&obstacle));
+        }
+        // By content, too: on macOS and Windows, a lesson whose name changed only in case meets its old files.
+        let is_known = |found: String| found == *hash || old.files.values().any(|it| *it == found);
+        if file.exists() && !old.files.contains_key(name) && !hash_of(&file).is_some_and(is_known) {
+            return Err(in_the_way(&file));
+        }
     }
-    let entries = std::fs::read_dir(out).map_err(|error| unreadable(out, &error))?;
-    let names: Vec<_> = entries.flatten().map(|entry| entry.file_name()).collect();
-    let is_own = |name: &str| {
-        // Some hosts want a compressed copy beside each file.
-        let name = name.strip_suffix(".br").unwrap_or(name);
-        SOMETIMES.contains(&name) || new.join(name).exists()
-    };
-    if let Some(other) = names.iter().find(|name| !is_own(&name.to_string_lossy())) {
-        return Err(not_alone(out, &out.join(other)));
+    for (name, hash) in old.files.iter().filter(|(name, _)| !new.files.contains_key(*name)) {
+        if obstacle(out, name).is_none() && hash_of(&out.join(name)).as_ref() == Some(hash) {
+            delete(out, name)?;
+        }
     }
-    match names.is_empty() || names.iter().any(|name| name == ALWAYS) {
-        true => Ok(()),
-        false => Err(not_alone(out, out)),
+    // Before the files, so that the next build knows them even if this one is interrupted.
+    new.write(out)?;
+    // The top comes last: `sw.js` and `version.txt` tell browsers that the rest is there.
+    let (top, below): (Vec<_>, Vec<_>) = new.files.keys().partition(|name| !name.contains('/'));
+    for name in below.into_iter().chain(top) {
+        let file = out.join(name);
+        fs::create_dir_all(file.parent().unwrap_or(out))
+            .and_then(|()| fs::rename(from.join(name), &file))
+            .map_err(|error| unreadable(&file, &error))?;
     }
+    Ok(())
 }
 
-fn not_alone(out: &Path, other: &Path) -> Problem {
-    let other = other.display();
+/// What no build has made on the way to this file: a link, a file in place of a folder, or the reverse.
+fn obstacle(out: &Path, name: &str) -> Option<PathBuf> {
+    let file = out.join(name);
+    if file.is_symlink() || file.is_dir() {
+        return Some(file);
+    }
+    folders(out, name).find(|folder| folder.is_symlink() || folder.is_file())
+}
+
+/// Deletes a file, and the folders that it leaves empty.
+fn delete(out: &Path, name: &str) -> Result<(), Problem> {
+    let file = out.join(name);
+    fs::remove_file(&file).map_err(|error| unreadable(&file, &error))?;
+    // Fails at the first folder that still contains something.
+    let _ = folders(out, name).try_for_each(fs::remove_dir);
+    Ok(())
+}
+
+/// The folders between a file and the top of the site, the innermost first.
+fn folders(out: &Path, name: &str) -> impl Iterator<Item = PathBuf> {
+    name.rmatch_indices('/').map(|(end, _)| out.join(&name[..end]))
+}
+
+/// The path with all links followed, if it exists.
+fn real(path: &Path) -> PathBuf {
+    path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_else(|_| path.to_owned())
+}
+
+fn in_the_way(path: &Path) -> Problem {
     Problem::new(
-        format!("a site needs a folder of its own, and {other} is not part of one: choose another folder"),
-        format!("网站要有单独的文件夹，而{other}不属于网站：换一个文件夹"),
+        "the site needs this name, and no earlier build wrote what's there: move it, or choose another folder. \
+         Nothing was changed",
+        "网站要用这个名字，而现有的内容不是之前生成的：请把它移走，或者换一个文件夹。没有改动任何文件",
     )
-    .at(out.display())
-}
-
-fn clear(folder: &Path) -> Result<(), Problem> {
-    match folder.exists() {
-        true => std::fs::remove_dir_all(folder).map_err(|error| unreadable(folder, &error)),
-        false => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::path::PathBuf;
-
-    /// Whether a site replaces what's in a folder with these files.
-    fn replaces(name: &str, files: &[&str]) -> bool {
-        let folder =
-            std::env::temp_dir().join(format!("fencelab-out-{}-{name}", std::process::id()));
-        let put = |file: PathBuf| {
-            std::fs::create_dir_all(file.parent().expect("it has one")).expect("made");
-            std::fs::write(file, "").expect("written");
-        };
-        let out = folder.join("site");
-        files.iter().for_each(|file| put(out.join(file)));
-        let result = replace(&out, |new| {
-            ["index.html", "offline/index.html", "new"]
-                .into_iter()
-                .for_each(|file| put(new.join(file)));
-            Ok(())
-        });
-        let are_there = files.iter().all(|file| out.join(file).exists());
-        assert!(
-            result.is_ok() == out.join("new").exists()
-                && std::fs::read_dir(&folder).expect("it's there").count() <= 1
-        );
-        assert!(result.is_ok() || are_there, "nothing is lost");
-        std::fs::remove_dir_all(&folder).expect("removed");
-        result.is_ok()
-    }
-
-    #[test]
-    fn only_a_site_is_replaced() {
-        assert!(replaces("none", &[]));
-        assert!(replaces(
-            "old",
-            &["index.html", "index.html.br", "offline/index.html", "zh/index.html"]
-        ));
-        assert!(!replaces("other", &["index.html"]), "another site");
-        assert!(!replaces("more", &["offline/index.html", ".git/config"]));
-        assert!(!replaces("lessons", &["01-first/lesson.toml"]));
-        assert!(replace(Path::new(".."), |_| Ok(())).is_err());
-    }
+    .at(path.display())
 }

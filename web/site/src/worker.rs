@@ -36,7 +36,8 @@ fn list(site: &Path) -> Result<Map<String, Value>, Problem> {
     Ok(files::all(site)?.into_iter().filter(is_read).map(named).collect())
 }
 
-fn hash(bytes: &[u8]) -> String {
+/// The start of the SHA-256 of these bytes, in hex.
+pub fn hash(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().take(HASH_BYTES).map(|byte| format!("{byte:02x}")).collect()
 }
 

@@ -36,9 +36,11 @@ pub struct Plan {
 /// Builds the site in `out`. The old one stays until the new one is complete.
 ///
 /// # Errors
-/// When the lessons can't be read or shown, a file can't be written, or `out` contains anything but a site.
+/// When the lessons can't be read or shown, a file can't be written, or `out` contains the lessons or a file
+/// that's in the way.
 pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
     let book = Book::read(lessons, plan.author)?;
+    out::check_apart(lessons, out)?;
     out::replace(out, |new| {
         plan.bundle.write(new, plan.live)?;
         let site = Site {
