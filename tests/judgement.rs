@@ -507,3 +507,12 @@ fn a_lease_lasts_as_long_as_the_lock_service_says_and_its_holder_believes() {
         assert_eq!(run.leases.iter().map(seconds).collect::<Vec<_>>(), expected, "{text}");
     }
 }
+
+#[test]
+fn a_client_in_the_queue_has_nothing_to_give_up() {
+    let text = "lock L queue\nstore S\nA acquire\nB acquire -> queued\nB check then write \"b\" -> skipped\n\
+        A write \"a\"\nA release\nexpect L holder = B at 6s\n";
+    let run = fencelab::run(&parse(text).timeline);
+    assert!(run.all_passed());
+    assert_eq!(run.outcome.as_text(), "in-order");
+}

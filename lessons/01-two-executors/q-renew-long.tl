@@ -7,4 +7,4 @@ store S  accepts any
 7s   A write "A"
 9s   A renew
 16s  B acquire
-17s  B write "B"
+17s  B check then write "B"

@@ -8,4 +8,4 @@ store S  accepts any
 14s  A write "A"
 15s  A release
 16s  B acquire
-17s  B write "B"
+17s  B check then write "B"

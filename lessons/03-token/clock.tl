@@ -3,6 +3,6 @@ store S  accepts token > seen
 client B  clock -15s
 
 20s  A acquire
-21s  A write "A"
++1s  A check then write "A"
 31s  B acquire
-32s  B write "B"
+32s  B check then write "B"

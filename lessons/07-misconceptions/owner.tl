@@ -7,5 +7,5 @@ store S  accepts any
 9s   A renew
 14s  A release
 15s  C acquire
-16s  C write "c"
+16s  C check then write "c"
 17s  B write "b"

@@ -7,5 +7,5 @@ store index  accepts any
 12s  A renew
 26s  A release
 27s  C acquire
-28s  C write "by C"
+28s  C check then write "by C"
 29s  B write "by B"

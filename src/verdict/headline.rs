@@ -333,19 +333,19 @@ fn copy_refused(event: &Event) -> Option<Outcome> {
     Some(Outcome::CopyRefused { client: request.client, store: request.store })
 }
 
-/// A client that never got the lock has nothing to give up.
+/// A client that hasn't got the lock yet has nothing to give up.
 fn gave_up(events: &[Event]) -> Option<Outcome> {
-    let held = |of: ClientId| {
-        let is_grant =
-            |it: &Event| matches!(it.kind, EventKind::Granted { client, .. } if client == of);
-        events.iter().any(is_grant)
-    };
-    events.iter().find_map(|event| match event.kind {
-        EventKind::WriteSkipped { client, lock, .. } if held(client) => {
-            Some(Outcome::GaveUp { client, lock })
+    let mut holders = Vec::new();
+    for event in events {
+        match event.kind {
+            EventKind::Granted { client, .. } if !holders.contains(&client) => holders.push(client),
+            EventKind::WriteSkipped { client, lock, .. } if holders.contains(&client) => {
+                return Some(Outcome::GaveUp { client, lock });
+            }
+            _ => {}
         }
-        _ => None,
-    })
+    }
+    None
 }
 
 fn quiet(events: &[Event]) -> Outcome {

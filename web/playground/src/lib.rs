@@ -44,6 +44,8 @@ mod verdicts;
 pub mod words;
 
 pub use drawing::svg;
+#[cfg(feature = "ssr")]
+pub use figure::sweep::sweep;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
 #[cfg(feature = "csr")]
 pub use mount::*;

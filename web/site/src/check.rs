@@ -1,6 +1,7 @@
 //! Checks the content: executes everything in it that can be executed, and counts it.
 
 mod cases;
+mod denied;
 mod languages;
 mod links;
 mod placed;
@@ -71,6 +72,9 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
     // This project's pages are written by the next step of its tests.
     if author == Author::Anybody && report.problems.is_empty() {
         pages(&book, &mut report);
+    }
+    if author == Author::Project {
+        denied::check(&book, &mut report);
     }
     ids(&book, &mut report);
     beliefs(&book, &mut report);

@@ -29,6 +29,9 @@ pub struct Figure {
     /// Other names for locks, clients, stores and rows: `{ S = { zh = "数据库", en = "the database" } }`.
     #[serde(default)]
     names: BTreeMap<String, Words>,
+    /// The clients that are meant to write even if the lock is denied to them.
+    #[serde(default)]
+    pub writes_when_denied: Vec<String>,
 }
 
 impl Figure {

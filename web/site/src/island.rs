@@ -32,7 +32,7 @@ pub fn chosen(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Mar
 }
 
 /// What the author of a lesson chose for the figure of a timeline.
-fn setup(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
+pub fn setup(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
     let chosen = lesson.figures.get(name).cloned().unwrap_or_default();
     chosen
         .setup(text, &lesson.timelines, lang)

@@ -6,6 +6,8 @@ mod play;
 #[cfg(all(feature = "csr", feature = "figure"))]
 pub mod props;
 mod state;
+#[cfg(feature = "ssr")]
+pub mod sweep;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -1,0 +1,123 @@
+//! Checks that no figure shows a client writing after it was denied the lock. A timeline's lines run whatever the answer
+//! was, so dragging can make a picture blame the lock for a write that no real client would send.
+
+use super::Report;
+use crate::{book::Book, island, lesson::Lesson};
+use fencelab::{Run, ids::ClientId, sim::EventKind, timeline::parse, wording::Lang};
+use fencelab_lesson::Task;
+use fencelab_playground::{Setup, sweep};
+use std::collections::BTreeSet;
+
+/// Sweeps every figure of the site.
+pub fn check(book: &Book, report: &mut Report) {
+    for (_, lesson) in book.prose() {
+        let place = |name: &str| format!("{} ({name})", lesson.file.display());
+        for (name, text) in &lesson.timelines {
+            let meant = lesson.figures.get(name).map_or(&[][..], |it| &it.writes_when_denied);
+            match island::setup(lesson, name, text, Lang::En) {
+                Ok(setup) => figure(&place(name), text, setup, meant, report),
+                Err(problem) => report.problems.push(problem),
+            }
+        }
+        for (name, text) in shown_after_answers(lesson) {
+            figure(&place(&name), text, Setup::default(), &[], report);
+        }
+    }
+    for note in &book.notes {
+        if let Some(text) = &note.timeline_text {
+            figure(&format!("field/{}.toml", note.id), text, Setup::default(), &[], report);
+        }
+    }
+}
+
+/// The figures of questions: refutations, and those predictions that aren't a figure of the lesson anyway.
+fn shown_after_answers(lesson: &Lesson) -> Vec<(String, &String)> {
+    let mut all = Vec::new();
+    for item in lesson.predictions.values() {
+        if !lesson.timelines.values().any(|text| *text == item.timeline) {
+            all.push((item.id.clone(), &item.timeline));
+        }
+    }
+    for item in lesson.items() {
+        let Task::Choose(_, choices) = &item.task else { continue };
+        for choice in choices {
+            all.extend(
+                choice.refute.iter().map(|text| (format!("{}/{}", item.id, choice.id), text)),
+            );
+        }
+    }
+    all
+}
+
+/// `meant` names the clients that are meant to ignore a denial.
+fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut Report) {
+    report.counts.add("swept figures", 1);
+    let unmeant = |text: &str, run: &Run| {
+        let name = |client| parse(text).timeline.cast.client(client).raw().to_owned();
+        denied_writers(run).map(name).find(|name| !meant.contains(name))
+    };
+    let Some((client, dragged)) = sweep(text, setup, unmeant) else { return };
+    report.problem(
+        place,
+        &format!(
+            "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \
+             `writes_when_denied = [\"{client}\"]` in [figures.NAME]. A reader can get here:\n{dragged}"
+        ),
+        &format!(
+            "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
+             writes_when_denied = [\"{client}\"]"
+        ),
+    );
+}
+
+/// The clients that write under a lock whose last answer to them was no, or a place in the queue.
+fn denied_writers(run: &Run) -> impl Iterator<Item = ClientId> {
+    let mut denied = BTreeSet::new();
+    run.events.iter().filter_map(move |event| match event.kind {
+        EventKind::Denied { client, lock, .. } | EventKind::Queued { client, lock, .. } => {
+            denied.insert((client, lock));
+            None
+        }
+        EventKind::Granted { client, lock, .. } | EventKind::ToldWrongly { client, lock, .. } => {
+            denied.remove(&(client, lock));
+            None
+        }
+        EventKind::WriteSent { request, .. } => {
+            denied.contains(&(request.client, request.lock)).then_some(request.client)
+        }
+        _ => None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use fencelab_playground::Fix;
+
+    /// B gets the lock as written, but not once the pause is shorter.
+    const WATCHDOG: &str = "lock L  lease 30s\nstore S  accepts any\n0s A acquire\n\
+        0s A work 20s renewing every 10s -> storage accepts\n15s A pause 60s\n51s B acquire\n";
+
+    fn problems(text: &str, setup: Setup, meant: &[String]) -> String {
+        let mut report = Report::default();
+        figure("x", text, setup, meant, &mut report);
+        report.problems.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn a_write_after_a_denial_is_found_by_dragging_unless_it_is_meant() {
+        let text = format!("{WATCHDOG}52s B write \"B\"\n");
+        assert_eq!(denied_writers(&fencelab::run(&parse(&text).timeline)).count(), 0);
+        assert!(problems(&text, Setup::default(), &["A".to_owned()]).contains("B is denied"));
+        assert_eq!(problems(&text, Setup::default(), &["B".to_owned()]), "");
+    }
+
+    #[test]
+    fn the_other_side_of_the_switch_is_swept_too() {
+        let careful = format!("{WATCHDOG}51s B check then write \"B\" after 1s\n");
+        assert_eq!(problems(&careful, Setup::default(), &[]), "");
+        let text = "lock L\nstore S accepts any\nA acquire\nC acquire\nC write \"C\"\n".to_owned();
+        let fix = Some(Fix { label: String::new(), text, handle: None });
+        assert!(problems(&careful, Setup { fix, ..Setup::default() }, &[]).contains("C is denied"));
+    }
+}
