@@ -55,6 +55,7 @@
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 
+mod compat;
 pub mod edit;
 pub mod explore;
 mod lang;
@@ -69,6 +70,7 @@ pub mod verdict;
 mod word;
 pub mod wording;
 
+pub use compat::{differ, flip, handle, offer, say, setting};
 pub(crate) use machine::rows;
 pub use machine::{client, clock, ids, lease, store, time, token};
 pub use run::{Run, run};

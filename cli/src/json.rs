@@ -86,6 +86,8 @@ struct Readable<'a> {
     cast: &'a Cast,
     sentences: Vec<String>,
     passed: bool,
+    /// What release 8885458 calls `passed`.
+    met: bool,
     run: &'a Run,
 }
 
@@ -99,7 +101,8 @@ struct Unreadable<'a> {
 pub fn run(parsed: &Parsed, run: &Run, lang: Lang) -> String {
     let cast = &parsed.timeline.cast;
     let sentences = run.events.iter().map(|event| wording::event(event, cast, lang)).collect();
-    print(&Readable { version: JSON_VERSION, cast, sentences, passed: run.all_passed(), run })
+    let passed = run.all_passed();
+    print(&Readable { version: JSON_VERSION, cast, sentences, passed, met: passed, run })
 }
 
 /// The diagnostics as JSON.

@@ -8,6 +8,7 @@ mod number;
 mod policy;
 mod reason;
 
+pub use crate::compat::in_store::*;
 pub use keep::StoreImage;
 pub use policy::Policy;
 pub use reason::Reason;

@@ -25,6 +25,7 @@ mod step;
 mod trace;
 mod write;
 
+pub use crate::compat::in_sim::*;
 pub use ask::LockRequest;
 pub use moment::Moment;
 pub(crate) use parts::{ClientPart, LockPart, StorePart, TaskRunner};

@@ -9,6 +9,7 @@ mod fault;
 mod property;
 mod scene;
 
+pub use crate::compat::in_ast::*;
 pub use action::{Action, Ask, AskKind, Guarded, Job, ReadHow, TokenChoice, Travel, Write};
 pub use claims::{Claim, DenialKind, Expect, Expected, FinalClaim, ReasonKind};
 pub use fault::{ClientFault, LockFault, Peer, StoreFault};

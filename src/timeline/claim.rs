@@ -9,7 +9,7 @@ use super::{
     problem::Problem,
     statement::asks_a_store,
 };
-use crate::{ids::StoreId, token::Token};
+use crate::{compat::OTHER_OWNER, ids::StoreId, token::Token};
 
 /// Expectations about the lock service come first.
 const CLAIMS: [&str; 13] = [
@@ -207,6 +207,12 @@ fn implied_store(
 
 /// Takes the reason for a store's rejection, if one is given.
 pub(super) fn reason(cursor: &mut Cursor) -> Result<Option<ReasonKind>, Unreadable> {
+    // Not with `eat`, which would offer it as a completion.
+    let (word, nearest) = OTHER_OWNER;
+    if cursor.here().text == word {
+        cursor.take();
+        return Ok(Some(nearest));
+    }
     why(cursor, true, &REASONS)
 }
 

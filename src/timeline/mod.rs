@@ -21,6 +21,7 @@ mod statement;
 mod suggest;
 mod wanted;
 
+pub use crate::compat::in_timeline::*;
 pub use complete::{Completion, WORDS_MAX, complete};
 pub use diagnostic::{Diagnostic, QUOTE_CHARS_MAX, Quote, Severity};
 pub use edit::{Edit, set_policy, set_time};

@@ -8,6 +8,7 @@
 
 mod answer;
 mod argument;
+mod compat;
 #[cfg(feature = "draw")]
 mod draw;
 mod error;

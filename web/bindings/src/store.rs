@@ -3,6 +3,7 @@
 use crate::{
     answer::{no, plain, yes},
     argument::{self, Properties},
+    compat,
     error::Outcome,
     names::Numbers,
 };
@@ -36,7 +37,7 @@ struct Asked {
     read: Option<(u32, Option<String>)>,
 }
 
-const ASKED: [&str; 6] = ["row", "token", "value", "operation", "key", "read"];
+const ASKED: [&str; 7] = ["row", "token", "value", "operation", "key", "read", compat::OWNER];
 
 impl Asked {
     fn of(request: &Properties<'_>) -> Outcome<Self> {

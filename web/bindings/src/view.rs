@@ -1,5 +1,6 @@
 //! Adds sentences in both languages, names and places to the core's data for JavaScript.
 
+use crate::compat;
 use fencelab::{
     JSON_VERSION, Run, explore,
     ids::Cast,
@@ -122,6 +123,8 @@ pub struct RunView<'a> {
     cast: &'a Cast,
     outcome: OutcomeView,
     passed: bool,
+    #[serde(flatten)]
+    compat: compat::RunFields,
     expectations: Vec<Sentence<&'a Checked>>,
     verdicts: Vec<VerdictView<'a>>,
     events: Vec<EventView<'a>>,
@@ -172,6 +175,8 @@ struct OutcomeView {
     #[serde(flatten)]
     outcome: Outcome,
     impact: Impact,
+    #[serde(flatten)]
+    compat: compat::OutcomeFields,
     sentence: Words,
 }
 
@@ -185,6 +190,7 @@ impl<'a> RunView<'a> {
             cast,
             outcome: outcome(run.outcome, cast),
             passed: run.all_passed(),
+            compat: run.into(),
             expectations: run.expectations.iter().map(|passed| expectation(passed, cast)).collect(),
             verdicts: run.verdicts.iter().map(|it| verdict(it, run, cast)).collect(),
             events: run.events.iter().map(|it| event(it, cast)).collect(),
@@ -222,7 +228,7 @@ fn verdict<'a>(verdict: &'a Verdict, run: &Run, cast: &Cast) -> VerdictView<'a> 
 
 fn outcome(outcome: Outcome, cast: &Cast) -> OutcomeView {
     let sentence = Words::of(|lang| wording::outcome(outcome, cast, lang));
-    OutcomeView { outcome, impact: outcome.impact(), sentence }
+    OutcomeView { outcome, impact: outcome.impact(), compat: outcome.into(), sentence }
 }
 
 /// A flip point, with a sentence for the outcome on either side.

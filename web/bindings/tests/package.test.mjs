@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { output, project, tool } from "./project.mjs";
-import { folder, load, read, seed } from "./support.mjs";
+import { folder, load, read, root, seed } from "./support.mjs";
 
 const file = (name) => readFileSync(join(folder, name), "utf8");
 const described = JSON.parse(file("package.json"));
@@ -45,6 +45,16 @@ for (const [number, example] of examples.entries()) {
     }
   });
 }
+
+test("the readme's examples that import it pass `tsc --strict`", () => {
+  const files = examples.filter((it) => it.startsWith("import ")).map((example, number) => {
+    writeFileSync(join(place, `readme-${number}.mts`), example);
+    return `readme-${number}.mts`;
+  });
+  assert.ok(files.length >= 5);
+  const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
+  output(tool("web/e2e", "tsc"), ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", ...node, ...files], place);
+});
 
 test("its types need nothing that a project may not have, and no `skipLibCheck`", () => {
   const source = (slim) => `

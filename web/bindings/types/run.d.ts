@@ -399,7 +399,8 @@ export interface Violation {
 
 /** What a run comes down to: what became of the writes, the worst first. */
 export type Outcome = {
-  /** Something was lost, or a rightful holder was turned away. */
+  /** @deprecated Use `impact === "harm"`. */
+  harm: boolean;
   /** How bad it is: `harm` has to be repaired, `risk` could have done harm, `blocked` was stopped. */
   impact: "harm" | "risk" | "blocked" | "fine" | "nothing";
   sentence: Words;
