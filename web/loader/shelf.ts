@@ -1,5 +1,6 @@
 // The lab's shelf: opens a timeline in the editor, and searches the timelines by word.
 
+import { listEdits, storedEdits } from "./edits";
 import type { Island } from "./island";
 import type { Lang, Tools } from "./notes";
 
@@ -61,6 +62,7 @@ export function open(shelf: HTMLElement, tools: Tools): void {
     void start(hash, undefined);
   };
   addEventListener("hashchange", follow);
+  listEdits(shelf, START, tools.langOf(shelf));
   search(shelf, tools.langOf(shelf));
   follow();
 
@@ -75,7 +77,8 @@ export function open(shelf: HTMLElement, tools: Tools): void {
     };
     let text: string | undefined;
     try {
-      text = (await load(shelf.dataset["shelf"] ?? "")).get(unescaped(hash.slice(START.length)));
+      const id = unescaped(hash.slice(START.length));
+      text = storedEdits().get(id) ?? (await load(shelf.dataset["shelf"] ?? "")).get(id);
     } catch (error) {
       console.error(error);
       say(words.failed, tools.button(words.retry, () => void start(hash, from)));
