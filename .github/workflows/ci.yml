@@ -37,8 +37,19 @@ jobs:
         with:
           path: target/site
 
+  semver:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          # The last release is an earlier commit.
+          fetch-depth: 0
+      - run: rustup toolchain install
+      - run: cargo xtask semver
+
   pages:
-    needs: test
+    needs: [test, semver]
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     permissions:

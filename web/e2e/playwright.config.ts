@@ -3,6 +3,10 @@ import { defineConfig } from "@playwright/test";
 
 export default defineConfig({
   testDir: ".",
+  projects: [
+    { name: "pages", testIgnore: "compat.spec.ts" },
+    { name: "compat", testMatch: "compat.spec.ts" },
+  ],
   outputDir: "output",
   fullyParallel: true,
   forbidOnly: true,

@@ -2,8 +2,8 @@
 //! tests, because it takes minutes to install and needs the network.
 
 use crate::{
-    run::{Outcome, cargo, run, target, works},
-    setup::install,
+    run::{Outcome, cargo, run},
+    setup,
 };
 use std::process::Command;
 
@@ -11,14 +11,7 @@ const VERSION: &str = "0.20.2";
 
 /// Runs all checks. Fails if the advisory database can't be reached.
 pub fn check() -> Outcome {
-    if !works(cargo().args(["deny", "--version"])) {
-        let mut command = cargo();
-        command
-            .args(["install", "cargo-deny", "--locked", "--version", VERSION])
-            // A separate target folder, so that a failed install can continue where it stopped.
-            .env("CARGO_TARGET_DIR", target().join("tools"));
-        install(&format!("cargo-deny {VERSION} (some minutes)"), &mut command)?;
-    }
+    setup::cargo_tool("deny", VERSION)?;
     let deny = || -> Command {
         let mut command = cargo();
         command.args(["deny", "--workspace", "--all-features", "check"]);

@@ -2,10 +2,12 @@
 
 mod deny;
 mod lighthouse;
+mod lint;
 mod measure;
 mod npm;
 mod release;
 mod run;
+mod semver;
 mod setup;
 mod shorten;
 mod site;
@@ -38,6 +40,7 @@ Usage: cargo xtask COMMAND
   release            builds what is published, in target/release-files: the `fencelab` command, the site,
                      the npm package, the crate. On a Mac, `release macos` adds the command for it
   deny               checks licences, sources and known faults of all dependencies
+  semver             checks that the core crate still has the API of the last release
   setup              installs what the tests need and does nothing else
 ";
 
@@ -81,6 +84,7 @@ fn command(arguments: &[String]) -> Outcome {
         ["release"] => release::all(),
         ["release", "macos"] => release::macos(),
         ["deny"] => deny::check(),
+        ["semver"] => semver::check(),
         ["setup"] => setup::for_tests(),
         _ => Err(Failure(HELP.to_owned())),
     }

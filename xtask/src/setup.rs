@@ -1,7 +1,7 @@
 //! Installs missing tools, and says what it installs. If nothing is missing, it's silent and quick.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, output, program, root, run, show, works},
+    run::{Failure, Outcome, Tools, about, cargo, output, program, root, run, show, target, works},
     steps::CHROMIUM,
 };
 use std::{path::PathBuf, process::Command};
@@ -126,7 +126,7 @@ fn npm(tools: Tools) -> Outcome {
 }
 
 /// Installs Debian packages. On other systems, only checks that their programs are there.
-fn apt(packages: &[&str], has_programs: fn() -> bool) -> Outcome {
+pub fn apt(packages: &[&str], has_programs: fn() -> bool) -> Outcome {
     let missing: Vec<&str> =
         packages.iter().copied().filter(|package| !is_installed(package)).collect();
     if missing.is_empty() {
@@ -186,4 +186,17 @@ pub fn install(what: &str, command: &mut Command) -> Outcome {
     run(command).map_err(|Failure(why)| {
         Failure(format!("{why}\nCould not install {what}. To do it by hand: {}", show(command)))
     })
+}
+
+/// Installs this version of the command `cargo NAME`.
+pub fn cargo_tool(name: &str, version: &str) -> Outcome {
+    if output(cargo().args([name, "--version"])).is_ok_and(|it| it.trim().ends_with(version)) {
+        return Ok(());
+    }
+    let mut command = cargo();
+    command
+        .args(["install", &format!("cargo-{name}"), "--locked", "--version", version])
+        // A separate target folder, so that a failed install can continue where it stopped.
+        .env("CARGO_TARGET_DIR", target().join("tools"));
+    install(&format!("cargo-{name} {version} (some minutes)"), &mut command)
 }

@@ -1,7 +1,7 @@
 //! `test`: runs all checks, step by step. Each step can also run alone.
 
 use crate::{
-    measure,
+    lint, measure,
     run::{
         Failure, Outcome, Tools, about, built, cargo, npm_program, own_program, program, root, run,
         target,
@@ -24,9 +24,11 @@ struct Step {
     run: fn() -> Outcome,
 }
 
-const STEPS: [Step; 12] = [
+const STEPS: [Step; 15] = [
     Step { name: "fmt", about: "the code is formatted", run: fmt },
+    Step { name: "lint", about: "new TypeScript, JavaScript, Python and shell", run: lint::check },
     Step { name: "clippy", about: "no warnings, natively and for browsers", run: clippy },
+    Step { name: "doc", about: "rustdoc has no warnings", run: doc },
     Step { name: "native", about: "machines, language, simulation, pages", run: native },
     Step { name: "real", about: "databases and lock services agree with the model", run: real },
     Step { name: "lessons", about: "everything in the lessons is executed", run: lessons },
@@ -39,6 +41,7 @@ const STEPS: [Step; 12] = [
         run: browser_units,
     },
     Step { name: "serve", about: "the site that `serve` builds", run: || watch::site().build() },
+    Step { name: "compat", about: "programs and data of releases still work", run: compat },
     Step { name: "browser", about: "the pages in a headless browser", run: browser },
     Step { name: "measure", about: "sizes keep within the budgets", run: measure },
 ];
@@ -100,6 +103,12 @@ fn clippy() -> Outcome {
     let features = ["--features", "fencelab-bindings/draw"];
     run(cargo().args(["clippy", "--workspace", "--all-targets"]).args(features).args(deny))?;
     run(cargo().args(["clippy", "--all-targets"]).args(wasm::ALL).args(deny))
+}
+
+fn doc() -> Outcome {
+    run(cargo()
+        .args(["doc", "--workspace", "--no-deps", "--features", "fencelab-bindings/draw"])
+        .env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 fn native() -> Outcome {
@@ -179,20 +188,42 @@ fn browser_units() -> Outcome {
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("webdriver.json")))
 }
 
+/// Tries the frozen inputs in `tests/compat/`.
+fn compat() -> Outcome {
+    run(cargo().args(["test", "--workspace", "--test", "compat"]))?;
+    build_site()?;
+    site::package()?;
+    run(program("node")
+        .args(["--test", "tests/compat/released.test.mjs"])
+        .env("FENCELAB_CLI", command_with_bundle()?.get_program()))?;
+    run(&mut playwright("compat")?)
+}
+
 fn browser() -> Outcome {
+    run(playwright("pages")?.env("FENCELAB_OWN_URL", fencelab_server::start(&own_lessons()?, 0)?))
+}
+
+/// Serves the site, and returns the command that runs a project of `playwright.config.ts` on it.
+fn playwright(project: &str) -> Outcome<Command> {
     let out = target().join("site");
     if !out.join("index.html").exists() {
         build_site()?;
     }
-    let address = fencelab_server::start(&out, 0)?;
-    let mut playwright: Command = npm_program(Tools::Tests, "playwright");
+    let mut playwright = npm_program(Tools::Tests, "playwright");
     playwright
         .current_dir(root().join(Tools::Tests.folder()))
-        .arg("test")
-        .env("FENCELAB_URL", address)
-        .env("FENCELAB_OWN_URL", fencelab_server::start(&own_lessons()?, 0)?)
+        .args(["test", "--project", project])
+        .env("FENCELAB_URL", fencelab_server::start(&out, 0)?)
         .env("FENCELAB_CHROMIUM", CHROMIUM);
-    run(&mut playwright)
+    Ok(playwright)
+}
+
+/// Builds the command as a release has it: able to make pages.
+fn command_with_bundle() -> Outcome<Command> {
+    run(cargo()
+        .args(["build", "--workspace", "--bin", "fencelab"])
+        .env("FENCELAB_BUNDLE", site::bundled(wasm::Profile::Release)))?;
+    Ok(built("fencelab"))
 }
 
 /// Has the command turn its first lesson into a site, as an author does.
@@ -202,10 +233,7 @@ fn own_lessons() -> Outcome<PathBuf> {
         about(&folder, std::fs::remove_dir_all(&folder))?;
     }
     let (lessons, site) = (folder.join("lessons"), folder.join("site"));
-    run(cargo()
-        .args(["build", "--workspace", "--bin", "fencelab"])
-        .env("FENCELAB_BUNDLE", site::bundled(wasm::Profile::Release)))?;
-    run(built("fencelab").args(["new", "--lang", "en"]).arg(&lessons))?;
+    run(command_with_bundle()?.args(["new", "--lang", "en"]).arg(&lessons))?;
     run(built("fencelab").arg("build").arg(&lessons).arg("--output").arg(&site))?;
     Ok(site)
 }

@@ -1,0 +1,2 @@
+lock L  lease 10s
+store S  accepts any

@@ -1,0 +1,82 @@
+// Tries the frozen command lines, JavaScript programs, timelines, URLs and lessons of each release (docs/testing.md).
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { output, project, tool } from "../../web/bindings/tests/project.mjs";
+import { folder, load, root, target } from "../../web/bindings/tests/support.mjs";
+import { fields } from "./fields.mjs";
+
+const api = await load(folder, "index.js");
+// Commands write files, so everything runs in a copy.
+const { place } = project();
+cpSync(join(root, "tests/compat"), place, { recursive: true });
+
+const text = (name) => readFileSync(join(place, name), "utf8");
+const json = (name) => JSON.parse(text(name));
+
+function fencelab(release, line, input = "") {
+  const options = { cwd: join(place, release), input, encoding: "utf8", maxBuffer: 2 ** 26 };
+  return spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
+}
+
+function hasFields(result, frozen) {
+  const found = new Set(fields(result));
+  assert.deepEqual(frozen.filter((field) => !found.has(field)), [], "these fields are gone");
+}
+
+function hasUrls(site, list) {
+  const isThere = (url) => {
+    const [path, anchor] = url.split("#");
+    const file = join(site, path.replace(/\/$/, "/index.html"));
+    return existsSync(file) && (!anchor || readFileSync(file, "utf8").includes(` id="${anchor}"`));
+  };
+  const urls = text(list).trim().split("\n");
+  assert.ok(urls.length > 20);
+  assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
+}
+
+for (const release of ["8885458", "b0b87db"]) {
+  test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
+    const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
+    const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
+    output(tool("web/e2e", "tsc"), [...options, "program.mts", "types.mts"], join(place, release));
+    output("node", ["program.mjs"], join(place, release));
+  });
+
+  test(`${release}: its timelines still parse`, () => {
+    const timelines = Object.entries(json(`${release}/timelines.json`));
+    assert.ok(timelines.length > 20);
+    assert.deepEqual(timelines.filter(([, text]) => !api.parse(text).readable).map(([name]) => name), []);
+  });
+
+  for (const { line, input, status, prints = [], writes = [], fields } of json(`${release}/commands.json`)) {
+    test(`${release}: fencelab ${line}`, () => {
+      const result = fencelab(release, line, input);
+      assert.equal(result.status, status, result.stdout + result.stderr);
+      for (const piece of prints) assert.ok(result.stdout.includes(piece), piece);
+      for (const file of writes) assert.ok(existsSync(join(place, release, file)), file);
+      if (fields) hasFields(JSON.parse(result.stdout), fields);
+    });
+  }
+}
+
+for (const { call, args, fields } of json("b0b87db/calls.json")) {
+  test(`b0b87db: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
+}
+
+test("b0b87db: the fields of every kind of event, in the command and in the package", () => {
+  const texts = Object.values(json("b0b87db/timelines.json"));
+  const frozen = json("b0b87db/run-fields.json");
+  hasFields(texts.map((text) => JSON.parse(fencelab("b0b87db", "run - --json", text).stdout)), frozen.command);
+  hasFields(texts.map((text) => api.run(text)), frozen.package);
+});
+
+test("b0b87db: every URL of the site", () => hasUrls(join(target, "site"), "b0b87db/urls.txt"));
+
+test("b0b87db: a folder of lessons builds, with the same URLs", () => {
+  const { status, stderr } = fencelab("b0b87db", "build lessons --output hosted --base https://example.org/course/");
+  assert.equal(status, 0, stderr);
+  hasUrls(join(place, "b0b87db/hosted"), "b0b87db/lesson-urls.txt");
+});

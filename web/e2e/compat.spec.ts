@@ -1,0 +1,166 @@
+// What earlier releases stored still opens whole, and pages that embed them still work. The data is in tests/compat/.
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
+import { unzipSync } from "fflate";
+import answers from "../../tests/compat/b0b87db/answers.json" with { type: "json" };
+import scorm from "../../tests/compat/b0b87db/scorm.json" with { type: "json" };
+import splice from "../../tests/compat/b0b87db/splice.json" with { type: "json" };
+import storage from "../../tests/compat/b0b87db/storage.json" with { type: "json" };
+import goneFigures from "../../tests/compat/8885458/storage.json" with { type: "json" };
+import { test } from "./course";
+import { LANGS, Timeline } from "./lesson";
+
+type Lesson = keyof typeof answers;
+interface Answer {
+  question: string;
+  right: boolean;
+  choice?: string;
+  steps?: string[];
+  text?: string;
+  sure?: number;
+}
+
+const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm" };
+
+const frozen = (name: string): string => fileURLToPath(new URL(`../../tests/compat/b0b87db/${name}`, import.meta.url));
+const stored = (page: Page): Promise<object> => page.evaluate(() => ({ ...localStorage }));
+
+async function store(page: Page, entries: Record<string, string>): Promise<void> {
+  await page.goto("/en/glossary/");
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), entries);
+}
+
+async function wake(island: Locator): Promise<void> {
+  await island.scrollIntoViewIfNeeded();
+  await expect(island).toHaveAttribute("data-awake");
+}
+
+async function expectAnswers(page: Page | FrameLocator, lesson: Lesson): Promise<void> {
+  for (const { question, right, choice, steps = [], text, sure } of answers[lesson] as Answer[]) {
+    await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
+    const asked = page.locator(`[data-item="${question}"]`);
+    await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
+    if (choice) await expect(asked.locator(".fl-choices input:checked")).toHaveValue(choice);
+    if (text) await expect(asked.locator("textarea")).toHaveValue(text);
+    if (sure !== undefined) await expect(asked.locator(".fl-sure input").nth(sure)).toBeChecked();
+    for (const [index, step] of steps.entries()) {
+      await expect(asked.locator(`.fl-step[value="${step}"] .fl-step-number`)).toHaveText(String(index + 1));
+    }
+  }
+}
+
+for (const lesson of Object.keys(answers) as Lesson[]) {
+  test(`${lesson}: answers in the browser's storage`, async ({ page }) => {
+    await store(page, storage);
+    await page.goto(`/zh/${lesson}/`);
+    await expectAnswers(page, lesson);
+    expect(await stored(page)).toMatchObject(storage);
+  });
+
+  test(`${lesson}: answers and score in an LMS`, async ({ page, course }) => {
+    const files = unzipSync(await (await page.request.get(`/en/scorm/${lesson}.zip`)).body());
+    await page.route("**/package/**", (route) => {
+      const name = new URL(route.request().url()).pathname.slice("/package/".length);
+      const [file, contentType = "text/plain"] = [files[name], TYPES[name.split(".").at(-1) ?? ""]];
+      return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
+    });
+    const lms = `<script>
+      cmi = ${JSON.stringify(scorm[lesson])};
+      ok = () => "true";
+      API = { LMSInitialize: ok, LMSCommit: ok, LMSFinish: ok, LMSGetLastError: () => "0",
+        LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
+    </script>`;
+    const frame = await course.open(`${lms}<iframe width="1000" height="850" src="/package/index.html"></iframe>`, "here");
+    await expectAnswers(frame, lesson);
+
+    // The same answer again has the score computed from the restored state.
+    const { question, choice } = answers[lesson].find(({ kind }) => kind === "happened") as Answer;
+    const asked = frame.locator(`[data-item="${question}"]`);
+    await asked.getByRole("button", { name: "Try again" }).click();
+    await asked.locator(`input[value="${choice}"]`).check();
+    await page.evaluate('delete cmi["cmi.core.score.raw"]');
+    await asked.locator("button[type=submit]").click();
+    await expect.poll(() => page.evaluate('Number(cmi["cmi.core.score.raw"])')).toBe(Number(scorm[lesson]["cmi.core.score.raw"]));
+    expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe("completed");
+  });
+}
+
+test("answers that a SPLICE host kept", async ({ course, baseURL }) => {
+  const frame = await course.open(`<script>
+    onmessage = ({ data: { subject, message_id }, source }) => subject === "SPLICE.getState" &&
+      source.postMessage({ subject: "SPLICE.getState.response", message_id, state: ${JSON.stringify(splice["02-timeline"])} }, "*");
+  </script><iframe width="1000" height="850" src="${baseURL}/en/02-timeline/"></iframe>`);
+  await expectAnswers(frame, "02-timeline");
+});
+
+test("a progress file brings back edits, the lab's undo, and the cards to review", async ({ page }) => {
+  // By then, every card is due.
+  await page.clock.setFixedTime("2027-06-01");
+  await page.goto("/en/review/");
+  await page.locator("[data-progress] input").setInputFiles(frozen("progress.json"));
+  await expect.poll(() => stored(page)).toMatchObject(storage);
+  await page.reload();
+  const cards = Object.keys(storage).filter((key) => key.includes(":card:")).length;
+  await expect(page.locator("[data-item]")).toHaveCount(cards);
+
+  await page.goto("/en/");
+  await expect(page.locator(".mark-count")).toContainText(String(cards));
+  await expect(page.locator(".mark-answered")).toHaveCount(Object.keys(answers).length);
+
+  await page.goto("/en/02-timeline/");
+  const figure = new Timeline(page, "en", "seed");
+  await wake(figure.root);
+  await figure.button("Your last version").click();
+  await expect(figure.text).toHaveValue(storage["fencelab:1:02-timeline:seed"]);
+
+  const lab = await Timeline.open(page, "en");
+  await expect(lab.text).toHaveValue(storage["fencelab:1:lab:lab"]);
+  await lab.button(lab.words.undo).click();
+  await expect(lab.text).toHaveValue(storage["fencelab:1:lab:lab:before"]);
+});
+
+for (const lang of LANGS) {
+  test(`${lang}: the lab opens edits of figures that are gone, and keeps its own text`, async ({ page }) => {
+    const edits = { ...goneFigures, "fencelab:1:any:<b>100% 任意": "not even a timeline" };
+    const own = "lock Mine\n";
+    await store(page, { ...edits, "fencelab:1:lab:lab": own, "fencelab:1:card:a": "1\t0\t0\ta", "fencelab:1:any:quiz:a": "b\t" });
+    const lab = await Timeline.open(page, lang);
+    await page.locator('.ways a[href="#edited"]').click();
+    await expect(page.locator("#edited a")).toHaveCount(Object.keys(edits).length);
+    for (const [key, text] of Object.entries(edits)) {
+      await page.locator("#edited").getByText(key.split(":").slice(2).join(" · "), { exact: true }).press("Enter");
+      await expect(lab.text).toHaveValue(text);
+    }
+    expect(await stored(page)).toMatchObject(edits);
+    await lab.button(lab.words.undo).click();
+    await expect(lab.text).toHaveValue(own);
+  });
+}
+
+test("a page with embeds keeps its attributes and events", async ({ page, course, baseURL }) => {
+  await course.open(readFileSync(frozen("embed.html"), "utf8").replace("https://example.org", baseURL ?? ""));
+  const embed = async (id: string): Promise<FrameLocator> => {
+    await page.locator(`#${id}`).scrollIntoViewIfNeeded();
+    const frame = page.frameLocator(`#${id} iframe`);
+    await wake(frame.locator("fencelab-timeline, fencelab-quiz").first());
+    return frame;
+  };
+  const figure = await embed("figure");
+  await expect(figure.locator("html")).toHaveAttribute("lang", "zh-CN");
+  await expect(figure.locator("html")).toHaveCSS("color-scheme", "dark");
+  await expect(figure.locator("[data-outcome]")).toBeHidden();
+  await figure.getByRole("switch").click();
+  await expect.poll(() => page.evaluate("heard.change")).toMatchObject({ outcome: "overwritten", text: expect.stringContaining("accepts any") });
+
+  const question = await embed("question");
+  await question.locator('input[value="still-holder"]').check();
+  await question.locator(".fl-sure input").last().click();
+  await question.locator("button[type=submit]").click();
+  await expect.poll(() => page.evaluate("heard")).toMatchObject({
+    answer: { lesson: "02-timeline", question: "asked-first", kind: "choice", correct: false, confidence: "certain" },
+    score: { score: 0 },
+  });
+
+  await expect((await embed("link")).locator("textarea")).toHaveValue(/A pause 30s/);
+});
