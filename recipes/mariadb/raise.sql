@@ -2,7 +2,7 @@
 -- Write with write-numbered.sql afterward: for write.sql, this token is used up.
 -- 1 means that it worked, 0 that the row has seen a newer token, and no row that it doesn't exist.
 UPDATE account SET
-  operation = IF(fence = @token, operation, 0),  -- before fence: MariaDB assigns from left to right
+  operation = IF(fence = @token, operation, 0),  -- before fence: the server assigns from left to right
   fence = @token
 WHERE id = @id AND fence <= @token;
 -- Showing a token again changes nothing, and many drivers count only changed rows. So look.

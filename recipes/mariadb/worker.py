@@ -2,7 +2,7 @@
 # Start two, each in its own terminal:
 #   python3 worker.py A 20      works for 20 seconds, longer than its lock
 #   python3 worker.py B 0       gets the lock when A's has expired
-# Needs: pip install pymysql. MYSQL_HOST, MYSQL_USER, MYSQL_PWD and MYSQL_DATABASE say
+# Needs: pip install "pymysql[rsa]". MYSQL_HOST, MYSQL_USER, MYSQL_PWD and MYSQL_DATABASE say
 # where the server is.
 import os, sys, time
 import pymysql
@@ -14,9 +14,13 @@ db = pymysql.connect(
     port=int(env("MYSQL_TCP_PORT", "3306")),
     user=env("MYSQL_USER", "root"),
     password=env("MYSQL_PWD", ""),
-    database=env("MYSQL_DATABASE", "test"),
     autocommit=True,
 ).cursor()
+# A new MySQL server has no database to use.
+database = env("MYSQL_DATABASE", "test")
+if not db.execute("SHOW DATABASES WHERE `Database` = %s", (database,)):
+    db.execute(f"CREATE DATABASE `{database}`")
+db.connection.select_db(database)
 db.execute("""
     CREATE TABLE IF NOT EXISTS lease
         (name varchar(99) PRIMARY KEY, token bigint, expires datetime(6))""")

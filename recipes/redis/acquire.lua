@@ -2,7 +2,8 @@
 -- else holds it. The counter is a key of its own and never expires.
 -- Redis must not lose the counter: "appendonly yes", "appendfsync always", "maxmemory-policy noeviction",
 -- and no failover to an asynchronous replica. If you can't have that, take the tokens from elsewhere.
--- redis-cli --eval acquire.lua lock:report token:report , 10000
+-- The braces put both keys into one slot of a cluster. If you rename a counter, carry its value over.
+-- Call: redis-cli -c --eval acquire.lua 'lock:{report}' 'token:{report}' , 10000
 if redis.call('EXISTS', KEYS[1]) == 1 then return false end
 redis.call('INCR', KEYS[2])
 -- Read it as text: Lua's numbers have 53 bits.

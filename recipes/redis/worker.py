@@ -9,29 +9,31 @@ import redis
 name, seconds = sys.argv[1], float(sys.argv[2])
 url = os.environ.get("REDIS_URL", "redis://127.0.0.1:6379")
 db = redis.from_url(url, decode_responses=True)
+if db.info("cluster").get("cluster_enabled"):
+    db = redis.RedisCluster.from_url(url, decode_responses=True)
 
 # Takes the lock for 3 seconds, and counts the token in the same step.
 # The counter never expires.
-acquire = db.register_script("""
+acquire = """
     if redis.call('EXISTS', KEYS[1]) == 1 then return false end
     local token = redis.call('INCR', KEYS[2])
     redis.call('SET', KEYS[1], token, 'PX', 3000)
-    return token""")
+    return token"""
 
 # Writes only with a token that's newer than the last one that it has seen.
-write = db.register_script("""
+write = """
     local seen = tonumber(redis.call('HGET', KEYS[1], 'fence') or '0')
     if tonumber(ARGV[1]) <= seen then return 0 end
     redis.call('HSET', KEYS[1], 'fence', ARGV[1], 'author', ARGV[2])
-    return 1""")
+    return 1"""
 
-while not (token := acquire(keys=["lock:report", "token:report"])):
+while not (token := db.eval(acquire, 2, "lock:{report}", "token:{report}")):
     time.sleep(0.2)
 print(f"{name} has the lock, with token {token}", flush=True)
 
 # Slow work, garbage collection, a suspended laptop.
 time.sleep(seconds)
 
-written = write(keys=["report:7"], args=[token, name])
+written = db.eval(write, 1, "{report}:7", token, name)
 answer = "accepted" if written else "rejected: it has seen a newer token"
 print(f"{name}'s write was {answer}")

@@ -1,7 +1,7 @@
 -- Writes several times under one grant: number your operations 1, 2, 3 … under each token.
 -- Wait for each answer before you send the next one. Answers "accepted", or why not: "stale", "missing",
 -- "old-operation" (it, or a later one, was done).
--- redis-cli --eval write-numbered.lua account:7 , 42 1 100
+-- Call: redis-cli -c --eval write-numbered.lua account:7 , 42 1 100
 local token, operation, balance = ARGV[1], tonumber(ARGV[2]), ARGV[3]
 if not token:find('^[1-9]%d*$') then return 'missing' end
 local seen = redis.call('HGET', KEYS[1], 'fence') or '0'

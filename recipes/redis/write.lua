@@ -1,6 +1,6 @@
 -- Writes only with a token that's newer than all that this row has seen: one write per grant.
 -- Answers "accepted", or why not: "stale", "duplicate", "missing".
--- redis-cli --eval write.lua account:7 , 42 100
+-- Call: redis-cli -c --eval write.lua account:7 , 42 100
 local token, balance = ARGV[1], ARGV[2]
 if not token:find('^[1-9]%d*$') then return 'missing' end
 local seen = redis.call('HGET', KEYS[1], 'fence') or '0'
