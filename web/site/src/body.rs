@@ -100,7 +100,7 @@ pub fn directive(
             Ok(island::quiz(id, quiz, lang))
         }
         ("sql", name) => Ok(table(lesson.statements.get(name).ok_or_else(missing)?, lang)),
-        ("recipe", name) => recipe::text(name, book),
+        ("recipe", name) => recipe::text(name, book, lang),
         ("results", system) => recipe::results(system, book, lang),
         ("cards", "") => Ok(cards(&lesson.cards, lang)),
         ("cards", "all") => Ok(all_cards(book, lang)),

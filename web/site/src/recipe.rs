@@ -1,16 +1,69 @@
 //! Shows files of `recipes/`, and what real servers answered to them.
 
-use crate::{book::Book, page::pick, problem::Problem};
+use crate::{book::Book, content::to_html, page::pick, problem::Problem};
 use fencelab::wording::Lang;
-use maud::{Markup, html};
+use fencelab_lesson::Words;
+use maud::{Markup, PreEscaped, html};
+use serde::Deserialize;
 use std::path::Path;
 
-/// The text of a recipe, without its comments at the start of a line: they are in one language only.
-pub fn text(name: &str, book: &Book) -> Result<Markup, Problem> {
+/// `recipes/notes.toml`
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct NotesFile {
+    note: Vec<Note>,
+}
+
+/// What the comments of some recipes say, in each language.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Note {
+    recipes: Vec<String>,
+    text: Words,
+}
+
+/// A recipe with the servers that it ran on, its call, and its note. Its comments are in one language
+/// only, but they hold its conditions, so they're left out only where a note replaces them.
+pub fn text(name: &str, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let text = file(name, book)?;
-    let lines = text.lines().filter(|line| !["--", "#"].iter().any(|it| line.starts_with(it)));
-    let lines: Vec<&str> = lines.collect();
-    Ok(html! { pre { code translate="no" { (lines.join("\n").trim()) } } })
+    let code = |text: &str| html! { pre { code translate="no" { (text.trim()) } } };
+    let Some(note) = note(name, book)? else { return Ok(code(&text)) };
+    let (comments, lines): (Vec<_>, Vec<_>) =
+        text.lines().partition(|line| line.starts_with("--") || line.starts_with('#'));
+    let call = comments.iter().find_map(|line| Some(line.split_once(" Call: ")?.1));
+    let (folder, file_name) = name.split_once('/').unwrap_or_default();
+    let servers = servers(folder, book)?.join(pick(lang, "、", " and "));
+    Ok(html! {
+        p.recipe-name {
+            span translate="no" { (file_name) } " · " (pick(lang, "实测：", "run on ")) (servers)
+        }
+        (code(&lines.join("\n")))
+        @if let Some(call) = call { (code(call)) }
+        (PreEscaped(to_html(note.in_lang(lang), &mut 0)))
+    })
+}
+
+fn note(name: &str, book: &Book) -> Result<Option<Words>, Problem> {
+    let path = book.root.join("recipes/notes.toml");
+    if !path.exists() {
+        return Ok(None);
+    }
+    let mut notes = book.root.data::<NotesFile>(&path)?.note.into_iter();
+    Ok(notes.find(|note| note.recipes.iter().any(|it| it == name)).map(|note| note.text))
+}
+
+/// The servers that run the recipes of a folder, with their versions, from the table of answers.
+fn servers(folder: &str, book: &Book) -> Result<Vec<String>, Problem> {
+    let mut servers = table(&file("README.md", book)?).next().unwrap_or_default();
+    // MySQL has no folder of its own.
+    servers.retain(|it| it.replace("MySQL", "MariaDB").to_lowercase().starts_with(folder));
+    Ok(servers)
+}
+
+/// The rows of the table of answers, beginning with its header.
+fn table(readme: &str) -> impl Iterator<Item = Vec<String>> {
+    let lines = readme.lines().skip_while(|line| !line.starts_with("| case |"));
+    lines.map(|line| line.trim_matches('|').split('|').map(|it| it.trim().to_owned()).collect())
 }
 
 fn file(name: &str, book: &Book) -> Result<String, Problem> {
@@ -21,13 +74,10 @@ fn file(name: &str, book: &Book) -> Result<String, Problem> {
 /// with real servers write.
 pub fn results(system: &str, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let readme = file("README.md", book)?;
-    let cells = |line: &str| -> Vec<String> {
-        line.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect()
-    };
-    let mut lines = readme.lines().skip_while(|line| !line.starts_with("| case |"));
-    let names = lines.next().map(cells).unwrap_or_default();
+    let mut lines = table(&readme);
+    let names = lines.next().unwrap_or_default();
     let place = names.iter().position(|name| name.starts_with(system));
-    let rows: Vec<_> = lines.map(cells).filter_map(|row| case(&row, place?)).collect();
+    let rows: Vec<_> = lines.filter_map(|row| case(&row, place?)).collect();
     let Some(version) = place.and_then(|place| names.get(place)).filter(|_| !rows.is_empty())
     else {
         return Err(Problem::new(
@@ -71,3 +121,6 @@ fn told(answer: &str, lang: Lang) -> &str {
         other => other,
     }
 }
+
+#[cfg(test)]
+mod tests;
