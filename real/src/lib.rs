@@ -6,6 +6,7 @@
 //! processes for longer than their lease ([`worker`], [`recording`]).
 
 pub mod answer;
+pub mod mysql_install;
 pub mod proxy;
 pub mod recording;
 pub mod server;

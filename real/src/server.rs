@@ -1,5 +1,6 @@
 //! Starts a server on a free port of 127.0.0.1, with a data folder of its own.
 
+use crate::mysql_install;
 use std::{
     env::temp_dir,
     io::{BufRead, BufReader, Write},
@@ -9,7 +10,8 @@ use std::{
     process::{Child, ChildStdout, Command, Stdio},
 };
 
-/// How to run a server. The commands are for `sh`, and can use `$data` (an empty folder) and `$port`.
+/// How to run a server. The commands are for `sh`, and can use `$data` (an empty folder), `$port`,
+/// `$peer_port` (another free one) and `$mysql` (the folder with MySQL's programs).
 pub struct Setup {
     /// The system's name in addresses and in `recipes/`.
     pub name: &'static str,
@@ -49,9 +51,7 @@ impl Server {
     /// Starts a server, and waits until it answers.
     #[must_use]
     pub fn start(setup: &Setup) -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").expect("some port is free");
-        let port = listener.local_addr().expect("it's bound").port();
-        drop(listener);
+        let port = free_port();
         let mut keeper = unprivileged("sh")
             .args(["-c", concat!(include_str!("path.sh"), include_str!("serve.sh"))])
             .env("PREPARE", setup.prepare)
@@ -59,6 +59,8 @@ impl Server {
             .env("READY", setup.ready)
             .env("CRASH", setup.crash)
             .env("port", port.to_string())
+            .env("peer_port", free_port().to_string())
+            .env("mysql", mysql_install::folder().join("bin"))
             .current_dir("/")
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -108,6 +110,17 @@ impl Drop for Server {
     fn drop(&mut self) {
         drop(self.keeper.stdin.take());
         self.keeper.wait().expect("the keeper ends after its input");
+    }
+}
+
+fn free_port() -> u16 {
+    loop {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("some port is free");
+        let port = listener.local_addr().expect("it's bound").port();
+        // A server that's still filling its data folder doesn't listen yet.
+        if !data(&port.to_string()).exists() {
+            return port;
+        }
     }
 }
 

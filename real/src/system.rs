@@ -2,6 +2,7 @@
 
 pub mod etcd;
 pub mod mariadb;
+pub mod mysql;
 pub mod postgresql;
 pub mod redis;
 pub mod sql;
@@ -73,6 +74,7 @@ fn connect(address: &str) -> Box<dyn LockAndStore> {
     match system {
         "etcd" => Box::new(etcd::Client::connect(port)),
         "mariadb" => Box::new(sql::Client::connect(&mariadb::SQL, port)),
+        "mysql" => Box::new(sql::Client::connect(&mysql::SQL, port)),
         "postgresql" => Box::new(sql::Client::connect(&postgresql::SQL, port)),
         "redis" => Box::new(redis::Client::connect(port)),
         "sqlite" => Box::new(sql::Client::connect(&sqlite::SQL, port)),
@@ -82,11 +84,14 @@ fn connect(address: &str) -> Box<dyn LockAndStore> {
 }
 
 /// The path of a recipe: `postgresql/write.sql`.
-fn recipe(path: &str) -> String {
+#[must_use]
+pub fn recipe(path: &str) -> String {
     let recipes = Path::new(env!("CARGO_MANIFEST_DIR")).join("../recipes");
     recipes.join(path).to_str().expect("the path is text").to_owned()
 }
 
-fn recipe_text(path: &str) -> String {
+/// The text of a recipe.
+#[must_use]
+pub fn recipe_text(path: &str) -> String {
     fs::read_to_string(recipe(path)).expect("the recipe exists")
 }

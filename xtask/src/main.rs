@@ -3,6 +3,7 @@
 mod deny;
 mod lighthouse;
 mod measure;
+mod mysql;
 mod npm;
 mod release;
 mod run;

@@ -1,6 +1,7 @@
 //! Installs missing tools, and says what it installs. If nothing is missing, it's silent and quick.
 
 use crate::{
+    mysql,
     run::{Failure, Outcome, Tools, about, output, program, root, run, show, works},
     steps::CHROMIUM,
 };
@@ -64,6 +65,7 @@ pub fn for_tests() -> Outcome {
 
 /// Installs the servers that the `real` step asks.
 pub fn servers() -> Outcome {
+    mysql::install()?;
     let has_all = || missing_servers().is_empty() && has_libraries();
     if has_all() {
         return Ok(());
@@ -72,7 +74,7 @@ pub fn servers() -> Outcome {
     apt(&packages.collect::<Vec<_>>(), has_all)
 }
 
-/// The servers that aren't installed.
+/// Debian's servers that aren't installed.
 pub fn missing_servers() -> Vec<&'static str> {
     let find = concat!(include_str!("../../real/src/path.sh"), "command -v \"$0\"");
     let is_missing = |it: &Server| !works(program("sh").args(["-c", find, it.program]));

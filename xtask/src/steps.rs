@@ -1,7 +1,7 @@
 //! `test`: runs all checks, step by step. Each step can also run alone.
 
 use crate::{
-    measure,
+    measure, mysql,
     run::{
         Failure, Outcome, Tools, about, built, cargo, npm_program, own_program, program, root, run,
         target,
@@ -107,7 +107,7 @@ fn native() -> Outcome {
 }
 
 /// Asks the servers that are installed. On a developer's machine, that may be none. With `CI` set, it
-/// has to be all.
+/// has to be all of Debian's.
 fn real() -> Outcome {
     let missing = setup::missing_servers();
     if env::var_os("CI").is_some() && !missing.is_empty() {
@@ -120,6 +120,13 @@ fn real() -> Outcome {
     for name in missing {
         println!("Skipped: {name} isn't installed. This installs it: cargo xtask test --only real");
         test.args(["--skip", name]);
+    }
+    if !mysql::is_installed() {
+        println!(
+            "Skipped: MySQL isn't installed. With micromamba in PATH, this installs it: \
+             cargo xtask test --only real"
+        );
+        test.args(["--skip", "mysql"]);
     }
     run(&mut test)
 }

@@ -2,24 +2,26 @@
 
 use super::sql::{Dialect, literal};
 use crate::{server::Setup, session::Session};
-use std::process::Command;
+use std::{ffi::OsStr, process::Command};
 
-/// How to run the server. Its tables of users would take seconds to create.
+/// How to run the server. The binary log is on, as wherever there is a replica.
 pub const SETUP: Setup = Setup {
     name: "mariadb",
-    // A first start that doesn't end in peace leaves files that it can't start from again.
-    prepare: "mariadbd --no-defaults --datadir=$data --bootstrap </dev/null && mkdir $data/bank",
+    // A server that starts deletes all temporary tables in its tmpdir, other servers' too.
+    prepare: "mariadb-install-db --no-defaults --datadir=$data --tmpdir=$data --skip-test-db \
+              --auth-root-authentication-method=normal --skip-name-resolve --debug-no-sync",
     // A crash of the process loses nothing this way, only one of the machine would.
-    serve: "mariadbd --no-defaults --datadir=$data --socket=$data/socket --skip-grant-tables \
+    serve: "mariadbd --no-defaults --datadir=$data --tmpdir=$data --socket=$data/socket --log-bin \
             --bind-address=127.0.0.1 --port=$port --innodb-flush-log-at-trx-commit=2",
-    ready: "mariadb --no-defaults --host=127.0.0.1 --port=$port --execute='SELECT 1'",
+    ready: "mariadb --no-defaults --host=127.0.0.1 --port=$port --user=root --execute='SELECT 1'",
     crash: "KILL",
 };
 
 /// How to talk to it.
 pub static SQL: Dialect = Dialect {
     title: "MariaDB",
-    connect,
+    folder: "mariadb",
+    connect: |port| connect("mariadb", port, &APP),
     set: |name, value| format!("SET @{name} = {};", literal(value)),
     run: |path| format!("SOURCE {path}"),
     row_count: "SELECT ROW_COUNT();",
@@ -36,11 +38,23 @@ pub static SQL: Dialect = Dialect {
     },
 };
 
-fn connect(port: &str) -> Session {
-    let mut mariadb = Command::new("mariadb");
-    mariadb
-        .args(["--no-defaults", "--host=127.0.0.1", "--port", port, "--database=bank"])
+/// The same, as the administrator.
+pub static ROOT: Dialect =
+    Dialect { connect: |port| connect("mariadb", port, &["--user=root"]), ..SQL };
+
+/// What the administrator runs first. Recipes run as `app`, who lacks SUPER, as on a hosted database.
+/// PROCESS is for [`Dialect::is_waiting`].
+pub const CREATE_APP: &str = "CREATE DATABASE bank; CREATE USER app; \
+    GRANT ALL ON `%`.* TO app; GRANT PROCESS ON *.* TO app;";
+
+pub(super) const APP: [&str; 2] = ["--user=app", "--database=bank"];
+
+pub(super) fn connect(program: impl AsRef<OsStr>, port: &str, login: &[&str]) -> Session {
+    let mut client = Command::new(program);
+    client
+        .args(["--no-defaults", "--host=127.0.0.1", "--port", port])
+        .args(login)
         // An error doesn't end it.
         .args(["--force", "--unbuffered", "--skip-column-names"]);
-    Session::start(mariadb, "SELECT '--end--';")
+    Session::start(client, "SELECT '--end--';")
 }

@@ -17,6 +17,7 @@ pub const SETUP: Setup = Setup {
 /// How to talk to it.
 pub static SQL: Dialect = Dialect {
     title: "PostgreSQL",
+    folder: "postgresql",
     connect,
     set: |name, value| format!("\\set {name} '{value}'"),
     run: |path| format!("\\i '{path}'"),

@@ -14,8 +14,10 @@ use std::time::Duration;
 
 /// The words of one database and its client.
 pub struct Dialect {
-    /// Its name, and that of the folder in `recipes/`.
+    /// Its name.
     pub title: &'static str,
+    /// Its folder in `recipes/`.
+    pub folder: &'static str,
     /// Opens a client. It prints only rows, with a blank or a tab between the cells.
     pub connect: fn(port: &str) -> Session,
     /// Sets a variable of the client.
@@ -68,7 +70,7 @@ impl Client {
     }
 
     fn path(&self, name: &str) -> String {
-        format!("{}/{name}.sql", self.sql.title.to_lowercase())
+        format!("{}/{name}.sql", self.sql.folder)
     }
 
     /// Runs a recipe with these variables.

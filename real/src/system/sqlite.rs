@@ -19,6 +19,7 @@ pub const SETUP: Setup = Setup {
 /// How to talk to it.
 pub static SQL: Dialect = Dialect {
     title: "SQLite",
+    folder: "sqlite",
     connect,
     set: |name, value| format!(".parameter set :{name} \"{}\"", literal(value)),
     run: |path| format!(".read '{path}'"),

@@ -6,16 +6,23 @@
 mod conditions;
 mod etcd;
 mod etcd_postgresql;
+mod innodb;
 mod mariadb;
 mod model;
+mod mysql;
+mod pages;
 mod postgresql;
 mod programs;
+mod prose;
 mod redis;
 mod redis_mariadb;
+mod redis_pages;
 mod redis_postgresql;
+mod restore;
 mod sql;
 mod sqlite;
 mod table;
+mod wide_table;
 mod workers;
 mod writers;
 mod zookeeper;
@@ -37,7 +44,10 @@ use std::sync::{
 static ETCD: LazyLock<Server> = LazyLock::new(|| Server::start(&system::etcd::SETUP));
 
 static MARIADB: LazyLock<Server> =
-    LazyLock::new(|| database(&system::mariadb::SETUP, &system::mariadb::SQL));
+    LazyLock::new(|| innodb::start(&system::mariadb::SETUP, &system::mariadb::ROOT));
+
+static MYSQL: LazyLock<Server> =
+    LazyLock::new(|| innodb::start(&system::mysql::SETUP, &system::mysql::ROOT));
 
 static POSTGRESQL: LazyLock<Server> =
     LazyLock::new(|| database(&system::postgresql::SETUP, &system::postgresql::SQL));

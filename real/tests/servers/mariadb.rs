@@ -1,14 +1,12 @@
 //! MariaDB as a store and as a lock service.
 
-use crate::{MARIADB, fresh_row, model, sql};
-use fencelab::token::Token;
+use crate::{MARIADB, innodb, model, prose, restore, sql};
 use fencelab_real::system::{
-    Store, lock,
-    mariadb::{SETUP, SQL},
+    lock,
+    mariadb::{ROOT, SETUP, SQL},
     sql::Client,
     store,
 };
-use std::thread;
 
 #[test]
 fn the_store_agrees_with_the_model() {
@@ -54,49 +52,53 @@ fn enforce_waits_for_two_seconds() {
 
 #[test]
 fn why_sees_what_the_write_saw() {
-    let row = fresh_row();
-    let [mut old, mut new] = [(); 2].map(|()| Client::connect(&SQL, &MARIADB.port()));
-    new.create(row);
-    old.ask(&old.begin());
-    assert_eq!(old.read(row), (0, Token(0)), "this is what the transaction reads from now on");
-    let script = |client: &Client, token: u32| {
-        let variables = [("id", row.0), ("token", token), ("balance", token)];
-        client.script("write", &variables.map(|(name, value)| (name, value.to_string())))
-    };
-    new.ask(&script(&new, 42));
-    old.ask(&script(&old, 41));
-    assert_eq!(old.read(row), (0, Token(0)), "it still does");
-    assert_eq!(old.run("why", &[]), "stale");
+    innodb::why_sees_what_the_write_saw(&SQL, &MARIADB);
+}
+
+#[test]
+fn a_lock_can_be_taken_in_a_transaction() {
+    innodb::a_lock_can_be_taken_in_a_transaction(&SQL, &MARIADB);
+}
+
+#[test]
+fn names_are_compared_exactly() {
+    innodb::names_are_compared_exactly(&MARIADB);
+}
+
+#[test]
+fn enforce_needs_an_administrator() {
+    innodb::enforce_needs_an_administrator(&SETUP, &ROOT, &SQL);
+}
+
+#[test]
+fn migrate_neither_waits_nor_rebuilds() {
+    innodb::migrate_neither_waits_nor_rebuilds(apart("rebuilds"), apart("rebuilds"));
+}
+
+#[test]
+fn every_recipe_works_on_a_wide_table() {
+    innodb::every_recipe_works_on_a_wide_table(apart("wide"));
+}
+
+#[test]
+fn blocks_do_what_their_pages_say() {
+    prose::blocks_do_what_their_pages_say(apart("blocks"));
+}
+
+#[test]
+fn summaries_survive_a_raise_and_a_retry() {
+    prose::summaries_survive_a_raise_and_a_retry(apart("summaries"));
+}
+
+#[test]
+fn a_restore_needs_its_recipe() {
+    let tools = innodb::tools(&MARIADB, "mariadb", "mariadb-dump");
+    restore::old_tokens_are_rejected_only_with_the_recipe(apart("restored"), &tools);
 }
 
 #[test]
 fn a_sequence_skips_numbers_after_a_crash() {
     // Only a commit makes the sequence durable: without one, a crash can bring a number back.
     let next = "SELECT NEXTVAL(ticket); INSERT INTO done VALUES (UUID(), 0);";
-    sql::a_sequence_skips_numbers(&SETUP, &SQL, next, 999);
-}
-
-#[test]
-fn a_lock_can_be_taken_in_a_transaction() {
-    thread::scope(|scope| {
-        for _ in 0..6 {
-            scope.spawn(|| {
-                let mut client = Client::connect(&SQL, &MARIADB.port());
-                let variables = [("name", "in-transactions".to_owned()), ("ms", "0".to_owned())];
-                let acquire = client.script("acquire", &variables);
-                for _ in 0..50 {
-                    let answer = client.ask(&format!("BEGIN;\n{acquire}\nCOMMIT;"));
-                    assert!(!answer.contains("ERROR"), "{answer}");
-                }
-            });
-        }
-    });
-}
-
-#[test]
-fn names_are_compared_exactly() {
-    let mut client = lock(&MARIADB.address());
-    for name in ["Exact", "exact", "exact "] {
-        assert_eq!(client.acquire(name, 60_000), Some(Token(1)));
-    }
+    sql::a_sequence_skips_numbers(innodb::start(&SETUP, &ROOT), &SQL, next, 999);
 }

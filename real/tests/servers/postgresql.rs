@@ -1,12 +1,15 @@
 //! PostgreSQL as a store and as a lock service.
 
-use crate::{POSTGRESQL, model, sql, workers};
+use crate::{POSTGRESQL, database, model, pages, prose, restore, sql, wide_table, workers};
 use fencelab::store::Policy;
-use fencelab_real::system::{
-    lock,
-    postgresql::{SETUP, SQL},
-    sql::Client,
-    store,
+use fencelab_real::{
+    server::data,
+    system::{
+        lock,
+        postgresql::{SETUP, SQL},
+        sql::Client,
+        store,
+    },
 };
 
 #[test]
@@ -69,5 +72,43 @@ fn a_late_write_overwrites_without_a_fence() {
 
 #[test]
 fn a_sequence_skips_numbers_after_a_crash() {
-    sql::a_sequence_skips_numbers(&SETUP, &SQL, "SELECT nextval('ticket');", 32);
+    sql::a_sequence_skips_numbers(database(&SETUP, &SQL), &SQL, "SELECT nextval('ticket');", 32);
+}
+
+#[test]
+fn blocks_do_what_their_pages_say() {
+    prose::blocks_do_what_their_pages_say(apart("blocks"));
+}
+
+#[test]
+fn summaries_survive_a_raise_and_a_retry() {
+    prose::summaries_survive_a_raise_and_a_retry(apart("summaries"));
+}
+
+#[test]
+fn every_recipe_works_on_a_wide_table() {
+    let table = "CREATE TABLE account (
+        id bigint PRIMARY KEY, balance bigint NOT NULL, owner text, extra json, place point,
+        updated_at timestamptz, doubled bigint GENERATED ALWAYS AS (balance * 2) STORED, gone int,
+        tags text[] DEFAULT '{a}', page xml DEFAULT '<a/>', story text DEFAULT repeat('a', 999999));
+        ALTER TABLE account DROP gone;
+        CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql
+        AS 'BEGIN new.updated_at = clock_timestamp(); RETURN new; END';
+        CREATE TRIGGER account_touch BEFORE UPDATE ON account FOR EACH ROW EXECUTE FUNCTION touch();";
+    wide_table::every_recipe_works(apart("wide"), table, "point(1, 2)");
+}
+
+#[test]
+fn a_restore_needs_its_recipe() {
+    let port = POSTGRESQL.port();
+    let mut client = Client::connect(&SQL, &port);
+    assert_eq!(client.ask("CREATE DATABASE bank;\n\\connect bank"), "");
+    let login = format!("PGHOST=127.0.0.1 PGPORT={port} PGUSER=postgres");
+    let tools = restore::Tools {
+        dump: format!("{login} pg_dump --clean --if-exists bank"),
+        load: format!("{login} psql -X -v ON_ERROR_STOP=1 bank"),
+        restore: format!("{login} {}", pages::call("postgresql/restore.sql")),
+        file: data(&port).join("backup.sql"),
+    };
+    restore::old_tokens_are_rejected_only_with_the_recipe(client, &tools);
 }

@@ -1,6 +1,6 @@
 //! Runs the example programs of `recipes/`: A works for longer than its lock, B takes over, and A's write is rejected.
 
-use crate::{ETCD, MARIADB, POSTGRESQL, REDIS, SQLITE, ZOOKEEPER};
+use crate::{ETCD, MARIADB, MYSQL, POSTGRESQL, REDIS, SQLITE, ZOOKEEPER, redis_pages};
 use fencelab_real::server::{Server, data};
 use std::{
     io::{BufRead, BufReader, Read},
@@ -48,8 +48,14 @@ fn etcd_knows_its_holder() {
 
 #[test]
 fn mariadb_rejects_the_older_token() {
-    let env = [("MYSQL_TCP_PORT", "PORT"), ("MYSQL_DATABASE", "bank")];
+    let env = [("MYSQL_TCP_PORT", "PORT"), ("MYSQL_USER", "app"), ("MYSQL_DATABASE", "bank")];
     check("mariadb/worker.py", "5", &MARIADB, &env);
+}
+
+/// The server has no database `test`.
+#[test]
+fn mysql_rejects_the_older_token() {
+    check("mariadb/worker.py", "5", &MYSQL, &[("MYSQL_TCP_PORT", "PORT"), ("MYSQL_USER", "app")]);
 }
 
 #[test]
@@ -61,6 +67,12 @@ fn postgresql_rejects_the_older_token() {
 #[test]
 fn redis_rejects_the_older_token() {
     check("redis/worker.py", "5", &REDIS, &[("REDIS_URL", "redis://127.0.0.1:PORT")]);
+}
+
+#[test]
+fn a_redis_cluster_rejects_the_older_token() {
+    let nodes = redis_pages::cluster();
+    check("redis/worker.py", "5", &nodes[0], &[("REDIS_URL", "redis://127.0.0.1:PORT")]);
 }
 
 #[test]

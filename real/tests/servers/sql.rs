@@ -1,6 +1,6 @@
 //! What is asked of every SQL database.
 
-use crate::{database, model, table, writers};
+use crate::{model, table, writers};
 use fencelab::{
     ids::{RowId, Value},
     store::{Policy, WriteRequest},
@@ -8,7 +8,7 @@ use fencelab::{
 };
 use fencelab_real::{
     recording::replay,
-    server::{Restart, Server, Setup},
+    server::{Restart, Server},
     system::{
         Store,
         sql::{Client, Dialect},
@@ -76,8 +76,12 @@ pub fn enforce_waits_for_two_seconds(mut client: Client, mut other: Client) {
 
 /// After a crash, a sequence goes on behind the numbers that it had reserved. `next` asks the sequence
 /// `ticket` for a number.
-pub fn a_sequence_skips_numbers(setup: &Setup, sql: &'static Dialect, next: &str, reserved: u32) {
-    let mut server = database(setup, sql);
+pub fn a_sequence_skips_numbers(
+    mut server: Server,
+    sql: &'static Dialect,
+    next: &str,
+    reserved: u32,
+) {
     Client::connect(sql, &server.port()).ask("CREATE SEQUENCE ticket;");
     let mut run = format!("lock L  lease 1s  tokens sequence from 1 ahead {reserved}\n");
     for second in 0..4 {
@@ -89,4 +93,10 @@ pub fn a_sequence_skips_numbers(setup: &Setup, sql: &'static Dialect, next: &str
         }
     }
     replay(&run);
+}
+
+/// A write whose balance differs from that of the tokens next to it.
+pub fn request(row: RowId, token: Token) -> WriteRequest {
+    let value = Value::Number((token.0 % 1000).cast_signed());
+    WriteRequest { row, value, token: Some(token), ..WriteRequest::default() }
 }

@@ -1,12 +1,15 @@
 //! SQLite as a store and as a lock service.
 
-use crate::{SQLITE, database, model, sql, workers};
+use crate::{SQLITE, database, model, pages, prose, restore, sql, wide_table, workers};
 use fencelab::store::Policy;
-use fencelab_real::system::{
-    lock,
-    sql::Client,
-    sqlite::{SETUP, SQL},
-    store,
+use fencelab_real::{
+    server::data,
+    system::{
+        lock,
+        sql::Client,
+        sqlite::{SETUP, SQL},
+        store,
+    },
 };
 
 #[test]
@@ -54,4 +57,39 @@ fn a_late_write_is_rejected_with_a_fence() {
     let run = workers::begin(&file, &file, Policy::Greater);
     let story = "SIGSTOP stopped A for longer than its lease. One file has the lock and the data.";
     assert_eq!(workers::late_write(run, "sqlite-fence", story), "stale");
+}
+
+#[test]
+fn blocks_do_what_their_pages_say() {
+    prose::blocks_do_what_their_pages_say(apart());
+}
+
+#[test]
+fn summaries_survive_a_raise_and_a_retry() {
+    prose::summaries_survive_a_raise_and_a_retry(apart());
+}
+
+#[test]
+fn every_recipe_works_on_a_wide_table() {
+    let table = "CREATE TABLE account (
+        id INTEGER PRIMARY KEY, balance INTEGER NOT NULL, owner TEXT COLLATE NOCASE, extra JSON,
+        place BLOB, updated_at REAL, doubled AS (balance * 2) STORED, tripled AS (balance * 3));
+        CREATE TRIGGER touch AFTER UPDATE ON account
+        BEGIN UPDATE account SET updated_at = julianday('now') WHERE id = new.id; END;";
+    wide_table::every_recipe_works(apart(), table, "x'0102'");
+}
+
+#[test]
+fn a_restore_needs_its_recipe() {
+    let folder = data(&SQLITE.port());
+    let file = format!("'{}'", folder.join("restored.db").display());
+    let mut client = apart();
+    client.ask(&format!(".open {file}"));
+    let tools = restore::Tools {
+        dump: format!("sqlite3 {file} .dump"),
+        load: format!("sqlite3 -bail {file}"),
+        restore: pages::call("sqlite/restore.sql").replace("bank.db", &file),
+        file: folder.join("backup.sql"),
+    };
+    restore::old_tokens_are_rejected_only_with_the_recipe(client, &tools);
 }

@@ -1,0 +1,93 @@
+//! Runs the SQL that stands in the lessons' prose and cards, and checks what they say about it.
+
+use crate::pages;
+use fencelab::{ids::RowId, token::Token};
+use fencelab_real::system::{Store, sql::Client};
+
+const DATABASES: [&str; 4] = ["PostgreSQL", "MySQL", "MariaDB", "SQLite"];
+
+const RESET_ROWS: &str = "DELETE FROM stock; DELETE FROM orders;
+    INSERT INTO stock VALUES (7, 1); INSERT INTO orders VALUES (7, 'new', 3, 0, 0);";
+
+/// Runs every `sql` block that names this database in its first line. The database has to be empty.
+pub fn blocks_do_what_their_pages_say(mut client: Client) {
+    client.run("schema", &[]);
+    client.create(RowId(7));
+    client.ask(
+        "CREATE TABLE stock (item int, quantity int);
+        CREATE TABLE orders (id int, status text, version int, fence bigint, operation bigint);",
+    );
+    let mut count = 0;
+    for file in pages::all("") {
+        for block in pages::blocks(&file, "sql") {
+            let (first, block) = block.split_once('\n').expect(&file);
+            let names: Vec<_> = first.trim_start_matches("-- ").split(", ").collect();
+            let is_named = names.iter().all(|name| DATABASES.contains(name));
+            assert!(is_named, "{file}: begin the block with its databases: -- MySQL, SQLite");
+            if names.contains(&client.sql.title) {
+                assert_eq!(client.ask(RESET_ROWS), "");
+                check(&mut client, &file, block);
+                count += 1;
+            }
+        }
+    }
+    assert!(count >= 6, "{count} blocks: are they still found?");
+}
+
+fn check(client: &mut Client, file: &str, block: &str) {
+    match file.rsplit('/').nth(1).expect("it's in a lesson") {
+        "04-checking" => assert_eq!(client.ask(block), "0"),
+        "04-oversell" | "12-version" => is_applied_once(client, block),
+        "05-lost-lock" => {
+            let (write, why) = block.split_at(block.find("SELECT").expect("it asks why"));
+            is_applied_once(client, write);
+            assert_eq!(client.ask(why), "41", "0 rows without a newer holder");
+            client.ask("UPDATE orders SET fence = 42, operation = 0;");
+            assert_eq!([changed(client, write), client.ask(why)], ["0", "42"]);
+            client.ask("DELETE FROM orders;");
+            assert_eq!([changed(client, write), client.ask(why)], ["0", ""]);
+        }
+        "08-pooler" => {
+            let locks = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory';";
+            let watched = block.replace("COMMIT;", &format!("{locks} COMMIT; {locks}"));
+            assert_eq!(client.ask(&watched).trim(), "1\n0");
+        }
+        "09-cron" => {
+            let (create, insert) = block.split_once("\n\n").expect("it has two parts");
+            assert_eq!(client.ask(create), "");
+            is_applied_once(client, insert);
+            client.ask("DROP TABLE runs;");
+        }
+        _ => unreachable!("{file}: add what its SQL has to do to this function"),
+    }
+}
+
+fn changed(client: &mut Client, statement: &str) -> String {
+    client.ask(&format!("{statement}\n{}", client.sql.row_count))
+}
+
+fn is_applied_once(client: &mut Client, statement: &str) {
+    assert_eq!([changed(client, statement), changed(client, statement)], ["1", "0"], "{statement}");
+}
+
+/// The statements that readers learn by heart. Their pages also say to raise the watermark first. The
+/// database has to be empty.
+pub fn summaries_survive_a_raise_and_a_retry(mut client: Client) {
+    client.run("schema", &[]);
+    for file in ["08-remember/en.md", "08-remember/zh.md", "questions/18-interview/lesson.toml"] {
+        let text = pages::text(file);
+        assert!(text.contains("UPDATE "), "{file}");
+        for (start, _) in text.match_indices("UPDATE ") {
+            let write = text[start..].split_inclusive(';').next().expect("it isn't empty");
+            assert!(!write.contains('\n'), "{file}: give a whole statement, with its semicolon");
+            client.ask("DELETE FROM account;");
+            client.create(RowId(7));
+            assert_eq!(client.raise(RowId(7), Token(41)), "accepted");
+            is_applied_once(&mut client, write);
+            client.ask("UPDATE account SET balance = 200, operation = 2;");
+            assert_eq!(changed(&mut client, write), "0", "{file}: a retry after the next write");
+            assert_eq!(client.raise(RowId(7), Token(42)), "accepted");
+            assert_eq!(changed(&mut client, write), "0", "{file}: a stale token");
+        }
+    }
+}
