@@ -7,6 +7,7 @@ VALUES (:'name',
   1 + coalesce((SELECT token FROM lease WHERE name = '(restore)'), 0),
   clock_timestamp() + :ms * interval '1 ms')
 ON CONFLICT (name) DO UPDATE
-SET token = lease.token + 1, expires = clock_timestamp() + :ms * interval '1 ms'
+SET token = lease.token + 1,
+  expires = clock_timestamp() + :ms * interval '1 ms'
 WHERE lease.expires <= clock_timestamp()
 RETURNING token;

@@ -56,6 +56,7 @@ pub fn a_fence_is_added_while_old_programs_write(mut client: Client) {
     assert_eq!(client.read(RowId(1)), (101, Token(42)));
     assert_eq!(client.write(Policy::Greater, &offer(42)), "duplicate");
     assert_eq!(client.raise(RowId(1), Token(43)), "accepted");
+    assert_eq!(client.raise(RowId(1), Token(43)), "accepted", "it may be repeated");
     for operation in [1, 2] {
         let numbered = WriteRequest { operation: Some(operation), ..offer(43) };
         assert_eq!(client.write(Policy::Operation, &numbered), "accepted");
