@@ -4,6 +4,7 @@ mod deny;
 mod lighthouse;
 mod lint;
 mod measure;
+mod mysql;
 mod npm;
 mod release;
 mod run;
