@@ -102,6 +102,8 @@ fn clippy() -> Outcome {
     let deny = ["--", "-D", "warnings"];
     let features = ["--features", "fencelab-bindings/draw"];
     run(cargo().args(["clippy", "--workspace", "--all-targets"]).args(features).args(deny))?;
+    // `--all-targets` leaves out a test that doesn't run by default.
+    run(cargo().args(["clippy", "--workspace", "--test", "servers"]).args(features).args(deny))?;
     run(cargo().args(["clippy", "--all-targets"]).args(wasm::ALL).args(deny))
 }
 

@@ -3,6 +3,7 @@
 //! A test's module is named after the systems that it needs, so `--skip mariadb` leaves out all that
 //! need MariaDB.
 
+#[expect(clippy::useless_conversion, reason = "older than the check")]
 mod conditions;
 mod etcd;
 mod etcd_postgresql;
@@ -24,6 +25,7 @@ mod sqlite;
 mod table;
 mod wide_table;
 mod workers;
+#[expect(clippy::useless_conversion, reason = "older than the check")]
 mod writers;
 mod zookeeper;
 mod zookeeper_postgresql;

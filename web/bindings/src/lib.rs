@@ -1,9 +1,9 @@
 //! JavaScript bindings for fencelab: what `import … from "fencelab"` gives you in a browser and in
 //! Node.
 //!
-//! The bindings have no rules of their own. They read JavaScript values ([`argument`]), call the
-//! core, and return plain objects ([`shape`]) in which ids are names, offsets count UTF-16 code
-//! units, and tokens are `bigint`s. The types are written by hand in `types/`; a test compares them
+//! The bindings have no rules of their own. They read JavaScript values (`argument.rs`), call the
+//! core, and return plain objects (`shape.rs`) in which ids are names, offsets count UTF-16 code
+//! units, and tokens are `bigint`s. The types are declared in `types/`; a test compares them
 //! with real results. `README.md` explains how the npm package is built.
 
 mod answer;
