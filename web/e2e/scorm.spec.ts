@@ -1,21 +1,13 @@
 // Lessons in a learning management system: scorm-again stands for one.
-import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test";
-import { unzipSync } from "fflate";
+import { expect, test, type FrameLocator, type Page } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { answer, download, itemsOf, typeOf } from "./scorm-package";
 
 const API = readFileSync(new URL("node_modules/scorm-again/dist/scorm12.min.js", import.meta.url));
-const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", json: "application/json", wasm: "application/wasm" };
 
 interface Cmi {
   suspend_data: string;
   core: { lesson_status: string; score: { raw: string } };
-}
-interface Item {
-  id: string;
-  kind: string;
-  timeline: string;
-  solution: string;
-  choices: { id: string }[];
 }
 
 class System {
@@ -26,13 +18,11 @@ class System {
 
   // Puts a package into the system.
   static async take(page: Page, path: string): Promise<System> {
-    const response = await page.request.get(path);
-    expect(response.ok()).toBe(true);
-    const system = new System(page, unzipSync(new Uint8Array(await response.body())));
+    const system = new System(page, await download(page, path));
     await page.route("**/lms/**", async (route) => {
       const name = new URL(route.request().url()).pathname.split("/lms/")[1] ?? "";
       const file = name === "api.js" ? API : system.files[name];
-      const contentType = TYPES[name.split(".").at(-1) ?? ""] ?? "text/plain";
+      const contentType = typeOf(name);
       await (file ? route.fulfill({ contentType, body: Buffer.from(file) }) : route.fulfill({ status: 404 }));
     });
     return system;
@@ -59,33 +49,11 @@ class System {
     await this.page.evaluate(() => document.querySelector("iframe")?.remove());
     return this.cmi();
   }
-
-  // The questions on the lesson's page.
-  items(): Item[] {
-    const page = Buffer.from(this.files["index.html"] ?? []).toString();
-    const quizzes = Object.entries(this.files).filter(([name]) => name.startsWith("quiz-"));
-    const items = quizzes.flatMap(([, data]) => (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Item[] } }).quiz.items);
-    return items.filter(({ id }) => page.includes(`data-item="${id}"`));
-  }
-}
-
-async function answer(question: Locator, item: Item): Promise<void> {
-  if (item.choices.length === 0) {
-    await question.getByRole("textbox").fill(item.solution);
-  }
-  for (const { id } of item.choices) {
-    await question.locator(`input[value="${id}"]`).check();
-    await question.getByRole("button", { name: "Check", exact: true }).click();
-    await expect(question.locator("[data-right]").first()).toBeVisible();
-    if ((await question.locator("[data-right=true]").count()) > 0) return;
-    await question.getByRole("button", { name: "Try again" }).click();
-  }
-  await expect(question.locator("[data-right=true]")).toBeVisible();
 }
 
 test("launch, answer, leave, return, finish", async ({ page }) => {
   const system = await System.take(page, "/en/scorm/07-misconceptions.zip");
-  const items = system.items();
+  const items = itemsOf(system.files);
   const [first, ...rest] = items;
   if (!first) throw new Error("the lesson has no questions");
   let frame = await system.launch(undefined);
@@ -112,7 +80,7 @@ test("launch, answer, leave, return, finish", async ({ page }) => {
 for (const lesson of ["01-two-executors", "03-token"]) {
   test(`${lesson}: everything answered and changed fits into what the system keeps`, async ({ page }) => {
     const system = await System.take(page, `/zh/scorm/${lesson}.zip`);
-    const items = system.items();
+    const items = itemsOf(system.files);
     let frame = await system.launch(undefined);
     // As if the reader had done it all.
     await frame.locator("body").evaluate(

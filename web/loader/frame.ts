@@ -2,8 +2,10 @@
 // and what happens in it.
 
 import { decode, type State } from "./codec";
+import type { Island } from "./island";
 import type { Lang, Tools } from "./notes";
-import { reportScore, tell } from "./score";
+import { reportScore } from "./score";
+import { tell } from "./splice";
 
 // The site around it is told of a new height no more often than this.
 const PAUSE_MS = 250;
@@ -18,8 +20,9 @@ export function start(tools: Tools): void {
   if (options.has("workbench")) {
     for (const island of document.querySelectorAll<HTMLElement>("fencelab-timeline")) island.dataset["workbench"] = "";
   }
+  if ("alone" in document.body.dataset) openLink();
   if (document.body.classList.contains("embed")) reportHeight();
-  reportScore();
+  reportScore(tools);
   addEventListener("fencelab-change", (event) => {
     if (!(event instanceof CustomEvent && event.target instanceof Element)) return;
     const { text } = event.detail as State;
@@ -48,7 +51,17 @@ function showOwn(own: HTMLElement, lang: Lang): void {
   if (typeof link === "string") return;
   const [island, name] = [document.createElement("fencelab-timeline"), location.hash.slice(1)];
   [island.lang, island.dataset["props"]] = [lang, JSON.stringify({ lang, lesson: "embed", name, text: link.state.text })];
+  // The name that "Copy link" uses where a site has no lab. Other links show a figure, as instructors expect.
+  island.setAttribute("name", "shared-link");
   own.replaceChildren(island);
+}
+
+// Opens a link to one of the page's timelines, with its pinned run and its moment.
+function openLink(): void {
+  const link = decode(location.hash);
+  if (typeof link === "string") return;
+  const islands = [...document.querySelectorAll<Island>("fencelab-timeline")];
+  void islands.find((it) => it.getAttribute("name") === link.name)?.show(link.state);
 }
 
 function reportHeight(): void {

@@ -1,0 +1,53 @@
+// Unpacks a SCORM package, and answers its questions.
+import { expect, type Locator, type Page } from "@playwright/test";
+import { unzipSync } from "fflate";
+
+export type Files = Record<string, Uint8Array>;
+
+export interface Item {
+  id: string;
+  kind: string;
+  timeline: string;
+  solution: string;
+  // Each wrong choice has a timeline that refutes it.
+  choices: { id: string; refute: string | null }[];
+}
+
+const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", json: "application/json", wasm: "application/wasm" };
+export const typeOf = (name: string): string => TYPES[name.split(".").at(-1) ?? ""] ?? "text/plain";
+
+export async function download(page: Page, address: string): Promise<Files> {
+  const response = await page.request.get(address);
+  expect(response.ok(), address).toBe(true);
+  return unzipSync(new Uint8Array(await response.body()));
+}
+
+// The questions on the lesson's page.
+export function itemsOf(files: Files): Item[] {
+  const page = Buffer.from(files["index.html"] ?? []).toString();
+  const quizzes = Object.entries(files).filter(([name]) => name.startsWith("quiz-"));
+  const items = quizzes.flatMap(([, data]) => (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Item[] } }).quiz.items);
+  return items.filter(({ id }) => page.includes(`data-item="${id}"`));
+}
+
+// Answers until it's right.
+export async function answer(question: Locator, item: Item): Promise<void> {
+  if (item.choices.length === 0) {
+    await question.getByRole("textbox").fill(item.solution);
+  }
+  for (const { id } of item.choices) {
+    await question.locator(`input[value="${id}"]`).check();
+    await question.getByRole("button", { name: "Check", exact: true }).click();
+    await expect(question.locator("[data-right]").first()).toBeVisible();
+    if ((await question.locator("[data-right=true]").count()) > 0) return;
+    await question.getByRole("button", { name: "Try again" }).click();
+  }
+  await expect(question.locator("[data-right=true]")).toBeVisible();
+}
+
+// The site that `fencelab build` makes of an author's first lesson.
+export function ownSite(): string {
+  const address = process.env["FENCELAB_OWN_URL"];
+  if (address === undefined) throw new Error("FENCELAB_OWN_URL is missing: cargo xtask test --only browser sets it");
+  return address.replace(/\/$/, "");
+}
