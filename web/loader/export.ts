@@ -1,6 +1,7 @@
 // Exports from an island: a link, the text, the picture, the trace.
 
-import { encode, type State } from "./codec";
+import type { State } from "./codec";
+import { copyLink } from "./copy-link";
 import type { Lang, Tools } from "./notes";
 import { NoFile, drawn, loaded, standAlone } from "./picture";
 
@@ -11,28 +12,20 @@ export interface ExportRequest extends State {
   trace?: string;
 }
 
-type Said = "working" | "copied" | "byHand" | "link" | "saved" | "failed" | "large" | "unreadable" | NoFile["why"];
+type Said = "working" | "saved" | "failed" | "unreadable" | NoFile["why"];
 const WORDS: Record<Lang, Record<Said, string>> = {
   zh: {
     working: "正在准备……",
-    copied: "链接已复制。",
-    byHand: "这里不能自动复制，请从框里复制：",
-    link: "链接",
     saved: "已交给浏览器保存：",
     failed: "没有成功，请再试一次。",
-    large: "文本太长，链接装不下；可以存成.tl文件。",
     unreadable: "文本有语法错误，改正后才能导出图和事件。",
     unloaded: "没有存成：生成文件要用的部分没能加载。请检查网络，再试一次。",
     huge: "没有存成：图太大，浏览器画不出PNG。可以存成SVG。",
   },
   en: {
     working: "One moment …",
-    copied: "The link is copied.",
-    byHand: "The link can't be copied automatically. Copy it from this field:",
-    link: "Link",
     saved: "Handed to the browser to save:",
     failed: "That did not work. Please try again.",
-    large: "The text is too long for a link. It can be saved as a .tl file.",
     unreadable: "The text has an error. Fix it first, then you can save the picture and the trace.",
     unloaded: "Nothing was saved: the part that makes files couldn't be loaded. Check your connection and try again.",
     huge: "Nothing was saved: the picture is too large for a PNG. Save it as SVG instead.",
@@ -44,7 +37,7 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
   const words = WORDS[tools.langOf(root)];
   const say = (text: string): void => place.replaceChildren(text);
   if (request.format === "link") {
-    await copy(address(request, root), place, words);
+    await copyLink({ name: request.name, state: request }, root, place, tools.langOf(root));
     return;
   }
   say(words.working);
@@ -104,36 +97,6 @@ async function run(text: string): Promise<string> {
   const [fencelab, wasm] = await loaded(files);
   await loaded(fencelab.init(fetch(new URL(wasm.default, import.meta.url))));
   return `${fencelab.toJSON(fencelab.run(text), 2)}\n`;
-}
-
-// The address at which the state opens again. A quiz's timeline has no address of its own: it opens
-// in the lab.
-function address(request: ExportRequest, root: HTMLElement): string | undefined {
-  const lab = document.querySelector<HTMLAnchorElement>("a.lab")?.href;
-  const home = root.closest("fencelab-quiz") === null || lab === undefined;
-  const hash = encode({ name: home ? request.name : "lab", state: request });
-  return hash && new URL(hash, home ? location.href : lab).href;
-}
-
-async function copy(link: string | undefined, place: HTMLElement, words: Record<Said, string>): Promise<void> {
-  if (link === undefined) {
-    place.replaceChildren(words.large);
-    return;
-  }
-  try {
-    await navigator.clipboard.writeText(link);
-    place.replaceChildren(words.copied);
-    // The link has the text as it is now.
-    place.closest(".fl")?.addEventListener("fencelab-change", () => place.replaceChildren(), { once: true });
-  } catch {
-    // There's no clipboard: an insecure page, a frame, or a reader who doesn't allow it.
-    const field = document.createElement("input");
-    field.readOnly = true;
-    field.value = link;
-    field.setAttribute("aria-label", words.link);
-    place.replaceChildren(words.byHand, " ", field);
-    field.select();
-  }
 }
 
 function save(file: Blob, name: string): void {

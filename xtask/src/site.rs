@@ -12,6 +12,9 @@ use std::path::{Path, PathBuf};
 /// The program that writes the pages.
 const WRITER: &str = "fencelab-site";
 
+/// Part of the path of each file of the npm package.
+const NPM_PACKAGE: &str = "npm/fencelab/";
+
 /// A site to build.
 pub struct Site {
     /// The output folder.
@@ -146,6 +149,11 @@ fn bundle(profile: Profile) -> Outcome {
         "figure": { "zh": needed(&made, "figure", "zh"), "en": needed(&made, "figure", "en") },
         "workbench": { "zh": needed(&made, "workbench", "zh"), "en": needed(&made, "workbench", "en") },
         "kept": { "zh": kept(&made, "zh"), "en": kept(&made, "en") },
+        "packaged": { "zh": packaged(&made, "zh"), "en": packaged(&made, "en") },
+        "later": {
+            "explorer": with_sources(&made, &["web/loader/explore", NPM_PACKAGE]),
+            "picture": with_sources(&made, &["web/loader/export.ts", "web/picture/"]),
+        },
     });
     let file = list_of_assets(profile);
     about(&file, std::fs::write(&file, list.to_string()))
@@ -167,18 +175,31 @@ pub fn list_of_assets(profile: Profile) -> PathBuf {
 /// The files that a part of the playground needs: the entry, its static imports, and the module in this
 /// language. Links, exports and the shelf are loaded later.
 fn needed(made: &Value, part: &str, lang: &str) -> Vec<String> {
-    let own = format!("web/{part}-{lang}/");
-    reached(made, |source| source.contains(&own))
+    with_sources(made, &[&format!("web/{part}-{lang}/")])
 }
 
-/// All files that a reader of one language may need offline. Leaves out the other language, and the
-/// npm package, which is large and only needed to export files.
+/// The entry, its static imports, and what is loaded later from one of these paths.
+fn with_sources(made: &Value, paths: &[&str]) -> Vec<String> {
+    reached(made, |source| paths.iter().any(|path| source.contains(path)))
+}
+
+/// The files that browsers store in advance for reading offline. The npm package, which explores and
+/// exports JSON, is too large for that: it's stored when it's first used.
 fn kept(made: &Value, lang: &str) -> Vec<String> {
+    of_language(made, lang, |source| !source.contains(NPM_PACKAGE))
+}
+
+/// All files that a page may load: a SCORM package has no site to get the rest from.
+fn packaged(made: &Value, lang: &str) -> Vec<String> {
+    of_language(made, lang, |_| true)
+}
+
+/// The style sheet and the files whose source `is_wanted`, without those of the other language.
+fn of_language(made: &Value, lang: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
     let others = playgrounds().filter(|(_, other)| *other != lang);
     let others: Vec<String> = others.map(|(part, other)| format!("web/{part}-{other}/")).collect();
     let is_for_others = |source: &str| others.iter().any(|other| source.contains(other));
-    let mut all =
-        reached(made, |source| !is_for_others(source) && !source.contains("npm/fencelab/"));
+    let mut all = reached(made, |source| !is_for_others(source) && is_wanted(source));
     all.extend(made_from(made, |output| output["entryPoint"] == "web/styles/site.css").ok());
     all
 }
@@ -284,5 +305,8 @@ mod tests {
         names.sort_unstable();
         all.sort_unstable();
         assert_eq!(all, names.iter().map(|name| format!("assets/{name}")).collect::<Vec<_>>());
+        let mut more = packaged(&made, "zh");
+        more.retain(|name| !all.contains(name));
+        assert_eq!(more, ["assets/slim-9.js"], "a package also has the npm package");
     }
 }

@@ -35,7 +35,7 @@ pub fn parts(lesson: &Lesson, path: &str, lang: Lang) -> Result<BTreeMap<String,
 }
 
 /// The place for a timeline whose text comes with the address, and what to do if there is none.
-pub fn own(lang: Lang) -> Markup {
+pub fn own(lang: Lang, has_lab: bool) -> Markup {
     html! {
         div data-own="" {
             p {
@@ -44,7 +44,11 @@ pub fn own(lang: Lang) -> Markup {
                     "This page shows the timeline from a link, but this address has none, or it's incomplete. Copy the link in the lab again, and add everything from the # on to this address."))
             }
         }
-        (back("../lab/", pick(lang, "演练场", "Lab")))
+        @if has_lab {
+            (back("../lab/", pick(lang, "演练场", "Lab")))
+        } @else {
+            (back("../", pick(lang, "课程", "Lessons")))
+        }
     }
 }
 

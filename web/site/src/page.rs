@@ -12,9 +12,12 @@ use std::collections::BTreeMap;
 pub struct Assets {
     pub script: String,
     pub style: String,
-    /// All that a reader of each language may need.
+    /// What browsers store for reading offline, in each language.
     #[serde(default)]
     pub kept: BTreeMap<String, Vec<String>>,
+    /// All that a page of each language may load, for packages.
+    #[serde(default)]
+    pub packaged: BTreeMap<String, Vec<String>>,
 }
 
 /// What all pages share.
@@ -118,7 +121,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                 script type="module" fetchpriority="low" src={ (page.root) (assets.script) } {}
                 @if site.live && !page.is_alone { script type="module" src={ (page.root) (RELOAD) } {} }
             }
-            body class=(page.class) data-alone[page.is_alone] {
+            body class=(page.class) data-alone[page.is_alone] data-link-page=[link_page(page, site)] {
                 @if !page.is_alone {
                     a.skip href="#content" { (pick(page.lang, "跳到正文", "Skip to the text")) }
                     (header(page, site))
@@ -135,6 +138,14 @@ pub fn document(page: &Page, site: &Site) -> String {
         }
     }
     .into_string()
+}
+
+/// Where "Copy link" leads for a timeline without a page of its own (web/loader/copy-link.ts). An LMS serves a package
+/// only to its students, so that needs the site's full address.
+fn link_page(page: &Page, site: &Site) -> Option<String> {
+    let path = format!("{}/{}/", page.lang.as_tag(), if site.has_lab { "lab" } else { "embed" });
+    let is_package = page.is_alone && page.path.is_empty();
+    if is_package { site.place.address(&path) } else { Some(format!("{}{path}", page.root)) }
 }
 
 /// The preview picture of a shared link: the page's own, or the one of the whole site. Its text is for readers who
@@ -362,4 +373,41 @@ fn nowhere(site: &Site, title: &str, root: &str, what: [&str; 2], why: [&str; 2]
         body,
     };
     document(&page, site)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_package_links_to_its_site_only_by_a_full_address() {
+        let link = |base: &str, has_lab: bool| {
+            let site = Site {
+                assets: serde_json::from_str(r#"{ "script": "", "style": "" }"#).expect("a list"),
+                place: Place::parse(base).expect("it is a base"),
+                source: None,
+                author: Author::Anybody,
+                live: false,
+                langs: vec![Lang::Zh],
+                has_lab,
+                has_class: false,
+            };
+            let package = Page {
+                lang: Lang::Zh,
+                title: "",
+                description: "",
+                root: "",
+                path: "",
+                class: "lesson",
+                is_alone: true,
+                address: None,
+                has_card: false,
+                body: html! {},
+            };
+            link_page(&package, &site)
+        };
+        assert_eq!(link("https://host/a/", true).as_deref(), Some("https://host/a/zh/lab/"));
+        assert_eq!(link("https://host/a/", false).as_deref(), Some("https://host/a/zh/embed/"));
+        assert_eq!(link("/a/", true), None);
+    }
 }

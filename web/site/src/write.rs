@@ -199,7 +199,7 @@ impl Writer<'_> {
             }
         }
         let about = ("", "");
-        let page = self.alone("embed/", "embed", about, embed::own(lang));
+        let page = self.alone("embed/", "embed", about, embed::own(lang, self.site.has_lab));
         Ok(put(&folder.join("embed/index.html"), &page)?)
     }
 
@@ -207,7 +207,7 @@ impl Writer<'_> {
     fn packages(&self) -> Result<(), Problem> {
         let Self { book, site, out, lang } = *self;
         let tag = lang.as_tag();
-        let names = site.assets.kept.get(tag).map_or(&[][..], Vec::as_slice);
+        let names = site.assets.packaged.get(tag).map_or(&[][..], Vec::as_slice);
         let assets = scorm::Assets::read(out, names)?;
         let address = site.place.address(&format!("{tag}/"));
         for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {

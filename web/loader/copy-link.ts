@@ -1,0 +1,63 @@
+// "Copy link": copies an address at which anybody can open a timeline as it is now.
+
+import { encode, type Link } from "./codec";
+import type { Lang } from "./notes";
+
+type CopyWords = Record<"copied" | "byHand" | "label", string>;
+
+const WORDS: Record<Lang, { link: CopyWords; text: CopyWords; large: string }> = {
+  zh: {
+    link: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
+    text: {
+      copied: "本课没有公开网址，已复制时间线的文本。粘贴到任意工作台就能打开。",
+      byHand: "本课没有公开网址。请复制框里的文本，粘贴到任意工作台：",
+      label: "要复制的文本",
+    },
+    large: "文本太长，链接装不下；可以存成.tl文件。",
+  },
+  en: {
+    link: { copied: "The link is copied.", byHand: "The link can't be copied automatically. Copy it from this field:", label: "Link" },
+    text: {
+      copied: "This lesson has no public address, so the timeline's text is copied. Paste it into any workbench.",
+      byHand: "This lesson has no public address. Copy this text, and paste it into any workbench:",
+      label: "Text to copy",
+    },
+    large: "The text is too long for a link. It can be saved as a .tl file.",
+  },
+};
+
+// `root` is the timeline's workbench, and `place` gets the answer.
+export async function copyLink({ name, state }: Link, root: HTMLElement, place: HTMLElement, lang: Lang): Promise<void> {
+  const words = WORDS[lang];
+  const home = homeOf(name, root);
+  if (!home) return copy(state.text, "textarea", place, words.text);
+  const hash = encode({ name: home.name, state });
+  if (hash === undefined) place.replaceChildren(words.large);
+  else await copy(new URL(hash, home.page).href, "input", place, words.link);
+}
+
+// The page that opens a timeline again, and the timeline's name there. Those of questions, frames and packages have no
+// page of their own. A package may not know where its site is.
+function homeOf(name: string, root: HTMLElement): { page: URL; name: string } | undefined {
+  const { alone, linkPage } = document.body.dataset;
+  if (alone === undefined && !root.closest("fencelab-quiz")) return { page: new URL(location.href), name };
+  if (linkPage === undefined) return undefined;
+  return { page: new URL(linkPage, location.href), name: linkPage.endsWith("/lab/") ? "lab" : "shared-link" };
+}
+
+async function copy(text: string, fieldTag: "input" | "textarea", place: HTMLElement, words: CopyWords): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+    place.replaceChildren(words.copied);
+    // The copy has the text as it is now.
+    place.closest(".fl")?.addEventListener("fencelab-change", () => place.replaceChildren(), { once: true });
+  } catch {
+    // There's no clipboard: an insecure page, a frame, or a reader who doesn't allow it.
+    const field = document.createElement(fieldTag);
+    field.readOnly = true;
+    field.value = text;
+    field.setAttribute("aria-label", words.label);
+    place.replaceChildren(words.byHand, " ", field);
+    field.select();
+  }
+}
