@@ -195,3 +195,34 @@ test("what readers have stored stays theirs in the frame of a site that keeps st
   await page.goto(src);
   expect(await stored()).toEqual(before);
 });
+
+test("a state that comes after the first answer adds to the score", async ({ page, course, baseURL }) => {
+  const site = keeper(null, `${baseURL}/en/02-timeline/`);
+  const last = (): Promise<Record<string, unknown> | undefined> => page.evaluate(() => posted.filter((it) => "score" in it).at(-1));
+  const answer = async (frame: FrameLocator, id: string, choice: string): Promise<void> => {
+    const quiz = frame.locator("fencelab-quiz").last();
+    await quiz.scrollIntoViewIfNeeded();
+    await expect(quiz).toHaveAttribute("data-awake");
+    await quiz.locator(`[data-item=${id}] input[value=${choice}]`).check();
+    await quiz.locator(`[data-item=${id}]`).getByRole("button", { name: "Check" }).click();
+    await expect.poll(last).toBeDefined();
+  };
+  await answer(await course.open(site), "asked-first", "overwritten");
+  const { state, score } = (await last()) ?? {};
+  await answer(await course.open(site.replace('subject === "SPLICE.getState"', "false")), "asked-first", "b-is-safe");
+  expect(score).toBeGreaterThan(0);
+  await page.evaluate((state) => {
+    const asked = posted.find((it) => it["subject"] === "SPLICE.getState");
+    frames[0]?.postMessage({ ...asked, subject: "SPLICE.getState.response", state }, "*");
+  }, state);
+  await expect.poll(last).toMatchObject({ score });
+});
+
+test("any spelling of a language tag chooses the language", async ({ page, course, baseURL }) => {
+  await course.open(host(baseURL, figure));
+  const tags = { "zh-CN": "zh", "en-US": "en", "zh-Hans": "zh", EN: "en", ZH: "zh", zha: "en", zh_TW: "zh", fr: "en", "zh-Hant-HK": "zh" };
+  for (const [tag, lang] of Object.entries(tags)) {
+    await page.locator("fencelab-figure").evaluate((it, tag) => it.setAttribute("lang", tag), tag);
+    await expect(page.locator("iframe"), tag).toHaveAttribute("src", `${baseURL}/${lang}/embed/02-timeline/seed/`);
+  }
+});

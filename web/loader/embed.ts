@@ -8,7 +8,9 @@ const root = new URL(".", (document.currentScript as HTMLScriptElement).src);
 function address(it: HTMLElement): URL {
   const [lang, lesson, name, link] = ["lang", "lesson", "name", "link"].map((key) => it.getAttribute(key) ?? "");
   const part = link ? "embed/" : name ? `embed/${lesson}/${name}/` : `${lesson}/`;
-  const url = new URL(`${lang === "zh" ? "zh" : "en"}/${part}`, root);
+  // Only the first part of a language tag counts, in any case: zh-CN, zh-Hans, ZH and zh_TW are Chinese.
+  const isChinese = /^\s*zh(?![a-z])/i.test(lang ?? "");
+  const url = new URL(`${isChinese ? "zh" : "en"}/${part}`, root);
   for (const option of ["workbench", "verdict", "theme"]) {
     const value = it.getAttribute(option);
     if (value !== null) url.searchParams.set(option, value);
