@@ -83,6 +83,13 @@ test("nothing of the other language is fetched ahead, and nothing outside the si
   await expect.poll(() => host.asked.includes("en/08-remember/"), { timeout: 30_000 }).toBe(true);
 });
 
+test("social cards, packages and pages for frames aren't fetched ahead", async ({ page, host }) => {
+  await page.goto(`${host.address}en/`);
+  await isKept(page);
+  expect(host.asked).toContain("en/08-remember/");
+  expect(host.asked.filter((path) => /\.(png|zip|xml|txt)$|embed/.test(path))).toEqual([]);
+});
+
 test("a page that is kept comes without asking the host, however slow that is", async ({ page, host }) => {
   await page.goto(`${host.address}en/`);
   await isKept(page);

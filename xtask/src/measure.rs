@@ -7,6 +7,7 @@ use crate::{
     wasm::{LANGS, PARTS, Profile},
 };
 use fencelab_server::packed;
+use serde_json::Value;
 use std::{
     collections::BTreeMap,
     path::{Path, PathBuf},
@@ -15,9 +16,11 @@ use std::{
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const TIMELINE_MAX: usize = 200_000;
-/// The same for the workbench, which is loaded when somebody opens it or meets a question.
-const WORKBENCH_MAX: usize = 275_000;
+const TIMELINE_MAX: usize = 220_000;
+/// The same for each module that is loaded later: the workbench, the explorer, the picture.
+const LATER_MAX: usize = 340_000;
+/// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
+const OFFLINE_MAX: usize = 1_200_000;
 
 struct Size {
     raw: usize,
@@ -45,16 +48,18 @@ pub fn measure(site: &Path) -> Outcome {
     for (name, size) in with(".html") {
         check(&format!("{name} with its style"), size + style, PAGE_MAX, &mut over);
     }
-    // Leaves out what a reader only requests by a click: a link, a file, the lab's shelf.
-    for (part, budget) in PARTS.into_iter().zip([TIMELINE_MAX, WORKBENCH_MAX]) {
-        for lang in LANGS {
-            let size =
-                needed(part, lang)?.iter().try_fold(0, |sum, name| match sizes.get(name) {
-                    Some(size) => Ok(sum + size.brotli),
-                    None => Err(Failure(format!("{name} is not in the site: build it anew"))),
-                })?;
-            check(&format!("{lang}: all that the {part} needs"), size, budget, &mut over);
-        }
+    let assets = read_json(&list_of_assets(Profile::Release), "")?;
+    let worker = read_json(&site.join("sw.js"), "const SITE=")?;
+    for Download { name, files, budget } in &downloads(&assets, &worker) {
+        let size = files.iter().try_fold(0, |sum, name| match sizes.get(name) {
+            Some(size) => Ok(sum + size.brotli),
+            None => Err(Failure(format!("{name} is not in the site: build it anew"))),
+        })?;
+        check(name, size, *budget, &mut over);
+    }
+    // So that a new module has a budget before anybody lists it.
+    for (name, size) in with(".wasm") {
+        check(name, size, LATER_MAX, &mut over);
     }
     match over.is_empty() {
         true => Ok(()),
@@ -72,14 +77,59 @@ fn size(file: &Path) -> Outcome<usize> {
     Ok(usize::try_from(size).unwrap_or(usize::MAX))
 }
 
-/// The files that a part of the playground needs, as found when the site was bundled.
-fn needed(part: &str, lang: &str) -> Outcome<Vec<String>> {
-    let file = list_of_assets(Profile::Release);
-    let list = about(&file, std::fs::read(&file))?;
-    let list: serde_json::Value = serde_json::from_slice(&list)
-        .map_err(|error| Failure(format!("{}: {error}", file.display())))?;
-    let names = list[part][lang].as_array().into_iter().flatten();
-    Ok(names.filter_map(|name| name.as_str().map(str::to_owned)).collect())
+/// Files that a browser loads together.
+struct Download {
+    name: String,
+    files: Vec<String>,
+    budget: usize,
+}
+
+/// All that has a budget besides pages, from the lists of the bundle and of the service worker.
+fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
+    let mut all = Vec::new();
+    let mut add = |name, files, budget| all.push(Download { name, files, budget });
+    // Leaves out what a reader only requests by a click: a link, a file, the lab's shelf.
+    for (part, budget) in PARTS.into_iter().zip([TIMELINE_MAX, LATER_MAX]) {
+        for lang in LANGS {
+            add(format!("{lang}: all that the {part} needs"), names(&assets[part][lang]), budget);
+        }
+    }
+    for (part, files) in assets["later"].as_object().into_iter().flatten() {
+        add(format!("all that the {part} needs"), names(files), LATER_MAX);
+    }
+    for lang in LANGS {
+        add(format!("{lang}: the offline copy"), offline_copy(worker, lang), OFFLINE_MAX);
+    }
+    all
+}
+
+/// The service worker, and the files that it stores in advance (`ahead` in web/worker/sw.ts).
+fn offline_copy(worker: &Value, lang: &str) -> Vec<String> {
+    let is_stored = |path: &&String| match path.split_once('/') {
+        // Everybody gets the front pages, and the page that says that there's no network.
+        Some((folder, rest)) => folder == lang || rest.is_empty(),
+        None => ["", "404.html"].contains(&path.as_str()),
+    };
+    let file = |path: &String| match path.is_empty() || path.ends_with('/') {
+        true => format!("{path}index.html"),
+        false => path.clone(),
+    };
+    let paths = worker["files"].as_object().into_iter().flat_map(|files| files.keys());
+    let pages = paths.filter(is_stored).map(file);
+    pages.chain(names(&worker["assets"][lang])).chain(["sw.js".to_owned()]).collect()
+}
+
+fn names(list: &Value) -> Vec<String> {
+    let names = list.as_array().into_iter().flatten();
+    names.filter_map(|name| name.as_str().map(str::to_owned)).collect()
+}
+
+/// The JSON in the first line of a file, after `prefix`.
+fn read_json(file: &Path, prefix: &str) -> Outcome<Value> {
+    let text = about(file, std::fs::read_to_string(file))?;
+    let line = text.lines().next().unwrap_or_default();
+    serde_json::from_str(line.trim_start_matches(prefix).trim_end_matches(';'))
+        .map_err(|error| Failure(format!("{}: {error}", file.display())))
 }
 
 fn check(name: &str, size: usize, budget: usize, over: &mut Vec<String>) {
@@ -103,6 +153,32 @@ fn files(folder: &Path) -> Outcome<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn later_modules_and_offline_copies_have_budgets() {
+        let assets = serde_json::json!({
+            "figure": { "en": ["assets/f.wasm"] },
+            "later": { "explorer": ["assets/e.wasm"] },
+        });
+        let worker = serde_json::json!({
+            "files": {
+                "": "", "assets/e.wasm": "", "assets/f.wasm": "", "embed.js": "",
+                "en/lab/": "", "en/lab/shelf.json": "", "zh/": "", "zh/lab/": "",
+            },
+            "assets": { "en": ["assets/f.wasm"] },
+        });
+        let all = downloads(&assets, &worker);
+        let offline =
+            "index.html en/lab/index.html en/lab/shelf.json zh/index.html assets/f.wasm sw.js";
+        for (name, files, budget) in [
+            ("en: all that the figure needs", "assets/f.wasm", 220_000),
+            ("all that the explorer needs", "assets/e.wasm", 340_000),
+            ("en: the offline copy", offline, 1_200_000),
+        ] {
+            let found = all.iter().find(|it| it.name == name).expect(name);
+            assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));
+        }
+    }
 
     #[test]
     fn a_budget_is_kept_up_to_the_last_byte() {

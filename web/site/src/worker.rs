@@ -22,8 +22,8 @@ pub fn write(out: &Path, bundle: &Bundle, site: &Site) -> Result<(), Problem> {
     Ok(put(&out.join("sw.js"), &format!("const SITE={list};\n{}", bundle.worker))?)
 }
 
-/// For other sites: frames and packages aren't read offline.
-const ONLINE: [&str; 2] = ["embed", "scorm"];
+/// Folders and files that no page shows: they're for other sites, link previews and crawlers.
+const ONLINE: [&str; 5] = ["embed", "scorm", "card.png", "sitemap.xml", "robots.txt"];
 
 /// The start of each file's hash. A page is listed by the name of its folder, as in links.
 fn list(site: &Path) -> Result<Map<String, Value>, Problem> {
