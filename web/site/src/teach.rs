@@ -76,8 +76,8 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
             p.copies {}
             p.hint {
                 (pick(lang,
-                    "Moodle、Canvas这类教学平台的编辑器通常会删掉脚本，请用第二个按钮。",
-                    "Editors in Moodle, Canvas and other LMSs usually remove scripts. Use the second button there."))
+                    "Moodle、Canvas这类教学平台的编辑器通常会删掉脚本，请用第二个按钮。Moodle只在“网页”“图书”等资源里保留iframe。",
+                    "Editors in Moodle, Canvas and other LMSs usually remove scripts. Use the second button there. Moodle keeps the frame only in places such as a Page or a Book."))
             }
             div.preview role="region" tabindex="0" aria-label=(pick(lang, "预览", "Preview")) {}
             noscript {
@@ -90,8 +90,8 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                 summary { (pick(lang, "要把成绩记到教学平台？", "Do you want scores in your LMS?")) }
                 p {
                     (pick(lang,
-                        "上传SCORM 1.2课件包，一课一个。成绩是答对过的题占全部题目的比例。",
-                        "Upload a SCORM 1.2 package. There's one for each lesson. The score is the share of questions that a student has answered correctly."))
+                        "先下载SCORM 1.2课件包，再上传到教学平台，一课一个。成绩是答对过的题占全部题目的比例。复习和预览不改变成绩。",
+                        "Download a SCORM 1.2 package, and upload it to your LMS. There's one for each lesson. The score is the share of questions that a student has answered correctly. Reviews and previews don't change it."))
                 }
                 ul { @for (lesson, _) in &lessons { li { a href={ "../scorm/" (lesson.id) ".zip" } download { (lesson.title.in_lang(lang)) } } } }
             }
