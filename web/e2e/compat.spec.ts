@@ -65,8 +65,10 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
       const [file, contentType = "text/plain"] = [files[name], TYPES[name.split(".").at(-1) ?? ""]];
       return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
     });
+    // Without the grade, so that it can only come from the state.
+    const cmi = { ...scorm[lesson], "cmi.core.score.raw": "", "cmi.core.lesson_status": "incomplete" };
     const lms = `<script>
-      cmi = ${JSON.stringify(scorm[lesson])};
+      cmi = ${JSON.stringify(cmi)};
       ok = () => "true";
       API = { LMSInitialize: ok, LMSCommit: ok, LMSFinish: ok, LMSGetLastError: () => "0",
         LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
@@ -74,12 +76,11 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
     const frame = await course.open(`${lms}<iframe width="1000" height="850" src="/package/index.html"></iframe>`, "here");
     await expectAnswers(frame, lesson);
 
-    // The same answer again has the score computed from the restored state.
+    // The same answer again leads to the same grade.
     const { question, choice } = answers[lesson].find(({ kind }) => kind === "happened") as Answer;
     const asked = frame.locator(`[data-item="${question}"]`);
     await asked.getByRole("button", { name: "Try again" }).click();
     await asked.locator(`input[value="${choice}"]`).check();
-    await page.evaluate('delete cmi["cmi.core.score.raw"]');
     await asked.locator("button[type=submit]").click();
     await expect.poll(() => page.evaluate('Number(cmi["cmi.core.score.raw"])')).toBe(Number(scorm[lesson]["cmi.core.score.raw"]));
     expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe("completed");

@@ -48,7 +48,8 @@ export const hasGoneOffline = (): boolean => wasOnline && !navigator.onLine;
 // Asks for this page, which the LMS serves. `navigator.onLine` alone stays true on a network that leads nowhere.
 export async function isReachable(): Promise<boolean> {
   try {
-    const signal = AbortSignal.timeout(PROBE_TIMEOUT_MS);
+    // Safari has it only from version 16.
+    const signal = AbortSignal.timeout?.(PROBE_TIMEOUT_MS);
     const { status } = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual", signal });
     // A server that refuses HEAD is there. From 502 on, a gateway answers in its place.
     return !hasGoneOffline() && status < 502;
