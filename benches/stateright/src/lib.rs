@@ -1,4 +1,4 @@
-//! A lock with leases and a store with a fence, written by hand for stateright. It shares no code with
+//! A lock with leases and a store with a fence, modelled for stateright. It shares no code with
 //! Fencelab.
 //!
 //! The same things are open as in Fencelab's explorer: who goes next, when the lease expires and when a
