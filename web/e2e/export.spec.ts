@@ -173,3 +173,16 @@ test("what no file of XML may hold is not in it", async ({ page }) => {
   expect(faults).toBe(0);
   expect(svg).toContain("a␁b");
 });
+
+test("closing the workbench during an export stops nothing", async ({ page }) => {
+  const timeline = await Timeline.inLesson(page, "en");
+  let load = (): void => {};
+  const held = new Promise<void>((resolve) => (load = resolve));
+  await page.route("**/picture*.wasm", (route) => held.then(() => route.continue()));
+  await timeline.show("share");
+  await Promise.all([page.waitForRequest("**/picture*.wasm"), timeline.button(WORDS.en.svg).click()]);
+  await timeline.root.locator(".fl-close").click();
+  await expect(timeline.root).toHaveAttribute("data-part", "figure");
+  await Promise.all([page.waitForEvent("download"), load()]);
+  await expect(page.locator(".fl-note-panic")).toHaveCount(0);
+});

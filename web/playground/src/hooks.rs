@@ -50,7 +50,11 @@ pub fn use_view(element: &NodeRef, first: f64) -> View {
                 if let Some(observer) = observer {
                     observer.disconnect();
                 }
-                drop(measure);
+                // An export that outlasts the editor still sends this event, and a dropped closure would throw.
+                if let Some(element) = element {
+                    let listener = measure.as_ref().unchecked_ref();
+                    let _ = element.remove_event_listener_with_callback("scroll", listener);
+                }
             }
         });
     }

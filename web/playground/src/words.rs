@@ -72,11 +72,11 @@ pub struct Words {
     pub cut: &'static str,
     /// The name of the row of tabs.
     pub more: &'static str,
-    /// In the order of [`crate::tabs::Tab`].
+    /// In the order of `crate::tabs::Tab`.
     pub tabs: [&'static str; 6],
     pub link: &'static str,
     pub explore: &'static str,
-    /// In the order of [`crate::share`].
+    /// In the order of `crate::share`.
     pub files: [&'static str; 5],
 }
 

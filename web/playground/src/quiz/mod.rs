@@ -35,7 +35,7 @@ pub struct QuizData {
     pub lesson: String,
     /// The questions, with their answers.
     pub items: Vec<Rc<ItemView>>,
-    /// The interface texts, indexed by [`words::Word`].
+    /// The interface texts, indexed by `words::Word`.
     pub words: Vec<String>,
     /// Whether this is a review: the questions are due and start without an answer.
     pub review: bool,

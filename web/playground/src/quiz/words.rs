@@ -39,7 +39,7 @@ impl Word {
     pub const SURE: [Self; 3] = [Self::Guess, Self::Rather, Self::Certain];
 }
 
-/// All texts in a language, indexed by [`Word`].
+/// All texts in a language, indexed by `Word`.
 #[cfg(feature = "ssr")]
 #[must_use]
 pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
