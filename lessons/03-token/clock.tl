@@ -3,6 +3,7 @@ store S  accepts token > seen
 client B  clock -15s
 
 20s  A acquire
-+1s  A check then write "A"
-31s  B acquire
-32s  B check then write "B"
+21s  A write "A"
+22s  A release
++9s  B acquire
++1s  B write "B"

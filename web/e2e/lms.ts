@@ -66,7 +66,7 @@ export class TestLms {
   async launch(page: Page, student = "ada", mode = "normal"): Promise<FrameLocator> {
     await page.goto(`http://127.0.0.1:${(this.server.address() as AddressInfo).port}/player?student=${student}&mode=${mode}`);
     const frame = page.frameLocator("iframe");
-    await frame.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
+    // Without scrolling: they have to be there before the network goes.
     await expect(frame.locator("fencelab-quiz").last()).toHaveAttribute("data-awake");
     return frame;
   }

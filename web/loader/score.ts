@@ -2,6 +2,7 @@
 // SCORM 1.2, or else with SPLICE messages (https://cssplice.org).
 
 import { Attempt } from "./attempt";
+import type { Island } from "./island";
 import type { Tools } from "./notes";
 import { connectScorm } from "./scorm";
 import { findLms } from "./scorm-api";
@@ -34,5 +35,9 @@ export function reportScore(tools: Tools): void {
 
 function connect(attempt: Attempt, tools: Tools): (question: string) => void {
   const lms = findLms();
-  return lms ? connectScorm(lms, attempt, tools) : connectSplice(attempt);
+  if (!lms) return connectSplice(attempt);
+  const report = connectScorm(lms, attempt, tools);
+  // A package has no offline copy, and the network may be gone by the time the student scrolls to the questions.
+  for (const quiz of document.querySelectorAll<Island>("fencelab-quiz")) void quiz.wake();
+  return report;
 }

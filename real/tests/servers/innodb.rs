@@ -125,3 +125,11 @@ pub fn names_are_compared_exactly(server: &Server) {
         assert_eq!(client.acquire(name, 60_000), Some(Token(1)));
     }
 }
+
+/// The database has to be empty.
+pub fn restore_works_when_pasted_without_its_call(mut client: Client) {
+    client.run("schema", &[]);
+    client.create(RowId(1));
+    assert_eq!(client.ask(&recipe_text("mariadb/restore.sql")), "");
+    assert_eq!(client.read(RowId(1)), (0, Token(1_000_000_000)));
+}

@@ -94,6 +94,7 @@ fn summaries_survive_a_raise_and_a_retry() {
 fn a_restore_needs_its_recipe() {
     let tools = innodb::tools(&MARIADB, "mariadb", "mariadb-dump");
     restore::old_tokens_are_rejected_only_with_the_recipe(apart("restored"), &tools);
+    innodb::restore_works_when_pasted_without_its_call(apart("pasted_restore"));
 }
 
 #[test]

@@ -98,6 +98,7 @@ fn a_restore_needs_its_recipe() {
     let client = mysql_install::folder().join("bin/mysql").display().to_string();
     let tools = innodb::tools(&MYSQL, &client, &format!("{client}dump"));
     restore::old_tokens_are_rejected_only_with_the_recipe(apart("restored"), &tools);
+    innodb::restore_works_when_pasted_without_its_call(apart("pasted_restore"));
 }
 
 #[test]

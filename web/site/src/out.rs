@@ -107,7 +107,7 @@ fn real(path: &Path) -> PathBuf {
 
 fn in_the_way(path: &Path) -> Problem {
     Problem::new(
-        "the site needs this name, and no earlier build wrote what's there: move it, or choose another folder. \
+        "this isn't from an earlier build, and the site would overwrite it: move it, or choose another folder. \
          Nothing was changed",
         "网站要用这个名字，而现有的内容不是之前生成的：请把它移走，或者换一个文件夹。没有改动任何文件",
     )
