@@ -200,3 +200,9 @@ fn the_explorer_and_the_simulator_agree_on_every_fixture() {
     let differs = unexplored.lines().zip(expected.lines()).find(|(now, then)| now != then);
     assert!(unexplored == expected, "UPDATE=1 writes the file anew: {differs:?}");
 }
+
+#[test]
+fn what_the_own_run_loses_is_never_safe() {
+    let text = include_str!("cases/timelines/own-run-loses.broken.tl");
+    assert_eq!(tried(text, Options::default()).answer, Answer::Broken);
+}

@@ -161,6 +161,15 @@ pub fn explore(
             None => is_cut = true,
         }
     }
+    // The timeline's own run is one of the orders, whatever the search has made of it.
+    for property in violated(parsed.text()) {
+        if broken.iter().chain(&possible).all(|it| it.property != property) {
+            let is_harm = own.outcome.impact() == crate::verdict::Impact::Harm
+                && is_preventable(property, &parsed.timeline);
+            let list = if is_harm { &mut broken } else { &mut possible };
+            list.push(Example { property, text: parsed.text().to_owned() });
+        }
+    }
     let answer = match () {
         () if !broken.is_empty() => Answer::Broken,
         () if is_cut => Answer::Stopped,
