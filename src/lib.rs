@@ -63,6 +63,7 @@ mod machine;
 #[doc(hidden)]
 pub mod order;
 pub mod printable;
+pub mod program;
 pub mod run;
 pub mod sim;
 pub mod timeline;

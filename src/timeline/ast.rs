@@ -6,6 +6,7 @@
 mod action;
 mod claims;
 mod fault;
+mod goal;
 mod property;
 mod scene;
 
@@ -13,6 +14,7 @@ pub use crate::compat::in_ast::*;
 pub use action::{Action, Ask, AskKind, Guarded, Job, ReadHow, TokenChoice, Travel, Write};
 pub use claims::{Claim, DenialKind, Expect, Expected, FinalClaim, ReasonKind};
 pub use fault::{ClientFault, LockFault, Peer, StoreFault};
+pub use goal::{Comparison, Goal};
 pub use property::Property;
 pub use scene::{ClientSpec, Forward, LockSpans, LockSpec, StoreSpans, StoreSpec};
 

@@ -1,0 +1,92 @@
+//! A program as drivers run it: for each worker a list of instructions, with its loops unrolled.
+
+use crate::{
+    ids::{Cast, LockId, Value},
+    timeline::ast::Comparison,
+};
+
+/// A program without errors.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Program {
+    /// Its `lock`, `store` and `client` lines and its goals, each with a line break: how each of its timelines begins.
+    pub scene: String,
+    /// The workers, in text order.
+    pub workers: Vec<Worker>,
+}
+
+/// One worker, and what it does.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Worker {
+    /// Its name.
+    pub name: String,
+    /// Its instructions. Jumps only go forward, and the worker is done behind the last one.
+    pub code: Vec<Instruction>,
+}
+
+/// One instruction of a worker.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Instruction {
+    /// A request, or a job. The worker waits for the answer, or until the job is over.
+    Do {
+        /// Line number, from 0.
+        line: u32,
+        /// The statement as a timeline has it behind a client's name.
+        text: String,
+        /// It's a `try acquire`: the worker goes on if it's denied.
+        tries: bool,
+    },
+    /// `check`: granted if the worker's latest grant is still valid, and otherwise denied.
+    Check {
+        /// Line number, from 0.
+        line: u32,
+        /// The lock that it asks about.
+        lock: LockId,
+    },
+    /// Jumps to this instruction, unless the condition holds.
+    Unless(Condition, usize),
+    /// Jumps to this instruction.
+    Jump(usize),
+}
+
+/// The answer to a worker's request.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Reply {
+    /// The lock service said yes.
+    Granted,
+    /// The lock service said no.
+    Denied,
+    /// A store said yes, or replayed a recorded result.
+    Accepted,
+    /// A store said no.
+    Rejected,
+    /// No answer came.
+    Unanswered,
+}
+
+/// What follows `if`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Condition {
+    /// The worker's last request got this answer. A job is no request.
+    Reply(Reply),
+    /// Its last read gave it no value.
+    Empty,
+    /// The value of its last read compares like this.
+    Value(Comparison),
+}
+
+impl Condition {
+    /// Whether it holds after this answer, and with this value from the last read. A rejected read has no value.
+    #[must_use]
+    pub fn holds(&self, reply: Option<Reply>, value: Option<Value>, cast: &Cast) -> bool {
+        match self {
+            Self::Reply(wanted) => reply == Some(*wanted),
+            Self::Empty => value.is_none(),
+            Self::Value(comparison) => comparison.holds(value, cast),
+        }
+    }
+}
