@@ -20,8 +20,11 @@ fn words(line: &str) -> String {
 #[test]
 fn every_kind_of_place_has_its_words() {
     let table = [
-        ("|", "甲, B, L, S, lock, store, client, step, expect, lease"),
-        ("  |  # a comment", "甲, B, L, S, lock, store, client, step, expect, lease"),
+        ("|", "甲, B, L, S, lock, store, client, step, expect, lease, always, finally"),
+        (
+            "  |  # a comment",
+            "甲, B, L, S, lock, store, client, step, expect, lease, always, finally",
+        ),
         ("st|", "store, step"),
         ("ｌｏ|", "lock"),
         ("3s |", "甲, B, L, S, lease"),
@@ -130,6 +133,9 @@ fn every_kind_of_place_has_its_words() {
         ("client 丙 |", "clock, rate, counts"),
         ("client 丙 counts from |", "request, reply"),
         ("step |", "1s"),
+        ("always |", "S"),
+        ("finally S |", "row, =, !=, <, <=, >, >="),
+        ("finally S <= |", "0"),
         ("expect tokens-re|", "tokens-regressed"),
         ("expect tokens-regressed |", "holds, violated, at"),
         ("expect S |", "row, empty, watermark, ="),

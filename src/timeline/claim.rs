@@ -191,11 +191,6 @@ fn implied_store(
         return Ok(None);
     }
     let store = names.store(given, name)?;
-    names.lock(None, name).or_else(|unreadable| match names.locks.len() {
-        // With several locks, the client's latest grant decides which one is meant.
-        0 => Err(unreadable),
-        _ => Ok(crate::ids::LockId::default()),
-    })?;
     // An implied write writes the client's own name.
     let Some(client) = statement.subject() else {
         return Err(unreadable(Problem::WhichClient, name));

@@ -26,10 +26,12 @@ pub fn format(text: &str) -> String {
     let lines: Vec<Words> = sources.iter().map(|source| words(source)).collect();
     let labels = lines.iter().filter_map(|line| line.label()).map(|label| label.chars().count());
     let column = labels.filter(|width| *width <= LABEL_CHARS_MAX).max().map_or(0, |it| it + 2);
+    let is_goal = |line| parsed.goals.binary_search_by_key(&line, |goal| goal.line).is_ok();
     let laid_out =
         (0..).zip(lines.iter().zip(sources)).map(|(number, (line, source))| {
             match broken.contains(&number) {
                 true => source.trim_end().to_owned(),
+                false if is_goal(number) => line.laid_out(0),
                 false => line.laid_out(column),
             }
         });

@@ -19,7 +19,7 @@ pub enum PieceKind {
     Arrow,
     /// `,`, `，` or `、`.
     Comma,
-    /// `=`, `>`, `>=`, also full-width, and `==`, which this language doesn't have.
+    /// `=`, `==`, `!=`, `<`, `<=`, `>`, `>=`, also full-width.
     Operator,
     /// Punctuation that this language doesn't have: `:`, `;`, brackets, `//`.
     Mark,
@@ -64,7 +64,7 @@ fn first_piece(rest: &str) -> Option<(PieceKind, usize)> {
         '/' if rest.starts_with("//") => (PieceKind::Mark, 2),
         _ if closers(first).is_some() => (PieceKind::Quoted, quoted(rest)),
         _ if is_comma(first) => (PieceKind::Comma, first.len_utf8()),
-        _ if is_operator(first) => (PieceKind::Operator, operator(rest)),
+        _ if starts_with_operator(rest) => (PieceKind::Operator, operator(rest)),
         _ if is_mark(first) => (PieceKind::Mark, first.len_utf8()),
         _ if is_space(first) => (PieceKind::Space, run(is_space)),
         _ => (PieceKind::Word, word(rest)),
@@ -83,8 +83,12 @@ fn is_comma(c: char) -> bool {
     matches!(c, ',' | '，' | '、')
 }
 
-fn is_operator(c: char) -> bool {
-    matches!(c, '=' | '＝' | '>' | '＞' | '≥')
+fn starts_with_operator(rest: &str) -> bool {
+    let mut chars = rest.chars();
+    match chars.next() {
+        Some('!' | '！') => matches!(chars.next(), Some('=' | '＝')),
+        first => matches!(first, Some('=' | '＝' | '>' | '＞' | '≥' | '<' | '＜' | '≤' | '≠')),
+    }
 }
 
 fn is_mark(c: char) -> bool {
@@ -111,7 +115,9 @@ fn operator(rest: &str) -> usize {
     let mut chars = rest.chars();
     let first = chars.next().map_or(0, char::len_utf8);
     match chars.next() {
-        Some(second @ ('=' | '＝')) if !rest.starts_with('≥') => first + second.len_utf8(),
+        Some(second @ ('=' | '＝')) if !rest.starts_with(['≥', '≤', '≠']) => {
+            first + second.len_utf8()
+        }
         _ => first,
     }
 }
@@ -155,7 +161,7 @@ fn word(rest: &str) -> usize {
         let ends = is_space(c)
             || is_newline(c)
             || is_comma(c)
-            || is_operator(c)
+            || starts_with_operator(&rest[place..])
             || is_mark(c)
             || matches!(c, '#' | '＃' | '"' | '“' | '”' | '「' | '」')
             || (!c.is_alphanumeric() && arrow(&rest[place..]).is_some());

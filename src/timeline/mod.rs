@@ -12,6 +12,7 @@ mod diagnostic;
 mod edit;
 mod expect;
 mod format;
+mod goal;
 mod header;
 mod lex;
 pub mod limits;
@@ -32,7 +33,7 @@ pub use lex::{Piece, PieceKind};
 pub use problem::{Code, Problem};
 
 use crate::{order, store::Policy, time::Ms};
-use ast::{Span, Timeline};
+use ast::{Goal, Span, Timeline};
 use cursor::{Cursor, Unreadable};
 use limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX};
 use names::Names;
@@ -47,6 +48,7 @@ pub struct Parsed {
     pub diagnostics: Vec<Diagnostic>,
     /// All pieces of the text, without gaps.
     pub pieces: Vec<Piece>,
+    goals: Vec<Goal>,
     text: String,
     line_starts: Vec<u32>,
 }
@@ -65,6 +67,12 @@ impl Parsed {
     #[must_use]
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    /// Its `always` and `finally` lines, in text order.
+    #[must_use]
+    pub fn goals(&self) -> &[Goal] {
+        &self.goals
     }
 
     /// Whether the timeline can be run: there are no errors. There may be warnings.
@@ -109,7 +117,7 @@ pub fn parse(text: &str) -> Parsed {
     } else {
         reader.read(&lines);
     }
-    let Reader { names, step, statements, expects, mut diagnostics, .. } = reader;
+    let Reader { names, step, statements, expects, goals, mut diagnostics, .. } = reader;
     diagnostics.extend(out_of_order(&statements));
     diagnostics.extend(names.stores.iter().filter_map(unused_lock));
     order::by_key(&mut diagnostics, |it| order::pair(it.span.end, it.code() as u32));
@@ -117,7 +125,7 @@ pub fn parse(text: &str) -> Parsed {
     let Names { cast, clients, locks, stores, .. } = names;
     let step = step.unwrap_or(STEP);
     let timeline = Timeline { cast, clients, locks, stores, step, lines: statements, expects };
-    Parsed { timeline, diagnostics, pieces, text: text.to_owned(), line_starts }
+    Parsed { timeline, diagnostics, pieces, goals, text: text.to_owned(), line_starts }
 }
 
 /// One line of the text: its pieces without blanks and comments, and its first byte.
@@ -162,6 +170,7 @@ struct Reader<'t> {
     step: Option<Ms>,
     statements: Vec<ast::Line>,
     expects: Vec<ast::Expect>,
+    goals: Vec<Goal>,
     diagnostics: Vec<Diagnostic>,
     /// The line to complete, and the recorder for its completions.
     asked: Option<(u32, &'t Wanted)>,
@@ -176,12 +185,13 @@ impl<'t> Reader<'t> {
             step: None,
             statements: Vec::new(),
             expects: Vec::new(),
+            goals: Vec::new(),
             diagnostics: Vec::new(),
         }
     }
 
     /// Parses the lines in three passes: the header lines, which may be anywhere; the schedule; and
-    /// the `expect` lines, which may name any client in the schedule.
+    /// the goals and `expect` lines, which may name any row or client in the schedule.
     fn read(&mut self, lines: &[SourceLine]) {
         let mut rest = Vec::new();
         for (number, line) in (0..).zip(lines) {
@@ -202,10 +212,17 @@ impl<'t> Reader<'t> {
         for unreadable in self.names.resolve_links() {
             self.note::<()>(Err(unreadable));
         }
-        let (expects, statements): (Vec<Cursor>, Vec<Cursor>) =
-            rest.into_iter().partition(|cursor| cursor.here().text == "expect");
+        let (mut statements, mut expects, mut goals) = (Vec::new(), Vec::new(), Vec::new());
+        for cursor in rest {
+            match cursor.here().text {
+                "expect" => expects.push(cursor),
+                _ if goal::is_goal(&cursor, &self.names) => goals.push(cursor),
+                _ => statements.push(cursor),
+            }
+        }
         self.statements = self.each(statements, statement::line);
         self.expects = self.each(expects, expect::line);
+        self.goals = self.each(goals, goal::line);
     }
 
     fn each<T>(

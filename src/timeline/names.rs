@@ -293,8 +293,7 @@ impl Names {
 
     /// The value with this text. There can be as many values as lines.
     pub(super) fn value(&mut self, text: &str) -> Value {
-        // `007` is a text: a number is printed as it was written.
-        if let Some(number) = text.parse().ok().filter(|it: &i64| it.to_string() == text) {
+        if let Some(number) = as_number(text) {
             return Value::Number(number);
         }
         let known = self.word(WordKind::Value, text);
@@ -384,6 +383,11 @@ impl Names {
             None => Ok(StoreId(0)),
         }
     }
+}
+
+/// The number in a quoted value. `007` is a text: a number is printed as it was written.
+pub(super) fn as_number(text: &str) -> Option<i64> {
+    text.parse().ok().filter(|it: &i64| it.to_string() == text)
 }
 
 fn number(count: usize, name: Word) -> Result<u32, Unreadable> {

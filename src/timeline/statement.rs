@@ -4,20 +4,20 @@ mod action;
 mod fault;
 mod write;
 
-pub(super) use action::asks_a_store;
+pub(super) use action::{ACTIONS, asks_a_store};
 
 use super::{
     ast::{Line, Span, Spanned, Statement, When},
     claim,
     cursor::{Cursor, Unreadable, Word, time_of},
     diagnostic::Diagnostic,
+    goal::{GOALS, is_goal},
     lex::{PieceKind, narrow},
     names::{Names, Thing, is_ordinal, unreadable},
     problem::Problem,
     suggest::nearest,
 };
 use crate::time::Ms;
-use action::ACTIONS;
 
 /// The words that can start a line, apart from names and labels.
 const FIRST_WORDS: [&str; 6] = ["lock", "store", "client", "step", "expect", "lease"];
@@ -28,10 +28,11 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Line, Unrea
     if cursor.is_done() {
         offer_subjects(cursor);
         cursor.complete_with(&FIRST_WORDS);
+        cursor.complete_with(&GOALS);
     }
     let when = label(cursor)?;
     let first = cursor.here();
-    if is_timeless(first.text) {
+    if is_timeless(first.text) || names.is_store(cursor.second()) && is_goal(cursor, names) {
         names.announce(first.text);
         return Err(labelled.stray());
     }
@@ -119,7 +120,7 @@ fn no_action(cursor: &Cursor, names: &mut Names, first: Word) -> Unreadable {
     if cursor.is_punctuation() {
         return cursor.stray();
     }
-    if let Some(meant) = first_word(cursor, first) {
+    if let Some(meant) = first_word(cursor, names, first) {
         names.announce(&meant);
         let unknown = Diagnostic::new(
             Problem::UnknownStatement { word: first.text.into() },
@@ -146,7 +147,7 @@ fn no_action(cursor: &Cursor, names: &mut Names, first: Word) -> Unreadable {
 }
 
 /// The keyword or label that the first word is probably a typo of.
-fn first_word(cursor: &Cursor, first: Word) -> Option<String> {
+fn first_word(cursor: &Cursor, names: &Names, first: Word) -> Option<String> {
     let plain = narrow(first.text).to_ascii_lowercase();
     if plain != first.text && is_ordinal(&plain) && ACTIONS.contains(&cursor.second()) {
         return Some(plain);
@@ -155,7 +156,11 @@ fn first_word(cursor: &Cursor, first: Word) -> Option<String> {
     if !names_something || nearest(cursor.here().text, &ACTIONS).is_some() {
         return None;
     }
-    nearest(first.text, &FIRST_WORDS).map(str::to_owned)
+    let goal = || {
+        nearest(first.text, &GOALS)
+            .filter(|it| *it != first.text && names.is_store(cursor.here().text))
+    };
+    nearest(first.text, &FIRST_WORDS).or_else(goal).map(str::to_owned)
 }
 
 /// `lease expires`, `lease of A expires`

@@ -74,7 +74,7 @@ const KEYWORDS: [(&str, Reader); 17] = [
 ];
 
 /// The keywords alone.
-pub(super) const ACTIONS: [&str; KEYWORDS.len()] = {
+pub(crate) const ACTIONS: [&str; KEYWORDS.len()] = {
     let mut words = [""; KEYWORDS.len()];
     let mut place = 0;
     while place < words.len() {

@@ -1,7 +1,7 @@
 //! Parses writes, reads, retries, raises and jobs, with their options.
 
 use crate::{
-    ids::{KeyId, RowId, TaskId, Value},
+    ids::{KeyId, LockId, RowId, TaskId, Value},
     time::Ms,
     timeline::{
         ast::{Action, Ask, AskKind, Guarded, Job, ReadHow, Spanned, TokenChoice, Travel, Write},
@@ -66,7 +66,12 @@ pub(super) fn guarded(
     names: &mut Names,
     here: Word,
 ) -> Result<Guarded, Unreadable> {
-    with_options(cursor, names, here, &WRITE_OPTIONS)
+    let guarded = with_options(cursor, names, here, &WRITE_OPTIONS)?;
+    // Unlike a plain write, it asks the lock service.
+    if names.locks.is_empty() {
+        names.lock(None, here)?;
+    }
+    Ok(guarded)
 }
 
 fn with_options(
@@ -80,7 +85,12 @@ fn with_options(
     let text = if added.is_none() { cursor.value(&WRITE_OPTIONS)? } else { "" };
     let mut options = Options::default();
     options.read(cursor, names, if added.is_none() { &known[1..] } else { known })?;
-    let (store, lock) = (names.store(options.store, here)?, names.lock(options.lock, here)?);
+    let store = names.store(options.store, here)?;
+    // In a design without a lock, a write carries no token.
+    let lock = match options.lock {
+        None if names.locks.is_empty() => LockId::default(),
+        lock => names.lock(lock, here)?,
+    };
     let write = Write {
         value: added.map_or_else(|| names.value(text), |it| Value::Number(it.into())),
         adds: added.is_some(),
@@ -120,7 +130,7 @@ pub(super) fn read_row(
     let store = names.store(options.store, here)?;
     // A read without a token needs no lock.
     let lock = match (options.lock, options.fenced) {
-        (None, None) if names.locks.is_empty() => crate::ids::LockId::default(),
+        (None, None) if names.locks.is_empty() => LockId::default(),
         (None, None) => names.lock(None, here).unwrap_or_default(),
         (lock, _) => names.lock(lock, here)?,
     };
