@@ -75,6 +75,7 @@ pub use compat::{differ, flip, handle, offer, say, setting};
 pub(crate) use machine::rows;
 pub use machine::{client, clock, ids, lease, store, time, token};
 pub use run::{Run, run};
+pub use verdict::Headline;
 pub use word::UnknownWord;
 
 /// Version of the JSON format, at the start of every run and every list of diagnostics. It goes up

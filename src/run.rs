@@ -3,8 +3,8 @@
 use crate::{
     sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans},
     time::Ms,
-    timeline::ast::Timeline,
-    verdict::{self, Checked, Outcome, Verdict},
+    timeline::{Parsed, ast::Timeline},
+    verdict::{self, Checked, Headline, Outcome, Verdict},
 };
 
 /// Everything that one run produced. It depends on the [`Timeline`] alone.
@@ -28,7 +28,7 @@ pub struct Run {
     pub expectations: Vec<Checked>,
     /// The verdict on each property.
     pub verdicts: Vec<Verdict>,
-    /// The overall outcome.
+    /// The overall outcome. [`Headline::of`] says more, and checks the goals of the text.
     pub outcome: Outcome,
     /// End of the diagram: the last moment at which something happens or ends.
     pub end: Ms,
@@ -57,6 +57,15 @@ impl Run {
     }
 }
 
+impl Headline {
+    /// The headline of this text's run.
+    #[must_use]
+    pub fn of(parsed: &Parsed, run: &Run) -> Self {
+        let text = (&parsed.timeline, parsed.goals());
+        Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut)
+    }
+}
+
 /// Runs a timeline to its end.
 #[must_use]
 pub fn run(timeline: &Timeline) -> Run {
@@ -74,7 +83,7 @@ pub fn run(timeline: &Timeline) -> Run {
         starts: trace.starts,
         expectations,
         verdicts,
-        outcome,
+        outcome: if trace.cut { outcome.cut_short() } else { outcome },
         cut: trace.cut,
         events: trace.events,
     }

@@ -91,12 +91,12 @@ fn each_outcome_has_its_word_and_impact() {
         (
             "tokens-regressed",
             Impact::Risk,
-            "store S\n0s A acquire\n1s A write \"a\"\n2s A write \"b\" with token 40\n".to_owned(),
+            "store S accepts token >= seen\n0s A acquire\n1s A write \"a\"\n2s S collect\n2s A write \"b\" with token 40\n".to_owned(),
         ),
         (
             "grant-order-broken",
             Impact::Risk,
-            "store S\n0s A acquire\n9s L reset\n10s B acquire\n11s B write \"b\"\n".to_owned(),
+            "store S accepts token >= seen\n0s A acquire\n9s L reset\n10s B acquire\n11s B write \"b\"\n".to_owned(),
         ),
         ("late-refused", Impact::Blocked, late("token > seen")),
         (

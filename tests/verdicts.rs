@@ -7,6 +7,7 @@
 mod support;
 
 use fencelab::{
+    Headline,
     ids::StoreId,
     store::Policy,
     timeline::{Parsed, parse, set_policy},
@@ -68,7 +69,11 @@ fn table() -> Vec<Scenario> {
             let run = fencelab::run(&parsed.timeline);
             let violated = run.verdicts.iter().filter(|verdict| !verdict.holds());
             let result = Result {
-                headline: wording::outcome(run.outcome, &parsed.timeline.cast, Lang::En),
+                headline: wording::headline(
+                    &Headline::of(&parsed, &run),
+                    &parsed.timeline.cast,
+                    Lang::En,
+                ),
                 impact: run.outcome.impact(),
                 violated: violated.map(|verdict| verdict.property).collect(),
             };
@@ -149,10 +154,14 @@ fn no_verdict_fires_where_nothing_goes_wrong() {
 }
 
 #[test]
-fn nothing_went_wrong_only_if_every_property_holds() {
+fn nothing_went_wrong_only_if_every_property_holds_that_the_store_relies_on() {
     each(|trouble, policy, result| {
         let is_quiet = matches!(result.impact, Impact::Fine | Impact::Nothing);
-        assert!(!is_quiet || result.violated.is_empty(), "{trouble} under {policy:?}");
+        let is_idle = |it: &Property| {
+            !policy.is_fence()
+                && matches!(it, Property::TokensRegressed | Property::GrantOrderBroken)
+        };
+        assert!(!is_quiet || result.violated.iter().all(is_idle), "{trouble} under {policy:?}");
     });
 }
 

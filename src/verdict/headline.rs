@@ -1,359 +1,91 @@
-//! Finds the outcome of a run: the worst thing that happened.
+//! The headline of a run: its outcome, and what [`Outcome`] has no variant for.
 
-use super::{Outcome, Property, Verdict};
-use crate::{
-    ids::{ClientId, KeyId, LockId},
-    lease::Denied,
-    sim::{Event, EventId, EventKind, JobSpan, LeaseSpan, Place, Request, Spans},
-    timeline::ast::{ReasonKind, Timeline},
+use super::{
+    Impact, Outcome, Starved, Verdict, Wait, deadlock, goals, missed_goal, starved, uses_lock,
+    worst,
 };
-use litemap::LiteMap;
+use crate::{
+    ids::Value,
+    sim::{Event, EventId},
+    timeline::ast::{Goal, Timeline},
+};
 
-impl Outcome {
-    /// The outcome of a run with these events and verdicts. [`Self::InOrder`],
-    /// [`Self::JobsInOrder`] and [`Self::NoWrites`] mean that every property holds.
+/// What to tell first about a run. Beyond its [`Outcome`], it knows of goals, deadlocks, clients
+/// that never get a lock, and runs that were cut short.
+/// [`wording::headline`](crate::wording::headline) puts it into words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Headline {
+    /// The run's outcome, which knows nothing of goals.
+    pub outcome: Outcome,
+    /// The events to blame. Empty if nothing went wrong, or if it's about something that never
+    /// happened, such as an answer or the end of a job.
+    pub events: Vec<EventId>,
+    /// The run was cut short, so something worse may follow.
+    pub cut: bool,
+    pub(crate) detail: Detail,
+}
+
+/// What a headline is about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Detail {
+    /// The outcome says it all.
+    Outcome {
+        uses_lock: bool,
+    },
+    /// A missed goal, and what its row held.
+    Goal(Goal, Option<Value>),
+    Deadlock(Vec<Wait>),
+    Starved(Starved),
+}
+
+impl Headline {
+    pub(crate) fn new(
+        (timeline, goals): (&Timeline, &[Goal]),
+        events: &[Event],
+        verdicts: &[Verdict],
+        outcome: Outcome,
+        cut: bool,
+    ) -> Self {
+        // A run that was cut short has no end at which to check `finally`.
+        let mut goals = goals.iter().filter(|goal| goal.always || !cut);
+        let missed = goals.find_map(|goal| Some((goal, missed_goal(goal, timeline, events)?)));
+        let is_stuck = matches!(outcome, Outcome::StuckLock { .. });
+        let (events, detail) = if let Some((goal, missed)) = missed {
+            let blamed = goals::blamed(goal, missed, events);
+            (blamed.as_slice().to_vec(), Detail::Goal(goal.clone(), missed.1))
+        } else if is_stuck && let Some(waits) = deadlock(timeline, events) {
+            (waits.iter().map(|wait| wait.event).collect(), Detail::Deadlock(waits))
+        } else if is_stuck && let Some(starved) = starved(timeline, events) {
+            (vec![starved.wait.event], Detail::Starved(starved))
+        } else {
+            let blamed = worst::blamed(outcome, events, verdicts).unwrap_or_default();
+            (blamed.to_vec(), Detail::Outcome { uses_lock: uses_lock(events) })
+        };
+        Self { outcome, events, cut, detail }
+    }
+
+    /// How bad it is.
     #[must_use]
-    pub fn of(timeline: &Timeline, events: &[Event], spans: &Spans, verdicts: &[Verdict]) -> Self {
-        let all = |property| violations(events, verdicts, property);
-        let first = |property| all(property).next();
-        let disorder = first(Property::GrantOrderBroken).and_then(grant_order_broken);
-        // Where no store compares tokens, only one that was given out twice matters as much.
-        let is_compared = timeline.stores.iter().any(|store| store.policy.value.is_fence());
-        let is_urgent = |it: &Outcome| {
-            is_compared || matches!(it, Outcome::GrantOrderBroken { same: true, .. })
-        };
-        let late = || all(Property::NonHolderWriteAccepted).map(|(_, by)| by.id);
-        // A write that repeats another overwrites it, too: the repetition says more.
-        let is_repeated = |lost: &Blamed<'_>| all(Property::EffectDoubled).any(|it| it == *lost);
-        let first_lost = first(Property::AcknowledgedWriteLost);
-        first_lost
-            .filter(is_repeated)
-            .and_then(doubled)
-            .or_else(|| first_lost.and_then(|blamed| lost(blamed, late())))
-            .or_else(|| first(Property::EffectDoubled).and_then(doubled))
-            .or_else(|| first(Property::Oversold).and_then(oversold))
-            .or_else(|| first(Property::PartialEffect).and_then(partial))
-            .or_else(|| {
-                first(Property::JobRanTwice).and_then(|blamed| job_twice(blamed, &spans.jobs))
-            })
-            .or_else(|| first(Property::StaleReadServed).and_then(stale_read))
-            .or_else(|| {
-                let disorders = || all(Property::GrantOrderBroken).map(|(_, later)| later);
-                let mut refusals = all(Property::RightfulHolderRefused);
-                refusals.find_map(|it| holder_refused(it, (timeline, events), disorders()))
-            })
-            .or_else(|| events.iter().find_map(no_token_left))
-            .or_else(|| events.iter().find_map(foreign_release))
-            .or_else(|| first(Property::NonHolderWriteAccepted).and_then(let_in))
-            .or(disorder.filter(is_urgent))
-            .or_else(|| unanswered(events))
-            .or_else(|| stuck_lock(events))
-            .or_else(|| job_unfinished(&spans.jobs))
-            .or_else(|| events.iter().find_map(late_refused))
-            .or_else(|| events.iter().find_map(copy_refused))
-            .or_else(|| gave_up(events))
-            .or_else(|| job_outlasted(timeline, events, spans))
-            .or_else(|| first(Property::TwoBelieveTheyHold).and_then(two_believe))
-            .or(disorder)
-            .or_else(|| first(Property::TokensRegressed).and_then(tokens_regressed))
-            .unwrap_or_else(|| quiet(events))
-    }
-}
-
-/// The first and the last event that caused a violation.
-type Blamed<'a> = (&'a Event, &'a Event);
-
-/// The violations of `property`, in order.
-fn violations<'a>(
-    events: &'a [Event],
-    verdicts: &'a [Verdict],
-    property: Property,
-) -> impl Iterator<Item = Blamed<'a>> {
-    let verdict = verdicts.iter().find(move |verdict| verdict.property == property);
-    let violations = verdict.into_iter().flat_map(|verdict| &verdict.violations);
-    let event = |id: Option<&EventId>| events.get(id?.index());
-    violations.filter_map(move |it| Some((event(it.events.first())?, event(it.events.last())?)))
-}
-
-fn lost((first, last): Blamed<'_>, mut late: impl Iterator<Item = EventId>) -> Option<Outcome> {
-    let Request { client, store, .. } = *first.kind.request()?;
-    Some(match last.kind {
-        EventKind::StoreFault { .. } => Outcome::LostInRestore { client, store },
-        EventKind::WriteRejected { request, .. } => {
-            Outcome::Dropped { client, gateway: store, store: request.store }
-        }
-        EventKind::WriteReplayed { request } => {
-            Outcome::WrongReplay { client: request.client, store }
-        }
-        _ => {
-            let (by, late) = (last.kind.client()?, late.any(|id| id == first.id));
-            Outcome::Overwritten { by, lost: client, store, late }
-        }
-    })
-}
-
-fn doubled((first, again): Blamed<'_>) -> Option<Outcome> {
-    let Request { client, store, .. } = *again.kind.request()?;
-    Some(Outcome::Doubled { first: first.kind.client()?, client, store })
-}
-
-fn oversold((_, last): Blamed<'_>) -> Option<Outcome> {
-    Some(Outcome::Oversold { store: last.kind.request()?.store })
-}
-
-fn partial((done, missing): Blamed<'_>) -> Option<Outcome> {
-    let Request { task, store: done, .. } = *done.kind.request()?;
-    let missing = match missing.kind {
-        EventKind::WriteSkipped { store, .. } => store,
-        EventKind::StepLost { store, .. } => store?,
-        EventKind::StoreFault { store, .. } => store,
-        other => other.request()?.store,
-    };
-    Some(Outcome::Partial { task: task?, done, missing })
-}
-
-/// The outcome if this is the worst violation of [`Property::JobRanTwice`].
-pub(crate) fn job_twice((first, second): Blamed<'_>, jobs: &[JobSpan]) -> Option<Outcome> {
-    let (EventKind::JobStarted { task, .. }, EventKind::JobStarted { task: again, .. }) =
-        (first.kind, second.kind)
-    else {
-        return None;
-    };
-    Some(Outcome::JobTwice {
-        task: task.filter(|_| task == again),
-        first: first.kind.client()?,
-        second: second.kind.client()?,
-        at_once: jobs.iter().any(|job| job.started == first.id && job.until > second.at),
-    })
-}
-
-/// The first client that lost its lock before its job was done. Leases that follow each other
-/// without a gap count as one. A client that released the lock before it started the job works without
-/// one.
-fn job_outlasted(timeline: &Timeline, events: &[Event], spans: &Spans) -> Option<Outcome> {
-    let key = |client, lock| (client, timeline.whole(lock));
-    let mut held: Vec<LeaseSpan> = Vec::new();
-    let mut latest: LiteMap<(ClientId, LockId), usize> = LiteMap::new();
-    for lease in &spans.leases {
-        let place = latest.entry(key(lease.client, lease.lock)).or_insert(held.len());
-        match held.get_mut(*place).filter(|before| lease.from <= before.until) {
-            // Half of a split lock may have ended its lease earlier than the other.
-            Some(before) if lease.until < before.until => {}
-            Some(before) => *before = LeaseSpan { granted: before.granted, ..*lease },
-            None => {
-                *place = held.len();
-                held.push(*lease);
+    pub fn impact(&self) -> Impact {
+        match self.detail {
+            Detail::Goal(..) => Impact::Harm,
+            Detail::Outcome { .. } | Detail::Deadlock(_) | Detail::Starved(_) => {
+                self.outcome.impact()
             }
         }
     }
-    latest.clear();
-    let mut leases = held.iter().enumerate().peekable();
-    spans.jobs.iter().find_map(|job| {
-        while let Some((place, lease)) = leases.next_if(|(_, it)| it.granted < job.started) {
-            latest.insert(key(lease.client, lease.lock), place);
+
+    /// Its kind as a word, as in JSON: `goal-missed`, `deadlock`, `starved`, `cut-short`, or what
+    /// [`Outcome::as_text`] says. Later releases may add words.
+    #[must_use]
+    pub fn as_text(&self) -> &'static str {
+        match self.detail {
+            Detail::Goal(..) => "goal-missed",
+            Detail::Deadlock(_) => "deadlock",
+            Detail::Starved(Starved { crashed: false, .. }) => "starved",
+            Detail::Outcome { .. } if self.outcome == Outcome::CUT_SHORT => "cut-short",
+            Detail::Outcome { .. } | Detail::Starved(_) => self.outcome.as_text(),
         }
-        let (client, lock) = (job.client, job.lock?);
-        let lease = &held[*latest.get(&key(client, lock))?];
-        let is_expiry = |event: &Event| {
-            event.at == lease.until
-                && matches!(event.kind, EventKind::LeaseExpired { lock, .. } if lock == lease.lock)
-        };
-        let expired = || events.iter().any(is_expiry);
-        (lease.until < job.until && !(lease.released && lease.until <= job.from))
-            .then(|| Outcome::JobOutlasted { client, expired: expired() })
-    })
-}
-
-/// The first job with a name that was never done, though somebody started it.
-fn job_unfinished(jobs: &[JobSpan]) -> Option<Outcome> {
-    jobs.iter().filter(|job| !job.finished).find_map(|job| {
-        let task = job.task?;
-        let is_done = jobs.iter().any(|it| it.finished && it.task == job.task);
-        (!is_done).then_some(Outcome::JobUnfinished { task })
-    })
-}
-
-fn stale_read((_, read): Blamed<'_>) -> Option<Outcome> {
-    let EventKind::ReadServed { client, store, .. } = read.kind else { return None };
-    Some(Outcome::StaleRead { client, store })
-}
-
-/// A store that rejects the lock holder needs attention, with two exceptions: the write was applied
-/// before, and this repeats it; or the row has changed, so the client can read and try again.
-fn holder_refused<'a>(
-    (first, last): Blamed<'_>,
-    (timeline, events): (&Timeline, &[Event]),
-    mut disorders: impl Iterator<Item = &'a Event>,
-) -> Option<Outcome> {
-    let is_retry = matches!(first.kind, EventKind::WriteAccepted { request }
-        if last.kind.request().is_some_and(|last| last.write == request.write));
-    let Place::Store(store) = last.kind.place() else { return None };
-    let (client, reason) = (last.kind.client()?, ReasonKind::from(last.kind.rejected()?));
-    let repeats_task = |task| {
-        let is_same = |it: &Event| it.kind.request().is_some_and(|it| it.task == Some(task));
-        let is_done = |it: &Event| matches!(it.kind, EventKind::WriteAccepted { .. });
-        events.iter().take(last.id.index()).any(|it| is_done(it) && is_same(it))
-    };
-    let task = last.kind.request().and_then(|request| request.task);
-    let is_repeat = is_retry || (reason == ReasonKind::Exists && task.is_some_and(repeats_task));
-    if is_repeat || reason == ReasonKind::Changed {
-        return None;
-    }
-    let under = match last.kind {
-        EventKind::RaiseRejected { lock, .. } | EventKind::ReadRejected { lock, .. } => lock,
-        other => other.request()?.lock,
-    };
-    let disorder = disorders.find_map(|event| match event.kind.place() {
-        Place::Lock(lock)
-            if event.id < last.id && timeline.whole(lock) == timeline.whole(under) =>
-        {
-            Some(lock)
-        }
-        _ => None,
-    });
-    Some(match (reason, disorder) {
-        (ReasonKind::Stale | ReasonKind::Duplicate | ReasonKind::OldOperation, Some(lock)) => {
-            Outcome::LockedOut { client, store, lock }
-        }
-        _ => Outcome::HolderRefused { client, store, reason },
-    })
-}
-
-fn no_token_left(event: &Event) -> Option<Outcome> {
-    let Place::Lock(lock) = event.kind.place() else { return None };
-    (event.kind.denied()? == Denied::NoTokenLeft).then_some(Outcome::NoTokenLeft { lock })
-}
-
-fn foreign_release(event: &Event) -> Option<Outcome> {
-    let EventKind::Released { client: by, holder, .. } = event.kind else { return None };
-    (by != holder).then_some(Outcome::ForeignRelease { by, holder })
-}
-
-/// A client that is denied a lock because its holder has crashed, and that never gets it.
-fn stuck_lock(events: &[Event]) -> Option<Outcome> {
-    // The latest holder of each lock, and whether it has crashed since.
-    let mut holders: LiteMap<LockId, (ClientId, bool)> = LiteMap::new();
-    let mut denied: LiteMap<(ClientId, LockId), ClientId> = LiteMap::new();
-    for event in events {
-        match event.kind {
-            EventKind::Granted { client, lock, .. } | EventKind::Renewed { client, lock, .. } => {
-                holders.insert(lock, (client, false));
-                denied.retain(|(_, it), _| *it != lock);
-            }
-            EventKind::Crashed { client, .. } => {
-                let held = holders.iter_mut().map(|(_, it)| it).filter(|it| it.0 == client);
-                held.for_each(|it| it.1 = true);
-            }
-            EventKind::Denied { client, lock, reason: Denied::Held { by } }
-                if holders.get(&lock) == Some(&(by, true)) =>
-            {
-                denied.insert((client, lock), by);
-            }
-            _ => {}
-        }
-    }
-    let (&(client, lock), &holder) = denied.first()?;
-    Some(Outcome::StuckLock { client, lock, holder })
-}
-
-fn let_in((_, by): Blamed<'_>) -> Option<Outcome> {
-    let Request { client, store, .. } = *by.kind.request()?;
-    Some(Outcome::LetIn { client, store })
-}
-
-fn tokens_regressed((_, by): Blamed<'_>) -> Option<Outcome> {
-    let Request { client, store, .. } = *by.kind.request()?;
-    Some(Outcome::TokensRegressed { client, store })
-}
-
-fn grant_order_broken((first, later): Blamed<'_>) -> Option<Outcome> {
-    let Place::Lock(lock) = later.kind.place() else { return None };
-    Some(Outcome::GrantOrderBroken { lock, same: first.kind.token() == later.kind.token() })
-}
-
-fn two_believe((first, second): Blamed<'_>) -> Option<Outcome> {
-    Some(Outcome::TwoBelieve { first: first.kind.client()?, second: second.kind.client()? })
-}
-
-/// The first write whose client never learns what became of it. Writes with one idempotency key
-/// are one.
-fn unanswered(events: &[Event]) -> Option<Outcome> {
-    // With the outcome if the run ended here.
-    let mut open: LiteMap<(Option<KeyId>, u32), Outcome> = LiteMap::new();
-    for event in events {
-        let Some(request) = event.kind.request().filter(|request| !request.forwarded) else {
-            continue;
-        };
-        let Request { write, client, store, copy, key, .. } = *request;
-        let operation = (key, key.map_or(write, |_| 0));
-        let unconfirmed = Outcome::Unconfirmed { client, store };
-        match event.kind {
-            EventKind::WriteLost { .. } | EventKind::HeldBack { .. }
-                if !open.contains_key(&operation) =>
-            {
-                open.insert(operation, Outcome::NeverArrived { client, store });
-            }
-            EventKind::WriteAccepted { .. } if copy => {
-                if let Some(outcome) = open.get_mut(&operation) {
-                    *outcome = unconfirmed;
-                }
-            }
-            EventKind::WriteAccepted { .. } | EventKind::WriteReplayed { .. } => {
-                open.remove(&operation);
-            }
-            EventKind::WriteRejected { .. } if open.get(&operation) != Some(&unconfirmed) => {
-                open.remove(&operation);
-            }
-            EventKind::ReplyLost { .. } => {
-                let mut answer = event.causes.iter().filter_map(|id| events.get(id.index()));
-                let is_done = |it: &Event| {
-                    matches!(
-                        it.kind,
-                        EventKind::WriteAccepted { .. } | EventKind::WriteReplayed { .. }
-                    )
-                };
-                if answer.any(is_done) {
-                    open.insert(operation, unconfirmed);
-                }
-            }
-            _ => {}
-        }
-    }
-    open.values().next().copied()
-}
-
-fn late_refused(event: &Event) -> Option<Outcome> {
-    let EventKind::WriteRejected { request, reason } = event.kind else { return None };
-    let Request { client, store, .. } = request;
-    (!request.copy).then_some(Outcome::LateRefused { client, store, reason: reason.into() })
-}
-
-fn copy_refused(event: &Event) -> Option<Outcome> {
-    let EventKind::WriteRejected { request, .. } = event.kind else { return None };
-    Some(Outcome::CopyRefused { client: request.client, store: request.store })
-}
-
-/// A client that hasn't got the lock yet has nothing to give up.
-fn gave_up(events: &[Event]) -> Option<Outcome> {
-    let mut holders = Vec::new();
-    for event in events {
-        match event.kind {
-            EventKind::Granted { client, .. } if !holders.contains(&client) => holders.push(client),
-            EventKind::WriteSkipped { client, lock, .. } if holders.contains(&client) => {
-                return Some(Outcome::GaveUp { client, lock });
-            }
-            _ => {}
-        }
-    }
-    None
-}
-
-fn quiet(events: &[Event]) -> Outcome {
-    let wrote = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
-    let worked = |event: &Event| matches!(event.kind, EventKind::JobEnded { .. });
-    match events.iter().any(wrote) {
-        true => Outcome::InOrder,
-        false if events.iter().any(worked) => Outcome::JobsInOrder,
-        false => Outcome::NoWrites,
     }
 }

@@ -1,8 +1,10 @@
 //! Verdicts on a run: one for each property that people expect of a lock.
 
 mod believe;
+mod design;
 mod effects;
 mod expectation;
+mod goals;
 mod grants;
 mod headline;
 mod jobs;
@@ -10,15 +12,22 @@ mod lost;
 mod outcome;
 mod path;
 mod reads;
+mod waits;
 mod watch;
+mod worst;
 mod writes;
 
 pub use crate::timeline::ast::Property;
+pub(crate) use design::uses_lock;
 pub use expectation::{Actual, Checked, Expected, check_expectations};
-pub(crate) use headline::job_twice;
+pub(crate) use goals::missed_goal;
+pub(crate) use headline::Detail;
+pub use headline::Headline;
 pub use outcome::{Impact, Outcome};
 pub use path::{Step, path};
+pub(crate) use waits::{Starved, Wait, deadlock, starved};
 pub(crate) use watch::{GrantWatch, StoreWatch};
+pub(crate) use worst::job_twice;
 
 use crate::{
     ids::LockId,

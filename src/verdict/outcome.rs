@@ -156,16 +156,18 @@ pub enum Outcome {
         /// The store.
         store: StoreId,
     },
-    /// A client never got a lock, because its holder had crashed without releasing it.
+    /// A client waited for a lock in vain: its holder had crashed, clients were in a deadlock, or
+    /// its turn never came. [`Headline`](super::Headline) says which.
     StuckLock {
         /// The client that asked for the lock.
         client: ClientId,
         /// The lock.
         lock: LockId,
-        /// The client that crashed.
+        /// The client that held it, or the one that asked if no other did.
         holder: ClientId,
     },
-    /// A store rejected a write that would have done harm: fencing worked, or comparing versions.
+    /// A store rejected a write that would have done harm: a fence, a version check or a unique key
+    /// worked.
     LateRefused {
         /// The rejected client.
         client: ClientId,
@@ -195,7 +197,7 @@ pub enum Outcome {
         /// The lease expired. Otherwise, somebody or something else ended it.
         expired: bool,
     },
-    /// Somebody started a job with a name, and nobody finished it.
+    /// Somebody started a job with a name, and nobody finished it. Also [`Self::CUT_SHORT`].
     JobUnfinished {
         /// The job.
         task: TaskId,
@@ -207,11 +209,11 @@ pub enum Outcome {
         /// The client that was granted it then.
         second: ClientId,
     },
-    /// Every property holds, and something was written.
+    /// Nothing went wrong, and something was written.
     InOrder,
-    /// Every property holds, and jobs were done, but nothing was written.
+    /// Nothing went wrong, and jobs were done, but nothing was written.
     JobsInOrder,
-    /// Every property holds, and nothing was written.
+    /// Nothing went wrong, and nothing was written.
     NoWrites,
 }
 
@@ -235,6 +237,24 @@ words! {
 }
 
 impl Outcome {
+    /// The run was cut short before anything went wrong. What's unfinished is the run itself, so
+    /// this task has no name in any cast.
+    pub const CUT_SHORT: Self = Self::JobUnfinished { task: TaskId(u32::MAX) };
+
+    /// The outcome if the events are only the start of a run. They can't show that all is well, or
+    /// that something never happens.
+    pub(crate) fn cut_short(self) -> Self {
+        match self {
+            Self::NeverArrived { .. }
+            | Self::Unconfirmed { .. }
+            | Self::StuckLock { .. }
+            | Self::JobOutlasted { expired: false, .. }
+            | Self::JobUnfinished { .. } => Self::CUT_SHORT,
+            _ if matches!(self.impact(), Impact::Harm | Impact::Risk) => self,
+            _ => Self::CUT_SHORT,
+        }
+    }
+
     /// The kind of outcome as a word, as in JSON.
     #[must_use]
     pub fn as_text(self) -> &'static str {

@@ -11,7 +11,7 @@ use crate::{
     printable::Printable,
     sim::{Event, EventKind, Place},
     timeline::ast::ReasonKind,
-    verdict::{Outcome, Property, Verdict, job_twice},
+    verdict::{Outcome, Property, Verdict, job_twice, uses_lock},
 };
 use std::fmt::Display;
 
@@ -53,6 +53,16 @@ pub fn judged(verdict: &Verdict, lang: Lang) -> &'static str {
 /// The verdict on one property as a sentence: that it holds, or its first violation.
 #[must_use]
 pub fn verdict(verdict: &Verdict, run: &Run, cast: &Cast, lang: Lang) -> String {
+    let is_about_lock = matches!(
+        verdict.property,
+        Property::NonHolderWriteAccepted
+            | Property::RightfulHolderRefused
+            | Property::TwoBelieveTheyHold
+    );
+    if is_about_lock && !uses_lock(&run.events) {
+        return pick!(lang, zh: "没有客户端申请过锁。", en: "No client asked for a lock.")
+            .to_owned();
+    }
     let Some(first) = verdict.first() else { return kept(verdict.property, lang).to_owned() };
     let at = first.at;
     let event = |place: Option<&crate::sim::EventId>| place.and_then(|id| run.event(*id));
@@ -247,10 +257,26 @@ fn token(event: &Event) -> String {
     token_text(event.kind.token())
 }
 
-/// The outcome of a run as one sentence.
+/// The outcome of a run as one sentence. [`headline`](super::headline()) says more.
 #[must_use]
 pub fn outcome(outcome: Outcome, cast: &Cast, lang: Lang) -> String {
+    outcome_of_design(outcome, !cast.locks.is_empty(), cast, lang)
+}
+
+/// The same for a design that may declare a lock without using it.
+pub(super) fn outcome_of_design(
+    outcome: Outcome,
+    uses_lock: bool,
+    cast: &Cast,
+    lang: Lang,
+) -> String {
     match outcome {
+        Outcome::CUT_SHORT => pick!(lang,
+            zh: "运行过长，已被截断，后面的部分没有检查。",
+            en: "The run was cut short, and the rest wasn't checked.")
+        .to_owned(),
+        Outcome::InOrder if !uses_lock => kept(Property::AcknowledgedWriteLost, lang).to_owned(),
+        Outcome::JobsInOrder if !uses_lock => kept(Property::JobRanTwice, lang).to_owned(),
         Outcome::Overwritten { by, lost, store, late: true } if by != lost => {
             let (by, lost, store) = (cast.client(by), cast.client(lost), cast.store(store));
             say!(lang,
@@ -404,12 +430,16 @@ pub fn outcome(outcome: Outcome, cast: &Cast, lang: Lang) -> String {
                 zh: "{store}执行了{client}的写入，{client}却没有收到确认。",
                 en: "{store} applied {client}'s write, but {client} got no confirmation.")
         }
+        Outcome::StuckLock { client, lock, holder } if client == holder => {
+            let (client, lock) = (cast.client(client), cast.lock(lock));
+            say!(lang, zh: "{client}没有拿到{lock}。", en: "{client} couldn't get {lock}.")
+        }
         Outcome::StuckLock { client, lock, holder } => {
             let (client, lock) = (cast.client(client), cast.lock(lock));
             let holder = cast.client(holder);
             say!(lang,
-                zh: "{client}没有拿到{lock}：{holder}持锁时崩溃了。",
-                en: "{client} couldn't get {lock}: {holder} crashed while holding it.")
+                zh: "{client}没有拿到{lock}：{holder}还没有释放。",
+                en: "{client} couldn't get {lock}: {holder} hadn't released it.")
         }
         Outcome::LateRefused { client, store, reason } => {
             let (client, store) = (cast.client(client), cast.store(store));
@@ -471,6 +501,7 @@ pub(super) fn reason_name(reason: ReasonKind, lang: Lang) -> &'static str {
 #[must_use]
 pub fn outcome_in_short(outcome: Outcome, lang: Lang) -> &'static str {
     match outcome {
+        Outcome::CUT_SHORT => pick!(lang, zh: "已截断", en: "cut short"),
         Outcome::Overwritten { .. } => pick!(lang, zh: "写入丢失", en: "write lost"),
         Outcome::Dropped { .. } => pick!(lang, zh: "确认后丢失", en: "write dropped"),
         Outcome::WrongReplay { .. } => pick!(lang, zh: "结果答错", en: "wrong result"),

@@ -6,6 +6,7 @@
 mod event;
 mod expectation;
 mod explored;
+pub(crate) mod headline;
 mod judgement;
 pub mod limit;
 mod options;
@@ -17,6 +18,7 @@ pub(crate) use crate::lang::{pick, say};
 pub use event::event;
 pub use expectation::{expectation, expected};
 pub use explored::{assumptions, explored, faults, fix, from_read, near, unfit, unsupported};
+pub use headline::{headline, headline_in_short};
 pub use judgement::{judged, outcome, outcome_in_short, property, verdict};
 pub use options::{option, way};
 pub use state::{client_state, lock_state, place, policy, row_state};

@@ -1,0 +1,105 @@
+//! Sentences for headlines: missed goals, deadlocks, and clients that never get a lock.
+
+use super::{
+    Lang,
+    event::target,
+    judgement::{outcome, outcome_in_short, outcome_of_design},
+    pick, say,
+};
+use crate::{
+    ids::{Cast, Value},
+    printable::Printable,
+    timeline::ast::{Comparison, Goal},
+    verdict::{Detail, Headline, Outcome, Starved, Wait},
+};
+use std::cmp::Ordering::{Equal, Greater, Less};
+
+/// The headline of a run as one sentence. If something went wrong before the run was cut short,
+/// a second one says so.
+#[must_use]
+pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
+    let mut text = match &headline.detail {
+        Detail::Outcome { uses_lock } => {
+            outcome_of_design(headline.outcome, *uses_lock, cast, lang)
+        }
+        Detail::Goal(goal, value) => missed_goal(goal, *value, cast, lang),
+        Detail::Deadlock(waits) => deadlock(waits, cast, lang),
+        Detail::Starved(it) => starved(it, cast, lang),
+    };
+    let cut = outcome(Outcome::CUT_SHORT, cast, lang);
+    if headline.cut && text != cut {
+        text += pick!(lang, zh: "", en: " ");
+        text += &cut;
+    }
+    text
+}
+
+/// A headline in a word or two, for tight spaces.
+#[must_use]
+pub fn headline_in_short(headline: &Headline, lang: Lang) -> &'static str {
+    match headline.detail {
+        Detail::Goal(..) => pick!(lang, zh: "违反目标", en: "goal missed"),
+        Detail::Deadlock(_) => pick!(lang, zh: "死锁", en: "deadlock"),
+        Detail::Outcome { .. } | Detail::Starved(_) => outcome_in_short(headline.outcome, lang),
+    }
+}
+
+/// What a goal's row holds, and what it should hold.
+pub(crate) fn missed_goal(goal: &Goal, value: Option<Value>, cast: &Cast, lang: Lang) -> String {
+    let row = target(goal.store, goal.row, cast, lang);
+    let value = match value {
+        None => pick!(lang, zh: "空的", en: "empty").to_owned(),
+        Some(Value::Text(text)) => format!("“{}”", cast.text(text)),
+        Some(number) => cast.value(number),
+    };
+    let (allowed, bound) = match &goal.comparison {
+        Comparison::Number { allowed, number } => {
+            ([Less, Equal, Greater].map(|it| allowed.contains(&it)), number.to_string())
+        }
+        Comparison::Text { equal, text } => {
+            ([!equal, *equal, !equal], format!("“{}”", Printable(text)))
+        }
+    };
+    let relation = match allowed {
+        [true, _, true] => pick!(lang, zh: "不等于", en: "different from "),
+        [true, true, _] => pick!(lang, zh: "不超过", en: "at most "),
+        [true, false, _] => pick!(lang, zh: "小于", en: "less than "),
+        [_, true, true] => pick!(lang, zh: "不小于", en: "at least "),
+        [_, false, true] => pick!(lang, zh: "大于", en: "more than "),
+        [false, _, false] => pick!(lang, zh: "等于", en: ""),
+    };
+    match goal.always {
+        true => say!(lang,
+            zh: "{row}是{value}，本应始终{relation}{bound}。",
+            en: "{row} is {value}, but should always be {relation}{bound}."),
+        false => say!(lang,
+            zh: "{row}最后是{value}，本应{relation}{bound}。",
+            en: "{row} is {value} at the end, but should be {relation}{bound}."),
+    }
+}
+
+/// Who waits for whom.
+pub(crate) fn deadlock(waits: &[Wait], cast: &Cast, lang: Lang) -> String {
+    let clause = |wait: &Wait| {
+        let (client, lock) = (cast.client(wait.client), cast.lock(wait.lock));
+        let holder = cast.client(wait.holder);
+        say!(lang, zh: "{client}在等{holder}持有的{lock}", en: "{client} waits for {lock}, which {holder} holds")
+    };
+    let waits: Vec<String> = waits.iter().map(clause).collect();
+    let waits = waits.join(pick!(lang, zh: "，", en: "; "));
+    say!(lang, zh: "死锁：{waits}。", en: "Deadlock: {waits}.")
+}
+
+/// Who never gets which lock.
+pub(crate) fn starved(starved: &Starved, cast: &Cast, lang: Lang) -> String {
+    let Wait { client, lock, holder, .. } = starved.wait;
+    let (client, lock, holder) = (cast.client(client), cast.lock(lock), cast.client(holder));
+    match starved.crashed {
+        true => say!(lang,
+            zh: "{client}没有拿到{lock}：{holder}持锁时崩溃了。",
+            en: "{client} couldn't get {lock}: {holder} crashed while holding it."),
+        false => say!(lang,
+            zh: "{client}一直在等{lock}，始终没有拿到。",
+            en: "{client} waited for {lock}, and never got it."),
+    }
+}
