@@ -1,5 +1,38 @@
 //! Programs: what each worker does, whatever answers it gets. A timeline is one run of a program.
+//! `docs/programs.md` is the reference for authors.
+//!
+//! ```
+//! let parsed = fencelab::program::parse(
+//!     "store Runs  accepts absent
+//!      store Sent
+//!      worker A, B:
+//!        write \"monday\" to Runs
+//!        if accepted: write +1 to Sent",
+//! );
+//! let timeline = parsed.program().unwrap().in_turn();
+//! assert!(timeline.contains("A write +1") && !timeline.contains("B write +1"));
+//! ```
 
+mod block;
 mod code;
+mod detect;
+mod diagnostic;
+mod document;
+mod flow;
+mod format;
+mod in_turn;
+pub mod limits;
+mod mistake;
+mod outline;
+mod parse;
+mod rehearsal;
+mod statement;
+mod unroll;
 
 pub use code::{Condition, Instruction, Program, Reply, Worker};
+pub use detect::is_program;
+pub use diagnostic::Diagnostic;
+pub use document::Document;
+pub use format::format;
+pub use mistake::CODES;
+pub use parse::{Parsed, complete, parse};

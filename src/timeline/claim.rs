@@ -54,7 +54,7 @@ const DENIALS: [(&str, DenialKind); 6] = [
 ];
 
 /// Whether an expectation can start with this word.
-pub(super) fn is_claim(word: &str) -> bool {
+pub(crate) fn is_claim(word: &str) -> bool {
     CLAIMS.contains(&word)
 }
 

@@ -10,6 +10,7 @@ use super::{
     lines, too_much,
     wanted::Wanted,
 };
+use crate::ids::Cast;
 
 /// The maximum number of words offered: as many as there are client actions.
 pub const WORDS_MAX: usize = 17;
@@ -27,6 +28,19 @@ pub struct Completion {
 /// and inside a character.
 #[must_use]
 pub fn complete(text: &str, caret: u32) -> Option<Completion> {
+    complete_by(text, caret, |lines, asked| {
+        let mut reader = Reader::new(text, Some(asked));
+        reader.read(lines);
+        reader.names.cast
+    })
+}
+
+/// The same with another parser, which records what it looks for at the end of one line, and returns the text's names.
+pub(crate) fn complete_by(
+    text: &str,
+    caret: u32,
+    read: impl FnOnce(&[SourceLine], (u32, &Wanted)) -> Cast,
+) -> Option<Completion> {
     text.get(..caret as usize)?;
     let pieces = lex::pieces(text);
     let span = word_at(&pieces, caret)?;
@@ -38,7 +52,9 @@ pub fn complete(text: &str, caret: u32) -> Option<Completion> {
     let here = &mut lines[line].pieces;
     here.truncate(here.iter().take_while(|piece| piece.span.end <= span.start).count());
     let begun = text.get(span.start as usize..caret as usize)?;
-    let words = fitting(wanted(text, &lines, line), begun, span.of(text));
+    let wanted = Wanted::default();
+    let cast = read(&lines, (u32::try_from(line).ok()?, &wanted));
+    let words = fitting(wanted.words(&cast), begun, span.of(text));
     (!words.is_empty()).then_some(Completion { span, words })
 }
 
@@ -62,15 +78,6 @@ fn word_at(pieces: &[Piece], caret: u32) -> Option<Span> {
     }
     let word = here.filter(|piece| piece.kind == PieceKind::Word);
     Some(word.map_or(Span { start: caret, end: caret }, |piece| piece.span))
-}
-
-/// What the parser looks for at the end of this line.
-fn wanted(text: &str, lines: &[SourceLine], line: usize) -> Vec<String> {
-    let wanted = Wanted::default();
-    let mut reader = Reader::new(text, u32::try_from(line).ok().map(|line| (line, &wanted)));
-    reader.read(lines);
-    let cast = reader.names.cast;
-    wanted.words(&cast)
 }
 
 /// The words that start with what is already typed, except the word that is already there.

@@ -13,7 +13,7 @@ use crate::time::{Ms, MsError};
 use std::str::FromStr;
 
 /// Why a line couldn't be parsed.
-pub(super) enum Unreadable {
+pub(crate) enum Unreadable {
     /// For the reason in this diagnostic.
     Because(Box<Diagnostic>),
     /// For a reason that an earlier diagnostic has already reported.
@@ -28,15 +28,15 @@ impl From<Diagnostic> for Unreadable {
 
 /// A word and its span. At the end of a line, its text is empty.
 #[derive(Clone, Copy)]
-pub(super) struct Word<'t> {
-    pub(super) text: &'t str,
-    pub(super) span: Span,
-    pub(super) line: u32,
+pub(crate) struct Word<'t> {
+    pub(crate) text: &'t str,
+    pub(crate) span: Span,
+    pub(crate) line: u32,
 }
 
 /// The words of one line, from left to right.
 #[derive(Clone, Copy)]
-pub(super) struct Cursor<'t> {
+pub(crate) struct Cursor<'t> {
     text: &'t str,
     /// Without blanks and comments.
     pieces: &'t [Piece],
@@ -49,17 +49,17 @@ pub(super) struct Cursor<'t> {
 
 impl<'t> Cursor<'t> {
     /// Starts at the beginning of a line, at byte `start`.
-    pub(super) fn new(text: &'t str, pieces: &'t [Piece], line: u32, start: u32) -> Self {
+    pub(crate) fn new(text: &'t str, pieces: &'t [Piece], line: u32, start: u32) -> Self {
         Self { text, pieces, line, end: start, wanted: None }
     }
 
     /// The same line, parsed to record the completions at its end.
-    pub(super) fn asking(self, wanted: Option<&'t Wanted>) -> Self {
+    pub(crate) fn asking(self, wanted: Option<&'t Wanted>) -> Self {
         Self { wanted, ..self }
     }
 
     /// Whether this line is parsed for a completion.
-    pub(super) fn is_asked(&self) -> bool {
+    pub(crate) fn is_asked(&self) -> bool {
         self.wanted.is_some()
     }
 
@@ -69,7 +69,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Offers these words as completions at the end of the line.
-    pub(super) fn complete_with(&self, words: &[&str]) {
+    pub(crate) fn complete_with(&self, words: &[&str]) {
         if let Some(wanted) = self.asked() {
             words.iter().for_each(|word| wanted.word(word));
         }
@@ -92,27 +92,27 @@ impl<'t> Cursor<'t> {
     }
 
     /// The end of the last word taken, as an empty span.
-    pub(super) fn end_of_last(&self) -> Span {
+    pub(crate) fn end_of_last(&self) -> Span {
         Span { start: self.end, end: self.end }
     }
 
     /// Whether the end of the line is reached.
-    pub(super) fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.pieces.is_empty()
     }
 
-    pub(super) fn kind(&self) -> Option<PieceKind> {
+    pub(crate) fn kind(&self) -> Option<PieceKind> {
         self.pieces.first().map(|piece| piece.kind)
     }
 
     /// Returns the next word without taking it.
-    pub(super) fn here(&self) -> Word<'t> {
+    pub(crate) fn here(&self) -> Word<'t> {
         let span = self.pieces.first().map_or(Span { start: self.end, end: self.end }, |p| p.span);
         Word { text: span.of(self.text), span, line: self.line }
     }
 
     /// Takes the next word.
-    pub(super) fn take(&mut self) -> Word<'t> {
+    pub(crate) fn take(&mut self) -> Word<'t> {
         let word = self.here();
         if let Some((first, rest)) = self.pieces.split_first() {
             (self.pieces, self.end) = (rest, first.span.end);
@@ -127,7 +127,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Takes the next word if it is this one.
-    pub(super) fn eat(&mut self, word: &str) -> bool {
+    pub(crate) fn eat(&mut self, word: &str) -> bool {
         let is_it = self.sees(word);
         if is_it {
             self.take();
@@ -136,7 +136,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Takes the next piece if it is of this kind.
-    pub(super) fn eat_kind(&mut self, kind: PieceKind) -> bool {
+    pub(crate) fn eat_kind(&mut self, kind: PieceKind) -> bool {
         let is_it = self.kind() == Some(kind);
         if is_it {
             self.take();
@@ -172,7 +172,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Takes a name without offering completions; `what` is its kind.
-    pub(super) fn new_name(&mut self, what: &'static str) -> Result<Word<'t>, Unreadable> {
+    pub(crate) fn new_name(&mut self, what: &'static str) -> Result<Word<'t>, Unreadable> {
         let here = self.here();
         if self.kind() == Some(PieceKind::Word) {
             return Ok(self.take());
@@ -233,7 +233,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Takes a number from 1 to `most`.
-    pub(super) fn one_to(&mut self, most: u32) -> Result<u32, Unreadable> {
+    pub(crate) fn one_to(&mut self, most: u32) -> Result<u32, Unreadable> {
         let word = self.here();
         let problem = match self.count()? {
             0 => Problem::BadNumber { word: word.text.into() },
@@ -284,7 +284,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Checks that nothing is left on the line.
-    pub(super) fn done(&self) -> Result<(), Unreadable> {
+    pub(crate) fn done(&self) -> Result<(), Unreadable> {
         let Some(last) = self.pieces.last() else { return Ok(()) };
         let here = self.here();
         let rest = here.span.to(last.span);
@@ -299,7 +299,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// The diagnostic for a piece that doesn't belong here. Its fix removes the piece.
-    pub(super) fn stray(&self) -> Unreadable {
+    pub(crate) fn stray(&self) -> Unreadable {
         let here = self.here();
         let problem = Problem::Leftover { text: here.text.into() };
         let stray = Diagnostic::new(problem, here.line, here.span);
@@ -317,7 +317,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Whether the next piece is punctuation.
-    pub(super) fn is_punctuation(&self) -> bool {
+    pub(crate) fn is_punctuation(&self) -> bool {
         matches!(self.kind(), Some(PieceKind::Mark | PieceKind::Comma))
     }
 
@@ -338,7 +338,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// Takes one of these words, and returns what it stands for.
-    pub(super) fn choose<T: Copy>(&mut self, words: &[(&str, T)]) -> Result<T, Unreadable> {
+    pub(crate) fn choose<T: Copy>(&mut self, words: &[(&str, T)]) -> Result<T, Unreadable> {
         if let Some(meant) = self.may_choose(words) {
             return Ok(meant);
         }
@@ -369,7 +369,7 @@ impl<'t> Cursor<'t> {
     }
 
     /// The piece after the next one.
-    pub(super) fn second(&self) -> &'t str {
+    pub(crate) fn second(&self) -> &'t str {
         self.pieces.get(1).map_or("", |piece| piece.span.of(self.text))
     }
 
@@ -388,7 +388,7 @@ impl<'t> Cursor<'t> {
         diagnostic.with_fix_if_any(here.span, meant).into()
     }
 
-    pub(super) fn unknown_setting(&self, known: &[&str]) -> Unreadable {
+    pub(crate) fn unknown_setting(&self, known: &[&str]) -> Unreadable {
         self.unknown_setting_like(known, &known.join(", "))
     }
 
@@ -397,7 +397,7 @@ impl<'t> Cursor<'t> {
         self.unknown(known, |word| Problem::UnknownSetting { word, known: example.into() })
     }
 
-    pub(super) fn unknown_action(&self, known: &[&str], example: &str) -> Unreadable {
+    pub(crate) fn unknown_action(&self, known: &[&str], example: &str) -> Unreadable {
         self.unknown(known, |word| Problem::UnknownAction { word, known: example.into() })
     }
 }

@@ -88,13 +88,17 @@ impl Diagnostic {
     /// The label of the button that applies the fix.
     #[must_use]
     pub fn fix_label(&self, lang: Lang) -> Option<String> {
-        let fix = self.fix.as_ref()?;
-        let text = Quote::from(fix.text.trim());
-        Some(match (fix.span.start == fix.span.end, text.is_empty()) {
-            (_, true) => pick!(lang, zh: "删掉", en: "remove it").to_owned(),
-            (true, false) => say!(lang, zh: "加上“{text}”", en: "add `{text}`"),
-            (false, false) => say!(lang, zh: "改成“{text}”", en: "change to `{text}`"),
-        })
+        self.fix.as_ref().map(|fix| fix_label(fix, lang))
+    }
+}
+
+/// The label of the button that applies this fix.
+pub(crate) fn fix_label(fix: &Edit, lang: Lang) -> String {
+    let text = Quote::from(fix.text.trim());
+    match (fix.span.start == fix.span.end, text.is_empty()) {
+        (_, true) => pick!(lang, zh: "删掉", en: "remove it").to_owned(),
+        (true, false) => say!(lang, zh: "加上“{text}”", en: "add `{text}`"),
+        (false, false) => say!(lang, zh: "改成“{text}”", en: "change to `{text}`"),
     }
 }
 

@@ -38,6 +38,11 @@ pub fn format(text: &str) -> String {
     laid_out.collect::<Vec<_>>().join("\n")
 }
 
+/// One line with canonical spacing, and without indentation.
+pub(crate) fn format_line(line: &str) -> String {
+    words(line).laid_out(0)
+}
+
 /// The lines of a text, without line endings.
 fn lines<'t>(text: &'t str, pieces: &[Piece]) -> Vec<&'t str> {
     let mut lines = Vec::new();
@@ -105,7 +110,7 @@ impl Words<'_> {
         let (_, before) = self.0[place - 1];
         match kind {
             PieceKind::Comment => 2,
-            PieceKind::Comma => 0,
+            PieceKind::Comma | PieceKind::Mark => 0,
             _ if is_tight && (is_equals(word) || is_equals(before)) => 0,
             // Two spaces separate the parts of a header line.
             _ if self.is_header() && PARTS.contains(&word) => 2,

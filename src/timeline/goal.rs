@@ -11,7 +11,7 @@ use super::{
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 /// The words that start a goal. They aren't reserved: a client may have such a name.
-pub(super) const GOALS: [&str; 2] = ["always", "finally"];
+pub(crate) const GOALS: [&str; 2] = ["always", "finally"];
 
 const SIGNS: [&str; 6] = ["=", "!=", "<", "<=", ">", ">="];
 
@@ -52,7 +52,7 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Goal, Unrea
 }
 
 /// `>= 0`, `= "done"`
-pub(super) fn comparison(cursor: &mut Cursor) -> Result<Comparison, Unreadable> {
+pub(crate) fn comparison(cursor: &mut Cursor) -> Result<Comparison, Unreadable> {
     let allowed: &[Ordering] = match narrow(cursor.here().text).as_str() {
         "=" | "==" => &[Equal],
         "!=" | "≠" => &[Less, Greater],

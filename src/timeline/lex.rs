@@ -87,7 +87,9 @@ fn starts_with_operator(rest: &str) -> bool {
     let mut chars = rest.chars();
     match chars.next() {
         Some('!' | '！') => matches!(chars.next(), Some('=' | '＝')),
-        first => matches!(first, Some('=' | '＝' | '>' | '＞' | '≥' | '<' | '＜' | '≤' | '≠')),
+        // A message quotes `<name` as one word.
+        Some('<') => !chars.next().is_some_and(char::is_alphabetic),
+        first => matches!(first, Some('=' | '＝' | '>' | '＞' | '≥' | '＜' | '≤' | '≠')),
     }
 }
 

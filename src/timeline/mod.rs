@@ -32,6 +32,25 @@ pub(crate) use lex::pieces;
 pub use lex::{Piece, PieceKind};
 pub use problem::{Code, Problem};
 
+/// The parts of this parser that programs are read with.
+pub(crate) mod parts {
+    pub(crate) use super::{
+        Reader, SourceLine,
+        claim::is_claim,
+        complete::complete_by,
+        cursor::{Cursor, Unreadable, Word},
+        diagnostic::fix_label,
+        format::format_line,
+        goal::{GOALS, comparison},
+        lines,
+        names::{Names, is_ordinal},
+        statement::{ACTIONS, action_reader, lock},
+        suggest::nearest,
+        too_much,
+        wanted::Wanted,
+    };
+}
+
 use crate::{order, store::Policy, time::Ms};
 use ast::{Goal, Span, Timeline};
 use cursor::{Cursor, Unreadable};
@@ -110,31 +129,22 @@ const STEP: Ms = Ms(1_000);
 pub fn parse(text: &str) -> Parsed {
     let pieces = pieces(text);
     let lines = lines(&pieces);
-    let line_starts = lines.iter().map(|line| line.start).collect();
     let mut reader = Reader::new(text, None);
     if let Some(too_much) = too_much(text, &lines) {
         reader.diagnostics.push(too_much);
     } else {
         reader.read(&lines);
     }
-    let Reader { names, step, statements, expects, goals, mut diagnostics, .. } = reader;
-    diagnostics.extend(out_of_order(&statements));
-    diagnostics.extend(names.stores.iter().filter_map(unused_lock));
-    order::by_key(&mut diagnostics, |it| order::pair(it.span.end, it.code() as u32));
-    order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
-    let Names { cast, clients, locks, stores, .. } = names;
-    let step = step.unwrap_or(STEP);
-    let timeline = Timeline { cast, clients, locks, stores, step, lines: statements, expects };
-    Parsed { timeline, diagnostics, pieces, goals, text: text.to_owned(), line_starts }
+    reader.finish(pieces, &lines)
 }
 
 /// One line of the text: its pieces without blanks and comments, and its first byte.
-struct SourceLine {
-    start: u32,
-    pieces: Vec<Piece>,
+pub(crate) struct SourceLine {
+    pub(crate) start: u32,
+    pub(crate) pieces: Vec<Piece>,
 }
 
-fn lines(pieces: &[Piece]) -> Vec<SourceLine> {
+pub(crate) fn lines(pieces: &[Piece]) -> Vec<SourceLine> {
     let mut lines = vec![SourceLine { start: 0, pieces: Vec::new() }];
     for piece in pieces {
         match piece.kind {
@@ -152,7 +162,7 @@ fn lines(pieces: &[Piece]) -> Vec<SourceLine> {
     lines
 }
 
-fn too_much(text: &str, lines: &[SourceLine]) -> Option<Diagnostic> {
+pub(crate) fn too_much(text: &str, lines: &[SourceLine]) -> Option<Diagnostic> {
     let problem = if text.len() > TEXT_BYTES_MAX {
         Problem::TextTooLong { most: TEXT_BYTES_MAX }
     } else if lines.len() > LINES_MAX {
@@ -164,20 +174,20 @@ fn too_much(text: &str, lines: &[SourceLine]) -> Option<Diagnostic> {
 }
 
 /// What has been parsed so far.
-struct Reader<'t> {
+pub(crate) struct Reader<'t> {
     text: &'t str,
-    names: Names,
+    pub(crate) names: Names,
     step: Option<Ms>,
     statements: Vec<ast::Line>,
     expects: Vec<ast::Expect>,
     goals: Vec<Goal>,
     diagnostics: Vec<Diagnostic>,
     /// The line to complete, and the recorder for its completions.
-    asked: Option<(u32, &'t Wanted)>,
+    pub(crate) asked: Option<(u32, &'t Wanted)>,
 }
 
 impl<'t> Reader<'t> {
-    fn new(text: &'t str, asked: Option<(u32, &'t Wanted)>) -> Self {
+    pub(crate) fn new(text: &'t str, asked: Option<(u32, &'t Wanted)>) -> Self {
         Self {
             text,
             asked,
@@ -193,10 +203,35 @@ impl<'t> Reader<'t> {
     /// Parses the lines in three passes: the header lines, which may be anywhere; the schedule; and
     /// the goals and `expect` lines, which may name any row or client in the schedule.
     fn read(&mut self, lines: &[SourceLine]) {
+        let rest = self.headers(lines);
+        let (mut statements, mut expects, mut goals) = (Vec::new(), Vec::new(), Vec::new());
+        for cursor in rest {
+            match cursor.here().text {
+                "expect" => expects.push(cursor),
+                _ if goal::is_goal(&cursor, &self.names) => goals.push(cursor),
+                _ => statements.push(cursor),
+            }
+        }
+        self.statements = self.each(statements, statement::line);
+        self.expects = self.each(expects, expect::line);
+        self.goals = self.each(goals, goal::line);
+    }
+
+    /// Parses lines that are all header lines or goals.
+    pub(crate) fn read_scene(&mut self, lines: &[SourceLine]) {
+        let goals = self.headers(lines);
+        self.goals = self.each(goals, goal::line);
+    }
+
+    /// Parses the header lines, and returns the others.
+    fn headers<'l>(&mut self, lines: &'l [SourceLine]) -> Vec<Cursor<'l>>
+    where
+        't: 'l,
+    {
         let mut rest = Vec::new();
         for (number, line) in (0..).zip(lines) {
             if self.is_enough() {
-                return;
+                return Vec::new();
             }
             let asked = self.asked.filter(|(line, _)| *line == number).map(|(_, wanted)| wanted);
             let mut cursor = Cursor::new(self.text, &line.pieces, number, line.start).asking(asked);
@@ -212,17 +247,21 @@ impl<'t> Reader<'t> {
         for unreadable in self.names.resolve_links() {
             self.note::<()>(Err(unreadable));
         }
-        let (mut statements, mut expects, mut goals) = (Vec::new(), Vec::new(), Vec::new());
-        for cursor in rest {
-            match cursor.here().text {
-                "expect" => expects.push(cursor),
-                _ if goal::is_goal(&cursor, &self.names) => goals.push(cursor),
-                _ => statements.push(cursor),
-            }
-        }
-        self.statements = self.each(statements, statement::line);
-        self.expects = self.each(expects, expect::line);
-        self.goals = self.each(goals, goal::line);
+        rest
+    }
+
+    /// Adds the warnings, and returns all that was parsed.
+    pub(crate) fn finish(self, pieces: Vec<Piece>, lines: &[SourceLine]) -> Parsed {
+        let line_starts = lines.iter().map(|line| line.start).collect();
+        let Self { text, names, step, statements, expects, goals, mut diagnostics, .. } = self;
+        diagnostics.extend(out_of_order(&statements));
+        diagnostics.extend(names.stores.iter().filter_map(unused_lock));
+        order::by_key(&mut diagnostics, |it| order::pair(it.span.end, it.code() as u32));
+        order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
+        let Names { cast, clients, locks, stores, .. } = names;
+        let step = step.unwrap_or(STEP);
+        let timeline = Timeline { cast, clients, locks, stores, step, lines: statements, expects };
+        Parsed { timeline, diagnostics, pieces, goals, text: text.to_owned(), line_starts }
     }
 
     fn each<T>(

@@ -85,10 +85,10 @@ pub(super) enum Link {
 }
 
 /// The names found so far, and their settings.
-pub(super) struct Names {
-    pub(super) cast: Cast,
+pub(crate) struct Names {
+    pub(crate) cast: Cast,
     pub(super) clients: Vec<ClientSpec>,
-    pub(super) locks: Vec<LockSpec>,
+    pub(crate) locks: Vec<LockSpec>,
     pub(super) stores: Vec<StoreSpec>,
     kinds: HashMap<String, (Kind, u32)>,
     /// The ids of rows, tasks, values and keys. Each kind has its own names.
@@ -127,13 +127,13 @@ impl Names {
     }
 
     /// Whether a client with this name has appeared before.
-    pub(super) fn is_client(&self, name: &str) -> bool {
+    pub(crate) fn is_client(&self, name: &str) -> bool {
         matches!(self.kind(name), Some((Kind::Client, _)))
     }
 
     /// Notes that a line declares a lock or store. If that line can't be parsed, it has its own
     /// diagnostic, and lines that need the lock or store get none.
-    pub(super) fn announce(&mut self, keyword: &str) {
+    pub(crate) fn announce(&mut self, keyword: &str) {
         self.told_no_lock |= keyword == "lock";
         self.told_no_store |= keyword == "store";
     }
@@ -240,7 +240,7 @@ impl Names {
     }
 
     /// The client with this name, new or known.
-    pub(super) fn client(&mut self, name: Word) -> Result<ClientId, Unreadable> {
+    pub(crate) fn client(&mut self, name: Word) -> Result<ClientId, Unreadable> {
         if let Some((Kind::Client, id)) = self.kind(name.text) {
             return Ok(ClientId(id));
         }
@@ -425,7 +425,7 @@ fn joins_a_letter(c: char) -> bool {
 }
 
 /// Whether this is an ordinal label such as `t3`. No client can have such a name.
-pub(super) fn is_ordinal(word: &str) -> bool {
+pub(crate) fn is_ordinal(word: &str) -> bool {
     let digits = word.strip_prefix('t').unwrap_or_default();
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -4,7 +4,8 @@ mod action;
 mod fault;
 mod write;
 
-pub(super) use action::{ACTIONS, asks_a_store};
+pub(super) use action::asks_a_store;
+pub(crate) use action::{ACTIONS, lock, reader as action_reader};
 
 use super::{
     ast::{Line, Span, Spanned, Statement, When},

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 
 /// The completions at the end of a line, in the order in which the parser looked for them.
 #[derive(Default)]
-pub(super) struct Wanted(RefCell<Vec<Want>>);
+pub(crate) struct Wanted(RefCell<Vec<Want>>);
 
 #[derive(PartialEq, Eq)]
 enum Want {

@@ -85,12 +85,16 @@ pub(crate) const ACTIONS: [&str; KEYWORDS.len()] = {
 };
 
 /// The parser for what follows this keyword.
-pub(super) fn reader(word: &str) -> Option<Reader> {
+pub(crate) fn reader(word: &str) -> Option<Reader> {
     KEYWORDS.iter().find(|(keyword, _)| *keyword == word).map(|(_, reader)| *reader)
 }
 
 /// Takes the name of a lock, if there is one. An expectation without its arrow isn't a name.
-fn lock(cursor: &mut Cursor, names: &mut Names, here: Word) -> Result<LockId, Unreadable> {
+pub(crate) fn lock(
+    cursor: &mut Cursor,
+    names: &mut Names,
+    here: Word,
+) -> Result<LockId, Unreadable> {
     if cursor.here().text == "lock" {
         return Err(cursor.stray());
     }

@@ -1,0 +1,210 @@
+//! Parses a `worker` line and the nested blocks below it.
+
+use super::{
+    code::Condition,
+    detect::is_colon,
+    diagnostic::{Diagnostic, Failure, Findings},
+    limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
+    mistake::Mistake,
+    outline::{Line, OUTER, Section},
+    statement::{STATEMENTS, Simple, condition, simple},
+};
+use crate::timeline::{
+    PieceKind, Problem,
+    parts::{Cursor, Names, Word},
+};
+use std::cmp::Ordering;
+
+/// A statement, with the blocks that belong to it.
+pub(super) struct Node<'t> {
+    /// Its first word; for an `if`, that of the condition.
+    pub(super) at: Word<'t>,
+    pub(super) kind: Kind<'t>,
+}
+
+pub(super) enum Kind<'t> {
+    Simple(Simple),
+    If { condition: Condition, then: Vec<Node<'t>>, otherwise: Vec<Node<'t>> },
+    Repeat(u32, Vec<Node<'t>>),
+}
+
+/// Workers that run the same block.
+pub(super) struct Team<'t> {
+    pub(super) keyword: Word<'t>,
+    pub(super) workers: Vec<&'t str>,
+    pub(super) block: Vec<Node<'t>>,
+}
+
+/// What is around a line.
+#[derive(Clone, Copy, Default)]
+struct Around {
+    blocks: usize,
+    has_loop: bool,
+}
+
+/// Reads one section after the other.
+pub(super) struct Blocks<'r, 't> {
+    pub(super) names: &'r mut Names,
+    pub(super) findings: &'r mut Findings,
+    /// By line: how many blocks are around it.
+    pub(super) depths: &'r mut [usize],
+    /// The workers so far.
+    pub(super) workers: Vec<&'t str>,
+}
+
+impl<'t> Blocks<'_, 't> {
+    pub(super) fn team(&mut self, Section { head, body }: &Section<'t>) -> Team<'t> {
+        let before = self.workers.len();
+        let (_, block) = self.compound(head.cursor, body, Around::default(), Self::read_names);
+        Team { keyword: head.cursor.here(), workers: self.workers[before..].to_vec(), block }
+    }
+
+    /// `A, B`
+    fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Failure> {
+        loop {
+            let name = cursor.new_name("client")?;
+            if self.workers.contains(&name.text) {
+                let twice = Problem::DeclaredTwice { name: name.text.into() };
+                return Err(Diagnostic::shared(twice, name).into());
+            }
+            if self.workers.len() == WORKERS_MAX {
+                return Err(Diagnostic::new(Mistake::TooManyWorkers, name).into());
+            }
+            self.names.client(name)?;
+            self.workers.push(name.text);
+            // As in the other lists of names, the comma is optional.
+            let is_name =
+                cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&cursor.here().text);
+            if !cursor.eat_kind(PieceKind::Comma) && !is_name {
+                return Ok(());
+            }
+        }
+    }
+
+    /// A keyword, what `head` reads, a colon, and then one statement or the lines `below`.
+    fn compound<T>(
+        &mut self,
+        mut cursor: Cursor<'t>,
+        below: &[Line<'t>],
+        around: Around,
+        head: fn(&mut Self, &mut Cursor<'t>) -> Result<T, Failure>,
+    ) -> (Option<T>, Vec<Node<'t>>) {
+        let keyword = cursor.take();
+        if around.blocks > NESTING_MAX {
+            self.findings.add(Diagnostic::new(Mistake::TooDeep, keyword));
+            return (None, Vec::new());
+        }
+        let has_loop = around.has_loop || keyword.text == "repeat";
+        let around = Around { blocks: around.blocks + 1, has_loop };
+        let head = head(self, &mut cursor).and_then(|head| colon(&mut cursor).map(|()| head));
+        let head = self.findings.note(head);
+        if head.is_some() && !cursor.is_done() {
+            return (head, self.simple(cursor, below, around).into_iter().collect());
+        }
+        if head.is_some() && below.is_empty() {
+            offer(&cursor, around, &["if", "else", "repeat"]);
+            self.findings.add(Diagnostic::new(Mistake::EmptyBlock, keyword));
+        }
+        (head, self.block(below, around))
+    }
+
+    fn block(&mut self, mut lines: &[Line<'t>], around: Around) -> Vec<Node<'t>> {
+        let mut nodes = Vec::new();
+        let indent = lines.first().map(|line| line.indent).unwrap_or_default();
+        let mut follows_if = false;
+        while let [line, rest @ ..] = lines
+            && !self.findings.is_enough()
+        {
+            let is_deeper = |it: &&Line| it.indent > line.indent && it.indent > indent;
+            let below;
+            (below, lines) = rest.split_at(rest.iter().take_while(is_deeper).count());
+            let (cursor, first) = (line.cursor, line.cursor.here());
+            self.depths[first.line as usize] = around.blocks;
+            match line.indent.partial_cmp(&indent) {
+                Some(Ordering::Equal) => {}
+                Some(_) => self.findings.add(Diagnostic::new(Mistake::BadIndent, first)),
+                None => self.findings.add(Diagnostic::new(Mistake::MixedIndent, first)),
+            }
+            match first.text {
+                "" => offer(&cursor, around, if follows_if { &[] } else { &["else"] }),
+                "if" => {
+                    let (head, then) = self
+                        .compound(cursor, below, around, |_, it| Ok((it.here(), condition(it)?)));
+                    nodes.extend(head.map(|(at, condition)| Node {
+                        at,
+                        kind: Kind::If { condition, then, otherwise: Vec::new() },
+                    }));
+                }
+                "else" => {
+                    if !follows_if {
+                        self.findings.add(Diagnostic::new(Mistake::StrayElse, first));
+                    }
+                    let (_, block) = self.compound(cursor, below, around, |_, _| Ok(()));
+                    if let Some(Node { kind: Kind::If { otherwise, .. }, .. }) = nodes.last_mut() {
+                        *otherwise = block;
+                    }
+                }
+                "repeat" => {
+                    let (rounds, block) = self.compound(cursor, below, around, |_, it| rounds(it));
+                    nodes
+                        .extend(rounds.map(|it| Node { at: first, kind: Kind::Repeat(it, block) }));
+                }
+                _ => nodes.extend(self.simple(cursor, below, around)),
+            }
+            // A mistyped `if` has its own error, and its `else` needs none.
+            follows_if = first.text == "if" || !STATEMENTS.contains(&first.text);
+        }
+        nodes
+    }
+
+    fn simple(
+        &mut self,
+        mut cursor: Cursor<'t>,
+        below: &[Line],
+        around: Around,
+    ) -> Option<Node<'t>> {
+        let at = cursor.here();
+        // With a lock declared, `lock` is more likely meant as `acquire`.
+        let is_outer =
+            OUTER.contains(&at.text) && (at.text != "lock" || self.names.locks.is_empty());
+        let read = if is_outer {
+            Err(Diagnostic::new(Mistake::InsideWorker, at).into())
+        } else if at.text == "break" && !around.has_loop {
+            Err(Diagnostic::new(Mistake::StrayBreak, at).meaning(Some("stop")).into())
+        } else {
+            simple(&mut cursor, self.names)
+        };
+        let simple = self.findings.note(read)?;
+        if let Some(line) = below.first() {
+            self.findings.add(Diagnostic::new(Mistake::BadIndent, line.cursor.here()));
+        }
+        Some(Node { at, kind: Kind::Simple(simple) })
+    }
+}
+
+/// Offers the statements that can go here.
+fn offer(cursor: &Cursor, around: Around, except: &[&str]) {
+    let fits = |word: &&str| !except.contains(word) && (around.has_loop || *word != "break");
+    STATEMENTS.into_iter().filter(fits).for_each(|word| cursor.complete_with(&[word]));
+}
+
+fn rounds(cursor: &mut Cursor) -> Result<u32, Failure> {
+    cursor.complete_with(&["3"]);
+    Ok(cursor.one_to(REPEAT_MAX)?)
+}
+
+fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
+    cursor.complete_with(&[":"]);
+    let (next, end) = (cursor.here(), cursor.end_of_last());
+    let missing = Diagnostic::new(Mistake::MissingColon, next);
+    Err(match next.text {
+        word if is_colon(word) => {
+            cursor.take();
+            return Ok(());
+        }
+        "if" => Diagnostic::new(Mistake::InlineBlock, next).into(),
+        word if word.is_empty() || STATEMENTS.contains(&word) => missing.with_fix(end, ":").into(),
+        _ if is_colon(cursor.second()) => cursor.stray().into(),
+        _ => missing.into(),
+    })
+}

@@ -1,0 +1,58 @@
+//! A text of either kind, for callers that take both timelines and programs.
+
+use super::{
+    code::Program,
+    detect::is_program,
+    diagnostic::Diagnostic,
+    parse::{Parsed, parse},
+};
+use crate::timeline::{self, Severity};
+use std::borrow::Cow;
+
+/// A parsed timeline or program.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Document {
+    /// The timeline, or a program's [scene](Parsed::scene). Either way, it has the whole text and its pieces.
+    pub parsed: timeline::Parsed,
+    /// The program, if the text is one and has no errors.
+    pub program: Option<Program>,
+    /// Whether the text is a program, with or without errors.
+    pub is_program: bool,
+    /// All diagnostics, in text order.
+    pub diagnostics: Vec<Diagnostic>,
+}
+
+impl Document {
+    /// Parses a text as what it is.
+    #[must_use]
+    pub fn parse(text: &str) -> Self {
+        if is_program(text) {
+            let Parsed { diagnostics, scene, program, .. } = parse(text);
+            return Self { parsed: scene, program, is_program: true, diagnostics };
+        }
+        let parsed = timeline::parse(text);
+        let diagnostics = parsed.diagnostics.iter().cloned().map(Diagnostic::from).collect();
+        Self { parsed, program: None, is_program: false, diagnostics }
+    }
+
+    /// The diagnostics that aren't warnings.
+    pub fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.diagnostics.iter().filter(|it| it.severity == Severity::Error)
+    }
+
+    /// Whether it can be run: there are no errors.
+    #[must_use]
+    pub fn is_readable(&self) -> bool {
+        self.errors().next().is_none()
+    }
+
+    /// What to run: the timeline itself, or the program's workers [one after the other](Program::in_turn).
+    #[must_use]
+    pub fn timeline(&self) -> Cow<'_, timeline::Parsed> {
+        match &self.program {
+            Some(program) => Cow::Owned(timeline::parse(&program.in_turn())),
+            None => Cow::Borrowed(&self.parsed),
+        }
+    }
+}

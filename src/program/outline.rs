@@ -1,0 +1,111 @@
+//! Sorts a program's lines by their indentation: those of the scene, and the block below each `worker` line.
+
+use super::{
+    diagnostic::{Diagnostic, Findings},
+    mistake::Mistake,
+    statement::{STATEMENTS, of_timelines},
+};
+use crate::timeline::parts::{Cursor, GOALS, Names, SourceLine, Wanted, nearest};
+use std::cmp::Ordering;
+
+/// The words that start a line outside the blocks.
+pub(super) const OUTER: [&str; 6] = ["worker", "lock", "store", "client", GOALS[0], GOALS[1]];
+
+/// The blanks at the start of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct Indent {
+    tabs: usize,
+    spaces: usize,
+}
+
+impl Indent {
+    /// Of the first line of this text.
+    pub(super) fn of(text: &str) -> Self {
+        let mut indent = Self::default();
+        for c in text.chars() {
+            match c {
+                '\u{feff}' => {}
+                '\t' => indent.tabs += 1,
+                '\u{3000}' => indent.spaces += 2,
+                _ if c.is_whitespace() && !matches!(c, '\n' | '\r') => indent.spaces += 1,
+                _ => break,
+            }
+        }
+        indent
+    }
+}
+
+/// There's no order where it would depend on the width of a tab: a guess could move a line out of its `if`.
+impl PartialOrd for Indent {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        let with =
+            |tab| usize::cmp(&(self.tabs * tab + self.spaces), &(other.tabs * tab + other.spaces));
+        Some(with(2)).filter(|order| *order == with(8))
+    }
+}
+
+/// A line that has more than a comment.
+#[derive(Clone, Copy)]
+pub(super) struct Line<'t> {
+    pub(super) cursor: Cursor<'t>,
+    pub(super) indent: Indent,
+}
+
+/// A `worker` line, and the lines below it.
+pub(super) struct Section<'t> {
+    pub(super) head: Line<'t>,
+    pub(super) body: Vec<Line<'t>>,
+}
+
+/// Returns the sections, and the text's lines with all but the scene's left empty.
+pub(super) fn outline<'t>(
+    text: &'t str,
+    lines: &'t [SourceLine],
+    asked: Option<(u32, &'t Wanted)>,
+    names: &mut Names,
+    findings: &mut Findings,
+) -> (Vec<Section<'t>>, Vec<SourceLine>) {
+    let mut sections: Vec<Section> = Vec::new();
+    let empty = |line: &SourceLine| SourceLine { start: line.start, pieces: Vec::new() };
+    let mut scene: Vec<SourceLine> = lines.iter().map(empty).collect();
+    let mut is_open = false;
+    for (number, source) in (0..).zip(lines) {
+        let asked = asked.filter(|(line, _)| *line == number).map(|(_, wanted)| wanted);
+        let cursor = Cursor::new(text, &source.pieces, number, source.start).asking(asked);
+        if cursor.is_done() && !cursor.is_asked() || findings.is_enough() {
+            continue;
+        }
+        let line = Line { cursor, indent: Indent::of(&text[source.start as usize..]) };
+        let first = cursor.here();
+        if let Some(section) = sections.last_mut().filter(|_| is_open) {
+            let order = line.indent.partial_cmp(&section.head.indent);
+            if order.is_none() {
+                findings.add(Diagnostic::new(Mistake::MixedIndent, first));
+            }
+            if order.is_none_or(Ordering::is_gt) {
+                names.announce(first.text);
+                section.body.push(line);
+                continue;
+            }
+        }
+        cursor.complete_with(&OUTER);
+        let meant = nearest(first.text, &OUTER).filter(|_| !STATEMENTS.contains(&first.text));
+        if meant != Some(first.text) {
+            let mistake = of_timelines(first.text).unwrap_or(Mistake::OutsideWorker);
+            findings.add(Diagnostic::new(mistake, first).meaning(meant));
+        }
+        match meant {
+            Some("worker") => {
+                sections.push(Section { head: line, body: Vec::new() });
+                is_open = true;
+            }
+            Some(word) if word == first.text => {
+                scene[number as usize].pieces.clone_from(&source.pieces);
+                is_open = false;
+            }
+            Some(word) => names.announce(word),
+            None => {}
+        }
+    }
+    (sections, scene)
+}

@@ -1,0 +1,187 @@
+//! Reads a whole program: its outline, its scene, its blocks, and then its code.
+
+use super::{
+    block::{Blocks, Kind, Team},
+    code::{Program, Worker},
+    diagnostic::{Diagnostic, Findings},
+    flow,
+    mistake::Mistake,
+    outline::outline,
+    statement::Simple,
+    unroll::{Step, unroll},
+};
+use crate::{
+    order,
+    timeline::{
+        self, Completion, Piece, Problem,
+        ast::{Action, Span, Write},
+        limits::{LINES_MAX, TEXT_BYTES_MAX},
+        parts::{Reader, SourceLine, Wanted, Word, complete_by, format_line, lines, too_much},
+        pieces,
+    },
+};
+
+/// A parsed program text.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Parsed {
+    /// The diagnostics, in text order.
+    pub diagnostics: Vec<Diagnostic>,
+    pub(super) scene: timeline::Parsed,
+    pub(super) program: Option<Program>,
+    /// By line: how many blocks are around it.
+    pub(super) depths: Vec<usize>,
+}
+
+impl Parsed {
+    /// The program, if there are no errors. There may be warnings.
+    #[must_use]
+    pub fn program(&self) -> Option<&Program> {
+        self.program.as_ref()
+    }
+
+    /// The text that was parsed.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        self.scene.text()
+    }
+
+    /// All pieces of the text, without gaps.
+    #[must_use]
+    pub fn pieces(&self) -> &[Piece] {
+        &self.scene.pieces
+    }
+
+    /// Its names, locks, stores and goals, as a timeline without statements. The text and the spans are the program's,
+    /// so edits such as [`timeline::set_policy`] apply to it.
+    #[must_use]
+    pub fn scene(&self) -> &timeline::Parsed {
+        &self.scene
+    }
+}
+
+/// Parses a program. Like [`timeline::parse`], it never fails.
+#[must_use]
+pub fn parse(text: &str) -> Parsed {
+    let pieces = pieces(text);
+    let lines = lines(&pieces);
+    if let Some(too_much) = too_much(text, &lines) {
+        let scene = Reader::new(text, None).finish(pieces, &lines);
+        return Parsed {
+            diagnostics: vec![too_much.into()],
+            scene,
+            program: None,
+            depths: Vec::new(),
+        };
+    }
+    let Read { reader, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
+    let scene = reader.finish(pieces, &lines);
+    scene.diagnostics.iter().for_each(|it| findings.add(it.clone().into()));
+    if teams.is_empty() && findings.errors == 0 {
+        findings.add(Diagnostic::new(Mistake::NoWorker, START));
+    }
+    // With a line left out, checking the paths would only mislead.
+    let program = match findings.errors {
+        0 => compile(&scene, scene_text(text, &scene_lines), &teams, &mut findings),
+        _ => None,
+    };
+    let mut diagnostics = findings.all;
+    order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
+    Parsed { diagnostics, scene, program, depths }
+}
+
+/// Completes the word at this byte offset, as [`timeline::complete`] does.
+#[must_use]
+pub fn complete(text: &str, caret: u32) -> Option<Completion> {
+    let mut completion =
+        complete_by(text, caret, |lines, asked| read(text, lines, Some(asked)).reader.names.cast)?;
+    // The parser of `renew` offers `then write`, which only timelines have.
+    if text[..completion.span.start as usize].trim_end().ends_with("renew") {
+        completion.words.retain(|word| word != "then");
+    }
+    (!completion.words.is_empty()).then_some(completion)
+}
+
+/// Where a problem of the whole text is shown.
+const START: Word = Word { text: "", span: Span { start: 0, end: 0 }, line: 0 };
+
+struct Read<'t> {
+    reader: Reader<'t>,
+    scene_lines: Vec<SourceLine>,
+    teams: Vec<Team<'t>>,
+    depths: Vec<usize>,
+    findings: Findings,
+}
+
+fn read<'t>(text: &'t str, lines: &'t [SourceLine], asked: Option<(u32, &'t Wanted)>) -> Read<'t> {
+    let (mut reader, mut findings) = (Reader::new(text, None), Findings::default());
+    let (sections, scene_lines) = outline(text, lines, asked, &mut reader.names, &mut findings);
+    reader.asked = asked.filter(|(line, _)| !scene_lines[*line as usize].pieces.is_empty());
+    reader.read_scene(&scene_lines);
+    let mut depths = vec![0; lines.len()];
+    let mut blocks = Blocks {
+        names: &mut reader.names,
+        findings: &mut findings,
+        depths: &mut depths,
+        workers: Vec::new(),
+    };
+    let teams = sections.iter().map(|section| blocks.team(section)).collect();
+    Read { reader, scene_lines, teams, depths, findings }
+}
+
+fn scene_text(text: &str, lines: &[SourceLine]) -> String {
+    let span = |line: &SourceLine| Some(line.pieces.first()?.span.to(line.pieces.last()?.span));
+    lines.iter().filter_map(span).map(|span| format_line(span.of(text)) + "\n").collect()
+}
+
+fn compile(
+    parsed: &timeline::Parsed,
+    scene: String,
+    teams: &[Team],
+    findings: &mut Findings,
+) -> Option<Program> {
+    let (mut workers, mut writes, mut bytes) = (Vec::new(), Vec::new(), scene.len());
+    for team in teams {
+        let too_long = || Diagnostic::new(Mistake::TooManySteps, team.keyword).into();
+        let steps = findings.note(unroll(&team.block).ok_or_else(too_long))?;
+        flow::check(&steps, findings);
+        for step in &steps {
+            let line = parsed.whole_line(step.node.at.line).of(parsed.text());
+            bytes += line.len() * team.workers.len();
+            if let Kind::Simple(Simple::Do { action: Action::Write(write), .. }) = &step.node.kind {
+                writes.push(write);
+            }
+        }
+        if let Some(problem) = too_long_to_run(bytes, scene.lines().count()) {
+            findings.add(Diagnostic::shared(problem, team.keyword));
+            return None;
+        }
+        let code: Vec<_> = steps.iter().map(Step::instruction).collect();
+        let worker = |name: &&str| Worker { name: (*name).to_owned(), code: code.clone() };
+        workers.extend(team.workers.iter().map(worker));
+    }
+    check_goals(parsed, &writes, findings);
+    (findings.errors == 0).then_some(Program { scene, workers })
+}
+
+/// Each run has to fit into a timeline, with room for times, names and faults.
+fn too_long_to_run(bytes: usize, lines: usize) -> Option<Problem> {
+    if bytes > TEXT_BYTES_MAX / 8 {
+        return Some(Problem::TextTooLong { most: TEXT_BYTES_MAX / 8 });
+    }
+    (lines > LINES_MAX / 2).then_some(Problem::TooManyLines { most: LINES_MAX / 2 })
+}
+
+/// Warns about goals that nothing could change, such as one with a typo in its row.
+fn check_goals(parsed: &timeline::Parsed, writes: &[&Write], findings: &mut Findings) {
+    for goal in parsed.goals() {
+        let reaches = |write: &&Write| {
+            let behind = parsed.timeline.stores[write.store.index()].forwards.map(|it| it.to);
+            write.row == goal.row && (write.store == goal.store || behind == Some(goal.store))
+        };
+        if !writes.iter().any(reaches) {
+            let at = Word { text: goal.span.of(parsed.text()), span: goal.span, line: goal.line };
+            findings.add(Diagnostic::warning(Mistake::UnwrittenGoal, at));
+        }
+    }
+}
