@@ -4,12 +4,14 @@
 mod support;
 
 use fencelab::{
-    explore::{Answer, Explored, Options, explore, fix, from_read, own_order},
+    explore::{
+        Answer, Explored, Finding, Options, Problem, Report, explore, fix, from_read, own_order,
+        report,
+    },
     run,
     timeline::{ast::Property, parse},
-    wording::{self, Lang},
 };
-use std::{fmt::Write as _, fs, ops::ControlFlow, path::Path};
+use std::ops::ControlFlow;
 use support::fixtures;
 
 const FOLDERS: [&str; 7] =
@@ -23,6 +25,10 @@ const OLD_READ: &str =
 
 fn tried(text: &str, options: Options) -> Explored {
     explore(&parse(text), options, &mut |_| ControlFlow::Continue(())).expect("it can be explored")
+}
+
+fn reported(text: &str, options: Options) -> Report {
+    report(&parse(text), options, &mut |_| ControlFlow::Continue(())).expect("it has no errors")
 }
 
 fn violated(text: &str) -> Vec<Property> {
@@ -150,55 +156,27 @@ fn comparing_versions_is_enough_where_every_write_is_made_from_a_read() {
 #[test]
 fn a_search_that_was_stopped_proves_nothing() {
     let text = [SCENE, &OLD_READ.replace("11s B read", "11s B raise\n11s B read")].concat();
-    let few = Options { states_max: 50, ..Options::default() };
+    let few = Options { states_max: 10, ..Options::default() };
     assert_eq!(tried(&text, few).answer, Answer::Stopped);
     let stopped = explore(&parse(&text), Options::default(), &mut |_| ControlFlow::Break(()));
     assert_eq!(stopped.map(|it| it.answer), Ok(Answer::Stopped));
 }
 
-/// `tests/timelines/unexplored.txt` lists the fixtures that the explorer can't handle. `UPDATE=1` writes
-/// it anew.
 #[test]
 fn the_explorer_and_the_simulator_agree_on_every_fixture() {
-    let options = Options { states_max: 5_000, ..Options::default() };
-    let mut unexplored = String::new();
-    for (path, text) in FOLDERS.into_iter().flat_map(fixtures) {
-        let (_, name) = path.split_once("tests/timelines/").expect("a fixture has a folder");
+    for (name, text) in FOLDERS.into_iter().flat_map(fixtures) {
         let parsed = parse(&text);
-        let own = run(&parsed.timeline);
-        let explored = match explore(&parsed, options, &mut |_| ControlFlow::Continue(())) {
-            Ok(explored) => explored,
-            Err(lines) => {
-                let _ =
-                    writeln!(unexplored, "{name}: {}", wording::unsupported(&lines[0], Lang::En));
-                continue;
+        assert_eq!(own_order(&parsed, &run(&parsed.timeline)), Ok(violated(&text)), "{name}");
+        for (faults, states_max) in [(0, 5_000), (1, 1_000)] {
+            let report = reported(&text, Options { faults, states_max, ..Options::default() });
+            assert!(report.answer != Answer::Stopped || report.states > states_max, "{name}");
+            for Finding { problem, text, .. } in report.broken.iter().chain(&report.possible) {
+                if let Problem::Property(property) = problem {
+                    assert!(violated(text).contains(property), "{name}: {property} in\n{text}");
+                }
             }
-        };
-        // Whether two clients believe that they hold the lock depends on who is paused, and a client
-        // that has nothing to do doesn't have to be.
-        let told = |it: &Property| *it != Property::TwoBelieveTheyHold;
-        let found = own_order(&parsed, &own);
-        let found = found.map(|found| found.into_iter().filter(told).collect::<Vec<_>>());
-        let real: Vec<_> = violated(&text).into_iter().filter(told).collect();
-        assert_eq!(found.as_ref(), Ok(&real), "{name}");
-        let all = explored.broken.iter().chain(&explored.possible).map(|it| it.property);
-        let all: Vec<_> = all.collect();
-        let missed = real.iter().find(|property| !all.contains(property));
-        assert!(missed.is_none() || !explored.complete, "{name}: {missed:?} isn't found");
-        let faulty = tried(&text, Options { faults: 1, states_max: 1_000, ..options });
-        let all = [&explored, &faulty].map(|it| it.broken.iter().chain(&it.possible));
-        for example in all.into_iter().flatten() {
-            let (property, text) = (example.property, &example.text);
-            assert!(violated(text).contains(&property), "{name}: {property} in\n{text}");
         }
     }
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/timelines/unexplored.txt");
-    let expected = fs::read_to_string(&file).unwrap_or_default();
-    if std::env::var_os("UPDATE").is_some() && unexplored != expected {
-        return fs::write(&file, unexplored).expect("it can be written");
-    }
-    let differs = unexplored.lines().zip(expected.lines()).find(|(now, then)| now != then);
-    assert!(unexplored == expected, "UPDATE=1 writes the file anew: {differs:?}");
 }
 
 #[test]

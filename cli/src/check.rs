@@ -1,14 +1,17 @@
 //! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks folders of lessons.
 
-use crate::{Answer, UNMET, UNREADABLE, files, report};
+use crate::{Answer, UNMET, UNREADABLE, explore, files, report};
 use fencelab::{
+    explore::Options,
     printable::visible,
-    timeline::{self, Severity},
+    program::Document,
+    verdict::Headline,
     wording::{self, Lang},
 };
 use fencelab_site::{Author, Problem};
 use std::{
     fmt::Write as _,
+    ops::ControlFlow,
     path::{Path, PathBuf},
 };
 
@@ -55,8 +58,8 @@ pub fn list(problems: &[Problem], lang: Lang) -> String {
 }
 
 fn text_line(text: &str, lang: Lang) -> (u8, String) {
-    let parsed = timeline::parse(text);
-    let mut errors = parsed.diagnostics.iter().filter(|it| it.severity == Severity::Error);
+    let document = Document::parse(text);
+    let (parsed, mut errors) = (&document.parsed, document.errors());
     if let Some(first) = errors.next() {
         let (line, message) = (first.line + 1, first.message(lang));
         let more = errors.count();
@@ -68,9 +71,22 @@ fn text_line(text: &str, lang: Lang) -> (u8, String) {
         };
         return (UNREADABLE, line);
     }
+    // A program's goals are about every order.
+    let go_on = &mut |_| ControlFlow::Continue(());
+    if document.is_program
+        && let Some(report) = fencelab::explore::report(parsed, Options::default(), go_on)
+    {
+        return (explore::status(report.answer), wording::report::answer(&report, lang));
+    }
     let run = fencelab::run(&parsed.timeline);
     if run.cut {
         return (UNMET, report::cut(&run, lang));
+    }
+    if run.all_passed() && !Document::passes(parsed, &run) {
+        return (
+            UNMET,
+            wording::headline(&Headline::of(parsed, &run), &parsed.timeline.cast, lang),
+        );
     }
     let all = run.expectations.len();
     let mut unmet = run.expectations.iter().filter(|it| !it.passed);

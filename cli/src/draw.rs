@@ -1,8 +1,8 @@
 //! `draw`: draws a timeline as a standalone SVG picture.
 
-use crate::{Answer, Theme, UNREADABLE, files, report};
+use crate::{Answer, Theme, files};
 use fencelab::{
-    timeline,
+    verdict::Headline,
     wording::{self, Lang},
 };
 use fencelab_picture::stand_alone;
@@ -37,21 +37,17 @@ pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: 
         };
         return Answer::failure(files::about(path, what, lang));
     }
-    let text = match files::read(file, lang) {
-        Ok(text) => text,
-        Err(error) => return Answer::failure(error),
+    let parsed = match crate::read(file, lang, false) {
+        Ok(document) => document.timeline().into_owned(),
+        Err(answer) => return answer,
     };
-    let parsed = timeline::parse(&text);
-    if !parsed.is_readable() {
-        return Answer::new(report::diagnostics(&parsed, file, lang), UNREADABLE);
-    }
     let run = fencelab::run(&parsed.timeline);
-    let title = wording::outcome(run.outcome, &parsed.timeline.cast, lang);
+    let title = wording::headline(&Headline::of(&parsed, &run), &parsed.timeline.cast, lang);
     let theme = match theme {
         Theme::Light => fencelab_picture::Theme::Light,
         Theme::Dark => fencelab_picture::Theme::Dark,
     };
-    let drawing = fencelab_playground::svg(&text, lang, width);
+    let drawing = fencelab_playground::svg(parsed.text(), lang, width);
     let svg = match stand_alone(&drawing, &title, theme) {
         Ok(svg) => svg,
         Err(error) => return Answer::failure(format!("fencelab: {error}\n")),

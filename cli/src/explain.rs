@@ -1,7 +1,8 @@
 //! `explain`: explains a diagnostic code with an example, which is parsed on the spot.
 
-use crate::{Answer, UNREADABLE, examples::example, report};
+use crate::{Answer, UNREADABLE, examples::example, program_examples::EXAMPLES, report};
 use fencelab::{
+    program::{self, Document},
     timeline::{self, Code, Problem},
     wording::Lang,
 };
@@ -10,10 +11,15 @@ use std::{fmt::Write as _, path::Path};
 /// Explains a code.
 pub fn code(text: &str, lang: Lang) -> Answer {
     let wanted = text.trim().to_ascii_lowercase();
-    match wanted.parse() {
-        Ok(code) => Answer::new(explanation(code, lang), 0),
-        Err(_) => Answer { out: String::new(), err: unknown(text, lang), status: UNREADABLE },
-    }
+    let out = match (wanted.parse(), EXAMPLES.iter().find(|it| it.0 == wanted)) {
+        (Ok(code), _) => example(code).map_or_else(
+            || of_limit(code, lang),
+            |it| explanation(&wanted, &Document::parse(it), lang),
+        ),
+        (_, Some((_, example))) => explanation(&wanted, &program::parse(example).into(), lang),
+        _ => return Answer { out: String::new(), err: unknown(text, lang), status: UNREADABLE },
+    };
+    Answer::new(out, 0)
 }
 
 /// Lists all codes.
@@ -21,13 +27,11 @@ pub fn all(lang: Lang) -> Answer {
     Answer::new(list(lang), 0)
 }
 
-fn explanation(code: Code, lang: Lang) -> String {
-    let Some(example) = example(code) else { return of_limit(code, lang) };
-    let parsed = timeline::parse(example);
-    let mut out = report::diagnostics(&parsed, Path::new("example.tl"), lang);
-    let found = parsed.diagnostics.iter().find(|it| it.code() == code);
+fn explanation(code: &str, example: &Document, lang: Lang) -> String {
+    let mut out = report::diagnostics(example, Path::new("example.tl"), lang);
+    let found = example.diagnostics.iter().find(|it| it.code() == code);
     if let Some(fix) = found.and_then(|it| it.fix.as_ref()) {
-        let mended = fix.apply(example);
+        let mended = fix.apply(example.parsed.text());
         let _ = match lang {
             Lang::Zh => writeln!(out, "改正后：\n\n{}", mended.trim_end()),
             Lang::En => writeln!(out, "Fixed:\n\n{}", mended.trim_end()),
@@ -58,7 +62,7 @@ fn unknown(text: &str, lang: Lang) -> String {
 }
 
 fn list(lang: Lang) -> String {
-    let all = Code::ALL.map(Code::as_text).join("\n  ");
+    let all = [&Code::ALL.map(Code::as_text), program::CODES].concat().join("\n  ");
     match lang {
         Lang::Zh => format!("所有代码：\n  {all}\n"),
         Lang::En => format!("All codes:\n  {all}\n"),

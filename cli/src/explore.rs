@@ -1,12 +1,14 @@
-//! `explore`: tries every order of a timeline's events, and prints one in which something goes wrong.
+//! `explore`: tries every order of a program or a timeline, and prints one in which something goes wrong.
 
-use crate::{Answer, UNMET, UNREADABLE, files, json, report};
+mod json;
+
+use crate::{Answer, UNMET, report};
 use fencelab::{
-    explore::{self, Explored, OfPolicy, Options},
+    explore::{self, Options, PolicyReport, Report},
     ids::StoreId,
     printable::visible,
+    say,
     store::Policy,
-    timeline::{self, ast::Timeline},
     wording::{self, Lang},
 };
 use std::{fmt::Write as _, ops::ControlFlow, path::Path};
@@ -14,7 +16,7 @@ use std::{fmt::Write as _, ops::ControlFlow, path::Path};
 /// The exit status for a search that stopped before its end.
 const STOPPED: u8 = 3;
 
-/// The exit status for a timeline in which no write is ever late.
+/// The exit status for a timeline in which nothing goes wrong, but that proves nothing.
 const NOTHING_TO_BREAK: u8 = 4;
 
 /// What to assume, and how far to go.
@@ -29,7 +31,7 @@ pub struct Assumptions {
     /// Don't assume that messages arrive in order
     #[arg(long)]
     out_of_order: bool,
-    /// Also try up to this many faults that the timeline doesn't have, such as a crash or a failover
+    /// Also try up to this many faults that the text doesn't have, such as a crash or a failover
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u8).range(..=8))]
     faults: u8,
     /// Of these faults, only try those of clients and messages: the lock service and the stores never fail
@@ -53,6 +55,24 @@ impl Assumptions {
     }
 }
 
+/// Other texts that the answer points to.
+#[derive(serde::Serialize, Default)]
+#[serde(rename_all = "camelCase")]
+struct Changes {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fix: Option<Change>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from_read: Option<Change>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    program: Option<Change>,
+}
+
+#[derive(serde::Serialize)]
+struct Change {
+    says: String,
+    text: String,
+}
+
 /// Explores one file.
 pub fn file(
     file: &Path,
@@ -60,70 +80,65 @@ pub fn file(
     (policies, as_json): (bool, bool),
     lang: Lang,
 ) -> Answer {
-    let text = match files::read(file, lang) {
-        Ok(text) => text,
-        Err(error) => return Answer::failure(error),
+    let document = match crate::read(file, lang, as_json) {
+        Ok(document) => document,
+        Err(answer) => return answer,
     };
-    let parsed = timeline::parse(&text);
-    if !parsed.is_readable() {
-        let output = match as_json {
-            true => json::unreadable(&parsed),
-            false => report::diagnostics(&parsed, file, lang),
-        };
-        return Answer::new(output, UNREADABLE);
-    }
+    // A program's warning, such as a goal about a row that nobody writes, can make "safe" meaningless.
+    let warnings = if document.is_program {
+        report::diagnostics(&document, file, lang)
+    } else {
+        String::new()
+    };
+    let parsed = document.parsed;
     let options = assumptions.options();
     let go_on = &mut |_: u32| ControlFlow::Continue(());
-    let explored = explore::explore(&parsed, options, go_on);
-    let table = match policies {
-        true => explore::policies(&parsed, StoreId(0), options, go_on).unwrap_or_default(),
-        false => Vec::new(),
+    let Some(explored) = explore::report(&parsed, options, go_on) else {
+        return Answer::failure(
+            say!(lang, zh: "这个程序读不懂。\n", en: "This program can't be read.\n"),
+        );
     };
-    match explored {
-        Err(lines) if as_json => Answer::new(json::unsupported(&lines, lang), UNREADABLE),
-        Err(lines) => {
-            let lines = lines.iter().map(|line| wording::unsupported(line, lang) + "\n");
-            Answer::failure(lines.collect())
+    let table = policies.then(|| explore::policy_reports(&parsed, StoreId(0), options, go_on));
+    let table = table.flatten().unwrap_or_default();
+    let change = |says: &str, text| Change { says: says.to_owned(), text };
+    let mut changes = Changes::default();
+    match (explored.answer, &explored.open) {
+        (explore::Answer::Broken, _) => {
+            let fix = explore::fix(&parsed, options, go_on);
+            changes.fix = fix.map(|it| change(&wording::fix(&it, &explored.cast, lang), it.text));
         }
-        Ok(explored) => {
-            let status = match explored.answer {
-                explore::Answer::Safe => 0,
-                explore::Answer::Broken => UNMET,
-                explore::Answer::Stopped => STOPPED,
-                explore::Answer::NothingToBreak => NOTHING_TO_BREAK,
-            };
-            let (mut fix, mut from_read) = (None, None);
-            match explored.answer {
-                explore::Answer::Broken => {
-                    fix = explore::fix(&parsed, options, go_on)
-                        .map(|it| (wording::fix(&it, &parsed.timeline.cast, lang), it.text));
-                }
-                explore::Answer::Safe | explore::Answer::NothingToBreak => {
-                    from_read = explore::from_read(&parsed, options, go_on)
-                        .map(|text| (wording::from_read(lang).to_owned(), text));
-                }
-                explore::Answer::Stopped => {}
-            }
-            let changes = [fix, from_read];
-            let output = match as_json {
-                true => json::explored(&explored, changes, &table, &parsed.timeline, lang),
-                false => words(&explored, changes, &parsed.timeline, lang) + &rows(&table, lang),
-            };
-            Answer::new(output, status)
+        (explore::Answer::Safe | explore::Answer::NothingToBreak, open) => {
+            let from_read = explore::from_read(&parsed, options, go_on);
+            changes.from_read = from_read.map(|it| change(wording::from_read(lang), it));
+            changes.program =
+                open.clone().map(|it| change(wording::report::to_complete(lang), it.program));
         }
+        (explore::Answer::Stopped, _) => {}
+    }
+    let output = match as_json {
+        true => json::explored(&explored, &changes, &table, lang),
+        false => words(&explored, changes, lang) + &rows(&table, lang),
+    };
+    Answer { err: warnings, ..Answer::new(output, status(explored.answer)) }
+}
+
+/// The exit status for an answer.
+pub fn status(answer: explore::Answer) -> u8 {
+    match answer {
+        explore::Answer::Safe => 0,
+        explore::Answer::Broken => UNMET,
+        explore::Answer::Stopped => STOPPED,
+        explore::Answer::NothingToBreak => NOTHING_TO_BREAK,
     }
 }
 
-/// The answer as a timeline with comments, so that it can be kept as a file.
-fn words(
-    explored: &Explored,
-    changes: [Option<(String, String)>; 2],
-    timeline: &Timeline,
-    lang: Lang,
-) -> String {
-    let mut out = comment(&wording::explored(explored, lang));
-    if let Some(first) = explored.broken.first() {
-        out += &["\n", &first.text].concat();
+/// The answer as a timeline or a program with comments, so that it can be kept as a file.
+fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
+    let mut out = comment(&wording::report::answer(explored, lang));
+    match (explored.broken.iter().chain(&explored.harm).next(), changes.program) {
+        (Some(first), _) => out += &["\n", first.text.trim_end(), "\n"].concat(),
+        (None, Some(program)) => out += &[&comment(&program.says), "\n", &program.text].concat(),
+        (None, None) => {}
     }
     if let Some(near) = &explored.near {
         out += &["\n", &comment(&wording::near(near, lang))].concat();
@@ -131,22 +146,22 @@ fn words(
         let lines = near.text.split_once("\n\n").map_or("", |(_, lines)| lines);
         lines.lines().for_each(|line| out += &comment(line));
     }
-    for (says, _) in changes.into_iter().flatten() {
+    for Change { says, .. } in [changes.fix, changes.from_read].into_iter().flatten() {
         out += &["\n", &comment(&says)].concat();
     }
     out.push('\n');
-    if !explored.possible.is_empty() {
-        let names = explored.possible.iter().map(|it| wording::property(it.property, lang));
-        let names = names.collect::<Vec<_>>();
-        out += &comment(&match lang {
-            Lang::Zh => format!("存储不知道锁在谁手里，所以仍然可能：{}。", names.join("、")),
-            Lang::En => format!(
-                "The store doesn't know who holds the lock, so this is still possible: {}.",
-                names.join(", ")
-            ),
-        });
+    let [harm, causes] =
+        [&explored.harm, &explored.possible].map(|it| wording::report::names(it, lang));
+    if !harm.is_empty() && explored.answer != explore::Answer::Safe && explored.reason.is_none() {
+        out +=
+            &comment(&say!(lang, zh: "还可能发生：{harm}。", en: "This can happen, too: {harm}."));
     }
-    let assumed = wording::assumptions(&explored.options, timeline, lang);
+    if !causes.is_empty() {
+        out += &comment(
+            &say!(lang, zh: "本身不算损害，仍然可能：{causes}。", en: "No harm by itself, and still possible: {causes}."),
+        );
+    }
+    let assumed = wording::report::assumptions(explored, lang);
     out += &comment(&match lang {
         Lang::Zh => format!("规则：{}。", assumed.join("；")),
         Lang::En => format!("Rules: {}", assumed.join(" ")),
@@ -159,13 +174,13 @@ fn comment(text: &str) -> String {
 }
 
 /// What can go wrong under each policy.
-fn rows(table: &[OfPolicy], lang: Lang) -> String {
+fn rows(table: &[PolicyReport], lang: Lang) -> String {
     let mut out = String::new();
     let width = Policy::ALL.iter().map(|policy| policy.as_text().len()).max().unwrap_or(0);
     for row in table {
         let policy = row.policy.as_text();
         let says = match row.fits {
-            true => wording::explored(&row.explored, lang),
+            true => wording::report::answer(&row.report, lang),
             false => wording::unfit(lang).to_owned(),
         };
         let _ = writeln!(out, "# {policy:width$}  {says}");

@@ -1,7 +1,7 @@
 //! `fmt`: formats timelines.
 
 use crate::{Answer, UNMET, UNREADABLE, files};
-use fencelab::{timeline, wording::Lang};
+use fencelab::{program::Document, wording::Lang};
 use std::{
     fmt::Write as _,
     path::{Path, PathBuf},
@@ -29,7 +29,7 @@ fn one(
     answer: &mut Answer,
     lang: Lang,
 ) -> Result<(), String> {
-    let neat = timeline::format(text);
+    let neat = Document::format(text);
     if check {
         if neat != text {
             let _ = writeln!(answer.out, "{}", files::name(file));

@@ -1,10 +1,12 @@
 //! A run and its diagnostics as JSON, with tokens as decimal strings.
 
 use fencelab::{
-    JSON_VERSION, Run, explore,
+    JSON_VERSION, Run,
     ids::Cast,
     printable::sign,
-    timeline::{Diagnostic, Parsed, ast::Timeline},
+    program::{Diagnostic, Document},
+    timeline::Parsed,
+    verdict::{Headline, Impact},
     wording::{self, Lang},
 };
 use serde::Serialize;
@@ -88,7 +90,18 @@ struct Readable<'a> {
     passed: bool,
     /// What release 8885458 calls `passed`.
     met: bool,
+    headline: ReadableHeadline,
+    /// For a program: the timeline that was run. The run's lines and spans are in this text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    timeline: Option<&'a str>,
     run: &'a Run,
+}
+
+#[derive(Serialize)]
+struct ReadableHeadline {
+    kind: &'static str,
+    impact: Impact,
+    says: String,
 }
 
 #[derive(Serialize)]
@@ -98,112 +111,36 @@ struct Unreadable<'a> {
 }
 
 /// The run as JSON.
-pub fn run(parsed: &Parsed, run: &Run, lang: Lang) -> String {
+pub fn run(parsed: &Parsed, run: &Run, is_program: bool, lang: Lang) -> String {
     let cast = &parsed.timeline.cast;
     let sentences = run.events.iter().map(|event| wording::event(event, cast, lang)).collect();
-    let passed = run.all_passed();
-    print(&Readable { version: JSON_VERSION, cast, sentences, passed, met: passed, run })
-}
-
-/// The diagnostics as JSON.
-pub fn unreadable(parsed: &Parsed) -> String {
-    print(&Unreadable { version: JSON_VERSION, diagnostics: &parsed.diagnostics })
-}
-
-/// What came of trying every order, with a sentence in `says`.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ReadableExplored<'a> {
-    version: u32,
-    answer: explore::Answer,
-    says: String,
-    orders: i64,
-    states: u32,
-    complete: bool,
-    broken: &'a [explore::Example],
-    near: Option<&'a explore::Near>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    fix: Option<ReadableFix>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    from_read: Option<ReadableFix>,
-    possible: &'a [explore::Example],
-    assumed: Vec<&'static str>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    policies: Vec<ReadablePolicy<'a>>,
-}
-
-#[derive(Serialize)]
-struct ReadableFix {
-    says: String,
-    text: String,
-}
-
-#[derive(Serialize)]
-struct ReadablePolicy<'a> {
-    policy: fencelab::store::Policy,
-    fits: bool,
-    answer: explore::Answer,
-    broken: &'a [explore::Example],
-}
-
-#[derive(Serialize)]
-struct ReadableUnsupported {
-    version: u32,
-    unsupported: Vec<UnsupportedLine>,
-}
-
-#[derive(Serialize)]
-struct UnsupportedLine {
-    line: u32,
-    says: String,
-}
-
-/// What came of trying every order, as JSON.
-pub fn explored(
-    explored: &explore::Explored,
-    [fix, from_read]: [Option<(String, String)>; 2],
-    table: &[explore::OfPolicy],
-    timeline: &Timeline,
-    lang: Lang,
-) -> String {
-    // The highest whole number that every reader of JSON knows exactly.
-    const MOST: i64 = (1 << 53) - 1;
-    print(&ReadableExplored {
+    let passed = Document::passes(parsed, run);
+    let it = Headline::of(parsed, run);
+    let headline = ReadableHeadline {
+        kind: it.as_text(),
+        impact: it.impact(),
+        says: wording::headline(&it, cast, lang),
+    };
+    let timeline = is_program.then(|| parsed.text());
+    print(&Readable {
         version: JSON_VERSION,
-        answer: explored.answer,
-        says: wording::explored(explored, lang),
-        orders: i64::try_from(explored.orders).unwrap_or(MOST).min(MOST),
-        states: explored.states,
-        complete: explored.complete,
-        broken: &explored.broken,
-        near: explored.near.as_ref(),
-        fix: fix.map(|(says, text)| ReadableFix { says, text }),
-        from_read: from_read.map(|(says, text)| ReadableFix { says, text }),
-        possible: &explored.possible,
-        assumed: wording::assumptions(&explored.options, timeline, lang),
-        policies: table
-            .iter()
-            .map(|row| ReadablePolicy {
-                policy: row.policy,
-                fits: row.fits,
-                answer: row.explored.answer,
-                broken: &row.explored.broken,
-            })
-            .collect(),
+        cast,
+        sentences,
+        passed,
+        met: passed,
+        headline,
+        timeline,
+        run,
     })
 }
 
-/// The lines that the explorer can't handle, as JSON.
-pub fn unsupported(lines: &[explore::Unsupported], lang: Lang) -> String {
-    let line = |it: &explore::Unsupported| UnsupportedLine {
-        line: it.line,
-        says: wording::unsupported(it, lang),
-    };
-    let unsupported = lines.iter().map(line).collect();
-    print(&ReadableUnsupported { version: JSON_VERSION, unsupported })
+/// The diagnostics as JSON.
+pub fn unreadable(document: &Document) -> String {
+    print(&Unreadable { version: JSON_VERSION, diagnostics: &document.diagnostics })
 }
 
-fn print(value: &impl Serialize) -> String {
+/// Any value as JSON.
+pub fn print(value: &impl Serialize) -> String {
     let mut bytes = Vec::new();
     let format = TokensAsText(PrettyFormatter::new());
     let mut writer = serde_json::Serializer::with_formatter(&mut bytes, format);

@@ -10,21 +10,22 @@ mod files;
 mod fmt;
 mod json;
 mod new;
+mod program_examples;
 mod report;
 mod site;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
-use fencelab::{printable::visible, timeline, wording::Lang};
+use fencelab::{printable::visible, program::Document, wording::Lang};
 use std::{
     io::{IsTerminal, Write},
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::ExitCode,
 };
 
 /// Simulates locks with leases, and shows when a late write gets through
 ///
-/// Files are written in the timeline language (docs/timeline-language.md). Use `-` for standard
-/// input.
+/// A file is a timeline (docs/timeline-language.md) or a program (docs/programs.md). Use `-` for
+/// standard input.
 #[derive(Parser)]
 #[command(name = "fencelab", version)]
 struct Arguments {
@@ -36,10 +37,11 @@ struct Arguments {
 enum Command {
     /// Run a timeline: print each event, the verdicts, and whether its expectations are met
     ///
-    /// Exit status: 0 if all expectations are met, 1 if one isn't, 2 if the timeline has an error.
+    /// A program's workers run one after the other. Exit status: 0 if all expectations and goals are met, 1
+    /// if one isn't, 2 if the text has an error.
     #[command(after_help = "Example: fencelab run tests/timelines/ok/seed.tl --lang zh")]
     Run {
-        /// The timeline
+        /// The timeline or program
         file: PathBuf,
         #[command(flatten)]
         language: Language,
@@ -51,26 +53,26 @@ enum Command {
     /// Run many timelines, and print one line for each: are its expectations met? Or check a folder of
     /// lessons: timelines, answer keys, links
     ///
-    /// Exit status: 0 if all expectations are met, 1 if one isn't or a lesson has a mistake, 2 if a file
-    /// can't be read.
+    /// A program is checked in every order. Exit status: 0 if all expectations are met, 1 if one isn't, a
+    /// program is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a search stopped early.
     #[command(after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons")]
     Check {
-        /// The timelines, or folders of lessons
+        /// The timelines, programs, or folders of lessons
         #[arg(required = true)]
         files: Vec<PathBuf>,
         #[command(flatten)]
         language: Language,
     },
-    /// Tries every order of a timeline's events, and prints one in which something goes wrong
+    /// Try every order of a program or a timeline, and print one in which something goes wrong
     ///
     /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
-    /// when it is safe in every order, 1 when something can go wrong, 2 when the timeline cannot be read or
-    /// has a line that cannot be tried, 3 when the search stopped early, 4 when no write is ever late.
+    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read, 3 when the
+    /// search stopped early, 4 when nothing goes wrong in a timeline that proves nothing.
     #[command(
         after_help = "Example: fencelab explore tests/timelines/truths/02-lost-update.bites.tl"
     )]
     Explore {
-        /// The timeline
+        /// The timeline or program
         file: PathBuf,
         #[command(flatten)]
         assumptions: explore::Assumptions,
@@ -83,13 +85,14 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Format timelines
+    /// Format timelines and programs
     ///
     /// Files are changed in place. Standard input goes to standard output. Lines with errors stay as
-    /// they are. Exit status: 0; with --check, 1 if a file would change; 2 if a file can't be opened.
+    /// they are, and so does a whole program with one.
+    /// Exit status: 0; with --check, 1 if a file would change; 2 if a file can't be opened.
     #[command(after_help = "Example: fencelab fmt --check lessons/*/*.tl")]
     Fmt {
-        /// The timelines
+        /// The timelines or programs
         #[arg(required = true)]
         files: Vec<PathBuf>,
         /// Change nothing, but list the files that would change
@@ -105,7 +108,7 @@ enum Command {
         after_help = "Example: fencelab draw tests/timelines/ok/seed.tl -o seed.svg --theme dark"
     )]
     Draw {
-        /// The timeline
+        /// The timeline or program
         file: PathBuf,
         /// The picture's file; only an SVG is replaced. Default: standard output
         #[arg(short, long)]
@@ -274,25 +277,31 @@ fn print(out: &str) -> std::io::Result<()> {
     }
 }
 
-fn run(file: &std::path::Path, lang: Lang, json: bool) -> Answer {
-    let text = match files::read(file, lang) {
-        Ok(text) => text,
-        Err(error) => return Answer::failure(error),
-    };
-    let parsed = timeline::parse(&text);
-    if !parsed.is_readable() {
-        let output = match json {
-            true => json::unreadable(&parsed),
-            false => report::diagnostics(&parsed, file, lang),
-        };
-        return Answer::new(output, UNREADABLE);
+/// Reads a timeline or a program. If it has an error, the answer says so.
+fn read(file: &Path, lang: Lang, json: bool) -> Result<Document, Answer> {
+    let document = Document::parse(&files::read(file, lang).map_err(Answer::failure)?);
+    match (document.is_readable(), json) {
+        (true, _) => Ok(document),
+        (false, true) => Err(Answer::new(json::unreadable(&document), UNREADABLE)),
+        (false, false) => Err(Answer::new(report::diagnostics(&document, file, lang), UNREADABLE)),
     }
+}
+
+fn run(file: &Path, lang: Lang, json: bool) -> Answer {
+    let document = match read(file, lang, json) {
+        Ok(document) => document,
+        Err(answer) => return answer,
+    };
+    let parsed = document.timeline();
     let run = fencelab::run(&parsed.timeline);
     let output = match json {
-        true => json::run(&parsed, &run, lang),
-        false => report::diagnostics(&parsed, file, lang) + &report::run(&parsed, &run, lang),
+        true => json::run(&parsed, &run, document.is_program, lang),
+        false => {
+            report::diagnostics(&document, file, lang)
+                + &report::run(&parsed, &run, document.is_program, lang)
+        }
     };
-    Answer::new(output, if run.all_passed() && !run.cut { 0 } else { UNMET })
+    Answer::new(output, if Document::passes(&parsed, &run) && !run.cut { 0 } else { UNMET })
 }
 
 fn completions(shell: clap_complete::Shell) -> Answer {

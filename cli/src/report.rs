@@ -4,20 +4,22 @@ use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 use fencelab::{
     Run,
     printable::visible,
-    timeline::{Diagnostic, Parsed, Severity, limits::DIAGNOSTICS_MAX},
-    verdict::Checked,
+    program::{Diagnostic, Document},
+    say,
+    timeline::{Parsed, Severity, limits::DIAGNOSTICS_MAX},
+    verdict::{Checked, Headline},
     wording::{self, Lang},
 };
 use std::{fmt::Write as _, path::Path};
 
 /// Every diagnostic with an excerpt of the source, and how to fix it.
-pub fn diagnostics(parsed: &Parsed, file: &Path, lang: Lang) -> String {
+pub fn diagnostics(document: &Document, file: &Path, lang: Lang) -> String {
     let mut out = String::new();
-    for diagnostic in &parsed.diagnostics {
-        let excerpt = excerpt(diagnostic, parsed, &file.display().to_string(), lang);
+    for diagnostic in &document.diagnostics {
+        let excerpt = excerpt(diagnostic, &document.parsed, &file.display().to_string(), lang);
         let _ = writeln!(out, "{excerpt}\n");
     }
-    if parsed.diagnostics.len() >= DIAGNOSTICS_MAX {
+    if document.diagnostics.len() >= DIAGNOSTICS_MAX {
         out += match lang {
             Lang::Zh => "错误太多，后面的文本没有检查。\n",
             Lang::En => "Too many errors: the rest of the text wasn't checked.\n",
@@ -43,13 +45,13 @@ fn excerpt(diagnostic: &Diagnostic, parsed: &Parsed, path: &str, lang: Lang) -> 
     let mut advice = vec![diagnostic.help(lang)];
     advice.extend(diagnostic.fix_label(lang));
     let advice = advice.into_iter().map(|text| help.clone().message(text));
-    let title = level.primary_title(diagnostic.message(lang)).id(diagnostic.code().as_text());
+    let title = level.primary_title(diagnostic.message(lang)).id(diagnostic.code());
     let group = title.element(snippet).elements(advice);
     Renderer::plain().render(&[group])
 }
 
 /// The trace as sentences, the verdicts, and the results of the expectations.
-pub fn run(parsed: &Parsed, run: &Run, lang: Lang) -> String {
+pub fn run(parsed: &Parsed, run: &Run, is_program: bool, lang: Lang) -> String {
     let cast = &parsed.timeline.cast;
     let mut out = String::new();
     let width = run.events.iter().map(|event| event.at.to_string().len()).max().unwrap_or(0);
@@ -57,7 +59,7 @@ pub fn run(parsed: &Parsed, run: &Run, lang: Lang) -> String {
         let at = event.at.to_string();
         let _ = writeln!(out, "{at:>width$}  {}", wording::event(event, cast, lang));
     }
-    let _ = writeln!(out, "\n{}\n", wording::outcome(run.outcome, cast, lang));
+    let _ = writeln!(out, "\n{}\n", wording::headline(&Headline::of(parsed, run), cast, lang));
     if run.cut {
         let _ = writeln!(out, "! {}\n", cut(run, lang));
     }
@@ -73,8 +75,13 @@ pub fn run(parsed: &Parsed, run: &Run, lang: Lang) -> String {
             Lang::En => writeln!(out, "{mark} {code}: {judged}. {why}"),
         };
     }
-    let _ = write!(out, "\n{}", expectations(parsed, run, lang));
-    out
+    let last = match is_program {
+        true => say!(lang,
+            zh: "这里的worker一个接一个运行，只是一种顺序。用fencelab explore试遍所有顺序。\n",
+            en: "The workers ran one after the other, which is just one order. `fencelab explore` tries them all.\n"),
+        false => expectations(parsed, run, lang),
+    };
+    out + "\n" + &last
 }
 
 /// The message for a run that was cut short.

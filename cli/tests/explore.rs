@@ -38,9 +38,71 @@ fn each_answer_has_its_status() {
         let (code, out, err) = explore(file, more);
         assert_eq!(code, Some(status), "{file} {more:?}: {out}{err}");
     }
-    let (code, out, err) = explore("ok/job.tl", &[]);
-    assert_eq!((code, out.as_str()), (Some(2), ""));
-    assert!(err.starts_with("Line ") && err.contains("`work`"), "{err}");
+}
+
+#[test]
+fn every_case_gives_the_result_in_its_name() {
+    let folders =
+        ["programs", "timelines"].map(|it| std::fs::read_dir(format!("{TIMELINES}/../cases/{it}")));
+    let files: Vec<_> = folders
+        .into_iter()
+        .flatten()
+        .flatten()
+        .flatten()
+        .map(|it| it.path().display().to_string())
+        .collect();
+    assert!(files.len() >= 20, "{files:?}");
+    for file in &files {
+        let (code, out, _) = fencelab(&["explore", file], "");
+        let impact = |text: &str| {
+            let json: serde_json::Value =
+                serde_json::from_str(&fencelab(&["run", "-", "--json"], text).1)
+                    .expect("it's JSON");
+            json["headline"]["impact"].as_str().expect("it has one").to_owned()
+        };
+        let is_right = match (file.rsplit('.').nth(1), code) {
+            (Some("safe"), Some(0)) | (Some("unproven"), Some(4)) => true,
+            (Some("broken"), Some(1)) => {
+                impact(&out) == "harm" && fencelab(&["run", "-"], &out).0 == Some(0)
+            }
+            (Some("harmless"), Some(0 | 4)) => !["harm", "risk"]
+                .contains(&&*impact(&std::fs::read_to_string(file).expect("it's there"))),
+            _ => false,
+        };
+        assert!(is_right, "{file}: {code:?}\n{out}");
+    }
+}
+
+#[test]
+fn every_command_takes_a_program() {
+    let text = include_str!("../../tests/cases/programs/check-stock.broken.tl");
+    let (code, out, _) = fencelab(&["run", "-"], text);
+    assert!(code == Some(0) && out.contains("just one order"), "{out}");
+    let (code, out, _) = fencelab(&["check", "-"], text);
+    assert!(code == Some(1) && out.contains("Stock is -1"), "{out}");
+    assert_eq!(fencelab(&["run", "-"], &text.replace(">= 0", ">= 1")).0, Some(1));
+    assert!(fencelab(&["draw", "-"], text).1.contains("<svg"));
+    assert!(
+        fencelab(&["fmt", "-"], &text.replace("  ", "    "))
+            .1
+            .contains("\n  if value > 0:\n    write -1\n")
+    );
+    for command in ["run", "check", "explore", "draw"] {
+        let (code, out, _) =
+            fencelab(&[command, "-", "--lang", "zh"], &text.replace("> 0:", "> 0"));
+        assert!(code == Some(2) && out.contains("缺冒号"), "{command}: {out}");
+    }
+}
+
+#[test]
+fn what_a_timeline_leaves_open_has_a_reason_and_a_program() {
+    let file = "../cases/timelines/looked-and-left.unproven.tl";
+    let json: serde_json::Value =
+        serde_json::from_str(&explore(file, &["--json"]).1).expect("it's JSON");
+    assert_eq!(json["reason"], "open");
+    let completed = explore(file, &[]).1.replace("# if value != 0: …", "if value != 0: write -1");
+    let (code, out, _) = fencelab(&["explore", "-"], &completed);
+    assert!(code == Some(1) && out.contains("oversold"), "{out}");
 }
 
 #[test]

@@ -1,13 +1,18 @@
 //! Looks for a small change that makes a scenario safe: stores that refuse older tokens, and clients that raise the
 //! watermark before they read, so that nothing that was read changes any more.
 
-use super::{Answer, Options, explore};
+use super::{
+    answer::Answer,
+    options::Options,
+    report::{Subject, report},
+};
 use crate::{
     ids::{ClientId, StoreId},
+    order,
     store::Policy,
     timeline::{
-        Edit, Parsed,
-        ast::{Action, Line, ReadHow, Span, Statement, When},
+        Edit, Parsed, PieceKind,
+        ast::{Action, ReadHow, Span, Statement},
         parse, set_policy,
     },
 };
@@ -31,6 +36,8 @@ pub fn fix(
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Fix> {
+    // Without tokens, a fence would only be safe because it rejects everything.
+    Subject::new(parsed).filter(|it| it.scenario.has_tokens())?;
     let (checked, stores) = check(parsed);
     let changes = [
         (raise(parsed), Vec::new()),
@@ -40,8 +47,8 @@ pub fn fix(
     changes.into_iter().find_map(|((text, clients), stores)| {
         let changed = parse(&text);
         let is_safe = text != parsed.text()
-            && changed.is_readable()
-            && explore(&changed, options, progress).is_ok_and(|it| it.answer == Answer::Safe);
+            && report(&changed, options, progress)
+                .is_some_and(|it| it.answer == Answer::Safe && it.harm.is_empty());
         is_safe.then_some(Fix { text, clients, stores })
     })
 }
@@ -64,32 +71,32 @@ fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {
 /// Makes every client raise the watermark before it reads.
 fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
     let (mut text, mut clients) = (parsed.text().to_owned(), Vec::new());
-    // From the end, so that the places of the others stay the same.
-    for (client, line) in
-        parsed.timeline.lines.iter().rev().filter_map(|line| Some((reader(line)?, line)))
-    {
-        text = line_above(parsed, line).apply(&text);
-        if !clients.contains(&client) {
-            clients.insert(0, client);
+    let mut lines = Vec::new();
+    for step in Subject::new(parsed).iter().flat_map(|it| &it.scenario.steps) {
+        if let Statement::Do(client, Action::Read { how: ReadHow::Plain, .. }) = step.statement {
+            lines.push(step.line);
+            if !clients.contains(&client) {
+                clients.push(client);
+            }
         }
+    }
+    order::unique(&mut lines, |it| u64::from(*it));
+    // From the end, so that the places of the others stay the same.
+    for edit in lines.into_iter().rev().filter_map(|line| line_above(parsed, line)) {
+        text = edit.apply(&text);
     }
     (text, clients)
 }
 
-/// The client that reads here without showing its token.
-fn reader(line: &Line) -> Option<ClientId> {
-    match (&line.statement, &line.when) {
-        (Statement::Do(client, Action::Read { how: ReadHow::Plain, .. }), When::At(_)) => {
-            Some(*client)
-        }
-        _ => None,
-    }
-}
-
-/// A line above this one, at the same time and about the same row.
-fn line_above(parsed: &Parsed, line: &Line) -> Edit {
-    let start = parsed.whole_line(line.number).start;
-    let label = Span { start, end: line.span.start }.of(parsed.text());
-    let statement = line.span.of(parsed.text()).replacen(" read", " raise", 1);
-    Edit { span: Span { start, end: start }, text: [label, &statement, "\n"].concat() }
+/// A line above this read that raises instead: at the same time or depth, and about the same row.
+fn line_above(parsed: &Parsed, line: u32) -> Option<Edit> {
+    let Span { start, end } = parsed.whole_line(line);
+    let own = parsed.pieces.iter().filter(|it| (start..end).contains(&it.span.start));
+    let own = own.take_while(|it| !matches!(it.kind, PieceKind::Arrow | PieceKind::Comment));
+    let mut words: Vec<_> = own.map(|it| it.span.of(parsed.text())).collect();
+    *words.iter_mut().find(|it| **it == "read")? = "raise";
+    Some(Edit {
+        span: Span { start, end: start },
+        text: [words.concat().trim_end(), "\n"].concat(),
+    })
 }

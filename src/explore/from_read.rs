@@ -1,12 +1,17 @@
 //! Writes after a read. If nothing says `from read`, their values don't depend on what was read. Whoever wrote the
 //! timeline may have meant that they do.
 
-use super::{Answer, Options, explore};
+use super::{
+    answer::Answer,
+    options::Options,
+    report::{Subject, report},
+    scenario::Step,
+};
 use crate::{
-    ids::{ClientId, RowId, StoreId},
+    order,
     timeline::{
-        Parsed,
-        ast::{Action, Line, Statement},
+        Parsed, append,
+        ast::{Action, Line},
         parse,
     },
 };
@@ -18,39 +23,39 @@ pub fn from_read(
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<String> {
-    let (mut read, mut ends) = (Vec::new(), Vec::new());
-    for line in &parsed.timeline.lines {
-        if let Some(place) = reads(line) {
-            read.push(place);
-        } else if writes(line).is_some_and(|place| read.contains(&place)) {
-            ends.push(line.span.end);
+    let (scenario, mut ends) = (Subject::new(parsed)?.scenario, Vec::new());
+    let end = |line: u32| match scenario.is_program {
+        true => Some(append(parsed, line, "").span.end),
+        false => {
+            // A write that `-> storage accepts` implies has no options.
+            let writes = |it: &&Line| Step::new(it.statement.clone(), line).write().is_some();
+            parsed
+                .timeline
+                .lines
+                .iter()
+                .find(|it| it.number == line)
+                .filter(writes)
+                .map(|it| it.span.end)
+        }
+    };
+    for script in &scenario.scripts {
+        let mut read = Vec::new();
+        for step in scenario.steps_of(&script.code) {
+            if let Some(Action::Read { store, row, .. }) = step.action() {
+                read.push((*store, *row));
+            } else if step
+                .write()
+                .is_some_and(|it| !it.adds && !it.from_read && read.contains(&(it.store, it.row)))
+            {
+                ends.extend(end(step.line));
+            }
         }
     }
+    order::unique(&mut ends, |it| u64::from(*it));
     let mut text = parsed.text().to_owned();
     // From the end, so that the places of the others stay the same.
     ends.iter().rev().for_each(|end| text.insert_str(*end as usize, " from read"));
-    let changed = parse(&text);
-    let can_break = !ends.is_empty()
-        && changed.is_readable()
-        && explore(&changed, options, progress).is_ok_and(|it| it.answer == Answer::Broken);
+    let can_break =
+        !ends.is_empty() && report(&parse(&text), options, progress)?.answer == Answer::Broken;
     can_break.then_some(text)
-}
-
-/// What is read here, and by whom.
-fn reads(line: &Line) -> Option<(ClientId, StoreId, RowId)> {
-    match line.statement {
-        Statement::Do(client, Action::Read { store, row, .. }) => Some((client, store, row)),
-        _ => None,
-    }
-}
-
-/// What is written here, and by whom, if the value is given.
-fn writes(line: &Line) -> Option<(ClientId, StoreId, RowId)> {
-    let Statement::Do(client, action) = &line.statement else { return None };
-    let write = match action {
-        Action::Write(write) => write,
-        Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => &it.write,
-        _ => return None,
-    };
-    (!write.adds && !write.from_read).then_some((*client, write.store, write.row))
 }

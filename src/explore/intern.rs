@@ -1,33 +1,29 @@
 //! Numbers for values: equal values have equal numbers, so that states can be compared as numbers.
 
+use hashbrown::{HashMap, HashTable};
 use std::{
-    collections::HashMap,
     hash::{BuildHasherDefault, Hash, Hasher},
-    rc::Rc,
+    ops::Index,
 };
 
 /// A map whose keys are numbers. Its order never matters.
 pub(super) type NumberMap<K, V> = HashMap<K, V, BuildHasherDefault<Mix>>;
 
-/// Mixes the bits of a number. Keys are compared whole, so a bad mix is slow, but never wrong.
+/// Mixes the bits of numbers, and counts them. Keys are compared whole, so a bad mix is slow, but never wrong.
 #[derive(Default)]
-pub(super) struct Mix(u64);
+pub(super) struct Mix {
+    bits: u64,
+    count: usize,
+}
 
 impl Hasher for Mix {
     fn finish(&self) -> u64 {
-        self.0
+        // The best bits of a product are at the top.
+        self.bits ^ (self.bits >> 32)
     }
 
     fn write(&mut self, bytes: &[u8]) {
         bytes.iter().for_each(|byte| self.write_u64(u64::from(*byte)));
-    }
-
-    fn write_u8(&mut self, number: u8) {
-        self.write_u64(u64::from(number));
-    }
-
-    fn write_u16(&mut self, number: u16) {
-        self.write_u64(u64::from(number));
     }
 
     fn write_u32(&mut self, number: u32) {
@@ -39,47 +35,54 @@ impl Hasher for Mix {
     }
 
     fn write_u64(&mut self, number: u64) {
-        // No wider product: browsers have no instruction for one. Its best bits are at the top.
-        let product = (self.0 ^ number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        self.0 = product ^ (product >> 32);
+        // No wider product: browsers have no instruction for one.
+        self.bits = (self.bits.rotate_left(23) ^ number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        self.count += 1;
     }
 }
 
-/// Mixes the bits of some words, for a table of their own. As many bits as fit everywhere.
-pub(super) fn hash(words: impl IntoIterator<Item = u64>) -> usize {
+pub(super) fn hash(words: &[u32]) -> u64 {
     let mut mix = Mix::default();
-    words.into_iter().for_each(|word| mix.write_u64(word));
-    (mix.finish() & 0x7fff_ffff) as usize
+    words.iter().for_each(|word| mix.write_u32(*word));
+    mix.finish()
 }
 
 /// All values that have occurred, by number.
 pub(super) struct Interned<T> {
-    numbers: HashMap<Rc<T>, u32, BuildHasherDefault<Mix>>,
-    values: Vec<Rc<T>>,
+    numbers: HashTable<(u64, u32)>,
+    values: Vec<T>,
+    /// About how much memory they take.
+    pub(super) bytes: usize,
+}
+
+impl<T> Default for Interned<T> {
+    fn default() -> Self {
+        Self { numbers: HashTable::new(), values: Vec::new(), bytes: 0 }
+    }
 }
 
 impl<T: Eq + Hash> Interned<T> {
-    pub(super) fn new() -> Self {
-        Self { numbers: HashMap::default(), values: Vec::new() }
-    }
-
-    /// The number of this value.
+    /// The number of this value. A new value gets the next one.
     pub(super) fn number(&mut self, value: T) -> u32 {
-        if let Some(number) = self.numbers.get(&value) {
+        let mut mix = Mix::default();
+        value.hash(&mut mix);
+        let is_it = |it: &(u64, u32)| it.0 == mix.finish() && self[it.1] == value;
+        if let Some((_, number)) = self.numbers.find(mix.finish(), is_it) {
             return *number;
         }
-        let (value, number) =
-            (Rc::new(value), u32::try_from(self.values.len()).unwrap_or(u32::MAX));
-        self.numbers.insert(Rc::clone(&value), number);
+        let number = u32::try_from(self.values.len()).unwrap_or(u32::MAX);
+        self.numbers.insert_unique(mix.finish(), (mix.finish(), number), |it| it.0);
         self.values.push(value);
+        // The hash has visited every field, however deep.
+        self.bytes += size_of::<T>() + 14 * mix.count;
         number
     }
+}
 
-    pub(super) fn get(&self, number: u32) -> &Rc<T> {
+impl<T> Index<u32> for Interned<T> {
+    type Output = T;
+
+    fn index(&self, number: u32) -> &T {
         &self.values[number as usize]
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.values.len()
     }
 }

@@ -1,11 +1,5 @@
 //! What the explorer may assume, and how far it goes.
 
-/// At most this many clients, counting faults of locks and stores as one.
-pub(super) const CLIENTS_MAX: usize = 5;
-
-/// At most this many lines: each adds to all that can come before and after it.
-pub(super) const LINES_MAX: usize = 500;
-
 /// How to explore.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
@@ -18,7 +12,7 @@ pub struct Options {
     /// What a client sends to a store arrives in the order in which it was sent.
     pub in_order: bool,
     /// At most this many faults besides those in the text: a client crashes and doesn't come back, a
-    /// store's answer gets lost, a write is delivered twice, a failover loses the latest grant, or a lock service or
+    /// store's answer or a program's write gets lost, a write is delivered twice, a failover loses the latest grant, or a lock service or
     /// store restarts.
     pub faults: u8,
     /// The lock service and the stores have none of these, only clients and messages do.
@@ -50,4 +44,26 @@ impl Default for Options {
             states_max: 1_000_000,
         }
     }
+}
+
+/// Ways to get the same answer with less work. Tests switch them off and compare.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Reductions {
+    /// Clients that do the same start in the order of the text.
+    pub twins: bool,
+    /// A write arrives at once if its client does nothing but wait for it: nobody can tell that it was sent earlier.
+    pub at_once: bool,
+    /// Clients and judges forget what can't matter any more.
+    pub forget: bool,
+    /// The simulator runs a move once for all states in which the parts that it touches are equal.
+    pub remember: bool,
+}
+
+impl Reductions {
+    /// All of them.
+    pub const ALL: Self = Self { twins: true, at_once: true, forget: true, remember: true };
+    /// None of them.
+    pub const NONE: Self = Self { twins: false, at_once: false, forget: false, remember: false };
 }

@@ -1,64 +1,108 @@
 //! Explores one scenario under every store policy.
 
-use super::{Explored, Options, Unsupported, explore};
+use super::{
+    answer::Report,
+    explored::{Explored, Unsupported, unreadable},
+    marks,
+    model::{Rules, World},
+    options::{Options, Reductions},
+    report::{Subject, report},
+    search::search,
+};
 use crate::{
     ids::StoreId,
     store::Policy,
-    timeline::{
-        Parsed,
-        ast::{Action, Property, Statement, Write},
-        parse, set_policy,
-    },
+    timeline::{Parsed, ast::Property, parse, set_policy},
 };
 use std::ops::ControlFlow;
 
 /// A policy, and what came of exploring the scenario under it.
+#[non_exhaustive]
+pub struct PolicyReport {
+    /// What the store compares.
+    pub policy: Policy,
+    /// The reader's text with this policy.
+    pub text: String,
+    /// The writes carry what it compares: a token, an idempotency key, or a version that was read.
+    pub fits: bool,
+    /// What can happen.
+    pub report: Report,
+}
+
+/// A [`PolicyReport`] in the terms of [`super::explore`].
 pub struct OfPolicy {
     /// What the store compares.
     pub policy: Policy,
     /// The reader's text with this policy.
     pub text: String,
-    /// The writes carry what it compares: an idempotency key, or a version that was read.
+    /// The writes carry what it compares.
     pub fits: bool,
     /// What can happen.
     pub explored: Explored,
 }
 
-/// Explores the scenario under every policy of this store.
+/// Explores the scenario under every policy of this store. `None` if it's a program with errors.
+pub fn policy_reports(
+    parsed: &Parsed,
+    store: StoreId,
+    options: Options,
+    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+) -> Option<Vec<PolicyReport>> {
+    let edits = Policy::ALL.into_iter().filter_map(|policy| {
+        Some((policy, set_policy(parsed, store, policy)?.apply(parsed.text())))
+    });
+    let all = edits.map(|(policy, text)| {
+        let changed = parse(&text);
+        let (report, scenario) =
+            (report(&changed, options, progress)?, &Subject::new(&changed)?.scenario);
+        let mut writes =
+            scenario.steps.iter().filter_map(|it| it.write()).filter(|it| it.store == store);
+        let fits = match policy {
+            _ if policy.keeps_token() && !scenario.has_tokens() => false,
+            Policy::Any | Policy::Greater | Policy::GreaterOrEqual | Policy::Operation => true,
+            // Writes without a version are accepted unseen.
+            Policy::Version | Policy::Content => writes.all(|it| it.from_read),
+            Policy::Keyed | Policy::KeyOnce => writes.all(|it| it.key.is_some()),
+            Policy::Absent
+                if scenario.timeline.stores[store.index()]
+                    .data
+                    .iter()
+                    .any(|row| writes.clone().any(|it| it.row == row.0)) =>
+            {
+                false
+            }
+            // Otherwise it rejects the holder even if no write is late.
+            Policy::Holder | Policy::Absent => {
+                let options =
+                    Options { short_pauses: true, clocks_agree: true, faults: 0, ..options };
+                let calm =
+                    &mut World::new(Rules { scenario, options, reductions: Reductions::ALL });
+                let refused = marks::of(Property::RightfulHolderRefused);
+                search(calm, (refused, options.states_max), progress, |_, it, _| it).marks & refused
+                    == 0
+            }
+        };
+        Some(PolicyReport { policy, text, fits, report })
+    });
+    all.collect()
+}
+
+/// Like [`policy_reports`], in the terms of [`super::explore`].
 ///
 /// # Errors
-/// The lines that the explorer can't handle.
+/// If the text is a program with errors.
 pub fn policies(
     parsed: &Parsed,
     store: StoreId,
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Result<Vec<OfPolicy>, Vec<Unsupported>> {
-    let edits = Policy::ALL.into_iter().filter_map(|policy| {
-        Some((policy, set_policy(parsed, store, policy)?.apply(parsed.text())))
-    });
-    let all = edits.map(|(policy, text)| {
-        let changed = parse(&text);
-        let explored = explore(&changed, options, progress)?;
-        let fits = match policy {
-            Policy::Any | Policy::Greater | Policy::GreaterOrEqual | Policy::Operation => true,
-            // Writes without a version are accepted unseen.
-            Policy::Version | Policy::Content => writes(parsed).all(|write| write.from_read),
-            _ => {
-                // Otherwise it rejects them even if none is late.
-                let calm = Options { short_pauses: true, clocks_agree: true, faults: 0, ..options };
-                let calm = explore(&changed, calm, progress)?;
-                calm.broken.iter().all(|it| it.property != Property::RightfulHolderRefused)
-            }
-        };
-        Ok(OfPolicy { policy, text, fits, explored })
-    });
-    all.collect()
-}
-
-fn writes(parsed: &Parsed) -> impl Iterator<Item = &Write> {
-    parsed.timeline.lines.iter().filter_map(|line| match &line.statement {
-        Statement::Do(_, Action::Write(write)) => Some(write),
-        _ => None,
-    })
+    let all = policy_reports(parsed, store, options, progress).ok_or_else(unreadable)?;
+    let row = |PolicyReport { policy, text, fits, report }| OfPolicy {
+        policy,
+        text,
+        fits,
+        explored: report.into(),
+    };
+    Ok(all.into_iter().map(row).collect())
 }

@@ -1,16 +1,20 @@
 //! Drops assumptions that the reader's own timeline doesn't keep.
 
-use super::Options;
+use super::options::Options;
 use crate::{
     clock::Clock,
+    ids::{ClientId, StoreId},
     run::Run,
-    sim::{Event, EventKind, MessageSpan, Request},
+    sim::{Event, EventId, EventKind},
     timeline::ast::{ClientFault, Line, LockFault, Statement, Timeline},
+    verdict::Impact,
 };
+use litemap::LiteMap;
 
 /// These options without what isn't so in this timeline.
 pub(super) fn relax(options: Options, own: &Run, timeline: &Timeline) -> Options {
     Options {
+        short_pauses: options.short_pauses && !harms_by_being_slow(own),
         in_order: options.in_order && !overtakes(own),
         clocks_agree: options.clocks_agree && clocks_agree(timeline),
         ..options
@@ -19,24 +23,56 @@ pub(super) fn relax(options: Options, own: &Run, timeline: &Timeline) -> Options
 
 /// Whether something that a client sends to a store arrives before what it has sent there earlier.
 fn overtakes(run: &Run) -> bool {
-    let from_clients = || run.messages.iter().filter(|it| !it.request.forwarded);
-    from_clients().any(|late| {
-        let is_same = |client, store| (client, store) == (late.request.client, late.request.store);
-        let is_behind = |early: &MessageSpan| {
-            let Request { client, store, .. } = early.request;
-            is_same(client, store) && late.sent < early.sent && late.until > early.until
-        };
-        // Reading, and raising the watermark, take no time: they reach the store when they begin.
-        let is_asked = |event: &&Event| match event.kind {
+    // For each client and store, and apart for the second step after a gap: of all that has arrived, what was sent last.
+    let mut latest: LiteMap<(ClientId, StoreId, bool), (EventId, bool)> = LiteMap::new();
+    run.events.iter().any(|event| {
+        let (way, sent) = match event.kind {
+            EventKind::WriteChecked { request }
+            | EventKind::WriteAccepted { request }
+            | EventKind::WriteReplayed { request }
+            | EventKind::WriteRejected { request, .. } => {
+                let cause = |of: &Event, is_it: fn(EventKind) -> bool| {
+                    of.causes.iter().filter_map(|it| run.event(*it)).find(|it| is_it(it.kind))
+                };
+                let checked = cause(event, |it| matches!(it, EventKind::WriteChecked { .. }));
+                let Some(sent) =
+                    cause(checked.unwrap_or(event), |it| matches!(it, EventKind::WriteSent { .. }))
+                else {
+                    return false;
+                };
+                ((request.client, request.store, checked.is_some()), (sent.id, request.copy))
+            }
+            // Reading, and raising the watermark, take no time: they reach the store when they begin.
             EventKind::Raised { client, store, .. }
             | EventKind::RaiseRejected { client, store, .. }
-            | EventKind::ReadServed { client, store, .. }
-            | EventKind::ReadRejected { client, store, .. } => is_same(client, store),
-            _ => false,
+            | EventKind::ReadServed { client, store, cached: false, .. }
+            | EventKind::ReadRejected { client, store, .. } => {
+                ((client, store, false), (event.id, false))
+            }
+            _ => return false,
         };
-        let mut asked = run.events.iter().filter(is_asked);
-        from_clients().any(is_behind) || asked.any(|it| late.sent < it.id && late.until > it.at)
+        latest.insert(way, sent).is_some_and(|before| before > sent)
     })
+}
+
+/// Whether the run does harm, and a lease in it ends during its holder's pause or before its holder's write arrives.
+fn harms_by_being_slow(run: &Run) -> bool {
+    let mut expired = Vec::new();
+    run.outcome.impact() == Impact::Harm
+        && run.events.iter().any(|event| match event.kind {
+            EventKind::LeaseExpired { client, .. } => {
+                expired.push(client);
+                false
+            }
+            EventKind::Granted { client, .. }
+            | EventKind::JobEnded { client, .. }
+            | EventKind::Restarted { client } => {
+                expired.retain(|it| *it != client);
+                false
+            }
+            EventKind::Resumed { client } => expired.contains(&client),
+            other => other.request().is_some_and(|it| expired.contains(&it.client)),
+        })
 }
 
 fn clocks_agree(timeline: &Timeline) -> bool {

@@ -1,122 +1,151 @@
-//! Goes through all orders, shortest first. Orders that lead to the same state continue as one.
+//! A breadth-first search over the states of a model. It knows nothing of locks.
 
-use super::{
-    candidates::BATCH,
-    found::Found,
-    layer::{Layer, Reached, Way},
-    moves::{Move, Moves},
-    options::Options,
-    state::State,
-};
-use crate::timeline::ast::Property;
+use super::intern::hash;
+use hashbrown::{HashTable, hash_table::Entry};
 use std::ops::ControlFlow;
 
-/// What a search has found.
-#[derive(Default)]
-pub(super) struct Search {
-    /// Number of orders that were followed to their end. Stays at the highest number that fits.
-    pub(super) orders: u64,
-    /// Number of different states.
+/// What a model wants to point out, one bit for each thing.
+pub(super) type Marks = u32;
+
+/// What can happen next. A state is a fixed number of words.
+pub(super) trait Model {
+    type Action: Copy;
+
+    fn start(&self) -> Vec<u32>;
+
+    /// Lists what may be possible in this state.
+    fn actions(&self, state: &[u32], actions: &mut Vec<Self::Action>);
+
+    /// Changes the state, and returns the marks of the action. `None` if it isn't possible after all.
+    fn next(&mut self, state: &mut [u32], action: Self::Action) -> Option<Marks>;
+
+    /// The marks of a state. With `is_end`, nothing more is possible in it.
+    fn marks(&self, state: &[u32], is_end: bool) -> Marks;
+
+    /// About how many bytes it has remembered.
+    fn bytes(&self) -> usize;
+}
+
+/// How far a search got.
+pub(super) struct Searched {
     pub(super) states: u32,
-    /// For each property that can be violated, a shortest way there.
-    pub(super) ways: Vec<(Property, Vec<Move>)>,
-    /// In some order, a write reached its store after another client had been granted the lock.
-    pub(super) is_tested: bool,
-    /// It stopped before the end.
-    pub(super) is_cut: bool,
+    /// The ways from the start to an end, or to a state that a shorter way reaches.
+    pub(super) orders: u64,
+    /// It ended by itself: every state was visited, or no mark was wanted any more.
+    pub(super) complete: bool,
+    /// All marks that occurred.
+    pub(super) marks: Marks,
 }
 
-/// The end of the easiest way to violate a property: the number of a state, how often something waited until then, and
-/// the last move.
-type End = (Property, u32, u16, Option<u16>);
+/// The limit on states also limits memory: a search with very large states stops sooner.
+const BYTES_PER_STATE: usize = 200;
+const BYTES_MIN: usize = 50_000_000;
 
-impl Search {
-    /// Searches. `progress` is told the number of states now and then, and can end the search.
-    pub(super) fn new(
-        moves: &mut Moves,
-        start: State,
-        options: Options,
-        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-    ) -> Self {
-        let mut search = Self::default();
-        // For each state, the state before and the move.
-        let mut ways = vec![(0, 0)];
-        let (mut layer, mut next) = (Layer::new(), Layer::new());
-        layer.add(Reached { state: start, orders: 1, way: Way::new(0, 0, 0) });
-        layer.settle();
-        let (mut known, mut tell_at) = (Found::default(), 0);
-        // Every move brings a state further from the start, so equal states are in one layer.
-        while !layer.states().is_empty() && !search.is_cut {
-            let (mut ends, mut new): (Vec<End>, _) = (Vec::new(), Found::default());
-            let mut note = |found: Found, way: Way, by: Option<u16>| {
-                new.add(found);
-                let end = |property| (property, way.from(), way.waits(), by);
-                for property in found.properties() {
-                    match ends.iter_mut().find(|(it, ..)| *it == property) {
-                        Some(it) if way.waits() < it.2 => *it = end(property),
-                        Some(_) => {}
-                        None => ends.push(end(property)),
-                    }
-                }
-            };
-            for batch in layer.states().chunks(BATCH) {
-                let (first, mut is_end) = (search.states, [true; BATCH]);
-                if first >= tell_at {
-                    tell_at += 1 << 14;
-                    search.is_cut |= progress(first).is_break();
-                }
-                moves.expand(batch, known, |_, before, it, state, found| {
-                    let way = before.way.then(first, it.way);
-                    // Mostly, there are no news.
-                    if found != Found::default() {
-                        if found.has(Found::NOTHING) {
-                            return;
-                        }
-                        note(found, Way::new(way.from(), 0, before.way.waits()), Some(way.by()));
-                    }
-                    is_end[it.way.from() as usize] = false;
-                    next.add(Reached { state, orders: before.orders, way });
-                });
-                for (it, is_end) in batch.iter().zip(is_end) {
-                    let from = search.states;
-                    search.states += 1;
-                    if is_end {
-                        search.orders = search.orders.saturating_add(it.orders);
-                        if moves.is_half_done(it.state) {
-                            let found = Found::of(Property::PartialEffect).without(known);
-                            note(found, Way::new(from, 0, it.way.waits()), None);
-                        }
-                    }
-                }
-                search.is_cut |= ways.len() + next.states().len() > options.states_max as usize
-                    || moves.is_full();
-                if search.is_cut {
-                    break;
-                }
-            }
-            next.settle();
-            known.add(new);
-            for (property, end, _, last) in ends {
-                let way = way(&ways, end).into_iter().chain(last);
-                search.ways.push((property, moves.way(start, way)));
-            }
-            ways.extend(next.states().iter().map(|it| (it.way.from(), it.way.by())));
-            (layer, next) = (next, layer);
-            next.clear();
+/// Progress is reported after this many states.
+const PROGRESS_STATES: usize = 2_048;
+
+/// The states so far, in the order in which they were found.
+struct Visited<A> {
+    width: usize,
+    words: Vec<u32>,
+    table: HashTable<u32>,
+    /// For each state but the first: the one before it, and the action between them.
+    parents: Vec<(u32, A)>,
+    /// For each state: the number of shortest ways to it.
+    ways: Vec<u64>,
+}
+
+impl<A: Copy> Visited<A> {
+    fn state(&self, index: usize) -> &[u32] {
+        &self.words[index * self.width..][..self.width]
+    }
+
+    /// The index of this state, which is added if it's new.
+    fn index(&mut self, state: &[u32], parent: Option<(u32, A)>) -> usize {
+        let (words, count) = (&self.words, self.ways.len());
+        let at = |index: &u32| &words[*index as usize * state.len()..][..state.len()];
+        match self.table.entry(hash(state), |it| at(it) == state, |it| hash(at(it))) {
+            Entry::Occupied(known) => return *known.get() as usize,
+            Entry::Vacant(free) => free.insert(narrow(count)),
+        };
+        self.words.extend_from_slice(state);
+        self.parents.extend(parent);
+        self.ways.push(0);
+        count
+    }
+
+    fn way_to(&self, mut index: usize, last: Option<A>) -> Vec<A> {
+        let mut way: Vec<A> = last.into_iter().collect();
+        while let Some(&(parent, action)) = index.checked_sub(1).map(|it| &self.parents[it]) {
+            way.push(action);
+            index = parent as usize;
         }
-        search.is_tested = known.has(Found::LATE);
-        search
+        way.reverse();
+        way
+    }
+
+    fn bytes(&self) -> usize {
+        self.ways.len() * (4 * self.width + size_of::<(u32, A)>() + 16)
     }
 }
 
-/// The moves from the start to the state with this number.
-fn way(ways: &[(u32, u16)], mut state: u32) -> Vec<u16> {
-    let mut way = Vec::new();
-    while state > 0 {
-        let (from, by) = ways[state as usize];
-        way.push(by);
-        state = from;
+fn narrow(number: usize) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}
+
+/// Visits every state. `found` gets the ways to the `wanted` marks, shortest first, and returns the marks that it's
+/// done with.
+pub(super) fn search<M: Model>(
+    model: &mut M,
+    (mut wanted, states_max): (Marks, u32),
+    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    mut found: impl FnMut(&mut M, Marks, &[M::Action]) -> Marks,
+) -> Searched {
+    let (mut state, mut actions) = (model.start(), Vec::new());
+    let (words, table, parents, ways) = (Vec::new(), HashTable::new(), Vec::new(), Vec::new());
+    let mut visited = Visited { width: state.len(), words, table, parents, ways };
+    visited.index(&state, None);
+    visited.ways[0] = 1;
+    let bytes_max = (states_max as usize).saturating_mul(BYTES_PER_STATE).max(BYTES_MIN);
+    let mut searched = Searched { states: 0, orders: 0, complete: true, marks: 0 };
+    let (mut index, mut next_layer) = (0, 0);
+    while index < visited.ways.len() && wanted != 0 {
+        let count = narrow(visited.ways.len());
+        if count > states_max
+            || visited.bytes() + model.bytes() > bytes_max
+            || index % PROGRESS_STATES == 0 && progress(count).is_break()
+        {
+            searched.complete = false;
+            break;
+        }
+        if index == next_layer {
+            next_layer = visited.ways.len();
+        }
+        let mut note = |model: &mut M, visited: &Visited<_>, marks: Marks, last| {
+            searched.marks |= marks;
+            if marks & wanted != 0 {
+                wanted &= !found(model, marks & wanted, &visited.way_to(index, last));
+            }
+        };
+        let (ways, mut is_end) = (visited.ways[index], true);
+        model.actions(visited.state(index), &mut actions);
+        for action in actions.drain(..) {
+            state.copy_from_slice(visited.state(index));
+            let Some(marks) = model.next(&mut state, action) else { continue };
+            note(model, &visited, marks, Some(action));
+            let count = match visited.index(&state, Some((narrow(index), action))) {
+                same if same == index => continue,
+                next if next >= next_layer => &mut visited.ways[next],
+                _ => &mut searched.orders,
+            };
+            (*count, is_end) = (count.saturating_add(ways), false);
+        }
+        let marks = model.marks(visited.state(index), is_end);
+        note(model, &visited, marks, None);
+        if is_end {
+            searched.orders = searched.orders.saturating_add(ways);
+        }
+        index += 1;
     }
-    way.reverse();
-    way
+    Searched { states: narrow(visited.ways.len()), ..searched }
 }

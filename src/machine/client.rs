@@ -190,9 +190,19 @@ impl Client {
         self.memory.get(store, row).copied()
     }
 
-    /// Forgets the states of all rows.
-    pub(crate) fn forget_rows(&mut self) {
-        self.memory.clear();
+    /// Forgets the other rows, and its grants of the other locks.
+    pub(crate) fn keep_only(
+        &mut self,
+        rows: impl Fn(StoreId, RowId) -> bool,
+        locks: impl Fn(LockId) -> bool,
+    ) {
+        self.memory.retain(rows);
+        self.beliefs.retain(|lock, _| locks(*lock));
+    }
+
+    /// By its own clock, the lease is over: for drivers whose time stays at zero.
+    pub(crate) fn pass(&mut self, lock: LockId) {
+        self.beliefs.get_mut(&lock).into_iter().for_each(|belief| belief.until = Ms::ZERO);
     }
 
     /// Forgets which requests were answered: no answer is on its way.

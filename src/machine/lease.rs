@@ -3,11 +3,13 @@
 //! A grant and its token are made in one step ([`LeaseManager::acquire`]), so that tokens are in
 //! grant order. A lock can be set to get this wrong ([`Minting::Later`]), because people do.
 
+mod deadlines;
 mod faults;
 mod nodes;
 mod queue;
 mod request;
 
+pub(crate) use deadlines::Deadline;
 pub use faults::LockImage;
 pub use queue::{NextInLine, Queue};
 pub use request::{AcquireRequest, Denied, Grant};

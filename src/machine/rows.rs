@@ -37,8 +37,9 @@ impl<V> Rows<V> {
         rows.flat_map(|rows| rows.iter_mut().map(|(_, value)| value))
     }
 
-    pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
-        self.0.iter_mut().flat_map(|(_, rows)| rows.iter_mut().map(|(_, value)| value))
+    pub(crate) fn retain(&mut self, keeps: impl Fn(StoreId, RowId) -> bool) {
+        self.0.iter_mut().for_each(|(store, rows)| rows.retain(|row, _| keeps(*store, *row)));
+        self.0.retain(|_, rows| !rows.is_empty());
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (StoreId, RowId, &V)> {

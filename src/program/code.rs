@@ -2,6 +2,7 @@
 
 use crate::{
     ids::{Cast, LockId, Value},
+    sim::EventKind,
     timeline::ast::Comparison,
 };
 
@@ -65,6 +66,30 @@ pub enum Reply {
     Rejected,
     /// No answer came.
     Unanswered,
+}
+
+impl Reply {
+    /// What the client whose request caused this event is told. It hears nothing of copies, or from behind a gateway.
+    pub(crate) fn of(kind: EventKind) -> Option<Self> {
+        use EventKind as Is;
+        match kind {
+            _ if kind.request().is_some_and(|it| it.copy || it.forwarded) => None,
+            Is::Granted { .. }
+            | Is::ToldWrongly { .. }
+            | Is::Renewed { .. }
+            | Is::Released { .. }
+            | Is::Minted { .. } => Some(Self::Granted),
+            Is::WriteAccepted { .. }
+            | Is::WriteReplayed { .. }
+            | Is::Raised { .. }
+            | Is::ReadServed { .. } => Some(Self::Accepted),
+            Is::AnswerLost { .. }
+            | Is::WriteLost { .. }
+            | Is::ReplyLost { .. }
+            | Is::StoreUnreachable { .. } => Some(Self::Unanswered),
+            _ => kind.denied().map(|_| Self::Denied).or(kind.rejected().map(|_| Self::Rejected)),
+        }
+    }
 }
 
 /// What follows `if`.

@@ -4,9 +4,17 @@ use super::{
     code::Program,
     detect::is_program,
     diagnostic::Diagnostic,
+    format::format,
     parse::{Parsed, parse},
 };
-use crate::timeline::{self, Severity};
+use crate::{
+    run::Run,
+    timeline::{
+        self, Severity,
+        ast::{FinalClaim, Goal},
+    },
+    verdict::missed_goal,
+};
 use std::borrow::Cow;
 
 /// A parsed timeline or program.
@@ -23,13 +31,18 @@ pub struct Document {
     pub diagnostics: Vec<Diagnostic>,
 }
 
+impl From<Parsed> for Document {
+    fn from(Parsed { diagnostics, scene, program, .. }: Parsed) -> Self {
+        Self { parsed: scene, program, is_program: true, diagnostics }
+    }
+}
+
 impl Document {
     /// Parses a text as what it is.
     #[must_use]
     pub fn parse(text: &str) -> Self {
         if is_program(text) {
-            let Parsed { diagnostics, scene, program, .. } = parse(text);
-            return Self { parsed: scene, program, is_program: true, diagnostics };
+            return parse(text).into();
         }
         let parsed = timeline::parse(text);
         let diagnostics = parsed.diagnostics.iter().cloned().map(Diagnostic::from).collect();
@@ -45,6 +58,26 @@ impl Document {
     #[must_use]
     pub fn is_readable(&self) -> bool {
         self.errors().next().is_none()
+    }
+
+    /// Formats a text as what it is.
+    #[must_use]
+    pub fn format(text: &str) -> String {
+        if is_program(text) { format(text) } else { timeline::format(text) }
+    }
+
+    /// Whether the run of [`Self::timeline`] meets every expectation and every goal. A timeline that expects a goal to
+    /// be missed, as a counterexample does, only has to meet its expectations.
+    #[must_use]
+    pub fn passes(timeline: &timeline::Parsed, run: &Run) -> bool {
+        let is_expected = |goal: &Goal| {
+            let mut expects = timeline.timeline.expects.iter();
+            expects.any(|it| matches!(it.kind, FinalClaim::Value(store, row, value, _)
+                if (store, row) == (goal.store, goal.row) && !goal.comparison.holds(value, &timeline.timeline.cast)))
+        };
+        let is_met = |goal| missed_goal(goal, &timeline.timeline, &run.events).is_none();
+        run.all_passed()
+            && (timeline.goals().iter().any(is_expected) || timeline.goals().iter().all(is_met))
     }
 
     /// What to run: the timeline itself, or the program's workers [one after the other](Program::in_turn).

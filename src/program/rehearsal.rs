@@ -168,30 +168,10 @@ struct Heard {
 impl Heard {
     fn note(&mut self, kind: EventKind) {
         use EventKind as E;
+        self.reply = Reply::of(kind).or(self.reply);
+        self.denied = kind.denied().or(self.denied);
         match kind {
-            // The worker waits neither for copies nor for the store behind a gateway.
-            _ if kind.request().is_some_and(|it| it.copy || it.forwarded) => {}
-            E::Granted { .. } | E::Renewed { .. } | E::Released { .. } | E::Minted { .. } => {
-                self.reply = Some(Reply::Granted);
-            }
-            E::Denied { reason, .. }
-            | E::RenewDenied { reason, .. }
-            | E::ReleaseDenied { reason, .. }
-            | E::MintDenied { reason, .. } => {
-                (self.reply, self.denied) = (Some(Reply::Denied), Some(reason));
-            }
-            E::WriteAccepted { .. } | E::WriteReplayed { .. } | E::Raised { .. } => {
-                self.reply = Some(Reply::Accepted);
-            }
-            E::ReadServed { value, .. } => {
-                (self.reply, self.value) = (Some(Reply::Accepted), value)
-            }
-            E::WriteRejected { .. } | E::RaiseRejected { .. } | E::ReadRejected { .. } => {
-                self.reply = Some(Reply::Rejected);
-            }
-            E::AnswerLost { .. } | E::WriteLost { .. } | E::ReplyLost { .. } => {
-                self.reply = Some(Reply::Unanswered);
-            }
+            E::ReadServed { value, .. } => self.value = value,
             E::Queued { .. } => self.was_queued = true,
             E::JobEnded { .. } | E::JobSkipped { .. } | E::NothingToRetry { .. } => {
                 self.is_over = true

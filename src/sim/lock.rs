@@ -16,10 +16,8 @@ use crate::{
 
 impl<R: Recorder> Simulation<'_, R> {
     fn clock_of(&self, client: ClientId) -> Ms {
-        self.state
-            .clients
-            .get(client.index())
-            .map_or(self.state.now, |state| state.clock.shows(self.state.now))
+        let now = self.driver_time.unwrap_or(self.state.now);
+        self.state.clients.get(client.index()).map_or(now, |state| state.clock.shows(now))
     }
 
     /// The lock service handles a request. Returns whether its client has heard a yes.

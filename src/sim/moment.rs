@@ -13,7 +13,7 @@ use litemap::LiteMap;
 
 /// The state of all clients, locks and stores between two events. What is missing from a map is in
 /// its initial state: running, no beliefs, free, empty.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Moment {
     /// Until when the client is away, and whether it crashed.
     away: LiteMap<ClientId, (Ms, bool)>,
@@ -39,9 +39,10 @@ impl Moment {
         moment
     }
 
-    /// A state with this grant and these rows, as if the run began with it.
-    pub(crate) fn of(grant: Option<(LockId, Grant)>, rows: Rows<Row>) -> Self {
-        Self { locks: grant.into_iter().collect(), rows, ..Self::default() }
+    /// Forgets all but the rows, and takes these grants.
+    pub(crate) fn keep_rows_with(&mut self, grants: &[(LockId, Grant)]) {
+        let rows = std::mem::take(&mut self.rows);
+        *self = Self { locks: grants.iter().copied().collect(), rows, ..Self::default() };
     }
 
     /// Applies the changes of one event.

@@ -85,6 +85,15 @@ impl<I: Copy> Task<I> {
         }
     }
 
+    /// The client that hears an answer, if that's what happens.
+    pub(crate) fn listener(self) -> Option<ClientId> {
+        match self {
+            Self::Hear { request, .. } => Some(request.client),
+            Self::Remember { client, .. } | Self::Learn { client, .. } => Some(client),
+            _ => None,
+        }
+    }
+
     /// Among lines with the same time, the upper one runs first.
     pub(crate) fn line(self) -> LineIndex {
         match self {
@@ -162,13 +171,9 @@ impl<I: Copy> Pending<I> {
         order.iter().filter_map(|Reverse(((at, ..), slot))| Some((*at, task(*slot)?))).collect()
     }
 
-    /// Removes all tasks, in order.
-    pub(super) fn drain(&mut self) -> Vec<Task<I>> {
-        let tasks = std::iter::from_fn(|| self.pop()).map(|(_, task)| task).collect();
-        self.tasks.clear();
-        self.free.clear();
+    /// Counts from 0 again, once no task is left.
+    pub(super) fn restart_count(&mut self) {
         self.pushed = 0;
-        tasks
     }
 
     /// Removes the task at this index of [`Self::all`].

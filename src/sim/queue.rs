@@ -71,9 +71,13 @@ impl<R: Recorder> Simulation<'_, R> {
     pub(super) fn lapse_place(&mut self, client: ClientId, lock: LockId, since: Ms) {
         let runs = self.state.clients.get(client.index()).is_some_and(crate::client::Client::runs);
         let is_heard = runs && self.reaches(client, lock);
-        if is_heard || self.state.silent_since.get(&client) != Some(&since) {
-            return;
+        if !is_heard && self.state.silent_since.get(&client) == Some(&since) {
+            self.lapse(client, lock);
         }
+    }
+
+    /// The client loses its place in the queue, if it has one.
+    pub(super) fn lapse(&mut self, client: ClientId, lock: LockId) {
         if self.state.leases.lapse(client, lock) {
             self.record(
                 None,

@@ -30,6 +30,10 @@ pub struct Simulation<'t, R: Recorder> {
     pub(super) events: usize,
     /// Number of changes and copies so far.
     pub(super) work: usize,
+    /// If a driver runs one task at a time ([`super::parts`]): the time by which clients' clocks go.
+    pub(super) driver_time: Option<Ms>,
+    /// The clients for which such a driver chooses when they hear an answer.
+    pub(super) slow_listeners: Vec<ClientId>,
 }
 
 impl<'t, R: Recorder> Simulation<'t, R> {
@@ -53,7 +57,15 @@ impl<'t, R: Recorder> Simulation<'t, R> {
 
     /// Continues from a state of the same timeline.
     pub fn from_state(timeline: &'t Timeline, state: State<R::Id>, recorder: R) -> Self {
-        Self { timeline, state, recorder, events: 0, work: 0 }
+        Self {
+            timeline,
+            state,
+            recorder,
+            events: 0,
+            work: 0,
+            driver_time: None,
+            slow_listeners: Vec::new(),
+        }
     }
 
     /// The current state.

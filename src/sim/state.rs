@@ -134,7 +134,7 @@ impl<I: Copy + Eq + Hash> State<I> {
     }
 }
 
-fn client(spec: &ClientSpec) -> Client {
+pub(super) fn client(spec: &ClientSpec) -> Client {
     let mut client = Client::new(spec.clock);
     client.counts_from_request = spec.counts_from_request;
     client
@@ -167,7 +167,10 @@ pub(super) fn store(timeline: &Timeline, store: StoreId) -> FencedStore {
 }
 
 /// The histories of the locks that will fail over. No other lock needs one.
-fn histories(timeline: &Timeline, leases: &LeaseManager) -> LiteMap<LockId, Vec<(Ms, LockImage)>> {
+pub(super) fn histories(
+    timeline: &Timeline,
+    leases: &LeaseManager,
+) -> LiteMap<LockId, Vec<(Ms, LockImage)>> {
     let mut histories = LiteMap::new();
     for line in &timeline.lines {
         if let Statement::LockFault(lock, LockFault::Failover { .. }, _) = line.statement {

@@ -80,6 +80,10 @@ impl<R: Recorder> Simulation<'_, R> {
     /// crashed, the task is dropped.
     pub(super) fn is_running(&mut self, client: ClientId, task: Task<R::Id>) -> bool {
         let Some(state) = self.state.clients.get(client.index()) else { return false };
+        if task.listener().is_some() && state.runs() && self.slow_listeners.contains(&client) {
+            self.state.pending.push(self.state.now, task);
+            return false;
+        }
         if state.paused_until().is_some() {
             self.defer(client, task);
         }

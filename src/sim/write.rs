@@ -56,6 +56,10 @@ impl<R: Recorder> Simulation<'_, R> {
         if self.state.told_no.get(line).is_some_and(|told_no| *told_no) {
             return;
         }
+        // Such a driver sends each of them in a step of its own.
+        if self.driver_time.is_some() {
+            return self.state.pending.push(self.state.now, Task::ImpliedWrites(line));
+        }
         let lock = match &statement.statement {
             Statement::Do(_, action) => action_lock(action),
             _ => None,

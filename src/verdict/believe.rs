@@ -9,6 +9,7 @@ use crate::{
 use litemap::LiteMap;
 
 /// [`Property::TwoBelieveTheyHold`]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Believers {
     whole: Whole,
     since: LiteMap<LockId, LiteMap<ClientId, EventId>>,

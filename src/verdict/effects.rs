@@ -2,7 +2,7 @@
 
 use super::{Judge, Violation, writes::violation};
 use crate::{
-    ids::{ClientId, KeyId, RowId, StoreId, TaskId},
+    ids::{ClientId, KeyId, RowId, StoreId, TaskId, Value},
     order,
     sim::{Change, Event, EventId, EventKind, Moment, Request},
     time::Ms,
@@ -17,6 +17,22 @@ enum Operation {
     Key(KeyId),
     Write(u32),
     Part(TaskId, RowId),
+    /// A task's change to a row, by the number of the write that first tried it.
+    Attempt(TaskId, RowId, u32),
+}
+
+/// A client's change to a row for a task: whether it adds, and what it adds or writes.
+type Attempt = (ClientId, TaskId, StoreId, RowId, bool, Value);
+
+fn attempt(request: &Request) -> Option<Attempt> {
+    let task = request.task.filter(|_| !request.undoing && !request.copy && !request.forwarded)?;
+    let (adds, value) = match (request.read, request.value) {
+        (Some(read), Value::Number(result)) => {
+            (true, Value::Number(result.saturating_sub(read.value.unwrap_or_default().number())))
+        }
+        _ => (request.adds, request.value),
+    };
+    Some((request.client, task, request.store, request.row, adds, value))
 }
 
 impl Operation {
@@ -44,6 +60,10 @@ pub(super) struct Doubled {
     done: LiteMap<StoreId, Operations>,
     snapshots: LiteMap<StoreId, Operations>,
     crashes: LiteMap<ClientId, u32>,
+    /// The attempts that their clients don't know to be done, each with its first write.
+    unanswered: LiteMap<Attempt, u32>,
+    /// For each write that repeats one of these, that first write.
+    repeats: LiteMap<u32, u32>,
 }
 
 impl Doubled {
@@ -52,18 +72,52 @@ impl Doubled {
         self.done.clear();
     }
 
+    fn first_write(&self, request: &Request) -> u32 {
+        self.repeats.get(&request.write).copied().unwrap_or(request.write)
+    }
+
+    /// A change that is sent again without an answer to the last attempt is the same one, whatever its key.
+    fn track_attempts(&mut self, kind: &EventKind) -> Option<()> {
+        let request = kind.request()?;
+        let (attempt, first) = (attempt(request)?, self.first_write(request));
+        match kind {
+            EventKind::WriteSent { .. } | EventKind::ReplyLost { .. } => {
+                let first = *self.unanswered.entry(attempt).or_insert(first);
+                if first != request.write {
+                    self.repeats.insert(request.write, first);
+                }
+            }
+            EventKind::WriteAccepted { .. } | EventKind::WriteReplayed { .. } => {
+                self.unanswered.remove(&attempt);
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
     fn accepted(&mut self, event: &Event, request: &Request) -> Option<Violation> {
+        let (row, first_write) = (request.row, self.first_write(request));
         let crashes = self.crashes.get(&request.client).copied().unwrap_or(0);
         let mine = Done { by: (request.client, crashes), event: event.id };
         let done = self.done.entry(request.store).or_default();
         let first = done.insert(Operation::of(request), mine);
         // Two holders that each do the same part of a task do it twice.
-        let first_part = match request.task.map(|task| Operation::Part(task, request.row)) {
-            Some(part) if request.undoing => {
-                done.remove(&part);
+        let first_part = match request.task {
+            Some(task) if request.undoing => {
+                done.retain(|it, _| match *it {
+                    Operation::Part(of, at) | Operation::Attempt(of, at, _) => {
+                        (of, at) != (task, row)
+                    }
+                    Operation::Key(_) | Operation::Write(_) => true,
+                });
                 None
             }
-            Some(part) => done.insert(part, mine).filter(|done| done.by != mine.by),
+            Some(task) => {
+                let again = done.insert(Operation::Attempt(task, row, first_write), mine);
+                done.insert(Operation::Part(task, row), mine)
+                    .filter(|done| done.by != mine.by)
+                    .or(again)
+            }
             None => None,
         };
         violation(event, [first.or(first_part)?.event])
@@ -72,6 +126,7 @@ impl Doubled {
 
 impl Judge for Doubled {
     fn see(&mut self, _: &Moment, event: &Event) -> Option<Violation> {
+        self.track_attempts(&event.kind);
         match &event.kind {
             EventKind::WriteAccepted { request } => return self.accepted(event, request),
             EventKind::Crashed { client, .. } => *self.crashes.entry(*client).or_insert(0) += 1,

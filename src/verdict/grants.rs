@@ -8,7 +8,6 @@ use crate::{
     token::Token,
 };
 use litemap::LiteMap;
-use std::rc::Rc;
 
 /// [`Property::GrantOrderBroken`]. A token minted after its grant still belongs to that grant.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -26,10 +25,6 @@ impl GrantOrder {
     pub(super) fn new(whole: Whole) -> Self {
         let (tokens, highest, grants) = (LiteMap::new(), LiteMap::new(), LiteMap::new());
         Self { whole, tokens, highest, grants }
-    }
-
-    pub(super) fn anew(&self) -> Self {
-        Self::new(Rc::clone(&self.whole))
     }
 
     /// Forgets what only counts if a token comes after those of later grants.

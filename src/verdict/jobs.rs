@@ -7,22 +7,23 @@ use crate::{
 };
 use litemap::LiteMap;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum State {
     Runs,
     Done,
     Unfinished,
 }
 
-/// Jobs in the order in which they started, as indexes into [`Repeats::jobs`].
-type Jobs = Vec<usize>;
+/// Jobs in the order in which they started, as keys of [`Repeats::jobs`].
+type Jobs = Vec<EventId>;
 
 /// [`Property::JobRanTwice`](super::Property::JobRanTwice). Doing a job again is right if the first
 /// try ended unfinished.
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Repeats {
     whole: Whole,
     /// Each job, by the event that started it.
-    jobs: Vec<(EventId, State)>,
+    jobs: LiteMap<EventId, State>,
     /// Those under a lock; with `true`, only those without a name.
     under: LiteMap<(LockId, bool), LiteMap<ClientId, Jobs>>,
     named: LiteMap<TaskId, Jobs>,
@@ -33,7 +34,7 @@ pub(super) struct Repeats {
 impl Repeats {
     pub(super) fn new(whole: Whole) -> Self {
         let (under, named, begun) = (LiteMap::new(), LiteMap::new(), LiteMap::new());
-        Self { whole, jobs: Vec::new(), under, named, begun }
+        Self { whole, jobs: LiteMap::new(), under, named, begun }
     }
 
     /// The latest job that the new one repeats.
@@ -44,34 +45,33 @@ impl Repeats {
         lock: Option<LockId>,
         task: Option<TaskId>,
     ) -> Option<EventId> {
-        let (place, jobs) = (self.jobs.len(), &self.jobs);
+        let jobs = &self.jobs;
         let mut first = None;
         if let Some(lock) = lock {
             let lock = whole(&self.whole, lock);
             // Jobs with two different names may overlap. Those with the same name are in `named`.
             let under = self.under.entry((lock, task.is_some())).or_default();
             for (_, others) in under.iter_mut().filter(|(other, _)| **other != client) {
-                first = first.max(latest(others, |job| jobs[job].1 == State::Runs));
+                first = first.max(latest(others, |job| jobs[&job] == State::Runs));
             }
             for unnamed in [false, true].into_iter().filter(|unnamed| !unnamed || task.is_none()) {
                 let under = self.under.entry((lock, unnamed)).or_default();
-                under.entry(client).or_default().push(place);
+                under.entry(client).or_default().push(started);
             }
         }
         if let Some(task) = task {
             let named = self.named.entry(task).or_default();
-            first = first.max(latest(named, |job| jobs[job].1 != State::Unfinished));
-            named.push(place);
+            first = first.max(latest(named, |job| jobs[&job] != State::Unfinished));
+            named.push(started);
         }
-        let first = first.map(|first| jobs[first].0);
-        self.begun.entry(client).or_default().push(place);
-        self.jobs.push((started, State::Runs));
+        self.begun.entry(client).or_default().push(started);
+        self.jobs.insert(started, State::Runs);
         first
     }
 }
 
 /// The latest of these jobs that counts. Those after it are dropped: they never count again.
-fn latest(jobs: &mut Jobs, counts: impl Fn(usize) -> bool) -> Option<usize> {
+fn latest(jobs: &mut Jobs, counts: impl Fn(EventId) -> bool) -> Option<EventId> {
     while jobs.last().is_some_and(|last| !counts(*last)) {
         jobs.pop();
     }
@@ -85,15 +85,13 @@ impl Judge for Repeats {
                 return violation(event, [self.start(event.id, client, lock, task)?]);
             }
             EventKind::JobEnded { finished, .. } => {
-                let started = event.causes.first()?;
-                let place =
-                    self.jobs.binary_search_by_key(started, |(started, _)| *started).ok()?;
-                self.jobs[place].1 = if finished { State::Done } else { State::Unfinished };
+                let job = self.jobs.get_mut(event.causes.first()?)?;
+                *job = if finished { State::Done } else { State::Unfinished };
             }
             EventKind::Crashed { client, .. } => {
-                for place in self.begun.remove(&client).unwrap_or_default() {
-                    if self.jobs[place].1 == State::Runs {
-                        self.jobs[place].1 = State::Unfinished;
+                for job in self.begun.remove(&client).unwrap_or_default() {
+                    if self.jobs[&job] == State::Runs {
+                        self.jobs[&job] = State::Unfinished;
                     }
                 }
             }

@@ -6,9 +6,7 @@ use super::{
 };
 use crate::{
     ids::{ClientId, KeyId, LockId, RowId, StoreId},
-    rows::Rows,
     sim::{Change, Event, EventId, EventKind, Moment, Request},
-    store::Row,
     timeline::ast::StoreFault,
 };
 use litemap::LiteMap;
@@ -84,11 +82,11 @@ impl LostWrites {
     }
 
     /// Forgets the writes that no row shows any more, and which events these were.
-    pub(super) fn forget_replaced(&mut self, rows: &Rows<Row>) {
+    pub(super) fn forget_replaced(&mut self, now: &Moment) {
         let mut answers = Vec::new();
         for (store, written) in self.written.iter_mut() {
             let all = std::mem::replace(written, vec![Written::FORGOTTEN; written.len()]);
-            for (_, _, row) in rows.iter().filter(|(it, ..)| it == store) {
+            for (_, _, row) in now.rows().filter(|(it, ..)| it == store) {
                 let mut number = row.write;
                 while let Some(at) = number.checked_sub(1).map(|at| at as usize)
                     && let Some(it) = all.get(at)

@@ -26,7 +26,7 @@ pub use headline::Headline;
 pub use outcome::{Impact, Outcome};
 pub use path::{Step, path};
 pub(crate) use waits::{Starved, Wait, deadlock, starved};
-pub(crate) use watch::{GrantWatch, StoreWatch};
+pub(crate) use watch::{Seen, Watch, locks_out};
 pub(crate) use worst::job_twice;
 
 use crate::{
@@ -119,7 +119,7 @@ fn judge_of(property: Property, whole: &Whole) -> Box<dyn Judge> {
         Property::JobRanTwice => Box::new(jobs::Repeats::new(whole())),
         Property::StaleReadServed => Box::<reads::StaleReads>::default(),
         Property::TokensRegressed => Box::new(writes::Regressions::new(whole())),
-        Property::NonHolderWriteAccepted => Box::<writes::NonHolders>::default(),
+        Property::NonHolderWriteAccepted => Box::new(writes::NonHolders::new(&whole())),
         Property::RightfulHolderRefused => Box::<writes::RefusedHolders>::default(),
         Property::GrantOrderBroken => Box::new(grants::GrantOrder::new(whole())),
         Property::TwoBelieveTheyHold => Box::new(believe::Believers::new(whole())),

@@ -1,101 +1,189 @@
-//! Judges that are part of a state: two states with equal watches will be judged alike from then on.
+//! Judges as part of a state: two runs with equal watches are judged alike from then on.
 
 use super::{
     Judge, Whole,
+    believe::Believers,
     effects::{Doubled, Oversold, Partial},
     grants::GrantOrder,
+    jobs::Repeats,
     lost::LostWrites,
     reads::StaleReads,
     writes::{NonHolders, RefusedHolders, Regressions},
 };
 use crate::{
-    rows::Rows,
-    sim::{Event, Moment},
-    store::Row,
-    timeline::ast::Property,
+    ids::LockId,
+    lease::Grant,
+    sim::{Change, Event, EventKind, Moment},
+    timeline::ast::{Property, Timeline},
 };
 
-/// Watches what happens at the stores.
+/// A violation that a watch has seen.
+#[derive(Clone, Copy)]
+pub(crate) enum Seen {
+    Violated(Property),
+    /// The kind of [`Property::RightfulHolderRefused`] that is harm.
+    LockedOut,
+}
+
+/// The judges that look at one kind of event.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct StoreWatch {
+pub(crate) struct Watch(Judges);
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Judges {
+    Stores(Box<StoreJudges>),
+    Grants(GrantOrder),
+    Beliefs(Believers),
+    Jobs(Repeats),
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct StoreJudges {
+    /// Only the rows.
+    moment: Moment,
     lost: LostWrites,
     doubled: Doubled,
     partial: Partial,
     stale: StaleReads,
     regressions: Regressions,
     refused: RefusedHolders,
+    non_holders: NonHolders,
 }
 
-impl StoreWatch {
-    /// `whole` has the whole lock of each lock.
-    pub(crate) fn new(whole: &Whole) -> Self {
-        Self {
+impl Watch {
+    /// How many watches there are.
+    pub(crate) const COUNT: usize = 4;
+
+    /// The place of the watch over the stores: the only one that looks at the grants, or at the end of a run.
+    pub(crate) const STORES: usize = 0;
+
+    /// The watches at the start of a run. Together, they judge every property.
+    pub(crate) fn all(timeline: &Timeline) -> [Self; Self::COUNT] {
+        let locks = (0..).map(LockId).take(timeline.locks.len());
+        let whole: Whole = locks.map(|lock| timeline.whole(lock)).collect();
+        let stores = StoreJudges {
+            moment: Moment::default(),
             lost: LostWrites::new(whole.clone()),
             doubled: Doubled::default(),
             partial: Partial::default(),
             stale: StaleReads::default(),
             regressions: Regressions::new(whole.clone()),
             refused: RefusedHolders::default(),
+            non_holders: NonHolders::new(&whole),
+        };
+        [
+            Judges::Stores(Box::new(stores)),
+            Judges::Grants(GrantOrder::new(whole.clone())),
+            Judges::Beliefs(Believers::new(whole.clone())),
+            Judges::Jobs(Repeats::new(whole)),
+        ]
+        .map(Self)
+    }
+
+    /// Whether this event can matter to it.
+    pub(crate) fn minds(&self, event: &Event) -> bool {
+        use EventKind as Is;
+        match (&self.0, event.kind) {
+            (Judges::Stores(_), Is::WriteSent { request, .. }) => request.task.is_some(),
+            (Judges::Stores(_), Is::ReadServed { cached, token, .. }) => cached || token.is_some(),
+            (Judges::Stores(_) | Judges::Jobs(_), Is::Crashed { .. })
+            | (
+                Judges::Stores(_),
+                Is::StoreFault { .. } | Is::StepLost { .. } | Is::WriteSkipped { .. },
+            )
+            | (
+                Judges::Grants(_),
+                Is::Granted { .. } | Is::ToldWrongly { .. } | Is::Minted { .. },
+            )
+            | (Judges::Jobs(_), Is::JobStarted { .. } | Is::JobEnded { .. }) => true,
+            (Judges::Stores(_), kind) => kind.request().is_some() || kind.row().is_some(),
+            (Judges::Beliefs(_), _) => {
+                let mut changes = event.changes.iter();
+                changes.any(|it| matches!(it, Change::Belief { .. } | Change::Forgot { .. }))
+            }
+            (Judges::Grants(_) | Judges::Jobs(_), _) => false,
         }
     }
 
-    /// Calls `found` with each property that this event violates.
-    pub(crate) fn see(&mut self, before: &Moment, event: &Event, mut found: impl FnMut(Property)) {
-        let judges: [(Property, &mut dyn Judge); 8] = [
+    /// Judges events that happen while these grants are valid.
+    pub(crate) fn see(
+        &mut self,
+        events: &[Event],
+        grants: &[(LockId, Grant)],
+        mut found: impl FnMut(Seen),
+    ) {
+        let (property, judge): (_, &mut dyn Judge) = match &mut self.0 {
+            Judges::Stores(judges) => {
+                judges.moment.keep_rows_with(grants);
+                events.iter().for_each(|event| judges.see(event, &mut found));
+                return judges.moment.keep_rows_with(&[]);
+            }
+            Judges::Grants(judge) => (Property::GrantOrderBroken, judge),
+            Judges::Beliefs(judge) => (Property::TwoBelieveTheyHold, judge),
+            Judges::Jobs(judge) => (Property::JobRanTwice, judge),
+        };
+        for event in events {
+            if judge.see(&Moment::default(), event).is_some() {
+                found(Seen::Violated(property));
+            }
+        }
+    }
+
+    /// Forgets what counts only if writes arrive twice or in another order, or if something that was replaced comes back.
+    pub(crate) fn forget_replaced(&mut self) {
+        if let Judges::Stores(judges) = &mut self.0 {
+            judges.lost.forget_replaced(&judges.moment);
+            judges.doubled.forget();
+            judges.refused.forget();
+        }
+    }
+
+    /// Forgets what counts only if a token is minted after those of later grants.
+    pub(crate) fn forget_grants(&mut self) {
+        if let Judges::Grants(judge) = &mut self.0 {
+            judge.forget_order();
+        }
+    }
+
+    /// Whether a task would be half done if the run ended here.
+    pub(crate) fn is_half_done(&self) -> bool {
+        matches!(&self.0, Judges::Stores(it) if !it.partial.clone().at_the_end().is_empty())
+    }
+}
+
+impl StoreJudges {
+    fn see(&mut self, event: &Event, found: &mut impl FnMut(Seen)) {
+        if self.refused.see(&self.moment, event).is_some() {
+            found(Seen::Violated(Property::RightfulHolderRefused));
+            if self.refused.locks_out(event) {
+                found(Seen::LockedOut);
+            }
+        }
+        let judges: [(Property, &mut dyn Judge); 7] = [
             (Property::AcknowledgedWriteLost, &mut self.lost),
             (Property::EffectDoubled, &mut self.doubled),
             (Property::Oversold, &mut Oversold),
             (Property::PartialEffect, &mut self.partial),
             (Property::StaleReadServed, &mut self.stale),
             (Property::TokensRegressed, &mut self.regressions),
-            (Property::RightfulHolderRefused, &mut self.refused),
-            (Property::NonHolderWriteAccepted, &mut NonHolders),
+            (Property::NonHolderWriteAccepted, &mut self.non_holders),
         ];
         for (property, judge) in judges {
-            if judge.see(before, event).is_some() {
-                found(property);
+            if judge.see(&self.moment, event).is_some() {
+                found(Seen::Violated(property));
             }
         }
-    }
-
-    /// Forgets what counts only if writes arrive twice or in another order, or if something that was replaced comes
-    /// back. `rows` are those of the stores.
-    pub(crate) fn forget_replaced(&mut self, rows: &Rows<Row>) {
-        self.lost.forget_replaced(rows);
-        self.doubled.forget();
         self.stale.forget();
-        self.regressions.forget_events();
-        self.refused.forget();
-    }
-
-    /// Whether a task would be half done if the run ended here.
-    pub(crate) fn is_half_done(&self) -> bool {
-        !self.partial.clone().at_the_end().is_empty()
+        self.moment.apply(event);
     }
 }
 
-/// Watches the order of grants and their tokens.
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct GrantWatch(GrantOrder);
-
-impl GrantWatch {
-    /// `whole` has the whole lock of each lock.
-    pub(crate) fn new(whole: &Whole) -> Self {
-        Self(GrantOrder::new(whole.clone()))
-    }
-
-    /// A watch for the same locks, at the start of a run.
-    pub(crate) fn anew(&self) -> Self {
-        Self(self.0.anew())
-    }
-
-    /// From now on, each token belongs to the latest grant: the watch forgets what it needs for others.
-    pub(crate) fn forget_order(&mut self) {
-        self.0.forget_order();
-    }
-
-    /// Whether this event breaks the order.
-    pub(crate) fn see(&mut self, before: &Moment, event: &Event) -> bool {
-        self.0.see(before, event).is_some()
-    }
+/// Whether a store locks out a lock holder in this run.
+pub(crate) fn locks_out(events: &[Event]) -> bool {
+    let (mut judge, mut moment) = (RefusedHolders::default(), Moment::default());
+    events.iter().any(|event| {
+        let is_refused = judge.see(&moment, event).is_some();
+        moment.apply(event);
+        is_refused && judge.locks_out(event)
+    })
 }

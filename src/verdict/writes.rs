@@ -52,12 +52,6 @@ impl Regressions {
     pub(super) fn new(whole: Whole) -> Self {
         Self { whole, highest: Rows::default() }
     }
-
-    /// Forgets which events these were.
-    pub(super) fn forget_events(&mut self) {
-        let all = self.highest.values_mut().flat_map(|highest| highest.iter_mut());
-        all.for_each(|(_, (_, event))| *event = EventId(0));
-    }
 }
 
 impl Judge for Regressions {
@@ -84,14 +78,24 @@ impl Judge for Regressions {
     }
 }
 
-/// [`Property::NonHolderWriteAccepted`]
-#[derive(Default)]
-pub(super) struct NonHolders;
+/// [`Property::NonHolderWriteAccepted`]. Without a lock, there's nothing to hold.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct NonHolders {
+    has_lock: bool,
+}
+
+impl NonHolders {
+    pub(super) fn new(whole: &Whole) -> Self {
+        Self { has_lock: !whole.is_empty() }
+    }
+}
 
 impl Judge for NonHolders {
     fn see(&mut self, before: &Moment, event: &Event) -> Option<Violation> {
         match &event.kind {
-            EventKind::WriteAccepted { request } if !is_holder(before, request) => {
+            EventKind::WriteAccepted { request }
+                if self.has_lock && !is_holder(before, request) =>
+            {
                 violation(event, event.causes.iter().copied())
             }
             _ => None,
@@ -110,6 +114,18 @@ pub(super) struct RefusedHolders {
 }
 
 impl RefusedHolders {
+    /// Whether this rejection of a holder is harm. A conflict with a version or a unique key isn't, nor is the retry
+    /// of a write that was applied.
+    pub(super) fn locks_out(&self, event: &Event) -> bool {
+        let is_applied = |request: &Request| {
+            let accepted = self.accepted.get(request.store, request.row);
+            accepted.and_then(|it| it.get(&request.client)).is_some_and(|it| it.0 == request.write)
+        };
+        let is_conflict =
+            matches!(event.kind.rejected(), Some(Reason::Changed { .. } | Reason::Exists));
+        !is_conflict && !event.kind.request().is_some_and(is_applied)
+    }
+
     /// Forgets each client's latest writes: no older one will arrive.
     pub(super) fn forget(&mut self) {
         self.accepted.clear();

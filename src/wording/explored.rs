@@ -2,15 +2,14 @@
 
 use super::{Lang, pick, property, say};
 use crate::{
-    explore::{Answer, Explored, Fix, Near, Options, Unsupported, What},
+    explore::{Answer, Explored, Fix, Near, Options, Unsupported},
     ids::Cast,
-    timeline::ast::{Property, Timeline},
+    timeline::ast::Timeline,
 };
 
 /// The answer to "Can it still go wrong?"
 #[must_use]
 pub fn explored(explored: &Explored, lang: Lang) -> String {
-    let orders = orders(explored.orders, lang);
     match explored.answer {
         Answer::Broken => {
             let names = explored.broken.iter().map(|it| property(it.property, lang));
@@ -23,17 +22,7 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
             };
             say!(lang, zh: "仍可能出错：{names}。{more}", en: "It can still go wrong: {names}.{more}")
         }
-        // A store that compares versions rejects whoever has to read again, holder or not.
-        Answer::Safe if refuses_holders(explored) => say!(
-            lang,
-            zh: "任何顺序都安全（试了{orders}种）：已确认的写入不会丢。",
-            en: "Safe in every order ({orders} tried): no acknowledged write gets lost."
-        ),
-        Answer::Safe => say!(
-            lang,
-            zh: "任何顺序都安全（试了{orders}种）：已确认的写入不会丢，锁持有者也不会被拒绝。",
-            en: "Safe in every order ({orders} tried): no acknowledged write gets lost, and the lock holder is never rejected."
-        ),
+        Answer::Safe => safe(explored.states, lang),
         Answer::Stopped => {
             let states = grouped(explored.states.into());
             say!(
@@ -44,20 +33,33 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
         }
         Answer::NothingToBreak => say!(
             lang,
-            zh: "没有可破坏的：哪种顺序里都没有写入迟到，有没有防护都一样。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",
-            en: "Nothing to break: no write was ever late in any order, so a fence had nothing to do. A write is late if \
-                 another client gets the lock before it arrives."
+            zh: "没有可破坏的：哪种顺序都没有出错，但这条时间线不足以证明它安全。",
+            en: "Nothing to break: no order goes wrong, but this timeline doesn't prove the design safe."
         ),
     }
 }
 
-fn refuses_holders(explored: &Explored) -> bool {
-    explored.possible.iter().any(|it| it.property == Property::RightfulHolderRefused)
+fn safe(states: u32, lang: Lang) -> String {
+    let states = checked(states, lang);
+    say!(
+        lang,
+        zh: "任何顺序都安全（{states}）：已确认的写入不会丢，也没有别的损害。",
+        en: "Safe in every order ({states}): no acknowledged write gets lost, and no other harm is done."
+    )
 }
 
 /// What the answer relies on.
 #[must_use]
 pub fn assumptions(options: &Options, timeline: &Timeline, lang: Lang) -> Vec<&'static str> {
+    assumed(options, false, !timeline.expects.is_empty(), lang)
+}
+
+pub(super) fn assumed(
+    options: &Options,
+    is_program: bool,
+    has_expects: bool,
+    lang: Lang,
+) -> Vec<&'static str> {
     let Options { short_pauses, clocks_agree, in_order, .. } = *options;
     let mut all = vec![
         match short_pauses {
@@ -80,13 +82,18 @@ pub fn assumptions(options: &Options, timeline: &Timeline, lang: Lang) -> Vec<&'
             ),
             false => pick!(lang, zh: "消息可能乱序到达", en: "Messages can overtake each other."),
         },
-        pick!(
-            lang,
-            zh: "客户端等到锁才继续，等存储答复后才做下一步，除非时间线里不是这样",
-            en: "A client waits for the lock, and for a store's answer, unless it doesn't in your timeline."
-        ),
+        match is_program {
+            true => {
+                pick!(lang, zh: "每个worker等到答复才做下一步", en: "A worker waits for each answer.")
+            }
+            false => pick!(
+                lang,
+                zh: "客户端等到锁才继续，等存储答复后才做下一步，除非时间线里不是这样",
+                en: "A client waits for the lock, and for a store's answer, unless it doesn't in your timeline."
+            ),
+        },
     ];
-    if !timeline.expects.is_empty() {
+    if has_expects {
         all.push(pick!(
             lang,
             zh: "expect行说的是时间线自己的次序，别的次序里没有检查",
@@ -104,22 +111,22 @@ pub fn faults(options: &Options, lang: Lang) -> String {
     match (most, options.only_clients_fail) {
         (0, _) => say!(
             lang,
-            zh: "没有试时间线里没写的故障：崩溃、丢失的答复、重复的消息、故障转移、重启和恢复备份。",
-            en: "Not tried: faults that your timeline doesn't have, such as crashes, lost replies, duplicates, failovers, \
+            zh: "没有试文本里没写的故障：崩溃、丢失的答复、重复的消息、故障转移、重启和恢复备份。",
+            en: "Not tried: faults that your text doesn't have, such as crashes, lost replies, duplicates, failovers, \
                  restarts and restored backups."
         ),
         (_, true) => say!(
             lang,
-            zh: "还试了时间线里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
                 时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your timeline doesn't have. A client crashes, a reply gets lost, or a \
+            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, or a \
                  write arrives twice. Not tried: faults of the lock service and the stores, partitions and clock changes."
         ),
         (_, false) => say!(
             lang,
-            zh: "还试了时间线里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
                 存储重启。没有试：恢复备份、网络分区和时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your timeline doesn't have. A client crashes, a reply gets lost, a \
+            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, a \
                  write arrives twice, a failover loses the latest grant, or the lock service or a store restarts. Not \
                  tried: restored backups, partitions and clock changes."
         ),
@@ -203,35 +210,16 @@ pub fn near(near: &Near, lang: Lang) -> String {
 #[must_use]
 pub fn unsupported(unsupported: &Unsupported, lang: Lang) -> String {
     let line = unsupported.line + 1;
-    match unsupported.what {
-        What::Word(word) => say!(
-            lang,
-            zh: "第{line}行：还不能试遍带`{word}`的时间线。删去它就能试，但那是另一个场景了。",
-            en: "Line {line}: can't try every order with `{word}` yet. Without it, that would be another scenario."
-        ),
-        What::SecondLock => say!(
-            lang,
-            zh: "第{line}行：只能试遍有一个锁的时间线。删去其他锁再试。",
-            en: "Line {line}: can't try every order with more than one lock yet. Remove the others."
-        ),
-        What::ManyClients => say!(
-            lang,
-            zh: "第{line}行：最多能试5个客户端，有额外故障时4个。删去几个再试。",
-            en: "Line {line}: every order can be tried of 5 clients at most, or of 4 with extra faults. Remove some and try again."
-        ),
-        What::ManyLines => say!(
-            lang,
-            zh: "从第{line}行起：步骤太多，试不完。删去一些再试。",
-            en: "Line {line} and below: too many steps to try every order. Remove some and try again."
-        ),
-    }
+    say!(
+        lang,
+        zh: "从第{line}行起：这个程序有错误，改正后才能试遍所有顺序。",
+        en: "Line {line} and below: this program has errors. Fix them to try every order."
+    )
 }
 
-fn orders(orders: u64, lang: Lang) -> String {
-    match orders {
-        u64::MAX => pick!(lang, zh: "超过10¹⁹", en: "more than 10¹⁹").to_owned(),
-        _ => grouped(orders),
-    }
+pub(super) fn checked(states: u32, lang: Lang) -> String {
+    let (plural, states) = (if states == 1 { "" } else { "s" }, grouped(states.into()));
+    say!(lang, zh: "检查了{states}个状态", en: "{states} state{plural} checked")
 }
 
 /// A number with a comma after every three digits.

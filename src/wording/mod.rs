@@ -10,6 +10,7 @@ pub(crate) mod headline;
 mod judgement;
 pub mod limit;
 mod options;
+pub mod report;
 mod state;
 mod suggestion;
 

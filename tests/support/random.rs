@@ -3,7 +3,7 @@
 use proptest::{prelude::*, sample::select};
 
 /// One of these texts.
-fn word(words: &'static [&'static str]) -> impl Strategy<Value = String> {
+pub fn word(words: &'static [&'static str]) -> impl Strategy<Value = String> {
     select(words).prop_map(str::to_owned)
 }
 
@@ -15,7 +15,7 @@ fn seconds() -> impl Strategy<Value = String> {
 }
 
 /// The settings of a lock.
-fn lock() -> impl Strategy<Value = String> {
+pub fn lock() -> impl Strategy<Value = String> {
     let tokens = word(&[
         "",
         "tokens from 41",
@@ -45,7 +45,7 @@ fn lock() -> impl Strategy<Value = String> {
 }
 
 /// The settings of a store, except its policy.
-fn store_settings() -> impl Strategy<Value = String> {
+pub fn store_settings() -> impl Strategy<Value = String> {
     word(&[
         "",
         "",
@@ -62,7 +62,7 @@ fn store_settings() -> impl Strategy<Value = String> {
 }
 
 /// A statement with one of three clients, two locks and two stores.
-fn statement() -> impl Strategy<Value = String> {
+pub fn statement() -> impl Strategy<Value = String> {
     let client = word(&["A", "B", "丙"]);
     let lock = || word(&["L", "L", "M"]);
     let any_lock = || word(&["L", "L", "L", "L", "M", "M", "N"]);

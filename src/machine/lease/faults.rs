@@ -16,6 +16,22 @@ pub struct LockImage {
     counter: CounterImage,
 }
 
+impl LockImage {
+    /// Whether the lease in it belongs to the grant with this number.
+    pub(crate) fn has_lease(&self, grant: u32) -> bool {
+        self.grant.is_some_and(|it| it.number == grant)
+    }
+
+    /// A lease has run for this long, so one of the same or an earlier grant has ended, unless it's longer.
+    pub(crate) fn outlive(&mut self, grant: u32, length: Ms) {
+        if let Some(it) =
+            self.grant.as_mut().filter(|it| it.number <= grant && it.expires_at <= length)
+        {
+            it.expires_at = Ms::ZERO;
+        }
+    }
+}
+
 impl LeaseManager {
     /// Takes a snapshot of the lock.
     #[must_use]

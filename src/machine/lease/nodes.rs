@@ -7,13 +7,13 @@ use crate::{clock::Clock, ids::LockId, time::Ms};
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Node {
     /// The number of the grant that its latest lease belongs to.
-    grant: u32,
+    pub(super) grant: u32,
     /// When that lease ends.
-    until: Ms,
+    pub(super) until: Ms,
     /// A crash made it forget that lease.
     forgot: bool,
     /// When it's back from its latest crash.
-    up_from: Ms,
+    pub(super) up_from: Ms,
 }
 
 impl Node {
@@ -124,7 +124,7 @@ impl LeaseManager {
 
 impl Lock {
     /// The nodes have changed: their grant may end earlier or later.
-    fn settle_nodes(&mut self, now: Ms) {
+    pub(super) fn settle_nodes(&mut self, now: Ms) {
         if let Some(grant) = self.grant.as_mut().filter(|grant| now < grant.expires_at) {
             grant.expires_at = end(&self.nodes, grant.number);
         }

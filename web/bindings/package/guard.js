@@ -46,7 +46,7 @@ const coded = (code, message, cause) =>
   Object.assign(new Error(message, cause && { cause }), { code });
 
 /** Errors that say that the module works as it should. */
-const refusals = new Set(["bad-argument", "unreadable-timeline", "unexplored-timeline"]);
+const refusals = new Set(["bad-argument", "unreadable-timeline"]);
 
 const call = (work) => {
   if (!loaded) load();

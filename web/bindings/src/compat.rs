@@ -1,9 +1,6 @@
 //! The names of release 8885458, so that its programs keep working. The core adds those of expectations.
 
-use fencelab::{
-    Run,
-    verdict::{Impact, Outcome},
-};
+use fencelab::verdict::{Impact, Outcome};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -16,13 +13,8 @@ pub const OWNER: &str = "owner";
 /// Deprecated fields of a run.
 #[derive(Serialize)]
 pub struct RunFields {
-    met: bool,
-}
-
-impl From<&Run> for RunFields {
-    fn from(run: &Run) -> Self {
-        Self { met: run.all_passed() }
-    }
+    /// The same as `passed`.
+    pub met: bool,
 }
 
 /// Deprecated fields of an outcome.

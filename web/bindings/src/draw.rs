@@ -5,7 +5,10 @@ use crate::{
     error::{Outcome, bad_argument, panicked},
     run::readable,
 };
-use fencelab::wording::{self, Lang};
+use fencelab::{
+    verdict::Headline,
+    wording::{self, Lang},
+};
 use fencelab_picture::{Theme, stand_alone};
 use wasm_bindgen::prelude::*;
 
@@ -48,9 +51,9 @@ fn width(value: &JsValue, argument: &str) -> Outcome<u32> {
 #[wasm_bindgen(skip_typescript)]
 pub fn draw(text: &JsValue, options: &JsValue) -> Outcome<String> {
     let Options { lang, theme, width } = Options::of(options)?;
-    let parsed = readable(text)?.parsed;
-    let outcome = fencelab::run(&parsed.timeline).outcome;
-    let title = wording::outcome(outcome, &parsed.timeline.cast, lang);
+    let parsed = readable(text)?.document.timeline().into_owned();
+    let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
+    let title = wording::headline(&headline, &parsed.timeline.cast, lang);
     let svg = fencelab_playground::svg(parsed.text(), lang, width);
     stand_alone(&svg, &title, theme).map_err(|error| panicked(&error.to_string()))
 }

@@ -27,13 +27,6 @@ pub fn thrown_by_caller(cause: &JsValue) -> Error {
     error
 }
 
-/// The explorer can't handle some lines of a timeline.
-pub fn unexplored(message: &str, lines: &JsValue) -> Error {
-    let error = coded("unexplored-timeline", message);
-    set(&error, "lines", lines);
-    error
-}
-
 /// The core panicked.
 pub fn panicked(message: &str) -> Error {
     let message = format!("a bug in fencelab: {message}. The next call works again");

@@ -1,18 +1,19 @@
-//! `explore`: tries every order of a timeline's events, as `fencelab explore` does.
+//! `explore`: tries every order of a program or a timeline, as `fencelab explore` does.
+
+mod view;
 
 use crate::{
     argument::{self, Properties},
-    error::{Outcome, bad_argument, thrown_by_caller, unexplored},
+    error::{Outcome, bad_argument, thrown_by_caller},
     run::readable,
-    shape::Naming,
-    view::{ExploredView, LineView, PolicyView},
 };
 use fencelab::{
-    explore::{self, Options, Unsupported},
+    explore::{self, Options},
     ids::StoreId,
 };
 use js_sys::Function;
 use std::ops::ControlFlow;
+use view::ExploredView;
 use wasm_bindgen::prelude::*;
 
 /// The highest number of faults and of states.
@@ -73,11 +74,10 @@ fn up_to(max: u32) -> impl FnOnce(&JsValue, &str) -> Outcome<u32> {
     }
 }
 
-/// Tries every order of a timeline's events: each client's lines keep their order, and their times are ignored. Says
-/// whether something can go wrong, and shows the shortest order in which it does.
+/// Tries every order of a program or a timeline: each client's lines keep their order, and their times are ignored. Says
+/// whether something can go wrong, and shows an order in which it does.
 ///
-/// Throws the same errors as `run`, and an `Error` with the code `"unexplored-timeline"` and the property `lines` if
-/// there are lines that it can't handle.
+/// Throws the same errors as `run`.
 #[wasm_bindgen(unchecked_return_type = "Explored")]
 pub fn explore(
     #[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue,
@@ -98,38 +98,24 @@ pub fn explore(
             }
         }
     };
-    let tried = explore::explore(&source.parsed, options, &mut progress);
-    let table = match policies && tried.is_ok() {
-        true => explore::policies(&source.parsed, StoreId(0), options, &mut progress),
-        false => Ok(Vec::new()),
-    };
+    let tried = explore::report(&source.document.parsed, options, &mut progress);
+    let tried = tried.ok_or_else(|| bad_argument("text", "text is a program with errors"))?;
+    let table = policies.then(|| {
+        explore::policy_reports(&source.document.parsed, StoreId(0), options, &mut progress)
+    });
     let (mut fixed, mut from_read) = (None, None);
-    match tried.as_ref().map(|it| it.answer) {
-        Ok(explore::Answer::Broken) if fix => {
-            fixed = explore::fix(&source.parsed, options, &mut progress);
+    match tried.answer {
+        explore::Answer::Broken if fix => {
+            fixed = explore::fix(&source.document.parsed, options, &mut progress);
         }
-        Ok(explore::Answer::Safe | explore::Answer::NothingToBreak) if fix => {
-            from_read = explore::from_read(&source.parsed, options, &mut progress);
+        explore::Answer::Safe | explore::Answer::NothingToBreak if fix => {
+            from_read = explore::from_read(&source.document.parsed, options, &mut progress);
         }
         _ => {}
     }
     if let Some(error) = thrown {
         return Err(thrown_by_caller(&error));
     }
-    let (tried, table) = match (tried, table) {
-        (Ok(tried), Ok(table)) => (tried, table),
-        (Err(lines), _) | (_, Err(lines)) => return Err(refused(&lines, naming)?),
-    };
-    let table = table.iter().map(PolicyView::of).collect();
-    naming.shape(&ExploredView::of(
-        &tried,
-        (fixed.as_ref(), from_read.as_deref()),
-        &source.parsed.timeline,
-        table,
-    ))
-}
-
-fn refused(lines: &[Unsupported], naming: Naming) -> Outcome<js_sys::Error> {
-    let views: Vec<LineView> = lines.iter().map(LineView::of).collect();
-    Ok(unexplored(views.first().map_or("", LineView::english), &naming.shape(&views)?))
+    let table = table.flatten().unwrap_or_default();
+    naming.shape(&ExploredView::of(&tried, (fixed.as_ref(), from_read.as_deref()), &table))
 }

@@ -6,10 +6,10 @@ use crate::{
     text::Source,
     view::{self, FlipView, RunView},
 };
-use fencelab::{edit::drag, edit::flip, timeline::Severity, wording::Lang};
+use fencelab::{edit::drag, edit::flip, wording::Lang};
 use wasm_bindgen::prelude::*;
 
-/// Runs a timeline to its end.
+/// Runs a timeline to its end, or a program's workers one after the other.
 ///
 /// Throws an `Error` with the code `"unreadable-timeline"` and the property `diagnostics` if a line
 /// of the text has an error. Warnings don't stop a run. Neither do unmet expectations: they are
@@ -17,8 +17,10 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(unchecked_return_type = "Run")]
 pub fn run(#[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue) -> Outcome {
     let source = readable(text)?;
-    let run = fencelab::run(&source.parsed.timeline);
-    source.naming().shape(&RunView::of(&source.parsed, &run))
+    let in_turn = source.in_turn();
+    let timeline = in_turn.as_ref().unwrap_or(&source);
+    let run = fencelab::run(&timeline.document.parsed.timeline);
+    timeline.naming().shape(&RunView::of(&timeline.document, &run, in_turn.is_some()))
 }
 
 /// The drag handles of a timeline: the numbers that a reader can drag in its picture, in the order
@@ -45,15 +47,15 @@ pub fn flips(
         let message = format!("handle must be a place in handles(text), which has {count}");
         return Err(bad_argument("handle", &message));
     };
-    let timeline = &source.parsed.timeline;
-    let flips = flip::flips(&source.parsed, &fencelab::run(timeline), handle);
+    let timeline = &source.document.parsed.timeline;
+    let flips = flip::flips(&source.document.parsed, &fencelab::run(timeline), handle);
     let views: Vec<FlipView> =
         flips.iter().map(|flip| FlipView::of(flip, &timeline.cast)).collect();
     source.naming().shape(&views)
 }
 
 fn all_handles(source: &Source) -> Vec<drag::Handle> {
-    let timeline = &source.parsed.timeline;
+    let timeline = &source.document.parsed.timeline;
     let mut handles = drag::handles(timeline, &fencelab::run(timeline));
     // `setTime` can't change a number that isn't written yet.
     handles.retain(drag::Handle::is_written);
@@ -63,14 +65,14 @@ fn all_handles(source: &Source) -> Vec<drag::Handle> {
 /// Reads a text that has to be valid.
 pub fn readable(text: &JsValue) -> Outcome<Source> {
     let source = Source::read(text)?;
-    let errors = source.parsed.diagnostics.iter().filter(|it| it.severity == Severity::Error);
-    let Some(first) = errors.clone().next() else { return Ok(source) };
+    let errors: Vec<_> = source.document.errors().collect();
+    let Some(first) = errors.first() else { return Ok(source) };
     let (line, what) = (first.line + 1, first.message(Lang::En));
-    let others = match errors.count() - 1 {
+    let others = match errors.len() - 1 {
         0 => String::new(),
         others => format!(" (and {others} more)"),
     };
     let message = format!("the timeline cannot be run: line {line}: {what}{others}");
-    let diagnostics = source.naming().shape(&view::diagnostics(&source.parsed))?;
+    let diagnostics = source.naming().shape(&view::diagnostics(&source.document))?;
     Err(unreadable(&message, &diagnostics))
 }

@@ -12,8 +12,9 @@ use crate::{
 };
 use fencelab::{
     ids::{Cast, StoreId},
+    program::Document,
     time::Ms,
-    timeline::{self, Parsed, ast::Span, limits::TEXT_BYTES_MAX},
+    timeline::{self, ast::Span, limits::TEXT_BYTES_MAX},
 };
 use js_sys::JsString;
 use serde::Serialize;
@@ -21,8 +22,8 @@ use wasm_bindgen::prelude::*;
 
 /// A text from JavaScript, parsed.
 pub struct Source {
-    /// The parsed timeline.
-    pub parsed: Parsed,
+    /// The parsed timeline or program.
+    pub document: Document,
     offsets: Offsets,
 }
 
@@ -30,14 +31,21 @@ impl Source {
     /// Parses a text. If it's too long, copies only as much as it takes to find that out.
     pub fn read(text: &JsValue) -> Outcome<Self> {
         let text = argument::string(text, "text")?;
-        let parsed = timeline::parse(&String::from(text.slice(0, units_read())));
-        let offsets = Offsets::of(parsed.text());
-        Ok(Self { parsed, offsets })
+        Ok(Self::of(&String::from(text.slice(0, units_read()))))
+    }
+
+    fn of(text: &str) -> Self {
+        Self { document: Document::parse(text), offsets: Offsets::of(text) }
+    }
+
+    /// For a program: the timeline in which its workers run one after the other.
+    pub fn in_turn(&self) -> Option<Self> {
+        self.document.program.as_ref().map(|it| Self::of(&it.in_turn()))
     }
 
     /// The names and offsets needed to convert this text's data to JavaScript values.
     pub fn naming(&self) -> Naming<'_> {
-        Naming { cast: &self.parsed.timeline.cast, offsets: &self.offsets }
+        Naming { cast: &self.document.parsed.timeline.cast, offsets: &self.offsets }
     }
 }
 
@@ -46,15 +54,15 @@ fn units_read() -> u32 {
     u32::try_from(TEXT_BYTES_MAX + 1).unwrap_or(u32::MAX)
 }
 
-/// Parses a timeline. It never fails on a string: the result has everything that could be parsed,
+/// Parses a timeline or a program. It never fails on a string: the result has everything that could be parsed,
 /// and diagnostics for the rest. A lone surrogate is read as U+FFFD.
 #[wasm_bindgen(unchecked_return_type = "Parsed")]
 pub fn parse(#[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue) -> Outcome {
     let source = Source::read(text)?;
-    source.naming().shape(&ParsedView::of(&source.parsed))
+    source.naming().shape(&ParsedView::of(&source.document))
 }
 
-/// Formats a timeline: labels in a column, single spaces. Its meaning, its comments and the lines
+/// Formats a timeline or a program: labels in a column, single spaces. Its meaning, its comments and the lines
 /// that can't be parsed stay the same. Formatting twice changes nothing more. A text that is too
 /// long or not well-formed is returned unchanged.
 #[wasm_bindgen(unchecked_return_type = "string")]
@@ -66,7 +74,7 @@ pub fn format(#[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue) -
     let read = String::from(&string);
     match read.contains('\u{FFFD}') && JsValue::from_str(&read) != *text {
         true => Ok(text.clone()),
-        false => Ok(timeline::format(&read).into()),
+        false => Ok(Document::format(&read).into()),
     }
 }
 
@@ -123,13 +131,13 @@ pub fn set_policy(
 ) -> Outcome {
     let source = Source::read(text)?;
     let (name, policy) = (argument::name(store, "store")?, argument::policy(policy, "policy")?);
-    let stores = &source.parsed.timeline.cast.stores;
+    let stores = &source.document.parsed.timeline.cast.stores;
     let Some((id, _)) = (0..).zip(stores).find(|(_, known)| **known == name) else {
         let there = stores.join(", ");
         let message = format!("the text declares no store {name:?}; it declares: {there}");
         return Err(bad_argument("store", &message));
     };
-    match timeline::set_policy(&source.parsed, StoreId(id), policy) {
+    match timeline::set_policy(&source.document.parsed, StoreId(id), policy) {
         Some(edit) => source.naming().shape(&edit),
         None => {
             let message = format!("the line of store {name:?} cannot be read");

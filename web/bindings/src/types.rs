@@ -33,7 +33,7 @@ mod tests {
 
     #[test]
     fn every_code_and_property_of_the_core_has_its_literal() {
-        let codes = Code::ALL.map(Code::as_text);
+        let codes = [fencelab::program::CODES, &Code::ALL.map(Code::as_text)].concat();
         assert_eq!(union(include_str!("../types/text.d.ts"), "DiagnosticCode"), codes);
         let properties = Property::ALL.map(Property::as_text);
         assert_eq!(union(include_str!("../types/run.d.ts"), "Property"), properties);

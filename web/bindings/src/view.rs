@@ -2,13 +2,14 @@
 
 use crate::compat;
 use fencelab::{
-    JSON_VERSION, Run, explore,
+    JSON_VERSION, Run,
     ids::Cast,
+    program::{Diagnostic, Document},
     sim::{self, Event, Place},
     store::Policy,
     time::Ms,
-    timeline::{Diagnostic, Edit, Parsed, Severity, ast::Span, ast::Timeline},
-    verdict::{Checked, Impact, Outcome, Property, Verdict, Violation},
+    timeline::{Edit, Severity, ast::Span},
+    verdict::{Checked, Headline, Impact, Outcome, Property, Verdict, Violation},
     wording::{self, Lang},
 };
 use serde::Serialize;
@@ -21,7 +22,8 @@ pub struct Words {
 }
 
 impl Words {
-    fn of<T: Into<String>>(say: impl Fn(Lang) -> T) -> Self {
+    /// What this says in each language.
+    pub fn of<T: Into<String>>(say: impl Fn(Lang) -> T) -> Self {
         Self { zh: say(Lang::Zh).into(), en: say(Lang::En).into() }
     }
 }
@@ -31,6 +33,7 @@ impl Words {
 pub struct ParsedView<'a> {
     version: u32,
     readable: bool,
+    program: bool,
     diagnostics: Vec<DiagnosticView<'a>>,
     cast: &'a Cast,
     locks: Vec<LockView<'a>>,
@@ -53,7 +56,8 @@ struct StoreView<'a> {
 
 impl<'a> ParsedView<'a> {
     /// The parsed text, with everything that is known without running it.
-    pub fn of(parsed: &'a Parsed) -> Self {
+    pub fn of(document: &'a Document) -> Self {
+        let parsed = &document.parsed;
         let cast = &parsed.timeline.cast;
         let locks = cast.locks.iter().zip(&parsed.timeline.locks).map(|(name, lock)| LockView {
             name,
@@ -68,8 +72,9 @@ impl<'a> ParsedView<'a> {
         });
         Self {
             version: JSON_VERSION,
-            readable: parsed.is_readable(),
-            diagnostics: diagnostics(parsed),
+            readable: document.is_readable(),
+            program: document.is_program,
+            diagnostics: diagnostics(document),
             cast,
             locks: locks.collect(),
             stores: stores.collect(),
@@ -97,15 +102,15 @@ struct FixView<'a> {
 }
 
 /// All diagnostics of a text.
-pub fn diagnostics(parsed: &Parsed) -> Vec<DiagnosticView<'_>> {
-    parsed.diagnostics.iter().map(DiagnosticView::of).collect()
+pub fn diagnostics(document: &Document) -> Vec<DiagnosticView<'_>> {
+    document.diagnostics.iter().map(DiagnosticView::of).collect()
 }
 
 impl<'a> DiagnosticView<'a> {
     fn of(diagnostic: &'a Diagnostic) -> Self {
         let label = |lang| diagnostic.fix_label(lang).unwrap_or_default();
         Self {
-            code: diagnostic.code().as_text(),
+            code: diagnostic.code(),
             severity: diagnostic.severity,
             span: diagnostic.span,
             line: diagnostic.line,
@@ -122,6 +127,8 @@ pub struct RunView<'a> {
     version: u32,
     cast: &'a Cast,
     outcome: OutcomeView,
+    headline: HeadlineView,
+    timeline: Option<&'a str>,
     passed: bool,
     #[serde(flatten)]
     compat: compat::RunFields,
@@ -136,6 +143,13 @@ pub struct RunView<'a> {
     end: Ms,
     cut: bool,
     warnings: Vec<DiagnosticView<'a>>,
+}
+
+#[derive(Serialize)]
+struct HeadlineView {
+    kind: &'static str,
+    impact: Impact,
+    sentence: Words,
 }
 
 /// A value with its description.
@@ -182,15 +196,25 @@ struct OutcomeView {
 
 impl<'a> RunView<'a> {
     /// The run of a text.
-    pub fn of(parsed: &'a Parsed, run: &'a Run) -> Self {
+    pub fn of(document: &'a Document, run: &'a Run, is_of_program: bool) -> Self {
+        let parsed = &document.parsed;
+        let passed = Document::passes(parsed, run);
+        let headline = Headline::of(parsed, run);
+        let sentence = Words::of(|lang| wording::headline(&headline, &parsed.timeline.cast, lang));
         let (timeline, cast) = (&parsed.timeline, &parsed.timeline.cast);
         let starts = timeline.lines.iter().zip(&run.starts);
         Self {
             version: JSON_VERSION,
             cast,
             outcome: outcome(run.outcome, cast),
-            passed: run.all_passed(),
-            compat: run.into(),
+            headline: HeadlineView {
+                kind: headline.as_text(),
+                impact: headline.impact(),
+                sentence,
+            },
+            timeline: is_of_program.then(|| parsed.text()),
+            passed,
+            compat: compat::RunFields { met: passed },
             expectations: run.expectations.iter().map(|passed| expectation(passed, cast)).collect(),
             verdicts: run.verdicts.iter().map(|it| verdict(it, run, cast)).collect(),
             events: run.events.iter().map(|it| event(it, cast)).collect(),
@@ -201,7 +225,7 @@ impl<'a> RunView<'a> {
             messages: &run.messages,
             end: run.end,
             cut: run.cut,
-            warnings: diagnostics(parsed),
+            warnings: diagnostics(document),
         }
     }
 }
@@ -249,132 +273,5 @@ impl FlipView {
             before: outcome(flip.before, cast),
             after: outcome(flip.after, cast),
         }
-    }
-}
-
-/// What came of trying every order of events.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct ExploredView<'a> {
-    version: u32,
-    answer: explore::Answer,
-    sentence: Words,
-    orders: f64,
-    states: u32,
-    complete: bool,
-    broken: Vec<ExampleView<'a>>,
-    near: Option<Sentence<&'a explore::Near>>,
-    fix: Option<FixedView<'a>>,
-    from_read: Option<FixedView<'a>>,
-    possible: Vec<ExampleView<'a>>,
-    assumed: Vec<Words>,
-    faults: Words,
-    policies: Vec<PolicyView<'a>>,
-}
-
-#[derive(Serialize)]
-struct FixedView<'a> {
-    text: &'a str,
-    sentence: Words,
-}
-
-#[derive(Serialize)]
-struct ExampleView<'a> {
-    #[serde(flatten)]
-    example: &'a explore::Example,
-    name: Words,
-}
-
-/// What can happen under one policy.
-#[derive(Serialize)]
-pub struct PolicyView<'a> {
-    policy: Policy,
-    name: Words,
-    text: &'a str,
-    fits: bool,
-    answer: explore::Answer,
-    broken: Vec<ExampleView<'a>>,
-}
-
-/// A line that the explorer can't handle.
-#[derive(Serialize)]
-pub struct LineView {
-    line: u32,
-    sentence: Words,
-}
-
-impl<'a> ExploredView<'a> {
-    /// Describes an answer.
-    pub fn of(
-        explored: &'a explore::Explored,
-        (fix, from_read): (Option<&'a explore::Fix>, Option<&'a str>),
-        timeline: &Timeline,
-        policies: Vec<PolicyView<'a>>,
-    ) -> Self {
-        let near =
-            |near| Sentence { about: near, sentence: Words::of(|it| wording::near(near, it)) };
-        let [zh, en] = [Lang::Zh, Lang::En]
-            .map(|lang| wording::assumptions(&explored.options, timeline, lang));
-        let assumed = zh.into_iter().zip(en).map(|(zh, en)| Words { zh: zh.into(), en: en.into() });
-        Self {
-            version: JSON_VERSION,
-            answer: explored.answer,
-            sentence: Words::of(|lang| wording::explored(explored, lang)),
-            orders: number(explored.orders),
-            states: explored.states,
-            complete: explored.complete,
-            broken: explored.broken.iter().map(ExampleView::of).collect(),
-            near: explored.near.as_ref().map(near),
-            fix: fix.map(|fix| FixedView {
-                text: &fix.text,
-                sentence: Words::of(|lang| wording::fix(fix, &timeline.cast, lang)),
-            }),
-            from_read: from_read
-                .map(|text| FixedView { text, sentence: Words::of(wording::from_read) }),
-            possible: explored.possible.iter().map(ExampleView::of).collect(),
-            assumed: assumed.collect(),
-            faults: Words::of(|lang| wording::faults(&explored.options, lang)),
-            policies,
-        }
-    }
-}
-
-/// A number of orders, or the highest one that JavaScript's numbers have exactly.
-fn number(orders: u64) -> f64 {
-    const MOST: u64 = (1 << 53) - 1;
-    #[expect(clippy::cast_precision_loss, reason = "it's exact up to there")]
-    let number = orders.min(MOST) as f64;
-    number
-}
-
-impl<'a> ExampleView<'a> {
-    fn of(example: &'a explore::Example) -> Self {
-        Self { example, name: Words::of(|lang| wording::property(example.property, lang)) }
-    }
-}
-
-impl<'a> PolicyView<'a> {
-    /// Describes one row of the table.
-    pub fn of(row: &'a explore::OfPolicy) -> Self {
-        Self {
-            policy: row.policy,
-            name: Words::of(|lang| wording::policy(row.policy, lang)),
-            text: &row.text,
-            fits: row.fits,
-            answer: row.explored.answer,
-            broken: row.explored.broken.iter().map(ExampleView::of).collect(),
-        }
-    }
-}
-
-impl LineView {
-    /// Describes why it can't be tried.
-    pub fn of(line: &explore::Unsupported) -> Self {
-        Self { line: line.line, sentence: Words::of(|lang| wording::unsupported(line, lang)) }
-    }
-
-    /// The same in English.
-    pub fn english(&self) -> &str {
-        &self.sentence.en
     }
 }

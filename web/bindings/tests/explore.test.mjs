@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { folder, load, read, refuses, thrown } from "./support.mjs";
 
-const { FencedStore, explore, run, toJSON } = await load(folder, "index.js");
+const { FencedStore, explore, format, parse, run, toJSON } = await load(folder, "index.js");
 
 const fenced = read("tests/timelines/truths/02-lost-update.bites.tl");
 const fixed = read("tests/timelines/truths/02-lost-update.cured.tl");
@@ -59,10 +59,24 @@ test("every policy of the store is tried on demand", () => {
   for (const { broken } of policies) for (const { text } of broken) run(text);
 });
 
-test("a line that can't be tried is named", () => {
-  const { lines } = thrown("unexplored-timeline", () => explore(read("tests/timelines/ok/job.tl")));
-  assert.ok(lines.length > 0);
-  for (const { line, sentence } of lines) assert.ok(line >= 0 && sentence.zh && sentence.en);
+test("a program is explored, run and formatted", () => {
+  const cron = read("tests/cases/programs/cron.broken.tl");
+  const [example] = explore(cron).broken;
+  assert.equal(example.problem, "goal");
+  assert.equal(example.sentence.en, "Sent is 2, but should always be at most 1.");
+  assert.deepEqual([run(example.text).headline.kind, run(example.text).passed], ["goal-missed", true]);
+  assert.deepEqual([run(cron).headline.impact, run(cron).passed], ["harm", false]);
+  assert.match(run(cron).timeline, /A release\n.* B acquire/);
+  assert.equal(explore(read("tests/cases/programs/runs-table.safe.tl")).answer, "safe");
+  assert.equal(format(cron.replaceAll("\n  ", "\n\t")), format(cron));
+  const { diagnostics } = thrown("unreadable-timeline", () => explore(cron.replace("try ", "")));
+  assert.deepEqual(diagnostics.map(({ code }) => code), ["never-denied"]);
+});
+
+test("a timeline that leaves something open comes back as a program", () => {
+  const it = explore(read("tests/cases/timelines/looked-and-left.unproven.tl"));
+  assert.deepEqual([it.answer, it.reason, parse(it.program.text).program], ["nothing-to-break", "open", true]);
+  assert.equal(explore(read("tests/timelines/ok/job.tl")).answer, "broken");
   thrown("unreadable-timeline", () => explore("A flies"));
 });
 

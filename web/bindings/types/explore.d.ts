@@ -28,10 +28,21 @@ export interface ExploreOptions {
 /** The answer to "Can it still go wrong?" Only `"safe"` is a proof. */
 export type ExploreAnswer = "broken" | "safe" | "stopped" | "nothing-to-break";
 
-/** An order in which a property is violated. */
+/**
+ * Why a timeline in which nothing goes wrong isn't called safe: its clients never get in each other's way, it doesn't
+ * say what one does after another answer, they can wait for each other, or one never gets the lock.
+ */
+export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved";
+
+/** An order in which something goes wrong. */
 export interface Example {
+  problem: Property | "goal" | "deadlock" | "starved";
+  /** The same as `problem` if that's a property, and otherwise the nearest one. */
   property: Property;
+  /** The name of the problem. */
   name: Words;
+  /** What goes wrong in this order. */
+  sentence: Words;
   /** The order, as a timeline: `run` comes to the same verdict. */
   text: string;
 }
@@ -39,6 +50,8 @@ export interface Example {
 export interface Explored {
   version: 1;
   answer: ExploreAnswer;
+  /** Why the answer is `"nothing-to-break"`. */
+  reason: ExploreReason | undefined;
   sentence: Words;
   /** The number of orders that were tried. `Number.MAX_SAFE_INTEGER` stands for itself and all above. */
   orders: number;
@@ -46,9 +59,11 @@ export interface Explored {
   states: number;
   /** Every order was tried. If not, more may go wrong than was found. */
   complete: boolean;
-  /** A shortest example for each property that can be violated, the worst one first. */
+  /** What makes it broken, the worst first: a violated goal or, without goals, each kind of harm. */
   broken: Example[];
-  /** Next to the first of them, the order that works and differs least: one step happens earlier or later. */
+  /** What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain. */
+  harm: Example[];
+  /** For a broken timeline, the order that works and differs least: one step happens earlier or later. */
   near: { text: string; step: string; isEarlier: boolean; sentence: Words } | undefined;
   /**
    * If asked for, a change of the text after which it's safe in every order: its stores check tokens, its clients raise
@@ -57,10 +72,14 @@ export interface Explored {
   fix: { text: string; sentence: Words } | undefined;
   /** If asked for, and if nothing can go wrong as long as no write depends on what was read: the text in which they do. */
   fromRead: { text: string; sentence: Words } | undefined;
-  /** The same as `broken` for what no store can prevent. */
+  /** If the timeline leaves something open: the same as a program, with a comment where something is missing. */
+  program: { text: string; sentence: Words } | undefined;
+  /** Causes, such as tokens that go backward. They do no harm by themselves. */
   possible: Example[];
   /** What the answer relies on. */
   assumed: Words[];
+  /** Those of `assumed` that say where less than everything was tried. */
+  bounds: Words[];
   /** Which faults were tried, and which weren't. */
   faults: Words;
   /** What can happen under each policy, if asked for. Without `fits`, the writes don't carry what it compares. */

@@ -7,7 +7,11 @@ export interface Run {
   cast: Cast;
   /** What it comes down to. */
   outcome: Outcome;
-  /** Every expectation of the text was met. */
+  /** What to tell first. Beyond `outcome`, it knows of goals, deadlocks and clients that never get the lock. */
+  headline: { kind: string; impact: Outcome["impact"]; sentence: Words };
+  /** For a program: the timeline that was run. All lines and spans here are in this text. */
+  timeline: string | undefined;
+  /** Every expectation and goal of the text was met. */
   passed: boolean;
   /** Each expectation, in the order of the text. */
   expectations: Expectation[];

@@ -66,6 +66,8 @@ export interface Parsed {
   version: 1;
   /** Every line means something, so the text can be run. There may be warnings. */
   readable: boolean;
+  /** The text is a program, and not a timeline. */
+  program: boolean;
   /** What is wrong, in the order of the text. */
   diagnostics: Diagnostic[];
   /** The names in it. */
@@ -92,6 +94,32 @@ export interface Diagnostic {
 
 /** What is wrong. */
 export type DiagnosticCode =
+  | "no-worker"
+  | "outside-worker"
+  | "inside-worker"
+  | "missing-colon"
+  | "empty-block"
+  | "bad-indent"
+  | "mixed-indent"
+  | "inline-block"
+  | "stray-else"
+  | "stray-break"
+  | "unknown-condition"
+  | "time-in-program"
+  | "fault-in-program"
+  | "expectation-in-program"
+  | "name-in-front"
+  | "then-write"
+  | "no-read"
+  | "no-write"
+  | "impossible-answer"
+  | "never-denied"
+  | "never-runs"
+  | "unwritten-goal"
+  | "too-many-workers"
+  | "too-deep"
+  | "too-many-steps"
+  | "too-many-renewals"
   | "unknown-statement"
   | "missing-action"
   | "unknown-action"

@@ -45,6 +45,8 @@ pub enum ProblemCode {
     NoSolution,
     /// What the right answer prevents still happens in another order of events.
     InOneOrderOnly,
+    /// Not every order of the right answer could be tried.
+    Unexplored,
     /// A line that has to stay doesn't exist.
     KeepsNothing,
     /// Too few or too many steps to put in order.
@@ -208,8 +210,10 @@ impl Problems<'_> {
         if !claim.contains(" holds") {
             return;
         }
-        if let Some(what) = orders::happens_elsewhere(timeline, claim) {
-            self.add(ProblemCode::InOneOrderOnly, path, &what);
+        if let Some((code, what)) =
+            orders::unproved(timeline, claim, fencelab::explore::Options::default())
+        {
+            self.add(code, path, &what);
         }
     }
 
@@ -316,6 +320,9 @@ fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::InOneOrderOnly => say!(lang,
             zh: "换个次序，还会出现“{detail}”：改答案的时间线；如果只问这一次运行，就换一条expect（例如expect A rejected）",
             en: "in another order of events, this still happens: {detail}. Change the answer's timeline or, if the question is about this run only, expect something else (`expect A rejected`)"),
+        ProblemCode::Unexplored => say!(lang,
+            zh: "次序没能试完，不能证明不会出现“{detail}”：删去答案里的一些行或客户端，或者换一条只问这一次运行的expect",
+            en: "not every order could be tried, so this isn't ruled out: {detail}. Remove some lines or clients from the answer, or expect something about this run only"),
         ProblemCode::KeepsNothing => say!(lang,
             zh: "keep里有一项和起点的哪一行都对不上：照那一行的开头写",
             en: "an entry of `keep` fits no line of the timeline: write how the line begins"),

@@ -1,0 +1,87 @@
+//! The explorer's answer as JSON, with a sentence in each `says`.
+
+use super::Changes;
+use fencelab::{
+    JSON_VERSION,
+    explore::{Answer, Finding, Near, PolicyReport, Reason, Report},
+    store::Policy,
+    wording::{Lang, report as words},
+};
+use serde::Serialize;
+
+#[derive(Serialize)]
+struct Explored<'a> {
+    version: u32,
+    answer: Answer,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<Reason>,
+    says: String,
+    orders: i64,
+    states: u32,
+    complete: bool,
+    broken: Vec<Example<'a>>,
+    harm: Vec<Example<'a>>,
+    near: Option<&'a Near>,
+    #[serde(flatten)]
+    changes: &'a Changes,
+    possible: Vec<Example<'a>>,
+    assumed: Vec<&'static str>,
+    bounds: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    policies: Vec<OfPolicy<'a>>,
+}
+
+#[derive(Serialize)]
+struct Example<'a> {
+    property: &'static str,
+    says: String,
+    text: &'a str,
+}
+
+#[derive(Serialize)]
+struct OfPolicy<'a> {
+    policy: Policy,
+    fits: bool,
+    answer: Answer,
+    broken: Vec<Example<'a>>,
+}
+
+/// The highest whole number that every reader of JSON knows exactly.
+const EXACT_MAX: i64 = (1 << 53) - 1;
+
+pub(super) fn explored<'a>(
+    report: &'a Report,
+    changes: &Changes,
+    table: &'a [PolicyReport],
+    lang: Lang,
+) -> String {
+    let example = |it: &'a Finding| Example {
+        property: it.problem.as_text(),
+        says: words::finding(it, lang),
+        text: &it.text,
+    };
+    let examples = |findings: &'a [Finding]| findings.iter().map(example).collect();
+    let row = |it: &'a PolicyReport| OfPolicy {
+        policy: it.policy,
+        fits: it.fits,
+        answer: it.report.answer,
+        broken: examples(&it.report.broken),
+    };
+    crate::json::print(&Explored {
+        version: JSON_VERSION,
+        answer: report.answer,
+        reason: report.reason,
+        says: words::answer(report, lang),
+        orders: i64::try_from(report.orders).unwrap_or(EXACT_MAX).min(EXACT_MAX),
+        states: report.states,
+        complete: report.complete,
+        broken: examples(&report.broken),
+        harm: examples(&report.harm),
+        near: report.near.as_ref(),
+        changes,
+        possible: examples(&report.possible),
+        assumed: words::assumptions(report, lang),
+        bounds: report.bounds.iter().map(|it| words::bound(*it, lang)).collect(),
+        policies: table.iter().map(row).collect(),
+    })
+}

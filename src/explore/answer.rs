@@ -1,0 +1,155 @@
+//! What the explorer answers.
+
+use super::options::Options;
+use crate::{
+    ids::{Cast, ClientId},
+    timeline::ast::Property,
+};
+
+/// The answer to "Can it still go wrong?"
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+pub enum Answer {
+    /// Yes: there's an example.
+    Broken,
+    /// No, in no order, as long as the assumptions hold.
+    Safe,
+    /// Nothing was found before the limit was reached. This proves nothing.
+    Stopped,
+    /// Nothing went wrong, but the timeline proves nothing: [`Report::reason`] says why.
+    NothingToBreak,
+}
+
+/// The order that works and differs least from an example.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
+pub struct Near {
+    /// The order, as a timeline.
+    pub text: String,
+    /// The step that differs, without its times.
+    pub step: String,
+    /// It happens earlier than in the example. Otherwise, it happens later.
+    pub is_earlier: bool,
+}
+
+/// Something that can go wrong.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Problem {
+    /// A property is violated.
+    Property(Property),
+    /// The goal at this place among the text's goals is violated.
+    Goal(usize),
+    /// Each of several clients waits for a lock that the next one holds, until a lease expires.
+    Deadlock,
+    /// A client never gets the lock.
+    Starved,
+}
+
+impl Problem {
+    /// As in JSON: the name of the property, `goal`, `deadlock` or `starved`.
+    #[must_use]
+    pub fn as_text(self) -> &'static str {
+        match self {
+            Self::Property(property) => property.as_text(),
+            Self::Goal(_) => "goal",
+            Self::Deadlock => "deadlock",
+            Self::Starved => "starved",
+        }
+    }
+}
+
+/// A problem, and an order that has it.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct Finding {
+    /// What goes wrong.
+    pub problem: Problem,
+    /// The order, as a timeline. The simulator has run it, and found that problem.
+    pub text: String,
+}
+
+/// Why a timeline in which nothing goes wrong isn't called safe.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+#[non_exhaustive]
+pub enum Reason {
+    /// Its clients never get in each other's way, with or without a fence.
+    NoLateWrite,
+    /// It doesn't say what a client does after another answer: see [`Report::open`].
+    Open,
+    /// Its clients can wait for each other.
+    Deadlock,
+    /// A client never gets the lock.
+    Starved,
+}
+
+/// A line after which a timeline's client does nothing. In another order, it gets another answer there.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct OpenLine {
+    /// The line of the text, from 0.
+    pub line: u32,
+    /// Its client.
+    pub client: ClientId,
+    /// The client reads there. Otherwise, it's denied the lock.
+    pub reads: bool,
+    /// The timeline as a program, with a comment where something is missing.
+    pub program: String,
+}
+
+/// Where the explorer tries less than everything.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Bound {
+    /// A token from a clock is only tried below, equal to and above each known one.
+    ClockValues,
+    /// A store with a gap writes in the order in which it has checked.
+    Gap,
+    /// Some orders were left out because they don't fit the lengths of leases, jobs, gaps and outages.
+    Lengths,
+    /// Harm was found in an order that no timeline could show. The answer isn't "safe" then.
+    Unconfirmed,
+}
+
+/// What came of trying every order of a program or a timeline.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Report {
+    /// The answer. For a program, it's never [`Answer::NothingToBreak`].
+    pub answer: Answer,
+    /// Why the answer is [`Answer::NothingToBreak`].
+    pub reason: Option<Reason>,
+    /// What makes it broken, the worst first: a violated goal or, without goals, harm.
+    pub broken: Vec<Finding>,
+    /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
+    pub harm: Vec<Finding>,
+    /// Causes, such as tokens that go backward. They explain harm, but do none by themselves.
+    pub possible: Vec<Finding>,
+    /// For a broken timeline: an order next to the first example that works.
+    pub near: Option<Near>,
+    /// What the timeline leaves open.
+    pub open: Option<OpenLine>,
+    /// The bounds that apply to this text.
+    pub bounds: Vec<Bound>,
+    /// Number of orders that were tried. Each stands for others that come to the same. The highest number stands for
+    /// itself and all above it.
+    pub orders: u64,
+    /// Number of different states that occurred.
+    pub states: u32,
+    /// Everything was tried. If not, more may go wrong than was found.
+    pub complete: bool,
+    /// What was assumed: what was asked for, unless the timeline itself does otherwise.
+    pub options: Options,
+    /// The goals, as the text has them.
+    pub goals: Vec<String>,
+    /// The text is a program.
+    pub is_program: bool,
+    /// The text has `expect` lines. They're about its own order.
+    pub has_expects: bool,
+    /// The names behind the ids here, and in a [`super::Fix`] of the same text.
+    pub cast: Cast,
+}

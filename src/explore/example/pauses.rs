@@ -1,0 +1,135 @@
+//! The pauses that make a client as slow as an order needs it to be.
+
+use super::times::Order;
+use crate::{
+    explore::{
+        model::Kind,
+        timers::{Beat, Timer},
+    },
+    sim::{Change, EventKind, Task},
+    time::Ms,
+};
+
+/// The time between two moves of a client, which may have a pause.
+pub(super) struct Wait {
+    /// The move before it.
+    pub(super) after: usize,
+    /// The move behind it, or else the number of moves.
+    pub(super) until: usize,
+    pub(super) from: Ms,
+    pub(super) paused: Ms,
+}
+
+/// Whether this client has to run for this move.
+fn needs(beat: &Beat, client: usize) -> bool {
+    let hears =
+        |it: &Change| matches!(it, Change::Belief { client: who, .. } if who.index() == client);
+    let is_own = match beat.task {
+        Some(Task::Arrive { request, .. } | Task::Apply { request, .. }) => {
+            !request.copy && !request.forwarded
+        }
+        Some(Task::Ask(request)) => !request.copy,
+        _ => !matches!(beat.made.kind, Kind::Lapse(_)),
+    };
+    is_own && beat.made.actor == Some(client)
+        || beat.events.iter().any(|it| it.changes.iter().any(hears))
+}
+
+impl Order<'_> {
+    /// `times` has one more entry than there are moves: the end. With `always`, the client is paused whenever it does
+    /// nothing, so it never looks at its clock.
+    pub(super) fn pauses(&self, client: usize, times: &[Ms], unit: Ms, always: bool) -> Vec<Wait> {
+        let own: Vec<_> =
+            (0..self.beats.len()).filter(|it| needs(&self.beats[*it], client)).collect();
+        let ends = own.iter().skip(1).copied().chain([self.beats.len()]);
+        let mut waits: Vec<Wait> = Vec::new();
+        for (after, until) in own.iter().copied().zip(ends) {
+            if self.world.actor(&self.beats[after].after, client).client.machine.runs() {
+                waits.push(self.wait(client, (after, until), times, unit, always));
+            }
+        }
+        for (start, beat) in self.beats.iter().enumerate() {
+            for event in &beat.events {
+                if let EventKind::JobStarted { client: who, until: length, .. } = event.kind
+                    && who.index() == client
+                {
+                    self.stretch(
+                        client,
+                        (start, event.line.unwrap_or_default() as usize, length),
+                        times,
+                        &mut waits,
+                    );
+                }
+            }
+        }
+        waits.retain(|it| it.paused > Ms::ZERO);
+        waits
+    }
+
+    /// A client is paused if it loses its lease or its place in a queue before its next step.
+    fn wait(
+        &self,
+        client: usize,
+        (after, until): (usize, usize),
+        times: &[Ms],
+        unit: Ms,
+        always: bool,
+    ) -> Wait {
+        let (scenario, actor) =
+            (self.world.rules.scenario, self.world.actor(&self.beats[after].after, client));
+        let jobs = actor.pending.iter().filter_map(|it| scenario.steps[it.line()].job());
+        let watches = jobs.clone().any(|it| it.while_held || it.renewing.is_some());
+        let could_go_on = !actor.waits(scenario)
+            && actor.next_op(scenario).is_some()
+            && actor.wants(scenario).is_none()
+            && jobs.clone().next().is_none()
+            || actor.pending.iter().any(|it| matches!(it, Task::GuardedWrite(..)));
+        let meanwhile = &self.beats[after + 1..until];
+        let lapses = meanwhile
+            .iter()
+            .any(|it| matches!(it.ends, Some(Timer::Place(who, _)) if who == client));
+        let is_own = |kind| matches!(kind, EventKind::LeaseExpired { client: who, .. } if who.index() == client);
+        let expiry = meanwhile
+            .iter()
+            .position(|it| !it.by_clock && it.has(is_own))
+            .map(|it| times[after + 1 + it]);
+        let expiry =
+            expiry.filter(|_| !self.world.rules.options.lasts() && (watches || could_go_on));
+        let later = times[after].plus(unit);
+        let is_in_time = expiry.is_some_and(|it| later < it)
+            && jobs
+                .clone()
+                .all(|it| unit < it.renewing.unwrap_or(it.length).value.min(it.length.value));
+        let from = if is_in_time && !lapses && !always { later } else { times[after] };
+        let ends_job =
+            self.beats.get(until).is_some_and(|it| matches!(it.ends, Some(Timer::Job(_))));
+        let to = match expiry {
+            Some(expiry) if ends_job => expiry,
+            _ if !ends_job && (always || lapses || expiry.is_some()) => times[until],
+            _ => from,
+        };
+        Wait { after, until, from, paused: to.minus(from) }
+    }
+
+    /// Adds pauses until a job takes as long as it does in the order.
+    fn stretch(
+        &self,
+        client: usize,
+        (start, step, length): (usize, usize, Ms),
+        times: &[Ms],
+        waits: &mut [Wait],
+    ) {
+        let is_over =
+            |it: &usize| !self.world.actor(&self.beats[*it].after, client).client.works_on(step);
+        let end = (start..self.beats.len()).find(is_over).unwrap_or(self.beats.len());
+        let is_stopped = self.beats.get(end).is_some_and(|it| it.ends != Some(Timer::Job(step)));
+        let during = |it: &Wait| start <= it.after && it.until <= end;
+        let taken =
+            waits.iter().filter(|it| during(it)).fold(length, |sum, it| sum.plus(it.paused));
+        let mut missing = times[end].plus(Ms(is_stopped.into())).minus(times[start]).minus(taken);
+        for wait in waits.iter_mut().filter(|it| during(it)) {
+            let more = missing.min(times[wait.until].minus(wait.from).minus(wait.paused));
+            (wait.paused, missing) = (wait.paused.plus(more), missing.minus(more));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! What the model points out to the search: a violated property, and a few other things.
+
+use super::search::Marks;
+use crate::{
+    lease::Denied,
+    run::Run,
+    timeline::{Parsed, ast::Property},
+    verdict::{deadlock, locks_out, missed_goal},
+};
+
+/// A store's check locks out the holder.
+pub(super) const LOCKED_OUT: Marks = 1 << 16;
+/// A client can never get its lock: there's no token left.
+pub(super) const NO_TOKEN: Marks = 1 << 17;
+/// A goal is violated.
+pub(super) const GOAL: Marks = 1 << 18;
+/// Each of several clients waits for a lock that the next one holds.
+pub(super) const DEADLOCK: Marks = 1 << 19;
+/// A write reaches its store after another client was granted the lock.
+pub(super) const LATE: Marks = 1 << 20;
+/// A client gets an answer for which the timeline has no lines.
+pub(super) const OPEN: Marks = 1 << 21;
+
+/// What somebody would have to repair.
+pub(super) const HARM: Marks = of(Property::AcknowledgedWriteLost)
+    | of(Property::EffectDoubled)
+    | of(Property::Oversold)
+    | of(Property::PartialEffect)
+    | of(Property::JobRanTwice)
+    | of(Property::StaleReadServed)
+    | LOCKED_OUT
+    | NO_TOKEN;
+
+pub(super) const fn of(property: Property) -> Marks {
+    1 << property as u32
+}
+
+/// These marks if the condition holds.
+pub(super) fn when(condition: bool, marks: Marks) -> Marks {
+    if condition { marks } else { 0 }
+}
+
+/// Each of these marks on its own.
+pub(super) fn each(marks: Marks) -> impl Iterator<Item = Marks> {
+    (0..Marks::BITS).map(|bit| 1 << bit).filter(move |mark| marks & mark != 0)
+}
+
+/// What the simulator finds in a timeline's own run.
+pub(super) fn of_run(parsed: &Parsed, run: &Run) -> Marks {
+    let (timeline, events) = (&parsed.timeline, &run.events);
+    let violated = run.verdicts.iter().filter(|it| !it.holds());
+    violated.fold(0, |all, it| all | of(it.property))
+        | when(locks_out(events), LOCKED_OUT)
+        | when(events.iter().any(|it| it.kind.denied() == Some(Denied::NoTokenLeft)), NO_TOKEN)
+        | when(parsed.goals().iter().any(|it| missed_goal(it, timeline, events).is_some()), GOAL)
+        | when(deadlock(timeline, events).is_some(), DEADLOCK)
+}

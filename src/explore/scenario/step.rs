@@ -1,0 +1,114 @@
+//! The steps of a scenario, and the code that strings them together.
+
+use crate::{
+    ids::{LockId, Value},
+    program::Condition,
+    time::Ms,
+    timeline::ast::{
+        Action, Ask, AskKind, ClientFault, Job, LockFault, Span, Spanned, Statement, Travel, Write,
+    },
+};
+
+/// One instruction of an actor: a client, or the faults of one lock or store.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Op {
+    /// Takes the step with this index.
+    Do(usize),
+    /// A crashed client comes back.
+    Restart,
+    /// A worker asks whether the lock is still its own.
+    Check(LockId),
+    Unless(Condition, usize),
+    Jump(usize),
+}
+
+/// The answer after which a timeline's client does nothing. The text doesn't say what it does after another.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Open {
+    Read(Option<Value>),
+    Denied,
+}
+
+/// A statement, and how its client treats the answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Step {
+    /// As in the text.
+    pub(crate) statement: Statement,
+    /// The line of the text, from 0.
+    pub(crate) line: u32,
+    /// The first instruction that waits until this step is answered, or its job is over.
+    pub(crate) awaited_at: usize,
+    /// The client asks for the lock until it gets it.
+    pub(crate) insists: bool,
+    /// The steps that follow a yes, or the end of the job: what `-> storage accepts` implies.
+    pub(crate) implied: Vec<usize>,
+    pub(crate) open: Option<Open>,
+    /// When the lock service handled it in the timeline's own run.
+    pub(crate) handled_at: Vec<Ms>,
+}
+
+/// A time that stands nowhere in a text.
+pub(crate) fn given(value: Ms) -> Spanned<Ms> {
+    Spanned { value, span: Span::default() }
+}
+
+/// How the request of this action travels, if it can take time.
+pub(crate) fn travel_of(action: &mut Action) -> Option<&mut Travel> {
+    match action {
+        Action::Ask(Ask { travel, .. })
+        | Action::Write(Write { travel, .. })
+        | Action::Retry(travel) => Some(travel),
+        Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => Some(&mut it.write.travel),
+        Action::Mint(_)
+        | Action::Raise { .. }
+        | Action::Pause(_)
+        | Action::Work(_)
+        | Action::Read { .. } => None,
+    }
+}
+
+impl Step {
+    /// A step whose client waits for it.
+    pub(crate) fn new(statement: Statement, line: u32) -> Self {
+        let (implied, handled_at) = (Vec::new(), Vec::new());
+        Self { statement, line, awaited_at: 0, insists: false, implied, open: None, handled_at }
+    }
+
+    pub(crate) fn action(&self) -> Option<&Action> {
+        if let Statement::Do(_, action) = &self.statement { Some(action) } else { None }
+    }
+
+    pub(crate) fn client_fault(&self) -> Option<&ClientFault> {
+        if let Statement::ClientFault(_, fault) = &self.statement { Some(fault) } else { None }
+    }
+
+    pub(crate) fn write(&self) -> Option<&Write> {
+        match self.action()? {
+            Action::Write(write) => Some(write),
+            Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => Some(&it.write),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn job(&self) -> Option<&Job> {
+        if let Action::Work(job) = self.action()? { Some(job) } else { None }
+    }
+
+    pub(crate) fn ask(&self) -> Option<&Ask> {
+        if let Action::Ask(ask) = self.action()? { Some(ask) } else { None }
+    }
+
+    /// The lock that fails over, and how far its replica lags behind.
+    pub(crate) fn failover(&self) -> Option<(LockId, Ms)> {
+        let Statement::LockFault(lock, LockFault::Failover { losing, .. }, _) = self.statement
+        else {
+            return None;
+        };
+        Some((lock, losing))
+    }
+
+    /// The lock that it asks for.
+    pub(crate) fn acquires(&self) -> Option<LockId> {
+        self.ask().filter(|ask| ask.kind == AskKind::Acquire).map(|ask| ask.lock)
+    }
+}

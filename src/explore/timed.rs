@@ -1,0 +1,125 @@
+//! The model with its timers: only orders that fit their lengths. It's much slower, so it only decides about findings
+//! whose shortest orders don't fit.
+//!
+//! Each state has a zone, as in timed automata: how far apart the starts of its timers can be.
+
+use super::{
+    intern::Interned,
+    model::{Choice, World},
+    search::{Marks, Model},
+    timers::{Beat, Timer, timers},
+};
+use crate::timeline::ast::{LockFault, Statement};
+
+const ANY: i64 = i64::MAX / 4;
+
+/// `most[i][j]` is how much later than point `j` point `i` can be. The points are the starts of the timers, and last the
+/// latest move.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Zone {
+    timers: Vec<Timer>,
+    most: Vec<Vec<i64>>,
+}
+
+impl Zone {
+    /// `None` if no times are left.
+    fn limit(&mut self, later: usize, earlier: usize, most: i64) -> Option<()> {
+        (most + self.most[earlier][later] >= 0).then_some(())?;
+        let from_earlier = self.most[earlier].clone();
+        for row in self.most.iter_mut().filter(|row| row[later] < ANY) {
+            let via = row[later] + most;
+            for (bound, rest) in row.iter_mut().zip(&from_earlier).filter(|it| *it.1 < ANY) {
+                *bound = (via + rest).min(*bound);
+            }
+        }
+        Some(())
+    }
+}
+
+/// Its states are those of the world, and one more word for the zone.
+pub(super) struct Timed<'w, 's> {
+    pub(super) world: &'w mut World<'s>,
+    zones: Interned<Zone>,
+}
+
+impl<'w, 's> Timed<'w, 's> {
+    pub(super) fn new(world: &'w mut World<'s>) -> Self {
+        let mut zones = Interned::default();
+        zones.number(Zone { timers: Vec::new(), most: vec![vec![0]] });
+        Self { world, zones }
+    }
+
+    /// Whether its start and its length are certain. Leaving out the others only allows more orders.
+    fn is_certain(&self, timer: Timer) -> bool {
+        let scenario = self.world.rules.scenario;
+        match timer {
+            Timer::Lock(of, _) => {
+                !scenario.steps[..scenario.own_steps].iter().any(|step| match step.statement {
+                    Statement::LockFault(lock, fault, _) => {
+                        lock == of
+                            && matches!(
+                                fault,
+                                LockFault::Clock { .. }
+                                    | LockFault::NodeClock { .. }
+                                    | LockFault::Failover { .. }
+                                    | LockFault::Restore { .. }
+                            )
+                    }
+                    _ => step.job().is_some_and(|it| it.lock == Some(of) && it.renewing.is_some()),
+                })
+            }
+            Timer::Belief(..) | Timer::Renewal(_) => false,
+            Timer::Gap(_) | Timer::Forward(_) | Timer::Job(_) | Timer::Place(..) => true,
+        }
+    }
+}
+
+impl Model for Timed<'_, '_> {
+    type Action = Choice;
+
+    fn start(&self) -> Vec<u32> {
+        [vec![0], self.world.start()].concat()
+    }
+
+    fn actions(&self, state: &[u32], actions: &mut Vec<Choice>) {
+        self.world.actions(&state[1..], actions);
+    }
+
+    fn next(&mut self, state: &mut [u32], choice: Choice) -> Option<Marks> {
+        let beat = Beat::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
+        let mut zone = self.zones[state[0]].clone();
+        let (now, running) = (zone.timers.len(), timers(self.world, &beat.before));
+        zone.most[now][..now].fill(ANY);
+        for (timer, length) in &running {
+            if let Some(start) = zone.timers.iter().position(|it| it == timer) {
+                let (least, most) = beat.elapsed(*timer, *length);
+                zone.limit(start, now, -least)?;
+                most.map_or(Some(()), |most| zone.limit(now, start, most))?;
+            }
+        }
+        let start = |timer: Timer| match beat.starts(timer, running.iter().all(|it| it.0 != timer))
+        {
+            true => Some((timer, now)),
+            false => Some((timer, zone.timers.iter().position(|it| *it == timer)?)),
+        };
+        let left = timers(self.world, &beat.after).into_iter().map(|it| it.0);
+        let (timers, mut points): (_, Vec<_>) =
+            left.filter(|it| self.is_certain(*it)).filter_map(start).unzip();
+        points.push(now);
+        let most = points
+            .iter()
+            .map(|row| points.iter().map(|it| zone.most[*row][*it]).collect())
+            .collect();
+        state[0] = self.zones.number(Zone { timers, most });
+        state[1..].copy_from_slice(&beat.after);
+        Some(beat.marks)
+    }
+
+    fn marks(&self, state: &[u32], is_end: bool) -> Marks {
+        self.world.marks(&state[1..], is_end)
+    }
+
+    fn bytes(&self) -> usize {
+        self.world.bytes() + self.zones.bytes
+    }
+}

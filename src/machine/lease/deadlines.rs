@@ -1,0 +1,61 @@
+//! The deadlines of a lock, for drivers whose time stays at zero: such a driver lets a deadline pass by moving it there.
+
+use super::{LeaseManager, nodes::Node};
+use crate::{
+    ids::{ClientId, LockId},
+    time::Ms,
+};
+
+/// Something that ends by itself. Nodes count from 0.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Deadline {
+    /// The lease of a grant: at the lock service, or on one of its nodes.
+    Lease { grant: u32, node: Option<usize> },
+    /// The lock delay.
+    Delay,
+    /// The time that a crashed node is down.
+    Outage(usize),
+}
+
+impl LeaseManager {
+    /// The deadlines that haven't passed, and how far away each one was when it was set.
+    pub(crate) fn deadlines(&self, lock: LockId) -> Vec<(Deadline, Ms)> {
+        let Some(state) = self.locks.get(&lock) else { return Vec::new() };
+        let mut all = vec![(Deadline::Delay, state.free_from)];
+        if let Some(grant) = state.grant.filter(|_| state.nodes.is_empty()) {
+            all.push((Deadline::Lease { grant: grant.number, node: None }, grant.expires_at));
+        }
+        for (place, node) in state.nodes.iter().enumerate() {
+            all.push((Deadline::Lease { grant: node.grant, node: Some(place) }, node.until));
+            all.push((Deadline::Outage(place), node.up_from));
+        }
+        all.retain(|(_, length)| *length > Ms::ZERO);
+        all
+    }
+
+    /// Lets a deadline pass. Leases that a grant got on several nodes end together, unless a clock was set.
+    pub(crate) fn pass(&mut self, lock: LockId, deadline: Deadline) {
+        let Some(state) = self.locks.get_mut(&lock) else { return };
+        match deadline {
+            Deadline::Delay => state.free_from = Ms::ZERO,
+            Deadline::Lease { node: None, .. } => {
+                state.grant.iter_mut().for_each(|grant| grant.expires_at = Ms::ZERO);
+            }
+            Deadline::Lease { grant, node: Some(node) } => {
+                let until = state.nodes[node].until;
+                let ends = |it: &&mut Node| (it.grant, it.until) == (grant, until);
+                state.nodes.iter_mut().filter(ends).for_each(|it| it.until = Ms::ZERO);
+                state.settle_nodes(Ms::ZERO);
+            }
+            Deadline::Outage(node) => {
+                state.nodes[node].up_from = Ms::ZERO;
+                state.settle_nodes(Ms::ZERO);
+            }
+        }
+    }
+
+    /// The client that was granted the lock last.
+    pub(crate) fn last_holder(&self, lock: LockId) -> Option<ClientId> {
+        self.locks.get(&lock)?.last.map(|(client, _)| client)
+    }
+}

@@ -1,0 +1,173 @@
+//! The explorer's [`Report`] in words.
+
+use super::{
+    Lang,
+    explored::{assumed, checked, explored},
+    headline, pick, property, say, verdict,
+};
+use crate::{
+    explore::{Answer, Bound, Finding, OpenLine, Problem, Reason, Report},
+    printable::Printable,
+    run::run,
+    timeline::parse,
+    verdict::{Headline, deadlock, starved},
+};
+
+/// The answer in one sentence, and a second one if it has a catch.
+#[must_use]
+pub fn answer(report: &Report, lang: Lang) -> String {
+    let waiting =
+        report.harm.iter().find(|it| matches!(it.problem, Problem::Deadlock | Problem::Starved));
+    let plain = || explored(&report.clone().into(), lang);
+    match (report.answer, report.broken.first()) {
+        (_, Some(Finding { problem: Problem::Property(_), .. })) => plain(),
+        (_, Some(first)) => {
+            let what = finding(first, lang);
+            say!(lang, zh: "仍可能出错：{what}", en: "It can still go wrong: {what}")
+        }
+        (Answer::Safe, _) => {
+            let safe = if report.goals.is_empty() { plain() } else { goals_hold(report, lang) };
+            match names(&report.harm, lang) {
+                harm if harm.is_empty() => safe,
+                harm => {
+                    say!(lang, zh: "{safe}但仍可能发生：{harm}。", en: "{safe} But this can happen: {harm}.")
+                }
+            }
+        }
+        (Answer::Stopped, _) if report.bounds.contains(&Bound::Unconfirmed) => say!(
+            lang,
+            zh: "提前停止：有一种顺序可能出错，但没能写成时间线来确认。这不能证明它安全。",
+            en: "Stopped early: one order may do harm, but no timeline was found that shows it. That's no proof of safety."
+        ),
+        _ => match (report.reason, waiting, &report.open) {
+            (Some(Reason::Deadlock | Reason::Starved), Some(waiting), _) => {
+                let what = finding(waiting, lang);
+                say!(lang, zh: "不能证明安全。{what}", en: "Not proved safe. {what}")
+            }
+            (Some(Reason::Open), _, Some(line)) => open(line, report, lang),
+            (Some(Reason::NoLateWrite), ..) => say!(
+                lang,
+                zh: "没有可破坏的：哪种顺序里都没有写入迟到，有没有防护都一样。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",
+                en: "Nothing to break: no write was ever late in any order, so a fence had nothing to do. A write is late if \
+                     another client gets the lock before it arrives."
+            ),
+            _ => plain(),
+        },
+    }
+}
+
+fn goals_hold(report: &Report, lang: Lang) -> String {
+    let goals: Vec<_> = report.goals.iter().map(|it| format!("`{}`", Printable(it))).collect();
+    let hold = if goals.len() == 1 { "holds" } else { "hold" };
+    let (goals, states) =
+        (goals.join(pick!(lang, zh: "、", en: " and ")), checked(report.states, lang));
+    say!(lang, zh: "任何顺序都安全（{states}）：{goals}成立。", en: "Safe in every order ({states}): {goals} {hold}.")
+}
+
+fn open(open: &OpenLine, report: &Report, lang: Lang) -> String {
+    let (client, line) = (report.cast.client(open.client), open.line + 1);
+    match open.reads {
+        true => say!(
+            lang,
+            zh: "不能证明安全：换一种顺序，{client}在第{line}行会读到别的值，而时间线没有说{client}那时会做什么。",
+            en: "Not proved safe: in another order, {client} reads something else on line {line}, and the timeline \
+                 doesn't say what {client} does then."
+        ),
+        false => say!(
+            lang,
+            zh: "不能证明安全：换一种顺序，{client}在第{line}行不会被拒绝，而时间线没有说{client}那时会做什么。",
+            en: "Not proved safe: in another order, {client} isn't denied on line {line}, and the timeline doesn't say \
+                 what {client} does then."
+        ),
+    }
+}
+
+/// What is said of [`OpenLine::program`].
+#[must_use]
+pub fn to_complete(lang: Lang) -> &'static str {
+    pick!(
+        lang,
+        zh: "程序能写出这一点。这条时间线已经改写成程序，补全带“…”的行再试。",
+        en: "A program can say that. Here is your timeline as one: complete the lines with “…” and try again."
+    )
+}
+
+/// The name of a problem.
+#[must_use]
+pub fn problem(problem: Problem, lang: Lang) -> &'static str {
+    match problem {
+        Problem::Property(it) => property(it, lang),
+        Problem::Goal(_) => pick!(lang, zh: "违反目标", en: "goal missed"),
+        Problem::Deadlock => pick!(lang, zh: "死锁", en: "deadlock"),
+        Problem::Starved => pick!(lang, zh: "始终拿不到锁", en: "a client never gets the lock"),
+    }
+}
+
+/// The names of these problems, as a list.
+#[must_use]
+pub fn names(findings: &[Finding], lang: Lang) -> String {
+    let names: Vec<_> = findings.iter().map(|it| problem(it.problem, lang)).collect();
+    names.join(pick!(lang, zh: "、", en: ", "))
+}
+
+/// What goes wrong in an example.
+#[must_use]
+pub fn finding(finding: &Finding, lang: Lang) -> String {
+    let parsed = parse(&finding.text);
+    let (timeline, cast, run) = (&parsed.timeline, &parsed.timeline.cast, run(&parsed.timeline));
+    let own = match finding.problem {
+        Problem::Property(of) => {
+            run.verdicts.iter().find(|it| it.property == of).map(|it| verdict(it, &run, cast, lang))
+        }
+        Problem::Deadlock => {
+            deadlock(timeline, &run.events).map(|it| headline::deadlock(&it, cast, lang))
+        }
+        Problem::Starved => {
+            starved(timeline, &run.events).map(|it| headline::starved(&it, cast, lang))
+        }
+        Problem::Goal(_) => None,
+    };
+    own.unwrap_or_else(|| headline(&Headline::of(&parsed, &run), cast, lang))
+}
+
+/// What the answer relies on, its bounds included.
+#[must_use]
+pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
+    let mut all = assumed(&report.options, report.is_program, report.has_expects, lang);
+    if report.is_program && report.options.faults > 0 {
+        all.push(pick!(
+            lang,
+            zh: "写入也可能丢失，崩溃的worker算作已结束",
+            en: "A write can get lost, too, and a worker that has crashed counts as done."
+        ));
+    }
+    all.extend(report.bounds.iter().map(|it| bound(*it, lang)));
+    all
+}
+
+/// Where less than everything was tried.
+#[must_use]
+pub fn bound(bound: Bound, lang: Lang) -> &'static str {
+    match bound {
+        Bound::ClockValues => pick!(
+            lang,
+            zh: "取自时钟的令牌只试了几个值：最早的、文本里的，以及等于和大于每个已知令牌的",
+            en: "Of a clock's values, only these were tried: the earliest, the text's own, and one at and one above each known token."
+        ),
+        Bound::Gap => pick!(
+            lang,
+            zh: "先检查后写入的存储，按检查的先后写入",
+            en: "A store with a gap writes in the order in which it has checked."
+        ),
+        Bound::Lengths => pick!(
+            lang,
+            zh: "租约、任务、gap和节点宕机的时长以文本为准，换了时长可能有别的问题",
+            en: "Leases, jobs, gaps and node outages last as long as the text says. With other lengths, more can go wrong."
+        ),
+        Bound::Unconfirmed => pick!(
+            lang,
+            zh: "没能写成时间线的顺序没有列出",
+            en: "Orders for which no timeline was found aren't listed."
+        ),
+    }
+}

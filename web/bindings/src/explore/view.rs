@@ -1,0 +1,135 @@
+//! The explorer's answer for JavaScript, with sentences in both languages.
+
+use crate::view::Words;
+use fencelab::{
+    JSON_VERSION,
+    explore::{Answer, Example, Finding, Fix, Near, PolicyReport, Reason, Report},
+    store::Policy,
+    wording::{self, Lang, report as words},
+};
+use serde::Serialize;
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct ExploredView<'a> {
+    version: u32,
+    answer: Answer,
+    reason: Option<Reason>,
+    sentence: Words,
+    orders: f64,
+    states: u32,
+    complete: bool,
+    broken: Vec<ExampleView>,
+    harm: Vec<ExampleView>,
+    near: Option<NearView<'a>>,
+    fix: Option<ChangeView<'a>>,
+    from_read: Option<ChangeView<'a>>,
+    program: Option<ChangeView<'a>>,
+    possible: Vec<ExampleView>,
+    assumed: Vec<Words>,
+    bounds: Vec<Words>,
+    faults: Words,
+    policies: Vec<PolicyView<'a>>,
+}
+
+#[derive(Serialize)]
+struct NearView<'a> {
+    #[serde(flatten)]
+    near: &'a Near,
+    sentence: Words,
+}
+
+#[derive(Serialize)]
+struct ChangeView<'a> {
+    text: &'a str,
+    sentence: Words,
+}
+
+#[derive(Serialize)]
+struct ExampleView {
+    #[serde(flatten)]
+    example: Example,
+    problem: &'static str,
+    name: Words,
+    sentence: Words,
+}
+
+#[derive(Serialize)]
+struct PolicyView<'a> {
+    policy: Policy,
+    name: Words,
+    text: &'a str,
+    fits: bool,
+    answer: Answer,
+    broken: Vec<ExampleView>,
+}
+
+impl<'a> ExploredView<'a> {
+    pub(super) fn of(
+        report: &'a Report,
+        (fix, from_read): (Option<&'a Fix>, Option<&'a str>),
+        table: &'a [PolicyReport],
+    ) -> Self {
+        let near = |near| NearView { near, sentence: Words::of(|lang| wording::near(near, lang)) };
+        let assumed = 0..words::assumptions(report, Lang::En).len();
+        let row = |it: &'a PolicyReport| PolicyView {
+            policy: it.policy,
+            name: Words::of(|lang| wording::policy(it.policy, lang)),
+            text: &it.text,
+            fits: it.fits,
+            answer: it.report.answer,
+            broken: examples(&it.report.broken),
+        };
+        Self {
+            version: JSON_VERSION,
+            answer: report.answer,
+            reason: report.reason,
+            sentence: Words::of(|lang| words::answer(report, lang)),
+            orders: number(report.orders),
+            states: report.states,
+            complete: report.complete,
+            broken: examples(&report.broken),
+            harm: examples(&report.harm),
+            near: report.near.as_ref().map(near),
+            fix: fix.map(|it| ChangeView {
+                text: &it.text,
+                sentence: Words::of(|lang| wording::fix(it, &report.cast, lang)),
+            }),
+            from_read: from_read
+                .map(|text| ChangeView { text, sentence: Words::of(wording::from_read) }),
+            program: report.open.as_ref().map(|it| ChangeView {
+                text: &it.program,
+                sentence: Words::of(words::to_complete),
+            }),
+            possible: examples(&report.possible),
+            assumed: assumed
+                .map(|at| Words::of(|lang| words::assumptions(report, lang)[at]))
+                .collect(),
+            bounds: report
+                .bounds
+                .iter()
+                .map(|it| Words::of(|lang| words::bound(*it, lang)))
+                .collect(),
+            faults: Words::of(|lang| wording::faults(&report.options, lang)),
+            policies: table.iter().map(row).collect(),
+        }
+    }
+}
+
+/// A number of orders, or the highest one that JavaScript's numbers have exactly.
+fn number(orders: u64) -> f64 {
+    const MOST: u64 = (1 << 53) - 1;
+    #[expect(clippy::cast_precision_loss, reason = "it's exact up to there")]
+    let number = orders.min(MOST) as f64;
+    number
+}
+
+fn examples(findings: &[Finding]) -> Vec<ExampleView> {
+    let view = |it: &Finding| ExampleView {
+        example: it.clone().into(),
+        problem: it.problem.as_text(),
+        name: Words::of(|lang| words::problem(it.problem, lang)),
+        sentence: Words::of(|lang| words::finding(it, lang)),
+    };
+    findings.iter().map(view).collect()
+}
