@@ -1,5 +1,7 @@
 //! A scenario, for stateright and as a timeline.
 
+mod model;
+
 use std::fmt::Write as _;
 
 /// What a client does.
@@ -35,9 +37,9 @@ pub enum Check {
 pub struct Scenario {
     /// What the store checks.
     pub check: Check,
-    /// Forgets which writes were replaced, as Fencelab does: only how many there were still counts. The answers are the
-    /// same, and there are fewer states.
-    pub forgets: bool,
+    /// Leaves out what clients believe, and lets a write arrive in the step that sends it, as the model for SPIN
+    /// does. The answers are the same, and there are fewer states.
+    pub lean: bool,
     /// The steps of each client.
     pub clients: Vec<Vec<Step>>,
 }

@@ -1,15 +1,15 @@
-//! Fencelab's explorer and stateright come to the same answers, in the same number of states.
+//! Timelines: both find the same lost writes, and the same tokens that go backward.
 
+use crate::explored;
 use fencelab::{
-    explore::{Options, explore},
-    timeline::{ast::Property, parse},
+    explore::{Options, Problem},
+    timeline::ast::Property,
 };
 use fencelab_stateright::{
     Check, Scenario,
     Step::{self, Acquire, Raise, Read, Release, Write, WriteFromRead},
 };
 use stateright::{Checker, Model};
-use std::ops::ControlFlow;
 
 const PLAIN: &[Step] = &[Acquire, Write];
 const POLITE: &[Step] = &[Acquire, Write, Release];
@@ -20,7 +20,7 @@ const RAISED: &[Step] = &[Acquire, Raise, Read, WriteFromRead, Release];
 const LATE_RAISE: &[Step] = &[Acquire, Read, Raise, WriteFromRead];
 
 #[test]
-fn both_find_the_same_problems_in_the_same_number_of_states() {
+fn both_find_the_same_problems() {
     let programs = [PLAIN, POLITE, TWICE, AGAIN, OLD_READ, RAISED, LATE_RAISE];
     let mut all = Vec::new();
     for (place, one) in programs.iter().enumerate() {
@@ -32,19 +32,21 @@ fn both_find_the_same_problems_in_the_same_number_of_states() {
     for clients in all {
         for check in [Check::Any, Check::Greater, Check::GreaterOrEqual] {
             let clients = clients.iter().map(|steps| steps.to_vec()).collect();
-            let scenario = Scenario { check, forgets: true, clients };
+            let scenario = Scenario { check, lean: false, clients };
             let text = scenario.text();
-            let options = Options::default();
-            let ours = explore(&parse(&text), options, &mut |_| ControlFlow::Continue(()))
-                .expect("it can be explored");
-            let theirs = scenario.checker().spawn_bfs().join();
-            for property in [Property::AcknowledgedWriteLost, Property::TokensRegressed] {
-                let found = ours.broken.iter().any(|it| it.property == property);
-                let expected = theirs.discovery(property.as_text()).is_some();
-                assert_eq!(found, expected, "{property} in\n{text}");
+            let ours = explored(&text, Options::default());
+            let lean = Scenario { lean: true, ..scenario.clone() };
+            let theirs = [scenario, lean].map(|model| model.checker().spawn_bfs().join());
+            for (property, findings) in [
+                (Property::AcknowledgedWriteLost, &ours.broken),
+                (Property::TokensRegressed, &ours.possible),
+            ] {
+                let found = findings.iter().any(|it| it.problem == Problem::Property(property));
+                let expected =
+                    theirs.each_ref().map(|it| it.discovery(property.as_text()).is_some());
+                assert_eq!([found; 2], expected, "{property} in\n{text}");
                 broken += usize::from(found);
             }
-            assert_eq!(ours.states as usize, theirs.unique_state_count(), "states of\n{text}");
         }
     }
     assert!(broken > 50, "{broken}: most scenarios without a fence can go wrong");

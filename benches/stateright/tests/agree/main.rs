@@ -1,0 +1,19 @@
+//! Fencelab's explorer and stateright come to the same answers.
+
+mod generate;
+mod programs;
+mod timelines;
+
+use fencelab::{
+    explore::{Options, Report, report},
+    timeline::parse,
+};
+use std::ops::ControlFlow;
+
+/// What a complete search by Fencelab finds.
+fn explored(text: &str, options: Options) -> Report {
+    let parsed = parse(text);
+    let report = report(&parsed, options, &mut |_| ControlFlow::Continue(()));
+    assert!(report.as_ref().is_some_and(|it| it.complete), "{:?}\n{text}", parsed.diagnostics);
+    report.expect("it can be explored")
+}
