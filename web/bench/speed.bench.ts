@@ -6,26 +6,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { encode } from "../loader/codec";
 import { Table } from "./figures";
+import { openPackage } from "./package";
 import { install, record, settle, totals } from "./recorder";
 import { SHORT, gateway, lines, orders, turns } from "./texts";
-
-const PACKAGE = new URL("../../target/npm/fencelab/", import.meta.url);
 
 test.beforeAll(() => {
   const [load] = loadavg();
   console.log(`${cpus().length} × ${cpus()[0]?.model}, ${load?.toFixed(1)} at work on it before`);
 });
-
-// The package as a browser gets it, at an address of its own.
-async function openPackage(page: Page): Promise<void> {
-  await page.route("**/package/*", (route) => {
-    const name = new URL(route.request().url()).pathname.split("/").pop() ?? "";
-    if (name === "") return route.fulfill({ contentType: "text/html", body: "<!doctype html>" });
-    const contentType = name.endsWith(".wasm") ? "application/wasm" : "text/javascript";
-    return route.fulfill({ contentType, body: readFileSync(new URL(name, PACKAGE)) });
-  });
-  await page.goto("/package/");
-}
 
 // How many milliseconds each call took, and how many events there were.
 interface Run {

@@ -4,26 +4,27 @@ import { LANGS, Timeline, type Lang } from "./lesson";
 
 const WORDS = {
   zh: {
-    outlived: "任务还没跑完，锁就过期了",
+    cron: "定时任务执行了两次",
+    watchdog: "加看门狗",
+    table: "记下执行过",
     job: "任务耗时",
     lease: "锁的租约",
-    renewal: "续租间隔",
-    twice: "A和B同时在执行任务。",
-    once: "任务没有同时执行，也没有在锁过期后继续。",
-    allowed: "“锁的租约”可填1到36000秒。",
+    allowed: "“锁的租约”可填1到3600秒。",
   },
   en: {
-    outlived: "The job outlived its lock",
+    cron: "My scheduled job ran twice",
+    watchdog: "Add a watchdog",
+    table: "Use a runs table",
     job: "The job takes",
     lease: "The lock's lease",
-    renewal: "Renewal every",
-    twice: "A and B ran their jobs at the same time.",
-    once: "No jobs overlapped, and none went on after its lock expired.",
-    allowed: "“The lock's lease” can be 1 to 36000 s.",
+    allowed: "“The lock's lease” can be 1 to 3600 s.",
   },
 } as const;
 
 const field = (page: Page, name: string) => page.locator(".cases").getByRole("spinbutton", { name });
+
+const said = (page: Page) => page.locator(".fl-tried:not([aria-busy])");
+const answers = (page: Page, answer: string) => expect(said(page)).toHaveAttribute("data-answer", answer);
 
 async function open(page: Page, lang: Lang, hash = ""): Promise<Timeline> {
   await page.goto(`/${lang}/lab/${hash}`);
@@ -33,34 +34,31 @@ async function open(page: Page, lang: Lang, hash = ""): Promise<Timeline> {
 for (const lang of LANGS) {
   const words = WORDS[lang];
 
-  test(`${lang}: a cron job of 40 s under a lock of 30 s, in five actions`, async ({ page }) => {
-    const lab = await open(page, lang); // 1
-    await page.getByRole("link", { name: words.outlived }).click(); // 2
+  test(`${lang}: by keyboard, the watchdog is broken and the runs table is safe`, async ({ page }) => {
+    const lab = await open(page, lang);
+    await page.getByRole("link", { name: words.cron, exact: true }).press("Enter");
     // The first field has the focus, and what is typed replaces its number.
     await expect(field(page, words.job)).toBeFocused();
-    await page.keyboard.type("40"); // 3
-    await field(page, words.lease).click();
-    await page.keyboard.type("30"); // 4
-    await expect(lab.headline).toHaveText(words.twice); // 5
-    await expect(lab.headline).toBeInViewport();
-    await expect(lab.root.locator(".fl-svg")).toBeInViewport({ ratio: 0.9 });
-    await expect(lab.text).toHaveValue(/^# .*\nlock Lock {2}lease 30s\n[^]*A work 40s then release\n31s/);
+    await page.keyboard.type("90");
+    await page.keyboard.press("Tab");
+    await page.keyboard.type("60");
+    await expect(lab.text).toHaveValue(/lease 60s\n[^]*work 90s\n/);
+    await answers(page, "broken");
+    await page.getByRole("button", { name: words.watchdog }).press("Enter");
+    await expect(lab.text).toHaveValue(/work 90s renewing every 10s/);
+    await answers(page, "broken");
+    await expect(page.locator(".fl-example [data-outcome]")).toHaveAttribute("data-impact", "harm");
+    await expect(page.locator(".fl-example .fl-svg")).toBeInViewport({ ratio: 0.9 });
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Space");
+    await expect(page.getByRole("button", { name: words.table, pressed: true })).toBeFocused();
+    await answers(page, "safe");
+    await expect(field(page, words.lease)).toBeHidden();
   });
 
-  test(`${lang}: by keyboard, with numbers that go well, and a wrong one`, async ({ page }) => {
-    const lab = await open(page, lang);
-    await page.getByRole("link", { name: words.outlived }).press("Enter");
-    await expect(field(page, words.job)).toBeFocused();
-    await page.keyboard.type("20");
-    await expect(lab.headline).toHaveText(words.once);
-    await page.keyboard.type("0");
-    await expect(lab.headline).toHaveText(words.twice);
-    await page.keyboard.press("Tab");
-    await page.keyboard.press("Tab");
-    await expect(field(page, words.renewal)).toBeFocused();
-    await page.keyboard.type("10");
-    await expect(lab.headline).toHaveText(words.once);
-    await expect(lab.text).toHaveValue(/A work 200s renewing every 10s then release/);
+  test(`${lang}: a wrong number is named, and changes nothing`, async ({ page }) => {
+    const lab = await open(page, lang, "#case=outlived");
+    await expect(lab.text).toHaveValue(/work 40s/);
     const text = await lab.text.inputValue();
     const lease = field(page, words.lease);
     for (const wrong of ["", "0", "-5", "99999999"]) {
@@ -71,20 +69,24 @@ for (const lang of LANGS) {
     }
     await lease.fill("0.5");
     await lease.fill("25.5");
-    await expect(page.locator(".cases [role=status]:visible")).toHaveText("");
-    await expect(lab.text).toHaveValue(/lease 25\.5s\n[^]*\n26\.5s {2}B acquire/);
+    await expect(page.locator(".cases fieldset:visible [role=status]")).toHaveText("");
+    await expect(lab.text).toHaveValue(/lease 25\.5s\n/);
   });
 
   test.describe(`${lang}, on a phone`, () => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
     test("numbers, verdict and picture are on one screen, and nothing is wider", async ({ page }) => {
-      const lab = await open(page, lang);
-      await page.getByRole("link", { name: words.outlived }).tap();
-      await expect(lab.headline).toHaveText(words.twice);
+      await open(page, lang);
+      await page.getByRole("link", { name: words.cron, exact: true }).tap();
+      await page.getByRole("button", { name: words.watchdog }).tap();
+      await answers(page, "broken");
       await expect(field(page, words.job)).toBeInViewport();
-      await expect(lab.headline).toBeInViewport();
-      await expect(lab.root.locator(".fl-svg")).toBeInViewport({ ratio: 0.9 });
+      await expect(said(page)).toBeInViewport();
+      await expect(page.locator(".fl-example .fl-svg")).toBeInViewport({ ratio: 0.9 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+      await page.getByRole("button", { name: words.table }).tap();
+      await answers(page, "safe");
+      await expect(said(page)).toBeInViewport();
     });
   });
 }
@@ -94,56 +96,60 @@ test("one undo brings back what the reader wrote, however many numbers they trie
   await page.locator(".ways a").last().scrollIntoViewIfNeeded();
   await lab.text.fill("lock Mine\nA acquire\n");
   await page.getByRole("link", { name: "A long pause" }).click();
-  await field(page, "The pause lasts").fill("20");
-  await field(page, "The pause lasts").fill("50");
-  await expect(lab.text).toHaveValue(/A pause 50s/);
+  await field(page, WORDS.en.lease).fill("20");
+  await field(page, WORDS.en.lease).fill("50");
+  await expect(lab.text).toHaveValue(/lease 50s/);
   await lab.button(lab.words.undo).click();
   await expect(lab.text).toHaveValue("lock Mine\nA acquire\n");
   // The numbers aren't those of the picture any more, until they are again.
-  await expect(field(page, "The pause lasts")).toBeHidden();
+  await expect(field(page, WORDS.en.lease)).toBeHidden();
   await lab.button(lab.words.redo).click();
-  await expect(field(page, "The pause lasts")).toHaveValue("50");
+  await expect(field(page, WORDS.en.lease)).toHaveValue("50");
   await lab.text.fill((await lab.text.inputValue()).replace("50s", "12.5s"));
-  await expect(field(page, "The pause lasts")).toHaveValue("12.5");
+  await expect(field(page, WORDS.en.lease)).toHaveValue("12.5");
 });
 
 test("a reload keeps the numbers, and undo still brings back what the reader wrote", async ({ page }) => {
   const lab = await open(page, "en");
   await lab.text.fill("lock Mine\nA acquire\n");
   await page.getByRole("link", { name: "A long pause" }).click();
-  await field(page, "The pause lasts").fill("50");
-  await expect(lab.text).toHaveValue(/A pause 50s/);
+  await field(page, WORDS.en.lease).fill("50");
+  await expect(lab.text).toHaveValue(/lease 50s/);
   await page.reload();
-  await expect(field(page, "The pause lasts")).toHaveValue("50");
+  await expect(field(page, WORDS.en.lease)).toHaveValue("50");
   await lab.button(lab.words.undo).click();
   await expect(lab.text).toHaveValue("lock Mine\nA acquire\n");
 });
 
 test("a check that the reader has switched on stays while the numbers change", async ({ page }) => {
   const lab = await open(page, "en", "#case=paused");
-  await expect(lab.headline).toHaveAttribute("data-outcome", "overwritten");
-  await lab.text.fill((await lab.text.inputValue()).replace("accepts any", "accepts token > seen"));
-  await expect(lab.headline).toHaveAttribute("data-outcome", "late-refused");
-  await field(page, "The pause lasts").fill("90");
-  await expect(lab.text).toHaveValue(/accepts token > seen\n[^]*A pause 90s/);
+  await answers(page, "broken");
+  await expect(lab.text).toHaveValue(/worker/);
+  await lab.text.fill((await lab.text.inputValue()).replace("accepts any", "accepts version = read"));
+  await answers(page, "safe");
+  await field(page, WORDS.en.lease).fill("90");
+  await expect(lab.text).toHaveValue(/lease 90s\n.*accepts version = read/);
   await page.getByRole("link", { name: "A long pause" }).click();
-  await expect(lab.headline).toHaveAttribute("data-outcome", "overwritten");
+  await answers(page, "broken");
 });
 
-test("every case shows its incident, and a link opens one", async ({ page }) => {
-  const outcomes = {
-    outlived: "job-twice",
-    paused: "overwritten",
-    failover: "overwritten",
-    retried: "doubled",
-    unlocked: "job-twice",
-    oversold: "oversold",
-  };
-  for (const [id, outcome] of Object.entries(outcomes)) {
+test("a reload keeps the fault that a case needs", async ({ page }) => {
+  const lab = await open(page, "en", "#case=failover");
+  await expect(lab.text).toHaveValue(/worker/);
+  await page.reload();
+  await answers(page, "broken");
+  await expect(page.getByText(/^Assumptions:/)).toContainText("1 extra fault");
+});
+
+test("a link opens each case with its incident, and its last fix is safe", async ({ page }) => {
+  for (const id of ["outlived", "cron", "paused", "failover", "retried", "unlocked", "oversold"]) {
     const lab = await open(page, "en", `?${id}#case=${id}`);
     const title = await page.locator(`a[href="#case=${id}"]`).textContent();
-    await expect(lab.text).toHaveValue(new RegExp(`^# ${title}\n`));
-    await expect(lab.headline).toHaveAttribute("data-outcome", outcome);
+    await expect(lab.text).toHaveValue(new RegExp(`^# ${title} · `));
+    await answers(page, "broken");
+    await expect(page.locator(".fl-example [data-outcome]")).toHaveAttribute("data-impact", "harm");
     await expect(page).toHaveURL(new RegExp(`/en/lab/\\?${id}$`));
+    await page.locator(".cases").getByRole("button").last().click();
+    await answers(page, "safe");
   }
 });

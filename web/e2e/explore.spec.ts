@@ -3,8 +3,8 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 import { LANGS, Timeline, question, type Lang } from "./lesson";
 
 const WORDS = {
-  zh: { open: "试着让它出错", fence: "拒绝过时令牌", change: "就这样改", table: "换一种检查会怎样？", stop: "停止", short: "暂停都比租约短", faults: "额外故障：" },
-  en: { open: "Try to break it", fence: "reject older tokens", change: "Change it", table: "What would another check do?", stop: "Stop", short: "no pause outlasts a lease", faults: "Extra faults:" },
+  zh: { open: "试着让它出错", fence: "拒绝过时令牌", change: "就这样改", table: "换一种检查会怎样？", stop: "停止", short: "暂停都比租约短", faults: "额外故障：", assumed: /^假定：/, near: "最接近的不出错的顺序" },
+  en: { open: "Try to break it", fence: "reject older tokens", change: "Change it", table: "What would another check do?", stop: "Stop", short: "no pause outlasts a lease", faults: "Extra faults:", assumed: /^Assumptions:/, near: "The closest order that works" },
 } as const;
 
 async function figure(page: Page, path: string, name: string): Promise<Locator> {
@@ -30,12 +30,16 @@ for (const lang of LANGS) {
     const examples = all.locator("fencelab-timeline");
     await expect(examples).toHaveCount(2);
     await expect(examples.first().locator("[data-outcome]")).toHaveAttribute("data-outcome", "overwritten");
+    await expect(examples.last()).toBeHidden();
+    await all.getByText(words.near, { exact: true }).press("Enter");
     await expect(examples.last().locator("[data-outcome]")).toHaveAttribute("data-outcome", "late-refused");
     await all.getByRole("button", { name: words.change }).click();
     await expect(said).toHaveAttribute("data-answer", "safe");
     await expect(said).toHaveText(/\d+/);
 
     // It depends on what is assumed.
+    await expect(all.getByRole("combobox")).toBeHidden();
+    await all.getByText(words.assumed).click();
     await all.getByRole("combobox", { name: words.faults }).selectOption({ index: 2 });
     await expect(said).toHaveAttribute("data-answer", "broken");
   });
@@ -54,14 +58,13 @@ test("an answer that depends on what writes are made from says so, and offers to
   await expect(text).toHaveValue(/write "B" from read/);
 });
 
-test("a figure offers it once its store checks tokens, and nothing is loaded before", async ({ page }) => {
+test("the front page offers it at once, and nothing is loaded before", async ({ page }) => {
   const loaded: string[] = [];
   page.on("request", (request) => loaded.push(new URL(request.url()).pathname));
   const first = await figure(page, "/en/", "first");
   const button = first.getByRole("button", { name: WORDS.en.open });
-  await expect(button).toBeHidden();
-  await first.getByRole("switch", { name: WORDS.en.fence }).click();
   await expect(button).toBeVisible();
+  await first.getByRole("switch", { name: WORDS.en.fence }).click();
   await page.waitForLoadState("networkidle");
   const before = loaded.length;
   expect(loaded.filter((path) => /explore/.test(path))).toEqual([]);
@@ -73,6 +76,7 @@ test("a figure offers it once its store checks tokens, and nothing is loaded bef
   // Without the check, the answer is another one. It follows by itself.
   await first.getByRole("switch", { name: WORDS.en.fence }).click();
   await expect(said).toHaveAttribute("data-answer", "broken");
+  await all.getByText(WORDS.en.assumed).click();
   await all.getByRole("checkbox", { name: WORDS.en.short }).check();
   await expect(said).toHaveAttribute("data-answer", "nothing-to-break");
   await all.getByRole("button", { name: "Close" }).click();
@@ -90,14 +94,34 @@ test("every check of the store is tried on demand, and shows its run", async ({ 
   await rows.first().getByRole("button", { name: "acknowledged write lost" }).click();
   await expect(all.locator("fencelab-timeline").first().locator("[data-outcome]")).toHaveAttribute("data-outcome", "overwritten");
 
-  // A line that can't be tried is named.
-  await text.fill("lock L  lease 10s\nstore S  accepts token >= seen\n0s A acquire\n1s A work 5s\n");
-  await expect(said).toHaveAttribute("data-answer", "unread");
-  await expect(said).toContainText("4");
+  // Jobs get an answer, too.
+  await text.fill("lock L  lease 10s\n0s A acquire\n1s A work 5s\n11s B acquire\n12s B work 5s\n");
+  await expect(said).toHaveAttribute("data-answer", "broken");
 
-  // So is one that can't be read.
+  // A line that can't be read is named.
   await text.fill("lock L\nstore S  accepts token >= seen\n0s A writ\n");
   await expect(said).toContainText("`writ`");
+});
+
+test("a timeline that leaves something open isn't called safe, and opens as a program", async ({ page }) => {
+  const { root, text } = await Timeline.open(page, "en");
+  await text.fill('lock L\nstore S = "1"\n0s A acquire\n1s A read\n2s A write -1\n3s A release\n4s B acquire\n5s B read\n');
+  await root.getByRole("button", { name: WORDS.en.open }).click();
+  const { all, said } = panel(page, "en");
+  await expect(said).toHaveAttribute("data-answer", "unproved");
+  await all.getByRole("button", { name: "Open as a program" }).click();
+  await expect(text).toHaveValue(/^worker /m);
+  await expect(root.locator("[data-program]")).toBeVisible();
+});
+
+test("the answer follows from the workbench back to the figure", async ({ page }) => {
+  const seed = await Timeline.inLesson(page, "en");
+  await seed.text.fill((await seed.text.inputValue()).replace(/accepts token.*/, "accepts any"));
+  await seed.button(WORDS.en.open).click();
+  const { said } = panel(page, "en");
+  await expect(said).toHaveAttribute("data-answer", "broken");
+  await seed.button("← Back to the figure").click();
+  await expect(said).toHaveAttribute("data-answer", "safe");
 });
 
 test("a long search says how far it is, and stops when asked", async ({ page }) => {

@@ -54,6 +54,14 @@ async function openLab(page: Page, lang: Lang): Promise<void> {
   await lab.text.press("End");
 }
 
+// A program with its answer.
+async function openCase(page: Page, lang: Lang): Promise<void> {
+  await page.goto(`/${lang}/lab/#case=cron`);
+  await expect(page.locator(".fl-example .fl-svg")).toBeVisible();
+  await awake(page);
+  await page.locator(".fl-explored > details > summary").click();
+}
+
 async function openSearch(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/search/?q=L`);
   await expect(page.locator(".found li").first()).toBeVisible();
@@ -85,6 +93,8 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     "last lesson": opened(`/${lang}/08-remember/`),
     lab: (page) => openLab(page, lang),
     editor: (page) => openEditor(page, lang),
+    "case of the lab": (page) => openCase(page, lang),
+    syntax: opened(`/${lang}/syntax/`),
     glossary: opened(`/${lang}/glossary/`),
     "field notes": opened(`/${lang}/field/`),
     "field note": opened(`/${lang}/field/etcd/`),

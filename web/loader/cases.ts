@@ -1,74 +1,93 @@
-// The lab's question "What happened to you?": puts a case with the reader's numbers into the editor.
+// The lab's question "What happened to you?": puts a case or one of its fixes into the editor, with the reader's numbers,
+// and has every order of it tried.
 
+import type { ExploreOptions } from "fencelab/index.js";
+import { filled, UNCHECKED, valuesIn, type Values } from "./case-text";
 import type { State } from "./codec";
+import { answerBelow } from "./explore";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
 
 // What stays free above the numbers when the page scrolls to them, in pixels.
 const MARGIN = 12;
 
-// What the stores of all cases do at first. The reader may choose a check in the editor, and go on
-// changing numbers.
-const ANY = "accepts any";
+// One program of a case: what happened, or an attempt to fix it.
+interface Design {
+  button: HTMLElement;
+  group: HTMLFieldSetElement;
+  template: string;
+  options: ExploreOptions;
+}
 
 export function open(cases: HTMLElement, tools: Tools): void {
   const lab = document.querySelector<Island>("fencelab-timeline[name=lab]");
   if (!lab || !("put" in lab)) return;
   const links = [...cases.querySelectorAll<HTMLAnchorElement>("li a")];
   const groups = [...cases.querySelectorAll("fieldset")];
+  const designs = groups.flatMap(designsOf);
 
-  let accepts = ANY;
+  // The design that was last in the editor, and the editor's text.
+  let chosen: Design | undefined;
+  let text: string | undefined;
+  // An editor that wakes up for a case first says what it had before.
+  let isPutting = false;
+  // The reader may choose a check in the editor, and go on changing numbers.
+  let accepts = UNCHECKED;
 
-  const mark = (chosen: HTMLAnchorElement | undefined): void => {
-    for (const link of links) link.ariaCurrent = link === chosen ? "true" : null;
+  // Without a design, the text has become another. The buttons stay, as the way back.
+  const mark = (design: Design | undefined): void => {
+    for (const link of links) link.ariaCurrent = design && isOf(design.group, link) ? "true" : null;
+    for (const it of designs) it.button.ariaPressed = String(it === design && accepts === UNCHECKED);
+    cases.classList.toggle("edited", !design);
+    if (!design) return;
+    for (const group of groups) group.hidden = group !== design.group;
+    for (const input of inputsOf(design.group)) input.disabled = !design.template.includes(`{${input.name}}`);
+    design.group.querySelector(".about")?.replaceChildren(design.button.dataset["note"] ?? "");
   };
-  const choose = (link: HTMLAnchorElement): void => {
-    mark(link);
-    accepts = ANY;
-    for (const group of groups) {
-      group.hidden = !isOf(group, link);
-      if (group.hidden) continue;
-      group.disabled = false;
-      for (const input of inputsOf(group)) if (!input.validity.valid) input.value = input.defaultValue;
-      draw(group);
-      tools.scrollTo(group, MARGIN);
-      // On a phone, the keyboard would cover the picture.
-      if (matchMedia("(pointer: fine)").matches) tools.focusOn(inputsOf(group)[0]);
-    }
+  const draw = (design: Design): void => {
+    const numbers = numbersOf(design.group);
+    if (!numbers) return;
+    text = filled(design.template, { ...numbers, accepts });
+    answerBelow(cases, lab, text, design.options, tools);
+    isPutting = true;
+    void lab.put(text).finally(() => (isPutting = false));
   };
-  const draw = (group: HTMLFieldSetElement): void => {
-    const inputs = inputsOf(group);
-    for (const input of inputs) input.ariaInvalid = String(!input.validity.valid);
-    const wrong = inputs.find((input) => !input.validity.valid);
-    const said = group.querySelector("[role=status]");
-    if (said) said.textContent = wrong?.dataset["allowed"] ?? "";
-    if (!wrong) void lab.put(filled(group.dataset["timeline"] ?? "", inputs).replace(ANY, () => accepts));
+  const choose = (design: Design): void => {
+    [chosen, accepts] = [design, UNCHECKED];
+    mark(design);
+    for (const input of inputsOf(design.group)) if (!input.validity.valid) input.value = input.defaultValue;
+    draw(design);
+  };
+  const enter = (link: HTMLAnchorElement): void => {
+    const design = designs.find((it) => isOf(it.group, link));
+    if (!design) return;
+    choose(design);
+    tools.scrollTo(design.group, MARGIN);
+    // On a phone, the keyboard would cover the picture.
+    if (matchMedia("(pointer: fine)").matches) tools.focusOn(inputsOf(design.group)[0]);
   };
 
-  // Except while the reader types them, the numbers follow the text, which can also be dragged in the
-  // picture, or undone. If it has become another, they no longer belong to it. A text that was saved or came
-  // with a link shows its numbers again.
-  const compare = (text: string): void => {
-    const group = groups.find((it) => !it.hidden) ?? groups.find((it) => numbersIn(text, it));
-    if (!group || group.contains(document.activeElement)) return;
-    group.hidden = false;
-    const found = numbersIn(text, group);
-    group.disabled = !found;
-    mark(found && links.find((link) => isOf(group, link)));
-    if (!found) return;
-    for (const input of inputsOf(group)) input.value = found[input.name] ?? "";
-    accepts = found["accepts"] ?? ANY;
+  // The numbers follow a text that was typed, undone, saved or came with a link.
+  const compare = (now: string): void => {
+    if (isPutting || now === text) return;
+    text = now;
+    const design = designs.find((it) => valuesIn(now, it.template));
+    const values = design && valuesIn(now, design.template);
+    accepts = values?.["accepts"] ?? UNCHECKED;
+    mark(design);
+    if (!design || !values) return;
+    for (const input of inputsOf(design.group)) input.value = values[input.name] ?? input.value;
+    if (design !== chosen) answerBelow(cases, lab, now, design.options, tools);
+    chosen = design;
   };
-  lab.addEventListener("fencelab-change", (event) => compare((event as CustomEvent<State>).detail.text));
-  const read = (): void => {
-    const text = lab.querySelector("textarea")?.value;
-    if (text !== undefined) compare(text);
-  };
-  read();
-  // An editor may say what it has before it's on the page, where nobody hears it.
-  new MutationObserver(read).observe(lab, { attributeFilter: ["data-awake"] });
+  const hear = (event: CustomEvent<State>): void => compare(event.detail.text);
+  lab.addEventListener("fencelab-change", hear);
+  lab.addEventListener("fencelab-shown", hear);
+  if (lab.shown !== undefined) compare(lab.shown);
+
+  for (const design of designs) design.button.addEventListener("click", () => choose(design));
   for (const group of groups) {
-    group.addEventListener("input", () => draw(group));
+    group.addEventListener("input", () => chosen && draw(chosen));
     // What is typed replaces the number.
     group.addEventListener("focusin", (event) => {
       if (event.target instanceof HTMLInputElement) event.target.select();
@@ -79,7 +98,7 @@ export function open(cases: HTMLElement, tools: Tools): void {
       // With a modifier key, the browser handles the click: a new tab, a download.
       if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
       event.preventDefault();
-      choose(link);
+      enter(link);
     });
   }
   const follow = (): void => {
@@ -87,7 +106,7 @@ export function open(cases: HTMLElement, tools: Tools): void {
     if (!link) return;
     // Once it's open, remove it from the address, so that a reload shows the reader's changes.
     history.replaceState(history.state, "", location.pathname + location.search);
-    choose(link);
+    enter(link);
   };
   addEventListener("hashchange", follow);
   follow();
@@ -97,27 +116,19 @@ const inputsOf = (group: Element): HTMLInputElement[] => [...group.querySelector
 
 const isOf = (group: HTMLElement, link: HTMLAnchorElement): boolean => link.hash === `#case=${group.dataset["case"]}`;
 
-// The timeline with these numbers, as `web/site/src/cases.rs` writes it.
-function filled(timeline: string, inputs: HTMLInputElement[]): string {
-  return timeline.replace(/\{(\w+)(?:\+([\d.]+)s)?\}/g, (_, name: string, later = "0") => {
-    const input = inputs.find((it) => it.name === name);
-    if (!input?.value) return "";
-    const value = Math.round((input.valueAsNumber + Number(later)) * 1000) / 1000;
-    return `${input.dataset["before"]}${value}${input.dataset["after"]}`;
+function designsOf(group: HTMLFieldSetElement): Design[] {
+  return [...group.querySelectorAll("button")].map((button) => {
+    const { template = "", options = "{}" } = button.dataset;
+    return { button, group, template, options: JSON.parse(options) as ExploreOptions };
   });
 }
 
-// The numbers in a text that differs from the case's timeline in nothing else, except for what its
-// store accepts. Where a number stands more than once, the first counts.
-function numbersIn(text: string, group: HTMLElement): Record<string, string> | undefined {
-  const inputs = inputsOf(group);
-  const seen = new Set<string>();
-  const pattern = (group.dataset["timeline"] ?? "").replace(/\{(\w+)[^}]*\}|[$()*+.?[\\\]^|]/g, (found, name?: string) => {
-    const input = inputs.find((it) => it.name === name);
-    if (!name || !input) return `\\${found}`;
-    const number = seen.has(name) ? "[\\d.]+" : `(?<${name}>[\\d.]+)`;
-    seen.add(name);
-    return `(?:${input.dataset["before"]}${number}${input.dataset["after"]})${input.required ? "" : "?"}`;
-  });
-  return new RegExp(`^${pattern.replace(ANY, "(?<accepts>accepts .+?)")}$`).exec(text)?.groups;
+// The numbers in the fields, times in whole milliseconds. If one is out of range, the group says so instead.
+function numbersOf(group: HTMLFieldSetElement): Values | undefined {
+  const inputs = inputsOf(group).filter((input) => !input.disabled);
+  for (const input of inputs) input.ariaInvalid = String(!input.validity.valid);
+  const wrong = inputs.find((input) => !input.validity.valid);
+  group.querySelector("[role=status]")?.replaceChildren(wrong?.dataset["allowed"] ?? "");
+  if (wrong) return undefined;
+  return Object.fromEntries(inputs.map((input) => [input.name, String(Math.round(input.valueAsNumber * 1000) / 1000)]));
 }

@@ -36,11 +36,11 @@ export async function copyLink({ name, state }: Link, root: HTMLElement, place: 
   else await copy(new URL(hash, home.page).href, "input", place, words.link);
 }
 
-// The page that opens a timeline again, and the timeline's name there. Those of questions, frames and packages have no
-// page of their own. A package may not know where its site is.
+// The page that opens a timeline again, and the timeline's name there. Those of questions, counterexamples, frames and
+// packages have no page of their own. A package may not know where its site is.
 function homeOf(name: string, root: HTMLElement): { page: URL; name: string } | undefined {
   const { alone, linkPage } = document.body.dataset;
-  if (alone === undefined && !root.closest("fencelab-quiz")) return { page: new URL(location.href), name };
+  if (alone === undefined && !root.closest("fencelab-quiz, .fl-explored")) return { page: new URL(location.href), name };
   if (linkPage === undefined) return undefined;
   return { page: new URL(linkPage, location.href), name: linkPage.endsWith("/lab/") ? "lab" : "shared-link" };
 }

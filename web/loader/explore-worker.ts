@@ -27,8 +27,7 @@ if (typeof document === "undefined") {
     ready
       .then(() => reply({ explored: explore(data.text, { ...data.options, onProgress }) }))
       .catch((error: FencelabError) => {
-        if (error.code === "unexplored-timeline") reply({ lines: error.lines.map(({ sentence }) => sentence) });
-        else if (error.code === "unreadable-timeline") reply({ lines: error.diagnostics.map(told) });
+        if (error.code === "unreadable-timeline") reply({ lines: error.diagnostics.map(told) });
         else reply({ error: String(error) });
       });
   });

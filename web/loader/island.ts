@@ -29,6 +29,9 @@ const SLOW_MS = 8_000;
 // How long to wait for the first paint, if the browser doesn't report it.
 const UNPAINTED_MS = 2_000;
 
+// A figure's module can't read programs. This guess only chooses the workbench, which reads every text.
+const looksLikeProgram = (text = ""): boolean => /^[^\S\n]*workers?\s[^#"\n]*[:：]/im.test(text);
+
 // The data that the page was built with for this element, or that a quiz gave it.
 function read(element: HTMLElement): Props | undefined {
   const data = element.dataset["props"] ?? element.querySelector('script[type="application/json"]')?.textContent;
@@ -155,6 +158,16 @@ export class Island extends HTMLElement {
     return this.#props?.text;
   }
 
+  // The text of the workbench, or the one that the figure started with. None before it's awake.
+  get shown(): string | undefined {
+    if (!this.#app) return undefined;
+    return this.#part === "figure" ? (this.#leftTimeline ?? this.text) : this.querySelector<HTMLTextAreaElement>(".fl-text")?.value;
+  }
+
+  get #leftTimeline(): string | undefined {
+    return looksLikeProgram(this.left) ? undefined : this.left;
+  }
+
   // Whether the page shows it as a figure.
   get isFigure(): boolean {
     return this.#home === "figure";
@@ -191,7 +204,8 @@ export class Island extends HTMLElement {
   }
 
   get #home(): Part {
-    return (this.constructor as typeof Island).mounts.figure && !("workbench" in this.dataset) ? "figure" : "workbench";
+    const needsWorkbench = "workbench" in this.dataset || looksLikeProgram(this.text);
+    return (this.constructor as typeof Island).mounts.figure && !needsWorkbench ? "figure" : "workbench";
   }
 
   // Shows it by another part, or anew by the same. Until that is loaded, the old one stays.
@@ -242,16 +256,28 @@ export class Island extends HTMLElement {
     if (this.#first) this.replaceChildren(...this.#first);
   }
 
-  // Whether it shows what the address is about. Questions and pages for frames have no such address.
+  // Whether it shows what the address is about. Questions, counterexamples and pages for frames have no such address.
   get #isOfAddress(): boolean {
-    return this.#opened !== undefined && !this.closest("fencelab-quiz") && !("alone" in document.body.dataset);
+    return this.#opened !== undefined && !this.closest("fencelab-quiz, .fl-explored") && !("alone" in document.body.dataset);
   }
 
   // The way back from the workbench to the figure. What the address is about has its own.
   #closing(): HTMLElement {
-    const close = button(CLOSE[langOf(this)], () => void this.#change(this.#home).then(() => scrollTo(this)));
+    const close = button(CLOSE[langOf(this)], () => {
+      this.#keepProgram();
+      void this.#change(this.#home).then(() => scrollTo(this));
+    });
     close.className = "fl-close";
     return close;
+  }
+
+  // The figure can't take a program along, so it becomes the reader's own version, as it does from a link.
+  #keepProgram(): void {
+    try {
+      if (this.#opened && this.left && looksLikeProgram(this.left) && !this.hasOwn) localStorage.setItem(this.key, this.left);
+    } catch {
+      // This browser stores nothing.
+    }
   }
 
   async #load<P extends Part>(part: P): Promise<(element: Element, props: object) => App> {
@@ -274,7 +300,8 @@ export class Island extends HTMLElement {
       const part = document.createElement("div");
       // What the author chose for the timeline of a prediction comes with the question.
       const question = this.parentElement?.closest<Island>("fencelab-quiz");
-      const app = mount(part, { ...question?.figure, ...this.#props, opened: this.#opened, width: this.clientWidth, now: this.left });
+      const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
+      const app = mount(part, { ...question?.figure, ...this.#props, ...here });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));
@@ -286,6 +313,9 @@ export class Island extends HTMLElement {
       this.#app = app;
       this.dataset["awake"] = "";
       this.dataset["part"] = at;
+      // What a component says before it's on the page, nobody hears.
+      const text = this.shown;
+      if (text !== undefined) this.dispatchEvent(new CustomEvent<State>("fencelab-shown", { detail: { text } }));
     } catch (error) {
       // The module has stopped: `watch` handles that error.
       if (error instanceof WebAssembly.RuntimeError) throw error;

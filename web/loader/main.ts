@@ -2,7 +2,6 @@
 
 import { offerCopies } from "./copy";
 import { calm, define, Island, painted, waitFor } from "./island";
-import type { State } from "./codec";
 import type { ExportRequest } from "./export";
 import { keepFocus } from "./focus";
 import { keepPlace, openBeside } from "./links";
@@ -53,11 +52,10 @@ function arrive(): void {
 addEventListener("hashchange", arrive);
 arrive();
 
-// A figure asks for the workbench, with its text or, without one, with the reader's last version.
 addEventListener("fencelab-open", (event) => {
   const island = event.target instanceof Element ? event.target.closest("fencelab-timeline") : null;
-  if (!(event instanceof CustomEvent && island instanceof Island)) return;
-  const text = event.detail as string | null;
+  if (!(island instanceof Island)) return;
+  const text = event.detail;
   if (text !== null) island.left = text;
   const isAsOnPage = text === island.text && !island.hasOwn;
   if (text === null || isAsOnPage) void island.openWorkbench();
@@ -71,7 +69,7 @@ addEventListener("fencelab-open", (event) => {
 
 addEventListener("fencelab-change", (event) => {
   const island = event.target instanceof Element ? event.target.closest("fencelab-timeline") : null;
-  if (event instanceof CustomEvent && island instanceof Island) island.noteChange(event.detail as State);
+  if (island instanceof Island) island.noteChange(event.detail);
 });
 
 addEventListener("fencelab-export", (event) => {
@@ -85,8 +83,8 @@ addEventListener("fencelab-export", (event) => {
 addEventListener("fencelab-explore", (event) => {
   const root = event.target;
   const place = root instanceof HTMLElement ? root.querySelector<HTMLElement>(".fl-explore-part") : null;
-  if (!(event instanceof CustomEvent && root instanceof HTMLElement && place)) return;
-  lazily(place, () => import("./explore"), (part) => void part.open(root, place, event.detail as string, tools).catch(console.error));
+  if (!(root instanceof HTMLElement && place)) return;
+  lazily(place, () => import("./explore"), (part) => part.open(root, place, event.detail, tools));
 });
 
 // Parts that only some pages need.

@@ -26,7 +26,7 @@ pub fn view(model: &Model, context: &Context) -> Html {
 
 /// The title above each diagram while two are shown.
 pub fn title(which: &str, picture: &Picture, lang: Lang) -> Html {
-    let outcome = wording::outcome(picture.run.outcome, picture.cast(), lang);
+    let outcome = picture.sentence(lang);
     html! { <><b>{ which }</b>{ " " }{ outcome }</> }
 }
 

@@ -10,7 +10,7 @@ mod sheet;
 mod suggest;
 
 use crate::{context::Context, picture::Picture, translatable::translatable};
-use fencelab::timeline::{Edit, Parsed};
+use fencelab::{program::Document, timeline::Edit};
 use notes::Notes;
 use sheet::Sheet;
 use std::rc::Rc;
@@ -24,12 +24,14 @@ pub struct EditorProps {
     /// The lesson's text.
     pub original: Rc<str>,
     /// The current text, parsed.
-    pub parsed: Rc<Parsed>,
+    pub document: Rc<Document>,
     /// The last valid text, with its run.
     pub picture: Rc<Picture>,
     /// The highlighted line, from 0.
     #[prop_or_default]
     pub lit_line: Option<u32>,
+    /// The address of the syntax reference.
+    pub syntax: Option<AttrValue>,
     pub context: Context,
 }
 
@@ -37,16 +39,20 @@ pub struct EditorProps {
 /// their own.
 #[component]
 pub fn Editor(props: &EditorProps) -> Html {
-    let EditorProps { original, parsed, picture, lit_line, context } = props;
+    let EditorProps { original, document, picture, lit_line, syntax, context } = props;
     let (part, field, caret) = (use_node_ref(), use_node_ref(), use_state_eq(|| None));
     let field = TextField { field, caret: caret.setter() };
     let onfocusout = leave(&part, &field);
     translatable(html! {
         <div {onfocusout} ref={part}>
-            <h3 class="fl-title"><label for={id(context, "text")}>{ context.words().text }</label></h3>
-            <Sheet original={original.clone()} parsed={parsed.clone()} picture={picture.clone()} field={field.clone()} context={context.clone()} lit_line={*lit_line} />
-            { suggest::row(parsed, *caret, &field, context) }
-            <Notes parsed={parsed.clone()} picture={picture.clone()} {field} context={context.clone()} />
+            <div class="fl-text-head">
+                <h3 class="fl-title"><label for={id(context, "text")}>{ context.words().text }</label></h3>
+                // In a new tab, since a frame or a browser without storage would lose the text.
+                <a href={syntax.clone()} hidden={syntax.is_none()} target="_blank" rel="noopener">{ context.words().syntax }</a>
+            </div>
+            <Sheet original={original.clone()} document={document.clone()} picture={picture.clone()} field={field.clone()} context={context.clone()} lit_line={*lit_line} />
+            { suggest::row(document, *caret, &field, context) }
+            <Notes document={document.clone()} picture={picture.clone()} {field} context={context.clone()} />
         </div>
     })
 }
@@ -88,12 +94,14 @@ impl TextField {
     }
 
     /// Moves the caret to this byte and scrolls it into view.
-    fn go_to(&self, parsed: &Parsed, byte: u32) {
+    fn go_to(&self, document: &Document, byte: u32) {
         let Some(field) = self.field() else { return };
-        self.stand(&field, place::units_before(parsed.text(), byte));
+        self.stand(&field, place::units_before(document.parsed.text(), byte));
         if let Ok(Some(source)) = field.closest(".fl-source") {
-            let lines = i64::from(place::lines(parsed).max(1));
-            let above = i64::from(source.scroll_height()) * i64::from(parsed.line_of(byte)) / lines;
+            let lines = i64::from(place::lines(&document.parsed).max(1));
+            let above = i64::from(source.scroll_height())
+                * i64::from(document.parsed.line_of(byte))
+                / lines;
             let middle = above - i64::from(source.client_height() / 2);
             source.set_scroll_top(i32::try_from(middle.max(0)).unwrap_or(0));
         }

@@ -31,6 +31,9 @@ fn notice(model: &Model, context: &Context) -> Html {
     let words = match notice {
         Notice::Stopped(kind, Limit::Least) => wording::limit::least(kind, context.lang),
         Notice::Stopped(_, Limit::Greatest) => wording::limit::greatest(context.lang),
+        Notice::Follows | Notice::NoLine if model.picture.is_of_program() => {
+            context.words().text_only
+        }
         Notice::Follows => context.words().follows,
         Notice::NoLine => context.words().no_line,
     };
@@ -47,12 +50,17 @@ fn chosen(model: &Model, context: &Context) -> Html {
         Some(event) => wording::event(event, picture.cast(), lang),
         None => wording::place(stop.lane.place(), picture.cast(), lang),
     };
+    let event =
+        html! { <p class="fl-chosen-event"><b>{ stop.at.to_string() }</b>{ " " }{ sentence }</p> };
+    if picture.is_of_program() {
+        return html! { <>{ event }<p class="fl-changes">{ context.words().one_run }</p></> };
+    }
     let line = model.selected_line();
     let handles = picture.handles.iter().filter(|handle| Some(handle.line) == line);
     let fields = handles.map(|handle| field(model, context, handle));
     html! {
         <>
-            <p class="fl-chosen-event"><b>{ stop.at.to_string() }</b>{ " " }{ sentence }</p>
+            { event }
             <div class="fl-fields" role="group" aria-label={context.words().numbers}>{ each(fields) }</div>
             <p class="fl-changes">{ changes(model, context) }</p>
             <div class="fl-does">{ tools(model, context, stop, line) }</div>
@@ -100,7 +108,7 @@ fn field(model: &Model, context: &Context, handle: &Handle) -> Html {
 /// The values at which the outcome changes, each with what it then is.
 fn changes(model: &Model, context: &Context) -> String {
     let (words, flips) = (context.words(), &model.choice.flips);
-    if model.choice.handle().is_none() {
+    if model.choice.handle().is_none() || model.picture.has_goals() {
         return String::new();
     }
     if flips.is_empty() {

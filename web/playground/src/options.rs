@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 pub fn view(model: &Model, context: &Context) -> Html {
     let mut places: Vec<(Place, Vec<OptionGroup>)> = Vec::new();
-    for option in options(&model.picture.parsed) {
+    for option in options(model.picture.source()) {
         if option.kind == OptionKind::Policy {
             continue;
         }

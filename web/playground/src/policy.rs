@@ -20,16 +20,17 @@ pub fn view(model: &Model, context: &Context) -> Html {
 }
 
 /// Whether the switch offers a policy besides the current one: only if the writes of this timeline carry what it
-/// checks.
+/// checks. Without a lock, that can only be keys and the row itself.
 fn is_offered(policy: Policy, timeline: &Timeline) -> bool {
     match policy {
-        Policy::Any | Policy::Greater | Policy::GreaterOrEqual | Policy::Holder => true,
+        Policy::Any => true,
+        Policy::Greater | Policy::GreaterOrEqual | Policy::Holder => !timeline.locks.is_empty(),
         Policy::Operation => timeline.lines.iter().any(|line| match &line.statement {
             Statement::Do(_, Do::Write(write)) => write.operation.is_some(),
             _ => false,
         }),
         Policy::Keyed | Policy::KeyOnce => !timeline.cast.keys.is_empty(),
-        Policy::Version | Policy::Content | Policy::Absent => false,
+        Policy::Version | Policy::Content | Policy::Absent => timeline.locks.is_empty(),
     }
 }
 
@@ -42,7 +43,7 @@ fn switch(model: &Model, context: &Context, store: StoreId, spec: &StoreSpec) ->
         Lang::En => format!("{} {name} {}", words.store, words.checks),
     };
     // A store without a line of its own has no text to edit.
-    let fixed = set_policy(&model.picture.parsed, store, Policy::Any).is_none();
+    let fixed = set_policy(model.picture.source(), store, Policy::Any).is_none();
     let group = format!("{}-policy-{}", context.id, store.0);
     let now = spec.policy.value;
     let offered = Policy::ALL.into_iter().filter(|it| is_offered(*it, timeline) || *it == now);

@@ -11,7 +11,7 @@ use fencelab_lesson::{ChoiceView, ItemView, StepView};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, name, text, opened?: {text, pinned?, at?}}`
+/// `{lang, lesson, name, text, syntax?, opened?: {text, pinned?, at?}}`
 pub fn timeline(object: &JsValue) -> Read<TimelineProps> {
     Ok(TimelineProps {
         lang: lang(object)?,
@@ -21,6 +21,7 @@ pub fn timeline(object: &JsValue) -> Read<TimelineProps> {
         opened: opened(&field(object, "opened")?)?,
         given: None,
         onchange: None,
+        syntax: text(object, "syntax").ok().map(Into::into),
         still: false,
     })
 }

@@ -58,7 +58,7 @@ pub fn use_onchange(onchange: &Option<Callback<String>>, picture: &Rc<Picture>) 
     let onchange = onchange.clone();
     use_effect_with(picture.clone(), move |picture| {
         if let Some(onchange) = onchange {
-            onchange.emit(picture.parsed.text().to_owned());
+            onchange.emit(picture.source().text().to_owned());
         }
     });
 }
@@ -67,7 +67,7 @@ pub fn use_onchange(onchange: &Option<Callback<String>>, picture: &Rc<Picture>) 
 #[hook]
 pub fn use_changes(root: &NodeRef, name: &str, model: &UseReducerHandle<Model>) {
     let (root, name, now) = (root.clone(), name.to_owned(), model.clone());
-    let pinned = model.pinned.as_ref().map(|pinned| pinned.picture.parsed.text().to_owned());
+    let pinned = model.pinned.as_ref().map(|pinned| pinned.picture.source().text().to_owned());
     let stand = model.stand.filter(|_| !model.playing);
     let state = (model.text.clone(), pinned, stand, model.drag.is_none());
     use_effect_with(state, move |(.., settled)| {
@@ -141,7 +141,7 @@ fn detail(name: &str, model: &Model) -> Object {
     set(&detail, "name", name.into());
     set(&detail, "text", model.text.as_str().into());
     if let Some(pinned) = &model.pinned {
-        set(&detail, "pinned", pinned.picture.parsed.text().into());
+        set(&detail, "pinned", pinned.picture.source().text().into());
     }
     if let Some(stand) = model.stand {
         set(&detail, "at", stand.at.0.into());

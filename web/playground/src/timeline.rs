@@ -21,7 +21,7 @@ use crate::{
     toolbar::{self, Zoom},
     translatable::translatable,
 };
-use fencelab::wording::{self, Lang};
+use fencelab::wording::Lang;
 use yew::prelude::*;
 
 /// The properties of a timeline editor.
@@ -44,6 +44,9 @@ pub struct TimelineProps {
     /// Receives each valid text, also during a drag.
     #[prop_or_default]
     pub onchange: Option<Callback<String>>,
+    /// The address of the syntax reference, if the site has one.
+    #[prop_or_default]
+    pub syntax: Option<AttrValue>,
     /// Whether to render a static diagram, without controls.
     #[prop_or_default]
     pub still: bool,
@@ -89,7 +92,9 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     share::use_changes(&root, &props.name, &model);
     share::use_onchange(&props.onchange, &model.picture);
     let saved = use_autosave(key.as_deref(), &model);
-    let outcome = wording::outcome(model.picture.run.outcome, model.picture.cast(), props.lang);
+    let is_program = model.picture.is_of_program();
+    let which = if is_program { context.words().in_turn } else { "" };
+    let outcome = [which, &model.picture.sentence(props.lang)].concat();
     let said = use_said(&outcome);
     let layout = model.layout(view);
     use_still_page(&figure);
@@ -101,7 +106,7 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     let tabs = Tabs { open: &tab, speed: &speed, name: &props.name };
     translatable(html! {
         <div class="fl" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={context.words().editor}
-            data-key={key} onkeydown={shortcuts(context)}>
+            data-key={key} data-program={is_program.then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <div class="fl-view">
                 <div class="fl-head">
@@ -120,7 +125,7 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
                 <div class="fl-menu-part">{ menu::view(&model, context) }</div>
             </div>
             <div class="fl-explore-part"></div>
-            <p class="fl-hidden" id={format!("{}-how", context.id)}>{ context.words().how }</p>
+            <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if is_program { context.words().text_only } else { context.words().how } }</p>
             <div class="fl-bench">
                 <div class="fl-inspector">
                     <div class="fl-tools">{ context.controls(|| toolbar::view(&model, context, &Zoom::of(&zoom, &layout))) }</div>
@@ -129,7 +134,8 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
                     <div class="fl-policies">{ policy::view(&model, context) }</div>
                 </div>
                 <div class="fl-text-part">
-                    <editor::Editor original={model.original.clone()} parsed={model.calm_parsed().clone()} picture={model.calm_picture().clone()} lit_line={model.lit_line()} context={context.clone()} />
+                    <editor::Editor original={model.original.clone()} document={model.calm_document().clone()} picture={model.calm_picture().clone()}
+                        lit_line={model.lit_line()} syntax={props.syntax.clone()} context={context.clone()} />
                     { notes(&model, saved, context) }
                 </div>
             </div>
@@ -160,7 +166,7 @@ fn picture(model: &Model, layout: &Layout, context: &Context, svg: &NodeRef) -> 
 
 /// The outcome of the run. [`use_said`] announces it.
 fn headline(model: &Model, outcome: &str) -> Html {
-    let worst = model.picture.run.outcome;
+    let worst = &model.picture.headline;
     html! {
         <p class="fl-headline" data-outcome={worst.as_text()} data-impact={worst.impact().as_text()}>
             <span class="fl-seal" aria-hidden="true"></span>

@@ -55,6 +55,7 @@ impl Mounted {
             opened: None,
             given: None,
             onchange: None,
+            syntax: None,
             still: false,
         };
         let app = Renderer::<TimelineIsland>::with_root_and_props(root.clone(), props).render();

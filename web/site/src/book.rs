@@ -8,6 +8,7 @@ use crate::{
     lesson::{self, Lesson},
     problem::Problem,
     shelf::{self, Shelf},
+    syntax::{self, Topic},
     variants::Variants,
 };
 use fencelab::wording::Lang;
@@ -49,6 +50,8 @@ pub struct Book {
     pub cases: Vec<Case>,
     /// The lab's timelines to start from.
     pub shelf: Option<Shelf>,
+    /// The syntax reference.
+    pub syntax: Vec<Topic>,
     /// A class for instructors.
     pub class: Option<Lesson>,
     /// Templates for questions that differ from student to student.
@@ -149,6 +152,11 @@ impl Book {
         if let Some(shelf) = shelf.as_mut().filter(|_| !questions.is_empty()) {
             shelf.sections.insert(0, shelf::of_questions(&questions));
         }
+        let syntax = listed::<syntax::File>(&root, &folder.join("lab/syntax.toml"))?;
+        let syntax = syntax.map_or(Vec::new(), |it| it.topics);
+        if let Some(shelf) = shelf.as_mut().filter(|_| !syntax.is_empty()) {
+            shelf.sections.push(shelf::of_syntax(&syntax));
+        }
         let terms = listed::<Terms>(&root, &folder.join("glossary.toml"))?;
         let beliefs = listed::<Beliefs>(&root, &folder.join("misconceptions.toml"))?;
         Ok(Self {
@@ -163,6 +171,7 @@ impl Book {
             beliefs: beliefs.map_or(Vec::new(), |it| it.misconception),
             cases: cases::read(folder, &root)?,
             shelf,
+            syntax,
             langs,
             root,
         })
@@ -203,6 +212,7 @@ impl Book {
             ("questions/", !self.questions.is_empty()),
             ("incidents/", !self.incidents.is_empty()),
             ("lab/", self.shelf.is_some()),
+            ("syntax/", !self.syntax.is_empty()),
             ("review/", true),
             ("search/", true),
             ("teach/", self.class.is_some()),

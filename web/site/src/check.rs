@@ -2,9 +2,11 @@
 
 mod cases;
 mod denied;
+mod explored;
 mod languages;
 mod links;
 mod placed;
+mod syntax;
 mod teach;
 mod terms;
 mod words;
@@ -83,6 +85,7 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
     terms::check(&book, &mut report);
     statements(&book, &mut report);
     cases::check(&book, &mut report);
+    syntax::check(&book, &mut report);
     teach::check(&book, &mut report);
     let shelf = book.shelf.iter().flat_map(|shelf| &shelf.sections);
     report.counts.add("timelines of the lab", shelf.map(|section| section.items.len()).sum());

@@ -9,7 +9,6 @@ use crate::{
     spot,
 };
 use fencelab::{
-    explore::{Options, explore},
     timeline::parse,
     wording::{self, Lang},
 };
@@ -20,7 +19,7 @@ use fencelab_playground::{
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
-use std::{ops::ControlFlow, rc::Rc};
+use std::rc::Rc;
 use tokio::{runtime, task::LocalSet};
 
 /// A timeline of a lesson as a figure.
@@ -54,17 +53,11 @@ pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) ->
     };
     let still = rendered(still_figure(props));
     html! {
-        fencelab-timeline lang=(page::html_lang(lang)) name=(name) data-unexplored[!can_explore(text)] {
+        fencelab-timeline lang=(page::html_lang(lang)) name=(name) {
             (island(&still, &data, lang))
             noscript { (in_words(text, lang)) }
         }
     }
-}
-
-/// Whether there's an answer to "Try to break it". Readers can't change the lines of a figure that stand in the way.
-fn can_explore(text: &str) -> bool {
-    let one = Options { states_max: 1, ..Options::default() };
-    explore(&parse(text), one, &mut |_| ControlFlow::Break(())).is_ok()
 }
 
 /// A timeline as text, and everything that happens in it, for readers without scripts.
@@ -91,6 +84,7 @@ pub fn workbench(lesson: &str, name: &str, text: &str, lang: Lang) -> Markup {
         opened: None,
         given: None,
         onchange: None,
+        syntax: None,
         still: false,
     };
     let data = json!({ "lang": lang, "lesson": lesson, "name": name, "text": text });

@@ -1,7 +1,7 @@
 //! The lab page: what happened to the reader, the editor, and timelines to start from.
 
 use crate::{
-    cases::{Case, Number},
+    cases::{Case, Design, Number},
     island,
     page::{other, pick},
     shelf::{Section, Shelf},
@@ -9,6 +9,7 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_lesson::Words;
 use maud::{Markup, html};
+use serde_json::json;
 
 /// The title and description of the page.
 pub fn words() -> [Words; 2] {
@@ -16,8 +17,8 @@ pub fn words() -> [Words; 2] {
     [
         words("演练场", "Lab"),
         words(
-            "选一种你遇到的情况，填上自己的数字，看锁出了什么问题。也可以自己写时间线。",
-            "Choose what happened to you, enter your own numbers, and see what went wrong with the lock. Or write your own timeline.",
+            "选一种你遇到的情况，填上自己的数字，看锁出了什么问题。也可以自己写时间线或程序。",
+            "Choose what happened to you, enter your own numbers, and see what went wrong with the lock. Or write your own timeline or program.",
         ),
     ]
 }
@@ -58,18 +59,29 @@ fn question(cases: &[Case], lang: Lang) -> Markup {
     }
 }
 
-/// The numbers of a case. The page's script shows them when the case is chosen.
+/// The programs and numbers of a case. The page's script shows them when the case is chosen.
 fn numbers(case: &Case, lang: Lang) -> Markup {
     html! {
-        fieldset hidden data-case=(case.id) data-timeline=(case.template(lang)) {
+        fieldset hidden data-case=(case.id) {
             legend { (case.title.in_lang(lang)) }
+            div.designs { @for design in &case.designs { (button(case, design, lang)) } }
+            p.about {}
             @for number in &case.numbers { (field(number, lang)) }
             p role="status" {}
-            details {
-                summary { (pick(lang, "怎么解决？", "What helps?")) }
-                p { (case.helps.in_lang(lang)) }
-            }
         }
+    }
+}
+
+fn button(case: &Case, design: &Design, lang: Lang) -> Markup {
+    let options = design.options();
+    let options = json!({
+        "shortPauses": options.short_pauses,
+        "faults": options.faults,
+        "onlyClientsFail": options.only_clients_fail,
+    });
+    html! {
+        button type="button" data-template=(case.template(design, lang)) data-options=(options)
+            data-note=(design.note.in_lang(lang)) { (design.label.in_lang(lang)) }
     }
 }
 
@@ -85,14 +97,12 @@ fn field(number: &Number, lang: Lang) -> Markup {
             )
         }
     };
-    let none = number.optional.is_some().then(|| pick(lang, "无", "none"));
     let step = if number.is_time() { "any" } else { "1" };
     html! {
         label {
             span { (label) }
             input type="number" name=(number.name) min=(min) max=(max) step=(step)
-                value=[number.default] placeholder=[none] required[number.optional.is_none()]
-                data-before=(number.words()) data-after=(number.suffix()) data-allowed=(allowed);
+                value=(number.default) required data-allowed=(allowed);
             " " (unit)
         }
     }

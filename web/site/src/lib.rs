@@ -32,6 +32,7 @@ mod search;
 mod shelf;
 mod spot;
 mod sql;
+mod syntax;
 mod teach;
 mod variants;
 mod worker;

@@ -31,6 +31,8 @@ pub struct Site {
     pub live: bool,
     pub langs: Vec<Lang>,
     pub has_lab: bool,
+    /// Whether there is a syntax reference.
+    pub has_syntax: bool,
     pub has_class: bool,
 }
 
@@ -121,7 +123,8 @@ pub fn document(page: &Page, site: &Site) -> String {
                 script type="module" fetchpriority="low" src={ (page.root) (assets.script) } {}
                 @if site.live && !page.is_alone { script type="module" src={ (page.root) (RELOAD) } {} }
             }
-            body class=(page.class) data-alone[page.is_alone] data-link-page=[link_page(page, site)] {
+            body class=(page.class) data-alone[page.is_alone] data-link-page=[link_page(page, site)]
+                data-syntax-page=[way_to("syntax", page, site).filter(|_| site.has_syntax)] {
                 @if !page.is_alone {
                     a.skip href="#content" { (pick(page.lang, "跳到正文", "Skip to the text")) }
                     (header(page, site))
@@ -140,10 +143,14 @@ pub fn document(page: &Page, site: &Site) -> String {
     .into_string()
 }
 
-/// Where "Copy link" leads for a timeline without a page of its own (web/loader/copy-link.ts). An LMS serves a package
-/// only to its students, so that needs the site's full address.
+/// Where "Copy link" leads for a timeline without a page of its own (web/loader/copy-link.ts).
 fn link_page(page: &Page, site: &Site) -> Option<String> {
-    let path = format!("{}/{}/", page.lang.as_tag(), if site.has_lab { "lab" } else { "embed" });
+    way_to(if site.has_lab { "lab" } else { "embed" }, page, site)
+}
+
+/// The address of another page. An LMS serves a package only to its students, so that needs the site's full address.
+fn way_to(folder: &str, page: &Page, site: &Site) -> Option<String> {
+    let path = format!("{}/{folder}/", page.lang.as_tag());
     let is_package = page.is_alone && page.path.is_empty();
     if is_package { site.place.address(&path) } else { Some(format!("{}{path}", page.root)) }
 }
@@ -390,6 +397,7 @@ mod tests {
                 live: false,
                 langs: vec![Lang::Zh],
                 has_lab,
+                has_syntax: false,
                 has_class: false,
             };
             let package = Page {

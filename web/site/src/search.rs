@@ -6,6 +6,7 @@ use crate::{
     facts,
     lesson::Lesson,
     page::pick,
+    syntax,
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
@@ -54,6 +55,13 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
         let text: Vec<&str> = note.words().iter().map(|words| words.in_lang(lang)).collect();
         let title = note.name.in_lang(lang).to_owned();
         entries.push(Entry { title, path: note.path(), text: text.join(" "), also: String::new() });
+    }
+    for topic in &book.syntax {
+        let title = format!("{} · {}", syntax::about(lang).0, topic.title.in_lang(lang));
+        let (path, text) =
+            (format!("syntax/#{}", topic.id), topic.lead.in_lang(lang).replace('`', ""));
+        let also: Vec<&str> = topic.rows.iter().map(|(code, _)| code.as_str()).collect();
+        entries.push(Entry { title, path, text, also: also.join(" ") });
     }
     for term in &book.terms {
         let path = format!("glossary/#{}", term.id);

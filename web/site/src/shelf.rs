@@ -5,6 +5,7 @@ use crate::{
     files::{Root, unreadable},
     lesson::{Lesson, timeline},
     problem::Problem,
+    syntax::Topic,
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::Words;
@@ -122,6 +123,25 @@ pub fn of_questions(questions: &[Lesson]) -> Section {
         id: "questions".to_owned(),
         title: words("常见问题", "Questions people ask"),
         note: words("每条时间线演示一个问题。", "Each timeline shows the problem."),
+        items: items.collect(),
+    }
+}
+
+/// The examples of the syntax reference.
+pub fn of_syntax(topics: &[Topic]) -> Section {
+    let words = |zh: &str, en: &str| Words { zh: zh.to_owned(), en: en.to_owned() };
+    let items = topics.iter().filter_map(|topic| {
+        let example = topic.example.as_ref()?;
+        let (title, note, text) = (topic.title.clone(), example.note.clone(), example.text.clone());
+        Some(Item { id: topic.on_shelf(), title, note, search: Words::default(), text })
+    });
+    Section {
+        id: "syntax".to_owned(),
+        title: words("语法示例", "Syntax by example"),
+        note: words(
+            "语法参考里的时间线和程序。",
+            "The timelines and programs of the syntax reference.",
+        ),
         items: items.collect(),
     }
 }

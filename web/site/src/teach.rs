@@ -142,8 +142,9 @@ fn figure(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> String {
     let says = match lesson.figures.get(name).and_then(|figure| figure.asks(lang)) {
         Some(question) => question.to_owned(),
         None => {
-            let timeline = timeline::parse(text).timeline;
-            wording::outcome(fencelab::run(&timeline).outcome, &timeline.cast, lang)
+            let parsed = timeline::parse(text);
+            let headline = fencelab::Headline::of(&parsed, &fencelab::run(&parsed.timeline));
+            wording::headline(&headline, &parsed.timeline.cast, lang)
         }
     };
     format!("{}{says}", pick(lang, "图：", "Figure: "))

@@ -12,7 +12,7 @@ use crate::{
     page::{self, Page, Site, pick},
     place::{self, Place},
     problem::Problem,
-    review, scorm, search, shelf, teach, worker,
+    review, scorm, search, shelf, syntax, teach, worker,
 };
 use fencelab::wording::Lang;
 use fencelab_playground::{Setup, planned};
@@ -51,6 +51,7 @@ pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
             live: plan.live,
             langs: book.langs.clone(),
             has_lab: book.shelf.is_some(),
+            has_syntax: !book.syntax.is_empty(),
             has_class: book.class.is_some(),
         };
         pages(&book, new, &site)?;
@@ -351,6 +352,10 @@ impl Writer<'_> {
         if !book.incidents.is_empty() {
             let body = list(incidents, lists::incidents(book, "", lang));
             self.page("incidents/", "list", incidents, body)?;
+        }
+        if !book.syntax.is_empty() {
+            let about = syntax::about(lang);
+            self.page("syntax/", "syntax", about, list(about, syntax::body(&book.syntax, lang)))?;
         }
         if !book.terms.is_empty() {
             self.page("glossary/", "list", words, glossary::body(&book.terms, &book.langs, lang))?;

@@ -76,7 +76,7 @@ fn bands<'a>(canvas: &'a Canvas) -> impl Iterator<Item = Html> + 'a {
         let class = classes!("fl-band", (from <= now && now < until).then_some("fl-on"));
         html! {
             <g key={from.0} {class} data-band={outcome.as_text()}>
-                <title>{ wording::outcome(outcome, canvas.cast, lang) }</title>
+                <title>{ canvas.picture.sentence_for(outcome, lang) }</title>
                 <rect x={px(x)} y={px(layout.axis + 24.0)} width={px((right - x).max(1.0))} height="16" />
                 <text class={if fits { "" } else { "fl-hidden" }} x={px(f64::midpoint(x, right))}
                     y={px(layout.axis + 36.0)}>{ word }</text>

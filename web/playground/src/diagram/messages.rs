@@ -4,15 +4,15 @@ use super::{Canvas, px};
 use crate::{
     layout::{Lane, Layout, text_width},
     list::each,
+    picture::Picture,
     room::Area,
 };
 use fencelab::{
-    Run,
     lease::Denied,
     order,
     sim::{Event, EventId, EventKind, MessageSpan},
     store::Reason,
-    verdict::Property,
+    verdict::{Impact, Property},
 };
 use yew::prelude::*;
 
@@ -32,7 +32,10 @@ pub(crate) fn arrows(canvas: &Canvas) -> Html {
 
 /// The token of each write, beside the tip of its arrow.
 pub(crate) fn tags(canvas: &Canvas) -> Html {
-    html! { <>{ each(canvas.drawn.messages.iter().map(|message| tag(canvas, message))) }</> }
+    // Without a lock, nobody misses a token.
+    let has_lock = !canvas.picture.timeline().locks.is_empty();
+    let tagged = canvas.drawn.messages.iter().filter(|it| has_lock || it.request.token.is_some());
+    html! { <>{ each(tagged.map(|message| tag(canvas, message))) }</> }
 }
 
 /// A request to the lock service and its reply as one line; the mark at its end shows the reply. The line is slanted if
@@ -165,12 +168,15 @@ fn head(x1: f64, y1: f64, x2: f64, y2: f64) -> String {
     format!("M{} {}L{}L{}z", px(x2), px(y2), corner(1.0), corner(-1.0))
 }
 
-/// Writes accepted from a client that didn't hold the lock, or over the result of a newer holder.
-pub(super) fn unwelcome(run: &Run) -> Vec<EventId> {
+/// Writes accepted from a client that didn't hold the lock, over the result of a newer holder, or against a goal.
+pub(super) fn unwelcome(picture: &Picture) -> Vec<EventId> {
     let unwelcome = [Property::NonHolderWriteAccepted, Property::AcknowledgedWriteLost];
-    let verdicts = run.verdicts.iter().filter(|it| unwelcome.contains(&it.property));
+    let verdicts = picture.run.verdicts.iter().filter(|it| unwelcome.contains(&it.property));
     let violations = verdicts.flat_map(|verdict| &verdict.violations);
     let mut answers: Vec<EventId> = violations.filter_map(|it| it.events.last()).copied().collect();
+    if picture.has_goals() && picture.headline.impact() == Impact::Harm {
+        answers.extend(picture.headline.events.last());
+    }
     order::unique(&mut answers, |id| u64::from(id.0));
     answers
 }

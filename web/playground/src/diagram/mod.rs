@@ -60,7 +60,7 @@ impl<'a> Canvas<'a> {
     ) -> Self {
         let run = &picture.run;
         let (cast, drawn, unwelcome) =
-            (picture.cast(), Drawn::new(run, layout), messages::unwelcome(run));
+            (picture.cast(), Drawn::new(run, layout), messages::unwelcome(picture));
         let (differs, controls, room) = (None, None, Room::default());
         Self {
             picture,

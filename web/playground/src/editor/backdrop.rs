@@ -1,17 +1,20 @@
 //! A copy of the text behind the textarea that underlines diagnostics and highlights a line.
 
 use super::place::plain;
-use fencelab::timeline::{Parsed, Severity, ast::Span};
+use fencelab::{
+    program::Document,
+    timeline::{Severity, ast::Span},
+};
 use yew::prelude::*;
 
 /// Lines per block. Typing changes only one block, so the browser doesn't lay out all of a long text again
 /// at every key.
 const BLOCK: usize = 40;
 
-pub fn view(parsed: &Parsed, lit_line: Option<u32>) -> Html {
-    let text = parsed.text();
-    let lines = line_spans(parsed);
-    let slips = slips(parsed);
+pub fn view(document: &Document, lit_line: Option<u32>) -> Html {
+    let text = document.parsed.text();
+    let lines = line_spans(document);
+    let slips = slips(document);
     let lit = lit_line.map(|line| line as usize);
     let blocks = lines.chunks(BLOCK).enumerate().map(|(place, block)| {
         let first = place * BLOCK;
@@ -25,8 +28,8 @@ pub fn view(parsed: &Parsed, lit_line: Option<u32>) -> Html {
 }
 
 /// The span of each line, including its line end.
-fn line_spans(parsed: &Parsed) -> Vec<Span> {
-    let text = parsed.text();
+fn line_spans(document: &Document) -> Vec<Span> {
+    let text = document.parsed.text();
     let mut lines: Vec<Span> = Vec::new();
     let mut start = 0;
     let bytes = text.as_bytes();
@@ -50,11 +53,11 @@ struct Slip {
 
 /// The spans of all diagnostics, from left to right, without overlaps. If something is missing, the next
 /// character is underlined, or the space after the line.
-fn slips(parsed: &Parsed) -> Vec<Slip> {
+fn slips(document: &Document) -> Vec<Slip> {
     let mut slips: Vec<Slip> = Vec::new();
-    for diagnostic in &parsed.diagnostics {
+    for diagnostic in &document.diagnostics {
         let mut span = diagnostic.span;
-        let rest = parsed.text().get(span.start as usize..).unwrap_or_default();
+        let rest = document.parsed.text().get(span.start as usize..).unwrap_or_default();
         let next = rest.chars().next().filter(|c| !matches!(c, '\n' | '\r'));
         if span.start == span.end {
             span.end += next.map_or(0, |c| u32::try_from(c.len_utf8()).unwrap_or(0));
@@ -120,10 +123,9 @@ fn marked(text: &str, piece: Span, ends: bool, slips: &[Slip]) -> Vec<Html> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab::timeline::parse;
 
     fn marks(text: &str) -> Vec<(&str, Severity)> {
-        let slips = slips(&parse(text));
+        let slips = slips(&Document::parse(text));
         slips.iter().map(|slip| (slip.span.of(text), slip.severity)).collect()
     }
 
@@ -147,12 +149,16 @@ mod tests {
     #[test]
     fn lines_end_where_the_parser_ends_them() {
         for text in ["", "a", "a\n", "a\r\nb\rc\n\nd", "\r\n"] {
-            let parsed = parse(text);
-            let lines = line_spans(&parsed);
+            let document = Document::parse(text);
+            let lines = line_spans(&document);
             for (number, line) in (0..).zip(&lines) {
-                assert_eq!(parsed.line_of(line.start), number, "{text:?}");
+                assert_eq!(document.parsed.line_of(line.start), number, "{text:?}");
             }
-            assert_eq!(lines.len(), super::super::place::lines(&parsed) as usize, "{text:?}");
+            assert_eq!(
+                lines.len(),
+                super::super::place::lines(&document.parsed) as usize,
+                "{text:?}"
+            );
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{expectations::LINES_MAX, place::lines};
 use crate::list::each;
 use crate::picture::Picture;
-use fencelab::timeline::{Parsed, Severity};
+use fencelab::{program::Document, timeline::Severity};
 use yew::prelude::*;
 
 /// The mark of a line, most urgent first.
@@ -16,18 +16,18 @@ pub enum Mark {
 }
 
 /// The mark of each line.
-fn marks(parsed: &Parsed, picture: &Picture) -> Vec<Option<Mark>> {
-    let mut marks = vec![None; lines(parsed) as usize];
+fn marks(document: &Document, picture: &Picture) -> Vec<Option<Mark>> {
+    let mut marks = vec![None; lines(&document.parsed) as usize];
     let mut mark = |line: u32, mark: Mark| {
         if let Some(there) = marks.get_mut(line as usize) {
             *there = Some(there.map_or(mark, |it: Mark| it.min(mark)));
         }
     };
-    for it in &parsed.diagnostics {
+    for it in &document.diagnostics {
         mark(it.line, if it.severity == Severity::Error { Mark::Error } else { Mark::Warning });
     }
     // Marks about the run are valid only for the text that was run.
-    if parsed.is_readable() {
+    if document.is_readable() && !document.is_program {
         for it in picture.run.expectations.iter().take(LINES_MAX) {
             mark(it.line, if it.passed { Mark::Checked } else { Mark::Unmet });
         }
@@ -36,10 +36,10 @@ fn marks(parsed: &Parsed, picture: &Picture) -> Vec<Option<Mark>> {
 }
 
 /// The lines between two marks are one element, so that a long text costs no more than a short one.
-pub fn view(parsed: &Parsed, picture: &Picture) -> Html {
+pub fn view(document: &Document, picture: &Picture) -> Html {
     let mut parts = Vec::new();
     let (mut from, mut numbers) = (0, String::new());
-    for (line, mark) in (0..).zip(marks(parsed, picture)) {
+    for (line, mark) in (0..).zip(marks(document, picture)) {
         let number = (line + 1).to_string();
         if let Some(mark) = mark {
             parts.push(html! { <span key={["from-", &from.to_string()].concat()}>{ std::mem::take(&mut numbers) }</span> });
@@ -78,7 +78,7 @@ mod tests {
         let scene = "lock L\nstore S\n3s A acquire -> granted, token=9\n";
         let shown = |text: &str| {
             let model = Model::new(scene, text);
-            let marks = marks(&model.parsed, &model.picture);
+            let marks = marks(&model.document, &model.picture);
             (0..)
                 .zip(marks)
                 .filter_map(|(line, mark)| Some((line, mark?)))

@@ -2,13 +2,13 @@
 
 use super::{TextField, expectations, problems};
 use crate::{context::Context, picture::Picture, translatable::translatable};
-use fencelab::{timeline::Parsed, wording::Lang};
+use fencelab::{program::Document, wording::Lang};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NotesProps {
-    pub parsed: Rc<Parsed>,
+    pub document: Rc<Document>,
     pub picture: Rc<Picture>,
     pub field: TextField,
     pub context: Context,

@@ -5,11 +5,11 @@ use super::{
     suggest::write,
 };
 use crate::{list::each, words::colon};
-use fencelab::timeline::{Diagnostic, Severity};
+use fencelab::{program::Diagnostic, timeline::Severity};
 use yew::prelude::*;
 
 pub fn view(props: &NotesProps) -> Html {
-    let problems = props.parsed.diagnostics.iter().enumerate();
+    let problems = props.document.diagnostics.iter().enumerate();
     let problems = problems.map(|(place, diagnostic)| problem(props, place, diagnostic));
     html! { <ul class="fl-problems" id={super::id(&props.context, "problems")}>{ each(problems.into_iter()) }</ul> }
 }
@@ -21,7 +21,7 @@ fn problem(props: &NotesProps, place: usize, diagnostic: &Diagnostic) -> Html {
         Severity::Warning => "fl-problem fl-warning",
     };
     html! {
-        <li key={place} {class} data-code={diagnostic.code().as_text()}>
+        <li key={place} {class} data-code={diagnostic.code()}>
             <strong>{ way(props, diagnostic) }{ colon(lang) }{ diagnostic.message(lang) }</strong>
             <span class="fl-help">{ diagnostic.help(lang) }</span>
             <span class="fl-fix">{ fix(props, diagnostic) }</span>
@@ -35,9 +35,9 @@ fn way(props: &NotesProps, diagnostic: &Diagnostic) -> Html {
     if props.context.act.is_none() {
         return html! { <span>{ line }</span> };
     }
-    let (parsed, field) = (props.parsed.clone(), props.field.clone());
+    let (document, field) = (props.document.clone(), props.field.clone());
     let start = diagnostic.span.start;
-    let onclick = Callback::from(move |_: MouseEvent| field.go_to(&parsed, start));
+    let onclick = Callback::from(move |_: MouseEvent| field.go_to(&document, start));
     html! { <button type="button" class="fl-way" {onclick}>{ line }</button> }
 }
 
@@ -45,7 +45,7 @@ fn fix(props: &NotesProps, diagnostic: &Diagnostic) -> Html {
     let label = diagnostic.fix_label(props.context.lang);
     match (label, diagnostic.fix.clone()) {
         (Some(label), Some(edit)) => {
-            html! { <button type="button" onclick={write(&props.parsed, edit, &props.field, &props.context)}>{ label }</button> }
+            html! { <button type="button" onclick={write(&props.document, edit, &props.field, &props.context)}>{ label }</button> }
         }
         _ => html! { <span /> },
     }

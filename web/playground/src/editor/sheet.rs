@@ -5,14 +5,14 @@ use super::{
     place::{end_of_change, plain},
 };
 use crate::{action::Action, context::Context, picture::Picture};
-use fencelab::timeline::{Parsed, Severity};
+use fencelab::{program::Document, timeline::Severity};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct SheetProps {
     pub original: Rc<str>,
-    pub parsed: Rc<Parsed>,
+    pub document: Rc<Document>,
     pub picture: Rc<Picture>,
     pub lit_line: Option<u32>,
     pub field: TextField,
@@ -23,17 +23,17 @@ pub struct SheetProps {
 /// aligned.
 #[component]
 pub fn Sheet(props: &SheetProps) -> Html {
-    let SheetProps { original, parsed, picture, lit_line, field, context } = props;
-    use_text(parsed, field);
+    let SheetProps { original, document, picture, lit_line, field, context } = props;
+    use_text(document, field);
     let is_still = context.act.is_none();
     html! {
         <div class="fl-source" translate="no" tabindex={is_still.then_some("0")}>
-            { gutter::view(parsed, picture) }
+            { gutter::view(document, picture) }
             <div class="fl-sheet">
                 <pre class={if is_still { "fl-backdrop fl-plain" } else { "fl-backdrop" }}
-                    aria-hidden={(!is_still).then_some("true")}>{ backdrop::view(parsed, *lit_line) }</pre>
+                    aria-hidden={(!is_still).then_some("true")}>{ backdrop::view(document, *lit_line) }</pre>
                 <div class="fl-field">
-                    if is_still { <span /> } else { { textarea(original, parsed, field, context) } }
+                    if is_still { <span /> } else { { textarea(original, document, field, context) } }
                 </div>
             </div>
         </div>
@@ -42,12 +42,12 @@ pub fn Sheet(props: &SheetProps) -> Html {
 
 /// Keeps the textarea in sync with the text.
 #[hook]
-fn use_text(parsed: &Rc<Parsed>, field: &TextField) {
+fn use_text(document: &Rc<Document>, field: &TextField) {
     // Set the value by hand, and only if it differs: setting it moves the caret and interrupts an input method.
     // After typing, it never differs.
     let field = field.clone();
-    use_effect_with(parsed.clone(), move |parsed| {
-        let text = plain(parsed.text());
+    use_effect_with(document.clone(), move |document| {
+        let text = plain(document.parsed.text());
         let Some(field) = field.field() else { return };
         let before = field.value();
         if before == *text {
@@ -64,7 +64,7 @@ fn use_text(parsed: &Rc<Parsed>, field: &TextField) {
 
 /// The textarea's default value is the lesson's text. The page's script compares the two to find the reader's
 /// own version even if everything else has failed.
-fn textarea(original: &Rc<str>, parsed: &Parsed, field: &TextField, context: &Context) -> Html {
+fn textarea(original: &Rc<str>, document: &Document, field: &TextField, context: &Context) -> Html {
     // Text that an input method is still composing counts like any other.
     let oninput = {
         let (context, field) = (context.clone(), field.clone());
@@ -81,7 +81,7 @@ fn textarea(original: &Rc<str>, parsed: &Parsed, field: &TextField, context: &Co
     let onclick = Callback::from(move |_: MouseEvent| looks.look());
     let looks = field.clone();
     let onfocus = Callback::from(move |_: FocusEvent| looks.look());
-    let diagnostics = &parsed.diagnostics;
+    let diagnostics = &document.diagnostics;
     let is_wrong = diagnostics.iter().any(|it| it.severity == Severity::Error);
     let described = (!diagnostics.is_empty()).then(|| id(context, "problems"));
     html! {

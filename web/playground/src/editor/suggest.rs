@@ -2,23 +2,32 @@
 
 use super::{TextField, place::byte_after};
 use crate::{action::Action, context::Context, list::each};
-use fencelab::timeline::{Completion, Edit, Parsed, complete};
+use fencelab::{
+    program::{self, Document},
+    timeline::{self, Completion, Edit},
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The row of completions. Its height is fixed, so that nothing below it jumps while you type.
-pub fn row(parsed: &Rc<Parsed>, caret: Option<u32>, field: &TextField, context: &Context) -> Html {
+pub fn row(
+    document: &Rc<Document>,
+    caret: Option<u32>,
+    field: &TextField,
+    context: &Context,
+) -> Html {
     // Keeps the focus in the textarea, and with it the keyboard of a phone.
     let onmousedown = Callback::from(|event: MouseEvent| event.prevent_default());
-    let asked = caret.map(|caret| view(parsed, caret, field, context));
+    let asked = caret.map(|caret| view(document, caret, field, context));
     html! {
         <div class="fl-suggest-part" {onmousedown}>{ asked.unwrap_or_else(|| html! { <ul class="fl-suggest fl-away" /> }) }</div>
     }
 }
 
 /// The completions at the caret.
-fn view(parsed: &Rc<Parsed>, caret: u32, field: &TextField, context: &Context) -> Html {
-    let text = parsed.text();
+fn view(document: &Rc<Document>, caret: u32, field: &TextField, context: &Context) -> Html {
+    let text = document.parsed.text();
+    let complete = if document.is_program { program::complete } else { timeline::complete };
     let found = complete(text, byte_after(text, caret));
     let class = if found.is_some() { "fl-suggest" } else { "fl-suggest fl-away" };
     let mut chips = Vec::new();
@@ -27,7 +36,7 @@ fn view(parsed: &Rc<Parsed>, caret: u32, field: &TextField, context: &Context) -
             let edit = Edit { span, text: [&word, blank(text, span.end, &word)].concat() };
             chips.push(html! {
                 <li key={word.clone()}>
-                    <button type="button" onclick={write(parsed, edit, field, context)}>{ word }</button>
+                    <button type="button" onclick={write(document, edit, field, context)}>{ word }</button>
                 </li>
             });
         }
@@ -37,14 +46,14 @@ fn view(parsed: &Rc<Parsed>, caret: u32, field: &TextField, context: &Context) -
 
 /// Applies an edit and returns the focus to the textarea: the clicked button may be gone.
 pub fn write(
-    parsed: &Rc<Parsed>,
+    document: &Rc<Document>,
     edit: Edit,
     field: &TextField,
     context: &Context,
 ) -> Callback<MouseEvent> {
-    let (parsed, field, context) = (parsed.clone(), field.clone(), context.clone());
+    let (document, field, context) = (document.clone(), field.clone(), context.clone());
     Callback::from(move |_| {
-        field.write(parsed.text(), &edit);
+        field.write(document.parsed.text(), &edit);
         context.tell(Action::Apply(edit.clone()));
     })
 }

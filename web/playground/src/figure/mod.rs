@@ -24,7 +24,6 @@ use crate::{
 };
 use fencelab::{
     ids::RowId,
-    store::Policy,
     wording::{self, Lang},
 };
 use gloo_timers::callback::Interval;
@@ -74,9 +73,8 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let figure: &Figure = &state;
     let [root, place, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
     let width = use_view(&place, *width).width;
-    let cast = figure.picture.cast();
-    let worst = figure.picture.run.outcome;
-    let outcome = words::sentence(wording::outcome(worst, cast, lang));
+    let worst = &figure.picture.headline;
+    let outcome = words::sentence(figure.picture.sentence(lang));
     let said = use_said(&outcome);
     use_still_page(&place);
     use_playing(figure.playing.is_some(), &act);
@@ -152,12 +150,13 @@ fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
 
 /// The outcome that the switch's previous setting has at the same place.
 fn before(figure: &Figure, lang: Lang) -> String {
-    let Some((setting, outcome)) = figure.before.filter(|_| figure.playing.is_none()) else {
+    let Some((setting, headline)) = figure.before.as_ref().filter(|_| figure.playing.is_none())
+    else {
         return String::new();
     };
-    let outcome = words::sentence(wording::outcome(outcome, figure.picture.cast(), lang));
+    let outcome = words::sentence(wording::headline(headline, figure.picture.cast(), lang));
     let is_list = figure.switch.as_ref().is_some_and(|switch| !switch.is_toggle());
-    words::with(setting, is_list, &outcome, lang)
+    words::with(*setting, is_list, &outcome, lang)
 }
 
 /// What the store checks, as a switch between two policies or a list; or a switch to the author's solution.
@@ -214,9 +213,6 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
     };
     let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
-    // Once the fence is on, the question is what can still go wrong.
-    let is_fenced =
-        figure.picture.timeline().stores.iter().any(|store| store.policy.value != Policy::Any);
     let on_explore = {
         let (root, text) = (root.clone(), figure.text().to_owned());
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
@@ -227,7 +223,7 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
             <button type="button" class={if is_playing { "fl-main fl-playing" } else { "fl-main" }} disabled={still} onclick={on_play}>{ if is_playing { words.stop } else { words.play } }</button>
             <button type="button" disabled={still || !figure.is_changed()} onclick={act.reform(|_| Act::Reset)}>{ words.reset }</button>
             <button type="button" disabled={still} class={if has_own { "" } else { "fl-hidden" }} onclick={open(None)}>{ words.own }</button>
-            <button type="button" disabled={still} class={if is_fenced { "fl-break" } else { "fl-break fl-unseen" }} onclick={on_explore}>{ words.explore }</button>
+            <button type="button" disabled={still} class="fl-break" onclick={on_explore}>{ words.explore }</button>
             <button type="button" disabled={still} class="fl-open" onclick={open(Some(figure.text().to_owned()))}>{ words.workbench }</button>
         </>
     }

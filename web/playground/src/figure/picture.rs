@@ -93,7 +93,8 @@ fn bands(scene: &Scene) -> Html {
     let is_on = |(from, until, _): &(Ms, Ms, Outcome)| *from <= now && now < *until;
     let mut bands = figure.choice.bands(&figure.picture, figure.end);
     // It never changes: that's an answer, too.
-    if let (Some(handle), true) = (figure.handle(), bands.is_empty()) {
+    if let (Some(handle), true) = (figure.handle(), bands.is_empty() && !figure.picture.has_goals())
+    {
         let from = handle.anchor.plus(handle.min);
         bands.push((from, figure.end, figure.picture.run.outcome));
     }
@@ -213,7 +214,7 @@ fn grip(scene: &Scene) -> Html {
     let (Some(handle), Some(act)) = (figure.handle(), scene.act) else { return html! { <g /> } };
     let (x, y) = place(layout, handle);
     let (least, most) = figure.limits(handle);
-    let outcome = wording::outcome(figure.picture.run.outcome, figure.picture.cast(), lang);
+    let outcome = figure.picture.sentence(lang);
     let text = [&words::value(handle, lang), crate::words::colon(lang), &outcome].concat();
     let class = classes!(
         "fl-handle",

@@ -6,10 +6,10 @@ use super::{
 };
 use crate::picture::{Choice, Picture};
 use fencelab::{
+    Headline,
     edit::drag::Handle,
     time::Ms,
     timeline::{parse, set_policy},
-    verdict::Outcome,
 };
 use std::rc::Rc;
 use yew::Reducible;
@@ -27,8 +27,8 @@ pub struct Figure {
     pub switch: Option<Switch>,
     /// Whether it shows the author's solution.
     is_fixed: bool,
-    /// How the switch was set before, and the outcome that this would have now.
-    pub before: Option<(Setting, Outcome)>,
+    /// How the switch was set before, and the headline that this would have now.
+    pub before: Option<(Setting, Headline)>,
     /// The end of the time axis.
     pub end: Ms,
     /// The distance between pointer and handle during a drag, in milliseconds.
@@ -155,9 +155,9 @@ impl Figure {
         let value = value.clamp(least, most);
         if value != handle.value {
             self.show(&handle.edit(self.text(), value).apply(self.text()));
-            self.before = self.before.and_then(|(setting, _)| {
-                let text = self.with(setting)?;
-                Some((setting, fencelab::run(&parse(&text).timeline).outcome))
+            self.before = self.before.take().and_then(|(setting, _)| {
+                let parsed = parse(&self.with(setting)?);
+                Some((setting, Headline::of(&parsed, &fencelab::run(&parsed.timeline))))
             });
         }
     }
@@ -172,7 +172,7 @@ impl Figure {
     fn switch_to(&mut self, setting: Setting) {
         let now = self.setting().filter(|now| *now != setting);
         if let (Some(now), Some(text)) = (now, self.with(setting)) {
-            self.before = Some((now, self.picture.run.outcome));
+            self.before = Some((now, self.picture.headline.clone()));
             self.is_fixed = setting == Setting::Fixed(true);
             self.show(&text);
             self.look_again();

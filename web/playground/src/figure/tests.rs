@@ -65,7 +65,8 @@ fn the_switch_shows_what_happened_without_it() {
     let switch = start.switch.clone().expect("there is one");
     assert_eq!(switch.policies, [Policy::Any, Policy::GreaterOrEqual]);
     let on = after(start, &[Act::Set(Ms(13_000)), Act::Switch(CHECKS)]);
-    let before = |figure: &Figure| figure.before.map(|(setting, it)| (setting, it.as_text()));
+    let before =
+        |figure: &Figure| figure.before.clone().map(|(setting, it)| (setting, it.as_text()));
     assert_eq!((outcome(&on), before(&on)), ("late-refused", Some((UNCHECKED, "overwritten"))));
     let back = after(on, &[Act::Set(Ms(2_000))]);
     assert_eq!((outcome(&back), before(&back)), ("in-order", Some((UNCHECKED, "in-order"))));
@@ -84,11 +85,11 @@ fn the_switch_can_show_a_solution_with_the_readers_number() {
     let solved = after(late.clone(), &[Act::Switch(Setting::Fixed(true))]);
     assert_eq!(outcome(&solved), "late-refused");
     assert!(solved.text().contains("pause 13s"), "{}", solved.text());
-    assert_eq!(solved.before.map(|(_, it)| it.as_text()), Some("overwritten"));
+    assert_eq!(solved.before.clone().map(|(_, it)| it.as_text()), Some("overwritten"));
     let left = Figure::new(FIRST, setup).left_at(Some(solved.text()));
     assert_eq!(left.setting(), Some(Setting::Fixed(true)), "it's found in the text");
     let early = after(solved, &[Act::Set(Ms(2_000))]);
-    assert_eq!(early.before.map(|(_, it)| it.as_text()), Some("in-order"));
+    assert_eq!(early.before.clone().map(|(_, it)| it.as_text()), Some("in-order"));
     let back = after(early, &[Act::Switch(Setting::Fixed(false)), Act::Set(Ms(13_000))]);
     assert_eq!(back.text(), late.text());
 }

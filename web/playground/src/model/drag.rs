@@ -8,7 +8,7 @@ use crate::{
     layout::rounded,
     picture::{HandleId, Picture},
 };
-use fencelab::{edit::drag::Handle, edit::flip::Flip, order, time::Ms, timeline::Parsed};
+use fencelab::{edit::drag::Handle, edit::flip::Flip, order, program::Document, time::Ms};
 use std::rc::Rc;
 
 /// Dragged numbers are rounded to multiples of this, unless they snap to an edge.
@@ -28,7 +28,7 @@ pub struct Drag {
     /// The end of the axis when the drag began.
     first_end: Ms,
     /// The parsed text before the drag.
-    pub(super) parsed: Rc<Parsed>,
+    pub(super) document: Rc<Document>,
     /// The valid text and its run before the drag.
     pub(super) picture: Rc<Picture>,
     /// The end of the time axis.
@@ -47,7 +47,7 @@ impl Drag {
         picture: &Rc<Picture>,
         handle: &Handle,
         flips: &[Flip],
-        parsed: &Rc<Parsed>,
+        document: &Rc<Document>,
         at: Option<i64>,
         axis_end: Ms,
     ) -> Self {
@@ -63,7 +63,7 @@ impl Drag {
             grab: at.map_or(0, |at| at - i64::from(handle.at.0)),
             edge: handle.at.max(axis_end.minus(Ms(axis_end.0 / 10))),
             first_end: axis_end,
-            parsed: parsed.clone(),
+            document: document.clone(),
             picture: picture.clone(),
             axis_end,
             edges,

@@ -24,8 +24,9 @@ use fencelab::{
         drag::HandleKind,
         duplicate, insert,
     },
+    program::Document,
     time::Ms,
-    timeline::{Edit, Parsed, parse},
+    timeline::Edit,
     verdict::Property,
 };
 use history::{History, Streak};
@@ -59,7 +60,7 @@ pub struct Model {
     /// The lesson's text.
     pub original: Rc<str>,
     /// The parsed text, with its diagnostics.
-    pub parsed: Rc<Parsed>,
+    pub document: Rc<Document>,
     /// The last valid text, with its run.
     pub picture: Rc<Picture>,
     /// The drag in progress.
@@ -93,14 +94,15 @@ impl Model {
     /// An editor for a lesson's text, opened with `text`: the original or the reader's own version.
     #[must_use]
     pub fn new(original: &str, text: &str) -> Self {
-        let parsed = Rc::new(parse(text));
+        let document = Rc::new(Document::parse(text));
         // If the saved text has errors, show the lesson's run until they are fixed.
-        let picture = if parsed.is_readable() { parsed.clone() } else { Rc::new(parse(original)) };
+        let shown = if document.is_readable() { &*document } else { &Document::parse(original) };
+        let picture = Rc::new(Picture::of_document(shown));
         let mut model = Self {
             text: text.to_owned(),
             original: original.into(),
-            parsed,
-            picture: Rc::new(Picture::of(picture)),
+            document,
+            picture,
             drag: None,
             choice: Choice::default(),
             spot: None,
@@ -122,7 +124,12 @@ impl Model {
     /// Whether the text is valid, so that the diagram matches it.
     #[must_use]
     pub fn is_current(&self) -> bool {
-        self.parsed.is_readable()
+        self.document.is_readable()
+    }
+
+    /// Whether a statement can be added in the diagram: only to a timeline without errors.
+    fn takes_statements(&self) -> bool {
+        self.is_current() && !self.document.is_program
     }
 
     /// Whether there is something to undo.
@@ -177,10 +184,10 @@ impl Model {
 
     /// The text that belongs to [`Self::calm_picture`].
     #[must_use]
-    pub fn calm_parsed(&self) -> &Rc<Parsed> {
+    pub fn calm_document(&self) -> &Rc<Document> {
         match &self.drag {
-            Some(drag) if drag.picture.is_long() => &drag.parsed,
-            _ => &self.parsed,
+            Some(drag) if drag.picture.is_long() => &drag.document,
+            _ => &self.document,
         }
     }
 
@@ -192,16 +199,16 @@ impl Model {
 
     fn show(&mut self, text: String) {
         self.restored = false;
-        let parsed = Rc::new(parse(&text));
+        let document = Rc::new(Document::parse(&text));
         self.text = text;
-        if parsed.is_readable() {
-            self.picture = Rc::new(Picture::of(parsed.clone()));
+        if document.is_readable() {
+            self.picture = Rc::new(Picture::of_document(&document));
         }
-        self.parsed = parsed;
-        // The lane may be gone, and you can't add a statement to a text with errors.
+        self.document = document;
+        // The lane may be gone.
         let Picture { parsed, run, .. } = &*self.picture;
         let is_there = |spot: &Spot| lanes_of(&parsed.timeline, run).0.contains(&spot.lane);
-        self.spot = self.spot.filter(|spot| self.is_current() && is_there(spot));
+        self.spot = self.spot.filter(|spot| self.takes_statements() && is_there(spot));
         if let Some(stand) = &mut self.stand {
             stand.seen = self.picture.seen_at(stand.at);
         }
@@ -261,7 +268,7 @@ impl Model {
         self.spot = None;
         let end = self.axis_end();
         self.drag =
-            Some(Drag::new(&self.picture, &handle, &self.choice.flips, &self.parsed, at, end));
+            Some(Drag::new(&self.picture, &handle, &self.choice.flips, &self.document, at, end));
     }
 
     /// Moves the dragged handle to the number that `to` computes.
@@ -278,7 +285,7 @@ impl Model {
 
     fn end_drag(&mut self, keep: bool) {
         let Some(drag) = self.drag.take() else { return };
-        let before = drag.parsed.text();
+        let before = drag.document.parsed.text();
         if !keep {
             self.show(before.to_owned());
         } else if self.text != before {
@@ -334,7 +341,7 @@ impl Model {
 
     /// Adds a statement at the selected spot, and selects it.
     fn add(&mut self, statement: &str) {
-        let Some(spot) = self.spot.take().filter(|_| self.is_current()) else { return };
+        let Some(spot) = self.spot.take().filter(|_| self.takes_statements()) else { return };
         let Picture { parsed, run, .. } = &*self.picture;
         let edit = insert(parsed, run, statement, spot.at);
         self.add_line(&edit);

@@ -71,7 +71,7 @@ impl Model {
             }
             Action::Apply(edit) => self.change(edit.apply(&self.text), None),
             Action::SetPolicy(store, policy) => {
-                let edit = set_policy(&self.parsed, store, policy);
+                let edit = set_policy(&self.document.parsed, store, policy);
                 if let Some(edit) = edit.filter(|_| self.is_current()) {
                     self.change(edit.apply(&self.text), None);
                 }
@@ -105,7 +105,7 @@ impl Model {
                     self.select(id);
                 }
             }
-            Action::Spot(spot) => self.spot = spot.filter(|_| self.is_current()),
+            Action::Spot(spot) => self.spot = spot.filter(|_| self.takes_statements()),
             Action::Add(statement) => self.add(&statement),
             Action::Delete => self.delete(),
             Action::Duplicate => self.duplicate(),

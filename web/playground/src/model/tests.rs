@@ -302,7 +302,7 @@ fn a_text_that_cannot_be_read_keeps_the_last_good_picture() {
     let model = does([Action::Type(SEED.replace("A pause", "A pasue"))]);
     assert!(!model.is_current());
     assert_eq!(model.picture, seed().picture);
-    let fix = model.parsed.diagnostics[0].fix.clone().expect("it is a slip of the hand");
+    let fix = model.document.diagnostics[0].fix.clone().expect("it is a slip of the hand");
     let mended = Rc::new(model).reduce(Action::Apply(fix));
     assert_eq!(mended.text, SEED);
     assert!(mended.is_current());
@@ -384,4 +384,23 @@ fn what_the_reader_wrote_is_remembered_until_they_write_something_else() {
     assert_eq!(written(&newer).as_deref(), Some("lock Newer"));
     let back = Rc::new(Model::new(SEED, "lock B").after(written(&model))).reduce(Action::Undo);
     assert_eq!(back.text, "lock Mine");
+}
+
+#[test]
+fn a_program_is_run_in_turn_and_its_diagram_edits_nothing() {
+    let program = include_str!("../../../../tests/cases/programs/cron.broken.tl");
+    let spot = Spot { lane: Lane::Lock(fencelab::ids::LockId(0)), at: Ms(1_000) };
+    let model = does([
+        Action::Type(program.to_owned()),
+        Action::Pin(true),
+        Action::PickUp,
+        Action::Nudge(1_000),
+        Action::Duplicate,
+        Action::Delete,
+        Action::Spot(Some(spot)),
+        Action::Add("L revoke".to_owned()),
+    ]);
+    assert_eq!((&*model.text, model.lit_line()), (program, None));
+    assert_eq!(model.picture.headline.as_text(), "goal-missed");
+    assert_eq!(model.pinned.expect("it was pinned").picture.source().text(), program);
 }

@@ -3,8 +3,8 @@
 use super::{HandleId, Picture, StopId, stops::first_choice};
 use fencelab::{
     edit::flip::{Flip, flips},
+    program::Document,
     time::Ms,
-    timeline::parse,
     verdict::Outcome,
 };
 use std::rc::Rc;
@@ -28,7 +28,7 @@ impl Choice {
         let stop = stop.or_else(|| first_choice(&picture.stops));
         let mut choice = Self { stop, ..Self::default() };
         let handle = choice.handle().and_then(|id| picture.handle(id));
-        if let Some(handle) = handle.filter(|_| !picture.is_long()) {
+        if let Some(handle) = handle.filter(|_| !picture.is_long() && !picture.has_goals()) {
             choice.flips = Rc::new(flips(&picture.parsed, &picture.run, handle));
             choice.known = handle.anchor.plus(handle.max);
         }
@@ -72,7 +72,7 @@ impl Still {
     /// Parses and runs a text.
     #[must_use]
     pub fn read(text: &str) -> Self {
-        Self::of(Rc::new(Picture::of(Rc::new(parse(text)))))
+        Self::of(Rc::new(Picture::of_document(&Document::parse(text))))
     }
 
     /// Selects the default stop of a timeline.

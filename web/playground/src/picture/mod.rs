@@ -7,14 +7,17 @@ pub use choice::{Choice, Still};
 pub use stops::{Stop, StopId, Way, walk};
 
 use fencelab::{
-    Run,
+    Headline, Run,
     edit::drag::{Handle, HandleKind, handles},
     ids::Cast,
-    order, run,
+    order,
+    program::Document,
+    run,
     sim::EventId,
     time::Ms,
     timeline::{Parsed, ast::Timeline},
-    verdict::Property,
+    verdict::{Outcome, Property},
+    wording::{self, Lang},
 };
 use std::rc::Rc;
 use stops::stops;
@@ -22,10 +25,14 @@ use stops::stops;
 /// A valid text and everything computed from it.
 #[derive(Debug)]
 pub struct Picture {
-    /// The parsed text.
+    /// The timeline that was run.
     pub parsed: Rc<Parsed>,
+    /// The text and scene of the program that the timeline is one run of.
+    program: Option<Parsed>,
     /// The run.
     pub run: Run,
+    /// What to tell first about the run.
+    pub headline: Headline,
     /// The drag handles.
     pub handles: Vec<Handle>,
     /// The stops for keyboard control, sorted by time.
@@ -35,18 +42,64 @@ pub struct Picture {
 /// Equal texts have equal runs, handles and stops.
 impl PartialEq for Picture {
     fn eq(&self, other: &Self) -> bool {
-        self.parsed.text() == other.parsed.text()
+        self.source() == other.source()
     }
 }
 
 impl Picture {
-    /// Runs a parsed text.
+    /// Runs a timeline.
     #[must_use]
     pub fn of(parsed: Rc<Parsed>) -> Self {
+        Self::new(parsed, None)
+    }
+
+    /// Runs a timeline, or a program's workers one after the other. Figures don't call this, so that their module
+    /// does without programs.
+    #[must_use]
+    pub fn of_document(document: &Document) -> Self {
+        let program = document.is_program.then(|| document.parsed.clone());
+        Self::new(Rc::new(document.timeline().into_owned()), program)
+    }
+
+    fn new(parsed: Rc<Parsed>, program: Option<Parsed>) -> Self {
         let run = run(&parsed.timeline);
-        let handles = handles(&parsed.timeline, &run);
-        let stops = stops(&run, &handles);
-        Self { parsed, run, handles, stops }
+        // A handle edits the timeline, which isn't a program's text.
+        let handles = if program.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
+        let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));
+        Self { parsed, program, run, headline, handles, stops }
+    }
+
+    /// The text as the reader wrote it. Edits of locks and stores go by its spans.
+    #[must_use]
+    pub fn source(&self) -> &Parsed {
+        self.program.as_ref().unwrap_or(&self.parsed)
+    }
+
+    /// Whether it shows a run of a program.
+    #[must_use]
+    pub fn is_of_program(&self) -> bool {
+        self.program.is_some()
+    }
+
+    /// Whether the text has goals. Outcomes know nothing of them, so no number is said to lead to an outcome.
+    #[must_use]
+    pub fn has_goals(&self) -> bool {
+        !self.parsed.goals().is_empty()
+    }
+
+    /// The headline as a sentence.
+    #[must_use]
+    pub fn sentence(&self, lang: Lang) -> String {
+        wording::headline(&self.headline, self.cast(), lang)
+    }
+
+    /// The sentence for an outcome that dragging leads to.
+    #[must_use]
+    pub fn sentence_for(&self, outcome: Outcome, lang: Lang) -> String {
+        match outcome == self.run.outcome {
+            true => self.sentence(lang),
+            false => wording::outcome(outcome, self.cast(), lang),
+        }
     }
 
     /// The timeline.
@@ -79,10 +132,10 @@ impl Picture {
         self.run.events.partition_point(|event| event.at <= at)
     }
 
-    /// The line of the text that caused an event.
+    /// The line of the text that caused an event. A program's lines aren't known.
     #[must_use]
     pub fn line_of(&self, event: EventId) -> Option<u32> {
-        self.run.event(event)?.line
+        self.run.event(event)?.line.filter(|_| !self.is_of_program())
     }
 
     /// The first violated property that counts as harm.

@@ -104,6 +104,7 @@ pub fn Change(props: &QuestionProps) -> Html {
         opened: props.data.review.then(anew),
         given: (*solution).clone(),
         onchange: Some(onchange),
+        syntax: None,
         still: props.data.still,
     };
     translatable(html! {

@@ -15,6 +15,7 @@ pub fn opened(text: &str, lang: Lang) -> String {
         opened: Some(Opened { text: text.to_owned(), pinned: None, at: None }),
         given: None,
         onchange: None,
+        syntax: None,
         still: false,
     };
     let island = LocalServerRenderer::<TimelineIsland>::with_props(props).hydratable(false);

@@ -1,70 +1,50 @@
-//! Checks that each case of the lab shows its incident, and ends otherwise with other numbers.
+//! Checks that each case of the lab shows its incident, and that each fix gets the answer that it claims.
 
-use super::Report;
+use super::{Report, explored};
 use crate::{
     book::Book,
-    cases::{Case, Numbers},
+    cases::{Case, Design, Numbers},
 };
-use fencelab::{timeline, wording::Lang};
 
-/// Runs every case with its default numbers, with others, and at the ends of each range.
+/// Explores every program with its default numbers, with others, and at the ends of each range.
 pub fn check(book: &Book, report: &mut Report) {
     for case in &book.cases {
         report.counts.add("cases of the lab", 1);
-        let place = format!("lab/cases.toml: {}", case.id);
-        outcomes(&place, case, report);
+        designs(case, report);
     }
 }
 
-fn outcomes(place: &str, case: &Case, report: &mut Report) {
-    expect(place, case, &Numbers::new(), Some(&case.outcome), report);
-    if !case.others.iter().any(|other| other.outcome != case.outcome) {
-        let en = "no other numbers lead to another outcome: add them to `others`";
-        report.problem(place, en, "没有一组数字会得到别的结论，请补在others里");
+fn designs(case: &Case, report: &mut Report) {
+    let place = format!("lab/cases.toml: {}", case.id);
+    if !matches!(&*case.designs, [first, .., last] if first.answer == "broken" && last.answer == "safe")
+    {
+        let en = "a case begins with a broken design, and ends with a safe one";
+        report.problem(&place, en, "第一个design应当是broken，最后一个应当是safe");
     }
-    for other in &case.others {
-        expect(place, case, &other.numbers, Some(&other.outcome), report);
-    }
-    for number in &case.numbers {
-        if number.default.is_none() && number.optional.is_none() {
-            let (en, zh) = (
-                format!("`{}` needs a default", number.name),
-                format!("{}缺少default", number.name),
-            );
-            report.problem(place, &en, &zh);
-        }
-        for value in number.range {
-            let numbers = Numbers::from([(number.name.clone(), value)]);
-            expect(place, case, &numbers, None, report);
-        }
+    for design in &case.designs {
+        answers(&format!("{place} “{}”", design.label.en), case, design, report);
     }
 }
 
-/// Runs a case with these numbers. It has to be readable, and end as wanted.
-fn expect(place: &str, case: &Case, numbers: &Numbers, wanted: Option<&str>, report: &mut Report) {
-    let place = format!("{place} {numbers:?}");
-    let text = match case.text(numbers) {
-        Ok(text) => text,
-        Err(piece) => {
-            let en = format!("`{piece}` names no number of this case");
-            report.problem(place, &en, &format!("`{piece}`不是这里的数字"));
-            return;
-        }
+fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
+    let mut expect = |numbers: &Numbers, wanted: Option<&str>| {
+        let (place, text) = (format!("{place} {numbers:?}"), case.text(design, numbers));
+        explored::expect(&place, &text, design.options(), wanted, report)
     };
-    let parsed = timeline::parse(&text);
-    for diagnostic in &parsed.diagnostics {
-        let message = |lang| diagnostic.message(lang);
-        report.problem(&place, &message(Lang::En), &message(Lang::Zh));
+    let example = expect(&Numbers::new(), Some(&design.answer)).unwrap_or_default();
+    for other in &design.others {
+        expect(&other.numbers, Some(&other.answer));
     }
-    let run = fencelab::run(&parsed.timeline);
-    let found = run.outcome.as_text();
-    if run.cut {
-        report.problem(&place, "the run is too long: narrow the range", "过程太长，请缩小范围");
+    // A fix mustn't depend on lucky numbers, unless it names those with which it fails.
+    let always = (design.answer == "safe" && design.others.is_empty()).then_some("safe");
+    for number in &case.numbers {
+        for value in number.range {
+            expect(&Numbers::from([(number.name.clone(), value)]), always);
+        }
     }
-    if wanted.is_some_and(|wanted| wanted != found) {
-        let wanted = wanted.unwrap_or_default();
-        let en = format!("the outcome is {found}, not {wanted}");
-        report.problem(place, &en, &format!("结论是{found}，不是{wanted}"));
+    if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {
+        let en = format!("its counterexample has no `{words}`:\n{example}");
+        report.problem(place, &en, &format!("反例里没有“{words}”"));
     }
 }
 
@@ -72,27 +52,44 @@ fn expect(place: &str, case: &Case, numbers: &Numbers, wanted: Option<&str>, rep
 mod tests {
     use super::*;
 
-    /// The problems of a case whose timeline ends `in-order`, whatever its number is.
-    fn problems(outcome: &str, others: &str, range: &str) -> Vec<String> {
-        let case = format!(
-            "id = 'a'\ntitle = {{ zh = 'a', en = 'a' }}\nnote = {{ zh = 'a', en = 'a' }}\n\
-             helps = {{ zh = 'a', en = 'a' }}\n\
-             timeline = '''\nlock L lease {{lease}}\nstore S\nA acquire\nA write \"1\"\n'''\n\
-             outcome = '{outcome}'\nothers = [{others}]\n\
-             [[numbers]]\nname = 'lease'\nlabel = {{ zh = 'a', en = 'a' }}\nunit = 's'\n\
-             default = 10\nrange = {range}\n"
-        );
+    const CASE: &str = r#"
+        id = 'a'
+        title = 'a'
+        note = 'a'
+        numbers = [{ name = 'stock', label = 'a', default = 1, range = [1, 9] }]
+        [[designs]]
+        label = 'a'
+        note = 'a'
+        program = "store S = \"{stock}\"\nworker A, B:\n  write -1\nalways S >= 0\n"
+        answer = 'broken'
+        shows = 'B write'
+        others = [{ numbers = { stock = 2 }, answer = "safe" }]
+        [[designs]]
+        label = 'a'
+        note = 'a'
+        program = "store S = \"{stock}\"\nworker A, B:\n  write -1 min 0\nalways S >= 0\n"
+        answer = 'safe'"#;
+
+    fn problems(case: &str) -> String {
         let mut report = Report::default();
-        outcomes("a", &toml::from_str(&case).expect("it can be read"), &mut report);
+        designs(&toml::from_str(case).expect("it can be read"), &mut report);
         report.problems.iter().map(ToString::to_string).collect()
     }
 
     #[test]
-    fn a_case_shows_its_incident_and_another_outcome_within_its_ranges() {
-        let other = "{ numbers = { lease = 0.5 }, outcome = 'let-in' }";
-        assert_eq!(problems("in-order", other, "[0.5, 60]"), [""; 0]);
-        assert!(problems("overwritten", other, "[1, 60]")[0].contains("in-order, not overwritten"));
-        assert!(problems("in-order", "", "[1, 60]")[0].contains("another outcome"));
-        assert!(!problems("in-order", other, "[1, 999999]").is_empty(), "more than 24 h");
+    fn no_answer_of_a_case_is_taken_on_trust() {
+        assert_eq!(problems(CASE), "");
+        for (right, wrong, problem) in [
+            (" min 0", "", "broken, not safe"),
+            ("default = 1", "default = 2", "safe, not broken"),
+            ("stock = 2", "stock = 1", "broken, not safe"),
+            ("[1, 9]", "[-1, 9]", "broken, not safe"),
+            ("'B write'", "'failover'", "has no `failover`"),
+            ("'safe'", "'broken'", "ends with a safe one"),
+            ("min 0", "min {least}", "cases.toml"),
+        ] {
+            let found = problems(&CASE.replace(right, wrong));
+            assert!(found.contains(problem), "{wrong}: {found}");
+        }
     }
 }

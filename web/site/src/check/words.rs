@@ -37,7 +37,15 @@ pub fn check(book: &Book, report: &mut Report) {
     for case in &book.cases {
         let place = || format!("lab/cases.toml: {}", case.id);
         let labels = case.numbers.iter().map(|number| &number.label);
-        labels.chain([&case.title, &case.note, &case.helps]).for_each(|words| check(&place, words));
+        let designs = case.designs.iter().flat_map(|design| [&design.label, &design.note]);
+        labels
+            .chain(designs)
+            .chain([&case.title, &case.note])
+            .for_each(|words| check(&place, words));
+    }
+    for topic in &book.syntax {
+        let place = || format!("lab/syntax.toml: {}", topic.id);
+        topic.words().for_each(|words| check(&place, words));
     }
     for section in book.shelf.iter().flat_map(|shelf| &shelf.sections) {
         let place = || format!("lab/shelf.toml: {}", section.id);

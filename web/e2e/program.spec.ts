@@ -1,0 +1,79 @@
+// Programs in the workbench: writing them, keeping them, and passing them on.
+import { expect, test } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { encode } from "../loader/codec";
+import { LANGS, Timeline } from "./lesson";
+
+const STOCK = readFileSync(new URL("../../tests/cases/programs/check-stock.broken.tl", import.meta.url), "utf8");
+const link = (name: string): string => encode({ name, state: { text: STOCK } }) ?? "";
+
+const WORDS = {
+  zh: { syntax: "语法参考", example: "在演练场中打开", inTurn: "依次执行" },
+  en: { syntax: "Syntax reference", example: "Open it in the lab", inTurn: "One worker after the other" },
+} as const;
+
+for (const lang of LANGS) {
+  test(`${lang}: the editor marks, fixes and completes a program`, async ({ page }) => {
+    const { root, text, headline } = await Timeline.open(page, lang);
+    await text.fill(STOCK.replace("release", "relaese"));
+    await expect(root.locator(".fl-slip")).toHaveText("relaese");
+    await expect(root.locator(".fl-gutter .fl-error")).toHaveAttribute("data-line", "9");
+    await root.locator(".fl-fix button").press("Enter");
+    await expect(text).toHaveValue(STOCK);
+    await expect(headline).toContainText(WORDS[lang].inTurn);
+    await page.keyboard.type("\n  if den");
+    await root.locator(".fl-suggest").getByRole("button", { name: "denied" }).click();
+    await expect(text).toHaveValue(/\n {2}if denied/);
+  });
+
+  test(`${lang}: the editor links to the syntax, whose examples open in the lab`, async ({ page, context }) => {
+    const { root } = await Timeline.inLesson(page, lang);
+    const [syntax] = await Promise.all([context.waitForEvent("page"), root.getByRole("link", { name: WORDS[lang].syntax }).click()]);
+    await expect(syntax.getByRole("heading", { level: 1 })).toHaveText(WORDS[lang].syntax);
+    await syntax.getByRole("link", { name: WORDS[lang].example }).nth(1).click();
+    await expect(new Timeline(syntax, lang).text).toHaveValue(/worker A, B:/);
+  });
+}
+
+test("nothing in the picture changes a program, and the store's switch does", async ({ page }) => {
+  const { root, text, words } = await Timeline.open(page, "en");
+  await text.fill(STOCK);
+  await root.locator(".fl-svg").click({ position: { x: 300, y: 12 } });
+  await root.locator("[data-stop]").first().focus();
+  for (const key of ["Space", "ArrowRight", "Enter", "Delete", "d", "a"]) await page.keyboard.press(key);
+  await expect(root.locator(".fl-menu")).toHaveCount(0);
+  await expect(text).toHaveValue(STOCK);
+  await root.getByText(words.noCheck, { exact: true }).click();
+  await expect(text).toHaveValue(STOCK.replace("token >= seen", "any"));
+});
+
+test("a counterexample opens beside its program, which stays after a reload, too", async ({ page }) => {
+  const lab = await Timeline.open(page, "en");
+  await lab.text.fill(STOCK);
+  await lab.button("Try to break it").click();
+  const example = new Timeline(page, "en", "example");
+  await example.openWorkbench();
+  await expect(example.text).toHaveValue(/B acquire/);
+  await expect(example.headline).toHaveAttribute("data-impact", "harm");
+  await example.text.fill("lock L\nA acquire\n");
+  await expect(lab.text).toHaveValue(STOCK);
+  await page.reload();
+  await expect(lab.text).toHaveValue(STOCK);
+});
+
+test("a link opens a program in the lab, in a lesson and in a frame's page", async ({ page }) => {
+  for (const path of [`lab/${link("lab")}`, `02-timeline/${link("seed")}`, `embed/${link("lab")}`]) {
+    await page.goto(`/en/${path}`);
+    await expect(page.locator("[data-program] textarea")).toHaveValue(STOCK);
+  }
+});
+
+test("a program is saved as its text, and as the picture and trace of its run", async ({ page }) => {
+  const lab = await Timeline.open(page, "en");
+  await lab.text.fill(STOCK);
+  await lab.show("share");
+  for (const [format, part] of Object.entries({ tl: STOCK, svg: "store Stock", trace: "Stock", json: '"events"' })) {
+    const [file] = await Promise.all([page.waitForEvent("download"), lab.root.locator(`[data-export=${format}]`).click()]);
+    expect(readFileSync(await file.path(), "utf8")).toContain(part);
+  }
+});

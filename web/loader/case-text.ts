@@ -1,0 +1,24 @@
+// Puts the reader's numbers into the program of a case, and finds them in a text again.
+
+// What stands for each `{name}`. `accepts` is the check that the reader chose for a store that has none.
+export type Values = Record<string, string>;
+
+export const UNCHECKED = "accepts any";
+
+// The program with these values, as `web/site/src/cases.rs` writes it.
+export function filled(template: string, values: Values): string {
+  return template.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? "").replace(UNCHECKED, () => values["accepts"] ?? UNCHECKED);
+}
+
+// The values in a text that differs from the template in nothing else.
+export function valuesIn(text: string, template: string): Values | undefined {
+  const seen = new Set<string>();
+  const pattern = template.replace(/\{(\w+)\}|[$()*+.?[\\\]^|]/g, (found, name?: string) => {
+    if (!name) return `\\${found}`;
+    if (seen.has(name)) return `\\k<${name}>`;
+    seen.add(name);
+    return `(?<${name}>[\\d.]+)`;
+  });
+  const found = new RegExp(`^${pattern.replace(UNCHECKED, "(?<accepts>accepts .+?)")}$`).exec(text);
+  return found ? { ...found.groups } : undefined;
+}

@@ -1,0 +1,16 @@
+// The events of timelines on a page, with their details.
+
+import type { State } from "./codec";
+
+declare global {
+  interface GlobalEventHandlersEventMap {
+    // The reader has changed a timeline.
+    "fencelab-change": CustomEvent<State>;
+    // A figure asks for the workbench, with its text or, without one, with the reader's last version.
+    "fencelab-open": CustomEvent<string | null>;
+    // The reader wants every order of this text to be tried.
+    "fencelab-explore": CustomEvent<string>;
+    // An island has become a figure or a workbench with this text. It doesn't bubble.
+    "fencelab-shown": CustomEvent<State>;
+  }
+}

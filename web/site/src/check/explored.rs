@@ -1,0 +1,42 @@
+//! Checks what the content says of the explorer's answer for a timeline or a program.
+
+use super::Report;
+use fencelab::{
+    explore::{self, Answer, Options},
+    program::Document,
+    wording::Lang,
+};
+use std::ops::ControlFlow;
+
+/// Parses a text that mustn't have errors or warnings.
+pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
+    let document = Document::parse(text);
+    for diagnostic in &document.diagnostics {
+        report.problem(place, &diagnostic.message(Lang::En), &diagnostic.message(Lang::Zh));
+    }
+    document.is_readable().then_some(document)
+}
+
+/// Explores a text. It has to get the wanted answer or, without one, be broken or safe. Returns its counterexample.
+pub fn expect(
+    place: &str,
+    text: &str,
+    options: Options,
+    wanted: Option<&str>,
+    report: &mut Report,
+) -> Option<String> {
+    let document = read(place, text, report)?;
+    let explored = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+    report.counts.add("explored texts", 1);
+    let found = match explored.as_ref().map(|it| it.answer) {
+        Some(Answer::Broken) => "broken",
+        Some(Answer::Safe) => "safe",
+        Some(Answer::Stopped | Answer::NothingToBreak) | None => "unproved",
+    };
+    if found == "unproved" || wanted.is_some_and(|wanted| wanted != found) {
+        let wanted = wanted.unwrap_or("broken/safe");
+        let en = format!("the answer is {found}, not {wanted}");
+        report.problem(place, &en, &format!("结论是{found}，不是{wanted}"));
+    }
+    explored?.broken.into_iter().next().map(|it| it.text)
+}
