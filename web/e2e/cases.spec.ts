@@ -13,8 +13,8 @@ const WORDS = {
   },
   en: {
     cron: "My scheduled job ran twice",
-    watchdog: "Add a watchdog",
-    table: "Use a runs table",
+    watchdog: "Watchdog",
+    table: "Runs table",
     job: "The job takes",
     lease: "The lock's lease",
     allowed: "“The lock's lease” can be 1 to 3600 s.",

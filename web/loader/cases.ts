@@ -3,7 +3,6 @@
 
 import type { ExploreOptions } from "fencelab/index.js";
 import { filled, UNCHECKED, valuesIn, type Values } from "./case-text";
-import type { State } from "./codec";
 import { answerBelow } from "./explore";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
@@ -80,9 +79,11 @@ export function open(cases: HTMLElement, tools: Tools): void {
     if (design !== chosen) answerBelow(cases, lab, now, design.options, tools);
     chosen = design;
   };
-  const hear = (event: CustomEvent<State>): void => compare(event.detail.text);
-  lab.addEventListener("fencelab-change", hear);
-  lab.addEventListener("fencelab-shown", hear);
+  lab.addEventListener("fencelab-change", ({ detail }) => {
+    // While the reader types a number, a slow editor still reports the ones before.
+    if (!chosen?.group.contains(document.activeElement)) compare(detail.text);
+  });
+  lab.addEventListener("fencelab-shown", ({ detail }) => compare(detail.text));
   if (lab.shown !== undefined) compare(lab.shown);
 
   for (const design of designs) design.button.addEventListener("click", () => choose(design));

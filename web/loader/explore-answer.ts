@@ -22,7 +22,7 @@ export class Answer {
   parts({ broken, harm, near, possible, reason }: Explored, offers: HTMLElement[]): HTMLElement[] {
     const words = this.#words;
     // Where clients only wait, that's the answer.
-    const first = broken[0] ?? harm.find((it) => it.property === reason);
+    const first = broken[0] ?? harm.find((it) => it.problem === reason);
     if (first) this.#picture.append(this.#timeline("example", first.text));
     const parts = [this.#picture, ...offers];
     const others = [...broken, ...harm].filter((it) => it !== first);
