@@ -49,7 +49,8 @@ async function cases(page: Page): Promise<Subject[]> {
 // Throttling doesn't reach workers, so the page makes the worker's call itself, with the same module.
 function timeToAnswer(page: Page, subject: Subject): Promise<number> {
   return page.evaluate(async ({ text, options }) => {
-    const { explore } = (await import("/package/index.js" as string)) as typeof import("fencelab/index.js");
+    const { explore, init } = (await import("/package/slim.js" as string)) as typeof import("fencelab/slim.js");
+    await init(await fetch("/package/fencelab_bg.wasm"));
     const from = performance.now();
     const { answer } = explore(text, { ...options, fix: true, statesMax: 500_000 });
     return answer === "stopped" ? Number.POSITIVE_INFINITY : performance.now() - from;
