@@ -1,0 +1,211 @@
+//! What the explorer answers for each kind of statement, and how it tells it.
+
+use fencelab::{
+    explore::{
+        Answer::{self, Broken, NothingToBreak, Safe},
+        Bound, Options, Problem, Reason, Report, fix, report,
+    },
+    timeline::{ast::Property, parse},
+    wording::{Lang, report as words},
+};
+use std::ops::ControlFlow;
+
+fn with(text: &str, options: Options) -> Report {
+    report(&parse(text), options, &mut |_| ControlFlow::Continue(()))
+        .ok_or(text)
+        .expect("it has no errors")
+}
+
+fn tried(text: &str) -> Report {
+    with(text, Options::default())
+}
+
+fn short_pauses() -> Options {
+    Options { short_pauses: true, ..Options::default() }
+}
+
+/// Two workers that do these statements, which `; ` separates.
+fn program(scene: &str, statements: &str) -> String {
+    format!("{scene}\nworker A, B:\n  {}\n", statements.replace("; ", "\n  "))
+}
+
+#[track_caller]
+fn assert_answers(options: Options, cases: &[(String, Answer)]) {
+    let wrong: Vec<_> = cases
+        .iter()
+        .map(|(text, right)| (text, right, with(text, options).answer))
+        .filter(|it| *it.1 != it.2)
+        .collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_fence_holds_only_if_tokens_are_in_order_and_it_comes_last() {
+    let writes = |lock: &str, store: &str| {
+        program(
+            &format!("lock L {lock}\nstore S accepts token >= seen {store}"),
+            "acquire; write \"x\" to S; release",
+        )
+    };
+    assert_answers(
+        Options::default(),
+        &[
+            (writes("", ""), Safe),
+            (writes("queue", ""), Safe),
+            (writes("lock-delay 5s", ""), Safe),
+            (writes("on 3 nodes", ""), Broken),
+            (writes("tokens client-time\nclient B clock -1m", ""), Broken),
+            (writes("tokens from 255 bits 8 refuse", ""), Broken),
+            (writes("", "gap 2s"), Broken),
+            (writes("", "forwards to Db after 2s\nstore Db"), Broken),
+            (writes("", "forwards to Db after 2s in order\nstore Db"), Safe),
+        ],
+    );
+    assert_eq!(
+        tried(&writes("tokens client-time", "gap 1s")).bounds,
+        [Bound::ClockValues, Bound::Gap]
+    );
+}
+
+#[test]
+fn a_watchdog_helps_only_while_pauses_are_short() {
+    let job = |work: &str| program("lock L lease 30s", &format!("acquire; {work}; release"));
+    let cases = [
+        (job("work 20s"), Safe),
+        (job("work 40s"), Broken),
+        (job("work 20s; work 20s"), Broken),
+        (job("work 20s; renew; work 20s"), Safe),
+        (job("work 40s renewing every 10s"), Safe),
+        (job("work 40s renewing every 35s"), Broken),
+        (job("work 40s while held"), Safe),
+    ];
+    assert_answers(short_pauses(), &cases);
+    assert_answers(Options::default(), &cases.map(|it| (it.0, Broken)));
+}
+
+#[test]
+fn the_answer_is_the_same_for_any_numbers() {
+    for lease in ["1ms", "50ms", "1s", "30s", "1h", "13h", "24h"] {
+        for work in [
+            "work 1ms",
+            "work 40s",
+            "work 40s renewing every 100s",
+            "work 2h renewing every 10m",
+            "check; if denied: stop",
+        ] {
+            let scene = format!("lock L lease {lease}\nstore S\nfinally S != 1");
+            let text =
+                program(&scene, &format!("acquire; read; {work}; write +1 from read; release"));
+            assert_eq!(tried(&text).answer, Broken, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_node_that_stays_away_for_a_lease_does_no_harm() {
+    let text = |down| {
+        format!(
+            "lock L on 3 nodes lease 10s\n0s A acquire\n0s A work 2s then release\n3s L node 1 crash {down}\n3s L node 2 crash {down}\n30s B acquire\n30s B work 2s"
+        )
+    };
+    assert_answers(short_pauses(), &[(text("1s"), Broken), (text("11s"), Safe)]);
+    assert_eq!(with(&text("11s"), short_pauses()).bounds, [Bound::Lengths]);
+}
+
+#[test]
+fn an_example_has_no_pause_that_it_can_do_without() {
+    let cron = tried(include_str!("cases/programs/cron.broken.tl"));
+    let lines = "0s  A acquire\n1s  A write +1\n2s  A release\n3s  B acquire\n4s  B write +1\nexpect Sent = \"2\"\n";
+    assert!(cron.broken[0].text.ends_with(lines), "{}", cron.broken[0].text);
+    let checked = tried(&program("lock L\nstore S", "acquire; check; if granted: write \"x\""));
+    assert!(checked.broken[0].text.contains("expect L holder = A at 1s"), "{checked:?}");
+}
+
+#[test]
+fn goals_decide_and_other_harm_is_told() {
+    let report = tried(&program("store S\nalways S <= 2", "read; write +1 from read"));
+    assert_eq!(
+        (report.answer, report.harm[0].problem),
+        (Safe, Problem::Property(Property::AcknowledgedWriteLost))
+    );
+    assert!(
+        words::answer(&report, Lang::En).ends_with("But this can happen: acknowledged write lost.")
+    );
+    assert_eq!(
+        tried(&program("store S\nalways S >= 0\nalways S > 0", "write +1")).broken[0].problem,
+        Problem::Goal(1)
+    );
+}
+
+#[test]
+fn faults_break_a_retry_unless_the_store_knows_its_key() {
+    let text = |again| {
+        format!(
+            "store S accepts key once\nworker A:\n  write +1 key \"a\" task pay\n  if unanswered: {again}"
+        )
+    };
+    let hopes = "store Runs accepts absent\nstore Sent\nalways Sent <= 1";
+    assert_answers(
+        Options { faults: 1, ..Options::default() },
+        &[
+            (text("retry"), Safe),
+            (text("write +1 key \"b\" task pay"), Broken),
+            (program(hopes, "write \"x\" to Runs; if rejected: stop; write +1 to Sent"), Broken),
+        ],
+    );
+}
+
+#[test]
+fn a_change_is_applied_twice_only_if_it_repeats_an_unanswered_one() {
+    for (first, second, is_doubled) in [
+        ("reply lost", "-10 task pay", true),
+        ("delay 5s", "-10 task pay", true),
+        ("", "-10 task pay", false),
+        ("lost", "-10 task pay", false),
+        ("reply lost", "-3 task pay", false),
+        ("reply lost", "-10 task tip", false),
+    ] {
+        let verdict = if is_doubled { "violated" } else { "holds" };
+        let text = format!(
+            "store S = \"100\" accepts key once\nA write -10 task pay key \"a\" {first}\nA write {second} key \"b\"\nexpect effect-doubled {verdict}"
+        );
+        let parsed = parse(&text);
+        assert!(parsed.is_readable() && fencelab::run(&parsed.timeline).all_passed(), "{text}");
+    }
+}
+
+#[test]
+fn clients_that_wait_in_vain_or_leave_are_named() {
+    let both = "lock X\nlock Y\nA acquire X\nA acquire Y\nA release X\nA release Y\nB acquire Y\nB acquire X";
+    for (text, reason) in [
+        (both, Reason::Deadlock),
+        (include_str!("../lessons/questions/03-crashed/stuck.tl"), Reason::Starved),
+        ("lock L\nstore S\nA acquire\nB acquire\nA write +1", Reason::Open),
+    ] {
+        let report = tried(text);
+        assert_eq!((report.answer, report.reason), (NothingToBreak, Some(reason)), "{text}");
+        assert!(words::answer(&report, Lang::Zh).starts_with("不能证明安全"));
+    }
+    let workers = tried(
+        "lock X\nlock Y\nworker A:\n  acquire X\n  acquire Y\nworker B:\n  acquire Y\n  acquire X",
+    );
+    assert!(words::answer(&workers, Lang::En).ends_with("deadlock."));
+}
+
+#[test]
+fn short_pauses_are_not_assumed_of_a_timeline_that_a_long_one_breaks() {
+    let report = with(
+        "lock L\nstore S\nA acquire\nA pause 30s\nA write \"a\"\n10s B acquire\nB write \"b\"",
+        short_pauses(),
+    );
+    assert_eq!((report.answer, report.options.short_pauses), (Broken, false));
+}
+
+#[test]
+fn a_fix_of_a_program_does_more_than_reject_everything() {
+    let fixed =
+        |text: &str| fix(&parse(text), Options::default(), &mut |_| ControlFlow::Continue(()));
+    let text = include_str!("cases/programs/check-stock.broken.tl");
+    assert_eq!(fixed(text).map(|it| it.text), Some(text.replace("  read\n", "  raise\n  read\n")));
+    assert_eq!(fixed(&program("store S\nalways S <= 1", "write +1")), None);
+}
