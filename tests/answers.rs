@@ -85,6 +85,7 @@ fn a_watchdog_helps_only_while_pauses_are_short() {
 
 #[test]
 fn the_answer_is_the_same_for_any_numbers() {
+    let mut cases = Vec::new();
     for lease in ["1ms", "50ms", "1s", "30s", "1h", "13h", "24h"] {
         for work in [
             "work 1ms",
@@ -96,9 +97,10 @@ fn the_answer_is_the_same_for_any_numbers() {
             let scene = format!("lock L lease {lease}\nstore S\nfinally S != 1");
             let text =
                 program(&scene, &format!("acquire; read; {work}; write +1 from read; release"));
-            assert_eq!(tried(&text).answer, Broken, "{text}");
+            cases.push((text, Broken));
         }
     }
+    assert_answers(Options::default(), &cases);
 }
 
 #[test]
@@ -208,4 +210,20 @@ fn a_fix_of_a_program_does_more_than_reject_everything() {
     let text = include_str!("cases/programs/check-stock.broken.tl");
     assert_eq!(fixed(text).map(|it| it.text), Some(text.replace("  read\n", "  raise\n  read\n")));
     assert_eq!(fixed(&program("store S\nalways S <= 1", "write +1")), None);
+}
+
+#[test]
+fn a_worker_that_ignores_a_denial_does_its_job() {
+    let job = |then| program("lock L", &format!("try acquire; {then}work 2s; release"));
+    assert_answers(short_pauses(), &[(job(""), Broken), (job("if denied: stop; "), Safe)]);
+}
+
+#[test]
+fn a_job_that_outlasts_its_lease_needs_no_pause() {
+    let text = program(
+        "lock L lease 30s\nstore S\nalways S <= 1",
+        "try acquire; if denied: stop; work 40s; write +1; release",
+    );
+    let example = &tried(&text).broken[0].text;
+    assert!(!example.contains("pause"), "{example}");
 }

@@ -22,11 +22,21 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
     let is_unopposed = scenario.locks().any(|lock| {
         holder(lock).is_none() && leases.last_holder(lock).map(|it| it.index()) == next.actor
     });
+    let overruns = |step: usize, lock| {
+        scenario.keeps_alive(step) != Some(lock)
+            && scenario.steps[step].job().is_some_and(|it| it.length.value >= scenario.lease(lock))
+    };
+    let is_too_soon =
+        |step| scenario.locks().any(|lock| holder(lock) == next.actor && overruns(step, lock));
     let own = match next.kind {
-        // A watchdog that fails says more than a pause just before or after its job.
+        // Such a job hardly ever ends within its lease.
+        Kind::Pending(..) if next.step.is_some_and(is_too_soon) => 100,
+        // A watchdog that fails, or a job that is too long, says more than a pause just before or after the job.
         Kind::Pass(lock, _)
-            if holder(lock)
-                .is_some_and(|it| pending(it).any(|it| matches!(it, Task::RenewForJob(_)))) =>
+            if holder(lock).is_some_and(|it| {
+                pending(it)
+                    .any(|it| matches!(it, Task::RenewForJob(_)) || overruns(it.line(), lock))
+            }) =>
         {
             12
         }

@@ -61,7 +61,7 @@ step 100ms
   return head + Array.from({ length: rounds }, (_, place) => round(place % 2 === 0 ? "A" : "B")).join("");
 }
 
-// The larger scenario of benches/stateright/benches/states.rs.
+// The larger scenario of benches/stateright/benches/answer/main.rs.
 export function orders(): string {
   const long = ["acquire", 'write "x"', 'write "x"', "release", "acquire", "read", 'write "x" from read', "release"];
   const short = ["acquire", "raise", "read", 'write "x" from read', "release"];

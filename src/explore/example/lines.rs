@@ -219,7 +219,7 @@ impl Writer<'_> {
         (by > Ms::ZERO).then(|| (line(arrives.minus(Ms(lead)), by), line(arrives, Ms::ZERO)))
     }
 
-    /// A `check`, or a `try acquire` that stays out of a queue, as an expectation about the holder.
+    /// A `check`, or a `try acquire` that is turned away, as an expectation about the holder.
     fn check(&self, index: usize) -> Option<String> {
         let (world, beat) = (self.order.world, &self.order.beats[index]);
         let (scenario, cast) = (world.rules.scenario, &world.rules.scenario.timeline.cast);

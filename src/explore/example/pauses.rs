@@ -78,7 +78,8 @@ impl Order<'_> {
         let (scenario, actor) =
             (self.world.rules.scenario, self.world.actor(&self.beats[after].after, client));
         let jobs = actor.pending.iter().filter_map(|it| scenario.steps[it.line()].job());
-        let watches = jobs.clone().any(|it| it.while_held || it.renewing.is_some());
+        let watches = jobs.clone().any(|it| it.while_held)
+            || actor.pending.iter().any(|it| scenario.keeps_alive(it.line()).is_some());
         let could_go_on = !actor.waits(scenario)
             && actor.next_op(scenario).is_some()
             && actor.wants(scenario).is_none()

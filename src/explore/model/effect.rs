@@ -173,7 +173,7 @@ impl Making<'_, '_> {
             false => drop(actor.implied.remove(0)),
         }
         match op {
-            Op::Do(step) if self.would_queue(client, &scenario.steps[step]) => {
+            Op::Do(step) if self.is_turned_away(client, &scenario.steps[step]) => {
                 self.parts.actors[0].reply = Some(Reply::Denied);
             }
             Op::Do(step) => self.run(Task::Line(step)),
@@ -190,12 +190,15 @@ impl Making<'_, '_> {
         Some(())
     }
 
-    /// `try acquire` takes no place in a queue.
-    fn would_queue(&self, client: Option<ClientId>, step: &Step) -> bool {
+    /// Whether a `try acquire` is denied without the simulator, which would queue the worker or skip its jobs.
+    fn is_turned_away(&self, client: Option<ClientId>, step: &Step) -> bool {
         let tried = step.acquires().filter(|_| self.rules.scenario.is_program && !step.insists);
         let (Some(lock), Some(service)) = (tried, &self.parts.service) else { return false };
         let leases = &service.part.leases;
-        leases.settings(lock).is_some_and(|it| it.queue.is_some())
+        let scenario = self.rules.scenario;
+        let mut steps = scenario.steps_of(&scenario.scripts[self.parts.actors[0].index].code);
+        (leases.settings(lock).is_some_and(|it| it.queue.is_some())
+            || steps.any(|it| it.job().is_some()))
             && !leases.deadlines(lock).is_empty()
             && leases.holder(Ms::ZERO, lock).map(|it| it.holder) != client
     }
