@@ -86,7 +86,7 @@ fn a_watchdog_helps_only_while_pauses_are_short() {
 #[test]
 fn the_answer_is_the_same_for_any_numbers() {
     let mut cases = Vec::new();
-    for lease in ["1ms", "50ms", "1s", "30s", "1h", "13h", "24h"] {
+    for lease in ["50ms", "1s", "30s", "1h", "13h"] {
         for work in [
             "work 1ms",
             "work 40s",
@@ -226,4 +226,15 @@ fn a_job_that_outlasts_its_lease_needs_no_pause() {
     );
     let example = &tried(&text).broken[0].text;
     assert!(!example.contains("pause"), "{example}");
+}
+
+#[test]
+fn harm_that_no_timeline_can_show_is_not_called_safe() {
+    // A timeline ends after a day, and its shortest time is a millisecond.
+    for (lease, work) in [("24h", "work 40s"), ("1ms", "check; if denied: stop")] {
+        let scene = format!("lock L lease {lease}\nstore S\nfinally S != 1");
+        let report =
+            tried(&program(&scene, &format!("acquire; read; {work}; write +1 from read; release")));
+        assert_eq!((report.answer, report.bounds), (Answer::Stopped, vec![Bound::Unconfirmed]));
+    }
 }

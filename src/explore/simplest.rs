@@ -28,9 +28,15 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
     };
     let is_too_soon =
         |step| scenario.locks().any(|lock| holder(lock) == next.actor && overruns(step, lock));
+    let is_plain_job =
+        |step: usize| scenario.steps[step].job().is_some() && scenario.keeps_alive(step).is_none();
+    let is_behind =
+        (0..next.actor.unwrap_or(0)).flat_map(pending).any(|it| is_plain_job(it.line()));
     let own = match next.kind {
         // Such a job hardly ever ends within its lease.
         Kind::Pending(..) if next.step.is_some_and(is_too_soon) => 100,
+        // A job only ends before an earlier client's if that one is paused.
+        Kind::Pending(..) if is_behind && next.step.is_some_and(is_plain_job) => 15,
         // A watchdog that fails, or a job that is too long, says more than a pause just before or after the job.
         Kind::Pass(lock, _)
             if holder(lock).is_some_and(|it| {

@@ -65,7 +65,12 @@ impl<'w, 's> Timed<'w, 's> {
                                     | LockFault::Restore { .. }
                             )
                     }
-                    _ => step.job().is_some_and(|it| it.lock == Some(of) && it.renewing.is_some()),
+                    _ => step.job().is_some_and(|it| {
+                        it.lock == Some(of)
+                            && it.renewing.is_some_and(|every| {
+                                !scenario.is_program || every.value < scenario.lease(of)
+                            })
+                    }),
                 })
             }
             Timer::Belief(..) | Timer::Renewal(_) => false,

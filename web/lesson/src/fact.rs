@@ -40,7 +40,11 @@ pub fn fact(timeline: &str, query: &str, lang: Lang) -> Result<String, Words> {
         ("value", place) => asked.value(place),
         ("watermark", place) => asked.watermark(place),
         ("flip", of) => asked.flip(of),
-        ("outcome", "") => Ok(wording::outcome(run.outcome, &parsed.timeline.cast, lang)),
+        ("outcome", "") => Ok(wording::headline(
+            &fencelab::Headline::of(&parsed, &run),
+            &parsed.timeline.cast,
+            lang,
+        )),
         _ => Err(both(
             "没有这种数，可用的有time、length、lease、token、value、watermark、flip和outcome",
             "there is no such fact; there are time, length, lease, token, value, watermark, flip and outcome",

@@ -1,6 +1,8 @@
 //! The cases of the lab's question "What happened to you?": incidents that become a program with
 //! the reader's numbers.
 
+mod v1;
+
 use crate::{files::Root, page::pick, problem::Problem};
 use fencelab::{explore::Options, wording::Lang};
 use fencelab_lesson::Words;
@@ -18,6 +20,9 @@ pub struct Case {
     /// What happened, and then the attempts to fix it.
     pub designs: Vec<Design>,
     pub numbers: Vec<Number>,
+    /// It comes from a file of version 1: its designs are timelines, and claim no answer.
+    #[serde(skip)]
+    pub is_timeline: bool,
 }
 
 /// One program of a case.
@@ -27,7 +32,7 @@ pub struct Design {
     /// What its button says.
     pub label: Words,
     pub note: Words,
-    /// `{lease}` stands for a number.
+    /// `{lease}` stands for a number, and `{lease+1s}` for one that is 1 higher.
     program: String,
     /// Long pauses are left out, where they would hide what the case is about.
     #[serde(default)]
@@ -104,7 +109,10 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Case>, Problem> {
     if !path.is_file() {
         return Ok(Vec::new());
     }
-    Ok(root.data::<File>(&path)?.cases)
+    match root.data::<v1::File>(&path) {
+        Ok(file) => Ok(file.cases.into_iter().map(Case::from).collect()),
+        Err(_) => Ok(root.data::<File>(&path)?.cases),
+    }
 }
 
 impl Case {
@@ -117,10 +125,18 @@ impl Case {
 
     /// A program with these numbers, and the defaults of all others.
     pub fn text(&self, design: &Design, numbers: &Numbers) -> String {
-        self.numbers.iter().fold(design.program.clone(), |text, number| {
-            let value = numbers.get(&number.name).unwrap_or(&number.default);
-            text.replace(&format!("{{{}}}", number.name), &value.to_string())
-        })
+        let fill = |piece: &str| {
+            let (place, rest) = piece.split_once('}')?;
+            let (name, more) = place.split_once('+').unwrap_or((place, "0s"));
+            let number = self.numbers.iter().find(|it| it.name == name)?;
+            let value = numbers.get(name).unwrap_or(&number.default)
+                + more.strip_suffix('s')?.parse::<f64>().ok()?;
+            Some(format!("{}{rest}", (value * 1000.0).round() / 1000.0))
+        };
+        let mut pieces = design.program.split('{');
+        let first = pieces.next().unwrap_or_default().to_owned();
+        pieces
+            .fold(first, |text, piece| text + &fill(piece).unwrap_or_else(|| format!("{{{piece}")))
     }
 }
 

@@ -5,6 +5,7 @@ use crate::{
     book::Book,
     cases::{Case, Design, Numbers},
 };
+use fencelab::{timeline, wording::Lang};
 
 /// Explores every program with its default numbers, with others, and at the ends of each range.
 pub fn check(book: &Book, report: &mut Report) {
@@ -16,6 +17,14 @@ pub fn check(book: &Book, report: &mut Report) {
 
 fn designs(case: &Case, report: &mut Report) {
     let place = format!("lab/cases.toml: {}", case.id);
+    if case.is_timeline {
+        let texts = case.designs.iter().map(|it| case.text(it, &Numbers::new()));
+        let diagnostics = texts.flat_map(|it| timeline::parse(&it).diagnostics);
+        for error in diagnostics.filter(|it| it.severity == timeline::Severity::Error) {
+            report.problem(&place, &error.message(Lang::En), &error.message(Lang::Zh));
+        }
+        return;
+    }
     if !matches!(&*case.designs, [first, .., last] if first.answer == "broken" && last.answer == "safe")
     {
         let en = "a case begins with a broken design, and ends with a safe one";
