@@ -134,6 +134,11 @@ pub fn finding(finding: &Finding, lang: Lang) -> String {
 #[must_use]
 pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
     let mut all = assumed(&report.options, report.is_program, report.has_expects, lang);
+    if report.options.short_pauses {
+        all.insert(1, pick!(lang,
+            zh: "算的是租约剩下的时间：有看门狗时，暂停要短于租约减去续期间隔",
+            en: "What counts is the rest of the lease: with a watchdog, a pause has to be shorter than the lease minus the renewal interval."));
+    }
     if report.is_program && report.options.faults > 0 {
         all.push(pick!(
             lang,
