@@ -46,8 +46,10 @@ test("without a late write there is nothing to break", () => {
 test("each assumption can be dropped", () => {
   const answers = [{}, { faults: 1 }].map((options) => explore(fixed, options).answer);
   assert.deepEqual(answers, ["safe", "broken"]);
-  const bare = fixed.replace(/accepts .*/, "accepts any");
+  const late = fixed.replace(/accepts .*/, "accepts any");
+  const bare = late.replace("23s  A", "11s  A");
   const short = { shortPauses: true };
+  assert.equal(explore(late, short).answer, "broken", "its own run loses a write");
   assert.equal(explore(bare, short).broken.length, 0);
   assert.equal(explore(bare, { ...short, clocksAgree: false }).answer, "broken");
 });
@@ -76,7 +78,7 @@ test("a program is explored, run and formatted", () => {
 test("a timeline that leaves something open comes back as a program", () => {
   const it = explore(read("tests/cases/timelines/looked-and-left.unproven.tl"));
   assert.deepEqual([it.answer, it.reason, parse(it.program.text).program], ["nothing-to-break", "open", true]);
-  assert.equal(explore(read("tests/timelines/ok/job.tl")).answer, "broken");
+  assert.equal(explore(read("tests/timelines/ok/job.tl")).answer, "safe");
   thrown("unreadable-timeline", () => explore("A flies"));
 });
 
