@@ -10,7 +10,7 @@ pub const EXAMPLES: &[(&str, &str)] = &[
     ("bad-indent", "lock L\nworker A, B:\n  acquire\n    release\n"),
     (
         "mixed-indent",
-        "store S\nworker A, B:\n  read\n  if empty:\n\twrite \"x\"\n    write \"y\"\n",
+        "store S\nworker A, B:\n  read\n  if empty:\n    write \"x\"\n\twrite \"y\"\n",
     ),
     ("inline-block", "store S\nworker A, B:\n  read\n  if empty: repeat 2: write +1\n"),
     ("stray-else", "store S\nworker A, B:\n  read\n  else: stop\n"),
