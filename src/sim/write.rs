@@ -73,21 +73,8 @@ impl<R: Recorder> Simulation<'_, R> {
             if self.is_full() {
                 return;
             }
-            let write = Write {
-                value: self.own_name(client),
-                adds: false,
-                min: None,
-                store: target,
-                row: RowId(0),
-                lock: lock.unwrap_or_else(|| self.lock_of(client)),
-                token: TokenChoice::Own,
-                operation: None,
-                key: None,
-                from_read: false,
-                task: None,
-                undoing: false,
-                travel: Travel::default(),
-            };
+            let lock = lock.unwrap_or_else(|| self.lock_of(client));
+            let write = Write::plain(self.own_name(client), target, lock);
             self.send(line, client, &write);
         }
     }

@@ -5,17 +5,14 @@ use super::{
     step::{Op, Open, Step},
 };
 use crate::{
-    ids::{ClientId, LockId, RowId, Value, ValueId},
+    ids::{ClientId, LockId, Value, ValueId},
     order,
     run::Run,
     sim::{Event, EventId, EventKind, PauseSpan, Place},
     time::Ms,
     timeline::{
         Parsed, PieceKind,
-        ast::{
-            Action, Ask, AskKind, Claim, Line, Statement, StoreFault, Timeline, TokenChoice,
-            Travel, Write,
-        },
+        ast::{Action, Ask, AskKind, Claim, Line, Statement, StoreFault, Timeline, Write},
     },
 };
 
@@ -138,21 +135,7 @@ impl Reader<'_> {
                 Statement::Do(_, Action::Work(job)) => job.lock,
                 _ => sent.map(|it| it.lock),
             };
-            let write = Write {
-                value: Value::Text(ValueId(name)),
-                adds: false,
-                min: None,
-                store,
-                row: RowId(0),
-                lock: lock.unwrap_or_default(),
-                token: TokenChoice::Own,
-                operation: None,
-                key: None,
-                from_read: false,
-                task: None,
-                undoing: false,
-                travel: Travel::default(),
-            };
+            let write = Write::plain(Value::Text(ValueId(name)), store, lock.unwrap_or_default());
             Some(Step::new(Statement::Do(client, Action::Write(write)), line.number))
         };
         let stores = line.expected.iter().filter_map(|expected| match expected.kind {

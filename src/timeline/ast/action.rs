@@ -146,6 +146,27 @@ pub struct Write {
     pub travel: Travel,
 }
 
+impl Write {
+    /// A write without options, as `-> storage accepts` implies it.
+    pub(crate) fn plain(value: Value, store: StoreId, lock: LockId) -> Self {
+        Self {
+            value,
+            adds: false,
+            min: None,
+            store,
+            row: RowId(0),
+            lock,
+            token: TokenChoice::Own,
+            operation: None,
+            key: None,
+            from_read: false,
+            task: None,
+            undoing: false,
+            travel: Travel::default(),
+        }
+    }
+}
+
 /// Delays and faults of a request and its reply.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Travel {
