@@ -88,10 +88,28 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
   });
 }
 
+test("playing can be paused, and goes on step by step", async ({ page }) => {
+  const figure = await open(page, "en");
+  const press = (name: string): Promise<void> => figure.getByRole("button", { name, exact: true }).click();
+  const [said, past] = [figure.locator("[data-outcome]"), figure.locator("clipPath rect")];
+  await expect(figure.getByText(/Blue line: .* 41, 42: /)).toBeVisible();
+  await page.clock.install();
+  for (let count = 0; count < 3; count++) await press("Step");
+  await expect(said).toContainText("accepts “A” from worker A");
+  await press("Play");
+  await press("Pause");
+  const width = (await past.getAttribute("width")) ?? "";
+  await page.clock.runFor(20_000);
+  await expect(past).toHaveAttribute("width", width);
+  await expect(figure.locator(".fl-handle")).toBeHidden();
+  await press("Stop");
+  await expect(figure.locator(".fl-handle")).toBeVisible();
+});
+
 test("the workbench opens with what the figure shows, and the reader's own version is kept", async ({ page }) => {
   const figure = await open(page, "en");
   const bench = new Timeline(page, "en", "first");
-  await figure.getByRole("button", { name: "Open in the workbench" }).click();
+  await figure.getByRole("button", { name: "Open in the lab" }).click();
   await expect(bench.text).toHaveValue(/A pause 7s/);
   await bench.text.fill((await bench.text.inputValue()).replace("pause 7s", "pause 3s"));
   await page.getByRole("button", { name: "Back to the figure" }).click();
@@ -100,7 +118,7 @@ test("the workbench opens with what the figure shows, and the reader's own versi
   // The figure is as the page has it; the own version is a tap away.
   await figure.getByRole("slider").focus();
   await page.keyboard.press("Shift+ArrowRight");
-  await figure.getByRole("button", { name: "Open in the workbench" }).click();
+  await figure.getByRole("button", { name: "Open in the lab" }).click();
   await expect(bench.text).toHaveValue(/A pause 8s/);
   await expect(page).toHaveURL(/#v1\.first\./);
   await page.goBack();

@@ -1,6 +1,8 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the workbench.
 
-mod picture;
+pub mod grip;
+mod ground;
+pub mod picture;
 mod plan;
 mod play;
 #[cfg(all(feature = "csr", feature = "figure"))]
@@ -10,7 +12,7 @@ mod state;
 pub mod sweep;
 #[cfg(test)]
 mod tests;
-mod words;
+pub mod words;
 
 pub use plan::{Fix, NOTHING, Setup, planned};
 
@@ -21,12 +23,15 @@ use crate::{
     share::{set, tell},
     storage,
     translatable::translatable,
+    words::{colon, handle_name},
 };
 use fencelab::{
     ids::RowId,
+    time::Ms,
     wording::{self, Lang},
 };
 use gloo_timers::callback::Interval;
+use grip::Grip;
 use js_sys::Object;
 use picture::Scene;
 use plan::Setting;
@@ -75,9 +80,12 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
     let outcome = words::sentence(figure.picture.sentence(lang));
-    let said = use_said(&outcome);
+    let shown = headline(figure, &outcome, lang);
+    // A reader who steps hears each step.
+    let said =
+        use_said(if figure.playing.is_some_and(|it| it.is_paused) { &shown } else { &outcome });
     use_still_page(&place);
-    use_playing(figure.playing.is_some(), &act);
+    use_playing(figure.playing.is_some_and(|it| !it.is_paused), &act);
     use_changes(&root, figure);
 
     let layout = Layout::of_figure(
@@ -85,17 +93,19 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         &figure.picture.run,
         figure.end,
         width,
-        |lane| picture::name(figure, lane, lang),
+        |lane| picture::name(figure.picture.cast(), figure.is_renamed(), lane, lang),
     );
     let id = ["fl-", lesson, "-", name].concat();
     let scene = Scene {
-        figure,
+        picture: &figure.picture,
+        is_renamed: figure.is_renamed(),
         layout: &layout,
         lang,
         id: &id,
         svg: &svg,
-        act: (!still).then_some(&act),
-        frame: figure.playing,
+        ground: Some(ground::view(figure, &layout, lang)),
+        grip: grip(figure, (!still).then_some(&act), lang),
+        frame: figure.playing.map(|it| it.frame),
     };
     let (say, ask) = instruction(figure, setup, lang);
     let impact = if figure.playing.is_some() { "nothing" } else { worst.impact().as_text() };
@@ -104,7 +114,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             aria-label={say.clone()}>
             <p class="fl-do">{ say }{ " " }<b>{ ask }</b></p>
             <div class="fl-result">
-                <p data-outcome={worst.as_text()} data-impact={impact}>{ headline(figure, &outcome, lang) }</p>
+                <p data-outcome={worst.as_text()} data-impact={impact}>{ shown }</p>
                 <div aria-hidden="true">{ room(figure, lang) }</div>
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
@@ -116,6 +126,24 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             <div class="fl-foot">{ foot(props, figure, &act, &root) }</div>
             <div class="fl-explore-part"></div>
         </div>
+    })
+}
+
+fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Option<Grip<'a>> {
+    let (handle, picture) = (figure.handle()?, &figure.picture);
+    Some(Grip {
+        handle,
+        bar: Ms::ZERO,
+        limits: figure.limits(handle),
+        step: figure.step(),
+        label: words::time(handle.value, lang),
+        spoken: [
+            handle_name(handle.kind, handle.place, handle.line, picture.cast(), lang),
+            [&words::value(handle, lang), colon(lang), &picture.sentence(lang)].concat(),
+        ],
+        is_held: figure.is_held(),
+        is_used: figure.is_changed(),
+        act: act.map(|act| act.reform(Act::Grip)),
     })
 }
 
@@ -140,19 +168,19 @@ fn room(figure: &Figure, lang: Lang) -> Html {
 
 /// The outcome or, while it plays, what has just happened.
 fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
-    let Some(frame) = figure.playing else { return outcome.to_owned() };
+    let Some(playing) = figure.playing else { return outcome.to_owned() };
     let events = &figure.picture.run.events;
-    let seen = events.partition_point(|event| event.at < frame.now || Some(event.at) <= frame.seen);
+    let seen = events.partition_point(|event| playing.frame.shows(event.at));
     let last = seen.checked_sub(1).and_then(|last| events.get(last));
     let sentence = last.map(|event| wording::event(event, figure.picture.cast(), lang));
     words::sentence(sentence.unwrap_or_default())
 }
 
-/// The outcome that the switch's previous setting has at the same place.
+/// The outcome that the switch's previous setting has at the same place. Until there is one, how to read the picture.
 fn before(figure: &Figure, lang: Lang) -> String {
     let Some((setting, headline)) = figure.before.as_ref().filter(|_| figure.playing.is_none())
     else {
-        return String::new();
+        return words::legend(&figure.picture.run, lang);
     };
     let outcome = words::sentence(wording::headline(headline, figure.picture.cast(), lang));
     let is_list = figure.switch.as_ref().is_some_and(|switch| !switch.is_toggle());
@@ -183,7 +211,12 @@ fn switch(figure: &Figure, act: &Callback<Act>, lang: Lang) -> Html {
         let policy = place.and_then(|place| policies.get(place)).copied();
         Act::Switch(Setting::Checks(policy.unwrap_or(now)))
     });
-    let store = picture::name(figure, Lane::Row(switch.store, RowId(0)), lang);
+    let store = picture::name(
+        figure.picture.cast(),
+        figure.is_renamed(),
+        Lane::Row(switch.store, RowId(0)),
+        lang,
+    );
     html! { <select aria-label={words::checks(&store, lang)} {onchange}>{ choices }</select> }
 }
 
@@ -202,9 +235,11 @@ fn toggle(label: &str, [off, on]: [Setting; 2], now: Setting, act: &Callback<Act
 
 fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRef) -> Html {
     let (words, still) = (words(props.lang), props.still);
-    let is_playing = figure.playing.is_some();
+    let is_playing = figure.playing.is_some_and(|it| !it.is_paused);
+    let (back, on_back) =
+        if figure.playing.is_some() { (words.stop, Act::Stop) } else { (words.reset, Act::Reset) };
     let on_play = act.reform(move |_: MouseEvent| match is_playing {
-        true => Act::Stop,
+        true => Act::Pause,
         false => Act::Play(0, wants_less_motion()),
     });
     // The page opens it: with this text or, without one, with the reader's last version.
@@ -220,11 +255,12 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
     let has_own = !still && storage::load(&key).is_some();
     html! {
         <>
-            <button type="button" class={if is_playing { "fl-main fl-playing" } else { "fl-main" }} disabled={still} onclick={on_play}>{ if is_playing { words.stop } else { words.play } }</button>
-            <button type="button" disabled={still || !figure.is_changed()} onclick={act.reform(|_| Act::Reset)}>{ words.reset }</button>
+            <button type="button" class={if is_playing { "fl-main fl-playing" } else { "fl-main" }} disabled={still} onclick={on_play}>{ if is_playing { words.pause } else { words.play } }</button>
+            <button type="button" disabled={still} onclick={act.reform(|_| Act::Step)}>{ words.step }</button>
+            <button type="button" disabled={on_back == Act::Reset && !figure.is_changed()} onclick={act.reform(move |_| on_back)}>{ back }</button>
             <button type="button" disabled={still} class={if has_own { "" } else { "fl-hidden" }} onclick={open(None)}>{ words.own }</button>
             <button type="button" disabled={still} class="fl-break" onclick={on_explore}>{ words.explore }</button>
-            <button type="button" disabled={still} class="fl-open" onclick={open(Some(figure.text().to_owned()))}>{ words.workbench }</button>
+            <button type="button" disabled={still} class="fl-open" onclick={open(Some(figure.text().to_owned()))}>{ words.lab }</button>
         </>
     }
 }
@@ -252,9 +288,10 @@ fn use_playing(is_playing: bool, act: &Callback<Act>) {
     let act = act.clone();
     use_effect_with(is_playing, move |is_playing| {
         let timer = is_playing.then(|| {
-            let (start, steps) = (js_sys::Date::now(), wants_less_motion());
+            let (mut last, steps) = (js_sys::Date::now(), wants_less_motion());
             Interval::new(FRAME, move || {
-                let elapsed = crate::layout::rounded(js_sys::Date::now() - start);
+                let now = js_sys::Date::now();
+                let elapsed = crate::layout::rounded(now - std::mem::replace(&mut last, now));
                 act.emit(Act::Play(u32::try_from(elapsed).unwrap_or(0), steps));
             })
         });

@@ -20,6 +20,54 @@ pub struct Frame {
     pub travelled: f64,
 }
 
+impl Frame {
+    /// Whether what happens at this time is shown.
+    #[must_use]
+    pub fn shows(&self, at: Ms) -> bool {
+        at < self.now || Some(at) <= self.seen
+    }
+}
+
+/// How far a run has been played.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Playback {
+    /// What's shown.
+    pub frame: Frame,
+    /// Whether it waits for the reader.
+    pub is_paused: bool,
+    /// How long it has played, in milliseconds of real time. Steps don't count.
+    elapsed: u32,
+}
+
+impl Playback {
+    /// Plays on for `more` milliseconds of real time. `None` is before the start, and after the end.
+    pub fn play(from: Option<Self>, run: &Run, end: Ms, more: u32, steps: bool) -> Option<Self> {
+        let mut elapsed = from.map_or(0, |it| it.elapsed).saturating_add(more);
+        loop {
+            let frame = frame(run, end, elapsed, steps)?;
+            if from.and_then(|it| it.frame.seen).is_none_or(|at| frame.shows(at)) {
+                return Some(Self { frame, is_paused: false, elapsed });
+            }
+            // Catches up with the reader's steps.
+            elapsed += TRAVEL / 10;
+        }
+    }
+
+    /// Waits at the next moment at which something happens.
+    pub fn step(from: Option<Self>, run: &Run, end: Ms) -> Option<Self> {
+        let mut times = run.events.iter().map(|event| event.at);
+        let now = times.find(|at| *at < end && from.is_none_or(|it| !it.frame.shows(*at)))?;
+        let frame = Frame { now, seen: Some(now), travelled: 1.0 };
+        Some(Self { frame, is_paused: true, elapsed: from.map_or(0, |it| it.elapsed) })
+    }
+
+    /// Waits where it is.
+    #[must_use]
+    pub fn paused(self) -> Self {
+        Self { is_paused: true, ..self }
+    }
+}
+
 /// The frame after `elapsed` milliseconds of real time, or `None` when it's over. `steps` shows only the stops, one
 /// after the other, for readers who want less motion.
 #[must_use]

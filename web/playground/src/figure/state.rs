@@ -1,8 +1,9 @@
 //! The state of a figure, and what readers do with it. The text is what it all comes from.
 
 use super::{
+    grip::Gesture,
     plan::{self, NOTHING, Setting, Setup, Switch},
-    play::{Frame, frame},
+    play::Playback,
 };
 use crate::picture::{Choice, Picture};
 use fencelab::{
@@ -34,24 +35,22 @@ pub struct Figure {
     /// The distance between pointer and handle during a drag, in milliseconds.
     grab: Option<i64>,
     /// How far it is, while it plays.
-    pub playing: Option<Frame>,
+    pub playing: Option<Playback>,
 }
 
 /// What a reader does.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Act {
-    /// Starts dragging, at this time on the axis.
-    Grab(i64),
-    /// Drags to this time on the axis.
-    Pull(i64),
-    /// Ends the drag.
-    Drop,
-    /// Sets the number of the handle, as far as its limits allow.
-    Set(Ms),
+    /// Moves the handle, as far as its limits allow.
+    Grip(Gesture),
     /// Sets the switch.
     Switch(Setting),
-    /// Plays for this many milliseconds of real time so far, and whether only step by step.
+    /// Plays for this many more milliseconds of real time, and whether with less motion.
     Play(u32, bool),
+    /// Holds the picture where it has played to.
+    Pause,
+    /// Goes to the next moment at which something happens, and holds the picture there.
+    Step,
     /// Ends playing.
     Stop,
     /// Shows the timeline as the page has it.
@@ -149,9 +148,10 @@ impl Figure {
         STEPS.into_iter().find(|step| self.end.0 / step <= 600).unwrap_or(60_000)
     }
 
-    fn set(&mut self, value: Ms) {
-        let Some(handle) = self.handle() else { return };
-        let (least, most) = self.limits(handle);
+    fn follow(&mut self, gesture: Gesture) {
+        let (Some(handle), step) = (self.handle().copied(), self.step()) else { return };
+        let Some(value) = gesture.value(&mut self.grab, &handle, step) else { return };
+        let (least, most) = self.limits(&handle);
         let value = value.clamp(least, most);
         if value != handle.value {
             self.show(&handle.edit(self.text(), value).apply(self.text()));
@@ -160,13 +160,6 @@ impl Figure {
                 Some((setting, Headline::of(&parsed, &fencelab::run(&parsed.timeline))))
             });
         }
-    }
-
-    fn pull(&mut self, to: i64) {
-        let (Some(grab), Some(handle)) = (self.grab, self.handle()) else { return };
-        let step = i64::from(self.step());
-        let value = (to - grab - i64::from(handle.anchor.0)).max(0);
-        self.set(Ms(u32::try_from((value + step / 2) / step * step).unwrap_or(u32::MAX)));
     }
 
     fn switch_to(&mut self, setting: Setting) {
@@ -225,19 +218,15 @@ impl Reducible for Figure {
 
     fn reduce(self: Rc<Self>, act: Act) -> Rc<Self> {
         let mut next = Rc::unwrap_or_clone(self);
-        next.playing = None;
+        let (playing, run) = (next.playing.take(), &next.picture.run);
         match act {
-            Act::Grab(at) => {
-                let here = next.handle().map(|handle| i64::from(handle.at.0));
-                next.grab = here.map(|here| at - here);
-            }
-            Act::Pull(to) => next.pull(to),
-            Act::Drop => next.grab = None,
-            Act::Set(value) => next.set(value),
+            Act::Grip(gesture) => next.follow(gesture),
             Act::Switch(setting) => next.switch_to(setting),
-            Act::Play(elapsed, steps) => {
-                next.playing = frame(&next.picture.run, next.end, elapsed, steps);
+            Act::Play(more, steps) => {
+                next.playing = Playback::play(playing, run, next.end, more, steps)
             }
+            Act::Pause => next.playing = playing.map(Playback::paused),
+            Act::Step => next.playing = Playback::step(playing, run, next.end),
             Act::Stop => {}
             Act::Reset => next = Self::new(next.original.parsed.text(), next.setup),
         }

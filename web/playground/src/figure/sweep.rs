@@ -1,6 +1,7 @@
 //! Every state that a reader can bring a figure into, for the check of lessons.
 
 use super::{
+    grip::Gesture,
     plan::{Setting, Setup},
     state::{Act, Figure},
 };
@@ -25,7 +26,7 @@ pub fn sweep<T>(
     let mut states = std::iter::once(start.clone()).chain(switched).flat_map(|figure| {
         let values = values(&figure).into_iter();
         std::iter::once(figure.clone())
-            .chain(values.map(move |it| figure.clone().reduce(Act::Set(it))))
+            .chain(values.map(move |it| figure.clone().reduce(Act::Grip(Gesture::Set(it)))))
     });
     states.find_map(|figure| {
         Some((find(figure.text(), &figure.picture.run)?, figure.text().to_owned()))

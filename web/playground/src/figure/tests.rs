@@ -1,6 +1,7 @@
 //! Tests of a figure's state: what can be dragged and switched, and what that changes.
 
 use super::{
+    grip::Gesture,
     plan::{Fix, NOTHING, Setting, Setup},
     play::frame,
     state::{Act, Figure},
@@ -48,10 +49,10 @@ fn dragging_changes_the_outcome_and_never_the_axis() {
     let end = start.end;
     assert_eq!(outcome(&start), "in-order");
     let at = i64::from(start.handle().expect("there is one").at.0);
-    let late = after(start, &[Act::Grab(at), Act::Pull(14_020)]);
+    let late = after(start, &[Act::Grip(Gesture::Grab(at)), Act::Grip(Gesture::Pull(14_020))]);
     assert_eq!((outcome(&late), late.end), ("overwritten", end));
     assert!(late.text().contains("pause 13s"), "{}", late.text());
-    let far = after(late, &[Act::Pull(999_999), Act::Drop]);
+    let far = after(late, &[Act::Grip(Gesture::Pull(999_999)), Act::Grip(Gesture::Drop)]);
     assert!(
         far.picture.run.messages.iter().all(|it| it.until < end),
         "what happens is on the axis"
@@ -64,11 +65,11 @@ fn the_switch_shows_what_happened_without_it() {
     let start = figure(FIRST);
     let switch = start.switch.clone().expect("there is one");
     assert_eq!(switch.policies, [Policy::Any, Policy::GreaterOrEqual]);
-    let on = after(start, &[Act::Set(Ms(13_000)), Act::Switch(CHECKS)]);
+    let on = after(start, &[Act::Grip(Gesture::Set(Ms(13_000))), Act::Switch(CHECKS)]);
     let before =
         |figure: &Figure| figure.before.clone().map(|(setting, it)| (setting, it.as_text()));
     assert_eq!((outcome(&on), before(&on)), ("late-refused", Some((UNCHECKED, "overwritten"))));
-    let back = after(on, &[Act::Set(Ms(2_000))]);
+    let back = after(on, &[Act::Grip(Gesture::Set(Ms(2_000)))]);
     assert_eq!((outcome(&back), before(&back)), ("in-order", Some((UNCHECKED, "in-order"))));
 }
 
@@ -80,7 +81,7 @@ fn the_switch_can_show_a_solution_with_the_readers_number() {
     let fix = Some(Fix { label: "check".to_owned(), text, handle: id(5) });
     let setup = Rc::new(Setup { handle: id(4), fix, ..Setup::default() });
     let start = Rc::new(Figure::new(FIRST, setup.clone()));
-    let late = after(start, &[Act::Set(Ms(13_000))]);
+    let late = after(start, &[Act::Grip(Gesture::Set(Ms(13_000)))]);
     assert_eq!((outcome(&late), late.setting()), ("overwritten", Some(Setting::Fixed(false))));
     let solved = after(late.clone(), &[Act::Switch(Setting::Fixed(true))]);
     assert_eq!(outcome(&solved), "late-refused");
@@ -88,9 +89,10 @@ fn the_switch_can_show_a_solution_with_the_readers_number() {
     assert_eq!(solved.before.clone().map(|(_, it)| it.as_text()), Some("overwritten"));
     let left = Figure::new(FIRST, setup).left_at(Some(solved.text()));
     assert_eq!(left.setting(), Some(Setting::Fixed(true)), "it's found in the text");
-    let early = after(solved, &[Act::Set(Ms(2_000))]);
+    let early = after(solved, &[Act::Grip(Gesture::Set(Ms(2_000)))]);
     assert_eq!(early.before.clone().map(|(_, it)| it.as_text()), Some("in-order"));
-    let back = after(early, &[Act::Switch(Setting::Fixed(false)), Act::Set(Ms(13_000))]);
+    let back =
+        after(early, &[Act::Switch(Setting::Fixed(false)), Act::Grip(Gesture::Set(Ms(13_000)))]);
     assert_eq!(back.text(), late.text());
 }
 
@@ -128,4 +130,15 @@ fn playing_stops_at_each_answer_and_ends() {
     let steps: Vec<Ms> =
         (0..3).filter_map(|n| frame(run, figure.end, n * 1_100, true)).map(|it| it.now).collect();
     assert_eq!(steps, [Ms(8_000), Ms(12_000)]);
+}
+
+#[test]
+fn steps_visit_each_moment_and_playing_goes_on_from_there() {
+    let now = |figure: &Figure| figure.playing.map(|it| it.frame.now.0);
+    let stepped = |count| after(figure(FIRST), &vec![Act::Step; count]);
+    let moments: Vec<u32> = (1..20).map_while(|count| now(&stepped(count))).collect();
+    assert_eq!(moments, [0, 1_000, 8_000, 10_000, 11_000, 12_000, 21_000]);
+    let on = after(stepped(4), &[Act::Play(0, false)]);
+    assert!(now(&on).is_some_and(|now| (10_000..10_500).contains(&now)), "{:?}", on.playing);
+    assert_eq!(after(on.clone(), &[Act::Pause, Act::Play(0, false)]).playing, on.playing);
 }

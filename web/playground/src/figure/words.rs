@@ -2,6 +2,7 @@
 
 use super::plan::Setting;
 use fencelab::{
+    Run,
     edit::drag::{Handle, HandleKind},
     say,
     sim::Place,
@@ -14,9 +15,11 @@ use fencelab::{
 /// Texts that are the same in each figure.
 pub struct Words {
     pub play: &'static str,
+    pub pause: &'static str,
+    pub step: &'static str,
     pub stop: &'static str,
     pub reset: &'static str,
-    pub workbench: &'static str,
+    pub lab: &'static str,
     pub explore: &'static str,
     pub own: &'static str,
     pub older: &'static str,
@@ -26,9 +29,11 @@ pub struct Words {
 
 const ZH: Words = Words {
     play: "播放",
+    pause: "暂停",
+    step: "单步",
     stop: "停止",
     reset: "还原",
-    workbench: "在工作台中打开",
+    lab: "在演练场中打开",
     explore: "试着让它出错",
     own: "你上次的版本",
     older: "拒绝过时令牌",
@@ -38,9 +43,11 @@ const ZH: Words = Words {
 
 const EN: Words = Words {
     play: "Play",
+    pause: "Pause",
+    step: "Step",
     stop: "Stop",
     reset: "Reset",
-    workbench: "Open in the workbench",
+    lab: "Open in the lab",
     explore: "Try to break it",
     own: "Your last version",
     older: "reject older tokens",
@@ -111,6 +118,24 @@ pub fn time(time: Ms, lang: Lang) -> String {
     match lang.spoken() {
         Lang::Zh => text,
         Lang::En => [number, "\u{a0}", &text[number.len()..]].concat(),
+    }
+}
+
+/// What the lines above the clients and the numbers in the picture mean.
+pub fn legend(run: &Run, lang: Lang) -> String {
+    if run.leases.is_empty() {
+        return String::new();
+    }
+    let lines = say!(lang, zh: "蓝线：持有锁（虚线：自以为持有）。", en: "Blue line: holds the lock (dashed: thinks so).");
+    let mut tokens = run.leases.iter().filter_map(|lease| lease.token);
+    match (tokens.next(), tokens.next()) {
+        (Some(one), Some(two)) => {
+            say!(lang, zh: "{lines}{one}、{two}：每次加锁得到的令牌。", en: "{lines} {one}, {two}: each grant's token.")
+        }
+        (Some(one), None) => {
+            say!(lang, zh: "{lines}{one}：加锁得到的令牌。", en: "{lines} {one}: the grant's token.")
+        }
+        (None, _) => lines,
     }
 }
 
