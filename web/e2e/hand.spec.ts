@@ -168,10 +168,49 @@ test("it plays, faster if asked, and stops at the end", async ({ page }) => {
   const now = timeline.root.locator(".fl-now");
   await timeline.root.getByRole("combobox", { name: "Speed" }).selectOption("400");
   await timeline.button("Play").click();
-  await expect(timeline.button("Stop")).toBeVisible();
+  await expect(timeline.button("Pause")).toBeVisible();
   await expect(now).not.toHaveText("the end");
   await expect(now).toHaveText("the end");
   await expect(timeline.button("Play")).toBeVisible();
+});
+
+test("a step pauses the playback, which goes on from there", async ({ page }) => {
+  const timeline = await Timeline.open(page, "en");
+  await timeline.show("moment");
+  await timeline.root.getByRole("combobox", { name: "Speed" }).selectOption("50");
+  const now = timeline.root.locator(".fl-now");
+  await timeline.button("Play").click();
+  await timeline.button("Next event").click();
+  await expect(timeline.button("Play")).toBeVisible();
+  const stepped = await now.innerText();
+  await timeline.button("Play").click();
+  await expect(now).not.toHaveText(stepped);
+  await timeline.button("Pause").click();
+  expect(Number.parseFloat(await now.innerText())).toBeGreaterThan(Number.parseFloat(stepped));
+});
+
+test("dragging the bar of a pause moves it, and keeps its length", async ({ page }) => {
+  const timeline = await Timeline.open(page, "en");
+  const text = "lock L lease 30s\n0s A acquire\n2s A pause 8s\n";
+  await timeline.text.fill(text);
+  const { x, y, second } = await timeline.grip();
+  await page.mouse.move(x - 4 * second, y);
+  await page.mouse.down();
+  await page.mouse.move(x + second, y, { steps: 5 });
+  await page.mouse.up();
+  await expect(timeline.text).toHaveValue(text.replace("2s", "7s"));
+  await expect(timeline.root.locator(".fl-menu")).toHaveCount(0);
+  await page.keyboard.press("Control+z");
+  await expect(timeline.text).toHaveValue(text);
+});
+
+test("after a release, an outline leads to the lease's handle", async ({ page }) => {
+  const { root, text } = await Timeline.open(page, "en");
+  await expect(root.locator(".fl-unused")).toHaveCount(0);
+  await text.fill("lock L lease 10s\n0s A acquire\n2s A release\n5s B acquire\n");
+  const handle = await middle(root.getByRole("button", { name: "Length of a lease" }).locator("circle"));
+  const end = await root.locator(".fl-unused rect").evaluate((it) => it.getBoundingClientRect().right);
+  expect(Math.abs(end - handle.x)).toBeLessThan(2);
 });
 
 test("who wants less motion gets steps", async ({ page }) => {

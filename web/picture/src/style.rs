@@ -13,8 +13,9 @@ const NOT_IN_FILES: [&str; 5] =
     ["fl-hidden", "fl-stops-part", "fl-playhead-part", "fl-spot-part", "fl-snap-part"];
 
 /// The CSS properties that are also SVG attributes.
-const PROPERTIES: [&str; 11] = [
+const PROPERTIES: [&str; 13] = [
     "fill",
+    "fill-opacity",
     "font-family",
     "font-size",
     "font-weight",
@@ -23,6 +24,7 @@ const PROPERTIES: [&str; 11] = [
     "stroke-dasharray",
     "stroke-linecap",
     "stroke-linejoin",
+    "stroke-opacity",
     "stroke-width",
     "text-anchor",
 ];

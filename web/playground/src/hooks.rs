@@ -97,8 +97,9 @@ pub fn use_still_page(figure: &NodeRef) {
     use_effect_with((), move |()| {
         let stop = Closure::<dyn Fn(Event)>::new(|event: Event| {
             let shape = event.target_dyn_into::<Element>();
-            let grip =
-                shape.and_then(|it| it.closest("[data-handle], .fl-playhead").ok().flatten());
+            let grip = shape.and_then(|it| {
+                it.closest("[data-handle], .fl-pause-reach, .fl-playhead").ok().flatten()
+            });
             if grip.is_some() {
                 event.prevent_default();
             }

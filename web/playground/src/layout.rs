@@ -3,7 +3,7 @@
 mod figure;
 mod lanes;
 
-pub use lanes::{Lane, lane_of, lane_of_place, lanes_of};
+pub use lanes::{JOB, Lane, lane_of, lane_of_place, lanes_of};
 
 use fencelab::{
     Run,
@@ -11,13 +11,14 @@ use fencelab::{
     time::Ms,
     timeline::ast::Timeline,
 };
+use std::ops::Range;
 
 /// The margin to the left and right of the time axis.
 const MARGIN: f64 = 22.0;
 /// The margin to the right of a figure, which has nothing to drag there.
 const LITTLE: f64 = 8.0;
 /// The height of the time axis.
-pub const AXIS: f64 = 72.0;
+pub const AXIS: f64 = 78.0;
 /// The minimum width of a diagram; in a narrower place, it scrolls.
 const WIDTH_MIN: f64 = 280.0;
 
@@ -69,6 +70,8 @@ pub struct Layout {
     pub lanes: Vec<(Lane, f64)>,
     /// The y of each lane's name.
     pub names: Vec<f64>,
+    /// The top and bottom of each lane, with its name and all that it shows.
+    pub strips: Vec<Range<f64>>,
     /// Whether some locks, clients or rows have no lane.
     pub lacks_lanes: bool,
     /// The height of leases, pauses and values.
@@ -101,18 +104,35 @@ impl Layout {
     pub fn new(timeline: &Timeline, run: &Run, view: View, end: Ms) -> Self {
         let (all, lacks_lanes) = lanes_of(timeline, run);
         let (mut lanes, mut names, mut top) = (Vec::new(), Vec::new(), 0.0);
+        let (mut strips, bar) = (Vec::new(), 18.0);
         for lane in all {
+            let bottom = top + lane.height().max(lane.line() + lane.depth(timeline, bar));
             lanes.push((lane, top + lane.line()));
-            names.push(top + 15.0);
-            top += lane.height();
+            names.push(top + 17.0);
+            strips.push(top..bottom);
+            top = bottom;
         }
         let width = width(run, view);
         // An empty timeline gets some time to add events in.
         let end = if run.events.is_empty() { EMPTY } else { end };
-        let (height, axis, end) = (top + AXIS, top + 8.0, end.max(Ms(1)));
+        let (height, axis, end) = (top + AXIS, top + 14.0, end.max(Ms(1)));
         let cut = run.events.get(view.most()).filter(|_| view.all).map(|event| event.at);
-        let (bar, is_low, left) = (18.0, false, MARGIN);
-        Self { width, height, lanes, names, lacks_lanes, bar, is_low, left, axis, end, cut, view }
+        let (is_low, left) = (false, MARGIN);
+        Self {
+            width,
+            height,
+            lanes,
+            names,
+            strips,
+            lacks_lanes,
+            bar,
+            is_low,
+            left,
+            axis,
+            end,
+            cut,
+            view,
+        }
     }
 
     /// The same layout, with the width that another run would have.
@@ -201,13 +221,8 @@ impl Layout {
     /// The lane at this y, if any.
     #[must_use]
     pub fn lane_at(&self, y: f64) -> Option<Lane> {
-        let mut top = 0.0;
-        let mut lanes = self.lanes.iter().map(|(lane, _)| *lane);
-        lanes.find(|lane| {
-            let is_in = (top..top + lane.height()).contains(&y);
-            top += lane.height();
-            is_in
-        })
+        let mut lanes = self.lanes.iter().zip(&self.strips);
+        lanes.find(|(_, strip)| strip.contains(&y)).map(|((lane, _), _)| *lane)
     }
 
     /// The y of a lane's line. A row without a lane uses that of its store's first row; any other lane that isn't
@@ -381,6 +396,22 @@ mod tests {
         }
         assert_eq!(layout.lane_at(layout.axis + 20.0), None);
         assert_eq!(layout.lane_at(-1.0), None);
+    }
+
+    #[test]
+    fn a_lane_holds_its_name_and_its_jobs() {
+        let timeline = parse("lock L\nA acquire\nA work 5s\nB acquire\n").timeline;
+        let run = fencelab::run(&timeline);
+        let figure = |width| Layout::of_figure(&timeline, &run, run.end, width, |_| String::new());
+        let editor = Layout::new(&timeline, &run, View::whole(720.0), run.end);
+        for layout in [figure(360.0), figure(900.0), editor] {
+            for ((lane, _), name) in layout.lanes.iter().zip(&layout.names) {
+                assert_eq!(layout.lane_at(name - 12.0), Some(*lane));
+            }
+            let worker = Lane::Client(ClientId(0));
+            let below_job = layout.y(worker) + layout.bar / 2.0 + JOB + 6.0;
+            assert_eq!(layout.lane_at(below_job), Some(worker));
+        }
     }
 
     #[test]

@@ -81,10 +81,16 @@ fn steps(model: &Model, context: &Context, speed: &UseStateHandle<u32>) -> Html 
     let words = context.words();
     let button = |label: &'static str, action: Action| {
         let context = context.clone();
-        let onclick = Callback::from(move |_: MouseEvent| context.tell(action.clone()));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            // Whoever takes a step wants to look at it.
+            if matches!(action, Action::Step(_)) {
+                context.tell(Action::Play(false));
+            }
+            context.tell(action.clone());
+        });
         html! { <button type="button" {onclick}>{ label }</button> }
     };
-    let play = if model.playing { words.stop } else { words.play };
+    let play = if model.playing { words.pause } else { words.play };
     let choices = SPEEDS.into_iter().map(|it| {
         let label = if it == 50 { "½×".to_owned() } else { format!("{}×", it / 100) };
         html! { <option key={it} value={it.to_string()} selected={it == **speed}>{ label }</option> }

@@ -2,12 +2,13 @@
 
 use super::{Canvas, px};
 use crate::{
-    layout::{Lane, text_width},
+    layout::{JOB, Lane, text_width},
     list::each,
     room::Area,
     words::words,
 };
 use fencelab::{
+    edit::drag::HandleKind,
     ids::{ClientId, LockId, RowId},
     sim::LeaseSpan,
     time::Ms,
@@ -15,8 +16,8 @@ use fencelab::{
 };
 use yew::prelude::*;
 
-/// The height of job bars: there's little room below a client's line.
-const JOB: f64 = 14.0;
+/// The gap between the strips of two lanes.
+const GAP: f64 = 4.0;
 /// The size of small text.
 const SMALL: f64 = 12.0;
 
@@ -37,7 +38,43 @@ pub(crate) fn view(canvas: &Canvas, hatch: &str) -> Html {
             </g>
         }
     });
-    html! { <>{ each(lanes) }</> }
+    let lanes = each(lanes);
+    html! { <><g>{ strips(canvas) }</g><g>{ unused_leases(canvas) }</g><g>{ lanes }</g></> }
+}
+
+/// A name between two lines could belong to either, so each lane shares a strip with its name.
+fn strips(canvas: &Canvas) -> Html {
+    let layout = canvas.layout;
+    let (x, right) = layout.trimmed(0.5, layout.right() - 0.5);
+    each(layout.strips.iter().enumerate().map(|(key, strip)| {
+        html! {
+            <rect {key} class="fl-strip" x={px(x)} y={px(strip.start + 0.5)} width={px(right - x)}
+                height={px(strip.end - strip.start - GAP)} rx="4" />
+        }
+    }))
+}
+
+/// A lease's handle is where the lease would expire. If it ended earlier, an outline leads from there to the handle.
+fn unused_leases(canvas: &Canvas) -> Html {
+    let layout = canvas.layout;
+    let handles = canvas.picture.handles.iter().filter(|it| {
+        let is_shown = match layout.is_low {
+            true => canvas.choice.handle() == Some((**it).into()),
+            false => canvas.controls.is_some(),
+        };
+        it.kind == HandleKind::LeaseEnd && is_shown
+    });
+    each(handles.filter_map(|handle| {
+        let lease = canvas.run.leases.iter().find(|lease| {
+            let spec = canvas.picture.timeline().locks.get(lease.lock.index());
+            spec.is_some_and(|spec| spec.line == handle.line)
+        })?;
+        let (from, until) = (lease.until.max(lease.believed_until), handle.at.min(layout.end));
+        let y = layout.find(Lane::Client(lease.client)).filter(|_| from < until)?;
+        let place = if layout.is_low { middle(canvas, y) } else { above(canvas, y) };
+        let text = words(canvas.lang).unused.to_owned();
+        Some(html! { <g key={handle.line}>{ bar(canvas, "fl-unused", from, until, place, &[text]) }</g> })
+    }))
 }
 
 /// The name of each lane, in its upper left corner. The first one also says when parts of the run aren't
@@ -84,6 +121,11 @@ fn name(canvas: &Canvas, lane: Lane) -> String {
 /// Top and height of a bar on the line of a lane.
 fn middle(canvas: &Canvas, y: f64) -> (f64, f64) {
     (y - canvas.layout.bar / 2.0, canvas.layout.bar)
+}
+
+/// Top and height of a lease's bar, above the line.
+fn above(canvas: &Canvas, y: f64) -> (f64, f64) {
+    (y - 12.0 - canvas.layout.bar, canvas.layout.bar)
 }
 
 /// A bar from one time to another, with the first of the texts that fits.
@@ -166,7 +208,7 @@ fn client_lane(canvas: &Canvas, client: ClientId, y: f64, hatch: &str) -> Html {
     let jobs = canvas.drawn.jobs.iter().filter(|it| it.client == client).map(|job| {
         let name = job.task.map(|task| canvas.cast.task(task).to_string());
         let text = name.unwrap_or_else(|| words(canvas.lang).job.to_owned());
-        let drawn = bar(canvas, "fl-job", job.from, job.until, (y + 10.0, JOB), &[text]);
+        let drawn = bar(canvas, "fl-job", job.from, job.until, (top + height + 1.0, JOB), &[text]);
         html! { <g key={job.started.0}>{ drawn }</g> }
     });
     html! {
@@ -194,8 +236,7 @@ fn lease_line(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Html {
 
 /// The lease while it is valid, and a dashed bar if the client still believes in it after it expired.
 fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Html {
-    let height = canvas.layout.bar;
-    let top = y - 12.0 - height;
+    let (top, height) = above(canvas, y);
     let token = token_texts(canvas, lease.token);
     let (from, until) = (canvas.layout.x(lease.until), canvas.layout.x(lease.believed_until));
     let belief = match lease.believed_until > lease.until {

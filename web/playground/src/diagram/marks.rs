@@ -1,10 +1,9 @@
 //! Draws event marks (accepted, rejected, wrongly accepted, resumed, fault) and the rings around blamed events.
 
-use super::{Canvas, px};
+use super::{Canvas, captions, px};
 use crate::{list::each, room::Area};
 use fencelab::{
     sim::{Event, EventId, EventKind},
-    timeline::ast::{LockFault, StoreFault},
     wording,
 };
 use yew::prelude::*;
@@ -15,6 +14,7 @@ pub(crate) fn view(canvas: &Canvas) -> Html {
         <>
             <g class="fl-rings">{ each(rings(canvas)) }</g>
             <g class="fl-marks">{ each(marks) }</g>
+            <g class="fl-captions">{ captions::view(canvas) }</g>
         </>
     }
 }
@@ -96,7 +96,7 @@ fn mark(canvas: &Canvas, event: &Event) -> Option<Html> {
         | EventKind::StoreUnreachable { .. } => {
             ("fl-mark fl-no fl-open", html! { <path d={at("m-6 3l6 -9l6 9m-6 -9v6")} /> })
         }
-        // Every fault is a diamond; its sentence says which one it is.
+        // Every fault is a diamond; its caption says which one it is.
         EventKind::CutOff { .. }
         | EventKind::NothingToRetry { .. }
         | EventKind::Reconnected { .. }
@@ -131,9 +131,6 @@ fn mark(canvas: &Canvas, event: &Event) -> Option<Html> {
         <g key={event.id.0} {class}>
             <title>{ sentence }</title>
             { shape }
-            if let Some(name) = fault_name(event) {
-                <text x={px(x)} y={px(y - 13.0)}>{ name }</text>
-            }
         </g>
     })
 }
@@ -147,20 +144,6 @@ fn follows_raise(canvas: &Canvas, event: &Event) -> bool {
                 && before.kind.place() == event.kind.place()
                 && matches!(before.kind, EventKind::Raised { .. })
         })
-}
-
-/// What went wrong with a lock or a store, in the words of the timeline. What somebody does to them on purpose is in the
-/// text, and needs no name.
-fn fault_name(event: &Event) -> Option<String> {
-    match event.kind {
-        EventKind::LockFault { fault: LockFault::Failover { .. }, .. } => Some("failover".into()),
-        EventKind::LockFault {
-            fault: fault @ (LockFault::Restart | LockFault::Clock { .. }),
-            ..
-        } => Some(fault.to_text()),
-        EventKind::StoreFault { fault: StoreFault::Restart, .. } => Some("restart".into()),
-        _ => None,
-    }
 }
 
 fn at(x: f64, y: f64, path: &str) -> String {

@@ -1,6 +1,7 @@
 //! Draws a run as a space-time diagram. It computes nothing about the run itself.
 
 mod axis;
+mod captions;
 pub(crate) mod controls;
 mod drawn;
 mod keys;

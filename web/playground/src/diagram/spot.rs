@@ -31,7 +31,7 @@ pub(super) fn find(controls: &Controls, layout: &Layout) -> Callback<MouseEvent>
     let (context, surface) = (controls.context.clone(), controls.surface(layout));
     Callback::from(move |event: MouseEvent| {
         let Some(shape) = event.target_dyn_into::<Element>() else { return };
-        if !matches!(shape.closest("[data-stop], .fl-playhead"), Ok(None)) {
+        if !matches!(shape.closest("[data-stop], .fl-pause-reach, .fl-playhead"), Ok(None)) {
             return;
         }
         let ((x, y), layout) = (surface.place(&event), &surface.layout);

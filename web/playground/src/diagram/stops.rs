@@ -4,8 +4,9 @@ use super::{Canvas, Controls, controls::capture, px};
 use crate::{
     action::{Action, Pull},
     context::Want,
+    layout::Lane,
     list::each,
-    picture::{Stop, StopId},
+    picture::{HandleId, Stop, StopId},
     room::Area,
     words::{colon, handle_name},
 };
@@ -45,10 +46,41 @@ pub(super) fn view(canvas: &Canvas) -> Html {
     });
     html! {
         <>
+            <g>{ pause_bars(canvas, controls) }</g>
             <g class="fl-events">{ each(events.iter().map(|placed| view_one(canvas, controls, placed))) }</g>
             <g class="fl-grips">{ each(grips.iter().map(|placed| view_one(canvas, controls, placed))) }</g>
         </>
     }
+}
+
+/// Dragging the bar of a pause drags the start of its line. Keys reach that start by its own stop.
+fn pause_bars(canvas: &Canvas, controls: &Controls) -> Html {
+    let layout = canvas.layout;
+    let bars = canvas.drawn.pauses.iter().filter_map(|pause| {
+        let line = canvas.picture.line_of(pause.paused)?;
+        let start = canvas.picture.handle(HandleId { kind: HandleKind::Start, line })?;
+        let (x, right) = layout.trimmed(layout.x(pause.from), layout.x(pause.until));
+        Some((HandleId::of(start), x, right, layout.find(Lane::Client(pause.client))?))
+    });
+    let mut bars: Vec<_> = bars.collect();
+    // A pause may be dragged to where it doesn't happen. Its element has the pointer, so it has to stay.
+    let held = controls.held.filter(|held| held.kind == HandleKind::Start);
+    let gone = held.filter(|held| bars.iter().all(|bar| bar.0 != *held));
+    bars.extend(gone.map(|id| (id, 0.0, 0.0, 0.0)));
+    order::unique(&mut bars, |bar| u64::from(bar.0.line));
+    each(bars.into_iter().map(|(handle, x, right, y)| {
+        let (id, context) = (StopId::Handle(handle), controls.context.clone());
+        // Afterwards, keys such as Ctrl+Z reach the editor.
+        let onpointerup = let_go(controls, id).reform(move |event| {
+            context.want.set(Want::Stop);
+            event
+        });
+        html! {
+            <rect key={handle.line} class="fl-pause-reach" x={px(x)} y={px(y - 12.0)} width={px(right - x)} height="24"
+                onpointerdown={grab(canvas, controls, id)} onpointermove={pull(canvas, controls, id)} {onpointerup}
+                onlostpointercapture={let_go(controls, id)} onpointercancel={give_up(controls, id)} />
+        }
+    }))
 }
 
 /// The stops in view, plus the selected one wherever it is, so that it can be focused. Handles may touch, and

@@ -5,8 +5,11 @@ use fencelab::{
     ids::{ClientId, LockId, RowId, StoreId},
     order,
     sim::{EventKind, Place},
-    timeline::ast::Timeline,
+    timeline::ast::{Action, Statement, Timeline},
 };
+
+/// The height of a job's bar.
+pub const JOB: f64 = 17.0;
 
 /// A lane: a horizontal band of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -20,7 +23,7 @@ pub enum Lane {
 }
 
 impl Lane {
-    /// The height of the lane.
+    /// The height of the lane, unless its jobs need more.
     #[must_use]
     pub fn height(self) -> f64 {
         match self {
@@ -28,6 +31,15 @@ impl Lane {
             Self::Client(_) => 88.0,
             Self::Row(..) => 74.0,
         }
+    }
+
+    /// The room that the lane needs below its line, where bars are this high. It goes by the text, so that lanes
+    /// stay where they are when a drag makes a client skip its job.
+    pub(super) fn depth(self, timeline: &Timeline, bar: f64) -> f64 {
+        let has_job = timeline.lines.iter().any(|line| {
+            matches!(line.statement, Statement::Do(client, Action::Work(_)) if self == Self::Client(client))
+        });
+        bar / 2.0 + if has_job { JOB + 8.0 } else { 0.0 }
     }
 
     /// The lock, client or store of the lane.
