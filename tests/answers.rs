@@ -229,12 +229,47 @@ fn a_job_that_outlasts_its_lease_needs_no_pause() {
 }
 
 #[test]
-fn harm_that_no_timeline_can_show_is_not_called_safe() {
+fn harm_is_shown_even_at_the_limits_of_the_clock() {
     // A timeline ends after a day, and its shortest time is a millisecond.
-    for (lease, work) in [("24h", "work 40s"), ("1ms", "check; if denied: stop")] {
-        let scene = format!("lock L lease {lease}\nstore S\nfinally S != 1");
-        let report =
-            tried(&program(&scene, &format!("acquire; read; {work}; write +1 from read; release")));
-        assert_eq!((report.answer, report.bounds), (Answer::Stopped, vec![Bound::Unconfirmed]));
+    for (lease, work, shown) in [
+        ("24h", "work 40s", ["lease 8640s", "lease 1s"]),
+        ("1ms", "check L; if denied: stop", ["lease 1s", "lease 10000s"]),
+    ] {
+        let scene = format!("lock L lease {lease}\nlock M # 10s\nstore S\nfinally S != 1");
+        let work = work.replace("40s", "40s under L");
+        let code =
+            format!("acquire L; read S under L; {work}; write +1 from read under L; release L");
+        let report = tried(&program(&scene, &code));
+        assert_eq!((report.answer, report.bounds), (Broken, vec![Bound::Scaled]));
+        let example = &report.broken[0].text;
+        assert!(shown.iter().all(|it| example.contains(it)), "{example}");
     }
+}
+
+#[test]
+fn an_order_that_is_hard_to_time_needs_only_more_states() {
+    let unfit = include_str!("cases/timing/lockout-does-not-fit.tl");
+    let late = include_str!("cases/timing/only-a-late-order-fits.tl");
+    for (text, right) in [(unfit, Safe), (late, Broken)] {
+        let small = with(text, Options { states_max: 1_000, ..Options::default() });
+        assert_eq!(small.answer, Answer::Stopped);
+        assert!(!small.bounds.contains(&Bound::Unconfirmed));
+        assert_eq!(tried(text).answer, right);
+    }
+}
+
+#[test]
+fn a_fence_that_was_deleted_is_not_called_safe() {
+    let report = tried(include_str!("timelines/incidents/b04-collected-slot.without.tl"));
+    assert_eq!((report.answer, report.reason), (NothingToBreak, Some(Reason::FenceLost)));
+    assert_eq!(tried(include_str!("timelines/incidents/b04-collected-slot.with.tl")).answer, Safe);
+}
+
+#[test]
+fn a_worker_that_ignores_a_denial_does_its_job_in_turn_too() {
+    let text = program("lock L", "try acquire; work 2s task daily");
+    let own = fencelab::program::parse(&text).program().expect("it has no errors").in_turn();
+    let run = fencelab::run(&parse(&own).timeline);
+    let twice = run.verdicts.iter().any(|it| it.property == Property::JobRanTwice && !it.holds());
+    assert!(twice && run.all_passed(), "{own}");
 }

@@ -85,6 +85,8 @@ pub enum Reason {
     Deadlock,
     /// A client never gets the lock.
     Starved,
+    /// A store forgets its fence and accepts an older token. The text doesn't show what comes of that.
+    FenceLost,
 }
 
 /// A line after which a timeline's client does nothing. In another order, it gets another answer there.
@@ -113,6 +115,8 @@ pub enum Bound {
     Lengths,
     /// Harm was found in an order that no timeline could show. The answer isn't "safe" then.
     Unconfirmed,
+    /// The examples have all times of the text multiplied by one factor, to fit between a millisecond and a day.
+    Scaled,
 }
 
 /// What came of trying every order of a program or a timeline.

@@ -29,6 +29,8 @@ pub(super) struct Found {
     /// The marks that only occur in orders that don't fit their timers.
     pub(super) ruled_out: Marks,
     /// The marks that have no example, and aren't ruled out.
+    pub(super) undecided: Marks,
+    /// Those of them for which a higher limit wouldn't help.
     pub(super) unconfirmed: Marks,
 }
 
@@ -76,6 +78,7 @@ pub(super) fn find(
         examples.try_way(world, marks, way, TRIES[0])
     });
     let (doubtful, mut ruled_out) = (searched.marks & wanted & !examples.confirmed & !known, 0);
+    let mut tried_out = 0;
     if doubtful != 0 && searched.complete {
         let decides = doubtful & decisive != 0 && (examples.confirmed | known) & decisive == 0;
         // A state with timers takes much longer.
@@ -86,11 +89,14 @@ pub(super) fn find(
             examples.try_way(timed.world, marks, way, if decides { TRIES[1] } else { 2 * TRIES[0] })
         });
         ruled_out = marks::when(timed.complete, limits.0 & !timed.marks);
+        tried_out = marks::when(timed.complete, limits.0);
     }
+    let undecided = doubtful & !examples.confirmed & !ruled_out;
     Found {
         searched,
         ruled_out,
-        unconfirmed: doubtful & !examples.confirmed & !ruled_out,
+        undecided,
+        unconfirmed: undecided & tried_out,
         ways: examples.ways,
     }
 }

@@ -30,6 +30,7 @@ mod policies;
 mod print;
 mod relax;
 mod report;
+mod scaled;
 mod scenario;
 mod search;
 mod simplest;

@@ -10,6 +10,7 @@ use super::{
     near::near,
     options::{Options, Reductions},
     relax::relax,
+    scaled::scaled,
     scenario::{Scenario, Step, of_program, of_timeline},
     search::{Marks, search},
     simplest::simplest,
@@ -17,10 +18,11 @@ use super::{
 use crate::{
     program,
     run::{Run, run},
-    sim::EventId,
+    sim::{Event, EventId, EventKind},
+    store::Policy,
     timeline::{
         Parsed,
-        ast::{Action, Property},
+        ast::{Action, Property, StoreFault},
         parse,
     },
     verdict::{missed_goal, starved},
@@ -73,7 +75,29 @@ pub fn report_with(
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Report> {
     let subject = Subject::new(parsed)?;
-    let Subject { scenario, own, run } = &subject;
+    let report = answer(&subject, options, reductions, progress);
+    if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
+        let others = scaled(parsed.text(), &subject.own).into_iter();
+        let broken = others
+            .filter_map(|text| {
+                Some(answer(&Subject::new(&parse(&text))?, options, reductions, progress))
+            })
+            .find(|it| it.answer == Answer::Broken);
+        if let Some(mut broken) = broken {
+            broken.bounds.push(Bound::Scaled);
+            return Some(Report { near: None, ..broken });
+        }
+    }
+    Some(report)
+}
+
+fn answer(
+    subject: &Subject,
+    options: Options,
+    reductions: Reductions,
+    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+) -> Report {
+    let Subject { scenario, own, run } = subject;
     let mut world = subject.world(options, reductions);
     let decisive = if scenario.goals.is_empty() { marks::HARM } else { marks::GOAL };
     // A run that was cut short has no end at which a task could be half done, or a goal missed.
@@ -106,7 +130,7 @@ pub fn report_with(
     let has = |problem| harm.iter().any(|it| it.problem == problem);
     let is_tested =
         found.searched.marks & marks::LATE != 0 || !scenario.goals.is_empty() || collides(scenario);
-    let complete = found.searched.complete && found.unconfirmed & decisive == 0 && !run.cut;
+    let complete = found.searched.complete && found.undecided & decisive == 0 && !run.cut;
     let (answer, reason) = match () {
         () if all & decisive != 0 => (Answer::Broken, None),
         () if !complete => (Answer::Stopped, None),
@@ -114,11 +138,12 @@ pub fn report_with(
         () if has(Problem::Deadlock) => (Answer::NothingToBreak, Some(Reason::Deadlock)),
         () if has(Problem::Starved) => (Answer::NothingToBreak, Some(Reason::Starved)),
         () if way(marks::OPEN).is_some() => (Answer::NothingToBreak, Some(Reason::Open)),
+        () if loses_fence(own, run) => (Answer::NothingToBreak, Some(Reason::FenceLost)),
         () if !is_tested => (Answer::NothingToBreak, Some(Reason::NoLateWrite)),
         () => (Answer::Safe, None),
     };
     let worst = each(all & decisive).next().and_then(way).filter(|_| !scenario.is_program);
-    Some(Report {
+    Report {
         answer,
         reason,
         broken: findings(decisive),
@@ -135,7 +160,7 @@ pub fn report_with(
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
-    })
+    }
 }
 
 fn finding(mark: Marks, text: String) -> Finding {
@@ -164,6 +189,21 @@ fn open_line(scenario: &Scenario, step: &Step) -> Option<OpenLine> {
         reads: matches!(step.action(), Some(Action::Read { .. })),
         program: as_program(scenario),
     })
+}
+
+/// Whether, in this run, a store forgets what it checks against, and tokens go backward.
+fn loses_fence(own: &Parsed, run: &Run) -> bool {
+    let forgets = |event: &Event| match event.kind {
+        EventKind::StoreFault { fault: StoreFault::Snapshot | StoreFault::Slow { .. }, .. } => {
+            false
+        }
+        EventKind::StoreFault { store, .. } => {
+            own.timeline.stores[store.index()].policy.value != Policy::Any
+        }
+        _ => false,
+    };
+    marks::of_run(own, run) & marks::of(Property::TokensRegressed) != 0
+        && run.events.iter().any(forgets)
 }
 
 /// Whether two clients do jobs, or write one row without a lock that both ask for.

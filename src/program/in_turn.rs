@@ -95,6 +95,10 @@ impl<'p> Turns<'p> {
     /// Runs the worker whose statements begin at this line. `None` if the run is cut short.
     fn work(&mut self, Worker { name, code }: &Worker, first: usize) -> Option<()> {
         let (mut next, mut reply, mut value) = (0, None, None);
+        let mut own = self.all.lines.iter().skip(first).take(code.len());
+        let has_job = own.any(|it| matches!(it.statement, Statement::Do(_, Action::Work(_))));
+        let is_taken =
+            |it: &Answer| matches!(it.denied, Some(Denied::Held { .. } | Denied::LockDelay { .. }));
         while let Some(instruction) = code.get(next) {
             let Statement::Do(client, action) = &self.all.lines.get(first + next)?.statement else {
                 return None;
@@ -117,9 +121,11 @@ impl<'p> Turns<'p> {
                     let answer = self.ask(*client, action, waits_for)?;
                     if let Some(lock) = acquires
                         && *tries
-                        && answer.as_ref().is_some_and(|it| it.was_queued)
+                        && answer
+                            .as_ref()
+                            .is_some_and(|it| it.was_queued || has_job && is_taken(it))
                     {
-                        // A timeline's `acquire` would join the queue.
+                        // A timeline's `acquire` would join the queue, or skip the jobs after a no.
                         self.rehearsal.clear(&self.cue);
                         self.expect_holder(lock);
                         reply = Some(Reply::Denied);

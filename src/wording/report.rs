@@ -45,6 +45,12 @@ pub fn answer(report: &Report, lang: Lang) -> String {
                 say!(lang, zh: "不能证明安全。{what}", en: "Not proved safe. {what}")
             }
             (Some(Reason::Open), _, Some(line)) => open(line, report, lang),
+            (Some(Reason::FenceLost), ..) => say!(
+                lang,
+                zh: "不能证明安全：存储丢了栅栏，又接受了旧令牌。这次写入有没有害，时间线里看不出来。",
+                en: "Not proved safe: a store forgets its fence and accepts an older token. The timeline doesn't show whether \
+                     that write does harm."
+            ),
             (Some(Reason::NoLateWrite), ..) => say!(
                 lang,
                 zh: "没有可破坏的：哪种顺序里都没有写入迟到，有没有防护都一样。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",
@@ -168,6 +174,11 @@ pub fn bound(bound: Bound, lang: Lang) -> &'static str {
             lang,
             zh: "租约、任务、gap和节点宕机的时长以文本为准，换了时长可能有别的问题",
             en: "Leases, jobs, gaps and node outages last as long as the text says. With other lengths, more can go wrong."
+        ),
+        Bound::Scaled => pick!(
+            lang,
+            zh: "时间线的时间只能在1ms到24h之间，所以例子里的时间都按同一比例缩放过",
+            en: "A timeline's times run from 1 ms to 24 h, so the example has all your times scaled by one factor."
         ),
         Bound::Unconfirmed => pick!(
             lang,

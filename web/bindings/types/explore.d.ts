@@ -32,7 +32,7 @@ export type ExploreAnswer = "broken" | "safe" | "stopped" | "nothing-to-break";
  * Why a timeline in which nothing goes wrong isn't called safe: its clients never get in each other's way, it doesn't
  * say what one does after another answer, they can wait for each other, or one never gets the lock.
  */
-export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved";
+export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost";
 
 /** An order in which something goes wrong. */
 export interface Example {
