@@ -3,7 +3,10 @@
 use crate::{
     sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans},
     time::Ms,
-    timeline::{Parsed, ast::Timeline},
+    timeline::{
+        Parsed,
+        ast::{Goal, Timeline},
+    },
     verdict::{self, Checked, Headline, Outcome, Verdict},
 };
 
@@ -58,6 +61,14 @@ impl Run {
 }
 
 impl Headline {
+    /// The headline about one of the text's goals, if the run missed it.
+    #[must_use]
+    pub fn of_goal(parsed: &Parsed, run: &Run, goal: &Goal) -> Option<Self> {
+        let text = (&parsed.timeline, std::slice::from_ref(goal));
+        let headline = Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut);
+        (headline.as_text() == "goal-missed").then_some(headline)
+    }
+
     /// The headline of this text's run.
     #[must_use]
     pub fn of(parsed: &Parsed, run: &Run) -> Self {

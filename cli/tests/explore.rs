@@ -15,7 +15,7 @@ fn explore(file: &str, more: &[&str]) -> (Option<i32>, String, String) {
 fn what_goes_wrong_is_printed_as_a_timeline() {
     let (code, out, _) = explore("truths/02-lost-update.bites.tl", &[]);
     assert_eq!(code, Some(1));
-    assert!(out.starts_with("# It can still go wrong: acknowledged write lost.\n"), "{out}");
+    assert!(out.starts_with("# It can go wrong: acknowledged write lost.\n"), "{out}");
     assert!(
         out.contains("\n2s   A write \"v0\"\n10s  B acquire\n11s  B read\n13s  B write"),
         "{out}"
@@ -24,7 +24,7 @@ fn what_goes_wrong_is_printed_as_a_timeline() {
     assert_eq!(code, Some(0), "{run}");
     assert!(run.contains("! acknowledged-write-lost: happened."), "{run}");
     let (_, out, _) = explore("truths/02-lost-update.bites.tl", &["--lang", "zh"]);
-    assert!(out.starts_with("# 仍可能出错：已确认的写入丢失。\n"), "{out}");
+    assert!(out.starts_with("# 可能出错：已确认的写入丢失。\n"), "{out}");
 }
 
 #[test]

@@ -273,7 +273,7 @@ impl Problem {
                 say!(lang, zh: "最短1ms，常用10s", en: "at least 1ms; 10s is typical"),
             ],
             Self::ZeroInterval { word } => [
-                say!(lang, zh: "续租的间隔不能是{word}", en: "a client can't renew every {word}"),
+                say!(lang, zh: "续期的间隔不能是{word}", en: "a client can't renew every {word}"),
                 say!(lang, zh: "常用租约的三分之一，例如10s", en: "a third of the lease is typical, such as 10s"),
             ],
             Self::BadWidth { word } => [

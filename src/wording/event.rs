@@ -29,7 +29,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::ToldWrongly { lock, grant, .. } => {
             let (lock, token) = (cast.lock(lock), granted(&grant, lang));
             say!(lang,
-                zh: "轮到{client}，锁服务答复已授予{lock}（{token}）；其实{client}的排队资格早已失效，锁是空闲的。",
+                zh: "轮到{client}，锁服务通知已授予{lock}（{token}）；其实{client}的排队资格早已失效，锁是空闲的。",
                 en: "It's {client}'s turn, and the lock service says it holds {lock} ({token}). But its place in the queue had expired, so the lock is free.")
         }
         EventKind::Denied { client: asks, lock, reason } => {
@@ -72,12 +72,12 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::Renewed { lock, grant, .. } => {
             let (lock, token, until) = (cast.lock(lock), granted(&grant, lang), grant.expires_at);
             say!(lang,
-                zh: "{client}把{lock}续租到{until}（{token}）。",
+                zh: "{client}把{lock}续期到{until}（{token}）。",
                 en: "{client} renews {lock} until {until} ({token}).")
         }
         EventKind::RenewDenied { lock, reason, .. } => {
             let (lock, why) = (cast.lock(lock), denied(reason, cast, lang));
-            say!(lang, zh: "{client}续租{lock}失败：{why}。", en: "{client} can't renew {lock}: {why}.")
+            say!(lang, zh: "{client}续期{lock}失败：{why}。", en: "{client} can't renew {lock}: {why}.")
         }
         EventKind::Released { client: by, lock, holder } if holder != by => {
             let (lock, holder) = (cast.lock(lock), cast.client(holder));
@@ -108,14 +108,14 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::CheckUnanswered { lock, .. } => {
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{client}查询自己是否持有{lock}，没有收到答复。",
+                zh: "{client}查询自己是否持有{lock}，没有收到响应。",
                 en: "{client} checks whether it holds {lock}, and gets no answer.")
         }
         EventKind::AskSent { lock, ask, arrives_at, .. } => {
             let (lock, later) = (cast.lock(lock), later(event.at, arrives_at, lang));
             let what = match ask {
                 AskKind::Acquire => pick!(lang, zh: "申请", en: "acquire"),
-                AskKind::Renew => pick!(lang, zh: "请求续租", en: "renew"),
+                AskKind::Renew => pick!(lang, zh: "请求续期", en: "renew"),
                 AskKind::Release | AskKind::ReleaseUnchecked => {
                     pick!(lang, zh: "请求释放", en: "release")
                 }
@@ -140,7 +140,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::AnswerLost { lock, .. } => {
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{client}没有收到{lock}的答复，不知道请求是否成功。",
+                zh: "{client}没有收到{lock}的响应，不知道请求是否成功。",
                 en: "{client} gets no answer from {lock}, and can't tell whether its request went through.")
         }
         EventKind::LeaseExpired { lock, token, .. } => {
@@ -156,7 +156,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::BeliefEnded { lock, told: true, .. } => {
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{client}从答复得知自己已不持有{lock}。",
+                zh: "{client}从响应得知自己已不持有{lock}。",
                 en: "{client} learns from the answer that it doesn't hold {lock}.")
         }
         EventKind::BeliefEnded { lock, .. } => {
@@ -223,7 +223,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::ReplyLost { request } => {
             let Parts { client, store, .. } = Parts::of(&request, cast, lang);
             say!(lang,
-            zh: "{store}的答复丢了，{client}不知道写入是否成功。",
+            zh: "{store}的响应丢了，{client}不知道写入是否成功。",
             en: "{store}'s answer is lost: {client} can't tell whether its write went through.")
         }
         EventKind::WriteSkipped { .. } => say!(lang,

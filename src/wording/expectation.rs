@@ -57,7 +57,7 @@ fn claimed(claim: Claim, cast: &Cast, lang: Lang) -> String {
             en: "the store returns a recorded result")
         .to_owned(),
         Claim::Unanswered => {
-            pick!(lang, zh: "客户端得不到答复", en: "the client gets no answer").to_owned()
+            pick!(lang, zh: "客户端得不到响应", en: "the client gets no answer").to_owned()
         }
         Claim::Read(value) => read(value, cast, lang),
         Claim::Accepted { .. } => accepted(lang),
@@ -213,7 +213,7 @@ fn actual(actual: Actual, cast: &Cast, lang: Lang) -> String {
             pick!(lang, zh: "存储执行了写入", en: "the store executes the write").to_owned()
         }
         Actual::Answered => {
-            pick!(lang, zh: "客户端得到了答复", en: "the client gets an answer").to_owned()
+            pick!(lang, zh: "客户端得到了响应", en: "the client gets an answer").to_owned()
         }
         Actual::Watermark(Some(token)) => say!(lang, zh: "水位是{token}", en: "it's {token}"),
         Actual::Watermark(None) => pick!(lang, zh: "没有水位", en: "there is none").to_owned(),

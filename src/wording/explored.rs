@@ -20,7 +20,7 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
                     pick!(lang, zh: "没有试完，可能还有别的。", en: " Not all orders were tried, so there may be more.")
                 }
             };
-            say!(lang, zh: "仍可能出错：{names}。{more}", en: "It can still go wrong: {names}.{more}")
+            say!(lang, zh: "可能出错：{names}。{more}", en: "It can go wrong: {names}.{more}")
         }
         Answer::Safe => safe(explored.states, lang),
         Answer::Stopped => {
@@ -84,11 +84,11 @@ pub(super) fn assumed(
         },
         match is_program {
             true => {
-                pick!(lang, zh: "每个worker等到答复才做下一步", en: "A worker waits for each answer.")
+                pick!(lang, zh: "每个worker等到响应才做下一步", en: "A worker waits for each answer.")
             }
             false => pick!(
                 lang,
-                zh: "客户端等到锁才继续，等存储答复后才做下一步，除非时间线里不是这样",
+                zh: "客户端等到锁才继续，等存储响应后才做下一步，除非时间线里不是这样",
                 en: "A client waits for the lock, and for a store's answer, unless it doesn't in your timeline."
             ),
         },
@@ -111,20 +111,20 @@ pub fn faults(options: &Options, lang: Lang) -> String {
     match (most, options.only_clients_fail) {
         (0, _) => say!(
             lang,
-            zh: "没有试文本里没写的故障：崩溃、丢失的答复、重复的消息、故障转移、重启和恢复备份。",
+            zh: "没有试文本里没写的故障：崩溃、丢失的响应、重复的消息、故障转移、重启和恢复备份。",
             en: "Not tried: faults that your text doesn't have, such as crashes, lost replies, duplicates, failovers, \
                  restarts and restored backups."
         ),
         (_, true) => say!(
             lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、响应丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
                 时钟跳变。",
             en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, or a \
                  write arrives twice. Not tried: faults of the lock service and the stores, partitions and clock changes."
         ),
         (_, false) => say!(
             lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、答复丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、响应丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
                 存储重启。没有试：恢复备份、网络分区和时钟跳变。",
             en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, a \
                  write arrives twice, a failover loses the latest grant, or the lock service or a store restarts. Not \

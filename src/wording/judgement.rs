@@ -187,7 +187,7 @@ fn lost(earlier: &Event, last: &Event, cast: &Cast, lang: Lang) -> String {
         }
         EventKind::WriteReplayed { .. } => {
             return say!(lang,
-                zh: "{store}用同一个幂等键下的另一个结果答复了{by}，{by}的值没有写入。",
+                zh: "{store}用同一个幂等键下的另一个结果响应了{by}，{by}的值没有写入。",
                 en: "{store} answered {by} with the recorded result of a different write under the same key.");
         }
         _ => {}
@@ -305,7 +305,7 @@ pub(super) fn outcome_of_design(
         Outcome::WrongReplay { client, store } => {
             let (client, store) = (cast.client(client), cast.store(store));
             say!(lang,
-                zh: "{store}把另一次写入的结果答复给{client}：两次写入用了同一个幂等键，{client}的值没有写入。",
+                zh: "{store}把另一次写入的结果返回给{client}：两次写入用了同一个幂等键，{client}的值没有写入。",
                 en: "{store} answered {client} with the result of a different write under the same key: {client}'s value was never written.")
         }
         Outcome::LostInRestore { client, store } => {
@@ -421,7 +421,7 @@ pub(super) fn outcome_of_design(
         Outcome::NeverArrived { client, store } => {
             let (client, store) = (cast.client(client), cast.store(store));
             say!(lang,
-                zh: "{client}的写入没有到达{store}，{client}也没有收到答复。",
+                zh: "{client}的写入没有到达{store}，{client}也没有收到响应。",
                 en: "{client}'s write never reached {store}, and {client} got no answer.")
         }
         Outcome::Unconfirmed { client, store } => {

@@ -16,7 +16,7 @@ pub fn least(kind: HandleKind, lang: Lang) -> &'static str {
         HandleKind::LeaseEnd => pick!(lang,
             zh: "租约最短1毫秒。", en: "A lease lasts at least 1 ms."),
         HandleKind::Gap => pick!(lang,
-            zh: "收到答复之后才写入。", en: "The write comes after the answer."),
+            zh: "收到响应之后才写入。", en: "The write comes after the answer."),
         HandleKind::Delay | HandleKind::Copy | HandleKind::ReplyDelay | HandleKind::Forward => {
             pick!(lang,
             zh: "消息不能在发出之前到达。", en: "A message can't arrive before it's sent.")

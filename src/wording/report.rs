@@ -23,7 +23,7 @@ pub fn answer(report: &Report, lang: Lang) -> String {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => plain(),
         (_, Some(first)) => {
             let what = finding(first, lang);
-            say!(lang, zh: "仍可能出错：{what}", en: "It can still go wrong: {what}")
+            say!(lang, zh: "可能出错：{what}", en: "It can go wrong: {what}")
         }
         (Answer::Safe, _) => {
             let safe = if report.goals.is_empty() { plain() } else { goals_hold(report, lang) };

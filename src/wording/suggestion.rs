@@ -49,7 +49,7 @@ fn fixed(kind: SuggestionKind, lang: Lang) -> &'static str {
             pick!(lang, zh: "申请锁", en: "acquire the lock")
         }
         SuggestionKind::Work => pick!(lang, zh: "执行5秒的任务", en: "do a job for 5 s"),
-        SuggestionKind::Renew => pick!(lang, zh: "续租", en: "renew the lease"),
+        SuggestionKind::Renew => pick!(lang, zh: "续期", en: "renew the lease"),
         SuggestionKind::Release => pick!(lang, zh: "释放锁", en: "release the lock"),
         SuggestionKind::Write | SuggestionKind::ClientWrites => {
             pick!(lang, zh: "写入", en: "write")
