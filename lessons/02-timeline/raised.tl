@@ -3,7 +3,7 @@ store S  accepts token >= seen
 
 0s   A acquire
 1s   A pause 12s
-2s   A write "late"   -> rejected stale
+2s   A write "late"
 11s  B acquire
 11s  B raise
-15s  B write "fresh"  -> accepted
+15s  B write "fresh"

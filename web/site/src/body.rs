@@ -22,10 +22,11 @@ pub const DIRECTIVES: &str =
 pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let (file, text) = lesson.prose(lang);
     let (mut parts, mut headings) = (Vec::new(), 0);
-    for (place, block) in blocks(text).iter().enumerate() {
+    let blocks = blocks(text);
+    for (place, block) in blocks.iter().enumerate() {
         let (line, put) = match block {
             Block::Prose { text, line } => {
-                let put = prose(text, place == 0, lesson, lang, &mut headings);
+                let put = prose(text, blocks[..place].last(), lesson, lang, &mut headings);
                 (line, put)
             }
             Block::Directive { name, argument, line } => {
@@ -49,26 +50,33 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
 
 fn prose(
     text: &str,
-    is_first: bool,
+    before: Option<&Block>,
     lesson: &Lesson,
     lang: Lang,
     headings: &mut usize,
 ) -> Result<Markup, Problem> {
     let text = facts::fill(text, &lesson.timelines, lang)?;
-    Ok(match is_first {
-        true => first(&text, headings),
-        false => PreEscaped(to_html(&text, headings)),
+    let (lead, rest) = text.split_at(before_heading(&text));
+    let mut part = |markdown| PreEscaped(to_html(markdown, headings));
+    Ok(match before {
+        // The text above the first heading is the short version.
+        None => html! { div.short { (part(lead)) } (part(rest)) },
+        // The text below a guess explains its answer, so the style sheet covers it until then.
+        Some(Block::Directive { name, .. }) if name == "predict" && !lead.trim().is_empty() => {
+            html! {
+                div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) {
+                    (part(lead))
+                }
+                (part(rest))
+            }
+        }
+        Some(_) => part(&text),
     })
 }
 
-/// The text above the first heading is the short version.
-fn first(prose: &str, headings: &mut usize) -> Markup {
-    let end = prose.find("\n## ").map_or(prose.len(), |place| place + 1);
-    let (short, rest) = prose.split_at(end);
-    html! {
-        div.short { (PreEscaped(to_html(short, headings))) }
-        (PreEscaped(to_html(rest, headings)))
-    }
+/// The length of the text above the first heading.
+fn before_heading(prose: &str) -> usize {
+    prose.split_inclusive('\n').take_while(|line| !line.starts_with("## ")).map(str::len).sum()
 }
 
 /// What a directive puts in.

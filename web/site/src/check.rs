@@ -3,6 +3,7 @@
 mod cases;
 mod denied;
 mod explored;
+mod guessing;
 mod languages;
 mod links;
 mod placed;
@@ -77,6 +78,7 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
     }
     if author == Author::Project {
         denied::check(&book, &mut report);
+        guessing::check(&book, folder, &mut report);
     }
     ids(&book, &mut report);
     beliefs(&book, &mut report);

@@ -1,0 +1,9 @@
+lock L  lease 10s  tokens from 41
+store S  accepts token > seen
+
+0s   A acquire
+1s   A pause 19s
+2s   A write "A"
+11s  B acquire
+13s  B write "B"
+16s  S restart

@@ -1,0 +1,9 @@
+lock L  lease 10s  tokens from 41
+store S = "100"  accepts token >= seen + key
+
+0s   A acquire
+2s   A write -30 key "order-7" reply lost
+4s   A pause 14s
+5s   A retry
+11s  B acquire
+14s  B write -50 key "order-8"

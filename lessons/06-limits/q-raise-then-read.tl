@@ -1,0 +1,10 @@
+lock L  lease 10s  tokens from 41
+store S  accepts token >= seen
+
+0s   A acquire
+1s   A pause 16s
+2s   A write "A"
+11s  B acquire
+13s  B raise
+15s  B read
+20s  B write "B" from read

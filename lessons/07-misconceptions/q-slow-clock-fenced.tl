@@ -1,0 +1,8 @@
+lock L  lease 10s  tokens from 41
+store S  accepts token > seen
+client A  rate 50%
+
+0s   A acquire
+11s  B acquire
+13s  B write "B"
+16s  A write "A"

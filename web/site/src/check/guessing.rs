@@ -1,0 +1,123 @@
+//! Checks that the wording of the options doesn't give the answers away: no blind strategy does much better than chance.
+
+use super::Report;
+use crate::{book::Book, lesson::Lesson};
+use fencelab::wording::Lang;
+use fencelab_lesson::{ChoiceView, Item, ItemView};
+use std::{collections::BTreeMap, path::Path};
+
+/// By how many points of 100 a strategy may beat chance.
+const LEAD_MAX: f64 = 10.0;
+
+const LABELS: &str = "gloomiest.toml";
+
+/// The options that sound worst, by lesson and question.
+type Labels = BTreeMap<String, BTreeMap<String, Vec<String>>>;
+
+/// What somebody who knows nothing sees of an option, and whether it's right.
+struct Offer {
+    length: usize,
+    is_gloomiest: bool,
+    is_right: bool,
+}
+
+/// It chooses the option that it rates highest, or any of them.
+type Strategy = fn(&Offer) -> usize;
+
+const STRATEGIES: [(&str, &str, Strategy); 4] = [
+    ("the longest option", "最长的选项", |it| it.length),
+    ("the shortest option", "最短的选项", |it| usize::MAX - it.length),
+    ("the gloomiest option", "最坏的选项", |it| it.is_gloomiest.into()),
+    ("anything but the gloomiest option", "最坏之外的选项", |it| (!it.is_gloomiest).into()),
+];
+
+/// Checks the predictions, and the quizzes of each name, across all lessons.
+pub fn check(book: &Book, folder: &Path, report: &mut Report) {
+    let labels: Labels = match book.root.data(&folder.join(LABELS)) {
+        Ok(labels) => labels,
+        Err(problem) => return report.problems.push(problem),
+    };
+    for lang in book.langs.iter().copied() {
+        for (group, questions) in groups(book, &labels, lang, report) {
+            for (en, zh, strategy) in STRATEGIES {
+                report.counts.add("blind strategies", 1);
+                let (got, chance) = (score(&questions, strategy), score(&questions, |_| 0));
+                if got > chance + LEAD_MAX {
+                    report.problem(
+                        format!("{group} ({})", lang.as_tag()),
+                        &format!("choosing {en} scores {got:.0}, and chance {chance:.0}: reword options, or add questions"),
+                        &format!("总选{zh}能得{got:.0}分，乱猜是{chance:.0}分：改写选项，或者加题"),
+                    );
+                }
+            }
+        }
+    }
+}
+
+fn groups<'b>(
+    book: &'b Book,
+    labels: &Labels,
+    lang: Lang,
+    report: &mut Report,
+) -> BTreeMap<&'b str, Vec<Vec<Offer>>> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for lesson in &book.lessons {
+        let items = questions(lesson).map(|(group, item)| (group, item.in_lang(lang)));
+        for (group, item) in items.filter(|it| !it.1.choices.is_empty()) {
+            let gloomiest = labels.get(&lesson.id).and_then(|it| it.get(&item.id));
+            let offers = offers(&item, gloomiest.map_or(&[], Vec::as_slice));
+            if !offers.iter().any(|it| it.is_gloomiest) {
+                report.problem(
+                    format!("{LABELS}: {}: {}", lesson.id, item.id),
+                    "name the option that sounds worst",
+                    "写上听起来最坏的选项",
+                );
+            }
+            groups.entry(group).or_default().push(offers);
+        }
+    }
+    groups
+}
+
+fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Item)> {
+    let quizzes = lesson.quizzes.values();
+    let asked = quizzes.flat_map(|quiz| quiz.items.iter().map(|item| (quiz.id.as_str(), item)));
+    asked.chain(lesson.predictions.values().map(|item| ("predict", item)))
+}
+
+fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {
+    let offer = |choice: &ChoiceView| Offer {
+        length: choice.text.chars().count(),
+        is_gloomiest: gloomiest.contains(&choice.id),
+        is_right: item.is_right(choice),
+    };
+    item.choices.iter().map(offer).collect()
+}
+
+/// The points of 100 that a strategy can expect.
+fn score(questions: &[Vec<Offer>], strategy: Strategy) -> f64 {
+    mean(questions.iter().map(|offers| {
+        let best = offers.iter().map(strategy).max();
+        let chosen = offers.iter().filter(|it| Some(strategy(it)) == best);
+        mean(chosen.map(|it| if it.is_right { 100.0 } else { 0.0 }))
+    }))
+}
+
+fn mean(values: impl Iterator<Item = f64>) -> f64 {
+    let (sum, count) = values.fold((0.0, 0.0), |(sum, count), it| (sum + it, count + 1.0));
+    sum / count
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_strategy_shares_a_point_among_the_options_that_it_cannot_tell_apart() {
+        let offer = |length, is_right| Offer { length, is_gloomiest: is_right, is_right };
+        let questions =
+            [vec![offer(9, true), offer(5, false)], vec![offer(7, true), offer(7, false)]];
+        let scores = STRATEGIES.map(|it| score(&questions, it.2).to_string());
+        assert_eq!(scores, ["75", "25", "100", "0"]);
+    }
+}
