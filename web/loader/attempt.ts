@@ -1,10 +1,14 @@
 // A student's work on the questions of a page: its score, and the state that an LMS or a SPLICE host keeps of it.
 
+import { V1_QUESTIONS } from "./attempt-v1";
 import { pack, unpack } from "./codec";
+import { firstAnswer, keepFirstAnswer } from "./first-answers";
 import { all, type Entry, keepAll, PREFIX } from "./kept";
 
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
 const STATE_MAX = 4_095;
+
+type State = [answered: string[], right: string[], kept: Entry[], counted?: string[]];
 
 export class Attempt {
   readonly #answered = new Set<string>();
@@ -14,29 +18,41 @@ export class Attempt {
   readonly #newKeys = new Set<string>();
   readonly #prefix: string;
   #isApart = false;
+  // The questions that the attempt began with. Those that a lesson gets later would lower the score.
+  #counted: string[];
 
-  // `questions` are those that count for the score.
+  // `questions` are those on the page that can count for the score. Of those in `once`, only the first answer does.
   constructor(
     readonly lesson: string,
     readonly questions: string[],
+    readonly once: string[],
   ) {
     this.#prefix = `${PREFIX}${lesson}:`;
+    this.#counted = questions;
   }
 
   record(question: string, isRight: boolean): void {
+    const isOnce = this.once.includes(question);
+    if (isOnce && !this.#isApart) keepFirstAnswer(this.lesson, question, isRight);
+    if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
-    if (isRight) this.#right.add(question);
     this.#newKeys.add(`${this.#prefix}quiz:${question}`).add(this.#prefix + question);
   }
 
   // From 0 to 1. There's none before the first answer that counts.
   get score(): number | undefined {
-    if (!this.questions.some((id) => this.#answered.has(id))) return undefined;
-    return this.questions.filter((id) => this.#right.has(id)).length / this.questions.length;
+    if (!this.#counted.some((id) => this.#answered.has(id))) return undefined;
+    return this.#counted.filter((id) => this.#isRight(id)).length / this.#counted.length;
+  }
+
+  // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
+  #isRight(id: string): boolean {
+    const first = this.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
+    return first ?? this.#right.has(id);
   }
 
   get isComplete(): boolean {
-    return this.questions.every((id) => this.#answered.has(id));
+    return this.#counted.every((id) => this.#answered.has(id));
   }
 
   get hasNewAnswers(): boolean {
@@ -51,7 +67,7 @@ export class Attempt {
     const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") ? 0 : value.length);
     kept.sort((one, other) => rank(one) - rank(other));
     for (;;) {
-      const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept])));
+      const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#counted] satisfies State)));
       if (state.length <= STATE_MAX || kept.length === 0) return state;
       kept.pop();
     }
@@ -64,9 +80,13 @@ export class Attempt {
       const [codec, data = ""] = state.split(".");
       const bytes = unpack(codec, data);
       if (typeof bytes === "string") return;
-      const [answered, right, kept] = JSON.parse(new TextDecoder().decode(bytes)) as [string[], string[], Entry[]];
+      const [answered, right, kept, counted] = JSON.parse(new TextDecoder().decode(bytes)) as State;
       for (const id of answered) this.#answered.add(id);
+      // The state's answers came first.
+      for (const id of answered) if (this.once.includes(id)) this.#right.delete(id);
       for (const id of right) this.#right.add(id);
+      const began = counted ?? V1_QUESTIONS.get(this.lesson) ?? [];
+      if (began.some((id) => answered.includes(id))) this.#counted = began.filter((id) => this.questions.includes(id) || this.#answered.has(id));
       const entries = kept.map(([key, value]): Entry => [this.#prefix + key, value]);
       keepAll(entries.filter(([key]) => !this.#newKeys.has(key)));
     } catch {

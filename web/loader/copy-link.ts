@@ -9,8 +9,8 @@ const WORDS: Record<Lang, { link: CopyWords; text: CopyWords; large: string }> =
   zh: {
     link: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
     text: {
-      copied: "本课没有公开网址，已复制时间线的文本。粘贴到任意工作台就能打开。",
-      byHand: "本课没有公开网址。请复制框里的文本，粘贴到任意工作台：",
+      copied: "本课没有公开网址，已复制时间线的文本。粘贴到演练场就能打开。",
+      byHand: "本课没有公开网址。请复制框里的文本，粘贴到演练场：",
       label: "要复制的文本",
     },
     large: "文本太长，链接装不下；可以存成.tl文件。",
@@ -18,8 +18,8 @@ const WORDS: Record<Lang, { link: CopyWords; text: CopyWords; large: string }> =
   en: {
     link: { copied: "The link is copied.", byHand: "The link can't be copied automatically. Copy it from this field:", label: "Link" },
     text: {
-      copied: "This lesson has no public address, so the timeline's text is copied. Paste it into any workbench.",
-      byHand: "This lesson has no public address. Copy this text, and paste it into any workbench:",
+      copied: "This lesson has no public address, so the timeline's text is copied. Paste it into the lab.",
+      byHand: "This lesson has no public address. Copy this text, and paste it into the lab:",
       label: "Text to copy",
     },
     large: "The text is too long for a link. It can be saved as a .tl file.",

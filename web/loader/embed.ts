@@ -11,7 +11,7 @@ function address(it: HTMLElement): URL {
   // Only the first part of a language tag counts, in any case: zh-CN, zh-Hans, ZH and zh_TW are Chinese.
   const isChinese = /^\s*zh(?![a-z])/i.test(lang ?? "");
   const url = new URL(`${isChinese ? "zh" : "en"}/${part}`, root);
-  for (const option of ["workbench", "verdict", "theme"]) {
+  for (const option of ["workbench", "verdict", "theme", "attempts"]) {
     const value = it.getAttribute(option);
     if (value !== null) url.searchParams.set(option, value);
   }
@@ -22,7 +22,7 @@ function address(it: HTMLElement): URL {
 class Figure extends HTMLElement {
   #frame = document.createElement("iframe");
 
-  static observedAttributes = ["lang", "lesson", "name", "link", "workbench", "verdict", "theme"];
+  static observedAttributes = ["lang", "lesson", "name", "link", "workbench", "verdict", "theme", "attempts"];
 
   connectedCallback(): void {
     const frame = this.#frame;

@@ -15,6 +15,7 @@ export function start(tools: Tools): void {
   const theme = options.get("theme");
   if (theme === "light" || theme === "dark") setTheme(theme);
   if (options.get("verdict") === "hidden") document.body.classList.add("fl-untold");
+  if (options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
   const own = document.querySelector<HTMLElement>("[data-own]");
   if (own) showOwn(own, tools.langOf(own));
   if (options.has("workbench")) {

@@ -11,19 +11,38 @@ export function all(): [string, string][] {
   }
 }
 
-// A card: when it's due, its step, whether the last answer was certain but wrong, and the last
-// question.
+// What is known about one misconception. web/playground/src/quiz/review.rs writes it.
+interface Card {
+  // In milliseconds since 1970.
+  due: number;
+  // Whether the last answer was wrong, although the reader was certain.
+  wasCertain: boolean;
+  // The id of the last question.
+  last: string;
+  // Whether the reader has been right, and not by a guess, since the last wrong answer.
+  isKnown: boolean;
+}
+
 const CARD = /^\d{1,9}\t\d{1,2}\t\d\t/;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
+// All cards, by misconception.
+export function cards(): Map<string, Card> {
+  const prefix = `${PREFIX}card:`;
+  const read = ([key, card]: [string, string]): [string, Card] => {
+    const [due, step, certain, last = "", known] = card.split("\t");
+    // Cards of earlier releases lack the last field. Only knowing takes a card up a step.
+    return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, wasCertain: certain === "1", last, isKnown: Number(step) > 0 || known === "1" }];
+  };
+  return new Map(all().filter(([key, card]) => key.startsWith(prefix) && CARD.test(card)).map(read));
+}
+
 // When each card is due. No card waits longer than `daysMax`: one that does was answered while the
 // clock was wrong, and is due now (the same rule as `Card::is_due` in web/lesson/src/review.rs).
 export function due(daysMax: number): Date[] {
-  const cards = all().filter(([key, card]) => key.startsWith(`${PREFIX}card:`) && CARD.test(card));
   const latest = Date.now() + daysMax * DAY_MS;
-  const times = cards.map(([, card]) => Number.parseInt(card, 10) * MINUTE_MS);
-  return times.map((time) => new Date(time > latest ? 0 : time));
+  return [...cards().values()].map(({ due }) => new Date(due > latest ? 0 : due));
 }
 
 // A key and its new value. Without a value, the key is deleted.

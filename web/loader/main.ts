@@ -6,7 +6,8 @@ import type { ExportRequest } from "./export";
 import { keepFocus } from "./focus";
 import { keepPlace, openBeside } from "./links";
 import { langOf, note, tools } from "./notes";
-import { printAll } from "./view";
+import { shuffled, shuffleStatic } from "./shuffle";
+import { printAll, showResults } from "./view";
 
 // Scripts run here, so remove the notes that say they don't.
 for (const note of document.querySelectorAll(".fl-note-scripts")) note.remove();
@@ -15,16 +16,18 @@ for (const note of document.querySelectorAll(".fl-note-scripts")) note.remove();
 const isGuest = self !== top || "alone" in document.body.dataset;
 if (isGuest) waitFor(import("./frame").then((part) => part.start(tools)).catch(console.error));
 
+shuffleStatic();
 define("fencelab-timeline", {
   figure: (playground, element, props) => playground.mount_figure(element, props),
   workbench: (playground, element, props) => playground.mount_timeline(element, props),
 });
-define("fencelab-quiz", { workbench: (playground, element, props) => playground.mount_quiz(element, props) });
+define("fencelab-quiz", { workbench: (playground, element, props) => playground.mount_quiz(element, shuffled(props)) });
 keepPlace();
 openBeside();
 offerCopies();
 keepFocus(tools);
 printAll();
+showResults();
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.
 function lazily<Part>(at: Element, load: () => Promise<Part>, use: (part: Part) => void): void {
@@ -91,6 +94,7 @@ addEventListener("fencelab-explore", (event) => {
 const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-cases]", (at) => lazily(at, () => import("./cases"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
+  ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach"), (part) => part.open(at, tools))],
   ["[data-search]", (at) => lazily(at, () => import("./search"), (part) => part.open(at, tools))],
   ["[data-slides]", (at) => lazily(at, () => import("./teach-slides"), (part) => part.open(at, tools))],

@@ -19,11 +19,12 @@ interface Answer {
 
 export function reportScore(tools: Tools): void {
   // A prediction is right or wrong by luck.
-  const asked = document.querySelectorAll<HTMLElement>("fencelab-quiz [data-item]:not([data-kind=predict])");
-  const questions = [...asked].map((it) => it.dataset["item"] ?? "");
+  const questions = asked(":not([data-kind=predict])");
+  // An exercise is solved by trying.
+  const once = document.querySelector("[data-attempts=first]") ? asked(":is([data-kind=choice], [data-kind=happened], [data-kind=schedule])") : [];
   const lesson = document.querySelector<HTMLElement>("fencelab-quiz")?.dataset["lesson"];
   if (lesson === undefined) return;
-  const attempt = new Attempt(lesson, questions);
+  const attempt = new Attempt(lesson, questions, once);
   const report = questions.length > 0 ? connect(attempt, tools) : undefined;
   addEventListener("fencelab-answer", (event) => {
     const answer = (event as CustomEvent<Answer>).detail;
@@ -31,6 +32,10 @@ export function reportScore(tools: Tools): void {
     attempt.record(answer.question, answer.correct);
     report?.(answer.question);
   });
+}
+
+function asked(kinds: string): string[] {
+  return [...document.querySelectorAll<HTMLElement>(`fencelab-quiz [data-item]${kinds}`)].map((it) => it.dataset["item"] ?? "");
 }
 
 function connect(attempt: Attempt, tools: Tools): (question: string) => void {

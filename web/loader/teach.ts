@@ -13,7 +13,8 @@ const HEIGHT = { least: 300, most: 1_100, more: 1.25 };
 export function open(at: HTMLElement, tools: Tools): void {
   const [lang, words] = [tools.langOf(at), WORDS[tools.langOf(at)]];
   const [choice, preview, copies] = [at.querySelector("select"), at.querySelector(".preview"), at.querySelector(".copies")];
-  if (!choice || !preview || !copies) return;
+  const first = at.querySelector<HTMLInputElement>("[name=attempts]");
+  if (!choice || !preview || !copies || !first) return;
 
   // This page is at `en/teach/`, below the site.
   const site = new URL("../../", location.href);
@@ -23,13 +24,15 @@ export function open(at: HTMLElement, tools: Tools): void {
 
   const show = (): void => {
     const [lesson = "", name = ""] = choice.value.split("/");
+    const attempts = first.checked && choice.selectedOptions[0]?.hasAttribute("data-choices") ? "first" : "";
     const figure = document.createElement("fencelab-figure");
-    for (const [key, value] of Object.entries({ lesson, name, lang })) if (value !== "") figure.setAttribute(key, value);
+    for (const [key, value] of Object.entries({ lesson, name, lang, attempts })) if (value !== "") figure.setAttribute(key, value);
     // As it is now: once it's on the page, the element may change itself.
     const page = `${script.outerHTML.replace('async=""', "async")}\n${figure.outerHTML}`;
     const lms = (): string => {
       const frame = document.createElement("iframe");
       frame.src = new URL(name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`, site).href;
+      if (attempts) frame.src += `?attempts=${attempts}`;
       frame.title = choice.selectedOptions[0]?.text ?? "";
       frame.allow = "clipboard-write";
       frame.width = "100%";
@@ -39,7 +42,7 @@ export function open(at: HTMLElement, tools: Tools): void {
     preview.replaceChildren(figure);
     copies.replaceChildren(tools.copyButton(words.page, words.copied, () => page), tools.copyButton(words.lms, words.copied, lms));
   };
-  choice.addEventListener("change", show);
+  for (const field of [choice, first]) field.addEventListener("change", show);
   document.head.append(script);
   show();
 }

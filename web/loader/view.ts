@@ -36,3 +36,19 @@ export function printAll(): void {
   addEventListener("beforeprint", () => showAll(document, true));
   addEventListener("afterprint", () => showAll(document, false));
 }
+
+// Brings the result of a question into view, and scrolls no further than that takes.
+export function showResults(): void {
+  const MARGIN = 8;
+  const show = (question: Element): void => {
+    const box = question.querySelector(".fl-feedback-part .fl-feedback")?.getBoundingClientRect();
+    const covered = document.querySelector(".fl-note-grade")?.clientHeight ?? 0;
+    if (box) scrollBy(0, Math.max(0, Math.min(box.top - MARGIN, box.bottom + MARGIN + covered - innerHeight)));
+  };
+  const hear = ({ target }: Event): void => {
+    const question = target instanceof Element ? target.closest(".fl-buttons button")?.closest(".fl-question") : null;
+    if (question) requestAnimationFrame(() => show(question));
+  };
+  // Before the quiz hears of it, and replaces the button.
+  addEventListener("click", hear, { capture: true });
+}

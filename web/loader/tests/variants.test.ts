@@ -49,6 +49,15 @@ for (const lang of ["zh", "en"] as const) {
     }
   });
 
+  test(`${lang}: on sheets and in GIFT files, no letter beats chance by more than 10 points`, () => {
+    for (const { idea, questions } of groups) {
+      for (const place of idea.answers.keys()) {
+        const share = questions.filter(({ choices }) => choices[place]?.isRight).length / questions.length;
+        assert.ok(share <= 1 / idea.answers.length + 0.1, `${idea.id}: ${place} wins ${share}`);
+      }
+    }
+  });
+
   test(`${lang}: a GIFT file says the same, and its keys are true of its timelines`, () => {
     const link = (text: string): string => `https://host/lab/${encode({ name: "lab", state: { text } }) ?? ""}`;
     const parsed = parseGift(gift(groups, "Fencelab 123", "See", link));

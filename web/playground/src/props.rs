@@ -39,12 +39,12 @@ fn opened(object: &JsValue) -> Read<Option<Opened>> {
     }))
 }
 
-/// `{lang, lesson, quiz, words, review?}`, with the quiz as a serialised [`QuizView`]. A review keeps only the
-/// questions that are due.
+/// `{lang, lesson, quiz, words, review?, round?}`, with the quiz as a serialised [`QuizView`]. A review keeps only the
+/// questions that are due, unless it's a round of practice.
 pub fn quiz(object: &JsValue) -> Read<QuizProps> {
     let mut items = list(&field(object, "quiz")?, "items", item)?;
     let review = field(object, "review")?.is_truthy();
-    if review {
+    if review && field(object, "round")?.is_undefined() {
         items = due(&items);
     }
     let items = items.into_iter().map(Rc::new).collect();

@@ -1,6 +1,7 @@
 //! Reads all content of a folder with lessons.
 
 use crate::{
+    balance::balance,
     cases::{self, Case},
     class,
     field::{self, Note},
@@ -129,7 +130,10 @@ impl Book {
             Author::Anybody => lesson::langs(&lessons)?,
         };
         let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
-            folders.into_iter().map(|path| lesson::read(path, &root, &langs)).collect()
+            let all = folders.into_iter().map(|path| lesson::read(path, &root, &langs));
+            let mut all = all.collect::<Result<Vec<_>, _>>()?;
+            balance(&mut all);
+            Ok(all)
         };
         let below = |name: &str| -> Result<Vec<Lesson>, Problem> {
             let folder = folder.join(name);
@@ -147,6 +151,7 @@ impl Book {
         let mut class = below("teach")?.pop();
         if let Some(class) = &mut class {
             class::borrow(class, &lessons);
+            balance(std::slice::from_mut(class));
         }
         let mut shelf = shelf::read(folder, &root)?;
         if let Some(shelf) = shelf.as_mut().filter(|_| !questions.is_empty()) {

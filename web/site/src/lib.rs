@@ -2,6 +2,7 @@
 
 #[cfg(test)]
 mod anybody;
+mod balance;
 mod body;
 mod book;
 mod bundle;
@@ -23,6 +24,7 @@ mod lists;
 mod out;
 mod page;
 mod place;
+mod practice;
 mod problem;
 mod questions;
 mod recipe;

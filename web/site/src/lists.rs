@@ -2,7 +2,7 @@
 
 use crate::{book::Book, lesson::Lesson, page::pick};
 use fencelab::wording::Lang;
-use fencelab_lesson::{DAYS_MAX, Words};
+use fencelab_lesson::{DAYS_MAX, Item, Words};
 use maud::{Markup, html};
 
 /// The title and description of a front page that only lists the lessons.
@@ -22,7 +22,7 @@ pub fn lessons(book: &Book, lang: Lang) -> Markup {
     html! {
         ol.lessons {
             @for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
-                li data-lesson=(lesson.id) data-items=(items(lesson, lang)) {
+                li data-lesson=(lesson.id) data-items=(listed(lesson, |it| &it.id)) data-beliefs=(listed(lesson, |it| &it.misconception)) {
                     a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
                     p { (lesson.description.in_lang(lang)) }
                 }
@@ -40,14 +40,18 @@ pub fn lessons(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-/// The questions on its page, used to mark what was answered.
-fn items(lesson: &Lesson, lang: Lang) -> String {
+/// The questions on a lesson's page. Its others are for reviews.
+pub fn asked(lesson: &Lesson) -> impl Iterator<Item = &Item> {
     let asked = lesson.quizzes.values().filter(|quiz| {
         let directive = format!("{{{{quiz {}}}}}", quiz.id);
-        lesson.prose(lang).1.contains(&directive)
+        Lang::ALL.iter().any(|lang| lesson.prose(*lang).1.contains(&directive))
     });
-    let ids: Vec<&str> = asked.flat_map(|quiz| &quiz.items).map(|item| item.id.as_str()).collect();
-    ids.join(" ")
+    asked.flat_map(|quiz| &quiz.items)
+}
+
+/// A word for each of them, for the script that marks the reader's progress.
+fn listed(lesson: &Lesson, word: fn(&Item) -> &str) -> String {
+    asked(lesson).map(word).collect::<Vec<_>>().join(" ")
 }
 
 /// All systems: first those that were run. `to` is the path to their folder.
@@ -92,8 +96,9 @@ pub fn incidents(book: &Book, to: &str, lang: Lang) -> Markup {
     }
 }
 
-/// Links to the previous and the next page in a list.
-pub fn way_on(lesson: &Lesson, all: &[Lesson], lang: Lang) -> Markup {
+/// Links to the previous and the next page in a list. The last lesson leads to the review.
+pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+    let all = book.beside(lesson);
     let row: Vec<&Lesson> = all.iter().filter(|lesson| !lesson.is_front()).collect();
     let place = row.iter().position(|it| it.id == lesson.id).unwrap_or(0);
     let before = place.checked_sub(1).and_then(|place| row.get(place));
@@ -106,6 +111,8 @@ pub fn way_on(lesson: &Lesson, all: &[Lesson], lang: Lang) -> Markup {
             }
             @if let Some(next) = row.get(place + 1) {
                 a rel="next" href={ "../" (next.id) "/" } { (next.title.in_lang(lang)) " →" }
+            } @else if std::ptr::eq(all, book.lessons.as_slice()) {
+                a rel="next" href="../review/" { (pick(lang, "看看学得怎样 →", "See how you did →")) }
             }
         }
     }

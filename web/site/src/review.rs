@@ -3,20 +3,22 @@
 use crate::{
     book::Book,
     page::{html_lang, pick},
+    practice,
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{DAYS_MAX, ItemView};
 use fencelab_playground::quiz_words;
 use maud::{Markup, html};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
-        Lang::Zh => ("复习", "答过的题换个问法再来一次，先问你很有把握却答错的。"),
+        Lang::Zh => ("复习", "看看哪些答对了，哪些还有误解，再换一组数字练习。"),
         Lang::En => (
             "Review",
-            "Questions you answered come back in another form, starting with those you were sure of and got wrong.",
+            "See what you got right and which misconceptions you still hold, and practice with other numbers.",
         ),
     }
 }
@@ -26,14 +28,26 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
     let (title, about) = about(lang);
     html! {
         h1 { (title) }
-        div.short { p { (about) } }
+        div.short { p.standing { (about) } }
         fencelab-quiz.review lang=(html_lang(lang)) data-src="review.json" {}
-        p.nothing-due {
-            (pick(lang,
-                "现在没有要复习的题。答过的题到时会出现在这里。",
-                "Nothing to review right now. Questions you've answered in the lessons will come back here."))
+        div data-review {
+            p.practice {}
+            section data-ideas="held" {
+                h2 { (pick(lang, "你还有的误解", "Misconceptions you still hold")) }
+                p { (pick(lang, "这些题你答错了，或者是猜对的。练习时答对，就从这里移走。", "You got these wrong, or guessed. Get one right in practice, and it leaves this list.")) }
+                ul {}
+            }
+            section data-ideas="known" {
+                h2 { (pick(lang, "你答对的", "What you got right")) }
+                ul {}
+            }
+            details data-ideas="new" {
+                summary { (pick(lang, "还没做过的", "Not tried yet")) }
+                ul { (ideas(book, lang)) }
+            }
         }
         h2 { (pick(lang, "多久复习一次", "When questions come back")) }
+        p.nothing-due { (pick(lang, "答过的题到期后，会自动出现在本页开头。", "Questions come back at the top of this page when they're due.")) }
         p {
             @if !book.beliefs.is_empty() {
                 (pick(lang, "每次都换一道题。", "You get a different question each time. "))
@@ -57,7 +71,28 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-/// All questions of all lessons, for the page to choose from.
+/// What the questions test, each with its lesson. Where no misconception is written down, the question stands for it.
+fn ideas(book: &Book, lang: Lang) -> Markup {
+    let mut seen = BTreeSet::new();
+    let items =
+        book.lessons.iter().flat_map(|lesson| lesson.items().map(move |item| (lesson, item)));
+    html! {
+        @for (lesson, item) in items.filter(|(_, item)| seen.insert(&item.misconception)) {
+            @let belief = book.beliefs.iter().find(|it| it.id == item.misconception);
+            @let taught = belief.and_then(|belief| book.lessons.iter().find(|it| it.id == belief.lesson));
+            @let lesson = taught.unwrap_or(lesson);
+            li data-belief=(item.misconception) {
+                @match belief {
+                    Some(it) => { b { (pick(lang, "误解：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
+                    None => (item.stem.in_lang(lang)),
+                }
+                a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
+            }
+        }
+    }
+}
+
+/// All questions of all lessons and their variants, for the page to choose from.
 pub fn questions(book: &Book, lang: Lang) -> Value {
     let items = book.lessons.iter().flat_map(|lesson| lesson.items());
     let items: Vec<ItemView> = items.map(|item| item.in_lang(lang)).collect();
@@ -66,6 +101,7 @@ pub fn questions(book: &Book, lang: Lang) -> Value {
         "lesson": "review",
         "review": true,
         "quiz": { "id": "review", "items": items },
+        "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
         "words": quiz_words(lang),
     })
 }

@@ -9,6 +9,33 @@ use std::{
 };
 use zip::{ZipArchive, ZipWriter, result::ZipResult, write::SimpleFileOptions};
 
+/// Which answer to a question with choices counts. A package has no settings, so there's one for each.
+#[derive(Clone, Copy)]
+pub enum Attempts {
+    First,
+    Best,
+}
+
+impl Attempts {
+    pub const ALL: [Self; 2] = [Self::First, Self::Best];
+
+    /// Its name for scripts and style sheets.
+    pub fn as_text(self) -> &'static str {
+        match self {
+            Self::First => "first",
+            Self::Best => "best",
+        }
+    }
+
+    /// The path of a lesson's package, below the root of a language.
+    pub fn path(self, lesson: &Lesson) -> String {
+        match self {
+            Self::First => format!("scorm/{}.first-attempt.zip", lesson.id),
+            Self::Best => format!("scorm/{}.zip", lesson.id),
+        }
+    }
+}
+
 /// The scripts, modules and styles of a language, compressed once for all its lessons.
 pub struct Assets {
     archive: Vec<u8>,

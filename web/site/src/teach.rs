@@ -6,12 +6,14 @@ use crate::{
     content::{Block, blocks},
     lesson::Lesson,
     page::pick,
+    scorm::Attempts,
     variants::Variants,
 };
 use fencelab::{
     timeline,
     wording::{self, Lang},
 };
+use fencelab_lesson::{Item, Kind};
 use maud::{Markup, html};
 
 /// The most students that a test is made for.
@@ -47,6 +49,8 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
 struct Embed {
     name: String,
     says: String,
+    /// Whether it has choices that count for a score.
+    has_choices: bool,
 }
 
 fn embeds(book: &Book, lang: Lang) -> Markup {
@@ -65,13 +69,17 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                 select {
                     @for (place, (lesson, parts)) in lessons.iter().enumerate() {
                         optgroup label=(lesson.title.in_lang(lang)) {
-                            option value=(lesson.id) { (whole) }
+                            option value=(lesson.id) data-choices { (whole) }
                             @for (part, embed) in parts.iter().enumerate() {
-                                option value={ (lesson.id) "/" (embed.name) } selected[(place, part) == (0, 0)] { (embed.says) }
+                                option value={ (lesson.id) "/" (embed.name) } data-choices[embed.has_choices] selected[(place, part) == (0, 0)] { (embed.says) }
                             }
                         }
                     }
                 }
+            }
+            label {
+                input type="checkbox" name="attempts" checked; " "
+                (pick(lang, "选择题只算第一次作答", "First attempt counts for choice questions"))
             }
             p.copies {}
             p.hint {
@@ -90,18 +98,40 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                 summary { (pick(lang, "要把成绩记到教学平台？", "Do you want scores in your LMS?")) }
                 p {
                     (pick(lang,
-                        "先下载SCORM 1.2课件包，再上传到教学平台，一课一个。成绩是答对过的题占全部题目的比例。复习和预览不改变成绩。",
+                        "先下载SCORM 1.2课件包，再上传到教学平台，一课一个。成绩是答对的题占全部题目的比例。复习和预览不改变成绩。",
                         "Download a SCORM 1.2 package, and upload it to your LMS. There's one for each lesson. The score is the share of questions that a student has answered correctly. Reviews and previews don't change it."))
                 }
-                ul { @for (lesson, _) in &lessons { li { a href={ "../scorm/" (lesson.id) ".zip" } download { (lesson.title.in_lang(lang)) } } } }
+                @for attempts in Attempts::ALL {
+                    div data-packages=(attempts.as_text()) {
+                        p { (what_counts(attempts, lang)) }
+                        ul { @for (lesson, _) in &lessons { li { a href={ "../" (attempts.path(lesson)) } download { (lesson.title.in_lang(lang)) } } } }
+                    }
+                }
             }
         }
     }
 }
 
+fn what_counts(attempts: Attempts, lang: Lang) -> &'static str {
+    match attempts {
+        Attempts::First => pick(
+            lang,
+            "按上面的选择，这些课件包的选择题只算第一次作答：",
+            "As you chose above, the first answer to a choice question counts in these:",
+        ),
+        Attempts::Best => pick(
+            lang,
+            "按上面的选择，这些课件包可以反复作答，答对就算：",
+            "As you chose above, students can retry in these until they're right:",
+        ),
+    }
+}
+
 /// What a lesson has to embed, in the order of its prose.
 fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
-    let question = |name: String, text: &str| {
+    let question = |name: String, item: &Item| {
+        let text = item.stem.in_lang(lang);
+        let has_choices = matches!(item.kind(), Kind::Choice | Kind::Happened | Kind::Schedule);
         // Long enough to tell one question from another.
         let most = match lang {
             Lang::Zh => 36,
@@ -111,7 +141,7 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
             Some((end, _)) => format!("{}…", text[..end].trim_end()),
             None => text.to_owned(),
         };
-        Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")) }
+        Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")), has_choices }
     };
     let directives = blocks(lesson.prose(lang).1).into_iter().filter_map(|block| match block {
         Block::Directive { name, argument, .. } => Some((name, argument)),
@@ -120,17 +150,15 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
     let embeds = directives.flat_map(|(kind, name)| match kind.as_str() {
         "timeline" => {
             let says = lesson.timelines.get(&name).map(|text| figure(lesson, &name, text, lang));
-            says.map(|says| Embed { name, says }).into_iter().collect()
+            says.map(|says| Embed { name, says, has_choices: false }).into_iter().collect()
         }
         "predict" => {
             let item = lesson.predictions.get(&name);
-            item.map(|item| question(format!("predict-{name}"), item.stem.in_lang(lang)))
-                .into_iter()
-                .collect()
+            item.map(|item| question(format!("predict-{name}"), item)).into_iter().collect()
         }
         "quiz" => {
             let items = lesson.quizzes.get(&name).into_iter().flat_map(|quiz| &quiz.items);
-            items.map(|item| question(item.id.clone(), item.stem.in_lang(lang))).collect()
+            items.map(|item| question(item.id.clone(), item)).collect()
         }
         _ => Vec::new(),
     });

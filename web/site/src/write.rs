@@ -206,7 +206,7 @@ impl Writer<'_> {
         Ok(put(&folder.join("embed/index.html"), &page)?)
     }
 
-    /// Writes a SCORM package of each lesson.
+    /// Writes the SCORM packages of each lesson.
     fn packages(&self) -> Result<(), Problem> {
         let Self { book, site, out, lang } = *self;
         let tag = lang.as_tag();
@@ -217,10 +217,12 @@ impl Writer<'_> {
             let about = (lesson.title.in_lang(lang), lesson.description.in_lang(lang));
             let body = body(lesson, book, lang)?.into_string();
             let body = PreEscaped(scorm::without_neighbours(&body, address.as_deref()));
-            let page = self.alone("", "lesson", about, body);
-            let package = scorm::package(lesson, &page, &assets, lang)?;
-            let file = out.join(tag).join(format!("scorm/{}.zip", lesson.id));
-            write(&file, &package)?;
+            for attempts in scorm::Attempts::ALL {
+                let body = html! { (body) div hidden data-attempts=(attempts.as_text()) {} };
+                let page = self.alone("", "lesson", about, body);
+                let package = scorm::package(lesson, &page, &assets, lang)?;
+                write(&out.join(tag).join(attempts.path(lesson)), &package)?;
+            }
         }
         Ok(())
     }
@@ -230,7 +232,7 @@ impl Writer<'_> {
         let is_front = lesson.is_front();
         let body = html! {
             (body(lesson, book, lang)?)
-            @if !is_front { (lists::way_on(lesson, book.beside(lesson), lang)) }
+            @if !is_front { (lists::way_on(lesson, book, lang)) }
         };
         let class = if is_front { "front" } else { "lesson" };
         let about = (lesson.title.in_lang(lang), lesson.description.in_lang(lang));

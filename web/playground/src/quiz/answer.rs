@@ -17,6 +17,8 @@ pub struct Answer {
     pub checked: bool,
     /// Whether saving failed.
     pub lost: bool,
+    /// Whether the reader has seen the feedback on an earlier answer.
+    pub is_retry: bool,
 }
 
 impl Answer {
@@ -25,7 +27,7 @@ impl Answer {
         let Some(kept) = storage::load(key) else { return Self::default() };
         let (given, sure) = kept.rsplit_once('\t').unwrap_or((&kept, ""));
         let sure = sure.parse().ok().filter(|sure| *sure < SURE.len());
-        let answer = Self { given: given.to_owned(), sure, checked: true, lost: false };
+        let answer = Self { given: given.to_owned(), sure, checked: true, ..Self::default() };
         let is_skipped = item.kind == Kind::Predict && given.is_empty();
         if is_skipped || answer.is_whole(item) { answer } else { Self::default() }
     }
@@ -54,9 +56,13 @@ impl Answer {
         }
     }
 
-    /// The confidence; "rather sure" if none was given.
-    pub fn certainty(&self) -> Sure {
-        self.sure.map_or(Sure::Rather, |sure| SURE[sure])
+    /// The confidence; "rather sure" if none was given. To be right after the feedback proves no more than a guess.
+    pub fn certainty(&self, is_right: bool) -> Sure {
+        if is_right && self.is_retry {
+            Sure::Guess
+        } else {
+            self.sure.map_or(Sure::Rather, |sure| SURE[sure])
+        }
     }
 }
 

@@ -60,7 +60,8 @@ pub fn Change(props: &QuestionProps) -> Html {
         Callback::from(move |(is_right, sure)| {
             if !is_recorded.replace(true) {
                 let lost = !review::answered(props.item(), is_right, sure);
-                let mut answer = Answer { given: (*text).clone(), sure: None, checked: true, lost };
+                let mut answer =
+                    Answer { given: (*text).clone(), checked: true, lost, ..Answer::default() };
                 if !props.data.review {
                     answer.save(&props.kept_as());
                 }

@@ -3,6 +3,7 @@
 use super::{
     answer::Answer,
     question::{QuestionProps, feedback},
+    setting,
     shown::timeline,
     words::Word,
 };
@@ -10,7 +11,7 @@ use crate::list::each;
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 
-/// The answers. If an answer proposes a timeline, it is shown below the text.
+/// The answers. If an answer proposes a timeline, its picture is below the text.
 pub fn choices(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> Html {
     let stem = props.stem_id();
     html! {
@@ -29,14 +30,12 @@ fn choice(
     let picked = answer.given == choice.id;
     let (set, now) = (set.clone(), Answer { given: choice.id.clone(), ..answer.clone() });
     let onchange = Callback::from(move |_: Event| set.emit(now.clone()));
-    let timeline = choice.timeline.as_deref().map_or(html! { <span /> }, |text| {
-        html! { <pre translate="no">{ text.trim_end() }</pre> }
-    });
     html! {
         <label key={choice.id.clone()} class={classes!("fl-choice", picked.then_some("fl-on"))}>
             <input type="radio" name={format!("{}-{}", props.data.lesson, props.item().id)}
                 value={choice.id.clone()} checked={picked} {onchange} />
-            <span class="fl-choice-text">{ &choice.text }<span class="fl-choice-timeline">{ timeline }</span></span>
+            <span class="fl-choice-text">{ &choice.text }</span>
+            { each(setting::of_choice(props, answer, choice).into_iter()) }
         </label>
     }
 }

@@ -3,6 +3,7 @@
 mod answer;
 mod change;
 mod choose;
+mod facts;
 mod order;
 mod question;
 #[cfg_attr(
@@ -10,7 +11,9 @@ mod question;
     expect(dead_code, reason = "only a browser reviews")
 )]
 mod review;
+mod setting;
 mod shown;
+mod sketch;
 mod sure;
 mod words;
 

@@ -4,12 +4,10 @@ use super::{
     QuizData,
     answer::{Answer, announce},
     change::Change,
-    choose, order, review,
-    shown::WIDTH,
-    sure,
+    choose, order, review, setting, sure,
     words::Word,
 };
-use crate::{drawing, timeline::note, words::words};
+use crate::{timeline::note, words::words};
 use fencelab_lesson::{ItemView, Kind};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -104,7 +102,7 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
             // A prediction says nothing about what the reader knows, so it doesn't count for reviews.
             if props.item().kind != Kind::Predict {
                 let is_right = props.is_right(&answer);
-                answer.lost = !review::answered(props.item(), is_right, answer.certainty());
+                answer.lost = !review::answered(props.item(), is_right, answer.certainty(is_right));
             }
             let (is_right, sure) = (props.is_right(&answer), answer.sure);
             set.emit(answer);
@@ -118,7 +116,7 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     };
     html! {
         <>
-            <div class="fl-answer-part">{ choices }</div>
+            <div class="fl-answer-part">{ first_counts(props) }{ choices }</div>
             { sure::view(props, answer, &set) }
             <div class="fl-buttons">{ buttons(props, answer, &set, oncheck) }</div>
             <div class="fl-feedback-part" role="status">{ said(props, answer) }</div>
@@ -128,26 +126,22 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     }
 }
 
-/// What the question is about. Leases, delays and what a store accepts are only in the text, so it's always there.
+/// What the question is about. An exercise shows that by itself.
 fn facts(props: &QuestionProps, answer: &Answer) -> Html {
-    let item = props.item();
-    let text = html! { <pre class="fl-its-text" translate="no">{ item.timeline.trim_end() }</pre> };
-    match item.kind {
-        // The editor has it, or each choice has its own.
-        Kind::Break | Kind::Fix | Kind::Place | Kind::Schedule => html! { <span /> },
-        Kind::Choice | Kind::Predict | Kind::Order => text,
-        // The diagram hides the outcome until you have answered.
-        Kind::Happened => {
-            let id = ["fl-", &props.data.lesson, "-", &item.id].concat();
-            html! {
-                <>
-                    <div class={if answer.checked { "fl-drawing" } else { "fl-drawing fl-untold" }} tabindex="0">
-                        { drawing::view(&item.timeline, props.data.lang, WIDTH, &id) }
-                    </div>
-                    { text }
-                </>
-            }
+    if props.item().choices.is_empty() {
+        html! { <span /> }
+    } else {
+        setting::view(props, answer)
+    }
+}
+
+/// The style sheet shows this where an instructor has chosen it.
+fn first_counts(props: &QuestionProps) -> Html {
+    match props.item().kind {
+        Kind::Choice | Kind::Happened | Kind::Schedule => {
+            html! { <p class="fl-first-counts">{ props.say(Word::FirstCounts) }</p> }
         }
+        _ => html! { <span /> },
     }
 }
 
@@ -163,7 +157,7 @@ fn buttons(
         let onclick = Callback::from(move |event: MouseEvent| {
             // This button replaces the check button, so ignore the second click of a double click.
             if event.detail() < 2 {
-                set.emit(Answer::default());
+                set.emit(Answer { is_retry: true, ..Answer::default() });
             }
         });
         return html! { <button type="button" {onclick}>{ props.say(Word::Again) }</button> };

@@ -7,9 +7,11 @@ use fencelab_lesson::{Card, ItemView, Sure, in_turn, review};
 struct Kept {
     card: Card,
     last: String,
+    /// Whether the reader has been right, and not by a guess, since the last wrong answer.
+    is_known: bool,
 }
 
-/// The storage key of a card. The page's script reads the first field to count the cards that are due.
+/// The storage key of a card. The page's script reads cards, too (web/loader/kept.ts).
 fn key(belief: &str) -> String {
     ["fencelab:1:card:", belief].concat()
 }
@@ -21,15 +23,20 @@ fn load(belief: &str) -> Option<Kept> {
     let (due, step, wrong) = (number()?, number()?, number()?);
     let step = u8::try_from(step).ok()?;
     let last = parts.next()?.to_owned();
-    Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last })
+    // Cards of earlier releases lack this field. Only knowing takes a card up a step.
+    let is_known = step > 0 || parts.next() == Some("1");
+    Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last, is_known })
 }
 
 /// Updates the card of the question's misconception. Returns whether it could be saved.
 pub fn answered(item: &ItemView, is_right: bool, sure: Sure) -> bool {
-    let before = load(&item.misconception).map(|kept| kept.card);
-    let card = review(before, is_right, sure, now());
+    let before = load(&item.misconception);
+    let is_known =
+        is_right && (sure != Sure::Guess || before.as_ref().is_some_and(|it| it.is_known));
+    let card = review(before.map(|kept| kept.card), is_right, sure, now());
     let Card { due, step, sure_and_wrong } = card;
-    let kept = format!("{due}\t{step}\t{}\t{}", u8::from(sure_and_wrong), item.id);
+    let kept =
+        format!("{due}\t{step}\t{}\t{}\t{}", u8::from(sure_and_wrong), item.id, u8::from(is_known));
     storage::save(&key(&item.misconception), &kept)
 }
 

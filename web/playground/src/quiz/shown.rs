@@ -6,7 +6,7 @@ use js_sys::{JSON, Object, Reflect};
 use yew::prelude::*;
 
 /// The width of a diagram without controls, in pixels.
-pub const WIDTH: u32 = 640;
+const WIDTH: u32 = 640;
 
 /// An element that the page's script brings alive, as it does with the timelines of a lesson. Without scripts, the
 /// diagram.

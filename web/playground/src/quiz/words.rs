@@ -5,6 +5,8 @@
 #[derive(Clone, Copy)]
 pub enum Word {
     Question,
+    AsText,
+    FirstCounts,
     Predict,
     HowSure,
     Guess,
@@ -52,8 +54,10 @@ pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
 
 #[cfg(feature = "ssr")]
 impl Word {
-    const ALL: [Self; 28] = [
+    const ALL: [Self; 30] = [
         Self::Question,
+        Self::AsText,
+        Self::FirstCounts,
         Self::Predict,
         Self::HowSure,
         Self::Guess,
@@ -86,6 +90,10 @@ impl Word {
     fn in_both(self) -> [&'static str; 2] {
         match self {
             Self::Question => ["问题", "Question"],
+            Self::AsText => ["文本形式", "As text"],
+            Self::FirstCounts => {
+                ["这道题只有第一次作答计入成绩。", "Only your first answer counts for your score."]
+            }
             Self::Predict => ["先猜一猜", "Guess first"],
             Self::HowSure => ["有多大把握？", "How sure are you?"],
             Self::Guess => ["猜的", "a guess"],

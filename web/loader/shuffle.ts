@@ -1,0 +1,62 @@
+// Gives each reader their own order of choices. The first picture gets it as soon as the page's script runs, and the
+// quiz when it wakes up, so nothing moves then.
+
+interface Shuffled {
+  lesson: string;
+  // A round of practice has an order of its own.
+  round?: number;
+  quiz?: { items: { id: string; choices: { id: string }[] }[] };
+}
+
+// Not below the prefix of progress: it says nothing about what the reader has done.
+const KEY = "fencelab:order";
+
+// A class looks at the slides together. It's read now, before an LMS's state replaces the storage.
+const seed = document.querySelector("fencelab-quiz") && !document.querySelector("[data-slides]") ? keptSeed() : undefined;
+
+// Without storage, a new seed would bring a new order with each reload. So the written order stays, which is balanced.
+function keptSeed(): string | undefined {
+  try {
+    const kept = localStorage.getItem(KEY) ?? String(Math.random());
+    localStorage.setItem(KEY, kept);
+    return kept;
+  } catch {
+    return undefined;
+  }
+}
+
+function inOrder<T>(choices: T[], name: (choice: T) => string): T[] {
+  const rank = (choice: T): number => {
+    let hash = 0;
+    for (const sign of `${name(choice)}/${seed}`) {
+      hash = Math.imul(hash ^ sign.charCodeAt(0), 0x85ebca6b);
+      hash ^= hash >>> 15;
+    }
+    return hash;
+  };
+  return seed === undefined ? choices : [...choices].sort((one, other) => rank(one) - rank(other));
+}
+
+// The data of a quiz, in the reader's order.
+export function shuffled(props: object): object {
+  const { lesson, round, quiz } = props as Shuffled;
+  const items = quiz?.items.map((item) => ({ ...item, choices: inOrder(item.choices, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`) }));
+  return { ...props, quiz: { ...quiz, items } };
+}
+
+const CHOICES = ".fl-answer-part .fl-choice";
+
+function nameOf(choice: Element): string {
+  const input = choice.querySelector("input");
+  return `${input?.name}/${input?.value}`;
+}
+
+// Puts the first pictures in the same order. On paper, the written one is back.
+export function shuffleStatic(): void {
+  const choices = [...document.querySelectorAll(CHOICES)];
+  const written = choices.map(nameOf);
+  for (const choice of inOrder(choices, nameOf)) choice.parentElement?.append(choice);
+  addEventListener("beforeprint", () => {
+    for (const choice of document.querySelectorAll<HTMLElement>(CHOICES)) choice.style.setProperty("--written", String(written.indexOf(nameOf(choice))));
+  });
+}

@@ -1,0 +1,77 @@
+//! What a question with choices is about: its facts in words, its picture and, folded, its text.
+
+use super::{answer::Answer, facts, question::QuestionProps, sketch::Sketch, words::Word};
+use crate::list::each;
+use fencelab::{timeline::parse, wording::Lang};
+use fencelab_lesson::{ChoiceView, ItemView, Kind};
+use yew::prelude::*;
+
+/// The facts and the picture. Where each choice has its own timeline, only the facts that they share.
+pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
+    let (item, lang) = (props.item(), props.data.lang);
+    let picture = (item.kind != Kind::Schedule).then(|| {
+        let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
+        // A prediction is followed by its figure.
+        let is_solved = answer.checked && item.kind != Kind::Predict;
+        Sketch::new(&item.timeline, &claims.join("\n"), false).view(is_solved, lang)
+    });
+    let texts = timelines(item)
+        .map(|text| html! { <pre class="fl-its-text" translate="no">{ untold(text) }</pre> });
+    html! {
+        <>
+            { sentences(&shared(item, lang), lang) }
+            { each(picture.into_iter()) }
+            <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
+        </>
+    }
+}
+
+/// The picture of the timeline that a choice proposes, and the facts in which it differs from the others.
+pub fn of_choice(props: &QuestionProps, answer: &Answer, choice: &ChoiceView) -> Option<Html> {
+    let (text, lang) = (choice.timeline.as_ref()?, props.data.lang);
+    let (mut own, shared) = (facts::of(&parse(text).timeline, lang), shared(props.item(), lang));
+    own.retain(|fact| !shared.contains(fact));
+    let is_solved = answer.checked && answer.given == choice.id;
+    Some(html! {
+        <>{ sentences(&own, lang) }{ Sketch::new(text, &choice.claim, true).view(is_solved, lang) }</>
+    })
+}
+
+fn timelines(item: &ItemView) -> impl Iterator<Item = &String> {
+    let proposed = item.choices.iter().filter_map(|it| it.timeline.as_ref());
+    proposed.chain((item.kind != Kind::Schedule).then_some(&item.timeline))
+}
+
+/// The facts that are true of all timelines of a question.
+fn shared(item: &ItemView, lang: Lang) -> Vec<String> {
+    let mut all = timelines(item).map(|text| facts::of(&parse(text).timeline, lang));
+    let mut shared = all.next().unwrap_or_default();
+    all.for_each(|other| shared.retain(|fact| other.contains(fact)));
+    shared
+}
+
+fn sentences(facts: &[String], lang: Lang) -> Html {
+    html! { <span class="fl-given">{ facts.join(if lang == Lang::Zh { "" } else { " " }) }</span> }
+}
+
+/// A timeline without what tells how it ends: comments and expectations.
+fn untold(text: &str) -> String {
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with("expect ")).map(|line| {
+        let mut is_quoted = false;
+        let end = line.char_indices().find(|(at, sign)| {
+            is_quoted ^= *sign == '"';
+            !is_quoted && (matches!(sign, '#' | '＃' | '→') || line[*at..].starts_with("->"))
+        });
+        line[..end.map_or(line.len(), |(at, _)| at)].trim_end()
+    });
+    lines.collect::<Vec<_>>().join("\n").trim().to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_text_does_not_say_how_it_ends() {
+        let text = "# A loses\nA write \"#1 -> 2\" -> rejected\nB acquire # late\nexpect S empty\n";
+        assert_eq!(super::untold(text), "A write \"#1 -> 2\"\nB acquire");
+    }
+}

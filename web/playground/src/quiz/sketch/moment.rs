@@ -1,0 +1,97 @@
+//! Finds the deciding moment of a question: the first event that would tell a right answer from a wrong one.
+
+use fencelab::{
+    Run,
+    sim::{Event, EventId, EventKind, Place},
+    time::Ms,
+    timeline::ast::{FinalClaim, Property},
+};
+
+/// The first event that settles one of these claims.
+pub fn of_claims(run: &Run, claims: impl Iterator<Item = FinalClaim>) -> Option<EventId> {
+    let settled = claims.map(|claim| settles(run, claim).or_else(|| contested(run)));
+    // A token that is out of order is an outcome, whatever the claims are about.
+    settled.chain([violation(run, Property::GrantOrderBroken)]).flatten().min()
+}
+
+/// The first answer to a second client or, where there's only one, the first answer of a store. It doesn't depend on
+/// the outcome, so among several timelines it doesn't single out the right one.
+pub fn contested(run: &Run) -> Option<EventId> {
+    let mut answers = run.events.iter().filter(|it| is_about_holder(it) || is_of_store(it));
+    let first = answers.clone().find_map(|it| it.kind.client());
+    let second = answers.find(|it| it.kind.client().is_some_and(|client| Some(client) != first));
+    second.or_else(|| run.events.iter().find(|it| is_of_store(it))).map(|it| it.id)
+}
+
+fn settles(run: &Run, claim: FinalClaim) -> Option<EventId> {
+    let last = |until: Option<Ms>, is_it: &dyn Fn(&Event) -> bool| {
+        let is_in_time = |it: &Event| until.is_none_or(|until| it.at <= until);
+        run.events.iter().rfind(|it| is_in_time(it) && is_it(it)).map(|it| it.id)
+    };
+    let event = match claim {
+        FinalClaim::Holder(lock, _, at) | FinalClaim::Believes(_, lock, _, at) => {
+            last(at, &|it| it.kind.place() == Place::Lock(lock) && is_about_holder(it))
+        }
+        FinalClaim::Value(store, row, _, at) | FinalClaim::Watermark(store, row, _, at) => {
+            last(at, &|it| {
+                it.kind.place() == Place::Store(store)
+                    && it.kind.row().is_none_or(|its| its == row)
+                    && !matches!(it.kind, EventKind::ReadServed { token: None, .. })
+            })
+        }
+        FinalClaim::LastAccepted(client) | FinalClaim::LastRejected(client, _) => {
+            last(None, &|it| it.kind.client() == Some(client) && is_of_write(it))
+        }
+        FinalClaim::Holds(property)
+        | FinalClaim::Violated(property)
+        | FinalClaim::ViolatedAt(property, _) => {
+            let is_of_lock = matches!(
+                property,
+                Property::GrantOrderBroken | Property::TwoBelieveTheyHold | Property::JobRanTwice
+            );
+            let last = last(None, &if is_of_lock { is_about_holder } else { is_of_store });
+            last.into_iter().chain(violation(run, property)).min()
+        }
+    };
+    event.map(|event| first_step(run, event))
+}
+
+/// A store may deal with one write in several steps: a check before it writes, or the original just before a retry.
+/// The first of them gives the others away.
+fn first_step(run: &Run, event: EventId) -> EventId {
+    let write = |it: &Event| it.kind.request().map(|request| request.write);
+    let Some(own) = run.event(event).and_then(write) else { return event };
+    let earlier = || run.events.iter().take(event.index()).rev().filter(|it| is_of_write(it));
+    let tries = earlier().take_while(|it| write(it) == Some(own));
+    let checks = earlier()
+        .filter(|it| matches!(it.kind, EventKind::WriteChecked { .. }) && write(it) == Some(own));
+    tries.chain(checks).map(|it| it.id).min().unwrap_or(event)
+}
+
+fn violation(run: &Run, property: Property) -> Option<EventId> {
+    let verdict = run.verdicts.iter().find(|it| it.property == property)?;
+    verdict.violations.first()?.events.last().copied()
+}
+
+fn is_about_holder(event: &Event) -> bool {
+    use EventKind::{Denied, Granted, LockFault, Queued, Released, ToldWrongly};
+    match event.kind {
+        Released { client, holder, .. } => client != holder,
+        Granted { .. } | Denied { .. } | Queued { .. } | ToldWrongly { .. } | LockFault { .. } => {
+            true
+        }
+        _ => false,
+    }
+}
+
+/// Whether it's what became of a write.
+fn is_of_write(event: &Event) -> bool {
+    let is_at_store = matches!(event.kind.place(), Place::Store(_));
+    is_at_store && event.kind.request().is_some()
+        || matches!(event.kind, EventKind::WriteSkipped { .. })
+}
+
+/// Whether it's what became of a write, a raise or a read.
+fn is_of_store(event: &Event) -> bool {
+    is_of_write(event) || event.kind.row().is_some() && event.kind.client().is_some()
+}
