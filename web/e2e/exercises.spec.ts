@@ -3,8 +3,8 @@ import { expect, type Locator, type Page, test } from "@playwright/test";
 import { LANGS, question, WORDS } from "./lesson";
 
 const SAID = {
-  zh: { goal: "79s时L由B持有", todo: "要做到：", right: "对。", back: "请恢复原样", hint: "关键在这里", solve: "看解法", solution: "这是一种解法。" },
-  en: { goal: "at 79s, B holds L", todo: "Make this happen:", right: "Right.", back: "Put them back", hint: "This is what matters", solve: "Show a solution", solution: "This is one solution." },
+  zh: { goal: "79s时L由B持有", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
+  en: { goal: "at 79s, B holds L", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
 };
 
 const LESSON = "01-two-executors";
@@ -17,18 +17,19 @@ for (const lang of LANGS) {
 
   test(`${lang}: a question says what is missing, and that it is done, without being asked`, async ({ page }) => {
     const asked = await question(page, `/${lang}/${LESSON}/`, "during-the-report");
-    const [text, state] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.locator(".fl-so-far")];
+    const [text, state] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.locator(".fl-so-far strong")];
+    await asked.locator("summary").click();
     const start = await text.inputValue();
     await expect(state).toHaveText(said.todo);
     await expect(asked.locator(".fl-goals .fl-unmet")).toHaveText(said.goal);
     await text.fill(start.replace("40s  A", "41s  A"));
     await expect(asked.getByText(said.back)).toBeVisible();
-    await expect(asked.locator("code", { hasText: "40s A write" })).toBeVisible();
+    await expect(asked.locator(".fl-so-far", { hasText: "40s A write" })).toBeVisible();
     expect(await saved(page, ANSWER)).toBeNull();
     await text.fill(start.replace("20s  B", "60s  B"));
     await expect(state).toHaveText(said.right);
     await expect(asked.locator("[data-right=true]")).toBeVisible();
-    await expect(asked.locator(".fl-goals")).toBeHidden();
+    await expect(asked.locator(".fl-unmet")).toHaveCount(0);
     expect(await saved(page, ANSWER)).toContain("60s  B acquire");
     expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t1\t0\tduring-the-report$/);
   });
@@ -36,27 +37,28 @@ for (const lang of LANGS) {
   test(`${lang}: after three changes there is a hint, and then a solution that can be undone`, async ({ page }) => {
     const asked = await question(page, `/${lang}/${LESSON}/`, "during-the-report");
     const [text, hint] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.getByText(said.hint)];
+    await asked.locator("summary").click();
     const start = await text.inputValue();
     await page.clock.install();
     for (const time of ["30s", "40s", "50s"]) {
       await expect(hint).toBeHidden();
-      await text.fill(start.replace("20s  B", `${time}  B`));
+      await text.fill(start.replace("20s  B", `${time}  B`) + "# mine");
       await page.clock.runFor(1_500);
     }
     await expect(hint).toBeVisible();
     await expect(asked.locator("mark")).toHaveText("20s");
     await asked.getByRole("button", { name: said.solve }).click();
-    await expect(asked.locator(".fl-so-far")).toHaveText(said.solution);
+    await expect(asked.locator(".fl-so-far strong")).toHaveText(said.solution);
     await expect(text).toHaveValue(/60s {2}B acquire/);
     expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t0\t0\tduring-the-report$/);
-    await asked.getByRole("button", { name: WORDS[lang].undo, exact: true }).click();
+    await asked.getByRole("button", { name: said.own }).click();
     await expect(text).toHaveValue(/50s {2}B acquire/);
   });
 }
 
 test("success is noticed during a drag, and nothing moves under the hand", async ({ page }) => {
   const asked = await question(page, `/en/${LESSON}/`, "outlast-the-delay");
-  const grip = asked.locator("[data-handle=pause-end] circle");
+  const grip = asked.locator("[data-handle=pause-end] .fl-reach");
   await grip.scrollIntoViewIfNeeded();
   const [before, box] = [await top(asked), await grip.boundingBox()];
   if (!box) throw new Error("it is not drawn");
@@ -68,12 +70,55 @@ test("success is noticed during a drag, and nothing moves under the hand", async
   await page.mouse.up();
 });
 
+test("a finger moves a pause by any part of its bar, and so do the arrow keys", async ({ browser }) => {
+  const page = await browser.newPage({ hasTouch: true, viewport: { width: 390, height: 844 } });
+  const asked = await question(page, "/en/04-checking/", "into-the-gap");
+  const [bar, slider] = [asked.locator(".fl-pause rect"), asked.getByRole("slider", { name: "Drag A's pause." })];
+  await bar.evaluate((it) => it.scrollIntoView({ block: "center" }));
+  const box = await bar.boundingBox();
+  if (!box) throw new Error("it is not drawn");
+  const screen = await page.context().newCDPSession(page);
+  const at = (x: number) => [{ x: box.x + 4 + x, y: box.y + 4 }];
+  await screen.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: at(0) });
+  await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: at(box.width / 2) });
+  await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await expect(slider).toHaveAttribute("aria-valuenow", "4000");
+  for (let count = 0; count < 4; count++) await slider.press("ArrowRight");
+  await expect(asked.locator("[data-right=true]")).toBeVisible();
+  await page.close();
+});
+
+test("a fix that only works in this order doesn't count, chosen or typed", async ({ page }) => {
+  const asked = await question(page, "/en/02-timeline/", "right-at-every-moment");
+  const [text, result] = [asked.getByRole("textbox"), asked.locator(".fl-so-far")];
+  await asked.getByRole("button", { name: "B waits" }).press("Enter");
+  await expect(result).toContainText("doesn't count. If A's write comes a little later");
+  await asked.locator("summary").click();
+  await text.fill((await text.inputValue()).replace("14s", "15s"));
+  await expect(result).toContainText("doesn't count. This exercise only grades");
+  await text.fill("lock L\nA pasue 3s");
+  await expect(result).toContainText("Line 2");
+  expect(await saved(page, "fencelab:1:02-timeline:quiz:right-at-every-moment")).toBeNull();
+});
+
+test("removing the fault doesn't count, unless an earlier release accepted it", async ({ page }) => {
+  const open = (): Promise<Locator> => question(page, "/en/05-scope/", "after-the-backup");
+  const asked = await open();
+  await asked.locator("summary").click();
+  const text = (await asked.getByRole("textbox").inputValue()).replace("18s  Db restore", "");
+  await asked.getByRole("textbox").fill(text);
+  await expect((await open()).locator(".fl-so-far")).toHaveText("This line has to stay: 18s Db restore");
+  await page.evaluate((text) => localStorage.setItem("fencelab:1:05-scope:quiz:after-the-backup", `${text}\t`), text);
+  await expect((await open()).locator("[data-right=true]")).toBeVisible();
+});
+
 test("a larger change counts too, and the smaller one is told", async ({ page }) => {
   const asked = await question(page, `/en/${LESSON}/`, "outlast-the-delay");
   const text = asked.getByRole("textbox", { name: "The timeline as text" });
+  await asked.locator("summary").click();
   const start = await text.inputValue();
   await text.fill(start.replace("pause 12s", "pause 50s") + '90s  A write "once more"\n');
-  await expect(asked.locator("[data-right=true]")).toContainText("There's a smaller change");
+  await expect(asked.locator(".fl-why:visible")).toContainText("There's a smaller change");
 });
 
 test("an answer that was saved earlier is there, and isn't counted again", async ({ page }) => {

@@ -110,6 +110,8 @@ test("the timeline of a question follows another tab, too", async ({ page, conte
     await page.goto("/en/01-two-executors/");
     const question = page.locator("[data-item=outlast-the-delay]");
     await page.locator("fencelab-quiz", { has: question }).scrollIntoViewIfNeeded();
+    await expect(question.getByRole("slider")).toBeVisible();
+    await question.locator("summary").click();
     return question.getByRole("textbox", { name: "The timeline as text" });
   };
   const [here, there] = [await open(page), await open(await context.newPage())];

@@ -156,13 +156,11 @@ test("without a clipboard the link is shown, ready to be copied", async ({ page 
 
 test("a timeline of a quiz opens in the lab", async ({ page }) => {
   const asked = await question(page, "/en/01-two-executors/", "outlast-the-delay");
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  const text = await asked.getByRole("textbox", { name: "The timeline as text" }).inputValue();
-  await asked.getByRole("button", { name: "Copy link" }).click();
-  await expect(asked.locator(".fl-share-said")).toContainText("copied");
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  expect(link).toContain("/en/lab/#v1.lab.");
-  const lab = await arrive(page, link);
+  await asked.getByRole("slider").press("ArrowRight");
+  const text = await asked.locator("textarea").inputValue();
+  const lab = await Timeline.open(page, "en");
+  await page.locator('.ways a[href="#edited"]').click();
+  await page.locator("#edited a").click();
   await expect(lab.text).toHaveValue(text);
 });
 

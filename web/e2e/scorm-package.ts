@@ -33,6 +33,7 @@ export function itemsOf(files: Files): Item[] {
 // Answers until it's right.
 export async function answer(question: Locator, item: Item): Promise<void> {
   if (item.choices.length === 0) {
+    await question.locator("summary").click();
     await question.getByRole("textbox").fill(item.solution);
   }
   for (const { id } of item.choices) {

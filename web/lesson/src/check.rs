@@ -1,11 +1,12 @@
 //! Checks a quiz by running it: exactly one right answer, and a timeline that refutes each wrong
 //! one.
 
-mod orders;
+pub mod orders;
 
 use super::{
     grade::holds,
     lines::lines,
+    objection::Objection,
     quiz::{Change, Choice, ChooseKind, Item, Order, Quiz, Task},
     words::Words,
 };
@@ -121,7 +122,13 @@ impl Problems<'_> {
                 answers.extend(choices.iter().map(|choice| &choice.text));
                 all.extend(choices.iter().map(|choice| &choice.feedback));
             }
-            Task::Change(_, change) => all.extend([&item.explain, &change.smallest]),
+            Task::Change(_, change) => {
+                all.extend([&item.explain, &change.smallest]);
+                for option in change.controls.versions.iter().skip(1) {
+                    answers.push(&option.text);
+                    all.extend(Some(&option.feedback).filter(|it| **it != Words::default()));
+                }
+            }
             Task::Order(order) => {
                 all.push(&item.explain);
                 all.extend(order.steps.iter().map(|step| &step.text));
@@ -195,7 +202,15 @@ impl Problems<'_> {
         if let Err(error) = &start {
             return self.add(ProblemCode::Unreadable, path, &error.message);
         }
-        let solved = view.grade(&change.solution, Lang::En).is_right();
+        for version in &change.controls.versions {
+            if let Err(error) = holds(&version.timeline, &change.goal) {
+                self.add(ProblemCode::Unreadable, path, &error.message);
+            }
+        }
+        let grade = view.grade(&change.solution, Lang::En);
+        // `orders` says more about a solution that isn't proved.
+        let solved =
+            grade.is_met() && matches!(grade.objection, None | Some(Objection::Unproved(_)));
         let found = [
             (start == Ok(true), ProblemCode::ThereAlready),
             (!change.keep.iter().all(kept), ProblemCode::KeepsNothing),
@@ -315,8 +330,8 @@ fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
             zh: "起点已经达到目标：改起点或goal",
             en: "what the learner starts with meets the goal already: change it, or the goal"),
         ProblemCode::NoSolution => say!(lang,
-            zh: "没有解：solution要达到goal，并且不动keep里的行；排序题至少要有一种次序达到goal",
-            en: "there is no solution: `solution` has to meet `goal` and to leave the lines of `keep` alone; of steps, at least one order has to meet it"),
+            zh: "没有解：solution要达到goal，不动keep里的行，有drag或options时还要是其中一种改法；排序题至少要有一种次序达到goal",
+            en: "there is no solution: `solution` has to meet `goal`, to leave the lines of `keep` alone, and to be among the changes that `drag` and `options` offer; of steps, at least one order has to meet it"),
         ProblemCode::InOneOrderOnly => say!(lang,
             zh: "换个次序，还会出现“{detail}”：改答案的时间线；如果只问这一次运行，就换一条expect（例如expect A rejected）",
             en: "in another order of events, this still happens: {detail}. Change the answer's timeline or, if the question is about this run only, expect something else (`expect A rejected`)"),

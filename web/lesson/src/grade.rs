@@ -1,7 +1,8 @@
 //! Grades answers by running them: a changed timeline is right if its run meets the goal.
 
 use super::{
-    lines::{Bare, lines, lines_changed},
+    lines::{lines, lines_changed},
+    objection::Objection,
     view::{ChoiceView, ItemView},
     words::Words,
 };
@@ -65,8 +66,8 @@ fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimE
 pub struct Grade {
     /// Each goal of the question, in its order.
     pub goals: Vec<Goal>,
-    /// The lines that had to stay, but are gone or changed.
-    pub not_kept: Vec<String>,
+    /// Why it doesn't count, even if it meets them.
+    pub objection: Option<Objection>,
     /// Whether no more lines were changed than in the lesson's solution.
     pub is_smallest: bool,
 }
@@ -81,11 +82,16 @@ pub struct Goal {
 }
 
 impl Grade {
-    /// Whether all goals are met, and all lines that had to stay are there.
+    /// Whether its run meets all goals.
+    #[must_use]
+    pub fn is_met(&self) -> bool {
+        !self.goals.is_empty() && self.goals.iter().all(|goal| goal.is_met)
+    }
+
+    /// Whether it meets all goals with a change that counts.
     #[must_use]
     pub fn is_right(&self) -> bool {
-        let is_met = !self.goals.is_empty() && self.goals.iter().all(|goal| goal.is_met);
-        is_met && self.not_kept.is_empty()
+        self.is_met() && self.objection.is_none()
     }
 }
 
@@ -111,10 +117,18 @@ impl ItemView {
         let goals = goals(text, true).or_else(|| goals(&self.timeline, false));
         Grade {
             goals: goals.unwrap_or_default(),
-            not_kept: not_kept(&self.timeline, &self.keep, text),
+            objection: self.objection(text),
             is_smallest: lines_changed(&self.timeline, text)
                 <= lines_changed(&self.timeline, &self.solution),
         }
+    }
+
+    /// Whether a changed timeline that is stored as the answer solved the exercise. Earlier releases asked only for the
+    /// goal and the lines of `keep`, and what they accepted stays solved.
+    #[must_use]
+    pub fn was_right(&self, text: &str) -> bool {
+        let is_kept = self.not_kept(&lines(&self.timeline), &lines(text)).is_none();
+        holds(text, &self.goal) == Ok(true) && (is_kept || self.objection(text).is_none())
     }
 
     /// The timeline with its steps in this order, given as indexes into `steps`.
@@ -135,8 +149,13 @@ impl ItemView {
     /// Whether any order of the steps meets the goal. Stops at the first one that does.
     #[must_use]
     pub fn has_right_order(&self) -> bool {
-        let places: Vec<usize> = (0..self.steps.len()).collect();
-        orders_of(&places).iter().any(|order| self.is_right_order(order))
+        self.orders().iter().any(|order| self.is_right_order(order))
+    }
+
+    /// All orders of the steps.
+    #[must_use]
+    pub fn orders(&self) -> Vec<Vec<usize>> {
+        orders_of(&(0..self.steps.len()).collect::<Vec<_>>())
     }
 }
 
@@ -150,15 +169,6 @@ fn orders_of(places: &[usize]) -> Vec<Vec<usize>> {
         orders_of(&rest).into_iter().map(move |rest| [vec![place], rest].concat())
     };
     places.iter().copied().flat_map(first_then_rest).collect()
-}
-
-/// The lines that had to stay unchanged, but didn't.
-fn not_kept(start: &str, keep: &[String], text: &str) -> Vec<String> {
-    let there = lines(text);
-    let has_to_stay = |line: &Bare| keep.iter().any(|begin| line.begins(begin));
-    let is_there = |line: &Bare| there.iter().any(|other| other.text == line.text);
-    let gone = lines(start).into_iter().filter(|line| has_to_stay(line) && !is_there(line));
-    gone.map(|line| line.text).collect()
 }
 
 #[cfg(test)]
@@ -181,7 +191,7 @@ mod tests {
             goal: "expect acknowledged-write-lost violated".to_owned(),
             keep: vec!["A pause".to_owned()],
             solution: STALE.replace("token > seen", "any"),
-            smallest: Words::default(),
+            ..Change::default()
         };
         item(STALE, Task::Change(ChangeKind::Break, change))
     }
@@ -223,7 +233,10 @@ mod tests {
         let cheat = STALE.replace("token > seen", "any").replace("pause 30s", "pause 31s");
         let graded = to_break().grade(&cheat, Lang::En);
         assert!(!graded.is_right() && graded.goals.iter().all(|goal| goal.is_met));
-        assert!(graded.not_kept[0].contains("A pause 30s"), "{graded:?}");
+        assert!(
+            matches!(&graded.objection, Some(Objection::NotKept(line)) if line.contains("A pause 30s")),
+            "{graded:?}"
+        );
     }
 
     #[test]

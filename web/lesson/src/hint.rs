@@ -34,7 +34,7 @@ impl ItemView {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Kind;
+    use crate::{Controls, Kind};
 
     #[test]
     fn a_hint_shows_where_the_solution_differs() {
@@ -50,6 +50,7 @@ mod tests {
                 keep: Vec::new(),
                 solution: solution.to_owned(),
                 smallest: String::new(),
+                controls: Controls::default(),
                 steps: Vec::new(),
                 explain: String::new(),
             };

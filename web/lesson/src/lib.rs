@@ -2,20 +2,26 @@
 //! from a run.
 
 mod check;
+mod controls;
+mod denied;
 mod fact;
 mod grade;
 mod hint;
 mod lines;
+mod objection;
 mod quiz;
 mod review;
 mod view;
 mod words;
 
 pub use check::{Problem, ProblemCode, check};
+pub use controls::{Controls, Drag, Dragged, Offer, Version, axis_end, plan};
+pub use denied::denied_writes;
 pub use fact::{fact, handle};
 pub use grade::{ClaimError, Goal, Grade, holds};
 pub use hint::Hint;
 pub use lines::lines_changed;
+pub use objection::Objection;
 pub use quiz::{Change, ChangeKind, Choice, ChooseKind, Item, Order, Quiz, Step, Task};
 pub use review::{Card, DAYS_MAX, Sure, in_turn, review};
 pub use view::{ChoiceView, ItemView, Kind, QuizView, StepView};

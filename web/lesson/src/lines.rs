@@ -1,6 +1,9 @@
 //! Compares lines of timelines by their words, ignoring spacing and comments.
 
-use fencelab::timeline::{PieceKind, parse};
+use fencelab::{
+    time::Ms,
+    timeline::{PieceKind, parse},
+};
 
 /// A line that isn't empty, without its comment, and with single spaces.
 #[derive(Clone, PartialEq, Eq)]
@@ -12,6 +15,30 @@ pub struct Bare {
 }
 
 impl Bare {
+    /// Its text without its time or label.
+    pub fn statement(&self) -> &str {
+        let is_label = |word: &str| {
+            word.strip_prefix(['t', '+'])
+                .unwrap_or(word)
+                .starts_with(|it: char| it.is_ascii_digit())
+        };
+        self.text
+            .split_once(' ')
+            .filter(|(first, _)| is_label(first))
+            .map_or(&self.text, |(_, rest)| rest)
+    }
+
+    /// Who does what: the first two words of its statement.
+    pub fn topic(&self) -> impl Iterator<Item = &str> {
+        self.statement().split(' ').take(2)
+    }
+
+    /// Its statement without any times and lengths.
+    pub fn untimed(&self) -> String {
+        let words = self.statement().split(' ').filter(|word| word.parse::<Ms>().is_err());
+        words.collect::<Vec<_>>().join(" ")
+    }
+
     /// Whether it starts with these words, with or without its time or label.
     pub fn begins(&self, with: &str) -> bool {
         let with = spaced(with);

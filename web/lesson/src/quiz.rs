@@ -1,6 +1,6 @@
 //! Quiz data: questions about timelines, with answers that can be checked by running them.
 
-use super::words::Words;
+use super::{controls::Controls, words::Words};
 
 /// A group of questions.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -82,8 +82,8 @@ pub struct Choice {
     pub refute: Option<String>,
 }
 
-/// A timeline to change. Any change that meets the goal counts.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// A timeline to change until it meets a goal.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Change {
     /// What it has to show, as `expect` lines.
     pub goal: String,
@@ -93,6 +93,8 @@ pub struct Change {
     pub solution: String,
     /// A note on the smallest change.
     pub smallest: Words,
+    /// What the reader can drag and choose.
+    pub controls: Controls<Words>,
 }
 
 /// Steps to put in order. Any order that meets the goal counts.

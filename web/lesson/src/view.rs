@@ -1,7 +1,11 @@
 //! Quizzes in one language, as a page gets them. Claims and goals are included, because the page
 //! checks answers by running them.
 
-use super::quiz::{ChangeKind, Choice, ChooseKind, Item, Quiz, Step, Task};
+use super::{
+    controls::{Controls, Version},
+    quiz::{ChangeKind, Choice, ChooseKind, Item, Quiz, Step, Task},
+    words::Words,
+};
 use fencelab::{wording::Lang, words};
 
 /// A quiz in one language.
@@ -38,6 +42,8 @@ pub struct ItemView {
     pub solution: String,
     /// A note on the smallest change.
     pub smallest: String,
+    /// What the reader can drag and choose to change the timeline.
+    pub controls: Controls<String>,
     /// The steps to put in order.
     pub steps: Vec<StepView>,
     /// Why the right answer is right.
@@ -131,6 +137,7 @@ impl Item {
             keep: Vec::new(),
             solution: String::new(),
             smallest: String::new(),
+            controls: Controls::default(),
             steps: Vec::new(),
             explain: self.explain.in_lang(lang).to_owned(),
         };
@@ -140,6 +147,7 @@ impl Item {
             }
             Task::Change(_, change) => {
                 view.goal.clone_from(&change.goal);
+                view.controls = change.controls.in_lang(lang);
                 view.keep.clone_from(&change.keep);
                 view.solution.clone_from(&change.solution);
                 change.smallest.in_lang(lang).clone_into(&mut view.smallest);
@@ -163,6 +171,19 @@ impl Choice {
             feedback: self.feedback.in_lang(lang).to_owned(),
             refute: self.refute.clone(),
         }
+    }
+}
+
+impl Controls<Words> {
+    fn in_lang(&self, lang: Lang) -> Controls<String> {
+        let versions = self.versions.iter().map(|it| Version {
+            text: it.text.in_lang(lang).to_owned(),
+            timeline: it.timeline.clone(),
+            drag: it.drag,
+            feedback: it.feedback.in_lang(lang).to_owned(),
+            unproved: it.unproved.in_lang(lang).to_owned(),
+        });
+        Controls { versions: versions.collect(), closed: self.closed, end: self.end }
     }
 }
 

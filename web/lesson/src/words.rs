@@ -13,6 +13,11 @@ pub struct Words {
 }
 
 impl Words {
+    /// What a function says in each language.
+    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Self {
+        Self { zh: say(Lang::Zh), en: say(Lang::En) }
+    }
+
     /// In this language or, if it isn't there, in the other one.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> &str {

@@ -7,7 +7,8 @@ use crate::{
     model::whole,
     quiz::due,
 };
-use fencelab_lesson::{ChoiceView, ItemView, StepView};
+use fencelab::time::Ms;
+use fencelab_lesson::{ChoiceView, Controls, Drag, ItemView, StepView, Version};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
@@ -20,7 +21,6 @@ pub fn timeline(object: &JsValue) -> Read<TimelineProps> {
         text: text(object, "text")?,
         opened: opened(&field(object, "opened")?)?,
         given: None,
-        onchange: None,
         syntax: text(object, "syntax").ok().map(Into::into),
         still: false,
     })
@@ -65,9 +65,41 @@ fn item(object: &JsValue) -> Read<ItemView> {
         keep: list(object, "keep", |line| line.as_string().ok_or_else(|| wrong("keep")))?,
         solution: text(object, "solution")?,
         smallest: text(object, "smallest")?,
+        controls: controls(&field(object, "controls")?).unwrap_or_default(),
         steps: list(object, "steps", step)?,
         explain: text(object, "explain")?,
     })
+}
+
+fn controls(object: &JsValue) -> Read<Controls<String>> {
+    Ok(Controls {
+        versions: list(object, "versions", version)?,
+        closed: field(object, "closed")?.is_truthy(),
+        end: Ms(number(object, "end")?),
+    })
+}
+
+fn version(object: &JsValue) -> Read<Version<String>> {
+    Ok(Version {
+        text: text(object, "text")?,
+        timeline: text(object, "timeline")?,
+        drag: drag(&field(object, "drag")?).ok(),
+        feedback: text(object, "feedback")?,
+        unproved: text(object, "unproved")?,
+    })
+}
+
+fn drag(object: &JsValue) -> Read<Drag> {
+    Ok(Drag {
+        kind: text(object, "kind")?.parse().map_err(|_| wrong("kind"))?,
+        line: number(object, "line")?,
+        most: Ms(number(object, "most")?),
+        step: Ms(number(object, "step")?),
+    })
+}
+
+fn number(object: &JsValue, key: &str) -> Read<u32> {
+    field(object, key)?.as_f64().map(|it| whole(rounded(it)).0).ok_or_else(|| wrong(key))
 }
 
 fn step(object: &JsValue) -> Read<StepView> {

@@ -1,9 +1,8 @@
 //! Permalinks, imports and exports of an island. The page's loader creates the links and files on request.
 
-use crate::{action::Action, context::Context, list::each, model::Model, picture::Picture};
+use crate::{action::Action, context::Context, list::each, model::Model};
 use fencelab::{time::Ms, wording};
 use js_sys::{Object, Reflect};
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::prelude::*;
@@ -48,17 +47,6 @@ pub fn use_given(given: &Option<Given>, model: &UseReducerHandle<Model>) {
     use_effect_with(given.clone(), move |given| {
         if let Some(given) = given {
             dispatcher.dispatch(Action::Open(given.text.clone()));
-        }
-    });
-}
-
-/// Passes each valid text to the component around the editor.
-#[hook]
-pub fn use_onchange(onchange: &Option<Callback<String>>, picture: &Rc<Picture>) {
-    let onchange = onchange.clone();
-    use_effect_with(picture.clone(), move |picture| {
-        if let Some(onchange) = onchange {
-            onchange.emit(picture.source().text().to_owned());
         }
     });
 }

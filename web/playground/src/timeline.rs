@@ -41,9 +41,6 @@ pub struct TimelineProps {
     /// The last text that the page passed in.
     #[prop_or_default]
     pub given: Option<Given>,
-    /// Receives each valid text, also during a drag.
-    #[prop_or_default]
-    pub onchange: Option<Callback<String>>,
     /// The address of the syntax reference, if the site has one.
     #[prop_or_default]
     pub syntax: Option<AttrValue>,
@@ -90,7 +87,6 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     let view = View { zoom: *zoom, ..use_view(&figure, WIDTH) };
     share::use_given(&props.given, &model);
     share::use_changes(&root, &props.name, &model);
-    share::use_onchange(&props.onchange, &model.picture);
     let saved = use_autosave(key.as_deref(), &model);
     let is_program = model.picture.is_of_program();
     let which = if is_program { context.words().in_turn } else { "" };

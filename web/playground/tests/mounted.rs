@@ -54,7 +54,6 @@ impl Mounted {
             text: SEED.to_owned(),
             opened: None,
             given: None,
-            onchange: None,
             syntax: None,
             still: false,
         };

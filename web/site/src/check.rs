@@ -2,6 +2,7 @@
 
 mod cases;
 mod denied;
+mod exercises;
 mod explored;
 mod guessing;
 mod languages;
@@ -79,6 +80,7 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
     if author == Author::Project {
         denied::check(&book, &mut report);
         guessing::check(&book, folder, &mut report);
+        exercises::check(&book, &mut report);
     }
     ids(&book, &mut report);
     beliefs(&book, &mut report);

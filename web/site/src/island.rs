@@ -83,7 +83,6 @@ pub fn workbench(lesson: &str, name: &str, text: &str, lang: Lang) -> Markup {
         text: text.to_owned(),
         opened: None,
         given: None,
-        onchange: None,
         syntax: None,
         still: false,
     };

@@ -4,7 +4,8 @@
 use crate::{facts::fill, lesson::Folder, problem::Problem, spot};
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    Change, ChangeKind, Choice, ChooseKind, Item, Kind, Order, Quiz, Step, Task, Words,
+    Change, ChangeKind, Choice, ChooseKind, Dragged, Item, Kind, Offer, Order, Quiz, Step, Task,
+    Words, plan,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -51,6 +52,8 @@ struct ItemFile {
     keep: Option<Vec<String>>,
     solution: Option<String>,
     smallest: Option<Words>,
+    drag: Option<Dragged>,
+    options: Option<Vec<Offer>>,
     steps: Option<Vec<StepFile>>,
 }
 
@@ -134,10 +137,13 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         ("keep", file.keep.is_some()),
         ("solution", file.solution.is_some()),
         ("smallest", file.smallest.is_some()),
+        ("drag", file.drag.is_some()),
+        ("options", file.options.is_some()),
         ("steps", file.steps.is_some()),
     ];
     for (name, is_there) in has {
-        if is_there != needs(kind, name) {
+        let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution");
+        if is_there != needs(kind, name) && !is_optional {
             let kind = kind.as_text();
             let problem = match is_there {
                 true => Problem::new(
@@ -162,11 +168,15 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         let choices: Result<_, _> = choices.map(|it| chosen(folder, &id, &goal, it)).collect();
         Ok(Task::Choose(kind, choices?))
     };
+    let timeline = read(&file.timeline)?.unwrap_or_default();
     let change = |kind| -> Result<Task, Problem> {
         let solution = read(&file.solution)?.unwrap_or_default();
         let (keep, smallest) = (file.keep.clone(), file.smallest.clone());
         let (keep, smallest) = (keep.unwrap_or_default(), smallest.unwrap_or_default());
-        Ok(Task::Change(kind, Change { goal: goal.clone(), keep, solution, smallest }))
+        let change = Change { goal: goal.clone(), keep, solution, smallest, ..Change::default() };
+        let controls = plan(kind, &timeline, &change, file.drag, file.options.unwrap_or_default())
+            .map_err(|Words { zh, en }| Problem::new(en, zh).at(place()))?;
+        Ok(Task::Change(kind, Change { controls, ..change }))
     };
     let task = match kind {
         Kind::Choice | Kind::Predict => choose(ChooseKind::Answer, file.choices)?,
@@ -181,7 +191,6 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
             Task::Order(Order { goal: goal.clone(), steps })
         }
     };
-    let timeline = read(&file.timeline)?.unwrap_or_default();
     let mut item = Item { id, misconception, stem, timeline, task, explain };
     let timelines = BTreeMap::from([("it".to_owned(), item.timeline.clone())]);
     fill_in(&mut item, &timelines, folder.langs).map_err(|why| why.at(place()))?;
@@ -238,7 +247,11 @@ fn fill_in(
         Task::Choose(_, choices) => {
             all.extend(choices.iter_mut().flat_map(|it| [&mut it.text, &mut it.feedback]));
         }
-        Task::Change(_, change) => all.push(&mut change.smallest),
+        Task::Change(_, change) => {
+            all.push(&mut change.smallest);
+            let versions = change.controls.versions.iter_mut();
+            all.extend(versions.flat_map(|it| [&mut it.text, &mut it.feedback]));
+        }
         Task::Order(order) => all.extend(order.steps.iter_mut().map(|step| &mut step.text)),
     }
     // Where there's one language, a text may not say that it's in that.

@@ -14,11 +14,7 @@ use std::ops::ControlFlow;
 
 /// What an answer prevents according to a claim (`expect acknowledged-write-lost holds`), although it happens in another
 /// order, or although not all orders could be tried.
-pub(super) fn unproved(
-    timeline: &str,
-    claim: &str,
-    options: Options,
-) -> Option<(ProblemCode, Words)> {
+pub fn unproved(timeline: &str, claim: &str, options: Options) -> Option<(ProblemCode, Words)> {
     let parsed = parse(&[timeline.trim_end(), "\n", claim.trim()].concat());
     let claims = parsed.timeline.expects.iter().filter_map(|it| match it.kind {
         // No store knows who holds the lock, so these claims are about one run.

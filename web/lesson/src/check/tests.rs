@@ -56,6 +56,7 @@ fn change() -> Change {
         keep: vec!["A pause".to_owned()],
         solution: STALE.replace("token > seen", "any"),
         smallest: words("one word"),
+        ..Change::default()
     }
 }
 
@@ -179,7 +180,7 @@ fn a_solution_prevents_it_in_every_order() {
     .join("\n");
     let found = |solution| {
         let goal = "expect acknowledged-write-lost holds".to_owned();
-        let change = Change { goal, keep: Vec::new(), solution, smallest: words("one word") };
+        let change = Change { goal, keep: Vec::new(), solution, ..change() };
         found(item(&broken, Task::Change(ChangeKind::Fix, change)))
     };
     // A is in time here, but it could be paused for longer.

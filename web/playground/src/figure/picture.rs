@@ -5,7 +5,7 @@ use crate::{
     diagram::{Canvas, lanes, marks, messages, pattern, px},
     layout::{Lane, Layout, text_width},
     list::each,
-    picture::{Choice, Picture},
+    picture::{Choice, HandleId, Picture, StopId},
     room::Area,
 };
 use fencelab::{
@@ -35,7 +35,8 @@ pub struct Scene<'a> {
 /// Draws it.
 pub fn view(scene: &Scene) -> Html {
     let Scene { picture, layout, lang, id, .. } = *scene;
-    let choice = Choice::default();
+    let stop = scene.grip.as_ref().map(|grip| StopId::Handle(HandleId::of(grip.handle)));
+    let choice = Choice { stop, ..Choice::default() };
     let canvas = Canvas::new(picture, &choice, layout, lang, id);
     let (hatch, past) = ([id, "-hatch"].concat(), [id, "-past"].concat());
     // Earlier parts get the space.

@@ -66,8 +66,7 @@ pub fn words(lang: Lang) -> &'static Words {
 /// What to drag.
 pub fn to_drag(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
     let cast = &timeline.cast;
-    let line = timeline.lines.iter().find(|line| line.number == handle.line);
-    let (who, action) = match (line.map(|line| &line.statement), handle.place) {
+    let (who, action) = match (statement(handle, timeline), handle.place) {
         (Some(Statement::Do(client, action)), _) => (cast.client(*client), Some(action)),
         (_, Place::Client(client)) => (cast.client(client), None),
         (_, Place::Store(store)) => (cast.store(store), None),
@@ -95,7 +94,34 @@ pub fn to_drag(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
         (HandleKind::Start, Some(Do::Ask(Ask { kind: AskKind::Acquire, .. }))) => {
             say!(lang, zh: "左右拖动{who}加锁的时刻。", en: "Drag {who}'s lock request.")
         }
+        (HandleKind::Start, Some(Do::Pause(_))) => {
+            say!(lang, zh: "左右拖动{who}的暂停。", en: "Drag {who}'s pause.")
+        }
         _ => say!(lang, zh: "左右拖动{who}的圆点。", en: "Drag the handle in {who}'s lane."),
+    }
+}
+
+fn statement<'a>(handle: &Handle, timeline: &'a Timeline) -> Option<&'a Statement> {
+    timeline.lines.iter().find(|line| line.number == handle.line).map(|line| &line.statement)
+}
+
+/// What the handle moves, and its number.
+pub fn label(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
+    let at = value(handle, lang);
+    let (HandleKind::Start, Some(Statement::Do(_, action))) =
+        (handle.kind, statement(handle, timeline))
+    else {
+        return at;
+    };
+    match action {
+        Do::Pause(_) => say!(lang, zh: "{at}开始暂停", en: "pause starts {at}"),
+        Do::Raise { .. } => say!(lang, zh: "{at}抬高水位", en: "raises {at}"),
+        Do::Read { .. } => say!(lang, zh: "{at}读取", en: "reads {at}"),
+        Do::Write(_) => say!(lang, zh: "{at}写入", en: "writes {at}"),
+        Do::Ask(Ask { kind: AskKind::Acquire, .. }) => {
+            say!(lang, zh: "{at}申请锁", en: "asks {at}")
+        }
+        _ => at,
     }
 }
 

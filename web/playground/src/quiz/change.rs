@@ -1,5 +1,10 @@
-//! Questions that ask you to change a timeline until it shows something. They notice by themselves when it does, and
-//! every solution counts.
+//! Exercises: questions that ask you to change a timeline until it shows something. They notice by themselves when it does.
+
+mod kept;
+mod result;
+pub mod stage;
+mod state;
+mod text;
 
 use super::{
     answer::{Answer, announce},
@@ -8,60 +13,135 @@ use super::{
     words::Word,
 };
 use crate::{
-    list::each,
-    share::{Given, Opened},
-    storage,
-    timeline::{TimelineIsland, TimelineProps, note},
-    translatable::translatable,
-    words::words,
+    figure, list::each, storage, timeline::note, translatable::translatable, words::words,
 };
-use fencelab_lesson::{Grade, Hint, Sure};
+use fencelab_lesson::{Grade, Sure};
 use gloo_timers::callback::Timeout;
+use state::{Act, Exercise};
 use yew::prelude::*;
 
-/// The number of changes without success after which there is a hint.
+/// The number of changes without success after which there is help.
 const TRIES: u8 = 3;
 /// How long a text must stay the same to count as a try, in milliseconds.
 const LASTS: u32 = 1_000;
 
-/// The goals, and the timeline to change.
-///
-/// What is said stands above the timeline, where the reader looks. So everything that may be said has its room from
-/// the start, and the timeline stays where it is while the reader drags something in it.
+/// The goals, the picture, the result, and the options. Whatever appears later is below them, so nothing moves under the
+/// reader's hand.
 #[component]
 pub fn Change(props: &QuestionProps) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
-    // The last valid text.
-    let text = use_state_eq(|| item.timeline.clone());
-    let tries = use_state_eq(|| 0_u8);
-    let solution = use_state_eq(|| None::<Given>);
-    let is_lost = use_state_eq(|| false);
-    let is_recorded = use_mut_ref(|| {
-        !props.data.still && !props.data.review && storage::load(&props.kept_as()).is_some()
-    });
-    let onchange = {
-        let text = text.setter();
-        use_callback((), move |new: String, ()| text.set(new))
+    let is_kept = !props.data.still && !props.data.review;
+    let key = is_kept.then(|| ["fencelab:1:", &props.data.lesson, ":", &item.id].concat());
+    let (exercise, is_saved) = kept::use_kept(&props.item, key.as_deref());
+    let act = {
+        let dispatcher = exercise.dispatcher();
+        use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
-    let grade = item.grade(&text, lang);
-    let is_right = grade.is_right();
-    let is_try = !is_right && *text != item.timeline;
-    {
-        let tries = tries.clone();
-        use_effect_with((*text).clone(), move |_| {
-            let next = (*tries + 1).min(TRIES);
-            let timer = is_try.then(|| Timeout::new(LASTS, move || tries.set(next)));
-            move || drop(timer)
-        });
-    }
-    // Records only the first success, or that the reader gave up before it.
+    let earlier = use_memo((), |()| is_kept.then(|| storage::load(&props.kept_as())).flatten());
+    let earlier = earlier.as_deref().map(|it| it.rsplit_once('\t').map_or(it, |(text, _)| text));
+    let text = exercise.text();
+    let grade = item.grade(text, lang);
+    let is_right = grade.is_right() || (earlier == Some(text) && item.was_right(text));
+    let needs_help = use_tries(&exercise, is_right) == TRIES;
+    let (give_up, is_lost) = use_record(props, &exercise, earlier.is_some(), is_right, needs_help);
+    let gave_up = use_state_eq(|| false);
+    let solve = {
+        let (gave_up, solution) = (gave_up.setter(), item.solution.clone());
+        act.reform(move |_: MouseEvent| {
+            give_up.emit(());
+            gave_up.set(true);
+            Act::Open(solution.clone())
+        })
+    };
+    let stage = stage::use_stage(props, &exercise.picture, stage::grip(&exercise, &act, lang));
+
+    let praise = if *gave_up && text == item.solution { Word::Solution } else { Word::Right };
+    let [verdict, reason] = match is_right {
+        true => [props.say(praise).to_owned(), exercise.picture.sentence(lang)],
+        false => result::unsolved(props, &exercise, &grade),
+    };
+    let smaller = if grade.is_smallest { "" } else { props.say(Word::Smaller) };
+    let buttons = figure::words::words(lang);
+    translatable(html! {
+        <div class="fl-change" data-key={key}>
+            <div class="fl-aim"><strong>{ props.say(Word::Goal) }</strong>{ goals(&grade) }</div>
+            { stage }
+            <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
+                <strong>{ verdict }</strong>{ " " }{ reason }
+            </p>
+            { options(props, &exercise, &act) }
+            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ &item.smallest }{ " " }{ &item.explain }</p>
+            <div class="fl-foot">
+                <button type="button" disabled={!exercise.is_changed()} onclick={open(&act, &item.timeline)}>{ buttons.reset }</button>
+                <button type="button" class={hidden(exercise.replaced.is_none())}
+                    onclick={exercise.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
+                <button type="button" class={hidden(!needs_help)} onclick={solve}>{ props.say(Word::Solve) }</button>
+            </div>
+            { text::view(props, &exercise, &act, needs_help) }
+            { note(if is_lost || !is_saved { words(lang).not_saved } else { "" }) }
+        </div>
+    })
+}
+
+fn hidden(is_hidden: bool) -> Option<&'static str> {
+    is_hidden.then_some("fl-hidden")
+}
+
+fn open(act: &Callback<Act>, text: &str) -> Callback<MouseEvent> {
+    let text = text.to_owned();
+    act.reform(move |_| Act::Open(text.clone()))
+}
+
+/// Buttons, since arrow keys would try each radio button on the way. The chosen one leads back to the start.
+fn options(props: &QuestionProps, exercise: &Exercise, act: &Callback<Act>) -> Html {
+    let item = props.item();
+    let buttons = item.controls.versions.iter().enumerate().skip(1).map(|(place, version)| {
+        let is_on = exercise.chosen() == Some(place);
+        let onclick = open(act, if is_on { &item.timeline } else { &version.timeline });
+        html! {
+            <button key={place} type="button" aria-pressed={is_on.to_string()} disabled={props.data.still}
+                {onclick}>{ &version.text }</button>
+        }
+    });
+    html! { <div class="fl-offers">{ each(buttons) }</div> }
+}
+
+/// Counts the changes that lasted for a moment and didn't work, up to `TRIES`.
+#[hook]
+fn use_tries(exercise: &Exercise, is_right: bool) -> u8 {
+    let tries = use_state_eq(|| 0_u8);
+    let (count, is_try) =
+        (*tries, !is_right && exercise.is_changed() && exercise.parsed.is_readable());
+    use_effect_with(exercise.text().to_owned(), move |_| {
+        let timer = is_try.then(|| Timeout::new(LASTS, move || tries.set((count + 1).min(TRIES))));
+        move || drop(timer)
+    });
+    count
+}
+
+/// Records only the first success, or that the reader gave up before it. Returns how to give up, and whether saving failed.
+#[hook]
+fn use_record(
+    props: &QuestionProps,
+    exercise: &Exercise,
+    is_answered: bool,
+    is_right: bool,
+    had_help: bool,
+) -> (Callback<()>, bool) {
+    let is_lost = use_state_eq(|| false);
+    let is_recorded = use_mut_ref(|| is_answered);
+    let first_option = use_mut_ref(|| None);
+    let option = exercise.chosen().filter(|place| *place > 0);
+    let is_second_option =
+        option.is_some_and(|it| *first_option.borrow_mut().get_or_insert(it) != it);
     let record = {
-        let (props, text, is_lost) = (props.clone(), text.clone(), is_lost.setter());
-        Callback::from(move |(is_right, sure)| {
+        let (props, text, is_lost) = (props.clone(), exercise.text().to_owned(), is_lost.setter());
+        Callback::from(move |(is_right, sure): (bool, Sure)| {
             if !is_recorded.replace(true) {
                 let lost = !review::answered(props.item(), is_right, sure);
-                let mut answer =
-                    Answer { given: (*text).clone(), checked: true, lost, ..Answer::default() };
+                // A stored text that meets the goal stands for a solved exercise.
+                let given = if is_right { &text } else { &props.item().timeline }.clone();
+                let mut answer = Answer { given, checked: true, lost, ..Answer::default() };
                 if !props.data.review {
                     answer.save(&props.kept_as());
                 }
@@ -70,70 +150,15 @@ pub fn Change(props: &QuestionProps) -> Html {
             }
         })
     };
-    let needs_hint = *tries == TRIES;
-    {
-        let record = record.clone();
-        // After a hint, it's no more than a right guess.
-        let sure = if needs_hint { Sure::Guess } else { Sure::Rather };
-        use_effect_with(is_right, move |is_right| {
-            if *is_right {
-                record.emit((true, sure));
-            }
-        });
-    }
-    let solve = {
-        let (solution, text) = (solution.clone(), item.solution.clone());
-        Callback::from(move |_: MouseEvent| {
-            record.emit((false, Sure::Rather));
-            solution.set(Some(Given::after(solution.as_ref(), text.clone())));
-        })
-    };
-
-    let said = match is_right {
-        false => Word::NotYet,
-        true if solution.is_some() && *text == item.solution => Word::Solution,
-        true => Word::Right,
-    };
-    let is_kept = grade.not_kept.is_empty();
-    let smallest = if grade.is_smallest { Word::Smallest } else { Word::Smaller };
-    let anew = || Opened { text: item.timeline.clone(), pinned: None, at: None };
-    let timeline = TimelineProps {
-        lang,
-        lesson: props.data.lesson.clone(),
-        name: item.id.clone(),
-        text: item.timeline.clone(),
-        opened: props.data.review.then(anew),
-        given: (*solution).clone(),
-        onchange: Some(onchange),
-        syntax: None,
-        still: props.data.still,
-    };
-    translatable(html! {
-        <div class="fl-change">
-            <p class="fl-so-far" role="status"><strong>{ props.say(said) }</strong></p>
-            <div class="fl-room">
-                <div class={classes!("fl-task", away(is_right))}>
-                    { goals(&grade) }
-                    <div class="fl-room">
-                        <div class={away(!is_kept || needs_hint)}>{ keep(props, Word::Keep, &item.keep) }</div>
-                        <div class={away(is_kept)}>{ keep(props, Word::NotKept, &grade.not_kept) }</div>
-                        <div class={away(!is_kept || !needs_hint)}>{ hint(props, is_right, solve) }</div>
-                    </div>
-                </div>
-                <div class={classes!("fl-feedback", "fl-right", away(!is_right))} data-right={is_right.then_some("true")}>
-                    <p>{ props.say(smallest) }{ " " }{ &item.smallest }</p>
-                    <p>{ &item.explain }</p>
-                </div>
-            </div>
-            <TimelineIsland ..timeline />
-            { note(if *is_lost { words(lang).not_saved } else { "" }) }
-        </div>
-    })
-}
-
-/// Hides a part and keeps its room.
-fn away(is_away: bool) -> Option<&'static str> {
-    is_away.then_some("fl-away")
+    let give_up = record.reform(|()| (false, Sure::Rather));
+    // After help or a wrong option, it's no more than a right guess.
+    let sure = if had_help || is_second_option { Sure::Guess } else { Sure::Rather };
+    use_effect_with(is_right, move |is_right| {
+        if *is_right {
+            record.emit((true, sure));
+        }
+    });
+    (give_up, *is_lost)
 }
 
 /// What the run has to show, and whether it does.
@@ -143,26 +168,4 @@ pub fn goals(grade: &Grade) -> Html {
         html! { <li key={place} {class}>{ &goal.text }</li> }
     });
     html! { <ul class="fl-goals">{ each(goals) }</ul> }
-}
-
-/// Lines that must stay, or that must be put back.
-fn keep(props: &QuestionProps, label: Word, lines: &[String]) -> Html {
-    let lines = lines.iter().enumerate().map(|(place, line)| {
-        html! { <li key={place}><code translate="no">{ line }</code></li> }
-    });
-    html! { <div class="fl-keep"><p>{ props.say(label) }</p><ul>{ each(lines) }</ul></div> }
-}
-
-/// Where the solution differs, and a button that opens it.
-fn hint(props: &QuestionProps, is_right: bool, solve: Callback<MouseEvent>) -> Html {
-    let Hint { line, part } = props.item().hint();
-    let label = if part.is_empty() { Word::HintNew } else { Word::Hint };
-    let (before, after) = line.split_once(&part).unwrap_or((&line, ""));
-    html! {
-        <p class="fl-keep">
-            { props.say(label) }{ " " }
-            <code translate="no">{ before }<mark>{ &part }</mark>{ after }</code>{ " " }
-            <button type="button" disabled={is_right} onclick={solve}>{ props.say(Word::Solve) }</button>
-        </p>
-    }
 }

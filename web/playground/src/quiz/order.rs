@@ -2,12 +2,13 @@
 
 use super::{
     answer::Answer,
-    change::goals,
+    change::{goals, stage::use_stage},
     question::{QuestionProps, feedback},
-    shown::timeline,
     words::Word,
 };
-use crate::list::each;
+use crate::{list::each, picture::Picture, translatable::translatable};
+use fencelab::timeline::parse;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The steps as toggle buttons. Turning one on gives it the next number; turning it off renumbers those after it.
@@ -46,7 +47,7 @@ pub fn view(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> H
 /// Whether the order works, and why.
 pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     let item = props.item();
-    let grade = item.grade(&item.in_order(&answer.order(item)), props.data.lang);
+    let grade = item.grade(&item.shown_in_order(&answer.order(item)), props.data.lang);
     let right = grade.is_right();
     feedback(
         props,
@@ -61,15 +62,29 @@ pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     )
 }
 
-/// The steps as a timeline, in the chosen order.
+/// The picture of the steps in the chosen order.
 pub fn shown(props: &QuestionProps, answer: &Answer) -> Html {
-    let item = props.item();
-    let text = item.in_order(&answer.order(item));
-    let name = [&item.id, "-", &answer.given.replace(' ', "-")].concat();
-    html! {
-        <div class="fl-refutation" key={name.clone()}>
-            <p>{ props.say(Word::YourOrder) }</p>
-            { timeline(props, &name, &text) }
+    let text = props.item().shown_in_order(&answer.order(props.item()));
+    html! { <Ordered question={props.clone()} {text} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct OrderedProps {
+    question: QuestionProps,
+    text: String,
+}
+
+#[component]
+fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
+    let picture = Picture::of(Rc::new(parse(text)));
+    let stage = use_stage(question, &picture, None);
+    translatable(html! {
+        <div class="fl-ordered" role="group" aria-label={question.say(Word::YourOrder).to_owned()}>
+            { stage }
+            <details class="fl-typed">
+                <summary>{ crate::words::words(question.data.lang).text }</summary>
+                <pre translate="no">{ text }</pre>
+            </details>
         </div>
-    }
+    })
 }

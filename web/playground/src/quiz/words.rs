@@ -23,14 +23,19 @@ pub enum Word {
     NotAsPredicted,
     ComesOut,
     RefutedBy,
-    Keep,
+    ChooseChange,
+    EditText,
+    ThisRun,
+    NotOffered,
+    OnlyTimes,
+    Unproved,
+    Goal,
     NotKept,
     NotYet,
     Solution,
     Hint,
     HintNew,
     Solve,
-    Smallest,
     Smaller,
     PutInOrder,
     YourOrder,
@@ -54,7 +59,7 @@ pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
 
 #[cfg(feature = "ssr")]
 impl Word {
-    const ALL: [Self; 30] = [
+    const ALL: [Self; 35] = [
         Self::Question,
         Self::AsText,
         Self::FirstCounts,
@@ -74,14 +79,19 @@ impl Word {
         Self::NotAsPredicted,
         Self::ComesOut,
         Self::RefutedBy,
-        Self::Keep,
+        Self::ChooseChange,
+        Self::EditText,
+        Self::ThisRun,
+        Self::NotOffered,
+        Self::OnlyTimes,
+        Self::Unproved,
+        Self::Goal,
         Self::NotKept,
         Self::NotYet,
         Self::Solution,
         Self::Hint,
         Self::HintNew,
         Self::Solve,
-        Self::Smallest,
         Self::Smaller,
         Self::PutInOrder,
         Self::YourOrder,
@@ -115,16 +125,25 @@ impl Word {
             Self::RefutedBy => {
                 ["这条时间线就是反例，可以改一改：", "This timeline shows why. Try changing it:"]
             }
-            Self::Keep => ["这几行不能改：", "Leave these lines as they are:"],
-            Self::NotKept => {
-                ["这几行被改动了，请恢复原样：", "You changed these lines. Put them back:"]
-            }
-            Self::NotYet => ["要做到：", "Make this happen:"],
+            Self::ChooseChange => ["选一种改法。", "Choose a change."],
+            Self::EditText => ["修改下面的文本。", "Edit the text below."],
+            Self::ThisRun => ["这一次可以，但不算数。", "That works here, but doesn't count."],
+            Self::NotOffered => [
+                "这道题只认它提供的改法。",
+                "This exercise only grades the changes that it offers.",
+            ],
+            Self::OnlyTimes => [
+                "只改时间，原来的次序仍可能发生。",
+                "With other times, the old order is still possible.",
+            ],
+            Self::Unproved => ["换个次序，仍可能出现：", "Another order may still lead to: "],
+            Self::Goal => ["目标：", "Goal:"],
+            Self::NotKept => ["这一行要保留：", "This line has to stay:"],
+            Self::NotYet => ["还不行。", "Not yet."],
             Self::Solution => ["这是一种解法。", "This is one solution."],
             Self::Hint => ["关键在这里：", "This is what matters:"],
             Self::HintNew => ["还缺一行：", "One line is missing:"],
             Self::Solve => ["看解法", "Show a solution"],
-            Self::Smallest => ["没有更小的改法了。", "No change could be smaller."],
             Self::Smaller => ["还有更小的改法：", "There's a smaller change:"],
             Self::PutInOrder => [
                 "按先后依次点选，再点一次取消。",

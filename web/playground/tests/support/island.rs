@@ -14,7 +14,6 @@ pub fn opened(text: &str, lang: Lang) -> String {
         text: String::new(),
         opened: Some(Opened { text: text.to_owned(), pinned: None, at: None }),
         given: None,
-        onchange: None,
         syntax: None,
         still: false,
     };

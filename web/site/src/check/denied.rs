@@ -3,10 +3,9 @@
 
 use super::Report;
 use crate::{book::Book, island, lesson::Lesson};
-use fencelab::{Run, ids::ClientId, sim::EventKind, timeline::parse, wording::Lang};
-use fencelab_lesson::Task;
+use fencelab::{Run, timeline::parse, wording::Lang};
+use fencelab_lesson::{Task, denied_writes};
 use fencelab_playground::{Setup, sweep};
-use std::collections::BTreeSet;
 
 /// Sweeps every figure of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -54,7 +53,10 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
     report.counts.add("swept figures", 1);
     let unmeant = |text: &str, run: &Run| {
         let name = |client| parse(text).timeline.cast.client(client).raw().to_owned();
-        denied_writers(run).map(name).find(|name| !meant.contains(name))
+        denied_writes(run)
+            .filter_map(|event| event.kind.client())
+            .map(name)
+            .find(|name| !meant.contains(name))
     };
     let Some((client, dragged)) = sweep(text, setup, unmeant) else { return };
     report.problem(
@@ -68,25 +70,6 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
              writes_when_denied = [\"{client}\"]"
         ),
     );
-}
-
-/// The clients that write under a lock whose last answer to them was no, or a place in the queue.
-fn denied_writers(run: &Run) -> impl Iterator<Item = ClientId> {
-    let mut denied = BTreeSet::new();
-    run.events.iter().filter_map(move |event| match event.kind {
-        EventKind::Denied { client, lock, .. } | EventKind::Queued { client, lock, .. } => {
-            denied.insert((client, lock));
-            None
-        }
-        EventKind::Granted { client, lock, .. } | EventKind::ToldWrongly { client, lock, .. } => {
-            denied.remove(&(client, lock));
-            None
-        }
-        EventKind::WriteSent { request, .. } => {
-            denied.contains(&(request.client, request.lock)).then_some(request.client)
-        }
-        _ => None,
-    })
 }
 
 #[cfg(test)]
@@ -107,7 +90,7 @@ mod tests {
     #[test]
     fn a_write_after_a_denial_is_found_by_dragging_unless_it_is_meant() {
         let text = format!("{WATCHDOG}52s B write \"B\"\n");
-        assert_eq!(denied_writers(&fencelab::run(&parse(&text).timeline)).count(), 0);
+        assert_eq!(denied_writes(&fencelab::run(&parse(&text).timeline)).count(), 0);
         assert!(problems(&text, Setup::default(), &["A".to_owned()]).contains("B is denied"));
         assert_eq!(problems(&text, Setup::default(), &["B".to_owned()]), "");
     }

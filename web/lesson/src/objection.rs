@@ -1,0 +1,54 @@
+//! Changes that don't count, even if their run meets the goal.
+
+use crate::{
+    lines::{Bare, lines},
+    view::{ItemView, Kind},
+};
+
+/// Why a changed timeline doesn't count.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Objection {
+    /// This line had to stay, but is gone or changed.
+    NotKept(String),
+    /// The exercise doesn't offer this change.
+    NotOffered,
+    /// It only changes times, so the old order of events is still possible.
+    OnlyTimes,
+    /// This isn't ruled out in another order of events.
+    Unproved(String),
+}
+
+impl ItemView {
+    /// What speaks against this text as an answer.
+    pub(crate) fn objection(&self, text: &str) -> Option<Objection> {
+        if let Some((place, _)) = self.controls.find(text) {
+            let what = &self.controls.versions.get(place)?.unproved;
+            return (!what.is_empty()).then(|| Objection::Unproved(what.clone()));
+        }
+        let [start, solution, own] = [&*self.timeline, &self.solution, text].map(lines);
+        // Without the fault, the client or the write, it's another story.
+        let is_removed = |line: &&Bare| {
+            let count = |all: &[Bare]| all.iter().filter(|it| it.topic().eq(line.topic())).count();
+            !line.begins("expect") && count(&own) < count(&start).min(count(&solution))
+        };
+        if let Some(line) = self.not_kept(&start, &own).or_else(|| start.iter().find(is_removed)) {
+            return Some(Objection::NotKept(line.text.clone()));
+        }
+        if self.controls.closed {
+            return Some(Objection::NotOffered);
+        }
+        let old: Vec<String> = start.iter().map(Bare::untimed).collect();
+        let is_retimed = |all: &[Bare]| {
+            all.len() == old.len() && all.iter().all(|it| old.contains(&it.untimed()))
+        };
+        let needs_more =
+            self.kind == Kind::Fix && self.goal.contains(" holds") && !is_retimed(&solution);
+        (needs_more && is_retimed(&own)).then_some(Objection::OnlyTimes)
+    }
+
+    /// The first line of `keep` that is gone or changed.
+    pub(crate) fn not_kept<'a>(&self, start: &'a [Bare], own: &[Bare]) -> Option<&'a Bare> {
+        let has_to_stay = |line: &Bare| self.keep.iter().any(|begin| line.begins(begin));
+        start.iter().find(|line| has_to_stay(line) && own.iter().all(|it| it.text != line.text))
+    }
+}

@@ -1,0 +1,60 @@
+//! Saves the text of an exercise, under the same keys as a timeline of the lab.
+
+use super::state::{Act, Exercise};
+use crate::{hooks::replaced_key, storage};
+use fencelab_lesson::ItemView;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, closure::Closure};
+use web_sys::StorageEvent;
+use yew::prelude::*;
+
+/// The exercise as the reader left it under this key, and whether its changes could be saved.
+#[hook]
+pub fn use_kept(item: &Rc<ItemView>, key: Option<&str>) -> (UseReducerHandle<Exercise>, bool) {
+    let state = use_reducer(|| {
+        let replaced = key.and_then(|key| storage::load(&replaced_key(key)));
+        Exercise::new(item.clone(), key.and_then(storage::load), replaced)
+    });
+    // What was last saved, and whether that worked.
+    let last = use_mut_ref(|| (state.text().to_owned(), true));
+    {
+        let (dispatcher, last, item) = (state.dispatcher(), last.clone(), item.clone());
+        use_effect_with(key.map(str::to_owned), move |key| {
+            let key = key.clone();
+            listen(Closure::new(move |event: StorageEvent| {
+                if key.is_some() && event.key() == key {
+                    let text = event.new_value().unwrap_or_else(|| item.timeline.clone());
+                    last.replace((text.clone(), true));
+                    dispatcher.dispatch(Act::Type(text));
+                }
+            }))
+        });
+    }
+    let mut last = last.borrow_mut();
+    // A drag is saved when it ends.
+    if let Some(key) = key.filter(|_| state.grab.is_none() && last.0 != state.text()) {
+        let saved = keep(key, state.is_changed().then(|| state.text()))
+            && keep(&replaced_key(key), state.replaced.as_deref());
+        *last = (state.text().to_owned(), saved);
+    }
+    (state, last.1)
+}
+
+fn keep(key: &str, text: Option<&str>) -> bool {
+    text.map_or_else(|| storage::forget(key), |text| storage::save(key, text))
+}
+
+/// Listens to what other tabs save, until the result is called.
+fn listen(follow: Closure<dyn Fn(StorageEvent)>) -> impl FnOnce() {
+    let window = web_sys::window();
+    if let Some(window) = &window {
+        // This never fails for a window; if it did, the last tab to change the text would win.
+        let _ = window.add_event_listener_with_callback("storage", follow.as_ref().unchecked_ref());
+    }
+    move || {
+        if let Some(window) = window {
+            let _ = window
+                .remove_event_listener_with_callback("storage", follow.as_ref().unchecked_ref());
+        }
+    }
+}

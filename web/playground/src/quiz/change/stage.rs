@@ -1,0 +1,68 @@
+//! The picture of an exercise: a figure with one labelled grip, and no ground that would give the answer away.
+
+use super::state::{Act, Exercise};
+use crate::{
+    figure::{
+        grip::Grip,
+        picture::{self, Scene},
+        words,
+    },
+    hooks::{WIDTH, use_still_page, use_view},
+    layout::Layout,
+    picture::{HandleId, Picture},
+    quiz::question::QuestionProps,
+    words::colon,
+};
+use fencelab::{edit::drag::HandleKind, time::Ms, wording::Lang};
+use fencelab_lesson::axis_end;
+use yew::prelude::*;
+
+/// Draws it, as wide as its place.
+#[hook]
+pub fn use_stage(props: &QuestionProps, picture: &Picture, grip: Option<Grip<'_>>) -> Html {
+    let (lang, still) = (props.data.lang, props.data.still);
+    let [place, svg] = [use_node_ref(), use_node_ref()];
+    let width = use_view(&place, WIDTH).width;
+    use_still_page(&place);
+    // Only a typed text needs a longer axis.
+    let end = props.item.controls.end.max(axis_end(&picture.run));
+    let name = |lane| picture::name(picture.cast(), false, lane, lang);
+    let scene = Scene {
+        picture,
+        is_renamed: false,
+        layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
+        lang,
+        id: &["fl-", &props.data.lesson, "-", &props.item.id].concat(),
+        svg: &svg,
+        ground: None,
+        grip: grip.filter(|_| !still),
+        frame: None,
+    };
+    html! {
+        <div class={if still { "fl-fig fl-still" } else { "fl-fig" }}>
+            <div class="fl-figure" ref={place}>{ picture::view(&scene) }</div>
+        </div>
+    }
+}
+
+/// The number that the reader may drag now.
+pub fn grip<'a>(exercise: &'a Exercise, act: &Callback<Act>, lang: Lang) -> Option<Grip<'a>> {
+    let ((handle, drag), picture) = (exercise.handle()?, &exercise.picture);
+    let pause = picture.handle(HandleId { kind: HandleKind::PauseEnd, line: handle.line });
+    let bar = pause.filter(|_| handle.kind == HandleKind::Start).map_or(Ms::ZERO, |it| it.value);
+    let value = words::value(handle, lang);
+    Some(Grip {
+        handle,
+        bar,
+        limits: (drag.least(), drag.most),
+        step: drag.step.0,
+        label: words::label(handle, picture.timeline(), lang),
+        spoken: [
+            words::to_drag(handle, picture.timeline(), lang),
+            [&value, colon(lang), &picture.sentence(lang)].concat(),
+        ],
+        is_held: exercise.grab.is_some(),
+        is_used: exercise.version().is_none_or(|it| it.timeline != exercise.text()),
+        act: Some(act.reform(Act::Grip)),
+    })
+}

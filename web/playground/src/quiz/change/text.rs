@@ -1,0 +1,51 @@
+//! The text of an exercise's timeline, for readers who want to see or type it.
+
+use super::state::{Act, Exercise};
+use crate::{
+    quiz::{question::QuestionProps, words::Word},
+    words::words,
+};
+use fencelab_lesson::Hint;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// Folded, unless there's no other way to solve the exercise.
+pub fn view(
+    props: &QuestionProps,
+    exercise: &Exercise,
+    act: &Callback<Act>,
+    needs_hint: bool,
+) -> Html {
+    let (item, name) = (props.item(), words(props.data.lang).text);
+    let oninput = act.reform(|event: InputEvent| {
+        Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let rows = (item.timeline.lines().count() + 2).to_string();
+    html! {
+        <details class="fl-typed" open={item.controls.is_empty()}>
+            <summary>{ name }</summary>
+            if props.data.still {
+                <pre translate="no">{ item.timeline.trim_end() }</pre>
+            } else {
+                // The page's script compares value and default value to find the reader's own text.
+                <textarea aria-label={name} aria-invalid={(!exercise.parsed.is_readable()).then_some("true")} {rows}
+                    wrap="off" spellcheck="false" autocapitalize="off" translate="no"
+                    defaultvalue={item.timeline.clone()} value={exercise.text().to_owned()} {oninput} />
+            }
+            <div>{ needs_hint.then(|| hint(props)) }</div>
+        </details>
+    }
+}
+
+/// Where the solution differs.
+fn hint(props: &QuestionProps) -> Html {
+    let Hint { line, part } = props.item().hint();
+    let label = if part.is_empty() { Word::HintNew } else { Word::Hint };
+    let (before, after) = line.split_once(&part).unwrap_or((&line, ""));
+    html! {
+        <p class="fl-keep">
+            { props.say(label) }{ " " }
+            <code translate="no">{ before }<mark>{ &part }</mark>{ after }</code>
+        </p>
+    }
+}

@@ -1,0 +1,83 @@
+//! Checks everything that a reader can do in an exercise: the controls solve it, and shortcuts don't.
+
+use super::Report;
+use crate::{book::Book, spot};
+use fencelab::{timeline::parse, wording::Lang};
+use fencelab_lesson::{ItemView, Task, Version, denied_writes};
+
+/// Tries every exercise of the site.
+pub fn check(book: &Book, report: &mut Report) {
+    for lesson in &book.lessons {
+        for item in lesson.items() {
+            let (place, view) = (spot::of(&lesson.file, &item.id), item.in_lang(Lang::En));
+            match item.task {
+                Task::Choose(..) => {}
+                Task::Change(..) => exercise(&place, &view, report),
+                Task::Order(_) => {
+                    let states: Vec<_> =
+                        view.orders().iter().map(|it| view.shown_in_order(it)).collect();
+                    denials(&place, &states, report);
+                }
+            }
+        }
+    }
+}
+
+fn exercise(place: &str, item: &ItemView, report: &mut Report) {
+    let versions = &item.controls.versions;
+    let is_right = |text: &String| item.grade(text, Lang::En).is_right();
+    let states: Vec<String> = versions.iter().flat_map(Version::timelines).collect();
+    if !states.iter().any(is_right) || item.controls.find(&item.solution).is_none() {
+        report.problem(
+            place,
+            "the solution has to be typed: offer it with `drag` or `options`",
+            "解法只能手写：用drag或options提供出来",
+        );
+    }
+    let wrong = || versions.iter().skip(1).filter(|it| !it.timelines().iter().any(is_right));
+    if versions.len() > 1 && wrong().filter(|it| !it.feedback.is_empty()).count() < 2 {
+        report.problem(
+            place,
+            "offer at least two wrong options, each with `feedback`",
+            "至少要有两个错误选项，各写feedback",
+        );
+    }
+    denials(place, &states, report);
+    let shortcuts = shortcuts(&item.timeline);
+    report.counts.add("shortcuts", shortcuts.len());
+    if let Some(text) = shortcuts.into_iter().find(is_right) {
+        let en =
+            format!("removing lines solves it: let the solution keep them. This passes:\n{text}");
+        report.problem(place, &en, "删掉几行就能通过：让解法保留这些行");
+    }
+}
+
+fn denials(place: &str, states: &[String], report: &mut Report) {
+    report.counts.add("states of exercises", states.len());
+    let is_denied =
+        |text: &&String| denied_writes(&fencelab::run(&parse(text).timeline)).count() > 0;
+    if let Some(text) = states.iter().find(is_denied) {
+        let en = format!(
+            "a client is denied the lock and writes anyway. A reader can get here:\n{text}"
+        );
+        report.problem(place, &en, "有客户端没拿到锁却照样写入");
+    }
+}
+
+/// A timeline without each of its statements, and without each of its clients.
+fn shortcuts(text: &str) -> Vec<String> {
+    let lines = parse(text).timeline.lines;
+    let without = |gone: Vec<u32>| {
+        let kept =
+            (0..).zip(text.split_inclusive('\n')).filter(|(number, _)| !gone.contains(number));
+        kept.map(|(_, line)| line).collect()
+    };
+    let mut all = Vec::new();
+    for line in &lines {
+        let its = lines.iter().filter(|it| it.statement.subject() == line.statement.subject());
+        all.extend([vec![line.number], its.map(|it| it.number).collect()].map(without));
+    }
+    all.sort();
+    all.dedup();
+    all
+}
