@@ -153,3 +153,39 @@ test("a link opens each case with its incident, and its last fix is safe", async
     await answers(page, "safe");
   }
 });
+
+test("the answer is one sentence and one picture, and a good run in turn doesn't look safe", async ({ page }) => {
+  const lab = await open(page, "en", "#case=paused");
+  await answers(page, "broken");
+  await expect(lab.text).toHaveValue(/worker/);
+  await expect(lab.headline).toBeHidden();
+  await expect(page.locator(".fl-svg:visible")).toHaveCount(1);
+  await lab.button("Show the workers in turn").click();
+  await expect(page.locator(".fl-svg:visible")).toHaveCount(2);
+  await expect(lab.headline).toContainText("proves nothing");
+  await expect(lab.headline).toHaveAttribute("data-impact", "nothing");
+});
+
+test("a design says when it changes an assumption, and otherwise keeps the reader's", async ({ page }) => {
+  await open(page, "en", "#case=outlived");
+  await answers(page, "broken");
+  const notice = page.locator(".fl-reassumed");
+  await expect(notice).toBeHidden();
+  await page.getByRole("button", { name: WORDS.en.watchdog }).click();
+  await expect(notice).toHaveText("Now assuming: pauses of any length.");
+  await page.getByText(/^Assumptions:/).click();
+  const short = page.getByRole("checkbox", { name: "no pause outlasts a lease" });
+  await short.check();
+  await answers(page, "safe");
+  await page.getByRole("button", { name: WORDS.en.table }).click();
+  await expect(short).toBeChecked();
+  await expect(notice).toBeHidden();
+});
+
+test("the runs table promises at most once, and the table of checks names its store", async ({ page }) => {
+  await open(page, "en", "#case=cron");
+  await page.getByRole("button", { name: WORDS.en.table }).click();
+  await expect(said(page)).toContainText("Sent <= 1");
+  await page.getByText("What would another check do?").click();
+  await expect(page.locator(".fl-explored caption")).toHaveText("With each check in Runs:");
+});

@@ -39,6 +39,11 @@ export class Answer {
     return parts;
   }
 
+  // What the picture calls a store.
+  nameOf(store: string): string {
+    return Array.isArray(this.names) ? (new Map<string, string>(this.names).get(store) ?? store) : store;
+  }
+
   // What can go wrong under one policy. `now` is the reader's text.
   row({ name, answer, broken, policy, fits, text }: Explored["policies"][number], now: string): HTMLElement {
     const [head, cell] = [make("th", "", name[this.lang]), make("td")];

@@ -18,11 +18,13 @@ const FAULTS = [
 
 export class Assumptions {
   readonly element: HTMLElement;
+  // Says so when the page has changed them, and not the reader.
+  readonly notice = make("p", "fl-reassumed");
   readonly #title = make("summary");
   readonly #rules = make("p", "fl-assumed");
   readonly #switches = { shortPauses: make("input"), clocksAgree: make("input"), inOrder: make("input") };
   readonly #faults = make("select");
-  #start: ExploreOptions | undefined;
+  #start: string | undefined;
 
   constructor(
     readonly lang: Lang,
@@ -37,11 +39,13 @@ export class Assumptions {
     this.#faults.append(...words.faults.map((text) => new Option(text)));
     group.append(make("label", "", words.besides, this.#faults));
     group.addEventListener("change", () => {
+      this.notice.replaceChildren();
       this.#sumUp();
       onChange();
     });
     this.element = make("details", "", this.#title, group, this.#rules);
-    this.startWith({});
+    this.notice.ariaLive = "polite";
+    this.#set({});
   }
 
   get options(): ExploreOptions {
@@ -50,9 +54,21 @@ export class Assumptions {
     return options;
   }
 
+  // What the reader has switched stays, unless a design needs other assumptions than the one before it.
   startWith(options: ExploreOptions): void {
-    if (options === this.#start) return;
-    this.#start = options;
+    const [start, before] = [JSON.stringify(options), this.#summary];
+    if (start !== this.#start) this.#set(options);
+    const changed = this.#start ? this.#summary.filter((it) => !before.includes(it)) : [];
+    this.notice.textContent = changed.length > 0 ? WORDS[this.lang].reassumed(changed) : "";
+    this.#start = start;
+  }
+
+  get #summary(): string[] {
+    const words = WORDS[this.lang];
+    return [this.#switches.shortPauses.checked ? words.shortPauses : words.anyPauses, words.extraFaults(this.options.faults ?? 0)];
+  }
+
+  #set(options: ExploreOptions): void {
     const { faults = 0, onlyClientsFail = false } = options;
     for (const key of SWITCHES) this.#switches[key].checked = options[key] ?? USUAL[key];
     this.#faults.selectedIndex = FAULTS.findIndex((it) => it.faults === faults && it.onlyClientsFail === onlyClientsFail);
@@ -70,7 +86,7 @@ export class Assumptions {
   #sumUp(): void {
     const words = WORDS[this.lang];
     const isShort = this.#switches.shortPauses.checked;
-    this.#title.textContent = words.assumptions(isShort ? words.shortPauses : words.anyPauses, this.options.faults ?? 0);
+    this.#title.textContent = words.assumptions(this.#summary);
     // Where pauses can be of any length, clocks make no difference.
     this.#switches.clocksAgree.parentElement?.toggleAttribute("hidden", !isShort);
   }

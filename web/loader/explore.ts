@@ -75,7 +75,7 @@ class Panel {
     this.#said.setAttribute("role", "status");
     const close = tools.button("✕", () => this.#close());
     [close.className, close.ariaLabel] = ["fl-explored-close", this.#words.close];
-    this.element.append(close, this.#said, this.#more, this.assumptions.element);
+    this.element.append(close, this.#said, this.assumptions.notice, this.#more, this.assumptions.element);
     host.addEventListener("fencelab-change", this.#follow);
     host.addEventListener("fencelab-shown", this.#follow);
     // The examples are timelines of their own. What happens to them isn't about the one above.
@@ -195,7 +195,8 @@ class Panel {
       this.#ask({ policies: true }, (explored) => {
         this.#sayAnswer(explored);
         body.replaceChildren(...explored.policies.map((row) => answer.row(row, this.#text)));
-        if (!body.hasChildNodes()) body.append(make("caption", "", this.#words.noStore));
+        const [first] = explored.policies;
+        body.prepend(make("caption", "", first ? this.#words.ofStore(answer.nameOf(first.store)) : this.#words.noStore));
       });
     });
     table.open = this.#isTableOpen;

@@ -100,9 +100,9 @@ pub fn explore(
     };
     let tried = explore::report(&source.document.parsed, options, &mut progress);
     let tried = tried.ok_or_else(|| bad_argument("text", "text is a program with errors"))?;
-    let table = policies.then(|| {
-        explore::policy_reports(&source.document.parsed, StoreId(0), options, &mut progress)
-    });
+    let store = StoreId(0);
+    let table = policies
+        .then(|| explore::policy_reports(&source.document.parsed, store, options, &mut progress));
     let (mut fixed, mut from_read) = (None, None);
     match tried.answer {
         explore::Answer::Broken if fix => {
@@ -117,5 +117,5 @@ pub fn explore(
         return Err(thrown_by_caller(&error));
     }
     let table = table.flatten().unwrap_or_default();
-    naming.shape(&ExploredView::of(&tried, (fixed.as_ref(), from_read.as_deref()), &table))
+    naming.shape(&ExploredView::of(&tried, (fixed.as_ref(), from_read.as_deref()), (store, &table)))
 }

@@ -82,6 +82,6 @@ export interface Explored {
   bounds: Words[];
   /** Which faults were tried, and which weren't. */
   faults: Words;
-  /** What can happen under each policy, if asked for. Without `fits`, the writes don't carry what it compares. */
-  policies: { policy: Policy; name: Words; text: string; fits: boolean; answer: ExploreAnswer; broken: Example[] }[];
+  /** What can happen under each policy of `store`, if asked for. Without `fits`, the writes don't carry what it compares. */
+  policies: { store: string; policy: Policy; name: Words; text: string; fits: boolean; answer: ExploreAnswer; broken: Example[] }[];
 }

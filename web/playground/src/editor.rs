@@ -9,6 +9,8 @@ mod problems;
 mod sheet;
 mod suggest;
 
+pub use problems::first_error;
+
 use crate::{context::Context, picture::Picture, translatable::translatable};
 use fencelab::{program::Document, timeline::Edit};
 use notes::Notes;

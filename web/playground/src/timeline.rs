@@ -14,6 +14,7 @@ use crate::{
     layout::{Layout, View},
     menu,
     model::Model,
+    picture::Picture,
     policy,
     share::{self, Given, Opened},
     storage,
@@ -21,7 +22,7 @@ use crate::{
     toolbar::{self, Zoom},
     translatable::translatable,
 };
-use fencelab::wording::Lang;
+use fencelab::{verdict::Impact, wording::Lang};
 use yew::prelude::*;
 
 /// The properties of a timeline editor.
@@ -84,13 +85,13 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     let zoom = use_state_eq(|| 1.0_f64);
     let speed = use_state_eq(|| 100_u32);
     let tab = use_state_eq(|| Tab::Verdicts);
+    let is_unfolded = use_state_eq(|| false);
     let view = View { zoom: *zoom, ..use_view(&figure, WIDTH) };
     share::use_given(&props.given, &model);
     share::use_changes(&root, &props.name, &model);
     let saved = use_autosave(key.as_deref(), &model);
     let is_program = model.picture.is_of_program();
-    let which = if is_program { context.words().in_turn } else { "" };
-    let outcome = [which, &model.picture.sentence(props.lang)].concat();
+    let (outcome, impact) = outcome(&model.picture, context);
     let said = use_said(&outcome);
     let layout = model.layout(view);
     use_still_page(&figure);
@@ -99,16 +100,22 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     use_wanted_focus(&root, context);
 
     let is_pinned = model.pinned.is_some();
+    // Below the answer about every order, the style sheet folds a program's one run away until something needs it.
+    let needs_run =
+        *is_unfolded || is_pinned || model.stand.is_some() || model.lit.is_some() || *zoom > 1.0;
     let tabs = Tabs { open: &tab, speed: &speed, name: &props.name };
     translatable(html! {
         <div class="fl" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={context.words().editor}
-            data-key={key} data-program={is_program.then_some("")} onkeydown={shortcuts(context)}>
+            data-key={key} data-program={is_program.then_some("")} data-foldable={(is_program && !needs_run).then_some("")}
+            onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <div class="fl-view">
                 <div class="fl-head">
-                    { headline(&model, &outcome) }
+                    { headline(&model, &outcome, impact) }
+                    <div class="fl-unfold">{ context.controls(|| unfold(&is_unfolded, context)) }</div>
                     <div class="fl-link-part">{ context.controls(|| html! { <>{ explore(&root, &model, context) }{ share::link(&props.name, &model, context) }</> }) }</div>
                 </div>
+                <div class="fl-mistake-part">{ editor::first_error(&model.document, props.lang) }</div>
                 <figure class="fl-figure" ref={figure} aria-label={context.words().diagram}>
                     <div class="fl-pinned-part">{ compare::pinned(&model, &layout, context) }</div>
                     <div class="fl-live-part">
@@ -160,11 +167,31 @@ fn picture(model: &Model, layout: &Layout, context: &Context, svg: &NodeRef) -> 
     diagram::view(canvas)
 }
 
+/// What to say about the run, and how bad that is. One good run of a program mustn't look like a proof.
+fn outcome(picture: &Picture, context: &Context) -> (String, Impact) {
+    let words = context.words();
+    let (sentence, impact) = (picture.sentence(context.lang), picture.headline.impact());
+    match impact {
+        _ if !picture.is_of_program() => (sentence, impact),
+        Impact::Fine | Impact::Blocked => {
+            ([words.in_turn, words.unproved].concat(), Impact::Nothing)
+        }
+        _ => ([words.in_turn, &sentence].concat(), impact),
+    }
+}
+
+/// Shows a run that is folded away.
+fn unfold(is_unfolded: &UseStateHandle<bool>, context: &Context) -> Html {
+    let setter = is_unfolded.setter();
+    let onclick = Callback::from(move |_: MouseEvent| setter.set(true));
+    html! { <button type="button" {onclick}>{ context.words().show_run }</button> }
+}
+
 /// The outcome of the run. [`use_said`] announces it.
-fn headline(model: &Model, outcome: &str) -> Html {
+fn headline(model: &Model, outcome: &str, impact: Impact) -> Html {
     let worst = &model.picture.headline;
     html! {
-        <p class="fl-headline" data-outcome={worst.as_text()} data-impact={worst.impact().as_text()}>
+        <p class="fl-headline" data-outcome={worst.as_text()} data-impact={impact.as_text()}>
             <span class="fl-seal" aria-hidden="true"></span>
             <span>{ outcome }</span>
         </p>

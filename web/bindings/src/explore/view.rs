@@ -4,6 +4,7 @@ use crate::view::Words;
 use fencelab::{
     JSON_VERSION,
     explore::{Answer, Example, Finding, Fix, Near, PolicyReport, Reason, Report},
+    ids::StoreId,
     store::Policy,
     wording::{self, Lang, report as words},
 };
@@ -56,6 +57,7 @@ struct ExampleView {
 
 #[derive(Serialize)]
 struct PolicyView<'a> {
+    store: StoreId,
     policy: Policy,
     name: Words,
     text: &'a str,
@@ -68,11 +70,12 @@ impl<'a> ExploredView<'a> {
     pub(super) fn of(
         report: &'a Report,
         (fix, from_read): (Option<&'a Fix>, Option<&'a str>),
-        table: &'a [PolicyReport],
+        (store, table): (StoreId, &'a [PolicyReport]),
     ) -> Self {
         let near = |near| NearView { near, sentence: Words::of(|lang| wording::near(near, lang)) };
         let assumed = 0..words::assumptions(report, Lang::En).len();
         let row = |it: &'a PolicyReport| PolicyView {
+            store,
             policy: it.policy,
             name: Words::of(|lang| wording::policy(it.policy, lang)),
             text: &it.text,

@@ -5,13 +5,23 @@ use super::{
     suggest::write,
 };
 use crate::{list::each, words::colon};
-use fencelab::{program::Diagnostic, timeline::Severity};
+use fencelab::{
+    program::{Diagnostic, Document},
+    timeline::Severity,
+    wording::Lang,
+};
 use yew::prelude::*;
 
 pub fn view(props: &NotesProps) -> Html {
     let problems = props.document.diagnostics.iter().enumerate();
     let problems = problems.map(|(place, diagnostic)| problem(props, place, diagnostic));
     html! { <ul class="fl-problems" id={super::id(&props.context, "problems")}>{ each(problems.into_iter()) }</ul> }
+}
+
+/// Says on a dimmed picture why it's dimmed: the list may be a screen away. Screen readers have the list.
+pub fn first_error(document: &Document, lang: Lang) -> Html {
+    let Some(error) = document.errors().next() else { return html! { <span /> } };
+    html! { <p aria-hidden="true">{ at_line(error.line, lang) }{ colon(lang) }{ error.message(lang) }</p> }
 }
 
 fn problem(props: &NotesProps, place: usize, diagnostic: &Diagnostic) -> Html {
