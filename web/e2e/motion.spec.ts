@@ -19,7 +19,7 @@ async function played(page: Page): Promise<{ seen: number[]; events: Set<number>
     new MutationObserver(() => seen.push(it.getAttribute("aria-valuenow") ?? "")).observe(it, { attributeFilter: ["aria-valuenow"] });
   });
   await lab.button("Play").click();
-  await expect(lab.button("Stop")).toBeVisible();
+  await expect(lab.button("Pause")).toBeVisible();
   await expect(lab.button("Play")).toBeVisible({ timeout: 20_000 });
   const seen = await page.evaluate(() => (window as unknown as { seen: string[] }).seen.map(Number));
   const events = new Set([0, end, ...times.map((time) => Number.parseFloat(time) * (time.endsWith("ms") ? 1 : 1_000))]);
