@@ -2,6 +2,7 @@
 
 use crate::{
     book::Book,
+    code,
     content::{Block, blocks, to_html},
     facts, island,
     lesson::{Card, Lesson},
@@ -152,19 +153,14 @@ fn table(statement: &Statement, lang: Lang) -> Markup {
         Lang::Zh => {
             ["行里的fence", "带来的令牌", "改了几行", "之后的fence", "之后的balance", "意思"]
         }
-        Lang::En => [
-            "fence in the row",
-            "token",
-            "rows changed",
-            "fence afterwards",
-            "balance afterwards",
-            "meaning",
-        ],
+        Lang::En => {
+            ["fence in the row", "token", "rows changed", "fence after", "balance after", "meaning"]
+        }
     };
     let none = pick(lang, "没有这一行", "no such row");
     html! {
-        pre { code translate="no" { (statement.text) } }
-        div.wide tabindex="0" {
+        (code::block(&statement.text, "sql"))
+        div.wide.table.results tabindex="0" {
             table {
                 thead { tr { @for heading in headings { th scope="col" { (heading) } } } }
                 tbody {

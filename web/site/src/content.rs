@@ -1,7 +1,9 @@
 //! Parses lesson prose: Markdown with directives such as `{{timeline seed}}`, each alone on its
 //! line.
 
-use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeStream, html};
+use pulldown_cmark::{
+    CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeStream, html,
+};
 
 const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_STRIKETHROUGH);
 
@@ -54,9 +56,25 @@ pub fn blocks(text: &str) -> Vec<Block> {
 pub fn to_html(markdown: &str, headings: &mut usize) -> String {
     // Whether this is the text of a link that isn't one.
     let mut is_text = false;
+    // Of the block of code that this is in.
+    let mut language = None;
     let is_chinese = is_chinese(markdown);
     let events = Parser::new_ext(markdown, OPTIONS).flat_map(|event| match event {
         Event::Html(text) | Event::InlineHtml(text) => vec![Event::Text(text)],
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(ref name))) => {
+            language = Some(name.clone());
+            vec![event]
+        }
+        Event::End(TagEnd::CodeBlock) => {
+            language = None;
+            vec![event]
+        }
+        Event::Text(ref text) => match &language {
+            Some(language) => {
+                vec![Event::Html(crate::code::marked(text, language).into_string().into())]
+            }
+            None => vec![event],
+        },
         Event::SoftBreak if is_chinese => vec![Event::Text("".into())],
         Event::Start(Tag::Link { ref dest_url, .. }) => {
             is_text = !is_link(dest_url);
@@ -124,7 +142,10 @@ pub fn plain(markdown: &str) -> Vec<Plain> {
             (Event::Text(text) | Event::Code(text), None) => {
                 parts.push(Plain::Text(text.to_string()))
             }
-            (Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item), None) => {
+            (
+                Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell),
+                None,
+            ) => {
                 parts.push(Plain::Text(" ".to_owned()));
             }
             _ => {}

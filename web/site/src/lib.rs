@@ -9,6 +9,7 @@ mod bundle;
 mod cases;
 mod check;
 mod class;
+mod code;
 mod comments;
 mod content;
 mod embed;

@@ -1,6 +1,6 @@
 //! Shows files of `recipes/`, and what real servers answered to them.
 
-use crate::{book::Book, content::to_html, page::pick, problem::Problem};
+use crate::{book::Book, code, content::to_html, page::pick, problem::Problem};
 use fencelab::wording::Lang;
 use fencelab_lesson::Words;
 use maud::{Markup, PreEscaped, html};
@@ -26,7 +26,8 @@ struct Note {
 /// only, but they hold its conditions, so they're left out only where a note replaces them.
 pub fn text(name: &str, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let text = file(name, book)?;
-    let code = |text: &str| html! { pre { code translate="no" { (text.trim()) } } };
+    let language = name.rsplit('.').next().unwrap_or_default();
+    let code = |text: &str| code::block(text.trim(), language);
     let Some(note) = note(name, book)? else { return Ok(code(&text)) };
     let (comments, lines): (Vec<_>, Vec<_>) =
         text.lines().partition(|line| line.starts_with("--") || line.starts_with('#'));
@@ -38,7 +39,7 @@ pub fn text(name: &str, book: &Book, lang: Lang) -> Result<Markup, Problem> {
             span translate="no" { (file_name) } " · " (pick(lang, "实测：", "run on ")) (servers)
         }
         (code(&lines.join("\n")))
-        @if let Some(call) = call { (code(call)) }
+        @if let Some(call) = call { (code::block(call.trim(), "sh")) }
         (PreEscaped(to_html(note.in_lang(lang), &mut 0)))
     })
 }

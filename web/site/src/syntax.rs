@@ -78,7 +78,7 @@ fn section(topic: &Topic, lang: Lang) -> Markup {
         h2 id=(topic.id) { (topic.title.in_lang(lang)) }
         p { (marked(topic.lead.in_lang(lang))) }
         @if let Some(example) = &topic.example {
-            pre { code translate="no" { (example.text) } }
+            (crate::code::block(&example.text, "tl"))
             p {
                 (example.note.in_lang(lang)) (pick(lang, "", " "))
                 a href={ "../lab/#start=" (topic.on_shelf()) } { (pick(lang, "在演练场中打开", "Open it in the lab")) }

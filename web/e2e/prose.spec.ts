@@ -1,0 +1,25 @@
+// Tables, code and lists of links, as a phone shows them.
+import { expect, test } from "@playwright/test";
+import { LANGS } from "./lesson";
+
+test.use({ viewport: { width: 360, height: 640 } });
+
+for (const lang of LANGS) {
+  test(`${lang}: tables fit, and their cells have lines and room`, async ({ page }) => {
+    for (const path of ["03-token", "04-checking", "questions/zookeeper", "field/redis"]) {
+      await page.goto(`/${lang}/${path}/`);
+      const tables = await page.locator(".wide").all();
+      expect(tables.length, path).toBeGreaterThan(0);
+      for (const table of tables) {
+        expect(await table.evaluate((it) => it.scrollWidth - it.clientWidth), path).toBe(0);
+        await expect(table.locator("td").first()).toHaveCSS("border-right-width", "1px");
+        await expect(table.locator("td").first()).toHaveCSS("padding-top", /^[4-9]/);
+      }
+    }
+  });
+
+  test(`${lang}: a comment isn't set like code`, async ({ page }) => {
+    await page.goto(`/${lang}/questions/cron/`);
+    await expect(page.locator("pre .comment").first()).not.toHaveCSS("font-family", /monospace/);
+  });
+}
