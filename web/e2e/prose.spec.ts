@@ -18,6 +18,16 @@ for (const lang of LANGS) {
     }
   });
 
+  test(`${lang}: the front page ends in two links, which lead to the lists`, async ({ page }) => {
+    for (const [place, list] of [".notes", ".incidents"].entries()) {
+      await page.goto(`/${lang}/`);
+      const links = page.locator("main > h2:last-of-type ~ * a");
+      await expect(links).toHaveCount(2);
+      await links.nth(place).click();
+      await expect(page.locator(`${list} a`).first()).toBeVisible();
+    }
+  });
+
   test(`${lang}: a comment isn't set like code`, async ({ page }) => {
     await page.goto(`/${lang}/questions/cron/`);
     await expect(page.locator("pre .comment").first()).not.toHaveCSS("font-family", /monospace/);
