@@ -38,7 +38,7 @@ export const WORDS = {
     besides: "额外故障：",
     now: "（现在的）",
     under: (check: string, problem: string) => `换成${check}：${problem}`,
-    faults: ["无", "1次崩溃、答复丢失或重复写入", "任意1个", "任意2个"],
+    faults: ["无", "1次崩溃、响应丢失或重复写入", "任意1个", "任意2个"],
     assumed: "规则：",
     comma: "；",
     end: "。",
