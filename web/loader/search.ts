@@ -1,31 +1,24 @@
 // The search page: finds words in all pages of its language. The query is in the address.
 
 import type { Lang, Tools } from "./notes";
+import { type Entry, fromBestSentence, Index } from "./search-rank";
 
-interface Entry {
-  title: string;
-  path: string;
-  text: string;
-  also: string;
-}
-
-// Maximum number of results, and how much text to show around each match.
+// Maximum number of results, and how much text to show of each.
 const LISTED_MAX = 40;
-const BEFORE = 40;
-const AFTER = 100;
+const EXCERPT = 160;
 
 const WORDS: Record<Lang, { label: string; found: (count: number) => string; failed: string }> = {
   zh: {
     label: "查找",
     found: (count) =>
-      count === 0 ? "没有找到。少写几个字试试。" : `找到${count}处。${count > LISTED_MAX ? `列出前${LISTED_MAX}处。` : ""}`,
+      count === 0 ? "没有找到。换个说法试试。" : `找到${count}处。${count > LISTED_MAX ? `列出前${LISTED_MAX}处。` : ""}`,
     failed: "搜索用的索引没能加载。",
   },
   en: {
     label: "Search for",
     found: (count) =>
       count === 0
-        ? "Nothing found. Try fewer words."
+        ? "Nothing found. Try other words."
         : `${count} ${count === 1 ? "place" : "places"} found.${count > LISTED_MAX ? ` The first ${LISTED_MAX} are listed.` : ""}`,
     failed: "The search index couldn't be loaded.",
   },
@@ -45,9 +38,9 @@ export function open(at: HTMLElement, tools: Tools): void {
   const index = load(at.dataset["search"] ?? "");
   const show = async (): Promise<void> => {
     try {
-      const asked = split(field.value);
-      const found = asked.length === 0 ? [] : find(await index, asked);
-      if (split(field.value).join() !== asked.join()) return;
+      const asked = field.value.trim();
+      const found = asked.length === 0 ? [] : (await index).find(asked);
+      if (field.value.trim() !== asked) return;
       said.textContent = asked.length === 0 ? "" : words.found(found.length);
       list.replaceChildren(...found.slice(0, LISTED_MAX).map((entry) => item(entry, asked)));
       const query = field.value === "" ? "" : `?${new URLSearchParams({ q: field.value }).toString()}`;
@@ -61,45 +54,18 @@ export function open(at: HTMLElement, tools: Tools): void {
   void show();
 }
 
-async function load(address: string): Promise<Entry[]> {
+async function load(address: string): Promise<Index> {
   const answer = await fetch(address);
   if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
-  return (await answer.json()) as Entry[];
+  return new Index((await answer.json()) as Entry[]);
 }
 
-function split(text: string): string[] {
-  return text.toLowerCase().split(/\s+/).filter(Boolean);
-}
-
-// Entries with every word; if there are none, those with at least half of them. The best come first, and a word in a
-// title counts twice.
-function find(index: readonly Entry[], words: readonly string[]): Entry[] {
-  const parts = words.flatMap(pieces);
-  const count = (text: string, all: readonly string[]): number => all.filter((word) => text.includes(word)).length;
-  const rated = index.map((entry) => {
-    const [title, text] = [`${entry.title} ${entry.also}`.toLowerCase(), entry.text.toLowerCase()];
-    const hits = count(`${title} ${text}`, parts);
-    return { entry, isWhole: count(`${title} ${text}`, words) === words.length, hits, score: hits + count(title, parts) };
-  });
-  const whole = rated.filter(({ isWhole }) => isWhole);
-  const fits = whole.length > 0 ? whole : rated.filter(({ hits }) => hits * 2 >= parts.length && hits > 0);
-  return fits.sort((one, other) => other.score - one.score).map(({ entry }) => entry);
-}
-
-// What a word is made of: Chinese has no spaces, so two characters at a time. English words lose their ending.
-function pieces(word: string): string[] {
-  if (!/[\u4e00-\u9fff]/.test(word)) return [word.length > 4 ? word.replace(/(ing|ed|es|s)$/, "") : word];
-  const pairs = Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2));
-  return pairs.length > 0 ? pairs : [word];
-}
-
-function item(entry: Entry, words: readonly string[]): HTMLElement {
+function item(entry: Entry, query: string): HTMLElement {
   const [item, link, text] = [document.createElement("li"), document.createElement("a"), document.createElement("p")];
   link.href = `../${entry.path}`;
   link.textContent = entry.title;
-  const places = words.map((word) => entry.text.toLowerCase().indexOf(word)).filter((place) => place >= 0);
-  const start = Math.max(0, Math.min(...places, entry.text.length) - BEFORE);
-  text.textContent = (start > 0 ? "…" : "") + entry.text.slice(start, start + BEFORE + AFTER) + "…";
+  const rest = fromBestSentence(entry.text, query);
+  text.textContent = rest.length > EXCERPT ? `${rest.slice(0, EXCERPT)}…` : rest;
   item.append(link, text);
   return item;
 }

@@ -3,7 +3,7 @@
 use crate::{
     book::Book,
     content::{self, Block, blocks},
-    facts,
+    facts, lab,
     lesson::Lesson,
     page::pick,
     syntax,
@@ -63,6 +63,10 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
         let also: Vec<&str> = topic.rows.iter().map(|(code, _)| code.as_str()).collect();
         entries.push(Entry { title, path, text, also: also.join(" ") });
     }
+    if book.shelf.is_some() {
+        let [title, text] = lab::words().map(|words| words.in_lang(lang).to_owned());
+        entries.push(Entry { title, path: "lab/".to_owned(), text, also: String::new() });
+    }
     for term in &book.terms {
         let path = format!("glossary/#{}", term.id);
         let text = term.meaning.in_lang(lang).to_owned();
@@ -99,39 +103,4 @@ fn prose(lesson: &Lesson, path: &str, lang: Lang, entries: &mut Vec<Entry>) {
         }
     }
     entries.push(entry);
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::book::Author;
-
-    /// What people type who have never heard of fencing.
-    #[test]
-    fn the_words_that_people_use_are_found() {
-        let lessons = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-        let book = Book::read(&lessons, Author::Project).expect("the lessons are good");
-        let english = ["watchdog", "cron", "GC pause", "TTL", "split brain", "Redisson"];
-        let chinese = [
-            "看门狗",
-            "分布式锁",
-            "乐观锁",
-            "超卖",
-            "秒杀",
-            "定时任务",
-            "面试",
-            "脑裂",
-            "Redisson",
-        ];
-        for (lang, words) in [(Lang::En, &english[..]), (Lang::Zh, &chinese[..])] {
-            let entries = entries(&book, lang);
-            for word in words {
-                let is_hit = |entry: &&Entry| {
-                    let text = [&*entry.title, &entry.text, &entry.also].join(" ").to_lowercase();
-                    text.contains(&word.to_lowercase())
-                };
-                assert!(entries.iter().find(is_hit).is_some(), "nobody finds {word}");
-            }
-        }
-    }
 }

@@ -1,0 +1,55 @@
+// What people type who have never heard of fencing, and the page that has to come first.
+import { expect, test } from "@playwright/test";
+import { type Entry, Index } from "../loader/search-rank";
+import { LANGS } from "./lesson";
+
+const QUERIES = {
+  zh: {
+    "questions/unlock/": ["误删", "把别人的锁删了怎么办", "可重入锁", "IllegalMonitorStateException"],
+    "questions/watchdog/": ["锁超时了业务没跑完", "锁续命", "看门狗", "看门", "redisson自动续约"],
+    "questions/crashed/": ["服务挂了锁没释放", "死锁", "setnx"],
+    "questions/oversell/": ["秒杀", "超卖", "库存扣成负数了"],
+    "questions/failover/": ["红锁", "redis主节点挂了锁丢了", "哨兵"],
+    "questions/cron/": ["定时任务", "多台机器定时任务跑了两遍", "xxl-job"],
+    "questions/leaders/": ["脑裂", "k8s选主"],
+    "questions/commit/": ["事务还没提交锁就释放了"],
+    "questions/version/": ["乐观锁", "ＣＡＳ"],
+    "questions/clocks/": ["雪花算法", "时钟回拨"],
+    "questions/zookeeper/": ["zk", "分布式锁", "临时顺序节点", "zk和redis锁的区别", "羊群效应"],
+    "questions/payment/": ["用户被重复扣费"],
+    "questions/interview/": ["面试", "分布式锁八股文"],
+    "field/postgresql/": ["pg"],
+    "lab/": ["演练场"],
+  },
+  en: {
+    "questions/unlock/": ["I deleted another client's lock", "reentrant"],
+    "questions/watchdog/": ["my lock timed out before the job finished", "watchdog", "watchd", "extend TTL", "GC pause"],
+    "questions/crashed/": ["the process died and the lock is never released"],
+    "questions/oversell/": ["inventory went negative"],
+    "questions/failover/": ["is redlock safe?", "redis master goes down and the lock is lost"],
+    "questions/cron/": ["cron", "why does my cronjob run more than once"],
+    "questions/leaders/": ["split brain", "k8s leader election"],
+    "questions/commit/": ["lock released before the txn commits"],
+    "questions/version/": ["optimistic locking", "OCC"],
+    "questions/clocks/": ["snowflake id", "ntp drift"],
+    "questions/zookeeper/": ["zk", "ephemeral sequential node", "redis vs zk"],
+    "questions/payment/": ["customer was charged twice"],
+    "field/postgresql/": ["postgres"],
+    "lab/": ["playground"],
+  },
+};
+
+for (const lang of LANGS) {
+  test(`${lang}: words, slang and sentences find their page first`, async ({ request }) => {
+    const index = new Index((await (await request.get(`/${lang}/search/search.json`)).json()) as Entry[]);
+    const wanted = Object.entries(QUERIES[lang]).flatMap(([path, all]) => all.map((query) => ({ query, path })));
+    expect(wanted.map(({ query }) => ({ query, path: index.find(query)[0]?.path.split("#")[0] }))).toEqual(wanted);
+    expect(index.find("Redisson")).not.toEqual([]);
+    for (const query of [" ", "(.*[", "banana smoothie", "香蕉奶昔"]) expect(index.find(query), query).toEqual([]);
+  });
+}
+
+test("a result shows the sentence that answers, also for a synonym", async ({ page }) => {
+  await page.goto("/zh/search/?q=锁续命");
+  await expect(page.locator(".found p").first()).toHaveText(/^[^。]*续期/);
+});

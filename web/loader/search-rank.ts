@@ -1,0 +1,106 @@
+// Ranks the sections of the site for a word or a whole sentence. As in BM25, rare terms count most, and no section needs
+// to have them all.
+
+import { FILLERS, SYNONYMS } from "./search-words";
+
+export interface Entry {
+  title: string;
+  path: string;
+  text: string;
+  also: string;
+}
+
+// What a term is worth in a title or among a page's search words. In the text, it's worth less than 1.
+const IN_TITLE = 1.5;
+// A term counts this much where it's only the beginning of a word, or a part of a Chinese one.
+const PARTLY = 0.4;
+// A single term in the text makes a result only if it's more than this share of the query.
+const SHARE_MIN = 1 / 3;
+
+const HAN = /\p{sc=Han}/u;
+
+function stem(word: string): string {
+  const single = word.replace(/(..)ie[sd]$/, "$1y").replace(/(..[^s])s$/, "$1");
+  return single.replace(/(...)(ing|ed|e)$/, "$1").replace(/(..)([a-z])\2$/, "$1$2");
+}
+
+// Stems and runs of Chinese characters, with spaces between them.
+function plain(text: string): string {
+  const apart = text.normalize("NFKC").toLowerCase().replace(/\p{sc=Han}+/gu, " $& ");
+  return (apart.match(/[\p{L}\p{N}]+/gu) ?? []).map(stem).join(" ");
+}
+
+const MEANINGS = new Map([
+  ...FILLERS.map((word) => [plain(word), ""] as const),
+  ...SYNONYMS.flatMap((words) => words.map((word) => [plain(word), plain(words[0] ?? "").replaceAll(" ", "")] as const)),
+]);
+const LONGEST_FIRST = [...MEANINGS.keys()].sort((one, other) => other.length - one.length);
+const KNOWN = new RegExp(LONGEST_FIRST.map((word) => (HAN.test(word) ? word : `\\b${word}\\b`)).join("|"), "g");
+
+// Chinese has no spaces, so what's left between known words is taken two characters at a time.
+function termsOf(text: string): string[] {
+  const words = plain(text).replace(KNOWN, (word) => ` ${MEANINGS.get(word)} `).split(" ").filter(Boolean);
+  const pairs = (word: string): string[] => Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2));
+  return words.flatMap((word) => (word.length > 2 && HAN.test(word) ? pairs(word) : [word]));
+}
+
+const sum = (numbers: number[]): number => numbers.reduce((all, it) => all + it, 0);
+
+// How often a term is among these.
+function count(term: string, terms: string[]): number {
+  const isChinese = HAN.test(term);
+  const isPart = (it: string): boolean => (isChinese ? it.includes(term) : term.length > 2 && it.startsWith(term));
+  // A single Chinese character stands alone only by chance.
+  const whole = isChinese && term.length === 1 ? 0 : terms.filter((it) => it === term).length;
+  return whole || (terms.some(isPart) ? PARTLY : 0);
+}
+
+export class Index {
+  readonly #sections: { entry: Entry; title: string[]; also: string[]; text: string[] }[];
+  readonly #usualLength: number;
+
+  constructor(entries: readonly Entry[]) {
+    this.#sections = entries.map((entry) => ({ entry, title: termsOf(entry.title), also: termsOf(entry.also), text: termsOf(entry.text) }));
+    this.#usualLength = sum(this.#sections.map(({ text }) => text.length)) / entries.length || 1;
+  }
+
+  // The best come first.
+  find(query: string): Entry[] {
+    const terms = [...new Set(termsOf(query))];
+    const rows = this.#sections.map(({ entry, title, also, text }) => {
+      const worths = terms.map((term) => {
+        const [inTitle, inAlso, inText] = [Math.min(count(term, title), 1), Math.min(count(term, also), 1), count(term, text)];
+        // A title that says little else is about this term, and so is a page that asks to be found by it.
+        const focus = inTitle / (title.length + 1) + inAlso / 2;
+        return IN_TITLE * Math.max(inTitle, inAlso) + focus + inText / (inText + 1 + text.length / this.#usualLength);
+      });
+      return { entry, worths };
+    });
+    const places = terms.map((_, at) => rows.filter(({ worths }) => worths[at]).length);
+    // Pairs of characters overlap, and many of them are no words.
+    const weights = terms.map((term, at) => Math.log(1 + rows.length / (places[at] || 1)) * (HAN.test(term) ? 0.6 : 1));
+    const asked = terms.filter((term, at) => places[at] || !HAN.test(term)).length;
+    const rated = rows.map(({ entry, worths }) => {
+      const hits = worths.filter(Boolean).length;
+      const isEnough = hits > 1 || hits > asked * SHARE_MIN || worths.some((worth) => worth > IN_TITLE);
+      return { entry, score: isEnough ? sum(worths.map((worth, at) => worth * (weights[at] ?? 0))) * Math.sqrt(hits) : 0 };
+    });
+    const found = rated.filter(({ score }) => score > 0).sort((one, other) => other.score - one.score);
+    return found.length > 0 ? found.map(({ entry }) => entry) : this.#literally(query);
+  }
+
+  // For a filler, or half of a known word.
+  #literally(query: string): Entry[] {
+    const typed = query.trim().toLowerCase();
+    const entries = typed ? this.#sections.map(({ entry }) => entry) : [];
+    return entries.filter(({ title, text, also }) => `${title} ${also} ${text}`.toLowerCase().includes(typed));
+  }
+}
+
+// A text from the sentence on that has most of the query's terms.
+export function fromBestSentence(text: string, query: string): string {
+  const terms = termsOf(query);
+  const sentences = text.split(/(?<=[。？！]|[.?!] )/);
+  const hits = sentences.map(termsOf).map((own) => terms.filter((term) => count(term, own)).length);
+  return sentences.slice(hits.indexOf(Math.max(...hits))).join("").trim();
+}
