@@ -85,8 +85,8 @@ test("the verdicts begin with each goal", async ({ page }) => {
 });
 
 test("an error is on the screen, at the top of a long text and at the picture", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 640 });
   const { root, text } = await Timeline.open(page, "en");
+  await page.setViewportSize({ width: 360, height: 640 });
   await text.fill(`lokc M\n${STOCK}${"\n".repeat(20)}`);
   await text.press("Control+Home");
   await root.locator(".fl-source").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 300));

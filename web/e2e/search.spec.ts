@@ -19,6 +19,7 @@ const QUERIES = {
     "questions/payment/": ["用户被重复扣费"],
     "questions/interview/": ["面试", "分布式锁八股文"],
     "field/postgresql/": ["pg"],
+    "field/mysql/": ["mysql实现分布式锁"],
     "lab/": ["演练场"],
   },
   en: {
@@ -35,6 +36,7 @@ const QUERIES = {
     "questions/zookeeper/": ["zk", "ephemeral sequential node", "redis vs zk"],
     "questions/payment/": ["customer was charged twice"],
     "field/postgresql/": ["postgres"],
+    "glossary/": ["what is a fencing token", "lease"],
     "lab/": ["playground"],
   },
 };

@@ -16,6 +16,8 @@ const IN_TITLE = 1.5;
 const PARTLY = 0.4;
 // A single term in the text makes a result only if it's more than this share of the query.
 const SHARE_MIN = 1 / 3;
+// Nearly every section says "lock", so a result needs this share of the best one's score.
+const SCORE_MIN = 1 / 4;
 
 const HAN = /\p{sc=Han}/u;
 
@@ -68,10 +70,11 @@ export class Index {
   find(query: string): Entry[] {
     const terms = [...new Set(termsOf(query))];
     const rows = this.#sections.map(({ entry, title, also, text }) => {
+      const isTitle = title.join() === terms.join();
       const worths = terms.map((term) => {
         const [inTitle, inAlso, inText] = [Math.min(count(term, title), 1), Math.min(count(term, also), 1), count(term, text)];
         // A title that says little else is about this term, and so is a page that asks to be found by it.
-        const focus = inTitle / (title.length + 1) + inAlso / 2;
+        const focus = isTitle ? 1 : inTitle / (title.length + 1) + inAlso / 2;
         return IN_TITLE * Math.max(inTitle, inAlso) + focus + inText / (inText + 1 + text.length / this.#usualLength);
       });
       return { entry, worths };
@@ -86,14 +89,16 @@ export class Index {
       return { entry, score: isEnough ? sum(worths.map((worth, at) => worth * (weights[at] ?? 0))) * Math.sqrt(hits) : 0 };
     });
     const found = rated.filter(({ score }) => score > 0).sort((one, other) => other.score - one.score);
-    return found.length > 0 ? found.map(({ entry }) => entry) : this.#literally(query);
+    const [best] = found;
+    return best ? found.filter(({ score }) => score >= best.score * SCORE_MIN).map(({ entry }) => entry) : this.#literally(query);
   }
 
   // For a filler, or half of a known word.
   #literally(query: string): Entry[] {
     const typed = query.trim().toLowerCase();
     const entries = typed ? this.#sections.map(({ entry }) => entry) : [];
-    return entries.filter(({ title, text, also }) => `${title} ${also} ${text}`.toLowerCase().includes(typed));
+    const fields = ["also", "title", "text"] as const;
+    return [...new Set(fields.flatMap((field) => entries.filter((it) => it[field].toLowerCase().includes(typed))))];
   }
 }
 

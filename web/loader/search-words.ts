@@ -32,6 +32,7 @@ export const SYNONYMS = [
   "election, elect, 选主, 选举",
   "lose, lost, loss, 丢, 丢失, 丢掉",
   "twice, double, duplicate, more than once, multiple times, 两次, 两遍, 重复",
+  "exactly once, 恰好一次, 精确一次, 只执行一次",
   "cron, cronjob, crontab, scheduled, scheduler, 定时, 跑批",
   "oversell, oversold, 超卖, 卖超, 超售",
   "stock, inventory, 库存",

@@ -58,10 +58,10 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
     }
     for topic in &book.syntax {
         let title = format!("{} · {}", syntax::about(lang).0, topic.title.in_lang(lang));
-        let (path, text) =
-            (format!("syntax/#{}", topic.id), topic.lead.in_lang(lang).replace('`', ""));
-        let also: Vec<&str> = topic.rows.iter().map(|(code, _)| code.as_str()).collect();
-        entries.push(Entry { title, path, text, also: also.join(" ") });
+        let mut text = vec![topic.lead.in_lang(lang)];
+        text.extend(topic.rows.iter().map(|(code, _)| code.as_str()));
+        let (path, text) = (format!("syntax/#{}", topic.id), text.join(" ").replace('`', ""));
+        entries.push(Entry { title, path, text, also: String::new() });
     }
     if book.shelf.is_some() {
         let [title, text] = lab::words().map(|words| words.in_lang(lang).to_owned());
