@@ -1,8 +1,8 @@
-//! The verdicts: violated properties, each with a button that highlights the events blamed for it, and a
+//! The verdicts: goals, violated properties, each with a button that highlights the events blamed for it, and a
 //! collapsible list of the others.
 
 use crate::{action::Action, context::Context, list::each, model::Model, words::colon};
-use fencelab::{verdict::Verdict, wording};
+use fencelab::{Headline, printable::Printable, timeline::ast::Goal, verdict::Verdict, wording};
 use yew::prelude::*;
 
 pub fn view(model: &Model, context: &Context) -> Html {
@@ -13,14 +13,38 @@ pub fn view(model: &Model, context: &Context) -> Html {
         each(some.map(|verdict| item(model, context, verdict)))
     };
     let kept = all.iter().filter(|verdict| verdict.holds()).count();
+    let goals = model.picture.parsed.goals().iter().map(|it| goal(model, context, it));
     html! {
         <div class="fl-verdicts">
+            <p class={if model.picture.is_of_program() { "fl-title" } else { "fl-hidden" }}>{ words.in_turn }</p>
+            <ul>{ each(goals) }</ul>
             <ul>{ items(false) }</ul>
             <details>
                 <summary>{ words.passed }{ colon(context.lang) }{ kept }</summary>
                 <ul>{ items(true) }</ul>
             </details>
         </div>
+    }
+}
+
+fn goal(model: &Model, context: &Context, goal: &Goal) -> Html {
+    let (picture, words) = (&model.picture, context.words());
+    let missed = Headline::of_goal(&picture.parsed, &picture.run, goal);
+    let (class, judged) = match missed {
+        Some(_) => ("fl-verdict fl-broken", words.goal_missed),
+        None if picture.run.cut => ("fl-verdict fl-seen", words.goal_open),
+        None => ("fl-verdict fl-kept", words.goal_met),
+    };
+    let why = missed.map(|it| wording::headline(&it, picture.cast(), context.lang));
+    html! {
+        <li key={goal.line} {class} data-goal="">
+            <span class="fl-sign" aria-hidden="true"></span>
+            <div>
+                <strong translate="no">{ Printable(goal.span.of(picture.parsed.text())).to_string() }</strong>
+                <em>{ judged }</em>
+                <p>{ why.unwrap_or_default() }</p>
+            </div>
+        </li>
     }
 }
 
