@@ -31,7 +31,7 @@ for (const lang of LANGS) {
     await expect(asked.locator("[data-right=true]")).toBeVisible();
     await expect(asked.locator(".fl-unmet")).toHaveCount(0);
     expect(await saved(page, ANSWER)).toContain("60s  B acquire");
-    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t1\t0\tduring-the-report$/);
+    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t1\t0\tduring-the-report\t1$/);
   });
 
   test(`${lang}: after three changes there is a hint, and then a solution that can be undone`, async ({ page }) => {
@@ -50,7 +50,7 @@ for (const lang of LANGS) {
     await asked.getByRole("button", { name: said.solve }).click();
     await expect(asked.locator(".fl-so-far strong")).toHaveText(said.solution);
     await expect(text).toHaveValue(/60s {2}B acquire/);
-    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t0\t0\tduring-the-report$/);
+    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t0\t0\tduring-the-report\t0$/);
     await asked.getByRole("button", { name: said.own }).click();
     await expect(text).toHaveValue(/50s {2}B acquire/);
   });
@@ -134,12 +134,12 @@ test("an answer that was saved earlier is there, and isn't counted again", async
   expect(await saved(page, ANSWER)).toMatch(/\t2$/);
 });
 
-test("all that a question depends on can be seen", async ({ page }) => {
-  const facts = [["04-checking", "library-hands-it-out", "accepts any"], ["04-checking", "leader-row", "accepts absent"], ["03-token", "price-of-before", "delay 9s"]];
-  for (const [lesson, item, fact] of facts) {
-    await page.goto(`/en/${lesson}/`);
-    await expect(page.locator(`[data-item=${item}] pre`, { hasText: fact as string })).toBeVisible();
-  }
+test("a wrong option is a wrong answer, and the right one after it a guess", async ({ page }) => {
+  const asked = await question(page, "/en/02-timeline/", "right-at-every-moment");
+  await page.evaluate('heard = []; addEventListener("fencelab-answer", (event) => heard.push(event.detail.correct))');
+  for (const name of ["B waits", "S compares", "B waits"]) await asked.getByRole("button", { name }).click();
+  expect(await page.evaluate("heard")).toEqual([false, true]);
+  expect(await saved(page, "fencelab:1:card:consensus-excludes")).toMatch(/\t0\t0\tright-at-every-moment\t0$/);
 });
 
 for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 }]) {

@@ -86,9 +86,12 @@ for (const lang of LANGS) {
       // It's solved three times.
       test.slow();
       await page.addInitScript(() => localStorage.clear());
+      // Some are only asked in reviews and embeds.
+      const isInLesson = (await (await page.request.get(`/${lang}/${lesson}/`)).text()).includes(`data-item="${id}"`);
+      const path = isInLesson ? `/${lang}/${lesson}/` : `/${lang}/embed/${lesson}/${id}/`;
       for (const { showsAll, ...size } of SCREENS) {
         await page.setViewportSize(size);
-        const asked = await question(page, `/${lang}/${lesson}/`, id);
+        const asked = await question(page, path, id);
         await asked.locator(".fl-stem").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 2));
         await (kind === "order" ? order(asked, id) : change(asked));
         await expect(asked.locator("[data-right=true]"), `at ${size.width} px`).toBeInViewport(WHOLE);

@@ -1,11 +1,16 @@
 // Gives each reader their own order of choices. The first picture gets it as soon as the page's script runs, and the
 // quiz when it wakes up, so nothing moves then.
 
+// Of an exercise: its start, and then its options.
+interface Controls {
+  versions: { text: string }[];
+}
+
 interface Shuffled {
   lesson: string;
   // A round of practice has an order of its own.
   round?: number;
-  quiz?: { items: { id: string; choices: { id: string }[] }[] };
+  quiz?: { items: { id: string; choices: { id: string }[]; controls?: Controls }[] };
 }
 
 // Not below the prefix of progress: it says nothing about what the reader has done.
@@ -40,15 +45,20 @@ function inOrder<T>(choices: T[], name: (choice: T) => string): T[] {
 // The data of a quiz, in the reader's order.
 export function shuffled(props: object): object {
   const { lesson, round, quiz } = props as Shuffled;
-  const items = quiz?.items.map((item) => ({ ...item, choices: inOrder(item.choices, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`) }));
+  const options = ({ versions }: Controls): Controls["versions"] => [...versions.slice(0, 1), ...inOrder(versions.slice(1), ({ text }) => text + (round ?? ""))];
+  const items = quiz?.items.map((item) => ({
+    ...item,
+    choices: inOrder(item.choices, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`),
+    controls: item.controls && { ...item.controls, versions: options(item.controls) },
+  }));
   return { ...props, quiz: { ...quiz, items } };
 }
 
-const CHOICES = ".fl-answer-part .fl-choice";
+const CHOICES = ".fl-answer-part .fl-choice, .fl-offers button";
 
 function nameOf(choice: Element): string {
   const input = choice.querySelector("input");
-  return `${input?.name}/${input?.value}`;
+  return input ? `${input.name}/${input.value}` : (choice.textContent ?? "");
 }
 
 // Puts the first pictures in the same order. On paper, the written one is back.

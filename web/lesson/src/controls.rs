@@ -100,6 +100,12 @@ impl<T> Controls<T> {
         self.versions.len() < 2 && self.versions.iter().all(|it| it.drag.is_none())
     }
 
+    /// Whether it's solved by choosing alone, like a question with answers.
+    #[must_use]
+    pub fn is_choice(&self) -> bool {
+        self.versions.len() > 1 && self.versions.iter().all(|it| it.drag.is_none())
+    }
+
     /// Which version a text is, apart from spacing, comments and the dragged number; and that number's place in this text.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<(usize, Option<Drag>)> {

@@ -68,20 +68,18 @@ impl Grip<'_> {
         (layout.x(self.handle.at.plus(Ms(self.bar.0 / 2))), layout.place_y(self.handle.place))
     }
 
-    fn label_area(&self, layout: &Layout) -> Area {
-        let ((x, y), half) = (self.place(layout), text_width(&self.label, 12.0) / 2.0);
-        Area::new(x.min(layout.width - half).max(half), y - 24.0, half, 7.0)
-    }
-
-    /// Keeps other texts away.
-    pub fn take_room(&self, layout: &Layout, room: &Room) {
-        let (x, y) = self.place(layout);
+    /// Keeps other texts away. Returns the x of the label's middle: above the grip, or behind the lane's name.
+    fn take_room(&self, layout: &Layout, room: &Room) -> f64 {
+        let ((x, y), half) = (self.place(layout), text_width(&self.label, 13.0) / 2.0);
+        let left = (x - half).min(layout.width - 2.0 * half).max(0.0);
+        let left = room.fit(left, f64::MAX, y - 24.0, 2.0 * half).unwrap_or(left);
         room.take(Area::around(x, y, 14.0));
-        room.take(self.label_area(layout));
+        left + half
     }
 
     /// Draws it.
-    pub fn view(&self, layout: &Layout, svg: &NodeRef) -> Html {
+    pub fn view(&self, layout: &Layout, room: &Room, svg: &NodeRef) -> Html {
+        let label = self.take_room(layout, room);
         let Some(act) = &self.act else { return html! { <g /> } };
         let (handle, (least, most), [name, value]) =
             (self.handle, self.limits, self.spoken.clone());
@@ -104,7 +102,7 @@ impl Grip<'_> {
                 onkeydown={self.keys(act.clone())}>
                 <circle class="fl-pulse" cx={px(x)} cy={px(y)} r="18" />
                 <circle cx={px(x)} cy={px(y)} r="12" />
-                <g><text x={px(self.label_area(layout).x)} y={px(y - 20.0)}>{ &self.label }</text></g>
+                <g><text x={px(label)} y={px(y - 20.0)}>{ &self.label }</text></g>
                 <path d={format!("M{} {}m-3 -5l-5 5l5 5m6 -10l5 5l-5 5", px(x), px(y))} />
                 <rect class="fl-reach" x={px(x - reach)} y={px(y - 22.0)} width={px(2.0 * reach)} height="44" />
             </g>

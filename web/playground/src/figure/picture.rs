@@ -41,10 +41,7 @@ pub fn view(scene: &Scene) -> Html {
     let (hatch, past) = ([id, "-hatch"].concat(), [id, "-past"].concat());
     // Earlier parts get the space.
     let names = names(scene, &canvas);
-    let grip = scene.grip.as_ref().map(|grip| {
-        grip.take_room(layout, &canvas.room);
-        grip.view(layout, scene.svg)
-    });
+    let grip = scene.grip.as_ref().map(|grip| grip.view(layout, &canvas.room, scene.svg));
     let marks = marks::view(&canvas);
     let arrows = messages::arrows(&canvas);
     let lanes = lanes::view(&canvas, &hatch);

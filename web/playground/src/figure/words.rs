@@ -156,7 +156,7 @@ pub fn legend(run: &Run, lang: Lang) -> String {
     let mut tokens = run.leases.iter().filter_map(|lease| lease.token);
     match (tokens.next(), tokens.next()) {
         (Some(one), Some(two)) => {
-            say!(lang, zh: "{lines}{one}、{two}：每次加锁得到的令牌。", en: "{lines} {one}, {two}: each grant's token.")
+            say!(lang, zh: "{lines}{one}、{two}：每次加锁得到的令牌。", en: "{lines} {one},\u{a0}{two}: each grant's token.")
         }
         (Some(one), None) => {
             say!(lang, zh: "{lines}{one}：加锁得到的令牌。", en: "{lines} {one}: the grant's token.")

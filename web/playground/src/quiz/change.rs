@@ -69,6 +69,7 @@ pub fn Change(props: &QuestionProps) -> Html {
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ reason }
             </p>
+            <p class={if item.controls.is_choice() { "fl-first-counts" } else { "fl-hidden" }}>{ props.say(Word::FirstCounts) }</p>
             { options(props, &exercise, &act) }
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ &item.smallest }{ " " }{ &item.explain }</p>
             <div class="fl-foot">
@@ -119,7 +120,7 @@ fn use_tries(exercise: &Exercise, is_right: bool) -> u8 {
     count
 }
 
-/// Records only the first success, or that the reader gave up before it. Returns how to give up, and whether saving failed.
+/// Records what happens until the reader first succeeds or gives up. Returns how to give up, and whether saving failed.
 #[hook]
 fn use_record(
     props: &QuestionProps,
@@ -130,10 +131,22 @@ fn use_record(
 ) -> (Callback<()>, bool) {
     let is_lost = use_state_eq(|| false);
     let is_recorded = use_mut_ref(|| is_answered);
-    let first_option = use_mut_ref(|| None);
-    let option = exercise.chosen().filter(|place| *place > 0);
-    let is_second_option =
-        option.is_some_and(|it| *first_option.borrow_mut().get_or_insert(it) != it);
+    let has_missed = use_mut_ref(|| false);
+    {
+        // Where choosing is all there is to do, a wrong option is a wrong answer.
+        let is_open = props.item.controls.is_choice() && !is_right && !*is_recorded.borrow();
+        let missed = exercise.chosen().filter(|place| *place > 0 && is_open);
+        let (props, has_missed, is_first) =
+            (props.clone(), has_missed.clone(), use_mut_ref(|| true));
+        use_effect_with(missed, move |missed| {
+            *has_missed.borrow_mut() |= missed.is_some();
+            // What the page opens with was recorded when it was chosen.
+            if !is_first.replace(false) && missed.is_some() {
+                review::answered(props.item(), false, Sure::Rather);
+                announce(&props, false, None);
+            }
+        });
+    }
     let record = {
         let (props, text, is_lost) = (props.clone(), exercise.text().to_owned(), is_lost.setter());
         Callback::from(move |(is_right, sure): (bool, Sure)| {
@@ -152,7 +165,7 @@ fn use_record(
     };
     let give_up = record.reform(|()| (false, Sure::Rather));
     // After help or a wrong option, it's no more than a right guess.
-    let sure = if had_help || is_second_option { Sure::Guess } else { Sure::Rather };
+    let sure = if had_help || *has_missed.borrow() { Sure::Guess } else { Sure::Rather };
     use_effect_with(is_right, move |is_right| {
         if *is_right {
             record.emit((true, sure));

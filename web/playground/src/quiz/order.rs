@@ -44,7 +44,7 @@ pub fn view(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> H
     }
 }
 
-/// Whether the order works, and why.
+/// Whether the order works.
 pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     let item = props.item();
     let grade = item.grade(&item.shown_in_order(&answer.order(item)), props.data.lang);
@@ -56,13 +56,12 @@ pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
             <>
                 <p><strong>{ props.say(if right { Word::Right } else { Word::Wrong }) }</strong></p>
                 { goals(&grade) }
-                <p class={if right { "" } else { "fl-hidden" }}>{ &item.explain }</p>
             </>
         },
     )
 }
 
-/// The picture of the steps in the chosen order.
+/// The picture of the steps in the chosen order, and why it works.
 pub fn shown(props: &QuestionProps, answer: &Answer) -> Html {
     let text = props.item().shown_in_order(&answer.order(props.item()));
     html! { <Ordered question={props.clone()} {text} /> }
@@ -77,10 +76,12 @@ struct OrderedProps {
 #[component]
 fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
     let picture = Picture::of(Rc::new(parse(text)));
+    let is_right = question.item.grade(text, question.data.lang).is_right();
     let stage = use_stage(question, &picture, None);
     translatable(html! {
         <div class="fl-ordered" role="group" aria-label={question.say(Word::YourOrder).to_owned()}>
             { stage }
+            <p class={if is_right { "fl-why" } else { "fl-hidden" }}>{ &question.item.explain }</p>
             <details class="fl-typed">
                 <summary>{ crate::words::words(question.data.lang).text }</summary>
                 <pre translate="no">{ text }</pre>

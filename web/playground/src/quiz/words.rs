@@ -145,10 +145,9 @@ impl Word {
             Self::HintNew => ["还缺一行：", "One line is missing:"],
             Self::Solve => ["看解法", "Show a solution"],
             Self::Smaller => ["还有更小的改法：", "There's a smaller change:"],
-            Self::PutInOrder => [
-                "按先后依次点选，再点一次取消。",
-                "Choose the steps in order. Choose one again to remove it.",
-            ],
+            Self::PutInOrder => {
+                ["按先后依次点选，再点一次取消。", "Choose in order; choose again to undo."]
+            }
             Self::YourOrder => ["按你的顺序运行：", "In your order:"],
         }
     }

@@ -75,6 +75,9 @@ fn groups<'b>(
             }
             groups.entry(group).or_default().push(offers);
         }
+        let exercises =
+            lesson.items().map(|item| item.in_lang(lang)).filter(|it| it.controls.is_choice());
+        groups.entry("exercises").or_default().extend(exercises.map(|item| changes(&item, lang)));
     }
     groups
 }
@@ -92,6 +95,16 @@ fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {
         is_right: item.is_right(choice),
     };
     item.choices.iter().map(offer).collect()
+}
+
+/// The options of an exercise. They name changes, so none is gloomier than another.
+fn changes(item: &ItemView, lang: Lang) -> Vec<Offer> {
+    let offers = item.controls.versions.iter().skip(1).map(|version| Offer {
+        length: version.text.chars().count(),
+        is_gloomiest: false,
+        is_right: item.grade(&version.timeline, lang).is_right(),
+    });
+    offers.collect()
 }
 
 /// The points of 100 that a strategy can expect.
