@@ -58,7 +58,7 @@ for (const lang of LANGS) {
 
 test("success is noticed during a drag, and nothing moves under the hand", async ({ page }) => {
   const asked = await question(page, `/en/${LESSON}/`, "outlast-the-delay");
-  const grip = asked.locator("[data-handle=pause-end] .fl-reach");
+  const grip = asked.locator("[data-handle=pause-end] circle:not(.fl-pulse)");
   await grip.scrollIntoViewIfNeeded();
   const [before, box] = [await top(asked), await grip.boundingBox()];
   if (!box) throw new Error("it is not drawn");
@@ -94,7 +94,8 @@ test("a fix that only works in this order doesn't count, chosen or typed", async
   await asked.getByRole("button", { name: "B waits" }).press("Enter");
   await expect(result).toContainText("doesn't count. If A's write comes a little later");
   await asked.locator("summary").click();
-  await text.fill((await text.inputValue()).replace("14s", "15s"));
+  await asked.getByRole("button", { name: "Reset" }).click();
+  await text.fill(`${await text.inputValue()}12s  A crash 5s`);
   await expect(result).toContainText("doesn't count. This exercise only grades");
   await text.fill("lock L\nA pasue 3s");
   await expect(result).toContainText("Line 2");
@@ -161,8 +162,11 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 
       await click(asked.locator(".fl-sure input").last());
       const before = await top(asked);
       await asked.locator("button[type=submit]").click();
-      await expect(asked.locator("[data-right]")).toBeVisible();
-      expect(await top(asked), item).toBe(before);
+      const feedback = asked.locator("[data-right]");
+      await expect(feedback).toBeInViewport({ ratio: 0.99 });
+      // The page scrolls only as far as the feedback needs.
+      const below = await feedback.evaluate((it) => innerHeight - it.getBoundingClientRect().bottom);
+      if (below > 32) expect(await top(asked), item).toBe(before);
     }
   });
 

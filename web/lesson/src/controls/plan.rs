@@ -5,7 +5,7 @@ use crate::{
     check::orders::unproved,
     fact::handle,
     grade::holds,
-    lines::lines_changed,
+    lines::{differing, lines_changed},
     quiz::{Change, ChangeKind},
     words::Words,
 };
@@ -68,7 +68,8 @@ pub fn plan(
         }
         false => derived(start, &change.solution),
     };
-    for version in &mut versions {
+    // Other goals are about one run.
+    for version in versions.iter_mut().filter(|_| change.goal.contains(" holds")) {
         // The explorer tries all times, so one value of a dragged number stands for all.
         let mut all = version.timelines().into_iter();
         let met = all.find(|text| holds(text, &change.goal) == Ok(true));
@@ -124,7 +125,12 @@ fn added(text: &str, line: &str) -> Option<String> {
 
 /// The number or the store's check that the solution changes. Any other change has to be typed.
 fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
-    let handle = handles_of(start).into_iter().find(|it| solved_at(start, it, solution).is_some());
+    let [gone, _] = differing(start, solution);
+    let is_changed = |it: &Handle| matches!(&*gone, [line] if line.number == it.line);
+    let handle = handles_of(start)
+        .into_iter()
+        .filter(is_changed)
+        .find(|it| solved_at(start, it, solution).is_some());
     let drag = handle.map(|handle| range(start, &handle, solution));
     let mut versions = vec![Version { timeline: start.to_owned(), drag, ..Version::default() }];
     let parsed = parse(start);
@@ -149,13 +155,13 @@ fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
 
 /// The value of a handle that turns a text into the solution.
 fn solved_at(text: &str, handle: &Handle, solution: &str) -> Option<Ms> {
-    let mut values =
-        handles_of(solution).into_iter().filter(|it| it.kind == handle.kind).map(|it| it.value);
+    let [_, added] = differing(text, solution);
+    let place = (handle.kind, added.first()?.number);
+    let value = handles_of(solution).into_iter().find(|it| (it.kind, it.line) == place)?.value;
     // A dragged length has to be written, or `Controls::find` wouldn't know its line again.
     let is_known = handle.is_written() || handle.kind == HandleKind::Start;
-    values.find(|value| {
-        is_known && lines_changed(&handle.edit(text, *value).apply(text), solution) == 0
-    })
+    (is_known && lines_changed(&handle.edit(text, value).apply(text), solution) == 0)
+        .then_some(value)
 }
 
 /// A finger can tell this many positions apart on a phone.

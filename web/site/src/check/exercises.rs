@@ -81,3 +81,43 @@ fn shortcuts(text: &str) -> Vec<String> {
     all.dedup();
     all
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::book::Author;
+    use std::path::Path;
+
+    fn old_exercises() -> Vec<ItemView> {
+        let folder =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/b0b87db/lessons");
+        let book = Book::read(&folder, Author::Anybody).expect("the lessons");
+        let items = book.lessons.iter().flat_map(|lesson| lesson.items());
+        items
+            .filter(|it| matches!(it.task, Task::Change(..)))
+            .map(|it| it.in_lang(Lang::En))
+            .collect()
+    }
+
+    #[test]
+    fn exercises_of_an_earlier_release_are_solved_with_controls() {
+        let is_solved = |item: &ItemView| {
+            let mut states = item.controls.versions.iter().flat_map(Version::timelines);
+            states.any(|text| item.grade(&text, Lang::En).is_right())
+        };
+        assert_eq!(old_exercises().iter().map(is_solved).collect::<Vec<_>>(), [true; 3]);
+    }
+
+    #[test]
+    fn each_problem_is_found() {
+        let mut item = old_exercises().remove(1);
+        item.solution = item.timeline.replace("1s   A pause 15s\n", "");
+        item.controls.versions[1].timeline = item.timeline.replace("lease 10s", "lease 60s");
+        let mut report = Report::default();
+        exercise("x", &item, &mut report);
+        let found: String = report.problems.iter().map(ToString::to_string).collect();
+        for problem in ["has to be typed", "two wrong options", "writes anyway", "removing lines"] {
+            assert!(found.contains(problem), "{problem}: {found}");
+        }
+    }
+}
