@@ -273,3 +273,13 @@ fn a_worker_that_ignores_a_denial_does_its_job_in_turn_too() {
     let twice = run.verdicts.iter().any(|it| it.property == Property::JobRanTwice && !it.holds());
     assert!(twice && run.all_passed(), "{own}");
 }
+
+#[test]
+fn a_lease_keeps_its_length_unless_something_touches_it() {
+    let watchdog = with(include_str!("cases/timing/another-workers-watchdog.tl"), short_pauses());
+    let clock = with(include_str!("cases/timing/one-nodes-clock.tl"), short_pauses());
+    for report in [watchdog, clock] {
+        assert!(report.complete && report.broken.is_empty(), "{report:?}");
+        assert_eq!(report.bounds, [Bound::Lengths]);
+    }
+}

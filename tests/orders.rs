@@ -98,17 +98,41 @@ fn conduct(run: &Run) -> Vec<(u32, Option<u32>, &'static str, Option<u32>)> {
     all
 }
 
+fn distances() -> impl Strategy<Value = Vec<u32>> {
+    prop::collection::vec(prop_oneof![Just(1_000u32), 0..4_000u32, 0..15_000u32], 10)
+}
+
 #[test]
 fn the_search_finds_whatever_other_times_violate() {
-    let distances =
-        prop::collection::vec(prop_oneof![Just(1_000u32), 0..4_000u32, 0..15_000u32], 10);
-    check_all((short::timeline(), distances), (1, 8), |(text, distances)| {
+    check_all((short::timeline(), distances()), (1, 8), |(text, distances)| {
         let other = retimed(&text, &distances);
         let (own, then) = (run(&parse(&text).timeline), run(&parse(&other).timeline));
         finds(&other, &then)?;
         // A client that waits for less than in the text is another design.
         let is_same_design = conduct(&own) == conduct(&then);
         Ok(is_same_design && finds(&text, &then).map_err(|it| format!("{it}retimed:\n{other}"))?)
+    });
+}
+
+#[test]
+fn harm_at_other_times_is_never_ruled_out_for_its_lengths() {
+    let tries = prop::collection::vec(distances(), 20);
+    check_all((short::timeline(), tries), (2, 50), |(text, tries)| {
+        let own = run(&parse(&text).timeline);
+        let harms = |it: &Run| it.outcome.impact() == Impact::Harm;
+        let is_worse = |other: &String| {
+            let then = run(&parse(other).timeline);
+            !harms(&own) && harms(&then) && conduct(&own) == conduct(&then)
+        };
+        let Some(other) = tries.iter().map(|it| retimed(&text, it)).find(is_worse) else {
+            return Ok(false);
+        };
+        let options = Options { states_max: 20_000, in_order: false, ..Options::default() };
+        match explored(&text, options, Reductions::ALL).answer {
+            Answer::Broken => Ok(true),
+            Answer::Stopped => Ok(false),
+            answer => Err(format!("{answer:?} for\n{text}retimed:\n{other}")),
+        }
     });
 }
 

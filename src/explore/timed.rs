@@ -9,7 +9,11 @@ use super::{
     search::{Marks, Model},
     timers::{Beat, Timer, timers},
 };
-use crate::timeline::ast::{LockFault, Statement};
+use crate::{
+    ids::LockId,
+    lease::Deadline,
+    timeline::ast::{LockFault, Statement},
+};
 
 const ANY: i64 = i64::MAX / 4;
 
@@ -49,33 +53,48 @@ impl<'w, 's> Timed<'w, 's> {
         Self { world, zones }
     }
 
-    /// Whether its start and its length are certain. Leaving out the others only allows more orders.
-    fn is_certain(&self, timer: Timer) -> bool {
-        let scenario = self.world.rules.scenario;
+    /// Whether its start and its length are still certain after this move. Leaving out the others only allows more orders.
+    fn is_certain(&self, timer: Timer, beat: &Beat) -> bool {
         match timer {
-            Timer::Lock(of, _) => {
-                !scenario.steps[..scenario.own_steps].iter().any(|step| match step.statement {
-                    Statement::LockFault(lock, fault, _) => {
-                        lock == of
-                            && matches!(
-                                fault,
-                                LockFault::Clock { .. }
-                                    | LockFault::NodeClock { .. }
-                                    | LockFault::Failover { .. }
-                                    | LockFault::Restore { .. }
-                            )
-                    }
-                    _ => step.job().is_some_and(|it| {
-                        it.lock == Some(of)
-                            && it.renewing.is_some_and(|every| {
-                                !scenario.is_program || every.value < scenario.lease(of)
-                            })
-                    }),
-                })
+            Timer::Lock(lock, deadline) => {
+                !self.shifts(beat, lock, deadline)
+                    && !self.is_watched(&beat.before, lock)
+                    && !self.is_watched(&beat.after, lock)
             }
             Timer::Belief(..) | Timer::Renewal(_) => false,
             Timer::Gap(_) | Timer::Forward(_) | Timer::Job(_) | Timer::Place(..) => true,
         }
+    }
+
+    /// Whether this move is a fault of the text that may move the deadline.
+    fn shifts(&self, beat: &Beat, of: LockId, deadline: Deadline) -> bool {
+        let scenario = self.world.rules.scenario;
+        let step = beat.made.step.and_then(|it| scenario.steps[..scenario.own_steps].get(it));
+        let Some(&Statement::LockFault(lock, fault, _)) = step.map(|it| &it.statement) else {
+            return false;
+        };
+        lock == of
+            && match fault {
+                LockFault::NodeClock { node, .. } => {
+                    matches!(deadline, Deadline::Lease { node: Some(place), .. } if node as usize == place + 1)
+                }
+                _ => matches!(
+                    fault,
+                    LockFault::Clock { .. }
+                        | LockFault::Failover { .. }
+                        | LockFault::Restore { .. }
+                ),
+            }
+    }
+
+    /// Whether a watchdog may be renewing this lock. A renewal that changes nothing else is no move.
+    fn is_watched(&self, state: &[u32], lock: LockId) -> bool {
+        let scenario = self.world.rules.scenario;
+        let actors = (0..scenario.scripts.len()).map(|it| self.world.actor(state, it));
+        let pending = actors.flat_map(|it| &it.pending);
+        let jobs = pending.filter_map(|it| scenario.steps[it.line()].job());
+        let mut intervals = jobs.filter(|it| it.lock == Some(lock)).filter_map(|it| it.renewing);
+        intervals.any(|every| !scenario.is_program || every.value < scenario.lease(lock))
     }
 }
 
@@ -109,7 +128,7 @@ impl Model for Timed<'_, '_> {
         };
         let left = timers(self.world, &beat.after).into_iter().map(|it| it.0);
         let (timers, mut points): (_, Vec<_>) =
-            left.filter(|it| self.is_certain(*it)).filter_map(start).unzip();
+            left.filter(|it| self.is_certain(*it, &beat)).filter_map(start).unzip();
         points.push(now);
         let most = points
             .iter()
