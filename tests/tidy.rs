@@ -268,3 +268,21 @@ fn the_workflows_are_pinned() {
     }
     assert!(count > 8, "the workflows are not read right");
 }
+
+#[test]
+fn readers_get_one_word_for_each_thing() {
+    let words = [("续租", "续期"), ("续约", "续期"), ("答复", "响应"), ("工作台", "演练场")];
+    for (path, text) in sources(&["rs", "ts", "md", "toml"]) {
+        let has = |part: &str| path.iter().any(|it| it == part);
+        // Readers may search for any word, and tests keep what earlier releases said.
+        if has("tests") || has("search-words.ts") {
+            continue;
+        }
+        let lab = has("lessons").then_some(("workbench", "lab"));
+        for line in text.lines().filter(|it| !it.starts_with("search = ")) {
+            for (word, ours) in words.into_iter().chain(lab) {
+                assert!(!line.contains(word), "{}: say {ours}, not {word}", path.display());
+            }
+        }
+    }
+}

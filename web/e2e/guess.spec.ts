@@ -1,0 +1,27 @@
+// The prose below a guess explains its answer, so it waits for the guess.
+import { expect, test } from "@playwright/test";
+import { LANGS, question } from "./lesson";
+
+const BELOW = "fencelab-quiz:has([data-item=clock]) + .after-guess > p";
+
+for (const lang of LANGS) {
+  for (const how of ["answered", "skipped"]) {
+    test(`${lang}: the explanation is covered until the guess is ${how}`, async ({ page }) => {
+      const guess = await question(page, `/${lang}/03-token/`, "clock");
+      await expect(page.locator(BELOW)).toHaveCSS("opacity", "0");
+      if (how === "answered") await guess.locator("input[value='0']").first().check();
+      await guess.locator(how === "answered" ? ".fl-main" : ".fl-skip").click();
+      await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+    });
+  }
+}
+
+test("it's there on paper, and when the question can't be loaded", async ({ page }) => {
+  await question(page, "/en/03-token/", "clock");
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+  await page.emulateMedia({ media: "screen" });
+  await page.route("**/*.wasm", (route) => route.abort());
+  await Promise.all([page.waitForEvent("requestfailed"), page.reload()]);
+  await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+});
