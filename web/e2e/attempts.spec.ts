@@ -1,0 +1,73 @@
+// Which answers count: the first or the best, and those to the questions that an attempt began with.
+import { expect, type FrameLocator, mergeTests } from "@playwright/test";
+import { pack } from "../loader/codec";
+import { test as inCourse } from "./course";
+import { test as inLms } from "./lms";
+import { download, itemsOf } from "./scorm-package";
+
+const test = mergeTests(inCourse, inLms);
+const SCORE = "cmi.core.score.raw";
+const TOLD = "Only your first answer counts";
+
+async function choose(frame: FrameLocator, id: string, choice: string): Promise<void> {
+  await expect(frame.locator(`[data-awake] [data-item=${id}]`)).toBeVisible();
+  const asked = frame.locator(`[data-item=${id}]`);
+  for (const again of await asked.getByRole("button", { name: "Try again" }).all()) await again.click();
+  await asked.locator(`input[value=${choice}]`).check();
+  await asked.locator("button[type=submit]").click();
+  await expect(asked.locator(".fl-feedback")).toBeVisible();
+}
+
+for (const [option, scores] of [['attempts="first"', "000"], ["", "011"]]) {
+  test(`an embed with ${option || "no option"} scores a retry, and one after a reload`, async ({ page, course, baseURL }) => {
+    let heard = "";
+    await page.exposeFunction("hear", (score: number) => (heard += score));
+    const frame = await course.open(`<script src="${new URL("embed.js", baseURL)}"></script>
+      <fencelab-figure lesson="02-timeline" name="asked-first" lang="en" ${option}></fencelab-figure>
+      <script>document.querySelector("fencelab-figure").addEventListener("score", (it) => hear(it.detail.score))</script>`);
+    await expect(frame.locator("[data-awake]")).toBeVisible();
+    await expect(frame.getByText(TOLD)).toBeVisible({ visible: option !== "" });
+    await choose(frame, "asked-first", "b-is-safe");
+    await choose(frame, "asked-first", "overwritten");
+    await expect.poll(() => heard.length).toBe(2);
+    await page.reload();
+    await choose(frame, "asked-first", "overwritten");
+    await expect.poll(() => heard).toBe(scores);
+  });
+}
+
+test("the instructor page offers first attempts, and its package remembers them for each student", async ({ page, lms }) => {
+  await page.goto("/en/teach/");
+  await page.getByRole("combobox").selectOption("02-timeline/asked-first");
+  await expect(page.locator(".preview iframe")).toHaveAttribute("src", /\?attempts=first$/);
+  await page.getByText("Do you want scores in your LMS?").click();
+  const link = page.locator("a[href*='scorm/02-timeline']:visible");
+  lms.files = await download(page, await link.evaluate((it: HTMLAnchorElement) => it.href));
+  await page.getByRole("checkbox", { name: "First attempt counts" }).uncheck();
+  await expect(link).toHaveAttribute("href", "../scorm/02-timeline.zip");
+  await expect(page.locator(".preview iframe")).toHaveAttribute("src", /asked-first\/$/);
+
+  const one = String(Math.round(100 / itemsOf(lms.files).length));
+  const frame = await lms.launch(page);
+  await expect(frame.getByText(TOLD).first()).toBeVisible();
+  await choose(frame, "asked-first", "b-is-safe");
+  await expect.poll(() => lms.records["ada"]?.[SCORE]).toBe("0");
+  await choose(await lms.launch(page), "asked-first", "overwritten");
+  await choose(frame, "from-the-grant", "accepted");
+  await choose(await lms.launch(page, "bob"), "asked-first", "overwritten");
+  await expect.poll(() => [lms.records["ada"]?.[SCORE], lms.records["bob"]?.[SCORE]]).toEqual([one, one]);
+});
+
+const OTHERS = ["asked-first", "right-at-every-moment", "nothing-forgotten"];
+const STATES = {
+  "lists them": [["gone"], ["gone"], [], ["gone", "gone-unanswered", "from-the-grant"]],
+  "is from a release that didn't list them": [OTHERS, OTHERS, []],
+};
+for (const [name, state] of Object.entries(STATES)) {
+  test(`an attempt keeps the questions that it began with, if its state ${name}`, async ({ page, lms }) => {
+    lms.files = await download(page, "/en/scorm/02-timeline.zip");
+    lms.records["ada"] = { "cmi.suspend_data": pack(new TextEncoder().encode(JSON.stringify(state))), "cmi.core.lesson_status": "incomplete" };
+    await choose(await lms.launch(page), "from-the-grant", "accepted");
+    await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", "cmi.core.lesson_status": "completed" });
+  });
+}

@@ -1,0 +1,124 @@
+// Questions with choices: each reader has their own order, and each question has a picture and fits a screen.
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { LANGS, type Lang, question } from "./lesson";
+import type { Item } from "./scorm-package";
+
+const LESSON = "/en/02-timeline/";
+
+// The ids of all choices on the page, in the order in which they're seen.
+const order = (page: Page): Promise<string[]> =>
+  page.locator(".fl-answer-part input").evaluateAll((all: HTMLInputElement[]) => {
+    const top = (it: Element): number => it.closest("label")?.getBoundingClientRect().top ?? 0;
+    return all.sort((one, other) => top(one) - top(other)).map((it) => it.value);
+  });
+
+async function wakeAll(page: Page): Promise<void> {
+  for (const quiz of await page.locator("fencelab-quiz").all()) {
+    await quiz.evaluate((it) => it.scrollIntoView());
+    await expect(quiz).toHaveAttribute("data-awake");
+  }
+}
+
+test("each reader has an order of their own, before and after waking up and reloading, and all print the same", async ({ page }) => {
+  await page.setViewportSize({ width: 600, height: 800 });
+  await page.goto(LESSON);
+  const [seen, printed] = [new Set<string>(), new Set<string>()];
+  for (const reader of [undefined, "0.25", "0.75"]) {
+    const before = await order(page);
+    if (reader) await page.evaluate((seed) => localStorage.setItem("fencelab:order", seed), reader);
+    await page.reload();
+    const asleep = await order(page);
+    if (!reader) expect(asleep).toEqual(before);
+    await wakeAll(page);
+    expect(await order(page)).toEqual(asleep);
+    if (reader) seen.add(asleep.join());
+    await page.emulateMedia({ media: "print" });
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    printed.add((await order(page)).join());
+    await page.emulateMedia({ media: "screen" });
+  }
+  expect([seen.size, printed.size]).toEqual([2, 1]);
+});
+
+test("with blocked storage, the order survives a reload, too", async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => { throw new Error("blocked"); } }));
+  await page.goto(LESSON);
+  const before = await order(page);
+  await page.reload();
+  await wakeAll(page);
+  expect(await order(page)).toEqual(before);
+});
+
+test("the facts are in words, and the text is one tap away", async ({ page }) => {
+  const asked = await question(page, LESSON, "close");
+  await expect(asked.locator(".fl-given")).toHaveText("A lease on L lasts 10s. L counts tokens from 41. S accepts only tokens above its watermark.");
+  await expect(asked.locator("pre")).toBeHidden();
+  await asked.getByText("As text").click();
+  await expect(asked.locator("pre")).toBeVisible();
+  await expect(asked.locator("pre")).not.toContainText(/->|expect|#/);
+});
+
+// Opens each lesson, and then a review with the questions that no lesson's page has.
+async function* everyQuestion(page: Page, lang: Lang): AsyncGenerator<[string, Locator]> {
+  const seen = new Set<string>();
+  await page.route("**/review.json", async (route) => {
+    const data = (await (await route.fetch()).json()) as { quiz: { items: Item[] } };
+    await route.fulfill({ json: { ...data, round: 0, quiz: { items: data.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id)) } } });
+  });
+  await page.goto(`/${lang}/`);
+  const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"]));
+  for (const path of [...lessons, "review"]) {
+    await page.goto(`/${lang}/${path}/`);
+    await wakeAll(page);
+    for (const asked of await page.locator("[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])").all()) {
+      const id = (await asked.getAttribute("data-item")) ?? "";
+      seen.add(id);
+      yield [id, asked];
+    }
+  }
+  expect(seen.size).toBeGreaterThan(40);
+}
+
+// Runs in the page. `screens` is the height from the question's text to its button.
+function measure(asked: Element): { screens: number; pictures: number; faults: string[] } {
+  const box = (part: string): DOMRect => asked.querySelector(part)?.getBoundingClientRect() ?? new DOMRect(Number.NaN, Number.NaN);
+  const pictures = [...asked.querySelectorAll(".fl-sketch")];
+  const faults = pictures.flatMap((it) =>
+    Object.entries({
+      "leaves nothing open": !it.querySelector(".fl-sketch-future")?.getBoundingClientRect().width,
+      "shows harm": it.querySelector("[data-reply=harm]"),
+      "has a step without a label": it.querySelector(".fl-sketch-labels > g"),
+      "is cut off": [...it.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),
+    }).flatMap(([fault, isSo]) => (isSo ? [fault] : [])),
+  );
+  return { screens: (box(".fl-buttons").bottom - box(".fl-stem").top) / innerHeight, pictures: pictures.length, faults };
+}
+
+// How many screens a question may take: with one picture, and with one for each choice.
+const SCREENS = [
+  { width: 1280, height: 800, one: 1, several: 1 },
+  { width: 390, height: 844, one: 1, several: 1.2 },
+  { width: 360, height: 640, one: 1.35, several: 1.6 },
+];
+
+for (const lang of LANGS) {
+  for (const { width, height, one, several } of SCREENS) {
+    test(`${lang}, ${width}×${height}: each question has a whole picture, and its result comes into view`, async ({ page }) => {
+      test.setTimeout(400_000);
+      await page.setViewportSize({ width, height });
+      for await (const [id, asked] of everyQuestion(page, lang)) {
+        const { screens, pictures, faults } = await asked.evaluate(measure);
+        expect.soft(pictures, id).toBeGreaterThan(0);
+        expect.soft(faults, id).toEqual([]);
+        expect.soft(screens, id).toBeLessThanOrEqual(pictures > 1 ? several : one);
+        await asked.locator(".fl-choices input").first().check();
+        // The worst case: the button is at the foot of the screen.
+        const check = asked.locator("button[type=submit]");
+        await check.evaluate((it) => it.scrollIntoView({ block: "end" }));
+        await check.click();
+        await expect(asked.locator(".fl-feedback"), id).toBeInViewport({ ratio: 0.99 });
+        await expect(asked.locator("textarea"), id).toHaveCount(0);
+      }
+    });
+  }
+}

@@ -1,0 +1,65 @@
+// The end of the course: what the reader got right, what's left, and practice with other numbers.
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { question } from "./lesson";
+
+async function choose(asked: Locator, choice: string): Promise<void> {
+  await asked.locator(`input[value=${choice}]`).check();
+  await asked.locator("button[type=submit]").click();
+  await expect(asked.locator(".fl-feedback")).toBeVisible();
+}
+
+const ideas = (page: Page, list: string): Promise<(string | undefined)[]> =>
+  page.locator(`[data-ideas=${list}] li`).evaluateAll((all) => all.map((it) => it.dataset["belief"]));
+
+test("a mistake stays on the list until it's put right in practice, which has other numbers each time", async ({ page }) => {
+  // So that this is the only question about its misconception.
+  await page.route("**/review.json", async (route) => {
+    const data = (await (await route.fetch()).json()) as { variants: { id: string }[] };
+    await route.fulfill({ json: { ...data, variants: data.variants.filter((it) => it.id === "asked-first") } });
+  });
+  const asked = await question(page, "/en/02-timeline/", "asked-first");
+  const stems = new Set([await asked.locator(".fl-stem").innerText()]);
+  await choose(asked, "b-is-safe");
+  await asked.getByRole("button", { name: "Try again" }).click();
+  await choose(asked, "overwritten");
+  await choose(page.locator("[data-item=from-the-grant]"), "accepted");
+
+  await page.goto("/en/");
+  await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/2 of \d+ questions answered · 1 to practice/);
+  await page.locator("li[data-lesson] > a").last().click();
+  await page.getByRole("link", { name: "See how you did" }).click();
+  await expect(page.locator(".standing")).toContainText(/You got 1 of \d+ ideas right, and have 1 to practice/);
+  expect([await ideas(page, "held"), await ideas(page, "known")]).toEqual([["renew-first"], ["newest-only"]]);
+
+  for (const choice of ["b-is-safe", "overwritten"]) {
+    await page.reload();
+    await page.getByRole("button", { name: "Practice now" }).click();
+    await expect(asked.locator(".fl-stem")).toBeInViewport();
+    const stem = await asked.locator(".fl-stem").innerText();
+    stems.add(stem);
+    await expect(asked.getByRole("img")).toContainText(`paused ${/paused for (\d+)/.exec(stem)?.[1]}s`);
+    await choose(asked, choice);
+  }
+  expect(stems.size).toBe(3);
+  await expect(page.locator(".standing")).toContainText("none to practice");
+  await expect(page.locator("[data-ideas=held]")).toBeHidden();
+});
+
+test("cards of earlier releases are sorted, too", async ({ page }) => {
+  await page.addInitScript(() => {
+    localStorage.setItem("fencelab:1:card:expiry", "29970820\t0\t1\tasleep-overwrites");
+    localStorage.setItem("fencelab:1:card:uuid", "29973700\t1\t0\tunordered");
+  });
+  await page.goto("/zh/review/");
+  await expect.poll(() => ideas(page, "held")).toEqual(["expiry"]);
+  expect(await ideas(page, "known")).toEqual(["uuid"]);
+});
+
+test("a new reader can practice at once, and is told if the questions don't load", async ({ page, context }) => {
+  await page.goto("/en/review/");
+  await page.getByRole("button", { name: "Practice now" }).click();
+  await expect(page.locator("[data-item]")).toHaveCount(5);
+  await context.route("**/review.json", (route) => route.abort());
+  await page.getByRole("button", { name: "Practice again" }).click();
+  await expect(page.locator(".practice")).toContainText("didn't load");
+});
