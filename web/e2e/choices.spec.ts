@@ -51,7 +51,7 @@ test("with blocked storage, the order survives a reload, too", async ({ page }) 
 
 test("the facts are in words, and the text is one tap away", async ({ page }) => {
   const asked = await question(page, LESSON, "close");
-  await expect(asked.locator(".fl-given")).toHaveText("A lease on L lasts 10s. L counts tokens from 41. S accepts only tokens above its watermark.");
+  await expect(asked.locator(".fl-given")).toHaveText("Leases on L last 10s. L counts tokens from 41. S accepts only tokens above its watermark.");
   await expect(asked.locator("pre")).toBeHidden();
   await asked.getByText("As text").click();
   await expect(asked.locator("pre")).toBeVisible();
@@ -87,11 +87,32 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
     Object.entries({
       "leaves nothing open": !it.querySelector(".fl-sketch-future")?.getBoundingClientRect().width,
       "shows harm": it.querySelector("[data-reply=harm]"),
-      "has a step without a label": it.querySelector(".fl-sketch-labels > g"),
+      "has a step without a label": it.querySelector(".fl-sketch-labels > g:empty"),
       "is cut off": [...it.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),
     }).flatMap(([fault, isSo]) => (isSo ? [fault] : [])),
   );
   return { screens: (box(".fl-buttons").bottom - box(".fl-stem").top) / innerHeight, pictures: pictures.length, faults };
+}
+
+// Runs in the page. Checks each choice with the button at the foot of the screen, and returns those whose result isn't
+// all in view.
+async function hiddenResults(asked: Element): Promise<string[]> {
+  const press = async (control: HTMLElement | null): Promise<void> => {
+    control?.click();
+    await new Promise((resolve) => setTimeout(resolve));
+  };
+  const button = (): HTMLElement | null => asked.querySelector(".fl-buttons button");
+  const hidden = [];
+  for (const choice of asked.querySelectorAll<HTMLInputElement>(".fl-choices input")) {
+    await press(choice);
+    button()?.scrollIntoView({ block: "end" });
+    await press(button());
+    await new Promise(requestAnimationFrame);
+    const result = asked.querySelector(".fl-feedback")?.getBoundingClientRect();
+    if (!result || result.top < 0 || result.bottom > innerHeight) hidden.push(choice.value);
+    await press(button());
+  }
+  return hidden;
 }
 
 // How many screens a question may take: with one picture, and with one for each choice.
@@ -111,13 +132,7 @@ for (const lang of LANGS) {
         expect.soft(pictures, id).toBeGreaterThan(0);
         expect.soft(faults, id).toEqual([]);
         expect.soft(screens, id).toBeLessThanOrEqual(pictures > 1 ? several : one);
-        await asked.locator(".fl-choices input").first().check();
-        // The worst case: the button is at the foot of the screen.
-        const check = asked.locator("button[type=submit]");
-        await check.evaluate((it) => it.scrollIntoView({ block: "end" }));
-        await check.click();
-        await expect(asked.locator(".fl-feedback"), id).toBeInViewport({ ratio: 0.99 });
-        await expect(asked.locator("textarea"), id).toHaveCount(0);
+        expect.soft(await asked.evaluate(hiddenResults), id).toEqual([]);
       }
     });
   }

@@ -24,7 +24,7 @@ test("a prediction can be skipped, visibly", async ({ page }) => {
 
 test("of several timelines, the one that does what is asked for is right", async ({ page }) => {
   const asked = await question(page, "/en/01-two-executors/", "which-renewals");
-  await expect(asked.locator(".fl-choices pre")).toHaveCount(3);
+  await expect(asked.locator(".fl-choices .fl-sketch")).toHaveCount(3);
   await asked.locator("input[value=long-pause]").check();
   await check(asked);
   await expect(asked.locator("[data-right=true]")).toBeVisible();
@@ -32,13 +32,10 @@ test("of several timelines, the one that does what is asked for is right", async
 
 test("what happened is asked of a picture, which says it after the answer", async ({ page }) => {
   const asked = await question(page, "/en/01-two-executors/", "asleep-overwrites");
-  await expect(asked.locator(".fl-drawing svg .fl-write").first()).toBeVisible();
-  const told = asked.locator(".fl-drawing :is(.fl-band, .fl-ring, .fl-mark, .fl-value)");
-  for (const part of await told.all()) await expect(part).toBeHidden();
+  await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” → store S \(result not shown\)$/);
   await asked.getByRole("radio").first().check();
   await check(asked);
-  await expect(asked.locator(".fl-drawing .fl-band").first()).toBeVisible();
-  await expect(asked.locator(".fl-drawing .fl-mark").first()).toBeVisible();
+  await expect(asked.getByRole("img")).toHaveAccessibleName(/does harm\)$/);
 });
 
 test("what is due comes back with another question, and steps are put in order by choosing them", async ({ page }) => {

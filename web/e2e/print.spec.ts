@@ -77,7 +77,7 @@ for (const lang of LANGS) {
     expect(choices.length).toBeGreaterThan(1);
     expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
     await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
-    await expect(question.locator(".fl-its-text")).toBeVisible();
+    await expect(question.getByRole("img").locator("[data-reply=open]")).toBeVisible();
   });
 
   test(`${lang}: a card shows its answer`, async ({ page }) => {

@@ -42,7 +42,8 @@ test("a quiz works by keyboard alone", async ({ page }) => {
   // Mounting redraws the questions, so an earlier focus would be lost.
   await expect(page.locator("fencelab-quiz").last()).toHaveAttribute("data-awake");
   const question = page.locator("[data-item=asked-first]");
-  await question.locator("input[value=b-is-safe]").focus();
+  await question.locator("input[value=overwritten]").focus();
+  await page.keyboard.press("ArrowUp");
   await page.keyboard.press("ArrowDown");
   await expect(question.locator("input[value=overwritten]")).toBeChecked();
   await page.keyboard.press("Enter");

@@ -76,11 +76,11 @@ impl Facts<'_> {
                 tell!(self, zh: "{name}是{whole}的另一半。", en: "{name} is the other half of {whole}.")
             }
             None => {
-                tell!(self, zh: "{name}的租约是{lease}。", en: "A lease on {name} lasts {lease}.")
+                tell!(self, zh: "{name}的租约是{lease}。", en: "Leases on {name} last {lease}.")
             }
         }
         if let Some(delay) = spec.lock_delay.map(|it| it.value) {
-            tell!(self, zh: "到期后{delay}内不授予锁。", en: "After it expires, nobody gets the lock for {delay}.");
+            tell!(self, zh: "到期后{delay}内不授予锁。", en: "Lock delay after expiry: {delay}.");
         }
         if nodes > 0 {
             tell!(self, zh: "加锁要{nodes}个节点过半同意。", en: "A grant needs a majority of {nodes} nodes.");
@@ -126,7 +126,7 @@ impl Facts<'_> {
                 tell!(self, zh: "令牌有{bits}位，用完为止。", en: "They have {bits} bits, and can run out.")
             }
             Some((bits, AtEnd::Epoch)) => {
-                tell!(self, zh: "令牌有{bits}位，另带纪元。", en: "They have {bits} bits and an epoch.")
+                tell!(self, zh: "令牌有{bits}位，另带世代。", en: "They have {bits} bits and an epoch.")
             }
             None => {}
         }
@@ -295,7 +295,8 @@ impl Facts<'_> {
                 return;
             }
         };
-        let what = format!("“{}”", self.cast.value(write.value));
+        let sign = if write.adds && write.value.number() >= 0 { "+" } else { "" };
+        let what = format!("“{sign}{}”", self.cast.value(write.value));
         if write.from_read {
             tell!(self, zh: "{what}基于{name}读到的值。", en: "{what} is based on what {name} read.");
         }

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     diagram::px,
-    layout::{Lane, lanes_of, text_width},
+    layout::{Lane, lanes_of},
     list::each,
     room::{Area, Room},
 };
@@ -34,7 +34,9 @@ pub fn view(story: &Story, pitch: f64) -> Html {
     let mut lines: Vec<_> = lines.collect();
     // Earlier parts get the space. A grant shows without its label, so that comes last.
     let arrows = each(lines.iter().map(|(step, line)| pen.arrow(step, *line)));
-    let boxes = each(bars.iter().map(|bar| pen.bar(bar)));
+    let captions = each(bars.iter().filter_map(|bar| pen.caption(bar)));
+    // One label is enough for a row of renewals.
+    lines.dedup_by_key(|(step, _)| (step.from.0, step.to.0, step.label.clone()));
     let is_grant = |step: &Step| bars.iter().any(|bar| (bar.lane, bar.from) == step.to);
     order::by_key(&mut lines, |(step, _)| u64::from(is_grant(step)));
     let labels = each(lines.iter().map(|(step, line)| pen.label(step, *line)));
@@ -46,18 +48,22 @@ pub fn view(story: &Story, pitch: f64) -> Html {
             <rect class="fl-sketch-future" x={px(open)} width={px(WIDTH - open)} height={px(grid.bottom())} rx="4" />
             <g class="fl-sketch-lanes">{ each(grid.lanes.iter().map(|lane| pen.lane(story, *lane))) }</g>
             <g class="fl-sketch-times">{ pen.times() }</g>
-            <g>{ boxes }</g>
+            <g>{ each(bars.iter().map(|bar| pen.bar(bar))) }</g>
             <g>{ arrows }</g>
-            <g class="fl-sketch-labels">{ labels }</g>
+            <g class="fl-sketch-labels">{ captions }{ labels }</g>
         </svg>
     }
 }
 
-/// The estimate is for bold text, so this is about right for the regular 11 px of the style sheet.
+/// About how wide a text is at the 11 px of the style sheet, in a wide font.
 fn width(text: &str) -> f64 {
-    text.chars()
-        .map(|it| text_width(it.encode_utf8(&mut [0; 4]), if it.is_ascii() { 9.5 } else { 11.0 }))
-        .sum()
+    let width = |sign: char| match sign {
+        ' ' | '.' | '-' | 'f' | 'i' | 'j' | 'l' | 'r' | 't' => 4.0,
+        'm' | 'w' | 'M' | 'W' => 10.0,
+        '\u{2E80}'.. => 11.0,
+        _ => 7.0,
+    };
+    text.chars().map(width).sum()
 }
 
 /// The name of a lane, in one line or two.
@@ -96,6 +102,16 @@ fn text(text: &str, x: f64, y: f64) -> Html {
     html! { <text x={px(x)} y={px(y + 4.0)}>{ text.to_owned() }</text> }
 }
 
+/// A text on a thick line in the color of the ground, so that no arrow runs through it.
+fn on_ground(words: &str, x: f64, y: f64) -> Html {
+    let half = width(words) / 2.0 - 2.0;
+    html! { <>{ line([x - half, y, x + half, y]) }{ text(words, x, y) }</> }
+}
+
+fn class(bar: &Bar) -> &'static str {
+    if let Lane::Lock(_) = bar.lane { "fl-sketch-lease" } else { "fl-sketch-pause" }
+}
+
 fn line(ends: [f64; 4]) -> Html {
     let [x1, y1, x2, y2] = ends.map(px);
     html! { <line {x1} {y1} {x2} {y2} /> }
@@ -110,11 +126,11 @@ impl Pen {
     /// Writes a text with its middle here, if nothing else is there.
     fn write(&self, words: &str, x: f64, y: f64) -> Option<Html> {
         let half = width(words) / 2.0;
-        let area = Area::new(x, y, half, 5.0);
+        let area = Area::new(x, y, half + 1.5, 5.0);
         let is_inside = half <= x && x + half <= WIDTH && y > 0.0;
         (is_inside && self.room.blocker(&area).is_none()).then(|| {
             self.room.take(area);
-            text(words, x, y)
+            on_ground(words, x, y)
         })
     }
 
@@ -134,19 +150,17 @@ impl Pen {
 
     fn bar(&self, bar: &Bar) -> Html {
         let [x, right] = [bar.from, bar.until].map(|at| self.grid.x((at, 0)));
+        let y = px(self.grid.y(bar.lane) - HALF);
+        html! { <rect class={class(bar)} x={px(x)} {y} width={px(right - x)} height={px(2.0 * HALF)} rx="3" /> }
+    }
+
+    fn caption(&self, bar: &Bar) -> Option<Html> {
+        let [x, right] = [bar.from, bar.until].map(|at| self.grid.x((at, 0)));
         let y = self.grid.y(bar.lane);
-        let label = [&bar.label, &bar.short].into_iter().find_map(|label| {
-            let wide = width(label);
-            Some(text(label, self.room.fit(x + 4.0, right - 2.0, y, wide)? + wide / 2.0, y))
-        });
-        let class =
-            if let Lane::Lock(_) = bar.lane { "fl-sketch-lease" } else { "fl-sketch-pause" };
-        html! {
-            <g {class}>
-                <rect x={px(x)} y={px(y - HALF)} width={px(right - x)} height={px(2.0 * HALF)} rx="3" />
-                { each(label.into_iter()) }
-            </g>
-        }
+        [&bar.label, &bar.short].into_iter().find_map(|label| {
+            let x = self.room.fit(x + 3.0, right - 1.0, y, width(label))? + width(label) / 2.0;
+            Some(html! { <g class={class(bar)}>{ on_ground(label, x, y) }</g> })
+        })
     }
 
     fn arrow(&self, step: &Step, [x1, y1, x2, y2]: [f64; 4]) -> Html {

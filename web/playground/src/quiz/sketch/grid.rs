@@ -18,7 +18,7 @@ pub struct Grid {
     pub pitch: f64,
     /// The x of the first column.
     pub left: f64,
-    /// Each has a time. Steps that arrive in one lane at one time get a column each.
+    /// Each has a time. Steps that go the same way at one time get a column each.
     pub columns: Vec<(Ms, u32)>,
 }
 
@@ -55,7 +55,11 @@ impl Grid {
 /// The columns in which a step begins and ends.
 pub fn ends(steps: &[Step], place: usize) -> [(Ms, u32); 2] {
     let Step { from, to, .. } = steps[place];
-    let turn = steps[..place].iter().map(|it| u32::from(it.to == to)).sum();
+    let is_up = |lane| matches!(lane, Lane::Lock(_));
+    let turn = steps[..place]
+        .iter()
+        .map(|it| u32::from(it.to.1 == to.1 && is_up(it.to.0) == is_up(to.0)))
+        .sum();
     [(from.1, if from.1 == to.1 { turn } else { 0 }), (to.1, turn)]
 }
 

@@ -36,8 +36,10 @@ impl Sketch {
         let run = fencelab::run(&timeline);
         let expects = parse(&[text, "\n", claims].concat()).timeline.expects;
         let claims = expects.iter().skip(timeline.expects.len()).map(|it| it.kind);
-        let moments =
-            [moment::of_claims(&run, claims), moment::contested(&run).filter(|_| is_choice)];
+        let moments = [
+            moment::of_claims(&timeline, &run, claims),
+            moment::contested(&run).filter(|_| is_choice),
+        ];
         let deciding = moments.into_iter().flatten().min().unwrap_or(EventId(0));
         Self { timeline, run, deciding, is_choice }
     }

@@ -4,14 +4,44 @@ use fencelab::{
     Run,
     sim::{Event, EventId, EventKind, Place},
     time::Ms,
-    timeline::ast::{FinalClaim, Property},
+    timeline::ast::{FinalClaim, LockFault, Property, Timeline},
 };
 
 /// The first event that settles one of these claims.
-pub fn of_claims(run: &Run, claims: impl Iterator<Item = FinalClaim>) -> Option<EventId> {
+pub fn of_claims(
+    timeline: &Timeline,
+    run: &Run,
+    claims: impl Iterator<Item = FinalClaim>,
+) -> Option<EventId> {
     let settled = claims.map(|claim| settles(run, claim).or_else(|| contested(run)));
-    // A token that is out of order is an outcome, whatever the claims are about.
-    settled.chain([violation(run, Property::GrantOrderBroken)]).flatten().min()
+    // These are what a question is about, even where its claims only name what follows from them.
+    let telling =
+        [violation(run, Property::GrantOrderBroken), doubtful_token(timeline, run), repeated(run)];
+    settled.chain(telling).flatten().min()
+}
+
+/// The first grant whose token may have gone backward.
+fn doubtful_token(timeline: &Timeline, run: &Run) -> Option<EventId> {
+    let mut events = run.events.iter();
+    events.find(|it| match it.kind {
+        EventKind::LockFault { fault, .. } => {
+            matches!(fault, LockFault::Restart | LockFault::Reset | LockFault::Restore { .. })
+        }
+        EventKind::Granted { lock, .. } => {
+            timeline.locks.get(lock.index()).is_some_and(|it| it.width.is_some())
+        }
+        _ => false,
+    })?;
+    events.find(|it| is_about_holder(it)).map(|it| it.id)
+}
+
+/// The first answer to a write that is sent again.
+fn repeated(run: &Run) -> Option<EventId> {
+    let mut latest = 0;
+    let mut sent = run.messages.iter().filter(|it| !it.request.forwarded);
+    let again =
+        sent.find(|it| it.request.write <= std::mem::replace(&mut latest, it.request.write))?;
+    Some(first_step(run, again.answered?))
 }
 
 /// The first answer to a second client or, where there's only one, the first answer of a store. It doesn't depend on

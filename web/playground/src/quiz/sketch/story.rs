@@ -102,7 +102,7 @@ impl Story<'_> {
     fn with_token(&self, text: &str, token: Option<Token>) -> String {
         let token = token.filter(|_| has_tokens(self.timeline)).map(|it| it.to_string());
         let token = token.filter(|it| it.len() <= DIGITS_MAX);
-        token.map_or_else(|| text.to_owned(), |token| [text, " ", &token].concat())
+        token.map_or_else(|| text.to_owned(), |token| [text, " · ", &token].concat())
     }
 
     fn action(&self, event: &Event) -> Option<&Action> {
@@ -133,6 +133,7 @@ impl Story<'_> {
         let deed = match self.run.event(sent).and_then(|it| self.action(it)) {
             _ if request.copy => Deed::Copy,
             Some(Action::Retry(_)) => Deed::Retry,
+            Some(Action::Write(write)) if write.adds => Deed::Add(write.value.number()),
             _ => Deed::Write(request.value),
         };
         let [label, short] = words::deed(deed, &self.timeline.cast, self.lang);
@@ -154,15 +155,18 @@ impl Story<'_> {
     fn step(&self, event: &Event) -> Option<Step> {
         let (deed, to, reply) = self.deed(event)?;
         let is_told = self.is_told(event.id);
-        if matches!(deed, Deed::Turn) && !is_told {
+        // That these happen at all depends on earlier answers.
+        let is_of_job = matches!((self.action(event), to), (Some(Action::Work(_)), Lane::Lock(_)));
+        if (is_of_job || matches!(deed, Deed::Turn)) && !is_told {
             return None;
         }
         let mut causes = event.causes.iter().filter_map(|id| self.run.event(*id));
         let sent =
             causes.find(|it| it.line == event.line && matches!(it.kind, EventKind::AskSent { .. }));
         let [label, short] = words::deed(deed, &self.timeline.cast, self.lang);
+        let client = event.kind.client().filter(|_| reply != Reply::Unasked);
         Some(Step {
-            from: (event.kind.client().map_or(to, Lane::Client), sent.unwrap_or(event).at),
+            from: (client.map_or(to, Lane::Client), sent.unwrap_or(event).at),
             to: (to, event.at),
             label,
             short,
@@ -176,6 +180,12 @@ impl Story<'_> {
         let before =
             self.run.events.iter().take(event.id.index()).rfind(|it| who(it) == who(event));
         before.is_some_and(|it| matches!(it.kind, EventKind::Queued { .. }))
+    }
+
+    /// Whether this write passed a check that is told, in a step of its own.
+    fn was_checked(&self, event: &Event) -> bool {
+        let mut causes = event.causes.iter().filter_map(|id| self.run.event(*id));
+        causes.any(|it| matches!(it.kind, EventKind::WriteChecked { .. }) && self.is_told(it.id))
     }
 
     /// What was tried, where, and with what result. The first two don't depend on the result.
@@ -211,6 +221,9 @@ impl Story<'_> {
                 }
                 _ => return None,
             },
+            Kind::WriteAccepted { request } if self.was_checked(event) => {
+                (Deed::Apply(request.value), here, Unasked)
+            }
             Kind::JobStarted { .. } => (Deed::Job, here, Yes),
             Kind::JobSkipped { .. } => (Deed::Job, here, No),
             Kind::CutOff { .. } | Kind::StoreUnreachable { .. } => (Deed::CutOff, here, Unasked),

@@ -17,11 +17,15 @@ fn drawn(text: &str, claims: &str, is_solved: bool) -> String {
 fn neither_shapes_nor_words_tell_the_outcome() {
     let guarded = LATE.replace("B write", "B check then write");
     let retried = "lock L tokens from 1\nstore S accepts token > seen\n0s A acquire\n1s A write \"a\"\n2s A retry";
+    let added = format!("{}\n3s A write +2", retried.replace("\"a\"", "+1"));
+    let restarted = format!("{LATE}5s L restart");
     for (text, from, to, claims) in [
         (LATE, "token > seen", "any", "expect S = \"a\""),
         (LATE, "token > seen", "any", "expect A rejected"),
         (LATE, "token > seen", "any", "expect acknowledged-write-lost holds"),
         (&guarded, "from 41", "from 41 lock-delay 5s", "expect L holder = B at 11.5s"),
+        (&added, ">", ">=", "expect S = \"3\""),
+        (&restarted, "from 41", "sequence from 41 ahead 32", "expect B accepted"),
         (retried, ">", ">=", "expect effect-doubled violated"),
     ] {
         let other = text.replace(from, to);
@@ -36,7 +40,7 @@ fn what_comes_before_the_deciding_moment_is_told() {
     let told: Vec<_> = steps.iter().map(|it| (it.from.1.0, &*it.label, it.reply)).collect();
     assert_eq!(
         told[2..],
-        [(12_000, "write “b” 42", Reply::Yes), (21_000, "write “a” 41", Reply::Open)]
+        [(12_000, "write “b” · 42", Reply::Yes), (21_000, "write “a” · 41", Reply::Open)]
     );
 }
 

@@ -24,6 +24,9 @@ pub enum Deed {
     ReadFenced,
     ReadCache,
     Write(Value),
+    Add(i64),
+    /// A store writes what it has checked before.
+    Apply(Value),
     Retry,
     Copy,
     Skip,
@@ -42,6 +45,11 @@ pub fn deed(deed: Deed, cast: &Cast, lang: Lang) -> [String; 2] {
             let value = cast.value(value);
             return [say!(lang, zh: "写“{value}”", en: "write “{value}”"), format!("“{value}”")];
         }
+        Deed::Apply(value) => {
+            let value = cast.value(value);
+            say!(lang, zh: "存入“{value}”", en: "save “{value}”")
+        }
+        Deed::Add(number) => format!("“{number:+}”"),
         Deed::Acquire => say!(lang, zh: "申请锁", en: "acquire"),
         Deed::Wait => say!(lang, zh: "排队", en: "queue"),
         Deed::Turn => say!(lang, zh: "轮到了", en: "its turn"),
