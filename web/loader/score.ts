@@ -20,8 +20,8 @@ interface Answer {
 export function reportScore(tools: Tools): void {
   // A prediction is right or wrong by luck.
   const questions = asked(":not([data-kind=predict])");
-  // An exercise is solved by trying.
-  const once = document.querySelector("[data-attempts=first]") ? asked(":is([data-kind=choice], [data-kind=happened], [data-kind=schedule])") : [];
+  // Only where the question says so: what has to be dragged or ordered is solved by trying.
+  const once = document.querySelector("[data-attempts=first]") ? asked(":has(.fl-first-counts)") : [];
   const lesson = document.querySelector<HTMLElement>("fencelab-quiz")?.dataset["lesson"];
   if (lesson === undefined) return;
   const attempt = new Attempt(lesson, questions, once);

@@ -24,7 +24,7 @@ export function open(at: HTMLElement, tools: Tools): void {
 
   const show = (): void => {
     const [lesson = "", name = ""] = choice.value.split("/");
-    const attempts = first.checked && choice.selectedOptions[0]?.hasAttribute("data-choices") ? "first" : "";
+    const attempts = first.checked && choice.selectedOptions[0]?.hasAttribute("data-scored") ? "first" : "";
     const figure = document.createElement("fencelab-figure");
     for (const [key, value] of Object.entries({ lesson, name, lang, attempts })) if (value !== "") figure.setAttribute(key, value);
     // As it is now: once it's on the page, the element may change itself.

@@ -49,8 +49,8 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
 struct Embed {
     name: String,
     says: String,
-    /// Whether it has choices that count for a score.
-    has_choices: bool,
+    /// Whether it counts for a score.
+    is_scored: bool,
 }
 
 fn embeds(book: &Book, lang: Lang) -> Markup {
@@ -69,9 +69,9 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                 select {
                     @for (place, (lesson, parts)) in lessons.iter().enumerate() {
                         optgroup label=(lesson.title.in_lang(lang)) {
-                            option value=(lesson.id) data-choices { (whole) }
+                            option value=(lesson.id) data-scored { (whole) }
                             @for (part, embed) in parts.iter().enumerate() {
-                                option value={ (lesson.id) "/" (embed.name) } data-choices[embed.has_choices] selected[(place, part) == (0, 0)] { (embed.says) }
+                                option value={ (lesson.id) "/" (embed.name) } data-scored[embed.is_scored] selected[(place, part) == (0, 0)] { (embed.says) }
                             }
                         }
                     }
@@ -131,7 +131,7 @@ fn what_counts(attempts: Attempts, lang: Lang) -> &'static str {
 fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
     let question = |name: String, item: &Item| {
         let text = item.stem.in_lang(lang);
-        let has_choices = matches!(item.kind(), Kind::Choice | Kind::Happened | Kind::Schedule);
+        let is_scored = item.kind() != Kind::Predict;
         // Long enough to tell one question from another.
         let most = match lang {
             Lang::Zh => 36,
@@ -141,7 +141,7 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
             Some((end, _)) => format!("{}…", text[..end].trim_end()),
             None => text.to_owned(),
         };
-        Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")), has_choices }
+        Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")), is_scored }
     };
     let directives = blocks(lesson.prose(lang).1).into_iter().filter_map(|block| match block {
         Block::Directive { name, argument, .. } => Some((name, argument)),
@@ -150,7 +150,7 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
     let embeds = directives.flat_map(|(kind, name)| match kind.as_str() {
         "timeline" => {
             let says = lesson.timelines.get(&name).map(|text| figure(lesson, &name, text, lang));
-            says.map(|says| Embed { name, says, has_choices: false }).into_iter().collect()
+            says.map(|says| Embed { name, says, is_scored: false }).into_iter().collect()
         }
         "predict" => {
             let item = lesson.predictions.get(&name);

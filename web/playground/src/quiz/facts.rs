@@ -324,3 +324,36 @@ impl Facts<'_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use fencelab::{timeline::parse, wording::Lang};
+
+    #[test]
+    fn each_setting_changes_the_facts() {
+        let settings = [
+            (
+                "lock L",
+                "lease 3s,tokens from 5,tokens uuid,tokens client-time,lock-delay 2s,queue,rate 60%",
+            ),
+            ("lock L", "tokens log from 5,tokens uuid minted later,tokens uuid regrant same-token"),
+            (
+                "store S",
+                "accepts token > seen,accepts token >= seen,accepts absent,gap 2s,watermark shared",
+            ),
+            ("A write \"x\"", "delay 2s,lost,reply lost,copy after 2s,key \"k\",operation 2"),
+        ];
+        let plain = "lock L\nstore S\nA acquire\nA write \"x\"";
+        for lang in Lang::ALL {
+            let mut seen = vec![super::of(&parse(plain).timeline, lang)];
+            for (line, all) in settings {
+                for setting in all.split(',') {
+                    let parsed = parse(&plain.replace(line, &format!("{line} {setting}")));
+                    let facts = super::of(&parsed.timeline, lang);
+                    assert!(parsed.is_readable() && !seen.contains(&facts), "{setting}: {facts:?}");
+                    seen.push(facts);
+                }
+            }
+        }
+    }
+}

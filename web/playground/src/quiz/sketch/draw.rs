@@ -192,13 +192,13 @@ impl Pen {
     /// On its arrow and near where that begins, or else on the other side of its lane.
     fn label(&self, step: &Step, [x1, y1, x2, y2]: [f64; 4]) -> Html {
         let near = (HALF + LINE / 2.0).copysign(y2 - y1);
-        let mut ways = vec![near, -near];
-        let further = [near + (LINE - 1.0).copysign(near), near + self.grid.pitch.copysign(near)];
-        let is_free = |way: &f64| way.abs() % self.grid.pitch < self.grid.pitch - HALF;
-        ways.splice(
-            1..1,
-            further.into_iter().filter(|way| way.abs() < (y2 - y1).abs() && is_free(way)),
-        );
+        let (pitch, length) = (self.grid.pitch, (y2 - y1).abs());
+        let (second, beyond) = (near + (LINE - 1.0).copysign(near), near + pitch.copysign(near));
+        let has_two_rows = second.abs() < pitch - HALF;
+        let mut ways = vec![near];
+        ways.extend(has_two_rows.then_some(second));
+        ways.extend((length > pitch).then_some(beyond));
+        ways.push(-near);
         ways.retain(|way| y1 + way < self.grid.bottom());
         for aside in [0.0, -0.5, 0.5, -1.0, 1.0] {
             for label in [&step.label, &step.short] {

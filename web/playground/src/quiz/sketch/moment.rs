@@ -15,8 +15,13 @@ pub fn of_claims(
 ) -> Option<EventId> {
     let settled = claims.map(|claim| settles(run, claim).or_else(|| contested(run)));
     // These are what a question is about, even where its claims only name what follows from them.
-    let telling =
-        [violation(run, Property::GrantOrderBroken), doubtful_token(timeline, run), repeated(run)];
+    let telling = [
+        violation(run, Property::GrantOrderBroken),
+        doubtful_token(timeline, run),
+        repeated(run),
+        violation(run, Property::NonHolderWriteAccepted),
+        run.events.iter().find(|it| shows_a_lost_lock(it)).map(|it| it.id),
+    ];
     settled.chain(telling).flatten().min()
 }
 
@@ -104,13 +109,15 @@ fn violation(run: &Run, property: Property) -> Option<EventId> {
 }
 
 fn is_about_holder(event: &Event) -> bool {
-    use EventKind::{Denied, Granted, LockFault, Queued, Released, ToldWrongly};
+    use EventKind::{Denied, Granted, LockFault, Queued};
+    matches!(event.kind, Granted { .. } | Denied { .. } | Queued { .. } | LockFault { .. })
+}
+
+fn shows_a_lost_lock(event: &Event) -> bool {
+    use EventKind::{ReleaseDenied, Released, RenewDenied, ToldWrongly};
     match event.kind {
         Released { client, holder, .. } => client != holder,
-        Granted { .. } | Denied { .. } | Queued { .. } | ToldWrongly { .. } | LockFault { .. } => {
-            true
-        }
-        _ => false,
+        kind => matches!(kind, RenewDenied { .. } | ReleaseDenied { .. } | ToldWrongly { .. }),
     }
 }
 

@@ -114,8 +114,8 @@ impl Story<'_> {
 
     fn write(&self, message: &MessageSpan) -> Option<Step> {
         let MessageSpan { request, sent, .. } = *message;
-        // A gateway forwards only what it has accepted.
-        if request.forwarded && !self.is_told(sent) {
+        // What a gateway forwards, and in which order, is an outcome.
+        if request.forwarded && !self.is_told(message.answered.unwrap_or(sent)) {
             return None;
         }
         let reply = match message.answered {
