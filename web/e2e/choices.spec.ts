@@ -97,20 +97,21 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
 // Runs in the page. Checks each choice with the button at the foot of the screen, and returns those whose result isn't
 // all in view.
 async function hiddenResults(asked: Element): Promise<string[]> {
-  const press = async (control: HTMLElement | null): Promise<void> => {
+  const press = async (control: HTMLElement | null, until: string): Promise<void> => {
     control?.click();
-    await new Promise((resolve) => setTimeout(resolve));
+    do await new Promise((resolve) => setTimeout(resolve));
+    while (!asked.querySelector(until));
   };
   const button = (): HTMLElement | null => asked.querySelector(".fl-buttons button");
   const hidden = [];
   for (const choice of asked.querySelectorAll<HTMLInputElement>(".fl-choices input")) {
-    await press(choice);
+    await press(choice, "[type=submit]:enabled");
     button()?.scrollIntoView({ block: "end" });
-    await press(button());
+    await press(button(), ".fl-feedback");
     await new Promise(requestAnimationFrame);
     const result = asked.querySelector(".fl-feedback")?.getBoundingClientRect();
     if (!result || result.top < 0 || result.bottom > innerHeight) hidden.push(choice.value);
-    await press(button());
+    await press(button(), "[type=submit]:disabled");
   }
   return hidden;
 }

@@ -40,14 +40,17 @@ export function printAll(): void {
 // Brings the result of a question into view, and scrolls no further than that takes.
 export function showResults(): void {
   const MARGIN = 8;
-  const show = (question: Element): void => {
-    const box = question.querySelector(".fl-feedback-part .fl-feedback")?.getBoundingClientRect();
+  // A slow device may draw the result several frames after the click.
+  const results = new MutationObserver(([change]) => {
+    const box = (change?.target as Element | undefined)?.querySelector(".fl-feedback")?.getBoundingClientRect();
     const covered = document.querySelector(".fl-note-grade")?.clientHeight ?? 0;
     if (box) scrollBy(0, Math.max(0, Math.min(box.top - MARGIN, box.bottom + MARGIN + covered - innerHeight)));
-  };
+    results.disconnect();
+  });
   const hear = ({ target }: Event): void => {
     const question = target instanceof Element ? target.closest(".fl-buttons button")?.closest(".fl-question") : null;
-    if (question) requestAnimationFrame(() => show(question));
+    const place = question?.querySelector(".fl-feedback-part");
+    if (place) results.observe(place, { childList: true });
   };
   // Before the quiz hears of it, and replaces the button.
   addEventListener("click", hear, { capture: true });

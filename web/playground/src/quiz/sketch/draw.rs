@@ -199,6 +199,7 @@ impl Pen {
         ways.extend(has_two_rows.then_some(second));
         ways.extend((length > pitch).then_some(beyond));
         ways.push(-near);
+        ways.extend(has_two_rows.then_some(-second));
         ways.retain(|way| y1 + way < self.grid.bottom());
         for aside in [0.0, -0.5, 0.5, -1.0, 1.0] {
             for label in [&step.label, &step.short] {
