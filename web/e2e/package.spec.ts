@@ -32,7 +32,7 @@ for (const [whose, address] of Object.entries(PACKAGES)) {
     const figure = frame.locator("main > fencelab-timeline").first();
     await figure.scrollIntoViewIfNeeded();
     await expect(figure).toHaveAttribute("data-awake");
-    await figure.getByRole("button", { name: /在工作台中打开|Open in the workbench/ }).click();
+    await figure.getByRole("button", { name: /在演练场中打开|Open in the lab/ }).click();
     await expect(figure).toHaveAttribute("data-part", "workbench");
     await figure.locator(".fl-break").click();
     await expect(frame.locator(".fl-tried")).toHaveAttribute("data-answer", /safe|broken/);
