@@ -74,7 +74,7 @@ export class Index {
       const worths = terms.map((term) => {
         const [inTitle, inAlso, inText] = [Math.min(count(term, title), 1), Math.min(count(term, also), 1), count(term, text)];
         // A title that says little else is about this term, and so is a page that asks to be found by it.
-        const focus = isTitle ? 1 : inTitle / (title.length + 1) + inAlso / 2;
+        const focus = isTitle ? IN_TITLE : inTitle / (title.length + 1) + inAlso / 2;
         return IN_TITLE * Math.max(inTitle, inAlso) + focus + inText / (inText + 1 + text.length / this.#usualLength);
       });
       return { entry, worths };

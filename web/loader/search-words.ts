@@ -54,6 +54,7 @@ export const SYNONYMS = [
   "clock, 时钟, 系统时间, 服务器时间",
   "skew, drift, out of sync, 漂移, 不准, 不同步",
   "overflow, wraparound, wrap around, 溢出, 回绕, 用完",
+  "cannot, can't, 管不了",
   "reply, response, 响应, 答复, 应答",
   "vs, versus, difference, 对比, 区别, 选型",
   "interview, 面试, 面试题, 八股, 八股文, 面经",
