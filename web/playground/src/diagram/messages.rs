@@ -27,7 +27,7 @@ pub(crate) fn asks(canvas: &Canvas) -> Html {
 
 /// Writes, drawn above everything else, since they matter most.
 pub(crate) fn arrows(canvas: &Canvas) -> Html {
-    html! { <>{ each(canvas.drawn.messages.iter().map(|message| arrow(canvas, message))) }</> }
+    html! { <>{ each(canvas.drawn.messages.iter().enumerate().map(|(key, it)| arrow(canvas, key, it))) }</> }
 }
 
 /// The token of each write, beside the tip of its arrow.
@@ -35,7 +35,7 @@ pub(crate) fn tags(canvas: &Canvas) -> Html {
     // Without a lock, nobody misses a token.
     let has_lock = !canvas.picture.timeline().locks.is_empty();
     let tagged = canvas.drawn.messages.iter().filter(|it| has_lock || it.request.token.is_some());
-    html! { <>{ each(tagged.map(|message| tag(canvas, message))) }</> }
+    html! { <>{ each(tagged.enumerate().map(|(key, it)| tag(canvas, key, it))) }</> }
 }
 
 /// A request to the lock service and its reply as one line; the mark at its end shows the reply. The line is slanted if
@@ -98,21 +98,21 @@ fn class(canvas: &Canvas, message: &MessageSpan) -> &'static str {
     }
 }
 
-fn arrow(canvas: &Canvas, message: &MessageSpan) -> Html {
+fn arrow(canvas: &Canvas, key: usize, message: &MessageSpan) -> Html {
     let [x1, y1, x2, y2] = ends(canvas, message);
     // Text in bars keeps clear of vertical arrows only; slanted ones cross too many bars.
     if x1 == x2 {
         canvas.room.take(Area::new(x1, f64::midpoint(y1, y2), 2.0, (y2 - y1).abs() / 2.0));
     }
     html! {
-        <g key={message.sent.0} class={class(canvas, message)}>
+        <g {key} class={class(canvas, message)}>
             { line(canvas.layout, [x1, y1, x2, y2]) }
             <path d={head(x1, y1, x2, y2)} />
         </g>
     }
 }
 
-fn tag(canvas: &Canvas, message: &MessageSpan) -> Html {
+fn tag(canvas: &Canvas, key: usize, message: &MessageSpan) -> Html {
     let [x1, y1, x2, y2] = ends(canvas, message);
     let (token, seen) = tag_text(canvas, message);
     let half = text_width(&[&*token, &*seen].concat(), 12.0) / 2.0 + 5.0;
@@ -128,11 +128,11 @@ fn tag(canvas: &Canvas, message: &MessageSpan) -> Html {
         it.x >= half && it.x + half <= canvas.layout.width && canvas.room.blocker(it).is_none()
     };
     let Some(Area { x, y, .. }) = { places }.find(is_free) else {
-        return html! { <g key={message.sent.0} /> };
+        return html! { <g {key} /> };
     };
     canvas.room.take(Area::new(x, y, half, 9.0));
     html! {
-        <g key={message.sent.0} class={class(canvas, message)}>
+        <g {key} class={class(canvas, message)}>
             <rect x={px(x - half)} y={px(y - 9.0)} width={px(2.0 * half)} height="18" rx="9" />
             <text class="fl-tag" x={px(x)} y={px(y + 4.0)}><tspan>{ token }</tspan><tspan class="fl-seen">{ seen }</tspan></text>
         </g>
