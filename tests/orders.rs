@@ -128,10 +128,10 @@ fn harm_at_other_times_is_never_ruled_out_for_its_lengths() {
             return Ok(false);
         };
         let options = Options { states_max: 20_000, in_order: false, ..Options::default() };
-        match explored(&text, options, Reductions::ALL).answer {
-            Answer::Broken => Ok(true),
-            Answer::Stopped => Ok(false),
-            answer => Err(format!("{answer:?} for\n{text}retimed:\n{other}")),
+        let Report { answer, bounds, complete, .. } = explored(&text, options, Reductions::ALL);
+        match complete && answer != Answer::Broken && bounds.contains(&Bound::Lengths) {
+            true => Err(format!("{answer:?} for\n{text}retimed:\n{other}")),
+            false => Ok(answer == Answer::Broken),
         }
     });
 }
