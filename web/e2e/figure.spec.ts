@@ -92,7 +92,7 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   const figure = await open(page, "en");
   const press = (name: string): Promise<void> => figure.getByRole("button", { name, exact: true }).click();
   const [said, past] = [figure.locator("[data-outcome]"), figure.locator("clipPath rect")];
-  await expect(figure.getByText(/Blue line: .* 41, 42: /)).toBeVisible();
+  await expect(figure.getByText(/Blue line: .* 41,\s42: /)).toBeVisible();
   await page.clock.install();
   for (let count = 0; count < 3; count++) await press("Step");
   await expect(said).toContainText("accepts “A” from worker A");

@@ -11,6 +11,9 @@ use crate::{
 use fencelab::{edit::drag::Handle, time::Ms};
 use yew::prelude::*;
 
+/// Free pixels on each side of the label: browsers add space between Chinese and Latin letters.
+const AIR: f64 = 7.0;
+
 /// What a reader does with a grip.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Gesture {
@@ -70,7 +73,7 @@ impl Grip<'_> {
 
     /// Keeps other texts away. Returns the x of the label's middle: above the grip, or behind the lane's name.
     fn take_room(&self, layout: &Layout, room: &Room) -> f64 {
-        let ((x, y), half) = (self.place(layout), text_width(&self.label, 13.0) / 2.0);
+        let ((x, y), half) = (self.place(layout), text_width(&self.label, 13.0) / 2.0 + AIR);
         let left = (x - half).min(layout.width - 2.0 * half).max(0.0);
         let left = room.fit(left, f64::MAX, y - 24.0, 2.0 * half).unwrap_or(left);
         room.take(Area::around(x, y, 14.0));
