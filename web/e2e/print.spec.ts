@@ -14,8 +14,8 @@ const shown = (page: Page, what: string): Promise<string[]> =>
       .map((it) => `${it.tagName} ${it.getAttribute("class") ?? ""} ${it.textContent.trim().slice(0, 40)}`),
   );
 
-// Buttons in table rows and among steps are printed as text.
-const CONTROLS = "button:not(.fl-trace td button, .fl-problem .fl-way, .fl-step), input:not([type=radio]), select, textarea, nav, [data-stop], [role=slider], .skip";
+// Buttons in table rows, steps and options are printed as text.
+const CONTROLS = "button:not(.fl-trace td button, .fl-problem .fl-way, .fl-step, .fl-offers button), input:not([type=radio]), select, textarea, nav, [data-stop], [role=slider], .skip";
 
 for (const lang of LANGS) {
   for (const kind of ["front", "lesson", "lesson with SQL", "last lesson", "lab", "editor", "incident"]) {
@@ -41,7 +41,7 @@ for (const lang of LANGS) {
       );
       expect(cut).toEqual([]);
       if (["lab", "editor"].includes(kind) || kind.includes("lesson")) {
-        const pictures = await page.locator(".fl-live-part svg.fl-svg").evaluateAll((all) =>
+        const pictures = await page.locator(":is(.fl-live-part, .fl-change) svg.fl-svg").evaluateAll((all) =>
           all.filter((it) => it.getClientRects().length > 0).map((it) => it.querySelectorAll(".fl-mark, .fl-write").length),
         );
         expect(pictures.length).toBeGreaterThan(0);

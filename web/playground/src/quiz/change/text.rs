@@ -24,9 +24,8 @@ pub fn view(
     html! {
         <details class="fl-typed" open={item.controls.is_empty()}>
             <summary>{ name }</summary>
-            if props.data.still {
-                <pre translate="no">{ item.timeline.trim_end() }</pre>
-            } else {
+            <pre translate="no">{ item.timeline.trim_end() }</pre>
+            if !props.data.still {
                 // The page's script compares value and default value to find the reader's own text.
                 <textarea aria-label={name} aria-invalid={(!exercise.parsed.is_readable()).then_some("true")} {rows}
                     wrap="off" spellcheck="false" autocapitalize="off" translate="no"
