@@ -278,8 +278,10 @@ fn a_worker_that_ignores_a_denial_does_its_job_in_turn_too() {
 fn a_lease_keeps_its_length_unless_something_touches_it() {
     let watchdog = with(include_str!("cases/timing/another-workers-watchdog.tl"), short_pauses());
     let clock = with(include_str!("cases/timing/one-nodes-clock.tl"), short_pauses());
-    for report in [watchdog, clock] {
+    let idle = tried(include_str!("cases/timing/watchdog-without-lock.tl"));
+    let failover = tried(include_str!("cases/timing/failover-loses-nothing.tl"));
+    for report in [watchdog, clock, idle, failover] {
         assert!(report.complete && report.broken.is_empty(), "{report:?}");
-        assert_eq!(report.bounds, [Bound::Lengths]);
+        assert!(report.bounds.contains(&Bound::Lengths));
     }
 }

@@ -58,8 +58,8 @@ impl<'w, 's> Timed<'w, 's> {
         match timer {
             Timer::Lock(lock, deadline) => {
                 !self.shifts(beat, lock, deadline)
-                    && !self.is_watched(&beat.before, lock)
-                    && !self.is_watched(&beat.after, lock)
+                    && !self.is_watched(&beat.before, lock, deadline)
+                    && !self.is_watched(&beat.after, lock, deadline)
             }
             Timer::Belief(..) | Timer::Renewal(_) => false,
             Timer::Gap(_) | Timer::Forward(_) | Timer::Job(_) | Timer::Place(..) => true,
@@ -78,20 +78,19 @@ impl<'w, 's> Timed<'w, 's> {
                 LockFault::NodeClock { node, .. } => {
                     matches!(deadline, Deadline::Lease { node: Some(place), .. } if node as usize == place + 1)
                 }
-                _ => matches!(
-                    fault,
-                    LockFault::Clock { .. }
-                        | LockFault::Failover { .. }
-                        | LockFault::Restore { .. }
-                ),
+                LockFault::Failover { losing, renewing } => renewing || losing.0 > 0,
+                _ => matches!(fault, LockFault::Clock { .. } | LockFault::Restore { .. }),
             }
     }
 
-    /// Whether a watchdog may be renewing this lock. A renewal that changes nothing else is no move.
-    fn is_watched(&self, state: &[u32], lock: LockId) -> bool {
+    /// Whether a watchdog may be renewing this lease. A renewal that changes nothing else is no move.
+    fn is_watched(&self, state: &[u32], lock: LockId, deadline: Deadline) -> bool {
+        let Deadline::Lease { grant, .. } = deadline else { return false };
         let scenario = self.world.rules.scenario;
         let actors = (0..scenario.scripts.len()).map(|it| self.world.actor(state, it));
-        let pending = actors.flat_map(|it| &it.pending);
+        let pending = actors
+            .filter(|it| it.client.machine.belief(lock).is_some_and(|it| it.grant == grant))
+            .flat_map(|it| &it.pending);
         let jobs = pending.filter_map(|it| scenario.steps[it.line()].job());
         let mut intervals = jobs.filter(|it| it.lock == Some(lock)).filter_map(|it| it.renewing);
         intervals.any(|every| !scenario.is_program || every.value < scenario.lease(lock))
