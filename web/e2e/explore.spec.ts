@@ -139,12 +139,14 @@ test("a long search says how far it is, and stops when asked", async ({ page }) 
 });
 
 test("in a question, it shows a problem and not the answer", async ({ page }) => {
-  const item = await question(page, "/en/08-remember/", "remember-read");
+  const item = await question(page, "/en/02-timeline/", "asked-first");
+  await item.locator("input[value=b-is-safe]").check();
+  await item.getByRole("button", { name: "Check", exact: true }).click();
   await item.getByRole("button", { name: WORDS.en.open }).click();
   const { all, said } = panel(page, "en");
   await expect(said).toHaveAttribute("data-answer", "broken");
   await expect(all.getByRole("button", { name: WORDS.en.change })).toHaveCount(0);
-  // The picture above it, which else stays in view, doesn't cover the answer.
+  // Nothing covers the answer.
   const isSeen = (): Promise<boolean> => said.evaluate((it) => {
     const { x, y } = it.getBoundingClientRect();
     return it.contains(document.elementFromPoint(x + 9, y + 9));
