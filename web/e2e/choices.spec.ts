@@ -99,8 +99,11 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
 async function hiddenResults(asked: Element): Promise<string[]> {
   const press = async (control: HTMLElement | null, until: string): Promise<void> => {
     control?.click();
-    do await new Promise((resolve) => setTimeout(resolve));
-    while (!asked.querySelector(until));
+    const end = Date.now() + 10_000;
+    do {
+      if (Date.now() > end) throw new Error(`${asked.getAttribute("data-item")} has no ${until}`);
+      await new Promise((resolve) => setTimeout(resolve));
+    } while (!asked.querySelector(until));
   };
   const button = (): HTMLElement | null => asked.querySelector(".fl-buttons button");
   const hidden = [];

@@ -67,7 +67,7 @@ test("what was answered is marked on the front page", async ({ page }) => {
   await check(asked);
   await page.goto("/en/");
   await expect(page.locator("[data-lesson='01-two-executors']")).toContainText(/1 of \d+ questions answered/);
-  await expect(page.locator("[data-due]")).toContainText("Nothing is due now.");
+  await expect(page.locator("[data-due]")).toContainText("1 to practice");
 });
 
 test("progress goes into a file and into another browser", async ({ page, browser }) => {

@@ -10,7 +10,8 @@ import { tell } from "./splice";
 // The site around it is told of a new height no more often than this.
 const PAUSE_MS = 250;
 
-export function start(tools: Tools): void {
+// Returns the student's id, if there's an LMS.
+export function start(tools: Tools): string | undefined {
   const options = new URLSearchParams(location.search);
   const theme = options.get("theme");
   if (theme === "light" || theme === "dark") setTheme(theme);
@@ -23,13 +24,13 @@ export function start(tools: Tools): void {
   }
   if ("alone" in document.body.dataset) openLink();
   if (document.body.classList.contains("embed")) reportHeight();
-  reportScore(tools);
   addEventListener("fencelab-change", (event) => {
     if (!(event instanceof CustomEvent && event.target instanceof Element)) return;
     const { text } = event.detail as State;
     const outcome = event.target.closest("fencelab-timeline")?.querySelector("[data-outcome]")?.getAttribute("data-outcome");
     tell("change", { text, outcome });
   });
+  return reportScore(tools);
 }
 
 // The style sheet has the dark colours for readers who prefer them: now they are for everybody, or for nobody.

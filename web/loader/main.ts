@@ -14,9 +14,9 @@ for (const note of document.querySelectorAll(".fl-note-scripts")) note.remove();
 
 // In a frame, the site around it may have something to say about what islands show, and wants to hear of it.
 const isGuest = self !== top || "alone" in document.body.dataset;
-if (isGuest) waitFor(import("./frame").then((part) => part.start(tools)).catch(console.error));
+if (isGuest) waitFor(import("./frame").then((part) => shuffleStatic(part.start(tools))).catch(console.error));
+else shuffleStatic();
 
-shuffleStatic();
 define("fencelab-timeline", {
   figure: (playground, element, props) => playground.mount_figure(element, props),
   workbench: (playground, element, props) => playground.mount_timeline(element, props),

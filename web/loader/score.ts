@@ -5,7 +5,7 @@ import { Attempt } from "./attempt";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
 import { connectScorm } from "./scorm";
-import { findLms } from "./scorm-api";
+import { findLms, type Lms } from "./scorm-api";
 import { connectSplice, tell } from "./splice";
 
 // What the page dispatches when an answer is checked.
@@ -17,29 +17,31 @@ interface Answer {
   confidence: string;
 }
 
-export function reportScore(tools: Tools): void {
+// Returns the student's id, if there's an LMS.
+export function reportScore(tools: Tools): string | undefined {
   // A prediction is right or wrong by luck.
   const questions = asked(":not([data-kind=predict])");
   // Only where the question says so: what has to be dragged or ordered is solved by trying.
   const once = document.querySelector("[data-attempts=first]") ? asked(":has(.fl-first-counts)") : [];
   const lesson = document.querySelector<HTMLElement>("fencelab-quiz")?.dataset["lesson"];
-  if (lesson === undefined) return;
+  if (lesson === undefined) return undefined;
   const attempt = new Attempt(lesson, questions, once);
-  const report = questions.length > 0 ? connect(attempt, tools) : undefined;
+  const lms = questions.length > 0 ? findLms() : undefined;
+  const report = questions.length > 0 ? connect(lms, attempt, tools) : undefined;
   addEventListener("fencelab-answer", (event) => {
     const answer = (event as CustomEvent<Answer>).detail;
     tell("answer", answer);
     attempt.record(answer.question, answer.correct);
     report?.(answer.question);
   });
+  return lms?.get("cmi.core.student_id");
 }
 
 function asked(kinds: string): string[] {
   return [...document.querySelectorAll<HTMLElement>(`fencelab-quiz [data-item]${kinds}`)].map((it) => it.dataset["item"] ?? "");
 }
 
-function connect(attempt: Attempt, tools: Tools): (question: string) => void {
-  const lms = findLms();
+function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {
   if (!lms) return connectSplice(attempt);
   const report = connectScorm(lms, attempt, tools);
   // A package has no offline copy, and the network may be gone by the time the student scrolls to the questions.

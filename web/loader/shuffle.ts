@@ -16,8 +16,8 @@ interface Shuffled {
 // Not below the prefix of progress: it says nothing about what the reader has done.
 const KEY = "fencelab:order";
 
-// A class looks at the slides together. It's read now, before an LMS's state replaces the storage.
-const seed = document.querySelector("fencelab-quiz") && !document.querySelector("[data-slides]") ? keptSeed() : undefined;
+// Without one, the order stays as written.
+let seed: string | undefined;
 
 // Without storage, a new seed would bring a new order with each reload. So the written order stays, which is balanced.
 function keptSeed(): string | undefined {
@@ -62,7 +62,11 @@ function nameOf(choice: Element): string {
 }
 
 // Puts the first pictures in the same order. On paper, the written one is back.
-export function shuffleStatic(): void {
+// In an LMS, the order goes by the student's id: it's the same on every device, and nothing stays in the browser.
+export function shuffleStatic(student?: string): void {
+  // A class looks at the slides together.
+  if (!document.querySelector("fencelab-quiz") || document.querySelector("[data-slides]")) return;
+  seed = (student ?? keptSeed()) || undefined;
   const choices = [...document.querySelectorAll(CHOICES)];
   const written = choices.map(nameOf);
   for (const choice of inOrder(choices, nameOf)) choice.parentElement?.append(choice);
