@@ -142,9 +142,12 @@ for (const lang of LANGS) {
 test("a page with embeds keeps its attributes and events", async ({ page, course, baseURL }) => {
   await course.open(readFileSync(frozen("embed.html"), "utf8").replace("https://example.org", baseURL ?? ""));
   const embed = async (id: string): Promise<FrameLocator> => {
-    await page.locator(`#${id}`).scrollIntoViewIfNeeded();
     const frame = page.frameLocator(`#${id} iframe`);
-    await wake(frame.locator("fencelab-timeline, fencelab-quiz").first());
+    // A frame above it may still grow, and push it out of view, where it doesn't wake up.
+    await expect(async () => {
+      await page.locator(`#${id}`).scrollIntoViewIfNeeded();
+      await expect(frame.locator("fencelab-timeline, fencelab-quiz").first()).toHaveAttribute("data-awake", { timeout: 1_000 });
+    }).toPass();
     return frame;
   };
   const figure = await embed("figure");
