@@ -11,6 +11,7 @@ mod lines;
 mod objection;
 mod quiz;
 mod review;
+mod setting;
 mod view;
 mod words;
 
@@ -24,5 +25,6 @@ pub use lines::lines_changed;
 pub use objection::Objection;
 pub use quiz::{Change, ChangeKind, Choice, ChooseKind, Item, Order, Quiz, Step, Task};
 pub use review::{Card, DAYS_MAX, Sure, in_turn, review};
+pub use setting::has_tokens;
 pub use view::{ChoiceView, ItemView, Kind, QuizView, StepView};
 pub use words::Words;

@@ -32,6 +32,8 @@ pub struct ItemView {
     pub stem: String,
     /// The timeline in question.
     pub timeline: String,
+    /// For a question with choices, what its picture doesn't show.
+    pub setting: String,
     /// The answers to choose from; empty if something has to be changed or put in order.
     pub choices: Vec<ChoiceView>,
     /// What a changed timeline or the ordered steps have to show; empty if answers are chosen.
@@ -78,6 +80,8 @@ pub struct ChoiceView {
     pub text: String,
     /// The timeline that it proposes, if it isn't about the question's.
     pub timeline: Option<String>,
+    /// How that timeline differs from the others, where its picture doesn't show it.
+    pub setting: String,
     /// The answer as `expect` lines.
     pub claim: String,
     /// The feedback for a learner who chose it.
@@ -132,6 +136,7 @@ impl Item {
             kind: self.kind(),
             stem: self.stem.in_lang(lang).to_owned(),
             timeline: self.timeline.clone(),
+            setting: String::new(),
             choices: Vec::new(),
             goal: String::new(),
             keep: Vec::new(),
@@ -144,6 +149,7 @@ impl Item {
         match &self.task {
             Task::Choose(_, choices) => {
                 view.choices = choices.iter().map(|choice| choice.in_lang(lang)).collect();
+                view.describe_setting(lang);
             }
             Task::Change(_, change) => {
                 view.goal.clone_from(&change.goal);
@@ -167,6 +173,7 @@ impl Choice {
             id: self.id.clone(),
             text: self.text.in_lang(lang).to_owned(),
             timeline: self.timeline.clone(),
+            setting: String::new(),
             claim: self.claim.clone(),
             feedback: self.feedback.in_lang(lang).to_owned(),
             refute: self.refute.clone(),

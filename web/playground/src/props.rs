@@ -60,6 +60,7 @@ fn item(object: &JsValue) -> Read<ItemView> {
         kind: text(object, "kind")?.parse().map_err(|_| wrong("kind"))?,
         stem: text(object, "stem")?,
         timeline: text(object, "timeline")?,
+        setting: text(object, "setting").unwrap_or_default(),
         choices: list(object, "choices", choice)?,
         goal: text(object, "goal")?,
         keep: list(object, "keep", |line| line.as_string().ok_or_else(|| wrong("keep")))?,
@@ -115,6 +116,7 @@ fn choice(object: &JsValue) -> Read<ChoiceView> {
         id: text(object, "id")?,
         text: text(object, "text")?,
         timeline: field(object, "timeline")?.as_string(),
+        setting: text(object, "setting").unwrap_or_default(),
         claim: text(object, "claim")?,
         feedback: text(object, "feedback")?,
         // The right answer has none.

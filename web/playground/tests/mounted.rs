@@ -308,6 +308,7 @@ async fn a_translated_page_says_what_is_true_now() {
 #[wasm_bindgen_test]
 async fn a_wrong_answer_is_handed_its_refutation() {
     let choice = |id: &str, claim: &str, refute: Option<&str>| ChoiceView {
+        setting: String::new(),
         id: id.to_owned(),
         text: id.to_owned(),
         timeline: None,
@@ -316,6 +317,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         refute: refute.map(str::to_owned),
     };
     let item = ItemView {
+        setting: String::new(),
         id: "late".to_owned(),
         misconception: "stale".to_owned(),
         kind: Kind::Choice,
@@ -329,6 +331,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         keep: Vec::new(),
         solution: String::new(),
         smallest: String::new(),
+        controls: fencelab_lesson::Controls::default(),
         steps: Vec::new(),
         explain: "because".to_owned(),
     };

@@ -44,9 +44,14 @@ pub fn variants(item: &ItemView) -> Vec<ItemView> {
 fn variant(item: &ItemView, factor: u32) -> Option<ItemView> {
     let mut new = item.clone();
     let (mut words, mut timelines) =
-        (vec![&mut new.stem, &mut new.explain], vec![&mut new.timeline]);
+        (vec![&mut new.stem, &mut new.setting, &mut new.explain], vec![&mut new.timeline]);
     for choice in &mut new.choices {
-        words.extend([&mut choice.text, &mut choice.feedback, &mut choice.claim]);
+        words.extend([
+            &mut choice.text,
+            &mut choice.setting,
+            &mut choice.feedback,
+            &mut choice.claim,
+        ]);
         timelines.extend(choice.timeline.iter_mut().chain(&mut choice.refute));
     }
     for text in timelines {

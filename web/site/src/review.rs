@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
-        Lang::Zh => ("复习", "看看哪些答对了，哪些还有误解，再换一组数字练习。"),
+        Lang::Zh => ("复习", "看看哪些答对了，哪些还有误区，再换一组数字练习。"),
         Lang::En => (
             "Review",
             "See what you got right and which misconceptions you still hold, and practice with other numbers.",
@@ -33,7 +33,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         div data-review {
             p.practice {}
             section data-ideas="held" {
-                h2 { (pick(lang, "你还有的误解", "Misconceptions you still hold")) }
+                h2 { (pick(lang, "你还有的误区", "Misconceptions you still hold")) }
                 p { (pick(lang, "这些题你答错了，或者是猜对的。练习时答对，就从这里移走。", "You got these wrong, or guessed. Get one right in practice, and it leaves this list.")) }
                 ul {}
             }
@@ -83,7 +83,7 @@ fn ideas(book: &Book, lang: Lang) -> Markup {
             @let lesson = taught.unwrap_or(lesson);
             li data-belief=(item.misconception) {
                 @match belief {
-                    Some(it) => { b { (pick(lang, "误解：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
+                    Some(it) => { b { (pick(lang, "误区：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
                     None => (item.stem.in_lang(lang)),
                 }
                 a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }

@@ -3,7 +3,6 @@
 mod answer;
 mod change;
 mod choose;
-mod facts;
 mod order;
 mod question;
 #[cfg_attr(

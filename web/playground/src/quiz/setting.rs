@@ -1,9 +1,8 @@
 //! What a question with choices is about: its facts in words, its picture and, folded, its text.
 
-use super::{answer::Answer, facts, question::QuestionProps, sketch::Sketch, words::Word};
+use super::{answer::Answer, question::QuestionProps, sketch::Sketch, words::Word};
 use crate::list::each;
-use fencelab::{timeline::parse, wording::Lang};
-use fencelab_lesson::{ChoiceView, ItemView, Kind};
+use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 
 /// The facts and the picture. Where each choice has its own timeline, only the facts that they share.
@@ -15,11 +14,12 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
         let is_solved = answer.checked && item.kind != Kind::Predict;
         Sketch::new(&item.timeline, &claims.join("\n"), false).view(is_solved, lang)
     });
-    let texts = timelines(item)
+    let texts = item
+        .timelines()
         .map(|text| html! { <pre class="fl-its-text" translate="no">{ untold(text) }</pre> });
     html! {
         <>
-            { sentences(&shared(item, lang), lang) }
+            { sentences(&item.setting) }
             { each(picture.into_iter()) }
             <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
         </>
@@ -29,29 +29,14 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
 /// The picture of the timeline that a choice proposes, and the facts in which it differs from the others.
 pub fn of_choice(props: &QuestionProps, answer: &Answer, choice: &ChoiceView) -> Option<Html> {
     let (text, lang) = (choice.timeline.as_ref()?, props.data.lang);
-    let (mut own, shared) = (facts::of(&parse(text).timeline, lang), shared(props.item(), lang));
-    own.retain(|fact| !shared.contains(fact));
     let is_solved = answer.checked && answer.given == choice.id;
     Some(html! {
-        <>{ sentences(&own, lang) }{ Sketch::new(text, &choice.claim, true).view(is_solved, lang) }</>
+        <>{ sentences(&choice.setting) }{ Sketch::new(text, &choice.claim, true).view(is_solved, lang) }</>
     })
 }
 
-fn timelines(item: &ItemView) -> impl Iterator<Item = &String> {
-    let proposed = item.choices.iter().filter_map(|it| it.timeline.as_ref());
-    proposed.chain((item.kind != Kind::Schedule).then_some(&item.timeline))
-}
-
-/// The facts that are true of all timelines of a question.
-fn shared(item: &ItemView, lang: Lang) -> Vec<String> {
-    let mut all = timelines(item).map(|text| facts::of(&parse(text).timeline, lang));
-    let mut shared = all.next().unwrap_or_default();
-    all.for_each(|other| shared.retain(|fact| other.contains(fact)));
-    shared
-}
-
-fn sentences(facts: &[String], lang: Lang) -> Html {
-    html! { <span class="fl-given">{ facts.join(if lang == Lang::Zh { "" } else { " " }) }</span> }
+fn sentences(setting: &str) -> Html {
+    html! { <span class="fl-given">{ setting }</span> }
 }
 
 /// A timeline without what tells how it ends: comments and expectations.

@@ -12,7 +12,7 @@ const WIDTH: u32 = 640;
 /// diagram.
 pub fn timeline(props: &QuestionProps, name: &str, text: &str) -> Html {
     let (data, lang) = (&props.data, props.data.lang);
-    if data.still {
+    if cfg!(feature = "ssr") && data.still {
         let id = ["fl-", &data.lesson, "-", name].concat();
         return html! { <div class="fl-drawing" tabindex="0">{ drawing::view(text, lang, WIDTH, &id) }</div> };
     }

@@ -23,7 +23,7 @@ pub fn view(
     let rows = (item.timeline.lines().count() + 2).to_string();
     html! {
         <details class="fl-typed" open={item.controls.is_empty()}>
-            <summary>{ name }</summary>
+            <summary>{ props.say(Word::AsText) }</summary>
             <pre translate="no">{ item.timeline.trim_end() }</pre>
             if !props.data.still {
                 // The page's script compares value and default value to find the reader's own text.

@@ -2,10 +2,7 @@
 //! the clients try and what breaks: no answer, no new token, no new lease.
 
 use super::words::{self, Deed};
-use crate::{
-    layout::{Lane, lane_of, lane_of_place},
-    quiz::facts::has_tokens,
-};
+use crate::layout::{Lane, lane_of, lane_of_place};
 use fencelab::{
     Run, order,
     sim::{Event, EventId, EventKind, MessageSpan, Place, Spans},
@@ -14,6 +11,7 @@ use fencelab::{
     token::Token,
     wording::Lang,
 };
+use fencelab_lesson::has_tokens;
 
 /// Longer tokens, such as UUIDs, would fill the picture.
 const DIGITS_MAX: usize = 6;

@@ -1,5 +1,6 @@
 //! What a picture doesn't show of a timeline, in plain words: leases, tokens, what stores check, clocks and delays.
 
+use super::view::{ItemView, Kind};
 use fencelab::{
     clock::Clock,
     ids::{Cast, ClientId, LockId, StoreId},
@@ -20,8 +21,31 @@ macro_rules! tell {
     ($facts:expr, $($words:tt)*) => { $facts.add(say!($facts.lang, $($words)*)) };
 }
 
+impl ItemView {
+    /// The timelines that a question with choices is about.
+    pub fn timelines(&self) -> impl Iterator<Item = &String> {
+        let proposed = self.choices.iter().filter_map(|it| it.timeline.as_ref());
+        proposed.chain((self.kind != Kind::Schedule).then_some(&self.timeline))
+    }
+
+    /// Gives the question the facts that all its timelines share, and each choice the rest of its own. The build does
+    /// this, so that pages don't have to download these sentences.
+    pub(super) fn describe_setting(&mut self, lang: Lang) {
+        let facts = |text: &String| of(&fencelab::timeline::parse(text).timeline, lang);
+        let both =
+            |one: Vec<_>, other: Vec<_>| one.into_iter().filter(|it| other.contains(it)).collect();
+        let shared = self.timelines().map(facts).reduce(both).unwrap_or_default();
+        let gap = if lang == Lang::Zh { "" } else { " " };
+        self.setting = shared.join(gap);
+        for choice in &mut self.choices {
+            let own = choice.timeline.iter().flat_map(facts).filter(|it| !shared.contains(it));
+            choice.setting = own.collect::<Vec<_>>().join(gap);
+        }
+    }
+}
+
 /// The facts of a timeline, a sentence each. They come from its text alone, so they can't tell how it ends.
-pub fn of(timeline: &Timeline, lang: Lang) -> Vec<String> {
+fn of(timeline: &Timeline, lang: Lang) -> Vec<String> {
     let cast = &timeline.cast;
     let mut facts = Facts { cast, lang, all: Vec::new() };
     for (lock, spec) in (0..).map(LockId).zip(&timeline.locks) {
@@ -47,6 +71,7 @@ pub fn of(timeline: &Timeline, lang: Lang) -> Vec<String> {
 }
 
 /// Whether tokens matter: the text says where they come from, or a store looks at them.
+#[must_use]
 pub fn has_tokens(timeline: &Timeline) -> bool {
     use Policy::{Greater, GreaterOrEqual, Holder, Keyed, Operation};
     let looks = |it: &StoreSpec| {
