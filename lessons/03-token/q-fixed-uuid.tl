@@ -1,9 +1,9 @@
 lock L  lease 10s  tokens from 1
 store S  accepts token > seen
-client B  clock -15s
+client A  clock +15s
 
-20s  A acquire
-21s  A pause 15s
-22s  A write "A"
-31s  B acquire
-32s  B write "B"
+0s   A acquire
+1s   A pause 19s
+2s   A write "A"
+11s  B acquire
+13s  B write "B"

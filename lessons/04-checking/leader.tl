@@ -1,4 +1,3 @@
-lock L  lease 10s
 store Bucket  accepts absent
 
 0s  A write "A" row leader

@@ -2,8 +2,8 @@ lock L  lease 10s  tokens from 41
 store S  accepts token >= seen
 
 0s   A acquire
-1s   A pause 11.5s
+1s   A pause 14s
 2s   A write "A"
 11s  B acquire
 12s  B read fenced
-13s  B write "B" from read
+18s  B write "B" from read

@@ -43,8 +43,8 @@ fn safe(states: u32, lang: Lang) -> String {
     let states = checked(states, lang);
     say!(
         lang,
-        zh: "任何顺序都安全（{states}）：已确认的写入不会丢，也没有别的损害。",
-        en: "Safe in every order ({states}): no acknowledged write gets lost, and no other harm is done."
+        zh: "任何顺序都安全（{states}）：不会丢写入，不会重复执行，也没有别的损害。",
+        en: "Safe in every order ({states}): nothing is lost or done twice, and no other harm is done."
     )
 }
 

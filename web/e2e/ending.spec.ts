@@ -23,9 +23,10 @@ test("a mistake stays on the list until it's put right in practice, which has ot
   await asked.getByRole("button", { name: "Try again" }).click();
   await choose(asked, "overwritten");
   await choose(page.locator("[data-item=from-the-grant]"), "accepted");
+  await choose(page.locator("[data-item=renewed-and-fenced]"), "rejected");
 
   await page.goto("/en/");
-  await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/2 of \d+ questions answered · 1 to practice/);
+  await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/3 of \d+ questions answered · 1 to practice/);
   await page.locator("li[data-lesson] > a").last().click();
   await page.getByRole("link", { name: "See how you did" }).click();
   await expect(page.locator(".standing")).toContainText(/You got 1 of \d+ ideas right, and have 1 to practice/);

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { LANGS, question } from "./lesson";
 
-const BELOW = "fencelab-quiz:has([data-item=clock]) + .after-guess > p";
+const BELOW = ":has([data-item=clock]) + .after-guess > p";
 
 for (const lang of LANGS) {
   for (const how of ["answered", "skipped"]) {

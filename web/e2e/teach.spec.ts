@@ -7,7 +7,7 @@ import { test } from "./course";
 import { LANGS, WORDS, type Lang } from "./lesson";
 
 const SAID = {
-  zh: { page: "复制到网页", lms: "复制到教学平台", gift: "存成Moodle题库（GIFT）", print: "打印试卷和答案", renew: "换一套题", students: "学生人数", skip: "跳过，直接看", happens: "运行结果：", play: "播放", breakIt: "试着让它出错", close: "关闭" },
+  zh: { page: "复制到网页", lms: "复制到教学平台", gift: "存成Moodle题库（GIFT）", print: "打印试卷和答案", renew: "换一套题", students: "学生人数", skip: "跳过，直接看", happens: "答案是", play: "播放", breakIt: "试着让它出错", close: "关闭" },
   en: { page: "Copy for a web page", lms: "Copy for an LMS", gift: "Save for Moodle (GIFT)", print: "Print sheets and answer key", renew: "New questions", students: "Students", skip: "Skip and just look", happens: "What happens: ", play: "Play", breakIt: "Try to break it", close: "Close" },
 } as const;
 
@@ -67,7 +67,7 @@ for (const lang of LANGS) {
     // The link of a question leads to its timeline.
     const link = /href="([^"]+)"/.exec(asked[0]?.globalFeedback?.text ?? "")?.[1] ?? "";
     await page.goto(link);
-    await expect(page.locator("fencelab-timeline[name=lab] textarea").first()).toHaveValue(/^lock Lock {2}lease/);
+    await expect(page.locator("fencelab-timeline[name=lab] textarea").first()).toHaveValue(/^lock L {2}lease/);
   });
 
   test(`${lang}: the answer key comes first, and then each student has a page`, async ({ page }) => {

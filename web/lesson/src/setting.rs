@@ -190,7 +190,7 @@ impl Facts<'_> {
                 tell!(self, zh: "{name}要求内容和读到的一样。", en: "{name} requires the content that was read.")
             }
             Policy::Absent => {
-                tell!(self, zh: "{name}只在行不存在时写入。", en: "{name} only creates rows that don't exist.")
+                tell!(self, zh: "{name}只允许创建新的行。", en: "{name} only creates rows that don't exist.")
             }
         }
         if spec.policy.value == Policy::Operation {

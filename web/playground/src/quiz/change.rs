@@ -142,7 +142,7 @@ fn use_record(
             *has_missed.borrow_mut() |= missed.is_some();
             // What the page opens with was recorded when it was chosen.
             if !is_first.replace(false) && missed.is_some() {
-                review::answered(props.item(), false, Sure::Rather);
+                review::answered(&props, false, Sure::Rather);
                 announce(&props, false, None);
             }
         });
@@ -151,7 +151,7 @@ fn use_record(
         let (props, text, is_lost) = (props.clone(), exercise.text().to_owned(), is_lost.setter());
         Callback::from(move |(is_right, sure): (bool, Sure)| {
             if !is_recorded.replace(true) {
-                let lost = !review::answered(props.item(), is_right, sure);
+                let lost = !review::answered(&props, is_right, sure);
                 // A stored text that meets the goal stands for a solved exercise.
                 let given = if is_right { &text } else { &props.item().timeline }.clone();
                 let mut answer = Answer { given, checked: true, lost, ..Answer::default() };

@@ -83,7 +83,7 @@ fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
             { stage }
             <p class={if is_right { "fl-why" } else { "fl-hidden" }}>{ &question.item.explain }</p>
             <details class="fl-typed">
-                <summary>{ crate::words::words(question.data.lang).text }</summary>
+                <summary>{ question.say(Word::AsText) }</summary>
                 <pre translate="no">{ text }</pre>
             </details>
         </div>

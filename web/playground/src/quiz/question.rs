@@ -102,7 +102,7 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
             // A prediction says nothing about what the reader knows, so it doesn't count for reviews.
             if props.item().kind != Kind::Predict {
                 let is_right = props.is_right(&answer);
-                answer.lost = !review::answered(props.item(), is_right, answer.certainty(is_right));
+                answer.lost = !review::answered(&props, is_right, answer.certainty(is_right));
             }
             let (is_right, sure) = (props.is_right(&answer), answer.sure);
             set.emit(answer);

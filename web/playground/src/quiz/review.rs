@@ -1,5 +1,6 @@
 //! Spaced repetition: one card per misconception, which asks a different question each time.
 
+use super::question::QuestionProps;
 use crate::storage;
 use fencelab_lesson::{Card, ItemView, Sure, in_turn, review};
 
@@ -29,8 +30,13 @@ fn load(belief: &str) -> Option<Kept> {
 }
 
 /// Updates the card of the question's misconception. Returns whether it could be saved.
-pub fn answered(item: &ItemView, is_right: bool, sure: Sure) -> bool {
+pub fn answered(props: &QuestionProps, is_right: bool, sure: Sure) -> bool {
+    let item = props.item();
     let before = load(&item.misconception);
+    // Only practice clears a miss: in a lesson, the explanation is right above the next question.
+    if is_right && !props.data.review && before.as_ref().is_some_and(|it| !it.is_known) {
+        return true;
+    }
     let is_known =
         is_right && (sure != Sure::Guess || before.as_ref().is_some_and(|it| it.is_known));
     let card = review(before.map(|kept| kept.card), is_right, sure, now());

@@ -10,9 +10,7 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
     let picture = (item.kind != Kind::Schedule).then(|| {
         let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
-        // A prediction is followed by its figure.
-        let is_solved = answer.checked && item.kind != Kind::Predict;
-        Sketch::new(&item.timeline, &claims.join("\n"), false).view(is_solved, lang)
+        Sketch::new(&item.timeline, &claims.join("\n"), false).view(answer.checked, lang)
     });
     let texts = item
         .timelines()

@@ -121,7 +121,7 @@ impl Word {
             ],
             Self::AsPredicted => ["和你猜的一样。", "As you guessed."],
             Self::NotAsPredicted => ["和你猜的不一样。", "Not what you guessed."],
-            Self::ComesOut => ["运行结果：", "What happens: "],
+            Self::ComesOut => ["答案是", "What happens: "],
             Self::RefutedBy => {
                 ["这条时间线就是反例，可以改一改：", "This timeline shows why. Try changing it:"]
             }

@@ -151,7 +151,7 @@ impl Pen {
     fn bar(&self, bar: &Bar) -> Html {
         let [x, right] = [bar.from, bar.until].map(|at| self.grid.x((at, 0)));
         let y = px(self.grid.y(bar.lane) - HALF);
-        html! { <rect class={class(bar)} x={px(x)} {y} width={px(right - x)} height={px(2.0 * HALF)} rx="3" /> }
+        html! { <rect class={if bar.is_open { "fl-sketch-lease fl-sketch-open" } else { class(bar) }} x={px(x)} {y} width={px(right - x)} height={px(2.0 * HALF)} rx="3" /> }
     }
 
     fn caption(&self, bar: &Bar) -> Option<Html> {
@@ -169,6 +169,7 @@ impl Pen {
             // The bar shows what the lock service did.
             (Reply::Yes, Lane::Lock(_)) => ("granted", "m0 8l3 6h-6z"),
             (Reply::Yes, _) => ("yes", "m-4 0l3 3l5 -6"),
+            (Reply::Replayed, _) => ("replayed", "m-3 -2h6m0 4h-6"),
             (Reply::No, _) => ("no", "m-3 -3l6 6m0 -6l-6 6"),
             (Reply::Lost, _) => ("lost", "m-3 -3l6 6m0 -6l-6 6"),
             (Reply::Harm, _) => ("harm", "m0 -4v4m0 3.5v.5"),

@@ -23,7 +23,9 @@ pub enum Reply {
     Open,
     Yes,
     No,
-    /// The write is accepted, and does harm.
+    /// The store knows the write's key, and changes nothing.
+    Replayed,
+    /// It succeeds, and does harm.
     Harm,
     Lost,
     /// It just happens: a fault, for example.
@@ -47,6 +49,8 @@ pub struct Bar {
     pub lane: Lane,
     pub from: Ms,
     pub until: Ms,
+    /// It may go on after that.
+    pub is_open: bool,
     pub label: String,
     pub short: String,
 }
@@ -78,12 +82,26 @@ impl Story<'_> {
             let until = next.map_or(it.until, |next| next.at.min(it.until));
             let short = self.timeline.cast.client(it.client).to_string();
             let label = self.with_token(&short, it.token);
-            Bar { lane: Lane::Lock(it.lock), from: it.from, until, label, short }
+            Bar {
+                lane: Lane::Lock(it.lock),
+                from: it.from,
+                until,
+                is_open: until < it.until,
+                label,
+                short,
+            }
         });
         let pauses = self.run.pauses.iter().map(|it| {
             let length = it.until.minus(it.from);
             let (label, short) = (words::pause(it.crashed, length, self.lang), length.to_string());
-            Bar { lane: Lane::Client(it.client), from: it.from, until: it.until, label, short }
+            Bar {
+                lane: Lane::Client(it.client),
+                from: it.from,
+                until: it.until,
+                is_open: false,
+                label,
+                short,
+            }
         });
         leases.chain(pauses).collect()
     }
@@ -119,7 +137,12 @@ impl Story<'_> {
         let reply = match message.answered {
             None => Reply::Lost,
             Some(answer) if !self.is_told(answer) => Reply::Open,
-            Some(answer) if self.deciding.is_none() && self.does_harm(answer) => Reply::Harm,
+            Some(answer) if self.does_harm(answer) => Reply::Harm,
+            Some(answer)
+                if matches!(self.run.event(answer)?.kind, EventKind::WriteReplayed { .. }) =>
+            {
+                Reply::Replayed
+            }
             Some(_) if message.accepted => Reply::Yes,
             Some(_) => Reply::No,
         };
@@ -145,13 +168,21 @@ impl Story<'_> {
     }
 
     fn does_harm(&self, answer: EventId) -> bool {
-        let harms = [Property::AcknowledgedWriteLost, Property::EffectDoubled, Property::Oversold];
+        let harms = [
+            Property::AcknowledgedWriteLost,
+            Property::EffectDoubled,
+            Property::Oversold,
+            Property::StaleReadServed,
+        ];
         let verdicts = self.run.verdicts.iter().filter(|it| harms.contains(&it.property));
-        verdicts.flat_map(|it| &it.violations).any(|it| it.events.last() == Some(&answer))
+        self.deciding.is_none()
+            && verdicts.flat_map(|it| &it.violations).any(|it| it.events.last() == Some(&answer))
     }
 
     fn step(&self, event: &Event) -> Option<Step> {
         let (deed, to, reply) = self.deed(event)?;
+        let reply =
+            if reply == Reply::Yes && self.does_harm(event.id) { Reply::Harm } else { reply };
         let is_told = self.is_told(event.id);
         // That these happen at all depends on earlier answers.
         let is_of_job = matches!((self.action(event), to), (Some(Action::Work(_)), Lane::Lock(_)));

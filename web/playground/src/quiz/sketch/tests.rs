@@ -48,3 +48,13 @@ fn what_comes_before_the_deciding_moment_is_told() {
 fn an_empty_timeline_has_a_sketch() {
     assert!(drawn("", "expect tokens-regressed holds", true).contains("<svg"));
 }
+
+#[test]
+fn neither_a_replay_nor_a_stale_read_gets_a_tick() {
+    let replayed = "store S accepts key once\nA write +1 key \"k\"\nA retry".to_owned();
+    let stale = LATE.replace("2s A write \"a\"", "2s A read from cache") + "0.5s A write \"a\"";
+    for (text, reply) in [(replayed, Reply::Replayed), (stale, Reply::Harm)] {
+        let steps = Sketch::new(&text, "", false).story(true, Lang::En).steps();
+        assert_eq!(steps.last().map(|it| it.reply), Some(reply), "{text}");
+    }
+}

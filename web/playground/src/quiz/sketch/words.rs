@@ -105,7 +105,7 @@ pub fn pause(is_crash: bool, length: Ms, lang: Lang) -> String {
 
 /// A lease, for those who don't see the picture.
 pub fn lease(holder: &str, until: Ms, lang: Lang) -> String {
-    say!(lang, zh: "由{holder}持有到{until}", en: "held by {holder} up to {until}")
+    say!(lang, zh: "由{holder}至少持有到{until}", en: "held by {holder} at least up to {until}")
 }
 
 /// The mark at the end of a step, for those who don't see the picture.
@@ -113,6 +113,7 @@ pub fn reply(reply: Reply, lang: Lang) -> String {
     match reply {
         Reply::Open => say!(lang, zh: "（结果待定）", en: " (result not shown)"),
         Reply::Yes => say!(lang, zh: "（成功）", en: " (succeeds)"),
+        Reply::Replayed => say!(lang, zh: "（不重复执行）", en: " (not applied again)"),
         Reply::No => say!(lang, zh: "（被拒绝）", en: " (fails)"),
         Reply::Harm => say!(lang, zh: "（误放行）", en: " (succeeds, and does harm)"),
         Reply::Lost => say!(lang, zh: "（丢失）", en: " (lost)"),
