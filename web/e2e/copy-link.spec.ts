@@ -16,6 +16,7 @@ async function editAndCopy(frame: FrameLocator, tag = "fencelab-timeline"): Prom
   await island.scrollIntoViewIfNeeded();
   await expect(island).toHaveAttribute("data-awake");
   if (tag === "fencelab-timeline") await island.getByRole("button", { name: WORDS.en.workbench }).click();
+  else await island.locator("summary").click();
   await textOf(island).fill(EDIT);
   await island.getByRole("button", { name: "Copy link" }).click();
   return island.locator(".fl-share-said").getByRole("textbox");

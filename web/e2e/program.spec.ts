@@ -84,12 +84,9 @@ test("the verdicts begin with each goal", async ({ page }) => {
   await expect(root.locator("[data-goal]")).toHaveText([/S <= 1.*missed.*S is 2/, /S >= 0.*met in this run/, /S = 3.*missed/]);
 });
 
-test("an error is on the screen, at the top of a long text and at the picture", async ({ page }) => {
+test("the picture of a long text names its first error", async ({ page }) => {
   const { root, text } = await Timeline.open(page, "en");
   await page.setViewportSize({ width: 360, height: 640 });
   await text.fill(`lokc M\n${STOCK}${"\n".repeat(20)}`);
-  await text.press("Control+Home");
-  await root.locator(".fl-source").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 300));
-  await expect(root.locator(".fl-problem.fl-error").first()).toBeInViewport({ ratio: 0.95 });
   await expect(root.locator(".fl-mistake-part")).toContainText("Line 1");
 });

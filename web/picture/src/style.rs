@@ -13,9 +13,8 @@ const NOT_IN_FILES: [&str; 5] =
     ["fl-hidden", "fl-stops-part", "fl-playhead-part", "fl-spot-part", "fl-snap-part"];
 
 /// The CSS properties that are also SVG attributes.
-const PROPERTIES: [&str; 13] = [
+const PROPERTIES: [&str; 12] = [
     "fill",
-    "fill-opacity",
     "font-family",
     "font-size",
     "font-weight",

@@ -86,21 +86,40 @@ fn exports(
     model: &UseReducerHandle<Model>,
     context: &Context,
 ) -> Html {
-    let buttons = formats.iter().zip(labels).map(|(format, label)| {
-        html! { <button key={*format} type="button" data-export={*format}>{ *label }</button> }
-    });
-    let place = NodeRef::default();
-    let (here, name, now, lang) = (place.clone(), name.to_owned(), model.clone(), context.lang);
-    let onclick = Callback::from(move |event: MouseEvent| {
-        // The click may have hit an element inside the button.
-        let button = event.target_dyn_into::<Element>();
-        let button = button.and_then(|it| it.closest("[data-export]").ok().flatten());
-        let Some(format) = button.and_then(|it| it.get_attribute("data-export")) else { return };
+    let (name, now, lang) = (name.to_owned(), model.clone(), context.lang);
+    let detail_of = move |format: &str| {
         let detail = detail(&name, &now);
         // The trace is long, and no other format needs it.
         if format == "trace" && now.is_current() {
             set(&detail, "trace", lines(&now, lang).into());
         }
+        detail
+    };
+    buttons(formats, labels, Box::new(detail_of))
+}
+
+/// The button that copies a link to a text that has no editor, such as an exercise's.
+pub fn link_to(text: &str, label: &'static str) -> Html {
+    let detail = named("lab", text);
+    buttons(&["link"], &[label], Box::new(move |_| detail.clone()))
+}
+
+fn buttons(
+    formats: &[&'static str],
+    labels: &[&'static str],
+    detail_of: Box<dyn Fn(&str) -> Object>,
+) -> Html {
+    let buttons = formats.iter().zip(labels).map(|(format, label)| {
+        html! { <button key={*format} type="button" data-export={*format}>{ *label }</button> }
+    });
+    let place = NodeRef::default();
+    let here = place.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        // The click may have hit an element inside the button.
+        let button = event.target_dyn_into::<Element>();
+        let button = button.and_then(|it| it.closest("[data-export]").ok().flatten());
+        let Some(format) = button.and_then(|it| it.get_attribute("data-export")) else { return };
+        let detail = detail_of(&format);
         set(&detail, "format", format.into());
         tell(&here, "fencelab-export", &detail);
     });
@@ -124,10 +143,15 @@ fn lines(model: &Model, lang: wording::Lang) -> String {
     lines
 }
 
-fn detail(name: &str, model: &Model) -> Object {
+fn named(name: &str, text: &str) -> Object {
     let detail = Object::new();
     set(&detail, "name", name.into());
-    set(&detail, "text", model.text.as_str().into());
+    set(&detail, "text", text.into());
+    detail
+}
+
+fn detail(name: &str, model: &Model) -> Object {
+    let detail = named(name, &model.text);
     if let Some(pinned) = &model.pinned {
         set(&detail, "pinned", pinned.picture.source().text().into());
     }

@@ -3,6 +3,7 @@
 use super::state::{Act, Exercise};
 use crate::{
     quiz::{question::QuestionProps, words::Word},
+    share,
     words::words,
 };
 use fencelab_lesson::Hint;
@@ -30,6 +31,7 @@ pub fn view(
                 <textarea aria-label={name} aria-invalid={(!exercise.parsed.is_readable()).then_some("true")} {rows}
                     wrap="off" spellcheck="false" autocapitalize="off" translate="no"
                     defaultvalue={item.timeline.clone()} value={exercise.text().to_owned()} {oninput} />
+                { share::link_to(exercise.text(), words(props.data.lang).link) }
             }
             <div>{ needs_hint.then(|| hint(props)) }</div>
         </details>
