@@ -8,10 +8,10 @@ for (const lang of LANGS) {
   for (const how of ["answered", "skipped"]) {
     test(`${lang}: the explanation is covered until the guess is ${how}`, async ({ page }) => {
       const guess = await question(page, `/${lang}/03-token/`, "clock");
-      await expect(page.locator(BELOW)).toHaveCSS("opacity", "0");
+      await expect(page.locator(BELOW)).toHaveCSS("visibility", "hidden");
       if (how === "answered") await guess.locator("input[value='0']").first().check();
       await guess.locator(how === "answered" ? ".fl-main" : ".fl-skip").click();
-      await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+      await expect(page.locator(BELOW)).toBeVisible();
     });
   }
 }
@@ -19,9 +19,9 @@ for (const lang of LANGS) {
 test("it's there on paper, and when the question can't be loaded", async ({ page }) => {
   await question(page, "/en/03-token/", "clock");
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+  await expect(page.locator(BELOW)).toBeVisible();
   await page.emulateMedia({ media: "screen" });
   await page.route("**/*.wasm", (route) => route.abort());
   await Promise.all([page.waitForEvent("requestfailed"), page.reload()]);
-  await expect(page.locator(BELOW)).toHaveCSS("opacity", "1");
+  await expect(page.locator(BELOW)).toBeVisible();
 });

@@ -130,6 +130,7 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
       });
 
       test(`${lang}: an answered question`, async ({ page }) => {
+        await page.addInitScript(() => localStorage.setItem("fencelab:order", "1"));
         await visit(page, `/${lang}/02-timeline/`);
         const question = page.locator("[data-item=from-the-grant]");
         const quiz = page.locator("fencelab-quiz", { has: question });

@@ -67,7 +67,7 @@ for (const lang of LANGS) {
     // The link of a question leads to its timeline.
     const link = /href="([^"]+)"/.exec(asked[0]?.globalFeedback?.text ?? "")?.[1] ?? "";
     await page.goto(link);
-    await expect(page.locator("fencelab-timeline[name=lab] textarea").first()).toHaveValue(/^lock L {2}lease/);
+    await expect(page.locator("fencelab-timeline[name=lab] textarea").first()).toHaveValue(/^lock Lock {2}lease/);
   });
 
   test(`${lang}: the answer key comes first, and then each student has a page`, async ({ page }) => {

@@ -17,6 +17,8 @@ test("no sentence of a translated page is out of date", async ({ browser }) => {
     await expect.poll(() => said(translated)).toBe(await said(plain));
     await translate();
   };
+  // The same order of options on both.
+  await onBoth(async (page) => void (await page.addInitScript(() => localStorage.setItem("fencelab:order", "1"))));
   await onBoth(async (page) => void (await page.goto("/en/02-timeline/")));
   // The islands aren't mounted yet: their static HTML is translated, too.
   await translate();
