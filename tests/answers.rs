@@ -182,6 +182,11 @@ fn clients_that_wait_in_vain_or_leave_are_named() {
     for (text, reason) in [
         (both, Reason::Deadlock),
         (include_str!("../lessons/questions/03-crashed/stuck.tl"), Reason::Starved),
+        (include_str!("../lessons/questions/08-pooler/stuck.tl"), Reason::Starved),
+        (include_str!("timelines/incidents/b18-stuck.without.tl"), Reason::Starved),
+        ("lock L\nA acquire\nA release lost\nB acquire", Reason::Starved),
+        ("lock L\nA acquire\nA release lost\nB acquire\nA release", Reason::Open),
+        ("lock L\nA acquire\n10s B acquire\nA release\nC acquire", Reason::Open),
         ("lock L\nstore S\nA acquire\nB acquire\nA write +1", Reason::Open),
     ] {
         let report = tried(text);

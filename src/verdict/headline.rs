@@ -83,7 +83,7 @@ impl Headline {
         match self.detail {
             Detail::Goal(..) => "goal-missed",
             Detail::Deadlock(_) => "deadlock",
-            Detail::Starved(Starved { crashed: false, .. }) => "starved",
+            Detail::Starved(Starved { stuck: None, .. }) => "starved",
             Detail::Outcome { .. } if self.outcome == Outcome::CUT_SHORT => "cut-short",
             Detail::Outcome { .. } | Detail::Starved(_) => self.outcome.as_text(),
         }

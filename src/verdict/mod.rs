@@ -25,7 +25,7 @@ pub(crate) use headline::Detail;
 pub use headline::Headline;
 pub use outcome::{Impact, Outcome};
 pub use path::{Step, path};
-pub(crate) use waits::{Starved, Wait, deadlock, starved};
+pub(crate) use waits::{Starved, Stuck, Wait, deadlock, starved};
 pub(crate) use watch::{Seen, Watch, locks_out};
 pub(crate) use worst::job_twice;
 

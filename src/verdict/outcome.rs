@@ -156,8 +156,8 @@ pub enum Outcome {
         /// The store.
         store: StoreId,
     },
-    /// A client waited for a lock in vain: its holder had crashed, clients were in a deadlock, or
-    /// its turn never came. [`Headline`](super::Headline) says which.
+    /// A client waited for a lock in vain: its holder had crashed, a release had failed, clients
+    /// were in a deadlock, or its turn never came. [`Headline`](super::Headline) says which.
     StuckLock {
         /// The client that asked for the lock.
         client: ClientId,

@@ -30,8 +30,14 @@ impl Wait {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Starved {
     pub(crate) wait: Wait,
-    /// The holder crashed without releasing the lock.
-    pub(crate) crashed: bool,
+    pub(crate) stuck: Option<Stuck>,
+}
+
+/// Why a lock stays with a holder that has no use for it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Stuck {
+    Crashed,
+    ReleaseFailed,
 }
 
 /// The first deadlock: each of these clients waits for a lock that the next one holds.
@@ -134,14 +140,16 @@ impl Graph {
 #[derive(Clone, Default)]
 struct Contended {
     holder: Option<ClientId>,
-    /// The holder has crashed since it last got or renewed the lock.
-    crashed: bool,
+    /// Since the holder last got or renewed the lock.
+    stuck: Option<Stuck>,
+    /// All clients that have asked for it.
+    known: Vec<ClientId>,
     /// Clients that haven't got it, and whether they insist: they queued, or asked again.
     asked: Vec<(Starved, bool)>,
 }
 
 /// A client that never gets a lock, though it queued or asked more than once. One denial is enough
-/// if the holder has crashed and nobody gets the lock afterward. Any other client that's denied
+/// if the lock is stuck and nobody gets it afterward. Any other client that's denied
 /// once, or skips its job each time, has left the work to the holder.
 pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> {
     let mut locks = vec![Contended::default(); timeline.locks.len()];
@@ -149,7 +157,9 @@ pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> 
         match event.kind {
             EventKind::Crashed { client, .. } => {
                 for lock in &mut locks {
-                    lock.crashed |= lock.holder == Some(client);
+                    if lock.holder == Some(client) {
+                        lock.stuck = Some(Stuck::Crashed);
+                    }
                     lock.leave(client);
                 }
             }
@@ -157,6 +167,15 @@ pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> 
             | EventKind::ToldWrongly { client, lock, .. }
             | EventKind::Renewed { client, lock, .. } => {
                 locks.get_mut(timeline.whole(lock).index())?.grant(client);
+            }
+            EventKind::ReleaseDenied { client, lock, .. } => {
+                locks.get_mut(timeline.whole(lock).index())?.fail_release(client);
+            }
+            EventKind::Released { lock, .. } => {
+                let lock = locks.get_mut(timeline.whole(lock).index())?;
+                if lock.stuck == Some(Stuck::ReleaseFailed) {
+                    lock.unstick();
+                }
             }
             EventKind::JobSkipped { client, lock, .. } => {
                 locks.get_mut(timeline.whole(lock).index())?.leave(client);
@@ -168,19 +187,38 @@ pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> 
         }
     }
     let mut asked = locks.iter().flat_map(|lock| &lock.asked);
-    asked.find(|(it, insists)| *insists || it.crashed).map(|(it, _)| *it)
+    asked.find(|(it, insists)| *insists || it.stuck.is_some()).map(|(it, _)| *it)
 }
 
 impl Contended {
     fn grant(&mut self, client: ClientId) {
-        (self.holder, self.crashed) = (Some(client), false);
-        self.asked.iter_mut().for_each(|(it, _)| it.crashed = false);
+        self.holder = Some(client);
+        self.meet(client);
+        self.unstick();
         self.leave(client);
+    }
+
+    fn meet(&mut self, client: ClientId) {
+        if !self.known.contains(&client) {
+            self.known.push(client);
+        }
+    }
+
+    fn unstick(&mut self) {
+        self.stuck = None;
+        self.asked.iter_mut().for_each(|(it, _)| it.stuck = None);
+    }
+
+    /// A client that never asked releases for the holder, as another connection of a pool does.
+    fn fail_release(&mut self, client: ClientId) {
+        if self.holder == Some(client) || !self.known.contains(&client) {
+            self.stuck.get_or_insert(Stuck::ReleaseFailed);
+        }
     }
 
     /// The client stops waiting. A lock that's stuck stays so.
     fn leave(&mut self, client: ClientId) {
-        self.asked.retain(|(it, _)| it.wait.client != client || it.crashed);
+        self.asked.retain(|(it, _)| it.wait.client != client || it.stuck.is_some());
     }
 
     fn ask(&mut self, client: ClientId, lock: LockId, event: &Event, events: &[Event]) {
@@ -189,12 +227,13 @@ impl Contended {
             Some(Denied::Held { by }) => (Some(by), false),
             Some(_) => (None, false),
         };
-        let crashed = self.crashed && holder == self.holder;
-        if holder == Some(client) && !crashed {
+        self.meet(client);
+        let stuck = self.stuck.filter(|_| holder.is_some() && holder == self.holder);
+        if holder == Some(client) && stuck != Some(Stuck::Crashed) {
             return;
         }
         let wait = Wait { client, lock, holder: holder.unwrap_or(client), event: event.id };
-        let now = Starved { wait, crashed };
+        let now = Starved { wait, stuck };
         let Some((before, insists)) = self.asked.iter_mut().find(|it| it.0.wait.client == client)
         else {
             return self.asked.push((now, queued));
@@ -202,7 +241,7 @@ impl Contended {
         // A second answer to one line is to a copy that the network made.
         let line = events.get(before.wait.event.index()).and_then(|it| it.line);
         *insists |= queued || line != event.line;
-        if !before.crashed {
+        if before.stuck.is_none() {
             *before = now;
         }
     }

@@ -10,7 +10,7 @@ use crate::{
     ids::{Cast, Value},
     printable::Printable,
     timeline::ast::{Comparison, Goal},
-    verdict::{Detail, Headline, Outcome, Starved, Wait},
+    verdict::{Detail, Headline, Outcome, Starved, Stuck, Wait},
 };
 use std::cmp::Ordering::{Equal, Greater, Less};
 
@@ -94,11 +94,14 @@ pub(crate) fn deadlock(waits: &[Wait], cast: &Cast, lang: Lang) -> String {
 pub(crate) fn starved(starved: &Starved, cast: &Cast, lang: Lang) -> String {
     let Wait { client, lock, holder, .. } = starved.wait;
     let (client, lock, holder) = (cast.client(client), cast.lock(lock), cast.client(holder));
-    match starved.crashed {
-        true => say!(lang,
+    match starved.stuck {
+        Some(Stuck::ReleaseFailed) => say!(lang,
+            zh: "{client}没有拿到{lock}：{holder}的锁没能释放。",
+            en: "{client} couldn't get {lock}: releasing {holder}'s lock had failed."),
+        Some(Stuck::Crashed) => say!(lang,
             zh: "{client}没有拿到{lock}：{holder}持锁时崩溃了。",
             en: "{client} couldn't get {lock}: {holder} crashed while holding it."),
-        false => say!(lang,
+        None => say!(lang,
             zh: "{client}一直在等{lock}，始终没有拿到。",
             en: "{client} waited for {lock}, and never got it."),
     }

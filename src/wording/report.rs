@@ -53,8 +53,8 @@ pub fn answer(report: &Report, lang: Lang) -> String {
             ),
             (Some(Reason::NoLateWrite), ..) => say!(
                 lang,
-                zh: "没有可破坏的：哪种顺序里都没有写入迟到，有没有防护都一样。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",
-                en: "Nothing to break: no write was ever late in any order, so a fence had nothing to do. A write is late if \
+                zh: "没有可破坏的：哪种顺序里都没有写入迟到，所以没有考验到防护。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",
+                en: "Nothing to break: no write was ever late in any order, so no fence was put to the test. A write is late if \
                      another client gets the lock before it arrives."
             ),
             _ => plain(),
