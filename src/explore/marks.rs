@@ -4,6 +4,7 @@ use super::search::Marks;
 use crate::{
     lease::Denied,
     run::Run,
+    sim::{Event, EventKind},
     timeline::{Parsed, ast::Property},
     verdict::{deadlock, locks_out, missed_goal},
 };
@@ -20,6 +21,8 @@ pub(super) const DEADLOCK: Marks = 1 << 19;
 pub(super) const LATE: Marks = 1 << 20;
 /// A client gets an answer for which the timeline has no lines.
 pub(super) const OPEN: Marks = 1 << 21;
+/// A client releases a lock that another one holds. Only a game asks for this.
+pub(super) const FOREIGN_RELEASE: Marks = 1 << 22;
 
 /// What somebody would have to repair.
 pub(super) const HARM: Marks = of(Property::AcknowledgedWriteLost)
@@ -45,13 +48,21 @@ pub(super) fn each(marks: Marks) -> impl Iterator<Item = Marks> {
     (0..Marks::BITS).map(|bit| 1 << bit).filter(move |mark| marks & mark != 0)
 }
 
+/// What an event shows by itself.
+pub(super) fn of_event(event: &Event) -> Marks {
+    let is_foreign =
+        matches!(event.kind, EventKind::Released { client, holder, .. } if client != holder);
+    when(event.kind.denied() == Some(Denied::NoTokenLeft), NO_TOKEN)
+        | when(is_foreign, FOREIGN_RELEASE)
+}
+
 /// What the simulator finds in a timeline's own run.
 pub(super) fn of_run(parsed: &Parsed, run: &Run) -> Marks {
     let (timeline, events) = (&parsed.timeline, &run.events);
     let violated = run.verdicts.iter().filter(|it| !it.holds());
     violated.fold(0, |all, it| all | of(it.property))
         | when(locks_out(events), LOCKED_OUT)
-        | when(events.iter().any(|it| it.kind.denied() == Some(Denied::NoTokenLeft)), NO_TOKEN)
+        | events.iter().fold(0, |all, it| all | of_event(it))
         | when(parsed.goals().iter().any(|it| missed_goal(it, timeline, events).is_some()), GOAL)
         | when(deadlock(timeline, events).is_some(), DEADLOCK)
 }

@@ -21,6 +21,7 @@ mod explored;
 mod find;
 mod fix;
 mod from_read;
+pub mod game;
 mod intern;
 mod marks;
 mod model;

@@ -103,7 +103,8 @@ fn answer(
     // A run that was cut short has no end at which a task could be half done, or a goal missed.
     let own_marks =
         marks::of_run(own, run) & !when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
-    let mut found = find(&mut world, (!marks::LATE, decisive, own_marks), progress);
+    let wanted = !(marks::LATE | marks::FOREIGN_RELEASE);
+    let mut found = find(&mut world, (wanted, decisive, own_marks), progress);
     if let Some(worst) =
         found.ways.iter_mut().filter(|it| it.mark & decisive != 0).min_by_key(|it| it.mark)
         && let Some(simpler) = simplest(&mut world, worst.mark)
@@ -111,7 +112,7 @@ fn answer(
         *worst = simpler;
     }
     let way = |mark| found.ways.iter().find(|it| it.mark == mark);
-    let all = found.ways.iter().fold(own_marks, |all, it| all | it.mark) & !marks::OPEN;
+    let all = found.ways.iter().fold(own_marks & wanted, |all, it| all | it.mark) & !marks::OPEN;
     let all = all & !when(all & marks::LOCKED_OUT != 0, marks::of(Property::RightfulHolderRefused));
     let findings = |marks: Marks| -> Vec<Finding> {
         let text = |mark| way(mark).map_or_else(|| with_goal(own, run), |it| it.text.clone());

@@ -35,6 +35,15 @@ pub(super) fn example(
     way: &[Choice],
     is_right: impl Fn(Marks) -> bool,
 ) -> Option<String> {
+    timed_example(world, way, is_right).map(|(text, _)| text)
+}
+
+/// The same, with the time of its last move.
+pub(super) fn timed_example(
+    world: &mut World,
+    way: &[Choice],
+    is_right: impl Fn(Marks) -> bool,
+) -> Option<(String, Ms)> {
     let beats = Beat::all(world, way)?;
     let order = Order { world, beats: &beats };
     let (scenario, options) = (world.rules.scenario, world.rules.options);
@@ -67,7 +76,8 @@ pub(super) fn example(
                         && is_right(marks::of_run(&parsed, &run))
                         && follows(&order, &parsed, &run)
                     {
-                        return Some(with_goal(&parsed, &run));
+                        let last = writer.times[beats.len().saturating_sub(1)];
+                        return Some((with_goal(&parsed, &run), last));
                     }
                 }
             }

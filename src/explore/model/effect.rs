@@ -73,8 +73,7 @@ impl Making<'_, '_> {
         }
         let events = take(&mut self.parts.events);
         for event in &events {
-            self.parts.marks |=
-                when(event.kind.denied() == Some(Denied::NoTokenLeft), marks::NO_TOKEN);
+            self.parts.marks |= marks::of_event(event);
             if !is_copy {
                 self.hear(event)?;
             }

@@ -39,7 +39,7 @@ pub(crate) struct Actor {
     pub(super) unheard: Vec<(usize, Pending)>,
     /// The steps that wait in a lock's queue.
     pub(crate) queued: Vec<usize>,
-    pub(super) reply: Option<Reply>,
+    pub(crate) reply: Option<Reply>,
     pub(super) value: Option<Value>,
     /// It numbers its own requests, so that the numbers don't depend on what others did before.
     pub(super) writes: u32,
@@ -89,7 +89,7 @@ impl Actor {
             && self.implied.is_empty()
     }
 
-    pub(super) fn is_over(&self, scenario: &Scenario) -> bool {
+    pub(crate) fn is_over(&self, scenario: &Scenario) -> bool {
         self.is_idle() && self.next_op(scenario).is_none()
     }
 

@@ -4,7 +4,7 @@ use super::{
     clocks,
     effect::{Making, Touched},
     judges::{Judges, NONE, Numbers},
-    moves::{Kind, Move},
+    moves::{Kind, Mishap, Move},
     notes::Notes,
     parts::{Actor, Rules, Service, Stores},
 };
@@ -16,6 +16,7 @@ use crate::{
     },
     ids::{ClientId, LockId},
     sim::{ClientPart, Event, Place, StorePart, TaskRunner},
+    store::FencedStore,
     time::Ms,
     timeline::ast::{Goal, Property},
     verdict::Watch,
@@ -77,6 +78,8 @@ pub(crate) struct World<'s> {
     /// By choice, the service and the stores if it touches them, and whether a fault may still be added.
     effects: NumberMap<(Choice, u32, u32, bool), Option<Effect>>,
     has_queue: bool,
+    /// The only faults that may be added, if not all may.
+    allowed: Option<Vec<Mishap>>,
 }
 
 impl<'s> World<'s> {
@@ -96,6 +99,7 @@ impl<'s> World<'s> {
             moves: Vec::new(),
             effects: NumberMap::default(),
             has_queue: timeline.locks.iter().any(|it| it.queue.is_some()),
+            allowed: None,
         };
         let stores = Stores { part: StorePart::new(timeline), in_line: Vec::new() };
         let mut start =
@@ -110,6 +114,17 @@ impl<'s> World<'s> {
             start.push(world.number_actor(actor));
         }
         Self { start, ..world }
+    }
+
+    /// Adds no other faults than these.
+    pub(crate) fn allow_only(&mut self, mishaps: Vec<Mishap>) {
+        self.allowed = Some(mishaps);
+    }
+
+    fn allows(&self, fault: Move) -> bool {
+        let is_in =
+            |all: &Vec<_>| matches!(fault.kind, Kind::Pending(_, Some(it)) if all.contains(&it));
+        self.allowed.as_ref().is_none_or(is_in)
     }
 
     fn add_moves(&mut self, moves: Vec<Move>) -> Range<u32> {
@@ -168,6 +183,10 @@ impl<'s> World<'s> {
 
     pub(crate) fn service(&self, state: &[u32]) -> &Service {
         &self.services[state[SERVICE]]
+    }
+
+    pub(crate) fn stores(&self, state: &[u32]) -> &[FencedStore] {
+        &self.stores[state[STORES]].part.machines
     }
 
     fn may_fail(&self, state: &[u32]) -> bool {
@@ -297,7 +316,7 @@ impl Model for World<'_> {
                 if next.has_variants {
                     let variants = (0..).take(self.variants(state, next).unwrap_or(1));
                     actions.extend(variants.map(|variant| Choice { number, variant }));
-                } else if !next.is_fault() || self.may_fail(state) {
+                } else if !next.is_fault() || self.may_fail(state) && self.allows(next) {
                     actions.push(Choice { number, variant: 0 });
                 }
             }

@@ -1,0 +1,181 @@
+//! A program in which a person picks each action: the model of a level.
+//!
+//! A step is one statement of a worker, with its answer. A job takes two: its start and its end.
+//!
+//! ```
+//! use fencelab::explore::game::{Action, Game, Stake, Terms};
+//!
+//! let text = "lock L\nworker A, B:\n  acquire\n  release unchecked\n";
+//! let game = Game::new(text, Terms::new(Stake::ForeignRelease, false, Vec::new())).unwrap();
+//! let schedule = [Action::Step(0), Action::Expire, Action::Step(1)];
+//! assert_eq!(game.shortest_break(&schedule), Some(vec![Action::Step(0)]));
+//! ```
+
+mod action;
+mod board;
+mod position;
+mod terms;
+
+pub use action::{Action, Fault, schedule_from_text, schedule_to_text};
+pub use position::{Doing, Position, WorkerState};
+pub use terms::{Stake, Terms};
+
+use super::{
+    answer::Answer,
+    example::timed_example,
+    find::find,
+    intern::Interned,
+    model::{Choice, Rules, World},
+    options::{Options, Reductions},
+    scenario::{Scenario, of_program},
+    search::{Model, search},
+};
+use crate::{
+    program::{self, Program},
+    time::Ms,
+    timeline::ast::Timeline,
+};
+use board::Board;
+use std::ops::ControlFlow;
+
+/// How many positions a game may have. A hint may have to visit them all, on a phone.
+pub const POSITIONS_MAX: u32 = 5_000;
+
+/// A program, and what the player may do to it.
+pub struct Game {
+    program: Program,
+    scenario: Scenario,
+    terms: Terms,
+}
+
+impl Game {
+    /// `None` if the text isn't a program without errors.
+    #[must_use]
+    pub fn new(text: &str, terms: Terms) -> Option<Self> {
+        let program = program::parse(text).program()?.clone();
+        Some(Self { scenario: of_program(&program)?, program, terms })
+    }
+
+    /// The locks, stores and names of the program.
+    #[must_use]
+    pub fn scene(&self) -> &Timeline {
+        &self.scenario.timeline
+    }
+
+    fn world(&self, reductions: Reductions) -> World<'_> {
+        let options = Options {
+            short_pauses: self.terms.short_pauses,
+            faults: (!self.terms.faults.is_empty()).into(),
+            ..Options::default()
+        };
+        let mut world = World::new(Rules { scenario: &self.scenario, options, reductions });
+        world.allow_only(self.terms.faults.iter().map(|it| it.mishap()).collect());
+        world
+    }
+
+    /// Makes these actions, and then looks at the board. `None` if one of them isn't possible.
+    fn after<T>(
+        &self,
+        schedule: &[Action],
+        look: impl FnOnce(&mut Board) -> Option<T>,
+    ) -> Option<T> {
+        // The player may start either worker, and sees values that no longer matter.
+        let mut world = self.world(Reductions { remember: true, ..Reductions::NONE });
+        let mut board = Board::new(&mut world, &self.terms);
+        schedule.iter().try_for_each(|action| board.play(*action))?;
+        look(&mut board)
+    }
+
+    /// Where this schedule leads. `None` if it isn't possible.
+    #[must_use]
+    pub fn position(&self, schedule: &[Action]) -> Option<Position> {
+        self.after(schedule, |board| Position::of(board, &self.program))
+    }
+
+    /// The schedule as a timeline that the simulator has confirmed, and the time of its last action. `None` if it's empty,
+    /// or no times fit it.
+    #[must_use]
+    pub fn timeline(&self, schedule: &[Action]) -> Option<(String, Ms)> {
+        self.after(schedule, |board| {
+            let (choices, is_broken): (Vec<Choice>, _) =
+                (board.choices.concat(), board.is_broken());
+            let stake = self.terms.stake.mark();
+            choices.first()?;
+            timed_example(board.timed.world, &choices, |marks| !is_broken || marks & stake != 0)
+        })
+    }
+
+    /// The fewest further actions that break it. `None` if none do.
+    #[must_use]
+    pub fn shortest_break(&self, schedule: &[Action]) -> Option<Vec<Action>> {
+        self.after(schedule, |board| {
+            let (mut shortest, stake) = (None, self.terms.stake.mark());
+            search(
+                board,
+                (stake, POSITIONS_MAX),
+                &mut |_| ControlFlow::Continue(()),
+                |_, _, way| {
+                    shortest = Some(way.to_vec());
+                    stake
+                },
+            );
+            shortest
+        })
+    }
+
+    /// The explorer's answer about what's at stake. It also tries what a player can't, such as a message that's on its way
+    /// while another worker acts.
+    #[must_use]
+    pub fn answer(&self) -> Answer {
+        let (mut world, stake) = (self.world(Reductions::ALL), self.terms.stake.mark());
+        let found = find(&mut world, (stake, stake, 0), &mut |_| ControlFlow::Continue(()));
+        match found.ways.is_empty() {
+            false => Answer::Broken,
+            true if found.searched.complete && found.undecided == 0 => Answer::Safe,
+            true => Answer::Stopped,
+        }
+    }
+
+    /// The schedule in which each worker starts when the one before it is done. A lease expires only if it has to.
+    #[must_use]
+    pub fn in_turn(&self) -> Vec<Action> {
+        let played = self.after(&[], |board| {
+            let mut schedule = Vec::new();
+            for worker in 0..self.scenario.scripts.len() {
+                while !board.is_done(worker) {
+                    let mut actions = [Action::Step(worker), Action::Expire].into_iter();
+                    let Some(action) = actions.find(|it| board.play(*it).is_some()) else { break };
+                    schedule.push(action);
+                }
+            }
+            Some(schedule)
+        });
+        played.unwrap_or_default()
+    }
+
+    /// Schedules that, between them, make every action in every position. `None` beyond [`POSITIONS_MAX`].
+    #[must_use]
+    pub fn schedules(&self) -> Option<Vec<Vec<Action>>> {
+        self.after(&[], |board| {
+            let (mut seen, mut count, mut all) = (Interned::default(), 0, Vec::new());
+            let mut open = vec![(board.start(), Vec::new())];
+            while let Some((state, schedule)) = open.pop() {
+                let (before, mut actions) = (open.len(), Vec::new());
+                if seen.number(state.clone()) == count {
+                    count = Some(count + 1).filter(|it| *it <= POSITIONS_MAX)?;
+                    board.actions(&state, &mut actions);
+                }
+                for action in actions {
+                    let mut next = state.clone();
+                    if board.next(&mut next, action).is_some() {
+                        open.push((next, [&schedule[..], &[action]].concat()));
+                    }
+                }
+                if open.len() == before {
+                    all.push(schedule);
+                }
+            }
+            Some(all)
+        })
+    }
+}

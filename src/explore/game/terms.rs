@@ -1,0 +1,59 @@
+//! What a game is about, and what it assumes.
+
+use super::action::Fault;
+use crate::{
+    explore::{marks, search::Marks},
+    timeline::ast::Property,
+};
+
+/// What the player tries to break.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Stake {
+    /// The program's goals.
+    Goals,
+    /// A property of the verdicts.
+    Property(Property),
+    /// Nobody releases a lock that another worker holds.
+    ForeignRelease,
+}
+
+impl Stake {
+    /// `goals`, `foreign-release`, or the name of a verdict.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        match name {
+            "goals" => Some(Self::Goals),
+            "foreign-release" => Some(Self::ForeignRelease),
+            _ => name.parse().ok().map(Self::Property),
+        }
+    }
+
+    pub(super) fn mark(self) -> Marks {
+        match self {
+            Self::Goals => marks::GOAL,
+            Self::Property(property) => marks::of(property),
+            Self::ForeignRelease => marks::FOREIGN_RELEASE,
+        }
+    }
+}
+
+/// The terms of a game.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Terms {
+    /// What counts as broken.
+    pub stake: Stake,
+    /// As [`crate::explore::Options::short_pauses`].
+    pub short_pauses: bool,
+    /// One of these may happen, once.
+    pub faults: Vec<Fault>,
+}
+
+impl Terms {
+    /// These terms.
+    #[must_use]
+    pub fn new(stake: Stake, short_pauses: bool, faults: Vec<Fault>) -> Self {
+        Self { stake, short_pauses, faults }
+    }
+}
