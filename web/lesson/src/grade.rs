@@ -38,7 +38,7 @@ pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
 }
 
 /// Runs a timeline and checks each line of a claim about it.
-fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimError> {
+pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimError> {
     let text = [timeline.trim_end(), "\n", claim.trim()].concat();
     let parsed = parse(&text);
     if let Some(first) = parsed.diagnostics.iter().find(|_| !parsed.is_readable()) {

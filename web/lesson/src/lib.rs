@@ -2,11 +2,13 @@
 //! from a run.
 
 mod check;
+mod comment;
 mod controls;
 mod denied;
 mod fact;
 mod grade;
 mod hint;
+pub mod level;
 mod lines;
 mod objection;
 mod quiz;
@@ -16,6 +18,7 @@ mod view;
 mod words;
 
 pub use check::{Problem, ProblemCode, check};
+pub use comment::comment_start;
 pub use controls::{Controls, Drag, Dragged, Offer, Version, axis_end, plan};
 pub use denied::denied_writes;
 pub use fact::{fact, handle};

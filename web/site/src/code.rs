@@ -1,5 +1,6 @@
 //! Blocks of code, with their comments marked: on a phone, the rest of a wrapped comment would look like code.
 
+use fencelab_lesson::comment_start;
 use maud::{Markup, html};
 
 /// `language` is the name after a Markdown fence, or the ending of a file.
@@ -17,26 +18,6 @@ pub fn marked(text: &str, language: &str) -> Markup {
             @if !comment.is_empty() { span.comment { (comment) } }
         }
     }
-}
-
-fn comment_start(line: &str, language: &str) -> Option<usize> {
-    let sign = match language {
-        "sql" | "lua" => "--",
-        "sh" | "bash" | "py" | "python" | "toml" | "yaml" | "tl" => "#",
-        "java" | "js" | "ts" | "go" | "rust" => "//",
-        _ => return None,
-    };
-    let (mut quote, mut before) = (None, ' ');
-    for (at, letter) in line.char_indices() {
-        match quote {
-            Some(open) if letter == open && before != '\\' => quote = None,
-            None if matches!(letter, '"' | '\'') => quote = Some(letter),
-            None if before.is_whitespace() && line[at..].starts_with(sign) => return Some(at),
-            _ => {}
-        }
-        before = letter;
-    }
-    None
 }
 
 #[cfg(test)]

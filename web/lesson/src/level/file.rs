@@ -1,0 +1,260 @@
+//! Reads a level as its author writes it, and applies its patches.
+
+use super::{Language, Level, Listing, Verdict, Version, judge::judge, listing};
+use crate::Words;
+use fencelab::{
+    explore::game::{Fault, Stake, Terms},
+    program::{self, Program},
+    say,
+    timeline::{Severity, ast::Property},
+    wording::Lang,
+};
+use serde::Deserialize;
+
+/// The contents of a level's file.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LevelFile {
+    title: Words,
+    story: Words,
+    must: Words,
+    explain: Words,
+    #[serde(default)]
+    questions: Vec<String>,
+    property: Option<String>,
+    #[serde(default)]
+    short_pauses: bool,
+    #[serde(default)]
+    faults: Vec<String>,
+    result: String,
+    program: String,
+    python: Option<ListingFile>,
+    java: Option<ListingFile>,
+    #[serde(default)]
+    patches: Vec<PatchFile>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ListingFile {
+    code: String,
+    #[serde(default)]
+    helpers: Vec<String>,
+    #[serde(default)]
+    source: String,
+}
+
+/// A text, and what to put in its place.
+type Replacement = [String; 2];
+
+#[derive(Deserialize, Default)]
+#[serde(deny_unknown_fields)]
+struct PatchFile {
+    id: String,
+    title: Words,
+    why: Words,
+    #[serde(default)]
+    program: Vec<Replacement>,
+    #[serde(default)]
+    python: Vec<Replacement>,
+    #[serde(default)]
+    java: Vec<Replacement>,
+}
+
+/// What is wrong with a level, and what to do about it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Mistake {
+    /// The names that lead to it: `longer-lease/python`.
+    pub path: String,
+    /// In both languages.
+    pub message: Words,
+}
+
+impl Mistake {
+    pub(super) fn new(path: &str, say: impl Fn(Lang) -> String) -> Self {
+        Self { path: path.to_owned(), message: Words::of(say) }
+    }
+}
+
+impl LevelFile {
+    /// The names of the helper files that it needs.
+    pub fn helpers(&self) -> impl Iterator<Item = &String> {
+        self.listings().flat_map(|(_, listing)| &listing.helpers)
+    }
+
+    fn listings(&self) -> impl Iterator<Item = (Language, &ListingFile)> {
+        let files = Language::ALL.into_iter().zip([&self.python, &self.java]);
+        files.filter_map(|(language, file)| Some((language, file.as_ref()?)))
+    }
+
+    /// Explores the level and each of its patches. `helpers` has the name and the text of each of [`Self::helpers`].
+    ///
+    /// # Errors
+    /// The first mistake.
+    pub fn judge(self, id: &str, helpers: &[(String, String)]) -> Result<Level, Mistake> {
+        if self.listings().next().is_none() {
+            return Err(Mistake::new("program", |lang| {
+                say!(lang,
+                zh: "没有给读者看的代码：加上[python]或[java]",
+                en: "there's no code for readers: add [python] or [java]")
+            }));
+        }
+        let terms = self.terms()?;
+        let mut versions = vec![self.version(&PatchFile::default(), &terms, helpers)?];
+        for patch in &self.patches {
+            if versions.iter().any(|it| it.id == patch.id) {
+                return Err(Mistake::new(&patch.id, |lang| {
+                    say!(lang,
+                    zh: "每个补丁都要有自己的id",
+                    en: "each patch needs an id of its own")
+                }));
+            }
+            let within = |it: Mistake| Mistake { path: format!("{}/{}", patch.id, it.path), ..it };
+            versions.push(self.version(patch, &terms, helpers).map_err(within)?);
+        }
+        can_be_won(&versions)?;
+        let Self { title, story, must, explain, questions, short_pauses, faults, .. } = self;
+        let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
+        Ok(Level {
+            id,
+            title,
+            story,
+            must,
+            explain,
+            property,
+            short_pauses,
+            faults,
+            versions,
+            questions,
+        })
+    }
+
+    fn terms(&self) -> Result<Terms, Mistake> {
+        let unknown = |path, name: &str, known: String| {
+            Mistake::new(path, |lang| {
+                say!(lang,
+                zh: "没有“{name}”，可用的是{known}",
+                en: "there is no `{name}`; there are {known}")
+            })
+        };
+        let stake = self.property.as_deref().map_or(Ok(Stake::Goals), |name| {
+            let verdicts = Property::ALL.map(Property::as_text).join(", ");
+            Stake::named(name)
+                .ok_or_else(|| unknown("property", name, format!("foreign-release, {verdicts}")))
+        })?;
+        let fault = |name: &String| {
+            name.parse()
+                .map_err(|_| unknown("faults", name, Fault::ALL.map(Fault::as_text).join(", ")))
+        };
+        Ok(Terms::new(
+            stake,
+            self.short_pauses,
+            self.faults.iter().map(fault).collect::<Result<_, _>>()?,
+        ))
+    }
+
+    fn version(
+        &self,
+        patch: &PatchFile,
+        terms: &Terms,
+        helpers: &[(String, String)],
+    ) -> Result<Version, Mistake> {
+        let text = patched(&self.program, &patch.program, "program")?;
+        let program = readable(&text, terms.stake)?;
+        let mut listings = Vec::new();
+        for (language, file) in self.listings() {
+            let replacements = match language {
+                Language::Python => &patch.python,
+                Language::Java => &patch.java,
+            };
+            let pointed = patched(&file.code, replacements, language.as_text())?;
+            let code = listing::code(&pointed);
+            let diff = listing::diff(&listing::code(&file.code), &code);
+            if diff.is_empty() && !patch.id.is_empty() {
+                return Err(Mistake::new(language.as_text(), |lang| {
+                    say!(lang,
+                    zh: "这个补丁没有改{language}代码：加上{language} = [[\"原文\", \"新文\"]]",
+                    en: "this patch doesn't change the {language} code: add {language} = [[\"old\", \"new\"]]")
+                }));
+            }
+            let is_called = |name: &String| {
+                let stem = name.rsplit('/').next().and_then(|it| it.split('.').next());
+                file.helpers.contains(name) && stem.is_some_and(|it| code.contains(it))
+            };
+            let called: Vec<_> =
+                helpers.iter().filter(|it| is_called(&it.0)).map(|it| &*it.1).collect();
+            let steps = listing::steps(&pointed, &program, language)?;
+            let (helpers, source) = (called.join("\n\n"), file.source.clone());
+            listings.push(Listing { language, code, steps, diff, helpers, source });
+        }
+        let (verdict, schedule, unmet) = judge(&text, terms, &self.result)?;
+        let (id, title, why) = (patch.id.clone(), patch.title.clone(), patch.why.clone());
+        Ok(Version { id, title, why, program: text, listings, verdict, schedule, unmet })
+    }
+}
+
+fn patched(text: &str, replacements: &[Replacement], path: &str) -> Result<String, Mistake> {
+    replacements.iter().try_fold(text.to_owned(), |text, [old, new]| {
+        if !old.is_empty() && text.contains(old) {
+            return Ok(text.replace(old, new));
+        }
+        Err(Mistake::new(path, |lang| {
+            say!(lang,
+            zh: "找不到要替换的{old:?}：照原文抄，空格也要一样",
+            en: "there is no {old:?} to replace: copy it exactly, with its spaces")
+        }))
+    })
+}
+
+fn readable(text: &str, stake: Stake) -> Result<Program, Mistake> {
+    let parsed = program::parse(text);
+    if let Some(error) = parsed.diagnostics.iter().find(|it| it.severity == Severity::Error) {
+        let line = text.lines().nth(error.line as usize).unwrap_or_default().trim();
+        return Err(Mistake::new("program", |lang| {
+            let (message, help) = (error.message(lang), error.help(lang));
+            say!(lang, zh: "“{line}”：{message}：{help}", en: "`{line}`: {message}: {help}")
+        }));
+    }
+    let scene = parsed.scene();
+    let fits = |it: &&Program| {
+        let is_worker = |name: &String| it.workers.iter().any(|it| it.name == *name);
+        it.workers.len() == 2
+            && scene.timeline.locks.len() <= 1
+            && scene.timeline.cast.clients.iter().all(is_worker)
+    };
+    let Some(program) = parsed.program().filter(fits) else {
+        return Err(Mistake::new("program", |lang| {
+            say!(lang,
+            zh: "关卡要有两个worker，最多一把锁：写成worker A, B:",
+            en: "a level has two workers, and at most one lock: write `worker A, B:`")
+        }));
+    };
+    if scene.goals().is_empty() == (stake == Stake::Goals) {
+        return Err(Mistake::new("program", |lang| {
+            say!(lang,
+            zh: "要保证什么？在程序里写目标（always……），或者写property，二选一",
+            en: "say what's at stake: either a goal in the program (`always …`), or a `property`")
+        }));
+    }
+    Ok(program.clone())
+}
+
+fn can_be_won(versions: &[Version]) -> Result<(), Mistake> {
+    let has_fix = versions[1..].iter().any(|it| it.verdict == Verdict::Safe);
+    match versions[0].verdict {
+        Verdict::Broken if !has_fix => Err(Mistake::new("patches", |lang| {
+            say!(lang,
+            zh: "代码能被弄坏，却没有一个补丁既安全又能得到result：加一个",
+            en: "the code can be broken, but no patch is safe and reaches the `result`: add one")
+        })),
+        Verdict::Safe if versions.len() > 1 => Err(Mistake::new("patches", |lang| {
+            say!(lang,
+            zh: "没有哪种次序能弄坏这段代码，读者看不到补丁：删掉补丁，或者检查程序",
+            en: "no order breaks this code, so nobody sees its patches: remove them, or check the program")
+        })),
+        Verdict::Idle => {
+            Err(Mistake { path: "result".to_owned(), message: versions[0].unmet.clone() })
+        }
+        Verdict::Broken | Verdict::Safe => Ok(()),
+    }
+}

@@ -1,0 +1,89 @@
+//! The pointers of a listing: `#@ read` or `//@ read` at the end of a line says which step of the program it is.
+
+use super::{Language, file::Mistake};
+use fencelab::{
+    program::{Instruction, Program},
+    say,
+};
+use similar::{DiffTag, TextDiff};
+
+/// A line without its pointer, and the words of that.
+fn split(line: &str) -> (&str, Vec<&str>) {
+    let found = ["#@", "//@"].into_iter().find_map(|sign| line.rsplit_once(sign));
+    let (code, pointer) = found.unwrap_or((line, ""));
+    (code.trim_end(), pointer.split_whitespace().collect())
+}
+
+/// The code as readers see it.
+pub(super) fn code(pointed: &str) -> String {
+    pointed.trim_end().lines().flat_map(|line| [split(line).0, "\n"]).collect()
+}
+
+/// The changed lines. Where lines are only added or only removed, the next line shows the place.
+pub(super) fn diff(old: &str, new: &str) -> String {
+    let (lines, mut shown, mut needs_place) =
+        (TextDiff::from_lines(old, new), String::new(), false);
+    for op in lines.ops() {
+        let count = if op.tag() == DiffTag::Equal { needs_place.into() } else { usize::MAX };
+        shown.extend(
+            lines.iter_changes(op).take(count).map(|it| format!("{}{}", it.tag(), it.value())),
+        );
+        needs_place = matches!(op.tag(), DiffTag::Insert | DiffTag::Delete);
+    }
+    shown
+}
+
+/// Finds the line of each step: the one whose pointer has most of its first words. Equal pointers take turns, and the
+/// last stands for all further steps.
+pub(super) fn steps(
+    pointed: &str,
+    program: &Program,
+    language: Language,
+) -> Result<Vec<[u32; 2]>, Mistake> {
+    let pointers = (0..).zip(pointed.lines().map(|line| split(line).1));
+    let pointers: Vec<(u32, Vec<&str>)> = pointers.filter(|it| !it.1.is_empty()).collect();
+    let mut steps: Vec<[u32; 2]> = Vec::new();
+    for worker in &program.workers {
+        let mut taken = Vec::new();
+        for (step, text) in worker.code.iter().filter_map(statement) {
+            if steps.iter().any(|it| it[0] == step) {
+                continue;
+            }
+            let words: Vec<&str> = text.split_whitespace().collect();
+            let fitting = pointers.iter().filter(|it| words.starts_with(&it.1));
+            let longest = fitting.clone().map(|it| it.1.len()).max();
+            let mut lines = fitting.filter(|it| Some(it.1.len()) == longest).map(|it| it.0);
+            let Some(line) = lines.clone().find(|it| !taken.contains(it)).or(lines.next_back())
+            else {
+                let sign = if language == Language::Python { "#@" } else { "//@" };
+                return Err(Mistake::new(language.as_text(), |lang| {
+                    say!(lang,
+                    zh: "没有哪一行代码对应“{text}”：在那一行末尾写上{sign} {text}",
+                    en: "no line of the code stands for `{text}`: end one with `{sign} {text}`")
+                }));
+            };
+            taken.push(line);
+            steps.push([step, line]);
+        }
+    }
+    let Some((_, words)) = pointers.iter().find(|it| steps.iter().all(|step| step[1] != it.0))
+    else {
+        return Ok(steps);
+    };
+    let words = words.join(" ");
+    Err(Mistake::new(language.as_text(), |lang| {
+        say!(lang,
+        zh: "程序里没有对应“{words}”的步骤：改正它，或者删掉",
+        en: "the program has no step left for `{words}`: correct that pointer, or remove it")
+    }))
+}
+
+/// The line and the text of an instruction that is a step.
+fn statement(instruction: &Instruction) -> Option<(u32, String)> {
+    match instruction {
+        Instruction::Do { line, text, tries: true } => Some((*line, format!("try {text}"))),
+        Instruction::Do { line, text, .. } => Some((*line, text.clone())),
+        Instruction::Check { line, .. } => Some((*line, "check".to_owned())),
+        _ => None,
+    }
+}

@@ -1,0 +1,138 @@
+//! Levels: code to review, break and fix. A level is a program, listings whose lines point to its steps, and patches.
+
+#[cfg(feature = "serde")]
+mod file;
+#[cfg(feature = "serde")]
+mod judge;
+#[cfg(feature = "serde")]
+mod listing;
+#[cfg(all(test, feature = "serde"))]
+mod tests;
+
+#[cfg(feature = "serde")]
+pub use file::{LevelFile, Mistake};
+
+use crate::Words;
+use fencelab::explore::game::{Game, Stake, Terms};
+
+/// A level, with the explorer's verdict on each version of its code.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Level {
+    /// Its name in addresses and in storage.
+    pub id: String,
+    /// What the code is for. It doesn't give the bug away.
+    pub title: Words,
+    /// What a pull request would say.
+    pub story: Words,
+    /// What's at stake, as a sentence.
+    pub must: Words,
+    /// What to learn from it. Shown at the end.
+    pub explain: Words,
+    /// The name of the [`Stake`].
+    pub property: String,
+    /// No pause outlasts a lease.
+    pub short_pauses: bool,
+    /// The names of the faults that it allows.
+    pub faults: Vec<String>,
+    /// The code under review, and then the code with each patch.
+    pub versions: Vec<Version>,
+    /// The question pages that link to it.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub questions: Vec<String>,
+}
+
+/// The code, with or without a patch.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Version {
+    /// The id of the patch. Empty without one.
+    pub id: String,
+    /// What the patch does.
+    pub title: Words,
+    /// Why it works or fails.
+    pub why: Words,
+    /// The text of the program.
+    pub program: String,
+    /// One for each language of the level.
+    pub listings: Vec<Listing>,
+    /// What the explorer has found.
+    pub verdict: Verdict,
+    /// As text: the shortest break, or else the workers in turn.
+    pub schedule: String,
+    /// For [`Verdict::Idle`]: what is missing at the end.
+    pub unmet: Words,
+}
+
+fencelab::words! {
+    /// What comes of a version.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
+    pub enum Verdict;
+
+    /// No order breaks it, and it reaches the level's result.
+    Safe = "safe",
+    /// Some order breaks it.
+    Broken = "broken",
+    /// No order breaks it, but it doesn't reach the result when the workers run in turn.
+    Idle = "idle",
+}
+
+fencelab::words! {
+    /// The language of a listing.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
+    pub enum Language;
+
+    /// Python.
+    Python = "python",
+    /// Java.
+    Java = "java",
+}
+
+/// The code in one language.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Listing {
+    /// Its language.
+    pub language: Language,
+    /// As readers see it: without the pointers.
+    pub code: String,
+    /// For each line of the program that is a step: that line, and the line of the code. Both from 0.
+    pub steps: Vec<[u32; 2]>,
+    /// The lines that the patch changes, each behind its `+` or `-`, and a few others behind a space.
+    pub diff: String,
+    /// The helper files that it calls, one after the other.
+    pub helpers: String,
+    /// What it was checked against, if it wasn't run. Otherwise empty.
+    pub source: String,
+}
+
+impl Listing {
+    /// The line of the code that this line of the program stands for.
+    #[must_use]
+    pub fn line_of(&self, step: u32) -> Option<usize> {
+        self.steps.iter().find(|it| it[0] == step).map(|it| it[1] as usize)
+    }
+}
+
+impl Level {
+    /// `None` if it names a property or a fault that doesn't exist.
+    #[must_use]
+    pub fn terms(&self) -> Option<Terms> {
+        let faults = self.faults.iter().map(|it| it.parse().ok()).collect::<Option<_>>()?;
+        Some(Terms::new(Stake::named(&self.property)?, self.short_pauses, faults))
+    }
+
+    /// The game of one of its versions.
+    #[must_use]
+    pub fn game(&self, version: &Version) -> Option<Game> {
+        Game::new(&version.program, self.terms()?)
+    }
+
+    /// What it's called among the questions of a page, in scores and events.
+    #[must_use]
+    pub fn question_id(&self) -> String {
+        ["level-", &self.id].concat()
+    }
+}
