@@ -1,4 +1,4 @@
-//! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks folders of lessons.
+//! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks levels, and folders of lessons.
 
 use crate::{Answer, UNMET, UNREADABLE, explore, files, report};
 use fencelab::{
@@ -19,8 +19,9 @@ use std::{
 pub fn files(files: &[PathBuf], lang: Lang) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
     for file in files {
-        if file.is_dir() {
-            let (status, text) = lessons(file, lang);
+        if file.is_dir() || fencelab_site::is_level_file(file) {
+            let (status, text) =
+                if file.is_dir() { lessons(file, lang) } else { level(file, lang) };
             answer.status = answer.status.max(status);
             answer.out += &text;
             continue;
@@ -49,6 +50,17 @@ fn lessons(folder: &Path, lang: Lang) -> (u8, String) {
             };
             (0, format!("{}: {nothing}\n", files::name(folder)))
         }
+    }
+}
+
+/// One line for a level's code, and one for each patch.
+fn level(file: &Path, lang: Lang) -> (u8, String) {
+    match fencelab_site::check_level(file, lang) {
+        Ok(lines) => (
+            0,
+            lines.iter().map(|it| format!("{}: {}\n", files::name(file), visible(it))).collect(),
+        ),
+        Err(problem) => (UNREADABLE, list(&[problem], lang)),
     }
 }
 

@@ -53,11 +53,11 @@ enum Command {
     /// Run many timelines, and print one line for each: are its expectations met? Or check a folder of
     /// lessons: timelines, answer keys, links
     ///
-    /// A program is checked in every order. Exit status: 0 if all expectations are met, 1 if one isn't, a
+    /// A program is checked in every order, and so are a level (.toml) and its patches. Exit status: 0 if all expectations are met, 1 if one isn't, a
     /// program is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a search stopped early.
     #[command(after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons")]
     Check {
-        /// The timelines, programs, or folders of lessons
+        /// The timelines, programs, levels, or folders of lessons
         #[arg(required = true)]
         files: Vec<PathBuf>,
         #[command(flatten)]

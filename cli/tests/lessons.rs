@@ -181,3 +181,31 @@ fn a_lesson_without_its_file_is_missed() {
     let (code, out, err) = fencelab(&["check", lessons], "");
     assert!(code != Some(0) && out.contains("02-other: "), "{out}{err}");
 }
+
+#[test]
+fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
+    let file = folder("level").join("sync.toml");
+    fs::write(&file, include_str!("../../lessons/levels/02-sync.toml")).expect("written");
+    let (code, out, _) = fencelab(&["check", path(&file)], "");
+    let verdicts: Vec<_> =
+        out.lines().filter_map(|it| Some(it.split_once("sync.toml: ")?.1)).collect();
+    let patches = [
+        "get-first: breaks in 6 steps (111x21)",
+        "longer-lease: breaks in 5 steps (11x21)",
+        "script: safe in every order",
+    ];
+    assert_eq!((code, verdicts[0]), (Some(0), "breaks in 5 steps (11x21)"));
+    assert_eq!(verdicts[1..], patches.map(|it| format!("patch {it}")));
+    replace(&file, "[[\"ex=10\"", "[[\"ex=11\"");
+    for (lang, told) in [("en", "there is no \"ex=11\" to replace"), ("zh", "找不到要替换的")]
+    {
+        let (code, out, _) = fencelab(&["check", "--lang", lang, path(&file)], "");
+        assert!(
+            code == Some(2) && out.contains("(longer-lease/python)") && out.contains(told),
+            "{out}"
+        );
+    }
+    replace(&file, "[python]", "[python");
+    let (code, out, _) = fencelab(&["check", path(&file)], "");
+    assert!(code == Some(2) && out.contains("sync.toml:20: "), "{out}");
+}

@@ -1,9 +1,10 @@
 // Every kind of page, with all islands mounted, sections open, and something selected and answered.
 import { expect, type Page } from "@playwright/test";
 import { Timeline, type Lang } from "./lesson";
+import { openLevel, play, press } from "./level";
 
 async function awake(page: Page): Promise<void> {
-  for (const island of await page.locator("fencelab-timeline, fencelab-quiz").all()) {
+  for (const island of await page.locator("fencelab-timeline, fencelab-quiz, fencelab-level").all()) {
     await island.scrollIntoViewIfNeeded();
     await expect(island).toHaveAttribute("data-awake");
   }
@@ -62,6 +63,18 @@ async function openCase(page: Page, lang: Lang): Promise<void> {
   await page.locator(".fl-explored > details > summary").click();
 }
 
+// A level on each of its screens.
+async function openScreen(page: Page, lang: Lang, screen: "break" | "patches" | "replay" | "done"): Promise<void> {
+  const { root, level } = await openLevel(page, lang, "payout");
+  await press(root, "reject");
+  await play(root, level.versions[0].schedule);
+  if (screen === "break") return;
+  await press(root, "fix");
+  if (screen !== "patches") await root.locator(`[name=patch][value=${screen === "done" ? "fence" : "read-again"}]`).click();
+  if (screen === "replay") await press(root, "next");
+  await unfold(page);
+}
+
 async function openSearch(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/search/?q=L`);
   await expect(page.locator(".found li").first()).toBeVisible();
@@ -94,6 +107,11 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     lab: (page) => openLab(page, lang),
     editor: (page) => openEditor(page, lang),
     "case of the lab": (page) => openCase(page, lang),
+    levels: opened(`/${lang}/levels/`),
+    "broken level": (page) => openScreen(page, lang, "break"),
+    "patches of a level": (page) => openScreen(page, lang, "patches"),
+    "replay of a patch": (page) => openScreen(page, lang, "replay"),
+    "solved level": (page) => openScreen(page, lang, "done"),
     syntax: opened(`/${lang}/syntax/`),
     glossary: opened(`/${lang}/glossary/`),
     "field notes": opened(`/${lang}/field/`),

@@ -83,6 +83,25 @@ test("nothing of the other language is fetched ahead, and nothing outside the si
   await expect.poll(() => host.asked.includes("en/08-remember/"), { timeout: 30_000 }).toBe(true);
 });
 
+test("levels aren't fetched ahead, and after one of them all open without a network", async ({ page, host }) => {
+  await page.goto(`${host.address}en/`);
+  await isKept(page);
+  expect(host.asked.filter((path) => /levels\/.|level-.*json/.test(path))).toEqual([]);
+  await page.goto(`${host.address}en/levels/invoices/`);
+  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+  const list = (await (await page.request.get(`${host.address}sw.js`)).text()).split(";
+")[0]?.replace("const SITE=", "");
+  const later = (JSON.parse(list ?? "") as { later: { en: string[] } }).later.en;
+  const isThere = async (path: string): Promise<boolean> => (await caches.match(new URL(`../../../${path}`, location.href), { ignoreSearch: true })) !== undefined;
+  for (const path of later) await expect.poll(() => page.evaluate(isThere, path), path).toBe(true);
+  await host.goAway();
+  for (const path of ["levels/coupon/", "03-token/"]) {
+    await page.goto(`${host.address}en/${path}`);
+    await page.locator("fencelab-level").scrollIntoViewIfNeeded();
+    await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+  }
+});
+
 test("social cards, packages and pages for frames aren't fetched ahead", async ({ page, host }) => {
   await page.goto(`${host.address}en/`);
   await isKept(page);

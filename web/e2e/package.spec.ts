@@ -40,7 +40,7 @@ for (const [whose, address] of Object.entries(PACKAGES)) {
     const exports = figure.locator(".fl-panel [data-export]");
     await expect(exports).toHaveCount(5);
     for (const button of await exports.all()) await Promise.all([page.waitForEvent("download"), button.click()]);
-    await frame.locator("fencelab-timeline, fencelab-quiz").evaluateAll((islands) => {
+    await frame.locator("fencelab-timeline, fencelab-quiz, fencelab-level").evaluateAll((islands) => {
       return Promise.all(islands.map((it) => (it as unknown as { wake: () => Promise<void> }).wake()));
     });
     for (const choice of await frame.locator("[data-item] fieldset:first-of-type input[type=radio]").elementHandles()) await choice.dispatchEvent("click");
@@ -52,8 +52,8 @@ for (const [whose, address] of Object.entries(PACKAGES)) {
 for (const lang of LANGS) {
   test(`${lang}: each package has all scripts and modules but the other language's, and its page's data`, async ({ page }) => {
     const worker = await (await page.request.get("/sw.js")).text();
-    const site = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as { files: object; assets: Record<string, string[]> };
-    const isForeign = (name: string): boolean => Object.values(site.assets).flat().includes(name) && !site.assets[lang]?.includes(name);
+    const site = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as Record<"files" | "assets" | "later", Record<string, string[]>>;
+    const isForeign = (name: string): boolean => [site.assets, site.later].some((lists) => Object.values(lists).flat().includes(name) && !lists[lang]?.includes(name));
     const assets = Object.keys(site.files).filter((name) => name.startsWith("assets/") && !isForeign(name));
     const packages = (await (await page.request.get(`/${lang}/teach/`)).text()).match(/scorm\/[\w-]+\.zip/g) ?? [];
     expect(packages.length).toBeGreaterThanOrEqual(8);

@@ -1,6 +1,7 @@
 // Unpacks a SCORM package, and answers its questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
+import { type Level, solve } from "./level";
 
 export type Files = Record<string, Uint8Array>;
 
@@ -11,6 +12,7 @@ export interface Item {
   solution: string;
   // Each wrong choice has a timeline that refutes it.
   choices: { id: string; refute: string | null }[];
+  level?: Level;
 }
 
 const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", json: "application/json", wasm: "application/wasm" };
@@ -22,16 +24,21 @@ export async function download(page: Page, address: string): Promise<Files> {
   return unzipSync(new Uint8Array(await response.body()));
 }
 
-// The questions on the lesson's page.
+// The questions on the lesson's page, and then its level.
 export function itemsOf(files: Files): Item[] {
   const page = Buffer.from(files["index.html"] ?? []).toString();
   const quizzes = Object.entries(files).filter(([name]) => name.startsWith("quiz-"));
   const items = quizzes.flatMap(([, data]) => (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Item[] } }).quiz.items);
+  for (const [name, data] of Object.entries(files).filter(([name]) => name.startsWith("level-"))) {
+    const { level } = JSON.parse(Buffer.from(data).toString()) as { level: Level };
+    items.push({ id: name.replace(".json", ""), kind: "level", timeline: "", solution: "", choices: [], level });
+  }
   return items.filter(({ id }) => page.includes(`data-item="${id}"`));
 }
 
 // Answers until it's right.
 export async function answer(question: Locator, item: Item): Promise<void> {
+  if (item.level) return solve(question, item.level);
   if (item.choices.length === 0) {
     await question.locator("summary").click();
     await question.getByRole("textbox").fill(item.solution);

@@ -3,10 +3,13 @@
 import { V1_QUESTIONS } from "./attempt-v1";
 import { pack, unpack } from "./codec";
 import { firstAnswer, keepFirstAnswer } from "./first-answers";
-import { all, type Entry, keepAll, PREFIX } from "./kept";
+import { all, type Entry, keepAll, LEVEL, PREFIX } from "./kept";
 
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
 const STATE_MAX = 4_095;
+
+// The islands whose answers count.
+export const SCORED = "fencelab-quiz, fencelab-level";
 
 type State = [answered: string[], right: string[], kept: Entry[], counted?: string[]];
 
@@ -37,6 +40,7 @@ export class Attempt {
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
     this.#newKeys.add(`${this.#prefix}quiz:${question}`).add(this.#prefix + question);
+    if (question.startsWith("level-")) this.#newKeys.add(PREFIX + question.replace("level-", LEVEL));
   }
 
   // From 0 to 1. There's none before the first answer that counts.
@@ -61,10 +65,10 @@ export class Attempt {
 
   // Answers come first. Of the changed timelines, the longest are left out if there's no room.
   state(): string {
-    const isMine = (key: string): boolean => (this.#isApart ? key.startsWith(this.#prefix) : this.#newKeys.has(key));
+    const isMine = (key: string): boolean => (this.#isApart ? key.startsWith(this.#prefix) || isOfLevel(key) : this.#newKeys.has(key));
     const entries = all().filter(([key]) => isMine(key) && !key.endsWith(":before"));
-    const kept = entries.map(([key, value]): Entry => [key.slice(this.#prefix.length), value]);
-    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") ? 0 : value.length);
+    const kept = entries.map(([key, value]): Entry => [key.slice(isOfLevel(key) ? PREFIX.length : this.#prefix.length), value]);
+    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") || key.startsWith(LEVEL) ? 0 : value.length);
     kept.sort((one, other) => rank(one) - rank(other));
     for (;;) {
       const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#counted] satisfies State)));
@@ -87,7 +91,7 @@ export class Attempt {
       for (const id of right) this.#right.add(id);
       const began = counted ?? V1_QUESTIONS.get(this.lesson) ?? [];
       if (began.some((id) => answered.includes(id))) this.#counted = began.filter((id) => this.questions.includes(id) || this.#answered.has(id));
-      const entries = kept.map(([key, value]): Entry => [this.#prefix + key, value]);
+      const entries = kept.map(([key, value]): Entry => [(key.startsWith(LEVEL) ? PREFIX : this.#prefix) + key, value]);
       keepAll(entries.filter(([key]) => !this.#newKeys.has(key)));
     } catch {
       // Another version has written it, or something else did.
@@ -102,6 +106,9 @@ export class Attempt {
     Object.defineProperty(window, "localStorage", { configurable: true, value: memory(kept) });
   }
 }
+
+// A level's key has no lesson, because several pages show it.
+const isOfLevel = (key: string): boolean => key.startsWith(PREFIX + LEVEL);
 
 // Like the browser's storage, for this page only.
 function memory(kept: Map<string, string>): Storage {

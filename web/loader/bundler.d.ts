@@ -21,6 +21,16 @@ declare module "fencelab-workbench-en/playground_bg.wasm" {
   export default url;
 }
 
+declare module "fencelab-level-zh/playground_bg.wasm" {
+  const url: string;
+  export default url;
+}
+
+declare module "fencelab-level-en/playground_bg.wasm" {
+  const url: string;
+  export default url;
+}
+
 declare module "fencelab-picture/picture_bg.wasm" {
   const url: string;
   export default url;

@@ -3,7 +3,7 @@
 import { encode, type Link } from "./codec";
 import type { Lang } from "./notes";
 
-type CopyWords = Record<"copied" | "byHand" | "label", string>;
+export type CopyWords = Record<"copied" | "byHand" | "label", string>;
 
 const WORDS: Record<Lang, { link: CopyWords; text: CopyWords; large: string }> = {
   zh: {
@@ -39,13 +39,18 @@ export async function copyLink({ name, state }: Link, root: HTMLElement, place: 
 // The page that opens a timeline again, and the timeline's name there. Those of questions, counterexamples, frames and
 // packages have no page of their own. A package may not know where its site is.
 function homeOf(name: string, root: HTMLElement): { page: URL; name: string } | undefined {
-  const { alone, linkPage } = document.body.dataset;
-  if (alone === undefined && !root.closest("fencelab-quiz, .fl-explored")) return { page: new URL(location.href), name };
+  const hasOwnPage = !("alone" in document.body.dataset) && !root.closest("fencelab-quiz, .fl-explored");
+  return hasOwnPage ? { page: new URL(location.href), name } : lab();
+}
+
+// The page that opens any text, and the name that the text needs there.
+export function lab(): { page: URL; name: string } | undefined {
+  const { linkPage } = document.body.dataset;
   if (linkPage === undefined) return undefined;
   return { page: new URL(linkPage, location.href), name: linkPage.endsWith("/lab/") ? "lab" : "shared-link" };
 }
 
-async function copy(text: string, fieldTag: "input" | "textarea", place: HTMLElement, words: CopyWords): Promise<void> {
+export async function copy(text: string, fieldTag: "input" | "textarea", place: HTMLElement, words: CopyWords): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     place.replaceChildren(words.copied);

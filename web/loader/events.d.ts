@@ -10,6 +10,11 @@ declare global {
     "fencelab-open": CustomEvent<string | null>;
     // The reader wants every order of this text to be tried.
     "fencelab-explore": CustomEvent<string>;
+    // A level shows another screen.
+    "fencelab-level-screen": CustomEvent<null>;
+    // The reader of a level wants this text copied, or this program opened in the lab.
+    "fencelab-level-copy": CustomEvent<string>;
+    "fencelab-level-lab": CustomEvent<string>;
     // An island has become a figure or a workbench with this text. It doesn't bubble.
     "fencelab-shown": CustomEvent<State>;
   }

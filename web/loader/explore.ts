@@ -31,6 +31,8 @@ export function open(root: HTMLElement, place: HTMLElement, text: string, tools:
   if (!panel.element.isConnected) {
     if (island) island.after(panel.element);
     else place.append(panel.element);
+    // A level's program comes with the level's assumption.
+    if (new URLSearchParams(location.search).has("short-pauses")) panel.assumptions.startWith({ shortPauses: true });
   }
   panel.try(text);
   tools.scrollTo(panel.element);

@@ -205,7 +205,8 @@ export class Island extends HTMLElement {
 
   get #home(): Part {
     const needsWorkbench = "workbench" in this.dataset || looksLikeProgram(this.text);
-    return (this.constructor as typeof Island).mounts.figure && !needsWorkbench ? "figure" : "workbench";
+    const { figure, level } = (this.constructor as typeof Island).mounts;
+    return level ? "level" : figure && !needsWorkbench ? "figure" : "workbench";
   }
 
   // Shows it by another part, or anew by the same. Until that is loaded, the old one stays.

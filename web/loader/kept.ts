@@ -1,6 +1,14 @@
 // Stores the reader's versions, answers and cards in the browser, all under one prefix.
 
 export const PREFIX = "fencelab:1:";
+// Below that, what comes before a level's id.
+export const LEVEL = "level:";
+
+// How far the reader is in a level. web/playground/src/level/progress.rs writes it.
+export function levelProgress(id: string): "solved" | "started" | undefined {
+  const kept = new Map(all()).get(PREFIX + LEVEL + id);
+  return kept === undefined ? undefined : kept.startsWith("solved\t") ? "solved" : "started";
+}
 
 // All stored entries. Empty if storage is blocked.
 export function all(): [string, string][] {

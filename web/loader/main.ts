@@ -22,6 +22,7 @@ define("fencelab-timeline", {
   workbench: (playground, element, props) => playground.mount_timeline(element, props),
 });
 define("fencelab-quiz", { workbench: (playground, element, props) => playground.mount_quiz(element, shuffled(props)) });
+define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
 keepPlace();
 openBeside();
 offerCopies();
@@ -94,6 +95,7 @@ addEventListener("fencelab-explore", (event) => {
 const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-cases]", (at) => lazily(at, () => import("./cases"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
+  [".levels", (at) => lazily(at, () => import("./marks"), (part) => part.markLevels(at, tools))],
   ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach"), (part) => part.open(at, tools))],
   ["[data-search]", (at) => lazily(at, () => import("./search"), (part) => part.open(at, tools))],

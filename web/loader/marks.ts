@@ -1,6 +1,6 @@
-// Marks on the front page: what was answered in each lesson, what's left to practice, and how many cards are due.
+// Marks in lists: what was answered in each lesson, what's left to practice, how many cards are due, and which levels are solved.
 
-import { all, cards, due, PREFIX } from "./kept";
+import { all, cards, due, levelProgress, PREFIX } from "./kept";
 import type { Lang, Tools } from "./notes";
 
 const WORDS: Record<Lang, { answered: (done: number, all: number) => string; held: (count: number) => string; due: (count: number) => string }> = {
@@ -22,17 +22,35 @@ export function mark(at: HTMLElement, tools: Tools): void {
   const held = [...cards()].filter(([, card]) => !card.isKnown).map(([belief]) => belief);
   for (const lesson of document.querySelectorAll<HTMLElement>("[data-lesson]")) {
     const items = (lesson.dataset["items"] ?? "").split(" ").filter(Boolean);
-    const done = items.filter((item) => kept.has(`${PREFIX}${lesson.dataset["lesson"]}:quiz:${item}`)).length;
+    const levels = (lesson.dataset["levels"] ?? "").split(" ").filter(Boolean);
+    const answered = items.filter((item) => kept.has(`${PREFIX}${lesson.dataset["lesson"]}:quiz:${item}`));
+    const done = answered.length + levels.filter((id) => levelProgress(id) === "solved").length;
+    const max = items.length + levels.length;
     if (done === 0) continue;
     const beliefs = (lesson.dataset["beliefs"] ?? "").split(" ");
     const left = held.filter((belief) => beliefs.includes(belief)).length;
-    const mark = said("answered", words.answered(done, items.length) + (left > 0 ? ` · ${words.held(left)}` : ""));
-    mark.prepend(Object.assign(document.createElement("progress"), { max: items.length, value: done, ariaHidden: "true" }));
+    const mark = said("answered", words.answered(done, max) + (left > 0 ? ` · ${words.held(left)}` : ""));
+    mark.prepend(Object.assign(document.createElement("progress"), { max, value: done, ariaHidden: "true" }));
     lesson.append(mark);
   }
   const times = due(Number(at.dataset["due"]));
   const count = times.filter((time) => time <= new Date()).length;
   if (times.length > 0) at.append(" ", said("count", count === 0 && held.length > 0 ? words.held(held.length) : words.due(count)));
+}
+
+const LEVEL_WORDS = { zh: { solved: "✓ 已通关", started: "进行中" }, en: { solved: "✓ solved", started: "started" } } as const;
+
+export function markLevels(list: HTMLElement, tools: Tools): void {
+  const show = (): void => {
+    for (const level of list.querySelectorAll<HTMLElement>("[data-level]")) {
+      const progress = levelProgress(level.dataset["level"] ?? "");
+      level.querySelector(".mark")?.remove();
+      if (progress) level.querySelector("a")?.after(said(progress, LEVEL_WORDS[tools.langOf(list)][progress]));
+    }
+  };
+  show();
+  // "Back" may bring the page as it was before the level.
+  addEventListener("pageshow", show);
 }
 
 function said(name: string, text: string): HTMLElement {

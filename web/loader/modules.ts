@@ -1,5 +1,5 @@
 // Loads the parts of the playground: the figures of a page need one module, its questions and the workbench
-// another.
+// another, and its levels a third.
 
 import startFigureEn, { mount_figure as mountFigureEn } from "fencelab-figure-en/playground.js";
 import figureEn from "fencelab-figure-en/playground_bg.wasm";
@@ -13,6 +13,7 @@ import type { Lang } from "./notes";
 export interface Parts {
   figure: Pick<typeof import("fencelab-figure-en/playground.js"), "mount_figure">;
   workbench: Pick<typeof import("fencelab-workbench-en/playground.js"), "mount_timeline" | "mount_quiz">;
+  level: import("./level").Mount;
 }
 export type Part = keyof Parts;
 
@@ -48,7 +49,8 @@ export function load<P extends Part>(part: P, lang: Lang): Promise<Parts[P]> {
 
 async function start(part: Part, lang: Lang): Promise<unknown> {
   // What can be dragged at once comes first.
-  if (part === "workbench") await loading.get(`figure ${lang}`)?.catch(() => {});
+  if (part !== "figure") await loading.get(`figure ${lang}`)?.catch(() => {});
+  if (part === "level") return (await import("./level")).start(lang);
   const [address, script] = SOURCES[part][lang];
   const [playground, wasm] = await Promise.all([script(), fetch(new URL(address, import.meta.url))]);
   await playground.default({ module_or_path: wasm });

@@ -1,7 +1,7 @@
 // Reports the score of a page's questions to the system around it, and restores what the system has kept: with
 // SCORM 1.2, or else with SPLICE messages (https://cssplice.org).
 
-import { Attempt } from "./attempt";
+import { Attempt, SCORED } from "./attempt";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
 import { connectScorm } from "./scorm";
@@ -23,7 +23,7 @@ export function reportScore(tools: Tools): string | undefined {
   const questions = asked(":not([data-kind=predict])");
   // Only where the question says so: what has to be dragged or ordered is solved by trying.
   const once = document.querySelector("[data-attempts=first]") ? asked(":has(.fl-first-counts)") : [];
-  const lesson = document.querySelector<HTMLElement>("fencelab-quiz")?.dataset["lesson"];
+  const lesson = document.querySelector<HTMLElement>(SCORED)?.dataset["lesson"];
   if (lesson === undefined) return undefined;
   const attempt = new Attempt(lesson, questions, once);
   const lms = questions.length > 0 ? findLms() : undefined;
@@ -38,13 +38,13 @@ export function reportScore(tools: Tools): string | undefined {
 }
 
 function asked(kinds: string): string[] {
-  return [...document.querySelectorAll<HTMLElement>(`fencelab-quiz [data-item]${kinds}`)].map((it) => it.dataset["item"] ?? "");
+  return [...document.querySelectorAll<HTMLElement>(`:is(${SCORED}) [data-item]${kinds}`)].map((it) => it.dataset["item"] ?? "");
 }
 
 function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {
   if (!lms) return connectSplice(attempt);
   const report = connectScorm(lms, attempt, tools);
   // A package has no offline copy, and the network may be gone by the time the student scrolls to the questions.
-  for (const quiz of document.querySelectorAll<Island>("fencelab-quiz")) void quiz.wake();
+  for (const quiz of document.querySelectorAll<Island>(SCORED)) void quiz.wake();
   return report;
 }

@@ -3,7 +3,7 @@
 
 // Of an exercise: its start, and then its options.
 interface Controls {
-  versions: { text: string }[];
+  versions: { text?: string; id?: string }[];
 }
 
 interface Shuffled {
@@ -11,6 +11,8 @@ interface Shuffled {
   // A round of practice has an order of its own.
   round?: number;
   quiz?: { items: { id: string; choices: { id: string }[]; controls?: Controls }[] };
+  // Its code, and then its patches.
+  level?: Controls;
 }
 
 // Not below the prefix of progress: it says nothing about what the reader has done.
@@ -42,16 +44,16 @@ function inOrder<T>(choices: T[], name: (choice: T) => string): T[] {
   return seed === undefined ? choices : [...choices].sort((one, other) => rank(one) - rank(other));
 }
 
-// The data of a quiz, in the reader's order.
+// The data of a quiz or a level, in the reader's order.
 export function shuffled(props: object): object {
-  const { lesson, round, quiz } = props as Shuffled;
-  const options = ({ versions }: Controls): Controls["versions"] => [...versions.slice(0, 1), ...inOrder(versions.slice(1), ({ text }) => text + (round ?? ""))];
+  const { lesson, round, quiz, level } = props as Shuffled;
+  const options = ({ versions }: Controls): Controls["versions"] => [...versions.slice(0, 1), ...inOrder(versions.slice(1), ({ text, id }) => `${text ?? id}${round ?? ""}`)];
   const items = quiz?.items.map((item) => ({
     ...item,
     choices: inOrder(item.choices, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`),
     controls: item.controls && { ...item.controls, versions: options(item.controls) },
   }));
-  return { ...props, quiz: { ...quiz, items } };
+  return { ...props, quiz: { ...quiz, items }, level: level && { ...level, versions: options(level) } };
 }
 
 const CHOICES = ".fl-answer-part .fl-choice, .fl-offers button";
@@ -65,7 +67,7 @@ function nameOf(choice: Element): string {
 // In an LMS, the order goes by the student's id: it's the same on every device, and nothing stays in the browser.
 export function shuffleStatic(student?: string): void {
   // A class looks at the slides together.
-  if (!document.querySelector("fencelab-quiz") || document.querySelector("[data-slides]")) return;
+  if (!document.querySelector("fencelab-quiz, fencelab-level") || document.querySelector("[data-slides]")) return;
   seed = (student ?? keptSeed()) || undefined;
   const choices = [...document.querySelectorAll(CHOICES)];
   const written = choices.map(nameOf);

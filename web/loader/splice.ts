@@ -1,6 +1,6 @@
 // Talks to the site around a frame with SPLICE messages (https://cssplice.org): events, the score and the state.
 
-import type { Attempt } from "./attempt";
+import { type Attempt, SCORED } from "./attempt";
 import type { Island } from "./island";
 
 // What a site may send. Some of them give the state back as JSON.
@@ -32,7 +32,7 @@ export function connectSplice(attempt: Attempt): (question: string) => void {
     attempt.restore(kept(data.state));
     // The reports so far lacked the earlier answers, and have lowered the score.
     if (attempt.hasNewAnswers) report();
-    else for (const quiz of document.querySelectorAll<Island>("fencelab-quiz[data-awake]")) void quiz.show(undefined);
+    else for (const quiz of document.querySelectorAll<Island>(`:is(${SCORED})[data-awake]`)) void quiz.show(undefined);
   };
   addEventListener("message", take);
   parent.postMessage({ subject: "SPLICE.getState", message_id }, "*");

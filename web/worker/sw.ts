@@ -13,6 +13,8 @@ interface Site {
   files: Record<string, string>;
   // The scripts, modules and styles that a reader of each language may need.
   assets: Record<string, string[]>;
+  // The files of each language's levels. They're cached when a reader first opens one.
+  later: Record<string, string[]>;
 }
 
 // `cargo xtask build` puts this in front of the file.
@@ -45,8 +47,14 @@ function langOf(path: string | undefined): string | undefined {
 
 // Everything to cache in advance for a language: all its pages, with their assets.
 function ahead(lang: string): string[] {
-  const pages = [...files.keys()].filter((path) => langOf(path) === lang);
+  const pages = [...files.keys()].filter((path) => langOf(path) === lang && !SITE.later[lang]?.includes(path));
   return [...(SITE.assets[lang] ?? []), ...DOORS, ...pages].filter((path) => files.has(path));
+}
+
+// All files of the levels in a language, if this is one of them and of no other language.
+function levelsWith(path: string): string[] {
+  const [all = [], other] = Object.values(SITE.later).filter((paths) => paths.includes(path));
+  return other ? [] : all;
 }
 
 async function keep(path: string, response: Response): Promise<void> {
@@ -92,7 +100,7 @@ async function install(): Promise<void> {
   if (isSparing()) return keepAll([...DOORS, ...open].filter((path) => files.has(path)));
   const langs = new Set(open.map(langOf).filter((lang) => lang !== undefined));
   if (langs.size === 0) langs.add(navigator.language.startsWith("zh") ? "zh" : "en");
-  return keepAll([...langs].flatMap(ahead));
+  return keepAll([...[...langs].flatMap(ahead), ...open.flatMap(levelsWith)]);
 }
 
 async function activate(): Promise<void> {
@@ -120,6 +128,8 @@ async function answer(event: FetchEvent, path: string): Promise<Response> {
   if (there) return there;
   try {
     const response = await fetch(event.request);
+    const levels = isSparing() ? [] : levelsWith(path);
+    if (levels.length > 0 && (await caches.has(NAME).catch(() => false))) event.waitUntil(keepAll(levels).catch(() => undefined));
     event.waitUntil(keep(path, response.clone()).catch(() => undefined));
     return response;
   } catch (error) {

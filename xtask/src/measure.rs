@@ -17,7 +17,7 @@ use std::{
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const TIMELINE_MAX: usize = 220_000;
-/// The same for each module that is loaded later: the workbench, the explorer, the picture.
+/// The same for each module that is loaded later: the workbench, the levels, the explorer, the picture.
 const LATER_MAX: usize = 340_000;
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
 const OFFLINE_MAX: usize = 1_200_000;
@@ -89,7 +89,7 @@ fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
     let mut all = Vec::new();
     let mut add = |name, files, budget| all.push(Download { name, files, budget });
     // Leaves out what a reader only requests by a click: a link, a file, the lab's shelf.
-    for (part, budget) in PARTS.into_iter().zip([TIMELINE_MAX, LATER_MAX]) {
+    for (part, budget) in PARTS.into_iter().zip([TIMELINE_MAX, LATER_MAX, LATER_MAX]) {
         for lang in LANGS {
             add(format!("{lang}: all that the {part} needs"), names(&assets[part][lang]), budget);
         }
@@ -115,7 +115,8 @@ fn offline_copy(worker: &Value, lang: &str) -> Vec<String> {
         false => path.clone(),
     };
     let paths = worker["files"].as_object().into_iter().flat_map(|files| files.keys());
-    let pages = paths.filter(is_stored).map(file);
+    let later = names(&worker["later"][lang]);
+    let pages = paths.filter(is_stored).filter(|path| !later.contains(path)).map(file);
     pages.chain(names(&worker["assets"][lang])).chain(["sw.js".to_owned()]).collect()
 }
 
@@ -163,8 +164,9 @@ mod tests {
         let worker = serde_json::json!({
             "files": {
                 "": "", "assets/e.wasm": "", "assets/f.wasm": "", "embed.js": "",
-                "en/lab/": "", "en/lab/shelf.json": "", "zh/": "", "zh/lab/": "",
+                "en/lab/": "", "en/lab/shelf.json": "", "zh/": "", "zh/lab/": "", "en/levels/a/": "",
             },
+            "later": { "en": ["en/levels/a/"] },
             "assets": { "en": ["assets/f.wasm"] },
         });
         let all = downloads(&assets, &worker);

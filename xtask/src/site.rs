@@ -148,6 +148,7 @@ fn bundle(profile: Profile) -> Outcome {
         "style": made_from(&made, |output| output["entryPoint"] == "web/styles/site.css")?,
         "figure": { "zh": needed(&made, "figure", "zh"), "en": needed(&made, "figure", "en") },
         "workbench": { "zh": needed(&made, "workbench", "zh"), "en": needed(&made, "workbench", "en") },
+        "level": { "zh": needed(&made, "level", "zh"), "en": needed(&made, "level", "en") },
         "kept": { "zh": kept(&made, "zh"), "en": kept(&made, "en") },
         "packaged": { "zh": packaged(&made, "zh"), "en": packaged(&made, "en") },
         "later": {
@@ -175,7 +176,7 @@ pub fn list_of_assets(profile: Profile) -> PathBuf {
 /// The files that a part of the playground needs: the entry, its static imports, and the module in this
 /// language. Links, exports and the shelf are loaded later.
 fn needed(made: &Value, part: &str, lang: &str) -> Vec<String> {
-    with_sources(made, &[&format!("web/{part}-{lang}/")])
+    with_sources(made, &[&format!("web/{part}-{lang}/"), &format!("web/loader/{part}.ts")])
 }
 
 /// The entry, its static imports, and what is loaded later from one of these paths.
@@ -184,9 +185,11 @@ fn with_sources(made: &Value, paths: &[&str]) -> Vec<String> {
 }
 
 /// The files that browsers store in advance for reading offline. The npm package, which explores and
-/// exports JSON, is too large for that: it's stored when it's first used.
+/// exports JSON, and the levels are too large for that: they're stored when they're first used.
 fn kept(made: &Value, lang: &str) -> Vec<String> {
-    of_language(made, lang, |source| !source.contains(NPM_PACKAGE))
+    of_language(made, lang, |source| {
+        !source.contains(NPM_PACKAGE) && !source.contains("web/level-")
+    })
 }
 
 /// All files that a page may load: a SCORM package has no site to get the rest from.

@@ -125,7 +125,7 @@ fn real() -> Outcome {
         return Err(Failure(format!("these servers are missing: {}", missing.join(", "))));
     }
     let mut test = cargo();
-    test.args(["test", "--package", "fencelab-real", "--test", "servers", "--"]);
+    test.args(["test", "--workspace", "--test", "servers", "--"]);
     // They wait for leases most of the time.
     test.arg("--test-threads=8");
     for name in missing {

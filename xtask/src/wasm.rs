@@ -33,14 +33,16 @@ pub struct Module {
 /// The languages of the site.
 pub const LANGS: [&str; 2] = ["zh", "en"];
 
-/// The parts of the playground: a reader loads the workbench only when it's needed.
-pub const PARTS: [&str; 2] = ["figure", "workbench"];
+/// The parts of the playground: a reader loads the workbench and the levels only when they're needed.
+pub const PARTS: [&str; 3] = ["figure", "workbench", "level"];
 
 /// A part of the playground in one language. A dev build has all parts and languages in one module.
 pub fn playground(part: &str, lang: &str) -> Module {
     let features: &[&str] = match (part, lang) {
         ("figure", "zh") => &["csr", "figure", "zh"],
         ("figure", _) => &["csr", "figure", "en"],
+        ("level", "zh") => &["csr", "level", "zh"],
+        ("level", _) => &["csr", "level", "en"],
         (_, "zh") => &["csr", "workbench", "zh"],
         _ => &["csr", "workbench", "en"],
     };

@@ -19,6 +19,7 @@ mod redis;
 mod redis_mariadb;
 mod redis_pages;
 mod redis_postgresql;
+mod redis_postgresql_levels;
 mod restore;
 mod sql;
 mod sqlite;

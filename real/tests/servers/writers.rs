@@ -135,7 +135,7 @@ fn copy_waits([first, second]: &mut [Client; 2], mut newer: Option<Client>) -> S
 fn outcome(answer: &str, reader: &mut Client, row: RowId, token: u32) -> String {
     let word = match reader.read(row) {
         _ if is_error(answer) => "error",
-        (_, Token(fence)) if fence == token.into() => "accepted",
+        (_, Token(fence)) if fence == u64::from(token) => "accepted",
         (balance, _) => {
             assert_ne!(
                 i64::from(balance),

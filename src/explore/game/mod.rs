@@ -165,7 +165,8 @@ impl Game {
                     count = Some(count + 1).filter(|it| *it <= POSITIONS_MAX)?;
                     board.actions(&state, &mut actions);
                 }
-                for action in actions {
+                // The last comes off the stack first. So the first worker's schedules reach every position that they can.
+                for action in actions.into_iter().rev() {
                     let mut next = state.clone();
                     if board.next(&mut next, action).is_some() {
                         open.push((next, [&schedule[..], &[action]].concat()));

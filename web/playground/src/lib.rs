@@ -16,6 +16,7 @@ mod hooks;
 mod inspector;
 mod keys_list;
 pub mod layout;
+mod level;
 mod list;
 mod markup;
 mod menu;
@@ -47,6 +48,7 @@ pub use drawing::svg;
 #[cfg(feature = "ssr")]
 pub use figure::sweep::sweep;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
+pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;
 #[cfg(feature = "ssr")]
@@ -56,5 +58,5 @@ pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 pub use share::{Given, Opened};
 #[cfg(feature = "ssr")]
-pub use still::{still_figure, still_quiz, still_timeline};
+pub use still::{still_figure, still_level, still_quiz, still_timeline};
 pub use timeline::{TimelineIsland, TimelineProps};

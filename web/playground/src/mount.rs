@@ -4,6 +4,8 @@
 use crate::{FigureIsland, figure};
 #[cfg(feature = "workbench")]
 use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, props};
+#[cfg(feature = "level")]
+use crate::{LevelIsland, level};
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
@@ -20,6 +22,8 @@ enum Handle {
     Timeline(AppHandle<TimelineIsland>, TimelineProps),
     #[cfg(feature = "workbench")]
     Quiz(AppHandle<QuizIsland>),
+    #[cfg(feature = "level")]
+    Level(AppHandle<LevelIsland>),
 }
 
 #[wasm_bindgen]
@@ -33,6 +37,8 @@ impl Island {
             Handle::Timeline(app, _) => app.destroy(),
             #[cfg(feature = "workbench")]
             Handle::Quiz(app) => app.destroy(),
+            #[cfg(feature = "level")]
+            Handle::Level(app) => app.destroy(),
         }
     }
 
@@ -83,6 +89,19 @@ pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> 
     announce_panics();
     let app = Renderer::<QuizIsland>::with_root_and_props(element, props).render();
     Ok(Island(Handle::Quiz(app)))
+}
+
+/// Mounts a level in `element` and replaces its content.
+///
+/// # Errors
+/// If `props` lacks a field: says which.
+#[cfg(feature = "level")]
+#[wasm_bindgen]
+pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    let props = level::props::read(props)?;
+    announce_panics();
+    let app = Renderer::<LevelIsland>::with_root_and_props(element, props).render();
+    Ok(Island(Handle::Level(app)))
 }
 
 /// Tells the page about a panic, so that it can say so. A panic stops all islands of the page, since they share

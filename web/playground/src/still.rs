@@ -1,7 +1,8 @@
 //! Renders islands as static HTML when the site is built.
 
 use crate::{
-    FigureIsland, FigureProps, QuizData, QuizIsland, QuizProps, TimelineIsland, TimelineProps,
+    FigureIsland, FigureProps, LevelData, LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps,
+    TimelineIsland, TimelineProps,
 };
 use std::rc::Rc;
 use yew::LocalServerRenderer;
@@ -22,4 +23,10 @@ pub async fn still_timeline(props: TimelineProps) -> String {
 pub async fn still_quiz(data: QuizData) -> String {
     let props = QuizProps { data: Rc::new(QuizData { still: true, ..data }) };
     LocalServerRenderer::<QuizIsland>::with_props(props).hydratable(false).render().await
+}
+
+/// The static HTML of a level: its review, without working controls.
+pub async fn still_level(data: LevelData) -> String {
+    let props = LevelProps { data: Rc::new(LevelData { still: true, ..data }) };
+    LocalServerRenderer::<LevelIsland>::with_props(props).hydratable(false).render().await
 }

@@ -121,3 +121,35 @@ fn whatever_is_in_a_lesson_is_text_on_its_page() {
         assert!(!page.contains("<script>"), "{name}: {page}");
     }
 }
+
+#[test]
+fn an_author_adds_a_level_with_one_file() {
+    let folder = scratch("level");
+    let lessons = folder.join("lessons");
+    fs::create_dir_all(lessons.join("levels")).expect("a temporary folder");
+    let level = include_str!("../../../lessons/levels/02-sync.toml")
+        .replace("questions = [\"unlock\"]", "")
+        .replace("copy_orders()", "</script><img src=x>");
+    for (name, text) in [
+        ("01-first/lesson.toml", "title = \"t\"\ndescription = \"d\"\n"),
+        ("01-first/en.md", "{{level mine}}\n"),
+        // As Notepad saves it.
+        ("levels/10-mine.toml", &format!("\u{feff}{}", level.replace('\n', "\r\n"))),
+        ("levels/9-other.toml.txt", &level),
+        ("levels/._10-mine.toml", "\0"),
+    ] {
+        fs::write(lessons.join(name), text).expect("written");
+    }
+    let counts = crate::check(&lessons, Author::Anybody).expect("it has no mistake");
+    assert!(counts.contains("2 levels, 6 patches"), "{counts}");
+    let site = built(&folder);
+    assert!(
+        site["en/levels/index.html"].find("other/") < site["en/levels/index.html"].find("mine/")
+    );
+    assert!(site["en/01-first/level-mine.json"].contains("\"verdict\":\"broken\""));
+    for page in ["en/01-first/", "en/levels/mine/", "en/embed/levels/mine/"] {
+        let page = &site[&format!("{page}index.html")];
+        assert!(page.contains("&lt;/script&gt;&lt;img") && !page.contains("<img"), "{page}");
+        assert!(!page.contains("Our tests run"), "nobody has run an author's code");
+    }
+}

@@ -6,7 +6,7 @@ use crate::{
     content::{Block, blocks, to_html},
     facts, island,
     lesson::{Card, Lesson},
-    lists,
+    level_pages, lists,
     page::{link, pick},
     problem::Problem,
     recipe,
@@ -16,8 +16,7 @@ use fencelab::wording::Lang;
 use maud::{Markup, PreEscaped, html};
 
 /// All directives, for error messages.
-pub const DIRECTIVES: &str =
-    "timeline, predict, quiz, sql, recipe, results, cards, lessons, questions, field, incidents";
+pub const DIRECTIVES: &str = "timeline, predict, quiz, level, sql, recipe, results, cards, lessons, questions, field, incidents";
 
 /// Title, short version, prose and islands, sources.
 pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
@@ -108,6 +107,7 @@ pub fn directive(
             let quiz = lesson.quizzes.get(name).ok_or_else(missing)?;
             Ok(island::quiz(id, quiz, lang))
         }
+        ("level", name) => level_pages::in_lesson(name, lesson, book, lang),
         ("sql", name) => Ok(table(lesson.statements.get(name).ok_or_else(missing)?, lang)),
         ("recipe", name) => recipe::text(name, book, lang),
         ("results", system) => recipe::results(system, book, lang),

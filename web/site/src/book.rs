@@ -7,6 +7,7 @@ use crate::{
     field::{self, Note},
     files::Root,
     lesson::{self, Lesson},
+    level::{self, Filed},
     problem::Problem,
     shelf::{self, Shelf},
     syntax::{self, Topic},
@@ -29,6 +30,8 @@ pub enum Author {
 
 /// All content of the site.
 pub struct Book {
+    /// Whose it is.
+    pub author: Author,
     /// Its languages. Each page is there in each of them.
     pub langs: Vec<Lang>,
     /// Where its files are.
@@ -41,6 +44,8 @@ pub struct Book {
     pub systems: Vec<Lesson>,
     /// Incidents in real systems, replayed as timelines.
     pub incidents: Vec<Lesson>,
+    /// Code to review, break and fix, in its order.
+    pub levels: Vec<Filed>,
     /// What systems that weren't run use as a fencing token.
     pub notes: Vec<Note>,
     /// The glossary, in the order in which lessons introduce its terms.
@@ -169,6 +174,8 @@ impl Book {
             questions,
             systems: below("systems")?,
             incidents: below("incidents")?,
+            levels: level::read_all(&folder.join("levels"), &root)?,
+            author,
             class,
             variants: listed(&root, &folder.join("teach/variants.toml"))?,
             notes: field::read_all(&folder.join("field"), &root)?,
@@ -216,6 +223,7 @@ impl Book {
             ("field/", !self.notes.is_empty()),
             ("questions/", !self.questions.is_empty()),
             ("incidents/", !self.incidents.is_empty()),
+            ("levels/", !self.levels.is_empty()),
             ("lab/", self.shelf.is_some()),
             ("syntax/", !self.syntax.is_empty()),
             ("review/", true),
@@ -226,7 +234,8 @@ impl Book {
         let others = others.into_iter().filter(|(_, is_there)| *is_there);
         let prose = self.prose().map(|(path, _)| path);
         let notes = self.notes.iter().map(Note::path);
-        prose.chain(others.map(|(path, _)| path.to_owned())).chain(notes).collect()
+        let levels = self.levels.iter().map(Filed::path);
+        prose.chain(others.map(|(path, _)| path.to_owned())).chain(notes).chain(levels).collect()
     }
 }
 

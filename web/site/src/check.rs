@@ -6,6 +6,7 @@ mod exercises;
 mod explored;
 mod guessing;
 mod languages;
+mod levels;
 mod links;
 mod placed;
 mod syntax;
@@ -82,6 +83,7 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
         guessing::check(&book, folder, &mut report);
         exercises::check(&book, &mut report);
     }
+    levels::check(&book, &mut report);
     ids(&book, &mut report);
     beliefs(&book, &mut report);
     notes(&book, &mut report);

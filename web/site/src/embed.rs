@@ -1,6 +1,6 @@
 //! Pages for frames in other sites: one figure or one question each, and one for a timeline from a link.
 
-use crate::{island, lesson::Lesson, page::pick, problem::Problem, spot};
+use crate::{book::Book, island, lesson::Lesson, level::Filed, page::pick, problem::Problem, spot};
 use fencelab::wording::Lang;
 use maud::{Markup, html};
 use std::collections::BTreeMap;
@@ -32,6 +32,12 @@ pub fn parts(lesson: &Lesson, path: &str, lang: Lang) -> Result<BTreeMap<String,
     }
     let from = html! { (back(&format!("../../../{path}"), lesson.title.in_lang(lang))) };
     Ok(parts.into_iter().map(|(name, part)| (name, html! { (part) (from) })).collect())
+}
+
+/// A level.
+pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    let from = back(&format!("../../../{}", filed.path()), filed.level.title.in_lang(lang));
+    html! { (island::level(None, filed, book, lang)) (from) }
 }
 
 /// The place for a timeline whose text comes with the address, and what to do if there is none.

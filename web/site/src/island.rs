@@ -2,8 +2,10 @@
 //! it interactive.
 
 use crate::{
+    book::{Author, Book},
     figure,
     lesson::Lesson,
+    level::{self, Filed},
     page::{self, pick},
     problem::Problem,
     spot,
@@ -14,8 +16,8 @@ use fencelab::{
 };
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task};
 use fencelab_playground::{
-    FigureProps, QuizData, Setup, TimelineProps, quiz_words, still_figure, still_quiz,
-    still_timeline,
+    FigureProps, LevelData, QuizData, Setup, TimelineProps, quiz_words, still_figure, still_level,
+    still_quiz, still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -121,6 +123,40 @@ pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Prob
     })
 }
 
+/// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
+pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
+    let still = rendered(still_level(LevelData {
+        lang,
+        lesson: lesson.to_owned(),
+        level: filed.level.clone(),
+        next: String::new(),
+        is_run: book.author == Author::Project,
+        home: None,
+        hash: String::new(),
+        still: true,
+    }));
+    html! {
+        fencelab-level lang=(page::html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
+            @if src.is_some() {
+                (PreEscaped(still)) (without_script(lang))
+            } @else {
+                (island(&still, &level_data(lesson, filed, book, lang), lang))
+            }
+        }
+    }
+}
+
+fn level_file(filed: &Filed) -> String {
+    format!("{}.json", filed.level.question_id())
+}
+
+fn level_data(lesson: &str, Filed { level, .. }: &Filed, book: &Book, lang: Lang) -> Value {
+    let next = book.levels.iter().skip_while(|it| it.level.id != level.id).nth(1);
+    let (next, is_run) = (next.map_or("", |it| &it.level.id), book.author == Author::Project);
+    json!({ "lang": lang, "lesson": lesson, "level": level, "next": next, "isRun": is_run })
+}
+
 fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {
     html! {
         fencelab-quiz lang=(page::html_lang(lang)) data-lesson=(lesson) data-src=(src) {
@@ -145,16 +181,19 @@ fn prediction_file(id: &str) -> String {
     format!("predict-{id}.json")
 }
 
-/// The data files of a lesson's quizzes, next to its page: names and contents.
+/// The data files of a lesson's quizzes and levels, next to its page: names and contents.
 ///
 /// # Errors
 /// When a timeline lacks what its author chose for its figure.
-pub fn files(lesson: &Lesson, lang: Lang) -> Result<Vec<(String, Value)>, Problem> {
+pub fn files(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Vec<(String, Value)>, Problem> {
     let quizzes = lesson.quizzes.values();
     let mut files: Vec<_> =
         quizzes.map(|quiz| (quiz_file(&quiz.id), quiz_data(&lesson.id, quiz, lang))).collect();
     for item in lesson.predictions.values() {
         files.push((prediction_file(&item.id), prediction_data(lesson, item, lang)?));
+    }
+    for it in level::shown_in(lesson, &book.levels, lang) {
+        files.push((level_file(it), level_data(&lesson.id, it, book, lang)));
     }
     Ok(files)
 }

@@ -316,7 +316,7 @@ fn prose_text(path: &Path, root: &Root) -> Result<String, Problem> {
 const NAME_MAX: usize = 60;
 
 /// Checks a name that becomes part of an address and of a file's name.
-fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
+pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
     let is_good = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-';
     if (1..=NAME_MAX).contains(&name.len()) && name.chars().all(is_good) {
         return Ok(());
@@ -330,7 +330,7 @@ fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
     .at(spot::of(file, name)))
 }
 
-fn twice(file: &Path, name: &str) -> Problem {
+pub fn twice(file: &Path, name: &str) -> Problem {
     Problem::new(
         format!("`{name}` is there twice: choose another id for one of them"),
         format!("“{name}”出现了两次：给其中一个换个id"),

@@ -1,6 +1,6 @@
 //! Lists of pages, and links to the previous and next page.
 
-use crate::{book::Book, lesson::Lesson, page::pick};
+use crate::{book::Book, lesson::Lesson, level, level_pages, page::pick};
 use fencelab::wording::Lang;
 use fencelab_lesson::{DAYS_MAX, Item, Words};
 use maud::{Markup, html};
@@ -22,7 +22,8 @@ pub fn lessons(book: &Book, lang: Lang) -> Markup {
     html! {
         ol.lessons {
             @for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
-                li data-lesson=(lesson.id) data-items=(listed(lesson, |it| &it.id)) data-beliefs=(listed(lesson, |it| &it.misconception)) {
+                li data-lesson=(lesson.id) data-items=(listed(lesson, |it| &it.id)) data-beliefs=(listed(lesson, |it| &it.misconception))
+                    data-levels=(level::shown_in(lesson, &book.levels, lang).map(|it| &*it.level.id).collect::<Vec<_>>().join(" ")) {
                     a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
                     p { (lesson.description.in_lang(lang)) }
                 }
@@ -30,6 +31,10 @@ pub fn lessons(book: &Book, lang: Lang) -> Markup {
         }
         p.due data-due=(DAYS_MAX) {
             a href="review/" { (pick(lang, "复习", "Review")) }
+        }
+        @if !book.levels.is_empty() {
+            @let (title, about) = level_pages::about(lang);
+            p.to-lab { a.go href="levels/" { (title) } span { (about) } }
         }
         @if book.shelf.is_some() {
             p.to-lab {

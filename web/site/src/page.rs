@@ -15,6 +15,9 @@ pub struct Assets {
     /// What browsers store for reading offline, in each language.
     #[serde(default)]
     pub kept: BTreeMap<String, Vec<String>>,
+    /// All that a level needs, in each language.
+    #[serde(default)]
+    pub level: BTreeMap<String, Vec<String>>,
     /// All that a page of each language may load, for packages.
     #[serde(default)]
     pub packaged: BTreeMap<String, Vec<String>>,

@@ -1,6 +1,8 @@
 //! SCORM 1.2 packages: a lesson with all that it needs, in one file for a learning management system.
 
-use crate::{files::unreadable, island, lesson::Lesson, page::html_lang, problem::Problem};
+use crate::{
+    book::Book, files::unreadable, island, lesson::Lesson, page::html_lang, problem::Problem,
+};
 use fencelab::wording::Lang;
 use maud::{Markup, PreEscaped, html};
 use std::{
@@ -59,12 +61,13 @@ impl Assets {
 /// The package of a lesson. `page` is its page, with the assets' folder beside it.
 pub fn package(
     lesson: &Lesson,
+    book: &Book,
     page: &str,
     assets: &Assets,
     lang: Lang,
 ) -> Result<Vec<u8>, Problem> {
     let mut files = vec![("index.html".to_owned(), page.to_owned())];
-    for (name, data) in island::files(lesson, lang)? {
+    for (name, data) in island::files(lesson, book, lang)? {
         files.push((name, data.to_string()));
     }
     let names = files.iter().map(|(name, _)| name).chain(&assets.names);

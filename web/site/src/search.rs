@@ -5,6 +5,7 @@ use crate::{
     content::{self, Block, blocks},
     facts, lab,
     lesson::Lesson,
+    level_pages,
     page::pick,
     syntax,
 };
@@ -55,6 +56,17 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
         let text: Vec<&str> = note.words().iter().map(|words| words.in_lang(lang)).collect();
         let title = note.name.in_lang(lang).to_owned();
         entries.push(Entry { title, path: note.path(), text: text.join(" "), also: String::new() });
+    }
+    for filed in &book.levels {
+        // Not the explanation: a result would give the bug away.
+        let (title, text) = (filed.level.title.in_lang(lang), filed.level.story.in_lang(lang));
+        let title = format!("{} · {title}", level_pages::about(lang).0);
+        entries.push(Entry {
+            title,
+            path: filed.path(),
+            text: text.to_owned(),
+            also: String::new(),
+        });
     }
     for topic in &book.syntax {
         let title = format!("{} · {}", syntax::about(lang).0, topic.title.in_lang(lang));

@@ -5,6 +5,8 @@ use crate::{
     class,
     content::{Block, blocks},
     lesson::Lesson,
+    level::Filed,
+    level_pages,
     page::pick,
     scorm::Attempts,
     variants::Variants,
@@ -65,13 +67,20 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
         section #embed data-embeds {
             h2 { (pick(lang, "放进你的课程页面", "Put it in your course page")) }
             label {
-                (pick(lang, "选一张图、一道题或者一整课", "Choose a figure, a question or a lesson"))
+                (pick(lang, "选一张图、一道题、一个关卡或者一整课", "Choose a figure, a question, a level or a lesson"))
                 select {
                     @for (place, (lesson, parts)) in lessons.iter().enumerate() {
                         optgroup label=(lesson.title.in_lang(lang)) {
                             option value=(lesson.id) data-scored { (whole) }
                             @for (part, embed) in parts.iter().enumerate() {
                                 option value={ (lesson.id) "/" (embed.name) } data-scored[embed.is_scored] selected[(place, part) == (0, 0)] { (embed.says) }
+                            }
+                        }
+                    }
+                    @if !book.levels.is_empty() {
+                        optgroup label=(level_pages::about(lang).0) {
+                            @for Filed { level, .. } in &book.levels {
+                                option value={ "levels/" (level.id) } data-scored { (level.title.in_lang(lang)) }
                             }
                         }
                     }

@@ -4,7 +4,7 @@ use crate::{bundle::Bundle, files, page::Site, problem::Problem, write::put};
 use fencelab::wording::Lang;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 /// Number of bytes listed of each hash: enough to tell versions of a file apart.
 const HASH_BYTES: usize = 8;
@@ -18,8 +18,28 @@ pub fn write(out: &Path, bundle: &Bundle, site: &Site) -> Result<(), Problem> {
         (tag.to_owned(), json!(site.assets.kept.get(tag)))
     };
     let assets: Map<String, Value> = site.langs.iter().map(kept).collect();
-    let list = json!({ "files": files, "assets": assets });
+    let later = |lang: &Lang| {
+        let tag = lang.as_tag();
+        let has = |lists: &BTreeMap<String, Vec<String>>, path: &String| {
+            lists.get(tag).is_some_and(|it| it.contains(path))
+        };
+        let is_later = |path: &&String| {
+            is_of_level(path, tag) || has(&site.assets.level, path) && !has(&site.assets.kept, path)
+        };
+        (tag.to_owned(), json!(files.keys().filter(is_later).collect::<Vec<_>>()))
+    };
+    let later: Map<String, Value> = site.langs.iter().map(later).collect();
+    let list = json!({ "files": files, "assets": assets, "later": later });
     Ok(put(&out.join("sw.js"), &format!("const SITE={list};\n{}", bundle.worker))?)
+}
+
+/// Whether this is a level's page or its data, in this language. They're of no use without their module, which is too large to store in advance.
+fn is_of_level(path: &str, tag: &str) -> bool {
+    match path.split('/').collect::<Vec<_>>()[..] {
+        [lang, "levels", _, _] => lang == tag,
+        [lang, .., name] => lang == tag && name.starts_with("level-") && name.ends_with(".json"),
+        _ => false,
+    }
 }
 
 /// Folders and files that no page shows: they're for other sites, link previews and crawlers.

@@ -8,7 +8,7 @@ use crate::{
     field::Note,
     glossary, island, lab,
     lesson::{Lesson, at},
-    lists, out,
+    level_pages, lists, out,
     page::{self, Page, Site, pick},
     place::{self, Place},
     problem::Problem,
@@ -111,12 +111,12 @@ impl Writer<'_> {
         for note in &book.notes {
             self.note(note)?;
         }
+        self.levels()?;
         self.lists()?;
         self.tools()?;
         self.teach()?;
         self.embeds()?;
         self.packages()?;
-        self.teach()?;
         let Some(shelf) = &book.shelf else { return Ok(()) };
         let [title, about] = lab::words();
         let about = (title.in_lang(lang), about.in_lang(lang));
@@ -206,6 +206,23 @@ impl Writer<'_> {
         Ok(put(&folder.join("embed/index.html"), &page)?)
     }
 
+    /// Writes the list of levels, and for each level its page and one for frames.
+    fn levels(&self) -> Result<(), String> {
+        let Self { book, lang, .. } = *self;
+        if book.levels.is_empty() {
+            return Ok(());
+        }
+        self.page("levels/", "list", level_pages::about(lang), level_pages::list(book, lang))?;
+        for filed in &book.levels {
+            let about = (filed.level.title.in_lang(lang), filed.level.story.in_lang(lang));
+            self.page(&filed.path(), "level", about, level_pages::page(filed, book, lang))?;
+            let path = format!("embed/{}", filed.path());
+            let page = self.alone(&path, "embed", about, embed::level(filed, book, lang));
+            put(&self.out.join(lang.as_tag()).join(path).join("index.html"), &page)?;
+        }
+        Ok(())
+    }
+
     /// Writes the SCORM packages of each lesson.
     fn packages(&self) -> Result<(), Problem> {
         let Self { book, site, out, lang } = *self;
@@ -220,7 +237,7 @@ impl Writer<'_> {
             for attempts in scorm::Attempts::ALL {
                 let body = html! { (body) div hidden data-attempts=(attempts.as_text()) {} };
                 let page = self.alone("", "lesson", about, body);
-                let package = scorm::package(lesson, &page, &assets, lang)?;
+                let package = scorm::package(lesson, book, &page, &assets, lang)?;
                 write(&out.join(tag).join(attempts.path(lesson)), &package)?;
             }
         }
@@ -232,6 +249,7 @@ impl Writer<'_> {
         let is_front = lesson.is_front();
         let body = html! {
             (body(lesson, book, lang)?)
+            (level_pages::of_question(path, book, lang))
             @if !is_front { (lists::way_on(lesson, book, lang)) }
         };
         let class = if is_front { "front" } else { "lesson" };
@@ -248,7 +266,7 @@ impl Writer<'_> {
     /// Writes the data of a lesson's questions next to a page that has them.
     fn data(&self, lesson: &Lesson, path: &str) -> Result<(), Problem> {
         let folder = self.out.join(self.lang.as_tag()).join(path);
-        for (name, data) in island::files(lesson, self.lang)? {
+        for (name, data) in island::files(lesson, self.book, self.lang)? {
             put(&folder.join(name), &data.to_string())?;
         }
         Ok(())

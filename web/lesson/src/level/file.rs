@@ -1,6 +1,10 @@
 //! Reads a level as its author writes it, and applies its patches.
 
-use super::{Language, Level, Listing, Verdict, Version, judge::judge, listing};
+use super::{
+    Language, Level, Listing, Version,
+    judge::{can_be_won, deserves_approval, judge},
+    listing,
+};
 use crate::Words;
 use fencelab::{
     explore::game::{Fault, Stake, Terms},
@@ -53,7 +57,7 @@ struct PatchFile {
     id: String,
     title: Words,
     why: Words,
-    #[serde(default)]
+    /// Not optional: a patch that forgot it would get the verdict of the code without it.
     program: Vec<Replacement>,
     #[serde(default)]
     python: Vec<Replacement>,
@@ -99,6 +103,13 @@ impl LevelFile {
                 en: "there's no code for readers: add [python] or [java]")
             }));
         }
+        if !self.result.trim_start().starts_with("expect") {
+            return Err(Mistake::new("result", |lang| {
+                say!(lang,
+                zh: "result要写成expect行：expect stock = \"0\"",
+                en: "write the result as `expect` lines: expect stock = \"0\"")
+            }));
+        }
         let terms = self.terms()?;
         let mut versions = vec![self.version(&PatchFile::default(), &terms, helpers)?];
         for patch in &self.patches {
@@ -109,10 +120,15 @@ impl LevelFile {
                     en: "each patch needs an id of its own")
                 }));
             }
-            let within = |it: Mistake| Mistake { path: format!("{}/{}", patch.id, it.path), ..it };
+            let within = |it: Mistake| match &*it.path {
+                "result" => it,
+                "" => Mistake { path: patch.id.clone(), ..it },
+                path => Mistake { path: format!("{}/{path}", patch.id), ..it },
+            };
             versions.push(self.version(patch, &terms, helpers).map_err(within)?);
         }
         can_be_won(&versions)?;
+        deserves_approval(&versions[0], &terms)?;
         let Self { title, story, must, explain, questions, short_pauses, faults, .. } = self;
         let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
         Ok(Level {
@@ -171,7 +187,7 @@ impl LevelFile {
             let code = listing::code(&pointed);
             let diff = listing::diff(&listing::code(&file.code), &code);
             if diff.is_empty() && !patch.id.is_empty() {
-                return Err(Mistake::new(language.as_text(), |lang| {
+                return Err(Mistake::new("", |lang| {
                     say!(lang,
                     zh: "这个补丁没有改{language}代码：加上{language} = [[\"原文\", \"新文\"]]",
                     en: "this patch doesn't change the {language} code: add {language} = [[\"old\", \"new\"]]")
@@ -232,29 +248,9 @@ fn readable(text: &str, stake: Stake) -> Result<Program, Mistake> {
     if scene.goals().is_empty() == (stake == Stake::Goals) {
         return Err(Mistake::new("program", |lang| {
             say!(lang,
-            zh: "要保证什么？在程序里写目标（always……），或者写property，二选一",
-            en: "say what's at stake: either a goal in the program (`always …`), or a `property`")
+            zh: "要保证什么？在程序里写目标（always……），或者写property，两者不能同时写",
+            en: "say what's at stake: either a goal in the program (`always …`), or a `property`, not both")
         }));
     }
     Ok(program.clone())
-}
-
-fn can_be_won(versions: &[Version]) -> Result<(), Mistake> {
-    let has_fix = versions[1..].iter().any(|it| it.verdict == Verdict::Safe);
-    match versions[0].verdict {
-        Verdict::Broken if !has_fix => Err(Mistake::new("patches", |lang| {
-            say!(lang,
-            zh: "代码能被弄坏，却没有一个补丁既安全又能得到result：加一个",
-            en: "the code can be broken, but no patch is safe and reaches the `result`: add one")
-        })),
-        Verdict::Safe if versions.len() > 1 => Err(Mistake::new("patches", |lang| {
-            say!(lang,
-            zh: "没有哪种次序能弄坏这段代码，读者看不到补丁：删掉补丁，或者检查程序",
-            en: "no order breaks this code, so nobody sees its patches: remove them, or check the program")
-        })),
-        Verdict::Idle => {
-            Err(Mistake { path: "result".to_owned(), message: versions[0].unmet.clone() })
-        }
-        Verdict::Broken | Verdict::Safe => Ok(()),
-    }
 }

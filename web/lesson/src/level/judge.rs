@@ -1,14 +1,18 @@
-//! Asks the explorer about one version of a level.
+//! Asks the explorer about the versions of a level, and checks that its answers make a level.
 
-use super::{Verdict, file::Mistake};
+use super::{Verdict, Version, file::Mistake};
 use crate::{Words, grade::checked};
 use fencelab::{
     explore::{
-        Answer,
-        game::{Game, POSITIONS_MAX, Terms, schedule_to_text},
+        Answer, Options,
+        game::{Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
+        report,
     },
-    say, wording,
+    say,
+    timeline::parse,
+    wording,
 };
+use std::ops::ControlFlow;
 
 /// The verdict, the schedule that shows it, and what of `result` isn't reached.
 pub(super) fn judge(
@@ -54,4 +58,45 @@ pub(super) fn judge(
             (Verdict::Idle, schedule, unmet)
         }
     })
+}
+
+pub(super) fn can_be_won(versions: &[Version]) -> Result<(), Mistake> {
+    let patches = &versions[1..];
+    match versions[0].verdict {
+        Verdict::Broken if patches.iter().all(|it| it.verdict != Verdict::Safe) => {
+            Err(Mistake::new("patches", |lang| {
+                let all: String =
+                    patches.iter().map(|it| format!(" [{}]", it.summary(lang))).collect();
+                say!(lang,
+                zh: "代码能被弄坏，却没有一个补丁能通过：加一个，或者检查result和short_pauses{all}",
+                en: "the code can be broken, but no patch passes: add one, or check `result` and `short_pauses`{all}")
+            }))
+        }
+        Verdict::Safe if !patches.is_empty() => Err(Mistake::new("patches", |lang| {
+            say!(lang,
+                zh: "没有哪种次序能弄坏这段代码，读者看不到补丁：删掉补丁，或者检查程序",
+                en: "no order breaks this code, so nobody sees its patches: remove them, or check the program")
+        })),
+        Verdict::Idle => {
+            Err(Mistake { path: "result".to_owned(), message: versions[0].unmet.clone() })
+        }
+        Verdict::Broken | Verdict::Safe => Ok(()),
+    }
+}
+
+/// Code that keeps a property may still do other harm. Then approving it mustn't win.
+pub(super) fn deserves_approval(code: &Version, terms: &Terms) -> Result<(), Mistake> {
+    if code.verdict != Verdict::Safe || terms.stake == Stake::Goals {
+        return Ok(());
+    }
+    let options = Options { short_pauses: terms.short_pauses, ..Options::default() };
+    let report = report(&parse(&code.program), options, &mut |_| ControlFlow::Continue(()));
+    let Some(harm) = report.and_then(|it| Some(it.broken.first()?.problem.as_text())) else {
+        return Ok(());
+    };
+    Err(Mistake::new("property", |lang| {
+        say!(lang,
+            zh: "这个property不会被违反，批准就算赢，可是代码会造成{harm}：改成那个property，或者改程序",
+            en: "this property always holds, so approving would win, but the code can lead to `{harm}`: name that, or change the program")
+    }))
 }

@@ -13,7 +13,11 @@ mod tests;
 pub use file::{LevelFile, Mistake};
 
 use crate::Words;
-use fencelab::explore::game::{Game, Stake, Terms};
+use fencelab::{
+    explore::game::{Game, Stake, Terms, schedule_from_text},
+    say,
+    wording::Lang,
+};
 
 /// A level, with the explorer's verdict on each version of its code.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -113,6 +117,30 @@ impl Listing {
     #[must_use]
     pub fn line_of(&self, step: u32) -> Option<usize> {
         self.steps.iter().find(|it| it[0] == step).map(|it| it[1] as usize)
+    }
+}
+
+impl Version {
+    /// Its verdict in a line, for authors.
+    #[must_use]
+    pub fn summary(&self, lang: Lang) -> String {
+        let Self { id, schedule, .. } = self;
+        let (steps, unmet) =
+            (schedule_from_text(schedule).map_or(0, |it| it.len()), self.unmet.in_lang(lang));
+        let verdict = match self.verdict {
+            Verdict::Safe => say!(lang, zh: "任何次序都安全", en: "safe in every order"),
+            Verdict::Broken => {
+                say!(lang, zh: "最少{steps}步就能弄坏（{schedule}）", en: "breaks in {steps} steps ({schedule})")
+            }
+            Verdict::Idle => {
+                say!(lang, zh: "安全，但得不到result：{unmet}", en: "safe, but misses the result: {unmet}")
+            }
+        };
+        if id.is_empty() {
+            verdict
+        } else {
+            say!(lang, zh: "补丁{id}：{verdict}", en: "patch {id}: {verdict}")
+        }
     }
 }
 

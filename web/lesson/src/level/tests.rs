@@ -95,10 +95,11 @@ fn each_mistake_has_a_place_and_advice_in_both_languages() {
         ("result =", "property = \"lost\"\nresult =", "property", "foreign-release"),
         ("result =", "faults = [\"flood\"]\nresult =", "faults", "reply-lost"),
         ("result =", "short_pauses = true\nresult =", "patches", "no order breaks"),
-        ("expect S = \"0\"", "expect T = \"0\"", "atomic/result", "T"),
-        ("write -1 min 0", "write -2", "patches", "no patch is safe"),
+        ("expect S = \"0\"", "expect T = \"0\"", "result", "T"),
+        ("'expect S", "'S", "result", "`expect` lines"),
+        ("write -1 min 0", "write -2", "patches", "[patch atomic: breaks in 3 steps (111)]"),
         ("[\"take()\", \"pass\"]", "[\"give()\", \"pass\"]", "nothing/python", "give()"),
-        ("python = [[\"take()\", \"pass\"]]", "", "nothing/python", "doesn't change"),
+        ("python = [[\"take()\", \"pass\"]]", "", "nothing", "doesn't change"),
         ("id = \"nothing\"", "id = \"atomic\"", "atomic", "id of its own"),
     ] {
         assert!(LEVEL.contains(old), "{old}");
@@ -117,4 +118,11 @@ fn the_level_in_the_docs_can_be_broken_and_fixed() {
         level.versions.iter().map(|it| it.verdict).collect::<Vec<_>>(),
         [Verdict::Broken, Verdict::Safe]
     );
+}
+
+#[test]
+fn approving_never_wins_for_code_that_does_other_harm() {
+    let code = LEVEL.split("[[patches]]").next().unwrap_or_default().replace("always S >= 0", "");
+    let mistake = judged(&format!("property = \"job-ran-twice\"{code}")).expect_err("it oversells");
+    assert!(mistake.path == "property" && mistake.message.en.contains("`oversold`"), "{mistake:?}");
 }

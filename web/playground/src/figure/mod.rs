@@ -4,7 +4,7 @@ pub mod grip;
 mod ground;
 pub mod picture;
 mod plan;
-mod play;
+pub mod play;
 #[cfg(all(feature = "csr", feature = "figure"))]
 pub mod props;
 mod state;

@@ -68,12 +68,18 @@ impl Answer {
 
 /// Tells the page about a checked answer: it may have to report a score. `sure` is an index into `SURE`.
 pub fn announce(props: &QuestionProps, is_right: bool, sure: Option<usize>) {
+    let (item, confidence) = (props.item(), sure.and_then(|sure| CONFIDENCE.get(sure)));
+    let confidence = confidence.map_or("", |it| *it);
+    announce_answer(&props.data.lesson, &item.id, item.kind.as_text(), is_right, confidence);
+}
+
+/// The same for anything that counts as a question.
+pub fn announce_answer(lesson: &str, question: &str, kind: &str, is_right: bool, confidence: &str) {
     let detail = Object::new();
-    set(&detail, "lesson", props.data.lesson.as_str().into());
-    set(&detail, "question", props.item().id.as_str().into());
-    set(&detail, "kind", props.item().kind.as_text().into());
+    set(&detail, "lesson", lesson.into());
+    set(&detail, "question", question.into());
+    set(&detail, "kind", kind.into());
     set(&detail, "correct", is_right.into());
-    let confidence = sure.and_then(|sure| CONFIDENCE.get(sure)).map_or("", |it| *it);
     set(&detail, "confidence", confidence.into());
     let init = CustomEventInit::new();
     init.set_detail(&detail);

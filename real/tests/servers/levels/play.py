@@ -1,0 +1,198 @@
+"""Runs a level's listing in two threads, on Redis and PostgreSQL, and reports what the servers hold after each action.
+
+Standard input, as JSON: `code` and `helpers` as readers get them, the `held` lines (from 0), the ports `redis` and
+`postgresql`, and `schedules`. With `job_seconds` in their place, nobody is held, and jobs and leases take their real time.
+"""
+
+import itertools
+import json
+import os
+import queue
+import re
+import sys
+import threading
+import time
+import uuid
+from pathlib import Path
+from types import SimpleNamespace
+
+import psycopg
+import redis
+
+LISTING = "<listing>"
+PATIENCE_S = 30
+
+
+class Over(BaseException):
+    """Ends a worker that a schedule has left in the middle of its code."""
+
+
+class Lost(TimeoutError):
+    """A fault that the schedule asks for."""
+
+
+class Connection(psycopg.Connection):
+    fault = None
+
+    def execute(self, *args):
+        fault, self.fault = self.fault, None
+        if fault == "q":
+            raise Lost
+        cursor = super().execute(*args)
+        if fault == "r":
+            raise Lost
+        return cursor
+
+
+def connect(plan):
+    options = f"-c search_path=level_{os.getpid()}"
+    return Connection.connect(host="127.0.0.1", port=plan["postgresql"], user="postgres", autocommit=True, options=options)
+
+
+class Worker(threading.Thread):
+    def __init__(self, place, plan, r, db, uuid4):
+        super().__init__(name="AB"[place], daemon=True)
+        self.plan, self.db, self.line, self.is_over = plan, db, None, False
+        self.orders, self.stops = queue.Queue(), queue.Queue()
+        charge = "INSERT INTO charges VALUES (%s, %s) ON CONFLICT DO NOTHING"
+        # What a listing takes from the application around it.
+        names = {
+            "r": r,
+            "db": db,
+            "user": "customer-7",
+            "day": "monday",
+            "order_id": "order-7",
+            "bank": SimpleNamespace(charge=lambda amount, key: db.execute(charge, [key, amount])),
+            "latest_price": lambda: [90, 95][place],
+            "copy_orders": lambda: None,
+            **dict.fromkeys(["send_invoices", "fraud_review", "mail_report"], self.job),
+        }
+        exec(plan["helpers"], names)  # noqa: S102
+        exec(compile(plan["code"], LISTING, "exec"), names)  # noqa: S102
+        names["uuid"] = SimpleNamespace(uuid4=uuid4)
+        self.function = names[re.match(r"def (\w+)", plan["code"])[1]]
+
+    def run(self):
+        error = None
+        if "schedules" in self.plan:
+            sys.settrace(self.trace)
+        try:
+            self.function()
+        except (Over, Lost, redis.exceptions.LockNotOwnedError):
+            pass
+        except Exception as unexpected:  # noqa: BLE001
+            error = unexpected
+        self.line = None
+        self.stops.put(error)
+
+    def trace(self, frame, event, _):
+        if frame.f_code.co_filename != LISTING:
+            return None
+        if event == "line" and frame.f_lineno - 1 in self.plan["held"]:
+            self.line = frame.f_lineno - 1
+            self.hold()
+        return self.trace
+
+    def hold(self):
+        if not self.is_over:
+            self.stops.put(None)
+            self.orders.get()
+        if self.is_over:
+            raise Over
+
+    def job(self):
+        self.db.execute("INSERT INTO jobs VALUES (%s)", [self.name])
+        if "schedules" in self.plan:
+            self.hold()
+        else:
+            time.sleep(self.plan["job_seconds"])
+
+    def wait(self, seconds=PATIENCE_S):
+        if error := self.stops.get(timeout=seconds):
+            raise error
+
+    def step(self, fault):
+        # A listing that differs from its program may be done already.
+        if self.line is None:
+            return
+        self.db.fault = fault
+        self.orders.put(None)
+        self.wait()
+
+    def end(self):
+        self.is_over = True
+        self.orders.put(None)
+        self.join()
+        self.db.rollback()
+
+
+class Stage:
+    def __init__(self, plan):
+        self.plan, self.r = plan, redis.Redis("127.0.0.1", plan["redis"])
+        self.db, *self.connections = (connect(plan) for _ in range(3))
+        self.db.execute(f"CREATE SCHEMA level_{os.getpid()}")
+        self.db.execute(Path(__file__).with_name("schema.sql").read_text())
+
+    def start_over(self):
+        self.r.flushdb()
+        self.db.execute("CALL start_over()")
+        self.owners = {}
+        # Chance is part of the schedule: as in the model, the first UUID is higher than the second.
+        numbers = itertools.count(2**127, -1)
+        self.workers = [
+            Worker(place, self.plan, self.r, db, lambda: uuid.UUID(int=next(numbers)))
+            for place, db in enumerate(self.connections)
+        ]
+
+    def lock(self):
+        return next((key for key in self.r.keys() if not key.endswith(b":token")), None)
+
+    def now(self):
+        seconds, micros = self.r.time()
+        return seconds * 1000 + micros // 1000
+
+    def stores(self):
+        cursor = self.db.execute("SELECT * FROM stores")
+        return dict(zip((column.name for column in cursor.description), cursor.fetchone(), strict=True))
+
+    def act(self, fault, who):
+        before, lease = self.now(), None
+        if who == "x":
+            key = self.lock()
+            while key and self.r.pexpire(key, 1):
+                time.sleep(0.002)
+        else:
+            self.workers[int(who) - 1].step(fault)
+        key = self.lock()
+        owner = key and self.r.get(key)
+        if owner and owner not in self.owners:
+            self.owners[owner] = int(who) - 1
+            expires = self.r.execute_command("PEXPIRETIME", key)
+            lease = [expires - self.now(), expires - before]
+            # From here on, only the schedule ends this lease.
+            self.r.persist(key)
+        lines = [worker.line for worker in self.workers]
+        return {"lines": lines, "holder": self.owners.get(owner), "lease": lease, "stores": self.stores()}
+
+    def force(self, schedule):
+        self.start_over()
+        for worker in self.workers:
+            worker.start()
+            worker.wait()
+        seen = [self.act(fault or None, who) for fault, who in re.findall("([rq]?)(.)", schedule)]
+        for worker in self.workers:
+            worker.end()
+        return seen
+
+    def run_freely(self):
+        self.start_over()
+        for worker in self.workers:
+            worker.start()
+        for worker in self.workers:
+            worker.wait(2 * self.plan["job_seconds"] + PATIENCE_S)
+        return self.stores()
+
+
+stage = Stage(json.load(sys.stdin))
+schedules = stage.plan.get("schedules")
+json.dump(stage.run_freely() if schedules is None else [stage.force(it) for it in schedules], sys.stdout)

@@ -1,0 +1,221 @@
+// Levels: review, break, fix and take along.
+import { expect, type Locator } from "@playwright/test";
+import { test } from "./course";
+import { LANGS } from "./lesson";
+import { actions, LEVELS, openLevel, play, press, solve } from "./level";
+
+const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
+const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
+
+// Follows the hints, and returns how many there were.
+async function followHints(root: Locator): Promise<number> {
+  let count = 0;
+  for (; (await broken(root).count()) === 0; count += 1) {
+    await press(root, "hint");
+    await root.locator("[data-hinted]").click();
+  }
+  return count;
+}
+
+// From the code to the last button and the last row.
+async function expectOneScreen(root: Locator): Promise<void> {
+  for (const part of [".fl-must", ".fl-level-main"]) await expect(root.locator(part)).toBeInViewport({ ratio: 1 });
+}
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  for (const lang of LANGS) {
+    for (const id of LEVELS) {
+      test(`${lang}, ${id}: played to its end, with every patch`, async ({ page }) => {
+        test.slow();
+        const { root, level } = await openLevel(page, lang, id);
+        const [code, ...patches] = level.versions;
+        await expect(root.locator("[aria-pressed=true]")).toHaveText(lang === "zh" ? "Java" : "Python");
+        await press(root, "reject");
+        await expect(root.locator(".fl-listing")).toHaveCount(1);
+        await expect(root.locator(".fl-marker")).toHaveText(["A", "B"]);
+        await expectOneScreen(root);
+        if (code.verdict === "safe") {
+          await play(root, code.schedule);
+          await press(root, "hint");
+          await press(root, "approve");
+        } else {
+          expect(await followHints(root)).toBe(actions(code.schedule).length);
+          await expectOneScreen(root);
+          await expect(root.locator(".fl-svg")).toBeAttached();
+          await press(root, "fix");
+          for (const patch of patches.filter((it) => it.verdict !== "safe")) {
+            await root.locator(`[name=patch][value=${patch.id}]`).click();
+            await expect(root.locator("[data-right=false]")).toBeInViewport();
+            for (const _ of actions(patch.schedule)) await press(root, "next");
+            await expect(said(root)).toHaveAttribute("data-mood", "bad");
+            await expect(broken(root)).toHaveCount(patch.verdict === "broken" ? 1 : 0);
+            await expectOneScreen(root);
+            await press(root, "leave");
+          }
+          await root.locator(`[name=patch][value=${patches.find((it) => it.verdict === "safe")?.id}]`).click();
+        }
+        await expect(root.locator("[data-right=true]")).toBeInViewport();
+        await page.goto(`/${lang}/levels/`);
+        await expect(page.locator("li:has(.mark-solved)")).toHaveAttribute("data-level", id);
+      });
+    }
+  }
+});
+
+test("there are twelve levels, and approving wins two", async ({ page }) => {
+  const approved = [];
+  for (const id of LEVELS) if ((await openLevel(page, "en", id)).level.versions[0].verdict === "safe") approved.push(id);
+  expect([LEVELS.length, approved]).toEqual([12, ["tickets", "report"]]);
+});
+
+test("each step shows lines, values, the lock and the rows, and is announced; a reload keeps it", async ({ page }) => {
+  const { root } = await openLevel(page, "en", "ship");
+  await press(root, "approve");
+  await expect(said(root)).toContainText("some order breaks it");
+  await play(root, "111x22");
+  await page.reload();
+  await expect(said(root)).toHaveText("B sets the fence to 42.");
+  await expect(root.locator(".fl-values")).toHaveText(["token=41 left=1", "token=42"]);
+  await expect(root.locator(".fl-rows li")).toHaveText(["lock: held by B", "stock = 1, fence = 42", "shipped = 0"]);
+  await expect(root.locator(".fl-at")).toContainText(["SELECT stock", "stock - 1"]);
+  await expect(root.locator(".fl-svg")).toContainText("paused");
+  await root.getByRole("button", { name: "Java" }).click();
+  await expect(root.locator(".fl-at")).toContainText(["queryForObject", "jdbc.update"]);
+  await expect(root.getByRole("link", { name: "read, not run" })).toHaveAttribute("href", /redisson/);
+  await play(root, "1");
+  await expect(said(root)).toContainText("changes 0 rows");
+  await press(root, "undo");
+  await expect(said(root)).toHaveText("B sets the fence to 42.");
+  await press(root, "restart");
+  await play(root, "11111");
+  await press(root, "hint");
+  await expect(said(root)).toContainText("Undo 2 steps");
+});
+
+test("the keyboard alone solves a level, and an impossible step says why", async ({ page }) => {
+  const { root } = await openLevel(page, "en", "sync");
+  const use = async (selector: string): Promise<void> => {
+    for (let tabs = 0; !(await page.evaluate((it) => document.activeElement?.matches(it), selector)); tabs += 1) {
+      expect(tabs, selector).toBeLessThan(30);
+      await page.keyboard.press("Tab");
+    }
+    await page.keyboard.press("Enter");
+  };
+  await use("[name=reject]");
+  await expect(root).toBeFocused();
+  await use("[value=x]");
+  await expect(said(root)).toHaveText("Nobody holds the lock now.");
+  for (const action of actions("11x21")) await use(`[value="${action}"]`);
+  await expect(root.locator('[value="1"]')).toBeFocused();
+  await use("[name=fix]");
+  await use("[value=script]");
+  await expect(root.locator("[data-right=true]")).toBeVisible();
+});
+
+test("the fixed code, the schedule and the program can be taken along", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const { root, level } = await openLevel(page, "en", "price");
+  const copied = async (name: string): Promise<string> => {
+    await press(root, name);
+    await expect(root.locator(".fl-level-copied")).toHaveText("Copied.");
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+  await solve(root, level);
+  await expect.poll(() => copied("copy")).toMatch(/^import time\n.*def acquire_token.*def publish_price.*token = acquire_token\(lock\)\n/s);
+  await expect.poll(() => copied("share")).toContain("/en/levels/price/#order=");
+  const link = await copied("share");
+  await press(root, "lab");
+  await expect(page.locator(".fl-text")).toHaveValue(/tokens from 41.*worker B:/s);
+
+  await page.goto(link);
+  for (const _ of actions(level.versions[0].schedule)) await press(root, "next");
+  await expect(broken(root)).toBeVisible();
+  await press(root, "leave");
+  await expect(root.locator("[data-right=true]")).toBeVisible();
+  expect(page.url()).not.toContain("#");
+  await page.goto(link.slice(0, -1));
+  await expect(said(root)).toContainText("This link is incomplete");
+  await root.getByRole("link", { name: "Next level" }).click();
+  await expect(page).toHaveURL(/levels\/credits\/$/);
+});
+
+test("the lab agrees with a level that assumes short pauses", async ({ page }) => {
+  const { root, level } = await openLevel(page, "en", "invoices");
+  await solve(root, level);
+  await press(root, "lab");
+  await expect(page.locator(".fl-text")).toHaveValue(/renewing every/);
+  await page.locator(".fl-break").click();
+  await expect(page.locator(".fl-tried")).toHaveAttribute("data-answer", "safe");
+});
+
+test("a second charge breaks at once, and a missing one is named at the end", async ({ page }) => {
+  const { root, level } = await openLevel(page, "en", "charge");
+  await press(root, "reject");
+  await play(root, "11r11");
+  await expect(said(root)).toHaveText("You broke it! A's write goes through, and charged is 200.");
+  await press(root, "fix");
+  await root.locator("[value=no-retry]").click();
+  for (const _ of actions(level.versions.find((it) => it.id === "no-retry")?.schedule ?? "")) await press(root, "next");
+  await expect(said(root)).toContainText("charged is 0 at the end, but should be 100");
+});
+
+for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {
+  test(`an embedded level with ${option || "no option"} reports answers and a score`, async ({ page, course, baseURL }) => {
+    const { level } = await openLevel(page, "en", "seat");
+    const heard: unknown[] = [];
+    await page.exposeFunction("hear", (detail: unknown) => heard.push(detail));
+    const frame = await course.open(`<script src="${new URL("embed.js", baseURL)}"></script>
+      <fencelab-figure lesson="levels" name="seat" lang="en" ${option}></fencelab-figure>
+      <script>for (const name of ["answer", "score"]) document.querySelector("fencelab-figure").addEventListener(name, (it) => hear(it.detail))</script>`);
+    const root = frame.locator("[data-awake] .fl-level");
+    await expect(root).toBeVisible();
+    await expect(root.getByText("Only your first review")).toBeVisible({ visible: option !== "" });
+    await press(root, "reject");
+    await play(root, level.versions[0].schedule);
+    await press(root, "fix");
+    await root.locator("[value=longer-lease]").click();
+    await press(root, "leave");
+    await root.locator("[value=where]").click();
+    const answer = { lesson: "levels", question: "level-seat", kind: "level" };
+    await expect.poll(() => heard).toMatchObject([{ ...answer, correct: false }, { score: 0 }, { ...answer, correct: true }, { score }]);
+  });
+}
+
+test("each lesson has a level after its questions, with the progress of the level's own page", async ({ page }) => {
+  const { root, level } = await openLevel(page, "zh", "invoices");
+  await solve(root, level);
+  await page.goto("/zh/");
+  await expect(page.locator("li[data-lesson='01-two-executors']")).toContainText("答过1道题");
+  const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"]));
+  expect(lessons).toHaveLength(8);
+  for (const lesson of lessons.reverse()) {
+    await page.goto(`/zh/${lesson}/`);
+    await expect(page.locator("[data-item]").last()).toHaveAttribute("data-kind", "level");
+  }
+  await root.scrollIntoViewIfNeeded();
+  await expect(root.locator("[data-right=true]")).toBeVisible();
+});
+
+test("a question links to its level, and the first figure loads nothing of levels", async ({ page }) => {
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await page.goto("/en/02-timeline/");
+  await expect(page.locator("[data-awake]").first()).toBeVisible();
+  await page.goto("/en/questions/unlock/");
+  expect(asked.filter((url) => url.includes("level"))).toEqual([]);
+  await page.locator(".to-level a").click();
+  await expect(page.getByRole("heading", { name: "Sync the orders" })).toBeVisible();
+});
+
+test("damaged data or progress leaves the code readable", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("fencelab:1:level:invoices", "started\tdone\t???"));
+  await expect((await openLevel(page, "en", "invoices")).root).toHaveAttribute("data-stage", "review");
+  await page.route("**/level-invoices.json", (route) => route.fulfill({ json: { lang: "en", lesson: "a", level: { versions: [] } } }));
+  await page.goto("/en/01-two-executors/");
+  const island = page.locator("fencelab-level");
+  await island.scrollIntoViewIfNeeded();
+  await expect(island.locator(".fl-note-failed")).toContainText("couldn't be loaded");
+  await expect(island.locator(".fl-listing")).toContainText("send_invoices()");
+});

@@ -1,0 +1,115 @@
+//! The workers with their values, the lock and the rows, and the buttons for what the model allows.
+
+use super::{
+    Parts,
+    state::{Act, Notice},
+    words,
+};
+use crate::list::each;
+use fencelab::{
+    explore::game::{Action, Position, WorkerState},
+    ids::{ClientId, RowId},
+    say,
+    timeline::ast::{self, Statement},
+};
+use yew::prelude::*;
+
+/// With `is_played`, each worker is a button.
+pub fn view(parts: &Parts, position: &Position, is_played: bool) -> Html {
+    let worker = |(place, worker): (usize, &WorkerState)| {
+        let (title, doing) = words::worker(parts.state, place, worker, is_played);
+        let head = html! { <><b>{ title }</b><small>{ doing }</small></> };
+        html! {
+            <div class="fl-worker" data-worker={place.to_string()}>
+                { if is_played { offer(parts, position, Action::Step(place), head) } else { html! { <p>{ head }</p> } } }
+                <p class="fl-values" translate="no">{ values(parts, worker) }</p>
+            </div>
+        }
+    };
+    html! {
+        <>
+            <div class="fl-workers">{ each(position.workers.iter().enumerate().map(worker)) }</div>
+            <div class="fl-faults">{ each(faults(parts, position).into_iter().filter(|_| is_played)) }</div>
+            <ul class="fl-rows">{ each(rows(parts, position).into_iter().map(|row| html! { <li>{ row }</li> })) }</ul>
+        </>
+    }
+}
+
+/// A button that stays in place, and in focus, while its action isn't possible. Pressing it then says why.
+fn offer(
+    Parts { state, act, .. }: &Parts,
+    position: &Position,
+    action: Action,
+    label: Html,
+) -> Html {
+    html! {
+        <button type="button" value={fencelab::explore::game::schedule_to_text(&[action])}
+            aria-disabled={(!position.actions.contains(&action)).then_some("true")}
+            data-hinted={(state.notice == Some(Notice::Hint(action))).then_some("")}
+            onclick={act.reform(move |_| Act::Play(action))}>{ label }</button>
+    }
+}
+
+fn faults(parts: &Parts, position: &Position) -> Vec<Html> {
+    let can_expire = parts.state.game().map(|it| it.scene()).is_some_and(|scene| {
+        let is_job =
+            |it: &ast::Line| matches!(it.statement, Statement::Do(_, ast::Action::Work(_)));
+        !scene.locks.is_empty()
+            && (!parts.data.level.short_pauses || scene.lines.iter().any(is_job))
+    });
+    let fails = position.actions.iter().copied().filter(|it| matches!(it, Action::Fail(..)));
+    let all = can_expire.then_some(Action::Expire).into_iter().chain(fails);
+    all.map(|it| {
+        offer(parts, position, it, html! { <span>{ words::action(parts.state, it) }</span> })
+    })
+    .collect()
+}
+
+/// Its token and what it has read, under the names that the code has for them.
+fn values(Parts { state, lang, .. }: &Parts, worker: &WorkerState) -> String {
+    let (listing, Some(game)) = (state.listing(state.version()), state.game()) else {
+        return String::new();
+    };
+    let token = worker.token.filter(|_| words::has_tokens(state));
+    let mut all: Vec<(String, String)> = Vec::new();
+    all.extend(token.map(|token| ("token".to_owned(), token.to_string())));
+    for (step, value) in &worker.reads {
+        let Some(value) = value.map(|it| game.scene().cast.value(it)) else { continue };
+        let line = listing.line_of(*step).and_then(|it| listing.code.lines().nth(it));
+        let name = line
+            .and_then(variable)
+            .map_or_else(|| say!(lang, zh: "读到", en: "read"), str::to_owned);
+        all.retain(|it| it.0 != name);
+        all.push((name, value));
+    }
+    all.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
+}
+
+/// The variable that a line of code assigns to.
+pub(super) fn variable(line: &str) -> Option<&str> {
+    let (target, _) = line.split_once(" = ").filter(|it| !it.0.contains(['(', '"']))?;
+    target.split(':').next()?.split_whitespace().next_back()
+}
+
+fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
+    let Some(scene) = state.game().map(|it| it.scene()) else { return Vec::new() };
+    let cast = &scene.cast;
+    let holder = |holder: ClientId| cast.client(holder);
+    let lock = scene.locks.first().map(|_| match position.grant.map(|it| holder(it.holder)) {
+        Some(holder) => say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}"),
+        None => say!(lang, zh: "锁：空闲", en: "lock: free"),
+    });
+    let rows = position.rows.iter().map(|(store, row, kept)| {
+        let mut name = cast.store(*store).to_string();
+        if *row != RowId(0) {
+            name = format!("{name} · {}", cast.row(*row));
+        }
+        match (kept.value.map(|it| cast.value(it)), kept.watermark) {
+            (Some(value), Some(token)) => format!("{name} = {value}, fence = {token}"),
+            (Some(value), None) => format!("{name} = {value}"),
+            (None, Some(token)) => format!("{name} = {token}"),
+            (None, None) => say!(lang, zh: "{name}：空", en: "{name}: empty"),
+        }
+    });
+    lock.into_iter().chain(rows).collect()
+}

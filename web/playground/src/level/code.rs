@@ -1,0 +1,96 @@
+//! One listing, with a marker at each worker's line.
+
+use super::{Parts, state::Act};
+use crate::{list::each, storage};
+use fencelab::say;
+use fencelab_lesson::{comment_start, level::Language};
+use yew::prelude::*;
+
+/// Not below the prefix of progress: it says nothing about what the reader has done.
+pub const LANGUAGE_KEY: &str = "fencelab:code";
+
+fn name(language: Language) -> &'static str {
+    match language {
+        Language::Python => "Python",
+        Language::Java => "Java",
+    }
+}
+
+/// A button for each language, if there are several.
+pub fn languages(Parts { state, data, lang, act, .. }: &Parts) -> Html {
+    let (all, now) = (&state.version().listings, state.listing(state.version()).language);
+    let buttons = all.iter().filter(|_| all.len() > 1).map(|listing| {
+        let language = listing.language;
+        let onclick = act.reform(move |_| {
+            storage::save(LANGUAGE_KEY, language.as_text());
+            Act::Speak(language)
+        });
+        html! {
+            <button type="button" disabled={data.still} aria-pressed={(language == now).to_string()} {onclick}>{ name(language) }</button>
+        }
+    });
+    html! { <div class="fl-languages" role="group" aria-label={say!(lang, zh: "代码的语言", en: "Language of the code")}>{ each(buttons) }</div> }
+}
+
+/// The listing of the version that's shown.
+pub fn view(Parts { state, .. }: &Parts) -> Html {
+    let listing = state.listing(state.version());
+    let workers = state.position.iter().flat_map(|it| &it.workers);
+    let at: Vec<_> = workers.map(|it| listing.line_of(it.line?)).collect();
+    let lines = listing.code.lines().enumerate().map(|(number, text)| {
+        let here = at.iter().enumerate().filter(|it| *it.1 == Some(number));
+        let markers = here.clone().map(|(worker, _)| {
+            html! { <b class="fl-marker" data-worker={worker.to_string()}>{ super::words::name(state, worker) }</b> }
+        });
+        let class = if here.clone().next().is_some() { "fl-at" } else { "" };
+        line(class, each(markers), text, listing.language)
+    });
+    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+/// The lines that a patch changes.
+pub fn diff(diff: &str, language: Language) -> Html {
+    let depth = |line: &str| line[1..].len() - line[1..].trim_start_matches(' ').len();
+    let common = diff.lines().map(depth).min().unwrap_or(0);
+    let lines = diff.lines().map(|text| {
+        let (class, sign) = match &text[..1] {
+            "+" => ("fl-added", "+"),
+            "-" => ("fl-removed", "−"),
+            _ => ("", " "),
+        };
+        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], language)
+    });
+    html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
+}
+
+/// The indentation stands apart, so that a long line wraps below its own start.
+fn line(class: &'static str, gutter: Html, text: &str, language: Language) -> Html {
+    let (indent, rest) = text.split_at(text.len() - text.trim_start().len());
+    let (code, comment) =
+        rest.split_at(comment_start(rest, language.as_text()).unwrap_or(rest.len()));
+    html! {
+        <li {class}>
+            <span class="fl-signs">{ gutter }</span>
+            <span class="fl-indent">{ indent }</span>
+            <code><span>{ code }</span><i>{ comment }</i></code>
+        </li>
+    }
+}
+
+/// How far the code can be trusted.
+pub fn checked(Parts { state, data, lang, .. }: &Parts) -> Html {
+    let listing = state.listing(state.version());
+    if listing.source.starts_with("https://") {
+        html! {
+            <a href={listing.source.clone()} target="_blank" rel="noopener">
+                { say!(lang, zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run") }
+            </a>
+        }
+    } else if data.is_run && listing.language == Language::Python {
+        html! { <span>{ say!(lang,
+        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
+        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.") }</span> }
+    } else {
+        html! { <span /> }
+    }
+}

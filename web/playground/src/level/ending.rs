@@ -1,0 +1,71 @@
+//! What a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
+
+use super::{Parts, progress, state::Act};
+use crate::share::tell;
+use fencelab::say;
+use yew::prelude::*;
+
+pub fn view(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let (version, level) = (state.version(), &data.level);
+    let listing = state.listing(version);
+    let code =
+        [&*listing.helpers, if listing.helpers.is_empty() { "" } else { "\n\n" }, &listing.code]
+            .concat();
+    let program = format!("# {}\n{}", level.must.in_lang(lang).replace('\n', " "), version.program);
+    let link = |path: String, class: &'static str, label: String| match &data.home {
+        Some(home) => html! { <a {class} href={format!("{home}levels/{path}")}>{ label }</a> },
+        None => html! { <span /> },
+    };
+    let onward = match data.next.as_str() {
+        "" => link(String::new(), "fl-onward", say!(lang, zh: "全部关卡 →", en: "All levels →")),
+        next => {
+            link(format!("{next}/"), "fl-onward", say!(lang, zh: "下一关 →", en: "Next level →"))
+        }
+    };
+    html! {
+        <>
+            <div class="fl-level-buttons">{ onward }</div>
+            <div class="fl-level-buttons">
+                { asking(parts, "copy", say!(lang, zh: "复制代码", en: "Copy the code"), "fencelab-level-copy", code) }
+                { asking(parts, "lab", say!(lang, zh: "在演练场中打开", en: "Open in the lab"), "fencelab-level-lab", program) }
+                { share(parts) }
+                { parts.button("again", say!(lang, zh: "再玩一次", en: "Play again"), Act::Again) }
+            </div>
+            <details class={if listing.helpers.is_empty() { "fl-hidden" } else { "fl-helpers" }}>
+                <summary>{ say!(lang, zh: "辅助函数", en: "Helper functions") }</summary>
+                <pre translate="no">{ &listing.helpers }</pre>
+            </details>
+        </>
+    }
+}
+
+/// Copies a link to the reader's schedule, if there is one.
+pub fn share(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let schedule = &state.progress.schedule;
+    let Some(home) = data.home.as_ref().filter(|_| !schedule.is_empty()) else {
+        return html! { <span /> };
+    };
+    let link = format!("{home}levels/{}/{}", data.level.id, progress::to_link(schedule));
+    asking(
+        parts,
+        "share",
+        say!(lang, zh: "分享我的步骤", en: "Share my steps"),
+        "fencelab-level-copy",
+        link,
+    )
+}
+
+/// A button that hands a text to the page.
+fn asking(
+    parts: &Parts,
+    name: &'static str,
+    label: String,
+    event: &'static str,
+    text: String,
+) -> Html {
+    let root = parts.root.clone();
+    let onclick = Callback::from(move |_| tell(&root, event, &text.as_str().into()));
+    html! { <button type="button" {name} {onclick}>{ label }</button> }
+}

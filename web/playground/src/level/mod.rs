@@ -1,0 +1,185 @@
+//! A level: review the code, break it, fix it, and take it along. The view only offers what the game's model allows.
+
+mod board;
+mod code;
+mod ending;
+mod patches;
+mod progress;
+#[cfg(all(feature = "csr", feature = "level"))]
+pub mod props;
+mod stages;
+mod state;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod words;
+
+use crate::{
+    figure::{
+        picture::{self, Scene},
+        play::Frame,
+    },
+    hooks::{WIDTH, use_view},
+    layout::Layout,
+    list::each,
+    picture::Picture,
+    quiz::announce_answer,
+    share::tell,
+    storage,
+    timeline::note,
+    translatable::translatable,
+};
+use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
+use fencelab_lesson::level::Level;
+use progress::{Progress, Stage};
+use state::{Act, State};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+/// A level, and where it's shown.
+pub struct LevelData {
+    /// The language.
+    pub lang: Lang,
+    /// The lesson whose score it counts for.
+    pub lesson: String,
+    /// The level.
+    pub level: Level,
+    /// The id of the level after it. Empty for the last.
+    pub next: String,
+    /// Whether this project's tests run its Python code.
+    pub is_run: bool,
+    /// The address of the site's pages in this language. A package may not know it.
+    pub home: Option<String>,
+    /// The `#…` of the address, which may have a schedule.
+    pub hash: String,
+    /// Whether to render static HTML: the review, without working controls.
+    pub still: bool,
+}
+
+/// The properties of a level. They never change, so comparing pointers is enough.
+#[derive(Clone, Properties)]
+pub struct LevelProps {
+    /// The content.
+    pub data: Rc<LevelData>,
+}
+
+impl PartialEq for LevelProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.data, &other.data)
+    }
+}
+
+/// What each part of the view needs.
+struct Parts<'a> {
+    state: &'a State,
+    data: &'a LevelData,
+    lang: Lang,
+    act: Callback<Act>,
+    root: &'a NodeRef,
+}
+
+impl Parts<'_> {
+    fn button(&self, name: &'static str, label: String, act: Act) -> Html {
+        html! {
+            <button type="button" {name} disabled={self.data.still} onclick={self.act.reform(move |_| act)}>{ label }</button>
+        }
+    }
+}
+
+/// A level.
+#[component]
+pub fn LevelIsland(props: &LevelProps) -> Html {
+    let data = &*props.data;
+    let state = use_reducer(|| match data.still {
+        true => State::new(props.data.clone(), None, None),
+        false => State::load(props.data.clone()),
+    });
+    let [root, place, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let is_saved = use_effects(&state, &root);
+    let width = use_view(&place, WIDTH).width;
+    let act = {
+        let dispatcher = state.dispatcher();
+        Callback::from(move |act| dispatcher.dispatch(act))
+    };
+    let (lang, level) = (data.lang, &data.level);
+    let parts = Parts { state: &state, data, lang, act, root: &root };
+    let is_broken = state.position.as_ref().is_some_and(|it| it.is_broken);
+    let (said, mood) = words::said(&state);
+    translatable(html! {
+        <section class="fl fl-level" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={level.title.in_lang(lang).to_owned()}
+            data-item={level.question_id()} data-kind="level" data-stage={state.stage_name()}>
+            <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
+            <div class="fl-level-lead">{ stages::lead(&parts) }</div>
+            <p class="fl-must" data-broken={is_broken.then_some("")}>
+                <b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ level.must.in_lang(lang) }
+            </p>
+            <div class="fl-level-main">
+                <div class="fl-level-code">{ code::view(&parts) }</div>
+                <div class="fl-level-side">
+                    <p class="fl-level-said" role="status" data-mood={mood}>{ said }</p>
+                    <div>{ stages::controls(&parts) }</div>
+                </div>
+            </div>
+            <div class="fl-fig"><div class="fl-figure" ref={place}>{ drawing(&parts, width, &svg) }</div></div>
+            <div class="fl-level-copied" role="status"></div>
+            <div class="fl-level-foot">{ stages::foot(&parts) }</div>
+            { note(if is_saved { "" } else { crate::words::words(lang).not_saved }) }
+        </section>
+    })
+}
+
+/// After each act: saves the progress, and then tells the page. Returns whether saving works.
+#[hook]
+fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
+    let is_saved = use_state_eq(|| true);
+    let (state, root, set_saved) = (state.clone(), root.clone(), is_saved.setter());
+    use_effect_with(state.turn, move |turn| {
+        if *turn == 0 {
+            return;
+        }
+        let LevelData { lesson, level, .. } = &*state.data;
+        if state.shared.is_none() && state.progress != Progress::default() {
+            set_saved.set(storage::save(&progress::key(level), &state.progress.to_text(level)));
+        }
+        if let Some(is_right) = state.answer {
+            announce_answer(lesson, &level.question_id(), "level", is_right, "");
+        }
+        if state.is_new_screen {
+            tell(&root, "fencelab-level-screen", &JsValue::NULL);
+        }
+    });
+    *is_saved
+}
+
+fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
+    let stages = [
+        (Stage::Review, say!(lang, zh: "评审", en: "Review")),
+        (Stage::Break, say!(lang, zh: "弄坏", en: "Break")),
+        (Stage::Fix, say!(lang, zh: "修复", en: "Fix")),
+    ];
+    let items = stages.into_iter().map(|(stage, name)| {
+        let is_now = state.shared.is_none() && state.progress.stage == stage;
+        html! { <li aria-current={is_now.then_some("step")}>{ name }</li> }
+    });
+    html! { <ol class="fl-stages">{ each(items) }</ol> }
+}
+
+/// The timeline so far. What the simulator goes on to do after the last action is hidden.
+fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64, svg: &NodeRef) -> Html {
+    let Some((text, now)) = &state.timeline else { return html! { <span /> } };
+    let picture = Picture::of(Rc::new(parse(text)));
+    // The picture shows a little more than the last action, so that what began with it can be seen.
+    let (seen, end) = (now.plus(Ms(900)), now.plus(Ms((now.0 / 8).max(1_000))));
+    let name = |lane| picture::name(picture.cast(), false, lane, *lang);
+    picture::view(&Scene {
+        picture: &picture,
+        is_renamed: false,
+        layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
+        lang: *lang,
+        id: &["fl-", &data.level.question_id()].concat(),
+        svg,
+        ground: None,
+        grip: None,
+        frame: Some(Frame { now: seen, seen: Some(seen), travelled: 1.0 }),
+    })
+}

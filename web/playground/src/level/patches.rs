@@ -1,0 +1,20 @@
+//! The patches to choose from, as diffs.
+
+use super::{Parts, code, state::Act};
+use crate::list::each;
+use yew::prelude::*;
+
+pub fn view(Parts { state, data, lang, act, .. }: &Parts) -> Html {
+    let patches = data.level.versions.iter().enumerate().skip(1).map(|(place, version)| {
+        let listing = state.listing(version);
+        html! {
+            <li>
+                <button type="button" name="patch" value={version.id.clone()} onclick={act.reform(move |_| Act::Patch(place))}>
+                    { version.title.in_lang(*lang) }
+                </button>
+                { code::diff(&listing.diff, listing.language) }
+            </li>
+        }
+    });
+    html! { <ul class="fl-patches">{ each(patches) }</ul> }
+}

@@ -1,0 +1,81 @@
+//! How far a reader is in a level, and how that is stored and shared.
+
+use fencelab::explore::game::{Action, schedule_from_text, schedule_to_text};
+use fencelab_lesson::level::{Level, Verdict};
+
+fencelab::words! {
+    /// The parts of a level.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+    pub enum Stage;
+
+    #[default]
+    Review = "review",
+    Break = "break",
+    Fix = "fix",
+    Done = "done",
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Progress {
+    pub stage: Stage,
+    /// What the reader has played against the code under review.
+    pub schedule: Vec<Action>,
+    /// The place of the chosen patch among the versions, or 0.
+    pub version: usize,
+    /// It stays so when the reader plays again.
+    pub is_solved: bool,
+}
+
+/// The same on every page that shows the level. web/loader/kept.ts reads it, too.
+pub fn key(level: &Level) -> String {
+    ["fencelab:1:level:", &level.id].concat()
+}
+
+impl Progress {
+    /// `solved` or `started`, the stage, the schedule and the patch's id, with tabs between them.
+    pub fn to_text(&self, level: &Level) -> String {
+        let solved = if self.is_solved { "solved" } else { "started" };
+        let (schedule, patch) =
+            (schedule_to_text(&self.schedule), &level.versions[self.version].id);
+        [solved, self.stage.as_text(), &schedule, patch].join("\t")
+    }
+
+    /// If the level has changed since, it starts over. What was solved stays solved.
+    pub fn from_text(text: &str, level: &Level) -> Self {
+        let mut fields = text.split('\t');
+        let is_solved = fields.next() == Some("solved");
+        let mut rest = || {
+            let (stage, schedule) =
+                (fields.next()?.parse().ok()?, schedule_from_text(fields.next()?)?);
+            let patch = fields.next()?;
+            let version = level.versions.iter().position(|it| it.id == patch)?;
+            let position = level.game(&level.versions[0])?.position(&schedule)?;
+            let is_safe = level.versions[version].verdict == Verdict::Safe;
+            let fits = match stage {
+                Stage::Review | Stage::Break => version == 0,
+                Stage::Fix => position.is_broken && !is_safe,
+                Stage::Done => is_safe,
+            };
+            fits.then_some(Self { stage, schedule, version, is_solved })
+        };
+        rest().unwrap_or(Self { is_solved, ..Self::default() })
+    }
+}
+
+const LINK: &str = "#order=";
+
+/// The `#…` of a link to a schedule: `#order=4-1x21`. The count shows if its end was cut off.
+pub fn to_link(schedule: &[Action]) -> String {
+    format!("{LINK}{}-{}", schedule.len(), schedule_to_text(schedule))
+}
+
+/// Whether this `#…` is meant as such a link.
+pub fn is_link(hash: &str) -> bool {
+    hash.starts_with(LINK)
+}
+
+/// `None` if the link is damaged, or isn't possible in this level.
+pub fn from_link(hash: &str, level: &Level) -> Option<Vec<Action>> {
+    let schedule = schedule_from_text(hash.split_once('-')?.1).filter(|it| to_link(it) == hash)?;
+    level.game(&level.versions[0])?.position(&schedule).map(|_| schedule)
+}

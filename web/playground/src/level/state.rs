@@ -1,0 +1,219 @@
+//! The state of a level, and what readers do with it. Everything shown comes from a version and a schedule.
+
+use super::{
+    LevelData,
+    code::LANGUAGE_KEY,
+    progress::{self, Progress, Stage},
+};
+use crate::storage;
+use fencelab::{
+    explore::game::{Action, Game, Position, schedule_from_text},
+    time::Ms,
+    wording::Lang,
+};
+use fencelab_lesson::level::{Language, Listing, Verdict, Version};
+use std::rc::Rc;
+use yew::Reducible;
+
+/// What a reader does.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Act {
+    Approve,
+    Reject,
+    Play(Action),
+    Undo,
+    Restart,
+    Hint,
+    /// Chooses the version at this place. With 0, shows all patches.
+    Patch(usize),
+    /// Shows so many actions of a replay.
+    Replay(usize),
+    Speak(Language),
+    /// Leaves a schedule from a link.
+    Leave,
+    /// Starts the level over.
+    Again,
+}
+
+/// What is said in place of the last step.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Notice {
+    WronglyApproved,
+    Impossible(Action),
+    Hint(Action),
+    /// A break is possible after undoing so many actions.
+    GoBack(usize),
+    Unbreakable,
+    DamagedLink,
+}
+
+#[derive(Clone)]
+pub struct State {
+    pub data: Rc<LevelData>,
+    pub progress: Progress,
+    pub language: Language,
+    /// A schedule from a link. While it's shown, the reader's own progress stays as it is.
+    pub shared: Option<Vec<Action>>,
+    /// How many actions of a replay are shown.
+    pub replayed: usize,
+    pub notice: Option<Notice>,
+    /// The game of the version that's on the board, and its place.
+    game: Option<(usize, Rc<Game>)>,
+    /// `None` on screens without a board.
+    pub position: Option<Position>,
+    pub timeline: Option<(String, Ms)>,
+    /// The number of acts so far.
+    pub turn: u32,
+    /// Whether the last act was a right or a wrong answer, if it was one.
+    pub answer: Option<bool>,
+    pub is_new_screen: bool,
+}
+
+impl State {
+    /// With what this browser has stored.
+    pub fn load(data: Rc<LevelData>) -> Self {
+        let kept = storage::load(&progress::key(&data.level));
+        Self::new(data, kept.as_deref(), storage::load(LANGUAGE_KEY).as_deref())
+    }
+
+    pub fn new(data: Rc<LevelData>, kept: Option<&str>, language: Option<&str>) -> Self {
+        let usual = if data.lang == Lang::Zh { Language::Java } else { Language::Python };
+        let shared = progress::from_link(&data.hash, &data.level);
+        let is_damaged = shared.is_none() && progress::is_link(&data.hash);
+        let mut state = Self {
+            progress: kept.map(|it| Progress::from_text(it, &data.level)).unwrap_or_default(),
+            language: language.and_then(|it| it.parse().ok()).unwrap_or(usual),
+            shared,
+            replayed: 0,
+            notice: is_damaged.then_some(Notice::DamagedLink),
+            game: None,
+            position: None,
+            timeline: None,
+            turn: 0,
+            answer: None,
+            is_new_screen: false,
+            data,
+        };
+        state.look();
+        state
+    }
+
+    fn place(&self) -> usize {
+        if self.shared.is_some() { 0 } else { self.progress.version }
+    }
+
+    /// The version that's shown.
+    pub fn version(&self) -> &Version {
+        &self.data.level.versions[self.place()]
+    }
+
+    /// A version's code in the reader's language, if the level has that.
+    pub fn listing<'v>(&self, version: &'v Version) -> &'v Listing {
+        let all = &version.listings;
+        all.iter().find(|it| it.language == self.language).unwrap_or(&all[0])
+    }
+
+    pub fn game(&self) -> Option<&Game> {
+        self.game.as_ref().map(|it| &*it.1)
+    }
+
+    /// The whole schedule of a link or a failed patch, if that's what is shown.
+    pub fn replay(&self) -> Option<Vec<Action>> {
+        let has_failed = self.progress.stage == Stage::Fix && self.progress.version > 0;
+        let attack = || schedule_from_text(&self.version().schedule).filter(|_| has_failed);
+        self.shared.clone().or_else(attack)
+    }
+
+    /// The actions that have led to the board, if one is shown.
+    pub fn schedule(&self) -> Option<Vec<Action>> {
+        let replay = self.replay().map(|all| all.into_iter().take(self.replayed).collect());
+        replay.or_else(|| {
+            (self.progress.stage == Stage::Break).then(|| self.progress.schedule.clone())
+        })
+    }
+
+    pub fn stage_name(&self) -> &'static str {
+        if self.replay().is_some() { "replay" } else { self.progress.stage.as_text() }
+    }
+
+    fn look(&mut self) {
+        let (schedule, place) = (self.schedule(), self.place());
+        if schedule.is_some() && self.game.as_ref().is_none_or(|it| it.0 != place) {
+            self.game = self.data.level.game(self.version()).map(|game| (place, Rc::new(game)));
+        }
+        let board = self.game().zip(schedule);
+        let position = board.as_ref().and_then(|(game, schedule)| game.position(schedule));
+        self.timeline = board.and_then(|(game, schedule)| game.timeline(&schedule));
+        self.position = position;
+    }
+
+    fn hint(&self) -> Notice {
+        let schedule = &self.progress.schedule;
+        let from = |undone: usize| {
+            let next =
+                *self.game()?.shortest_break(&schedule[..schedule.len() - undone])?.first()?;
+            Some(if undone == 0 { Notice::Hint(next) } else { Notice::GoBack(undone) })
+        };
+        let is_broken = self.version().verdict == Verdict::Broken;
+        (0..=schedule.len()).filter(|_| is_broken).find_map(from).unwrap_or(Notice::Unbreakable)
+    }
+
+    /// Takes a version for the right one.
+    fn choose(&mut self, version: usize) {
+        let is_right = self.data.level.versions[version].verdict == Verdict::Safe;
+        self.answer = Some(is_right);
+        self.progress.version = version;
+        if is_right {
+            (self.progress.stage, self.progress.is_solved) = (Stage::Done, true);
+        }
+    }
+
+    fn act(&mut self, act: Act) {
+        let is_possible =
+            |action| self.position.as_ref().is_some_and(|it| it.actions.contains(&action));
+        match act {
+            Act::Approve => {
+                self.progress.stage = Stage::Break;
+                self.choose(0);
+                self.notice = (self.answer == Some(false)).then_some(Notice::WronglyApproved);
+            }
+            Act::Reject => {
+                self.progress.stage = Stage::Break;
+                // A suspicion is no right answer yet, but it can be a wrong one.
+                self.answer = (self.version().verdict == Verdict::Safe).then_some(false);
+            }
+            Act::Play(action) if is_possible(action) => self.progress.schedule.push(action),
+            Act::Play(action) => self.notice = Some(Notice::Impossible(action)),
+            Act::Undo => drop(self.progress.schedule.pop()),
+            Act::Restart => self.progress.schedule.clear(),
+            Act::Hint => self.notice = Some(self.hint()),
+            Act::Patch(0) => (self.progress.stage, self.progress.version) = (Stage::Fix, 0),
+            Act::Patch(version) => {
+                self.choose(version);
+                self.replayed = 0;
+            }
+            Act::Replay(count) => self.replayed = count.min(self.replay().map_or(0, |it| it.len())),
+            Act::Speak(language) => self.language = language,
+            Act::Leave => (self.shared, self.replayed) = (None, 0),
+            Act::Again => {
+                self.progress =
+                    Progress { is_solved: self.progress.is_solved, ..Progress::default() }
+            }
+        }
+    }
+}
+
+impl Reducible for State {
+    type Action = Act;
+
+    fn reduce(self: Rc<Self>, act: Act) -> Rc<Self> {
+        let mut next = Rc::unwrap_or_clone(self);
+        let screen = next.stage_name();
+        (next.notice, next.answer) = (None, None);
+        next.act(act);
+        next.look();
+        next.turn += 1;
+        next.is_new_screen = next.stage_name() != screen;
+        Rc::new(next)
+    }
+}

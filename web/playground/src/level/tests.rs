@@ -1,0 +1,138 @@
+//! Plays this project's levels without a browser.
+
+use super::{
+    LevelData,
+    board::variable,
+    progress::Stage,
+    state::{Act, Notice, State},
+    words,
+};
+use fencelab::{
+    explore::game::{Action, schedule_to_text},
+    wording::Lang,
+};
+use fencelab_lesson::level::{Language, Level, LevelFile};
+use std::rc::Rc;
+use yew::Reducible;
+
+fn level(text: &str) -> Level {
+    toml::from_str::<LevelFile>(text).expect("it's TOML").judge("id", &[]).expect("it's a level")
+}
+
+fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
+    let data = LevelData {
+        lang: Lang::Zh,
+        lesson: String::new(),
+        level: level(text),
+        next: String::new(),
+        is_run: true,
+        home: None,
+        hash: hash.to_owned(),
+        still: false,
+    };
+    Rc::new(State::new(Rc::new(data), kept, None))
+}
+
+const SYNC: &str = include_str!("../../../../lessons/levels/02-sync.toml");
+const TICKETS: &str = include_str!("../../../../lessons/levels/05-tickets.toml");
+
+fn after(state: Rc<State>, acts: &[Act]) -> Rc<State> {
+    acts.iter().fold(state, |state, act| state.reduce(*act))
+}
+
+const A: Act = Act::Play(Action::Step(0));
+const B: Act = Act::Play(Action::Step(1));
+const BREAK: [Act; 6] = [Act::Reject, A, A, Act::Play(Action::Expire), B, A];
+
+#[test]
+fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
+    let approved = after(open(SYNC, "", None), &[Act::Approve]);
+    assert_eq!((approved.answer, approved.progress.stage), (Some(false), Stage::Break));
+    let broken = after(open(SYNC, "", None), &BREAK);
+    assert_eq!((broken.answer, broken.language), (None, Language::Java));
+    let failed = after(broken, &[Act::Patch(0), Act::Patch(1)]);
+    assert_eq!((failed.answer, failed.progress.is_solved), (Some(false), false));
+    let replayed = after(failed, &[Act::Replay(99)]);
+    assert!(replayed.replayed == 6 && replayed.position.as_ref().is_some_and(|it| it.is_broken));
+    let fixed = after(replayed, &[Act::Patch(0), Act::Patch(3)]);
+    assert_eq!((fixed.answer, fixed.progress.stage), (Some(true), Stage::Done));
+    assert!(after(fixed, &[Act::Again]).progress.is_solved);
+}
+
+#[test]
+fn approving_wins_where_the_code_is_right() {
+    let doubted = after(open(TICKETS, "", None), &[Act::Reject]);
+    assert_eq!(doubted.answer, Some(false));
+    let hinted = after(doubted, &[A, Act::Hint]);
+    assert_eq!(hinted.notice, Some(Notice::Unbreakable));
+    assert_eq!(after(hinted, &[Act::Approve]).answer, Some(true));
+}
+
+#[test]
+fn a_hint_says_how_far_to_go_back() {
+    let state = after(open(SYNC, "", None), &[Act::Reject, A, A, A, B, Act::Hint]);
+    assert_eq!(state.notice, Some(Notice::GoBack(2)));
+    let state = after(state, &[Act::Undo, Act::Undo, Act::Hint]);
+    assert_eq!(state.notice, Some(Notice::Hint(Action::Expire)));
+}
+
+#[test]
+fn stored_progress_opens_and_a_changed_level_starts_over() {
+    let state =
+        after(open(SYNC, "", None), &[&BREAK[..], &[Act::Patch(0), Act::Patch(3)]].concat());
+    let kept = "solved\tdone\t11x21\tscript";
+    assert_eq!(state.progress.to_text(&state.data.level), kept);
+    assert_eq!(open(SYNC, "", Some(kept)).progress, state.progress);
+    for kept in
+        ["solved\tdone\t11x21\tget-first", "solved\tfix\t1\t", "solved\tbreak\tx\t", "solved"]
+    {
+        let progress = &open(SYNC, "", Some(kept)).progress;
+        assert_eq!((progress.stage, progress.is_solved), (Stage::Review, true), "{kept}");
+    }
+}
+
+#[test]
+fn a_link_is_replayed_and_leaves_the_readers_progress_alone() {
+    let own = Some("started\tbreak\t2\t");
+    let state = after(open(SYNC, "#order=5-11x21", own), &[Act::Replay(5)]);
+    assert!(state.position.as_ref().is_some_and(|it| it.is_broken) && state.answer.is_none());
+    assert_eq!(after(state, &[Act::Leave]).schedule(), Some(vec![Action::Step(1)]));
+    for hash in ["#order=", "#order=5-11x2", "#order=1-x", "#order=2-1?", "#order=1-9"] {
+        assert_eq!(open(SYNC, hash, own).notice, Some(Notice::DamagedLink), "{hash}");
+    }
+    assert_eq!(open(SYNC, "#s2", own).notice, None);
+}
+
+#[test]
+fn every_position_of_every_level_has_a_picture_and_a_sentence() {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/levels");
+    let files = std::fs::read_dir(folder).expect("it's there").flatten().map(|it| it.path());
+    let mut count = 0;
+    for file in files.filter(|it| it.extension().is_some_and(|it| it == "toml")) {
+        let start = after(
+            open(&std::fs::read_to_string(&file).expect("it's text"), "", None),
+            &[Act::Reject],
+        );
+        for schedule in start.game().and_then(|it| it.schedules()).expect("it was explored") {
+            schedule.iter().fold(start.clone(), |state, action| {
+                let state = state.reduce(Act::Play(*action));
+                let (said, place) =
+                    (words::said(&state).0, schedule_to_text(&state.progress.schedule));
+                assert!(
+                    state.timeline.is_some() && !said.is_empty(),
+                    "{}: {place}",
+                    file.display()
+                );
+                count += 1;
+                state
+            });
+        }
+    }
+    assert!(count > 1_000, "{count} positions");
+}
+
+#[test]
+fn a_value_has_the_name_that_the_code_gives_it() {
+    let lines = ["  int left = read();", "left: int = read()", "if (read(\"a = 1\")) {"];
+    assert_eq!(lines.map(variable), [Some("left"), Some("left"), None]);
+}

@@ -1,0 +1,300 @@
+//! The sentences of a level: what has just happened, hints and assumptions. They mention no times, since the player has no clock.
+
+use super::{
+    progress::Stage,
+    state::{Notice, State},
+};
+use fencelab::{
+    Headline,
+    explore::game::{Action, Doing, Fault, Position, WorkerState},
+    program::Reply,
+    say,
+    sim::{Event, EventKind},
+    store::Reason,
+    timeline::parse,
+    wording::{self, Lang},
+};
+use fencelab_lesson::level::{Level, Verdict};
+
+pub fn name(state: &State, worker: usize) -> String {
+    state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()
+}
+
+/// Whether tokens matter: some store looks at them.
+pub fn has_tokens(state: &State) -> bool {
+    state.game().is_some_and(|it| it.scene().stores.iter().any(|it| it.policy.value.keeps_token()))
+}
+
+/// The status line, and whether it's good or bad news.
+pub fn said(state: &State) -> (String, &'static str) {
+    let lang = state.data.lang;
+    if let Some(notice) = state.notice {
+        return (
+            noticed(state, notice),
+            if notice == Notice::DamagedLink { "bad" } else { "notice" },
+        );
+    }
+    let Some(position) = &state.position else {
+        return match state.progress.stage {
+            Stage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
+            Stage::Fix => (
+                say!(lang, zh: "选一个补丁，我们会用所有次序来试它。", en: "Choose a patch. Every order of steps is tried against it."),
+                "ask",
+            ),
+            Stage::Review | Stage::Break => (
+                say!(lang, zh: "这个PR你会批准吗？", en: "Would you approve this pull request?"),
+                "ask",
+            ),
+        };
+    };
+    let is_replay = state.replay().is_some();
+    let Some(last) = state.schedule().and_then(|it| it.last().copied()) else {
+        return match is_replay {
+            true => (
+                say!(lang, zh: "点“下一步”，逐行看经过。", en: "Press Next to see it happen, line by line."),
+                "ask",
+            ),
+            false => (
+                say!(lang, zh: "两个进程都在跑这段代码，谁先走由你定。想办法让它出错。", en: "Two workers run this code, and you decide who goes next. Make it go wrong."),
+                "ask",
+            ),
+        };
+    };
+    let step = happened(state, position, last);
+    let is_over = position.workers.iter().all(|it| it.doing == Doing::Done);
+    match (position.is_broken, is_replay) {
+        // The last step isn't to blame for what is missing at the end.
+        (true, _) if is_over && let Some(missed) = missed_goal(state) => (
+            say!(lang, zh: "两个都跑完了，结果不对：{missed}", en: "Both are done, and it went wrong: {missed}"),
+            "bad",
+        ),
+        (true, true) => (say!(lang, zh: "出错了：{step}", en: "Broken: {step}"), "bad"),
+        (true, false) => (say!(lang, zh: "弄坏了！{step}", en: "You broke it! {step}"), "bad"),
+        (false, true) if is_over && state.version().verdict == Verdict::Idle => {
+            (state.version().unmet.in_lang(lang).to_owned(), "bad")
+        }
+        (false, false) if is_over => (
+            say!(lang, zh: "两个都跑完了，没有出错。撤销几步，换个次序试试。", en: "Both are done, and nothing went wrong. Undo, and try another order."),
+            "notice",
+        ),
+        (false, _) => (step, ""),
+    }
+}
+
+fn missed_goal(state: &State) -> Option<String> {
+    let parsed = parse(&state.timeline.as_ref()?.0);
+    let run = fencelab::run(&parsed.timeline);
+    let mut goals = parsed.goals().iter().filter(|it| !it.always);
+    let headline = goals.find_map(|goal| Headline::of_goal(&parsed, &run, goal))?;
+    Some(wording::headline(&headline, &parsed.timeline.cast, state.data.lang))
+}
+
+fn happened(state: &State, position: &Position, last: Action) -> String {
+    let lang = state.data.lang;
+    if let (Action::Step(worker), []) = (last, &*position.events) {
+        let name = name(state, worker);
+        return match position.workers[worker].reply {
+            Some(Reply::Granted) => {
+                say!(lang, zh: "{name}问锁是不是自己的：此刻是。", en: "{name} asks whether the lock is its own: right now, yes.")
+            }
+            _ => {
+                say!(lang, zh: "{name}得知锁不是自己的。", en: "{name} learns that the lock isn't its own.")
+            }
+        };
+    }
+    let sentences: Vec<_> =
+        position.events.iter().filter_map(|it| event(state, position, it)).collect();
+    sentences.join(&say!(lang, zh: "", en: " "))
+}
+
+fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
+    let (lang, cast) = (state.data.lang, &state.game()?.scene().cast);
+    let name = cast.client(event.kind.client()?);
+    Some(match event.kind {
+        EventKind::Granted { grant, .. } => match grant.token.filter(|_| has_tokens(state)) {
+            Some(token) => {
+                say!(lang, zh: "{name}拿到锁，令牌是{token}。", en: "{name} gets the lock, with token {token}.")
+            }
+            None => say!(lang, zh: "{name}拿到锁。", en: "{name} gets the lock."),
+        },
+        EventKind::Denied { .. } => {
+            say!(lang, zh: "{name}没拿到锁。", en: "{name} is denied the lock.")
+        }
+        EventKind::Minted { token, .. } => {
+            say!(lang, zh: "{name}取到令牌{token}。", en: "{name} fetches token {token}.")
+        }
+        EventKind::Renewed { .. } => {
+            say!(lang, zh: "{name}续期成功。", en: "{name} renews its lease.")
+        }
+        EventKind::Released { client, holder, .. } if client != holder => {
+            let holder = cast.client(holder);
+            say!(lang, zh: "{name}删掉了{holder}的锁，{holder}并不知道。", en: "{name} deletes {holder}'s lock, and {holder} doesn't know.")
+        }
+        EventKind::Released { .. } => {
+            say!(lang, zh: "{name}释放锁。", en: "{name} releases the lock.")
+        }
+        EventKind::ReleaseDenied { .. } => {
+            say!(lang, zh: "{name}想释放锁，可是早已不持有。", en: "{name} tries to release a lock that it no longer holds.")
+        }
+        EventKind::LeaseExpired { .. } if state.data.level.short_pauses => {
+            say!(lang, zh: "{name}的租约过期了，任务还在继续。", en: "{name}'s lease expires. Nothing stops its job.")
+        }
+        EventKind::LeaseExpired { .. } => {
+            say!(lang, zh: "{name}的所有线程都暂停了，租约过期，{name}并不知道。", en: "All of {name}'s threads are paused, and its lease expires unnoticed.")
+        }
+        EventKind::JobStarted { .. } if position.is_broken => {
+            say!(lang, zh: "{name}把任务又跑了一遍。", en: "{name} starts the job a second time.")
+        }
+        EventKind::JobStarted { .. } => {
+            say!(lang, zh: "{name}开始执行任务。", en: "{name} starts the job.")
+        }
+        EventKind::JobEnded { .. } => {
+            say!(lang, zh: "{name}的任务结束。", en: "{name}'s job ends.")
+        }
+        EventKind::ReadServed { store, value: Some(value), .. } => {
+            let (store, value) = (cast.store(store), cast.value(value));
+            say!(lang, zh: "{name}读到{store}是{value}。", en: "{name} reads {store}: {value}.")
+        }
+        EventKind::ReadServed { token: Some(token), .. } => {
+            say!(lang, zh: "{name}比较令牌：此刻没有比{token}更大的。", en: "{name} compares tokens: right now, none is higher than {token}.")
+        }
+        EventKind::Raised { token, .. } => {
+            say!(lang, zh: "{name}把令牌{token}写进fence。", en: "{name} sets the fence to {token}.")
+        }
+        EventKind::ReadRejected { reason: Reason::Stale { seen }, .. }
+        | EventKind::RaiseRejected { reason: Reason::Stale { seen }, .. } => {
+            say!(lang, zh: "{name}的令牌过时了：fence已经是{seen}。", en: "{name}'s token is stale: the fence is {seen} already.")
+        }
+        EventKind::WriteAccepted { request } => {
+            let row =
+                position.rows.iter().find(|it| (it.0, it.1) == (request.store, request.row))?;
+            let (store, value) = (cast.store(request.store), cast.value(row.2.value?));
+            say!(lang, zh: "{name}写入成功，{store}现在是{value}。", en: "{name}'s write goes through, and {store} is {value}.")
+        }
+        EventKind::WriteRejected { reason: Reason::Stale { seen }, .. } => {
+            say!(lang, zh: "{name}的写入影响0行：fence已经是{seen}。", en: "{name}'s write changes 0 rows: the fence is {seen} already.")
+        }
+        EventKind::WriteRejected { .. } => {
+            say!(lang, zh: "{name}的写入影响0行：条件不成立。", en: "{name}'s write changes 0 rows: its condition fails.")
+        }
+        EventKind::WriteReplayed { .. } => {
+            say!(lang, zh: "{name}的幂等键出现过，这次不再执行。", en: "{name}'s key is known, so the write isn't applied again.")
+        }
+        EventKind::WriteLost { request } => {
+            let store = cast.store(request.store);
+            say!(lang, zh: "{name}写{store}的请求丢了，只等到超时。", en: "{name}'s write to {store} gets lost, and it sees a timeout.")
+        }
+        EventKind::ReplyLost { .. } => {
+            say!(lang, zh: "响应丢了，{name}只等到超时。", en: "The reply gets lost, and {name} sees a timeout.")
+        }
+        EventKind::WriteSent { .. } | EventKind::BeliefEnded { .. } => return None,
+        _ => wording::event(event, cast, lang),
+    })
+}
+
+fn noticed(state: &State, notice: Notice) -> String {
+    let (lang, position) = (state.data.lang, state.position.as_ref());
+    match notice {
+        Notice::WronglyApproved => {
+            say!(lang, zh: "先别合并：有一种次序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
+        }
+        Notice::Hint(next) => {
+            let next = action(state, next);
+            say!(lang, zh: "提示：点“{next}”。", en: "Hint: press “{next}”.")
+        }
+        Notice::GoBack(1) => {
+            say!(lang, zh: "从这里已经弄不坏了，撤销1步。", en: "You can't break it from here. Undo 1 step.")
+        }
+        Notice::GoBack(count) => {
+            say!(lang, zh: "从这里已经弄不坏了，撤销{count}步。", en: "You can't break it from here. Undo {count} steps.")
+        }
+        Notice::Unbreakable => {
+            say!(lang, zh: "任何次序都弄不坏它，从头再来也一样。", en: "No order breaks it, not even from the start.")
+        }
+        Notice::DamagedLink => say!(lang,
+            zh: "这个链接不完整，或者关卡改过了，无法重放。请让对方重新复制一次。你自己的进度没有变。",
+            en: "This link is incomplete, or the level has changed, so it can't be replayed. Ask for a new copy. Your own progress is as you left it."),
+        Notice::Impossible(_) if position.is_some_and(|it| it.is_broken) => {
+            say!(lang, zh: "已经弄坏了，去修复吧。", en: "It's broken already. Now fix it.")
+        }
+        Notice::Impossible(Action::Step(worker) | Action::Fail(worker, _)) => {
+            let name = name(state, worker);
+            match position.map(|it| it.workers[worker].doing) {
+                Some(Doing::Done) => say!(lang, zh: "{name}已经跑完了。", en: "{name} is done."),
+                Some(Doing::Working) => {
+                    say!(lang, zh: "任务比租约长：{name}做完之前，租约会先过期。", en: "The job outlasts the lease, so a lease expires before {name} can finish.")
+                }
+                _ => {
+                    say!(lang, zh: "{name}在等锁。要等持有者释放，或者租约过期。", en: "{name} waits for the lock, until it's released or the lease expires.")
+                }
+            }
+        }
+        Notice::Impossible(_) if position.is_some_and(|it| it.grant.is_some()) => {
+            say!(lang, zh: "还不会过期：这一关没有长时间的暂停，只有慢任务会耗尽租约。", en: "Not yet. There are no long pauses in this level, so only a slow job uses up a lease.")
+        }
+        Notice::Impossible(_) => {
+            say!(lang, zh: "现在没有人持有锁。", en: "Nobody holds the lock now.")
+        }
+    }
+}
+
+/// The label of an action's button.
+pub fn action(state: &State, action: Action) -> String {
+    let lang = state.data.lang;
+    let (Action::Step(worker) | Action::Fail(worker, _)) = action else {
+        return say!(lang, zh: "让租约过期", en: "Let the lease expire");
+    };
+    let name = name(state, worker);
+    match action {
+        Action::Fail(_, Fault::ReplyLost) => {
+            say!(lang, zh: "{name}执行，响应丢失", en: "Step {name}, lose the reply")
+        }
+        Action::Fail(..) => {
+            say!(lang, zh: "{name}执行，请求丢失", en: "Step {name}, lose the request")
+        }
+        _ => say!(lang, zh: "{name}执行一步", en: "Step {name}"),
+    }
+}
+
+/// A worker's title, and what it's doing.
+pub fn worker(
+    state: &State,
+    place: usize,
+    worker: &WorkerState,
+    is_played: bool,
+) -> (String, String) {
+    let lang = state.data.lang;
+    let line =
+        worker.line.and_then(|it| state.listing(state.version()).line_of(it)).unwrap_or(0) + 1;
+    let doing = match worker.doing {
+        Doing::Done => say!(lang, zh: "已结束", en: "done"),
+        Doing::Waiting => say!(lang, zh: "在等锁", en: "waits for the lock"),
+        Doing::Working => say!(lang, zh: "第{line}行，任务进行中", en: "working on line {line}"),
+        _ => say!(lang, zh: "下一步：第{line}行", en: "next: line {line}"),
+    };
+    (if is_played { action(state, Action::Step(place)) } else { name(state, place) }, doing)
+}
+
+/// What the level assumes.
+pub fn assumed(level: &Level, lang: Lang) -> String {
+    let pauses = match level.short_pauses {
+        true => {
+            say!(lang, zh: "假设：进程不会长时间暂停。", en: "Assumed: no worker is paused for long. ")
+        }
+        false => {
+            say!(lang, zh: "假设：进程可以在任何一行暂停任意久。", en: "Assumed: a worker can be paused at any line, for any time. ")
+        }
+    };
+    let allows = |fault: Fault| level.faults.iter().any(|it| it == fault.as_text());
+    let faults = match (allows(Fault::ReplyLost), allows(Fault::RequestLost)) {
+        (true, true) => {
+            say!(lang, zh: "最多丢失一次写请求或它的响应。", en: "One write or its reply may get lost. ")
+        }
+        (true, false) => {
+            say!(lang, zh: "最多丢失一次写入的响应。", en: "The reply to one write may get lost. ")
+        }
+        (false, true) => say!(lang, zh: "最多丢失一次写请求。", en: "One write may get lost. "),
+        (false, false) => String::new(),
+    };
+    pauses + &faults + &say!(lang, zh: "没有别的故障。", en: "Nothing else fails. ")
+}
