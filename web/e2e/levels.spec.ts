@@ -150,15 +150,13 @@ test("the lab agrees with a level that assumes short pauses", async ({ page }) =
   await expect(page.locator(".fl-tried")).toHaveAttribute("data-answer", "safe");
 });
 
-test("a second charge breaks at once, and a missing one is named at the end", async ({ page }) => {
-  const { root, level } = await openLevel(page, "en", "charge");
+test("a lost reply leads to a second charge", async ({ page }) => {
+  const { root } = await openLevel(page, "en", "charge");
   await press(root, "reject");
-  await play(root, "11r11");
+  await play(root, "11r1");
+  await expect(said(root)).toContainText("The reply gets lost");
+  await play(root, "1");
   await expect(said(root)).toHaveText("You broke it! A's write goes through, and charged is 200.");
-  await press(root, "fix");
-  await root.locator("[value=no-retry]").click();
-  for (const _ of actions(level.versions.find((it) => it.id === "no-retry")?.schedule ?? "")) await press(root, "next");
-  await expect(said(root)).toContainText("charged is 0 at the end, but should be 100");
 });
 
 for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {

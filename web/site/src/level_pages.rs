@@ -50,7 +50,7 @@ pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
         nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {
             a href="../" { (pick(lang, "← 全部关卡", "← All levels")) }
             @if let Some(lesson) = book.lessons.iter().find(|it| !it.is_front() && shows(it)) {
-                a href={ "../../" (lesson.id) "/" } { (pick(lang, "课程：", "Lesson: ")) (lesson.title.in_lang(lang)) }
+                a href={ "../../" (lesson.id) "/" } { (pick(lang, "对应的课程", "The lesson on this")) }
             }
         }
     }

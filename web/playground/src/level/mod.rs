@@ -103,14 +103,13 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
     };
     let (lang, level) = (data.lang, &data.level);
     let parts = Parts { state: &state, data, lang, act, root: &root };
-    let is_broken = state.position.as_ref().is_some_and(|it| it.is_broken);
     let (said, mood) = words::said(&state);
     translatable(html! {
         <section class="fl fl-level" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={level.title.in_lang(lang).to_owned()}
             data-item={level.question_id()} data-kind="level" data-stage={state.stage_name()}>
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
-            <p class="fl-must" data-broken={is_broken.then_some("")}>
+            <p class="fl-must" data-broken={state.is_broken().then_some("")}>
                 <b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ level.must.in_lang(lang) }
             </p>
             <div class="fl-level-main">
@@ -167,9 +166,15 @@ fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
 /// The timeline so far. What the simulator goes on to do after the last action is hidden.
 fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64, svg: &NodeRef) -> Html {
     let Some((text, now)) = &state.timeline else { return html! { <span /> } };
-    let picture = Picture::of(Rc::new(parse(text)));
+    let is_broken = state.is_broken();
+    // The timeline ends here, but the game doesn't.
+    let lines = text
+        .split_inclusive('\n')
+        .filter(|it| is_broken || !it.trim_start().starts_with("finally"));
+    let picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
     // The picture shows a little more than the last action, so that what began with it can be seen.
-    let (seen, end) = (now.plus(Ms(900)), now.plus(Ms((now.0 / 8).max(1_000))));
+    let end = now.plus(Ms((now.0 / 8).max(1_000)));
+    let seen = if is_broken { end } else { now.plus(Ms(400)) };
     let name = |lane| picture::name(picture.cast(), false, lane, *lang);
     picture::view(&Scene {
         picture: &picture,

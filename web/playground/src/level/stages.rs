@@ -107,8 +107,7 @@ fn replaying(parts: &Parts, position: &Position, all: usize) -> Html {
 pub fn foot(parts: &Parts) -> Html {
     let Parts { state, lang, .. } = *parts;
     let is_breaking = state.shared.is_none() && state.progress.stage == Stage::Break;
-    let is_broken = state.position.as_ref().is_some_and(|it| it.is_broken);
-    let more = match (is_breaking, is_broken) {
+    let more = match (is_breaking, state.is_broken()) {
         (true, true) => ending::share(parts),
         (true, false) => parts.button(
             "approve",

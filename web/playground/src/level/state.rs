@@ -132,6 +132,10 @@ impl State {
         })
     }
 
+    pub fn is_broken(&self) -> bool {
+        self.position.as_ref().is_some_and(|it| it.is_broken)
+    }
+
     pub fn stage_name(&self) -> &'static str {
         if self.replay().is_some() { "replay" } else { self.progress.stage.as_text() }
     }

@@ -8,7 +8,7 @@ use super::{
     words,
 };
 use fencelab::{
-    explore::game::{Action, schedule_to_text},
+    explore::game::{Action, Fault, schedule_to_text},
     wording::Lang,
 };
 use fencelab_lesson::level::{Language, Level, LevelFile};
@@ -53,7 +53,7 @@ fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
     let failed = after(broken, &[Act::Patch(0), Act::Patch(1)]);
     assert_eq!((failed.answer, failed.progress.is_solved), (Some(false), false));
     let replayed = after(failed, &[Act::Replay(99)]);
-    assert!(replayed.replayed == 6 && replayed.position.as_ref().is_some_and(|it| it.is_broken));
+    assert!(replayed.replayed == 6 && replayed.is_broken());
     let fixed = after(replayed, &[Act::Patch(0), Act::Patch(3)]);
     assert_eq!((fixed.answer, fixed.progress.stage), (Some(true), Stage::Done));
     assert!(after(fixed, &[Act::Again]).progress.is_solved);
@@ -95,7 +95,7 @@ fn stored_progress_opens_and_a_changed_level_starts_over() {
 fn a_link_is_replayed_and_leaves_the_readers_progress_alone() {
     let own = Some("started\tbreak\t2\t");
     let state = after(open(SYNC, "#order=5-11x21", own), &[Act::Replay(5)]);
-    assert!(state.position.as_ref().is_some_and(|it| it.is_broken) && state.answer.is_none());
+    assert!(state.is_broken() && state.answer.is_none());
     assert_eq!(after(state, &[Act::Leave]).schedule(), Some(vec![Action::Step(1)]));
     for hash in ["#order=", "#order=5-11x2", "#order=1-x", "#order=2-1?", "#order=1-9"] {
         assert_eq!(open(SYNC, hash, own).notice, Some(Notice::DamagedLink), "{hash}");
@@ -135,4 +135,13 @@ fn every_position_of_every_level_has_a_picture_and_a_sentence() {
 fn a_value_has_the_name_that_the_code_gives_it() {
     let lines = ["  int left = read();", "left: int = read()", "if (read(\"a = 1\")) {"];
     assert_eq!(lines.map(variable), [Some("left"), Some("left"), None]);
+}
+
+#[test]
+fn a_goal_that_is_missed_at_the_end_is_not_blamed_on_the_last_step() {
+    let text = include_str!("../../../../lessons/levels/12-charge.toml")
+        .replace("always charged <= 100", "");
+    let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
+    let state = after(open(&text, "", None), &[Act::Reject, A, A, lose, A, A, A, B, B, B]);
+    assert_eq!(words::said(&state).0, "两个都跑完了，结果不对：charged最后是200，本应等于100。");
 }

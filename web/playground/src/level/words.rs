@@ -214,7 +214,7 @@ fn noticed(state: &State, notice: Notice) -> String {
         Notice::DamagedLink => say!(lang,
             zh: "这个链接不完整，或者关卡改过了，无法重放。请让对方重新复制一次。你自己的进度没有变。",
             en: "This link is incomplete, or the level has changed, so it can't be replayed. Ask for a new copy. Your own progress is as you left it."),
-        Notice::Impossible(_) if position.is_some_and(|it| it.is_broken) => {
+        Notice::Impossible(_) if state.is_broken() => {
             say!(lang, zh: "已经弄坏了，去修复吧。", en: "It's broken already. Now fix it.")
         }
         Notice::Impossible(Action::Step(worker) | Action::Fail(worker, _)) => {
