@@ -5,7 +5,7 @@ use crate::{
     ids::{ClientId, LockId},
     lease::Denied,
     sim::{Change, Event, EventId, EventKind},
-    timeline::ast::Timeline,
+    timeline::ast::{AskKind, Timeline},
 };
 
 /// A client waits for a lock.
@@ -168,7 +168,14 @@ pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> 
             | EventKind::Renewed { client, lock, .. } => {
                 locks.get_mut(timeline.whole(lock).index())?.grant(client);
             }
-            EventKind::ReleaseDenied { client, lock, .. } => {
+            // A release that is sent counts as failed until it has worked.
+            EventKind::ReleaseDenied { client, lock, .. }
+            | EventKind::AskSent {
+                client,
+                lock,
+                ask: AskKind::Release | AskKind::ReleaseUnchecked,
+                ..
+            } => {
                 locks.get_mut(timeline.whole(lock).index())?.fail_release(client);
             }
             EventKind::Released { lock, .. } => {

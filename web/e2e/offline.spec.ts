@@ -89,8 +89,7 @@ test("levels aren't fetched ahead, and after one of them all open without a netw
   expect(host.asked.filter((path) => /levels\/.|level-.*json/.test(path))).toEqual([]);
   await page.goto(`${host.address}en/levels/invoices/`);
   await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
-  const list = (await (await page.request.get(`${host.address}sw.js`)).text()).split(";
-")[0]?.replace("const SITE=", "");
+  const list = (await (await page.request.get(`${host.address}sw.js`)).text()).split(";\n")[0]?.replace("const SITE=", "");
   const later = (JSON.parse(list ?? "") as { later: { en: string[] } }).later.en;
   const isThere = async (path: string): Promise<boolean> => (await caches.match(new URL(`../../../${path}`, location.href), { ignoreSearch: true })) !== undefined;
   for (const path of later) await expect.poll(() => page.evaluate(isThere, path), path).toBe(true);

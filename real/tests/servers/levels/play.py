@@ -145,7 +145,7 @@ class Stage:
         ]
 
     def lock(self):
-        return next((key for key in self.r.keys() if not key.endswith(b":token")), None)
+        return next((key for key in self.r.scan_iter() if not key.endswith(b":token")), None)
 
     def now(self):
         seconds, micros = self.r.time()
