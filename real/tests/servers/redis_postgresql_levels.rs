@@ -119,7 +119,19 @@ fn agrees(game: &Game, listing: &Listing, position: &Position, seen: &Seen) -> b
 fn schedules(game: &Game) -> Vec<Vec<Action>> {
     let mut all = game.schedules().expect("it was explored");
     all.retain(|it| it.first() == Some(&Action::Step(0)));
-    all.extend(game.shortest_break(&[]));
+    match game.shortest_break(&[]) {
+        Some(shortest) => all.push(shortest),
+        // Safe code has to get through each of them to the end.
+        None => {
+            for schedule in &mut all {
+                while let Some(next) =
+                    game.position(schedule).and_then(|it| it.actions.first().copied())
+                {
+                    schedule.push(next);
+                }
+            }
+        }
+    }
     all
 }
 
