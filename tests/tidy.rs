@@ -1,6 +1,7 @@
 //! Checks repository rules that no other tool checks.
 
 use std::{
+    collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
 };
@@ -123,6 +124,60 @@ fn dependencies_point_down() {
         }
     }
     assert!(count > 500, "{count} imports: are they still found?");
+}
+
+/// The stages of the site generator, and what they all share. Each may use only those before it.
+const STAGES: [&str; 5] = ["problem", "content", "check", "render", "output"];
+
+/// Every path that starts at `crate::` in some code, with groups such as `a::{b, c}` expanded.
+fn crate_paths(code: &str) -> Vec<Vec<&str>> {
+    let mut paths = Vec::new();
+    for rest in code.split("crate::").skip(1) {
+        let (mut path, mut groups) = (Vec::new(), Vec::new());
+        for piece in rest.split_inclusive(|it: char| !it.is_alphanumeric() && it != '_') {
+            let name = piece.trim_end_matches(|it: char| !it.is_alphanumeric() && it != '_');
+            path.extend(Some(name).filter(|it| !it.is_empty()));
+            paths.push(path.clone());
+            match piece.chars().last() {
+                Some(':' | ' ' | '\n') => {}
+                Some('{') => groups.push(path.len()),
+                Some(',') if !groups.is_empty() => path.truncate(groups[groups.len() - 1]),
+                Some('}') if !groups.is_empty() => drop(groups.pop()),
+                _ => break,
+            }
+        }
+    }
+    paths
+}
+
+#[test]
+fn the_site_generator_flows_one_way() {
+    let site = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/site/src");
+    let stage = |module: &str| STAGES.iter().position(|it| module.split('/').next() == Some(it));
+    let mut uses = BTreeMap::new();
+    for (path, text) in sources(&["rs"]) {
+        let Ok(file) = path.strip_prefix(&site) else { continue };
+        let module = file.with_extension("").to_string_lossy().replace('\\', "/");
+        if ["lib", "main"].contains(&&*module) || module.split('/').any(|it| it == "tests") {
+            continue;
+        }
+        assert!(stage(&module).is_some(), "{module} belongs to no stage");
+        let code = text.split("#[cfg(test)]").next().unwrap_or_default();
+        let mut used: BTreeSet<_> = crate_paths(code).iter().map(|it| it.join("/")).collect();
+        for other in &used {
+            assert!(stage(other) <= stage(&module), "{module} uses {other}, a later stage");
+        }
+        assert!(stage(&module) > stage("check") || !code.contains("maud"), "{module} writes HTML");
+        used.retain(|it| it.contains('/') && site.join(it).with_extension("rs").is_file());
+        uses.insert(module, used);
+    }
+    assert!(uses.values().flatten().count() > 100, "are imports still found?");
+    // Without a cycle, some file always imports none of those that are left.
+    while let Some(leaf) = uses.keys().find(|it| uses[*it].iter().all(|it| !uses.contains_key(it)))
+    {
+        uses.remove(&leaf.clone());
+    }
+    assert!(uses.is_empty(), "some of these import each other: {:?}", uses.keys());
 }
 
 #[test]

@@ -5,7 +5,7 @@ export type Values = Record<string, string>;
 
 export const UNCHECKED = "accepts any";
 
-// The program with these values, as `web/site/src/cases.rs` writes it.
+// The program with these values, as `web/site/src/content/cases.rs` writes it.
 export function filled(template: string, values: Values): string {
   const value = (_: string, name: string, more?: string): string =>
     more ? String(Math.round((Number(values[name]) + Number(more)) * 1000) / 1000) : (values[name] ?? "");

@@ -97,7 +97,7 @@ function chosen({ id, values }: Idea, word: string, student: number): Record<str
 
 const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b));
 
-// Replaces `{lease}` by its value, and `{lease+pause+1}` by the sum (the same rule as in web/site/src/variants.rs).
+// Replaces `{lease}` by its value, and `{lease+pause+1}` by the sum (the same rule as in web/site/src/content/variants.rs).
 function filled(text: string, values: Record<string, string | number>): string {
   return text.replace(/\{([^}]*)\}/g, (_, names: string) => {
     const [first = "", ...others] = names.split("+").map((name) => values[name] ?? name);

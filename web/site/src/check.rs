@@ -9,52 +9,27 @@ mod languages;
 mod levels;
 mod links;
 mod placed;
+mod report;
 mod syntax;
 mod teach;
 mod terms;
 mod words;
 
 use crate::{
-    body::body,
-    book::{Author, Book},
-    embed,
-    lesson::{Lesson, mistake},
+    content::{
+        book::{Author, Book},
+        directive::resolve,
+        lesson::Lesson,
+        prose::{Block, blocks},
+        spot,
+    },
     problem::Problem,
-    spot,
 };
-use fencelab::{
-    timeline,
-    wording::{self, Lang},
-};
+use explored::executed;
+use fencelab::{timeline, wording::Lang};
 use fencelab_lesson::{Quiz, Task, Words, check};
+use report::{Report, finish};
 use std::{collections::BTreeMap, path::Path};
-
-/// Number of things that were executed or compared, by kind.
-#[derive(Default)]
-struct Counts(Vec<(&'static str, usize)>);
-
-impl Counts {
-    fn add(&mut self, what: &'static str, number: usize) {
-        match self.0.iter_mut().find(|(name, _)| *name == what) {
-            Some((_, count)) => *count += number,
-            None => self.0.push((what, number)),
-        }
-    }
-}
-
-/// The counts, and all problems.
-#[derive(Default)]
-struct Report {
-    counts: Counts,
-    problems: Vec<Problem>,
-}
-
-impl Report {
-    /// Adds a problem: where it is, what's wrong, and what to do, in both languages.
-    fn problem(&mut self, place: impl std::fmt::Display, en: &str, zh: &str) {
-        self.problems.push(Problem::new(en, zh).at(place));
-    }
-}
 
 /// Checks all lessons in a folder. Returns what was checked, and how many of each kind.
 ///
@@ -98,25 +73,21 @@ pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
     finish(report, author)
 }
 
-fn finish(report: Report, author: Author) -> Result<String, Vec<Problem>> {
-    let Report { counts, mut problems } = report;
-    // This project has something of every kind: where nothing was found, the check is broken.
-    for (what, _) in counts.0.iter().filter(|(_, number)| *number == 0) {
-        if author == Author::Project {
-            let en = format!("0 {what}: nothing was checked there");
-            problems.push(Problem::new(en, format!("没有检查到任何{what}")));
-        }
-    }
-    let told: Vec<_> = counts.0.iter().map(|(what, number)| format!("{number} {what}")).collect();
-    if problems.is_empty() { Ok(told.join(", ")) } else { Err(problems) }
-}
-
 /// Checks that everything that the prose asks for is there.
 fn pages(book: &Book, report: &mut Report) {
     for (_, lesson) in book.prose() {
+        report.problems.extend(lesson.embeds().err());
         for lang in book.langs.iter().copied() {
-            let shown = body(lesson, book, lang).and_then(|_| embed::parts(lesson, "", lang));
-            report.problems.extend(shown.err());
+            let (file, text) = lesson.prose(lang);
+            for block in blocks(text) {
+                let Block::Directive { name, argument, line } = block else { continue };
+                let problem = resolve(&name, &argument, lesson, book).err();
+                report
+                    .problems
+                    .extend(problem.map(|it| it.at(format!("{}:{line}", file.display()))));
+            }
+            let setups = lesson.timelines.iter().map(|(name, text)| lesson.setup(name, text, lang));
+            report.problems.extend(setups.filter_map(Result::err));
         }
     }
 }
@@ -146,21 +117,6 @@ fn answers(book: &Book, report: &mut Report) {
             }
         }
     }
-}
-
-/// Runs a timeline and returns its number of expectations.
-fn executed(place: &str, text: &str, report: &mut Report) -> usize {
-    let parsed = timeline::parse(text);
-    let at = |line: u32| format!("{place}:{}", line + 1);
-    for diagnostic in &parsed.diagnostics {
-        report.problems.push(mistake(diagnostic).at(at(diagnostic.line)));
-    }
-    let run = fencelab::run(&parsed.timeline);
-    for unmet in run.expectations.iter().filter(|expectation| !expectation.passed) {
-        let message = |lang| wording::expectation(unmet, &parsed.timeline.cast, lang);
-        report.problem(at(unmet.line), &message(Lang::En), &message(Lang::Zh));
-    }
-    run.expectations.len()
 }
 
 /// Checks predictions and quizzes.

@@ -1,52 +1,23 @@
 //! Writes lessons as a static site, and checks everything in them that can be executed.
+//!
+//! It flows one way: `content`, `check`, `render`, `output`. Each stage uses only those before it.
 
-#[cfg(test)]
-mod anybody;
-mod balance;
-mod body;
-mod book;
-mod bundle;
-mod cases;
 mod check;
-mod class;
-mod code;
-mod comments;
 mod content;
-mod embed;
-mod facts;
-mod field;
-mod figure;
-mod files;
-mod glossary;
-mod island;
-mod lab;
-mod lesson;
-mod level;
-mod level_pages;
-mod lists;
-mod out;
-mod page;
-mod place;
-mod practice;
+mod output;
 mod problem;
-mod questions;
-mod recipe;
-mod review;
-mod scorm;
-mod search;
-mod shelf;
-mod spot;
-mod sql;
-mod syntax;
-mod teach;
-mod variants;
-mod worker;
-mod write;
+mod render;
+#[cfg(test)]
+mod tests;
 
-pub use book::Author;
-pub use bundle::Bundle;
 pub use check::run as check;
-pub use level::{check_level, is_level_file};
-pub use place::Place;
+pub use content::{
+    book::Author,
+    level::{check_level, is_level_file},
+};
+pub use output::{
+    bundle::Bundle,
+    write::{Plan, build},
+};
 pub use problem::Problem;
-pub use write::{Plan, build};
+pub use render::place::Place;

@@ -1,9 +1,11 @@
 //! Checks that each case of the lab shows its incident, and that each fix gets the answer that it claims.
 
-use super::{Report, explored};
 use crate::{
-    book::Book,
-    cases::{Case, Design, Numbers},
+    check::{explored, report::Report},
+    content::{
+        book::Book,
+        cases::{Case, Design, Numbers},
+    },
 };
 use fencelab::{timeline, wording::Lang};
 

@@ -1,8 +1,10 @@
 //! Checks that no figure shows a client writing after it was denied the lock. A timeline's lines run whatever the answer
 //! was, so dragging can make a picture blame the lock for a write that no real client would send.
 
-use super::Report;
-use crate::{book::Book, island, lesson::Lesson};
+use crate::{
+    check::report::Report,
+    content::{book::Book, lesson::Lesson},
+};
 use fencelab::{Run, timeline::parse, wording::Lang};
 use fencelab_lesson::{Task, denied_writes};
 use fencelab_playground::{Setup, sweep};
@@ -13,7 +15,7 @@ pub fn check(book: &Book, report: &mut Report) {
         let place = |name: &str| format!("{} ({name})", lesson.file.display());
         for (name, text) in &lesson.timelines {
             let meant = lesson.figures.get(name).map_or(&[][..], |it| &it.writes_when_denied);
-            match island::setup(lesson, name, text, Lang::En) {
+            match lesson.setup(name, text, Lang::En) {
                 Ok(setup) => figure(&place(name), text, setup, meant, report),
                 Err(problem) => report.problems.push(problem),
             }

@@ -1,7 +1,9 @@
 //! Checks everything that a reader can do in an exercise: the controls solve it, and shortcuts don't.
 
-use super::Report;
-use crate::{book::Book, spot};
+use crate::{
+    check::report::Report,
+    content::{book::Book, spot},
+};
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{ItemView, Task, Version, denied_writes};
 
@@ -85,7 +87,7 @@ fn shortcuts(text: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::book::Author;
+    use crate::content::book::Author;
     use std::path::Path;
 
     fn old_exercises() -> Vec<ItemView> {

@@ -1,12 +1,28 @@
-//! Checks what the content says of the explorer's answer for a timeline or a program.
+//! Checks what the content says of the run, or of the explorer's answer, for a timeline or a program.
 
-use super::Report;
+use crate::{check::report::Report, content::folder::mistake};
 use fencelab::{
     explore::{self, Answer, Options},
     program::Document,
-    wording::Lang,
+    timeline,
+    wording::{self, Lang},
 };
 use std::ops::ControlFlow;
+
+/// Runs a timeline and returns its number of expectations.
+pub fn executed(place: &str, text: &str, report: &mut Report) -> usize {
+    let parsed = timeline::parse(text);
+    let at = |line: u32| format!("{place}:{}", line + 1);
+    for diagnostic in &parsed.diagnostics {
+        report.problems.push(mistake(diagnostic).at(at(diagnostic.line)));
+    }
+    let run = fencelab::run(&parsed.timeline);
+    for unmet in run.expectations.iter().filter(|expectation| !expectation.passed) {
+        let message = |lang| wording::expectation(unmet, &parsed.timeline.cast, lang);
+        report.problem(at(unmet.line), &message(Lang::En), &message(Lang::Zh));
+    }
+    run.expectations.len()
+}
 
 /// Parses a text that mustn't have errors or warnings.
 pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {

@@ -1,7 +1,9 @@
 //! Checks that the wording of the options doesn't give the answers away: no blind strategy does much better than chance.
 
-use super::Report;
-use crate::{book::Book, lesson::Lesson};
+use crate::{
+    check::report::Report,
+    content::{book::Book, lesson::Lesson},
+};
 use fencelab::wording::Lang;
 use fencelab_lesson::{ChoiceView, Item, ItemView};
 use std::{collections::BTreeMap, path::Path};

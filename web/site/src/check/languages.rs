@@ -1,11 +1,13 @@
 //! Checks that both languages of a lesson have the same structure and the same numbers, and that
 //! every number can be filled in.
 
-use super::Report;
 use crate::{
-    content::{Block, blocks, has_stray_marks},
-    facts,
-    lesson::Lesson,
+    check::report::Report,
+    content::{
+        facts,
+        lesson::Lesson,
+        prose::{Block, blocks, has_stray_marks},
+    },
 };
 use fencelab::wording::Lang;
 use std::collections::BTreeSet;

@@ -1,7 +1,9 @@
 //! Checks how levels fit into the site. Reading them has explored them already.
 
-use super::Report;
-use crate::{book::Book, level::Filed, spot};
+use crate::{
+    check::report::Report,
+    content::{book::Book, level::Filed, spot},
+};
 
 pub fn check(book: &Book, report: &mut Report) {
     report.counts.add("levels", book.levels.len());

@@ -1,11 +1,13 @@
 //! Checks that links go to https addresses, existing pages or glossary terms.
 
-use super::Report;
 use crate::{
-    book::Book,
-    content::{Link, links},
-    lesson::Source,
-    spot,
+    check::report::Report,
+    content::{
+        book::Book,
+        lesson::Source,
+        prose::{Link, links},
+        spot,
+    },
 };
 
 /// Checks every link in the prose, the incidents' sources and the field notes.

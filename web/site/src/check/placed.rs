@@ -1,11 +1,13 @@
 //! Checks that the prose of a lesson shows each of its questions, and leaves its title to `lesson.toml`.
 
-use super::Report;
 use crate::{
-    book::Book,
-    content::{Block, blocks, titles},
-    lesson::Lesson,
-    spot,
+    check::report::Report,
+    content::{
+        book::Book,
+        lesson::Lesson,
+        prose::{Block, blocks, titles},
+        spot,
+    },
 };
 
 /// Checks the prose in each language.

@@ -1,7 +1,12 @@
 //! Checks that every row of the syntax reference can be read, and that its examples do what it says.
 
-use super::{Report, executed, explored};
-use crate::book::Book;
+use crate::{
+    check::{
+        explored::{self, executed},
+        report::Report,
+    },
+    content::book::Book,
+};
 use fencelab::{explore::Options, program::is_program};
 
 pub fn check(book: &Book, report: &mut Report) {

@@ -1,7 +1,9 @@
 //! Checks what instructors use: the minutes of the class, and every question that a template can become.
 
-use super::{Report, executed};
-use crate::{book::Book, class, lesson::Lesson, variants::Variants};
+use crate::{
+    check::{explored::executed, report::Report},
+    content::{book::Book, class, lesson::Lesson, variants::Variants},
+};
 use fencelab::wording::Lang;
 use fencelab_lesson::{Quiz, check as problems};
 

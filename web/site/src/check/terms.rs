@@ -1,9 +1,11 @@
 //! Checks that lessons introduce a glossary term before they use it.
 
-use super::Report;
 use crate::{
-    book::{Book, Term},
-    content::{Block, blocks},
+    check::report::Report,
+    content::{
+        book::{Book, Term},
+        prose::{Block, blocks},
+    },
 };
 
 /// Checks the lessons in order. The front page is a preface: it may use every term.

@@ -1,7 +1,9 @@
 //! Checks that every text is there in each language of the site.
 
-use super::Report;
-use crate::{book::Book, lesson::Lesson, spot};
+use crate::{
+    check::report::Report,
+    content::{book::Book, lesson::Lesson, spot},
+};
 use fencelab_lesson::Words;
 
 /// Checks all texts but the prose, which is a file, and the questions, which are checked with their answers.

@@ -1,0 +1,79 @@
+//! Spreads right answers evenly over the positions. Authors favor one without noticing, and on paper, on slides and
+//! without scripts, nothing shuffles the choices.
+
+use crate::content::lesson::Lesson;
+use fencelab::wording::Lang;
+use fencelab_lesson::{Item, Task};
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+
+/// Reorders the choices of all questions. They keep their ids, which is what answers are stored by.
+pub fn balance(lessons: &mut [Lesson]) {
+    deal(lessons.iter_mut().flat_map(|lesson| lesson.predictions.values_mut()));
+    let (mut asked, mut others) = (Vec::new(), Vec::new());
+    for lesson in lessons {
+        let on_page: Vec<String> = lesson.asked().map(|it| it.id.clone()).collect();
+        for item in lesson.quizzes.values_mut().flat_map(|quiz| &mut quiz.items) {
+            if on_page.contains(&item.id) { asked.push(item) } else { others.push(item) }
+        }
+    }
+    deal(asked.into_iter().chain(others));
+}
+
+/// Among questions with as many choices, each position is right once before any is right again. The question's id
+/// picks one of those that are left, so that they don't simply take turns.
+fn deal<'a>(items: impl Iterator<Item = &'a mut Item>) {
+    let mut left = BTreeMap::<usize, Vec<usize>>::new();
+    for item in items {
+        let (Some(right), Task::Choose(_, choices)) = (right(item), &mut item.task) else {
+            continue;
+        };
+        let places = left.entry(choices.len()).or_default();
+        if places.is_empty() {
+            places.extend(0..choices.len());
+        }
+        let place = places.remove(usize::from(Sha256::digest(&item.id)[0]) % places.len());
+        choices.swap(right, place);
+    }
+}
+
+/// The position of the right choice.
+fn right(item: &Item) -> Option<usize> {
+    let view = item.in_lang(Lang::En);
+    view.choices.iter().position(|choice| view.is_right(choice))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::content::book::{Author, Book};
+    use std::path::Path;
+
+    #[test]
+    fn no_position_beats_chance_by_more_than_ten_points() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+        let book = Book::read(&folder, Author::Project).expect("the lessons");
+        let lessons = || book.lessons.iter();
+        let groups: [(&str, Vec<&Item>); 3] = [
+            ("guesses", lessons().flat_map(|it| it.predictions.values()).collect()),
+            ("quizzes on pages", lessons().flat_map(Lesson::asked).collect()),
+            ("all quizzes", lessons().flat_map(Lesson::items).collect()),
+        ];
+        for (name, items) in groups {
+            let key = |it: &Item| Some((right(it)?, it.in_lang(Lang::En).choices.len()));
+            let keys: Vec<(usize, usize)> = items.into_iter().filter_map(key).collect();
+            assert!(keys.len() >= 10, "{name}");
+            let chance: usize = keys.iter().map(|(_, count)| 100 / count).sum();
+            for place in 0..4 {
+                // Where there's no such position, a guesser takes the last.
+                let won =
+                    keys.iter().filter(|(right, count)| *right == place.min(count - 1)).count();
+                assert!(
+                    100 * won <= chance + 10 * keys.len(),
+                    "{name}: {place} wins {won} of {}",
+                    keys.len()
+                );
+            }
+        }
+    }
+}

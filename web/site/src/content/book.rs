@@ -1,0 +1,247 @@
+//! Reads all content of a folder with lessons.
+
+use crate::{
+    content::{
+        balance::balance,
+        cases::{self, Case},
+        class,
+        field::{self, Note},
+        files::Root,
+        lesson::{self, Lesson},
+        level::{self, Filed},
+        shelf::{self, Shelf},
+        syntax::{self, Topic},
+        variants::Variants,
+    },
+    problem::Problem,
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::Words;
+use serde::{Deserialize, de::DeserializeOwned};
+use std::path::{Path, PathBuf};
+
+/// Whose lessons these are, and so what has to be there.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Author {
+    /// This project's own: in both languages, and with something of every kind. They may use all files of the
+    /// repository.
+    Project,
+    /// Anybody's: one lesson in one language is enough, and all files are in the folder.
+    Anybody,
+}
+
+/// All content of the site.
+pub struct Book {
+    /// Whose it is.
+    pub author: Author,
+    /// Its languages. Each page is there in each of them.
+    pub langs: Vec<Lang>,
+    /// Where its files are.
+    pub root: Root,
+    /// The lessons in their order, the front page first.
+    pub lessons: Vec<Lesson>,
+    /// Questions that people ask, each answered with a timeline.
+    pub questions: Vec<Lesson>,
+    /// How to use fencing tokens with systems that were run.
+    pub systems: Vec<Lesson>,
+    /// Incidents in real systems, replayed as timelines.
+    pub incidents: Vec<Lesson>,
+    /// Code to review, break and fix, in its order.
+    pub levels: Vec<Filed>,
+    /// What systems that weren't run use as a fencing token.
+    pub notes: Vec<Note>,
+    /// The glossary, in the order in which lessons introduce its terms.
+    pub terms: Vec<Term>,
+    /// Misconceptions.
+    pub beliefs: Vec<Belief>,
+    /// The incidents that the lab asks about.
+    pub cases: Vec<Case>,
+    /// The lab's timelines to start from.
+    pub shelf: Option<Shelf>,
+    /// The syntax reference.
+    pub syntax: Vec<Topic>,
+    /// A class for instructors.
+    pub class: Option<Lesson>,
+    /// Templates for questions that differ from student to student.
+    pub variants: Option<Variants>,
+}
+
+/// A glossary term.
+#[derive(Deserialize)]
+#[serde(from = "TermFile")]
+pub struct Term {
+    pub id: String,
+    /// The term itself.
+    pub name: Words,
+    pub meaning: Words,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TermFile {
+    id: String,
+    #[serde(default)]
+    zh: String,
+    #[serde(default)]
+    en: String,
+    meaning: Words,
+}
+
+impl From<TermFile> for Term {
+    fn from(TermFile { id, zh, en, meaning }: TermFile) -> Self {
+        Self { id, name: Words { zh, en }, meaning }
+    }
+}
+
+impl Term {
+    /// The term in one language.
+    pub fn word(&self, lang: Lang) -> &str {
+        self.name.in_lang(lang)
+    }
+}
+
+/// A misconception.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Belief {
+    pub id: String,
+    pub belief: Words,
+    /// The lesson that corrects it.
+    pub lesson: String,
+    /// The timeline that refutes it, relative to [`Book::root`].
+    pub timeline: PathBuf,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Terms {
+    term: Vec<Term>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Beliefs {
+    misconception: Vec<Belief>,
+}
+
+impl Book {
+    /// Reads everything below `folder`.
+    pub fn read(folder: &Path, author: Author) -> Result<Self, Problem> {
+        let root = Root::new(match author {
+            Author::Project => folder.join(".."),
+            Author::Anybody => folder.to_owned(),
+        })?;
+        let lessons = lesson::folders(folder)?;
+        let langs = match author {
+            Author::Project => Lang::ALL.to_vec(),
+            Author::Anybody => lesson::langs(&lessons)?,
+        };
+        let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
+            let all = folders.into_iter().map(|path| lesson::read(path, &root, &langs));
+            let mut all = all.collect::<Result<Vec<_>, _>>()?;
+            balance(&mut all);
+            Ok(all)
+        };
+        let below = |name: &str| -> Result<Vec<Lesson>, Problem> {
+            let folder = folder.join(name);
+            if folder.is_dir() { read_all(lesson::folders(&folder)?) } else { Ok(Vec::new()) }
+        };
+        let mut questions = below("questions")?;
+        for question in &mut questions {
+            // The number is only its place in the list: links to it have to work for ever.
+            question.id = question.id.trim_start_matches(|it: char| !it.is_alphabetic()).to_owned();
+        }
+        let lessons = read_all(lessons)?;
+        if author == Author::Anybody {
+            lessons.iter().try_for_each(lesson::is_numbered)?;
+        }
+        let mut class = below("teach")?.pop();
+        if let Some(class) = &mut class {
+            class::borrow(class, &lessons);
+            balance(std::slice::from_mut(class));
+        }
+        let mut shelf = shelf::read(folder, &root)?;
+        if let Some(shelf) = shelf.as_mut().filter(|_| !questions.is_empty()) {
+            shelf.sections.insert(0, shelf::of_questions(&questions));
+        }
+        let syntax = listed::<syntax::File>(&root, &folder.join("lab/syntax.toml"))?;
+        let syntax = syntax.map_or(Vec::new(), |it| it.topics);
+        if let Some(shelf) = shelf.as_mut().filter(|_| !syntax.is_empty()) {
+            shelf.sections.push(shelf::of_syntax(&syntax));
+        }
+        let terms = listed::<Terms>(&root, &folder.join("glossary.toml"))?;
+        let beliefs = listed::<Beliefs>(&root, &folder.join("misconceptions.toml"))?;
+        Ok(Self {
+            lessons,
+            questions,
+            systems: below("systems")?,
+            incidents: below("incidents")?,
+            levels: level::read_all(&folder.join("levels"), &root)?,
+            author,
+            class,
+            variants: listed(&root, &folder.join("teach/variants.toml"))?,
+            notes: field::read_all(&folder.join("field"), &root)?,
+            terms: terms.map_or(Vec::new(), |it| it.term),
+            beliefs: beliefs.map_or(Vec::new(), |it| it.misconception),
+            cases: cases::read(folder, &root)?,
+            shelf,
+            syntax,
+            langs,
+            root,
+        })
+    }
+
+    /// The front page, if it's a lesson.
+    pub fn front(&self) -> Option<&Lesson> {
+        self.lessons.iter().find(|lesson| lesson.is_front())
+    }
+
+    /// All pages with prose: lessons, questions, systems, incidents and the class, each with its path below the root of a language:
+    /// `02-timeline/`.
+    pub fn prose(&self) -> impl Iterator<Item = (String, &Lesson)> {
+        let lessons = self.lessons.iter().map(|lesson| match lesson.is_front() {
+            true => (String::new(), lesson),
+            false => (format!("{}/", lesson.id), lesson),
+        });
+        let questions = self.questions.iter().map(|it| (format!("questions/{}/", it.id), it));
+        let systems = self.systems.iter().map(|it| (format!("field/{}/", it.id), it));
+        let incidents = self.incidents.iter().map(|it| (format!("incidents/{}/", it.id), it));
+        let class = self.class.iter().map(|it| (format!("teach/{}/", it.id), it));
+        lessons.chain(questions).chain(systems).chain(incidents).chain(class)
+    }
+
+    /// The list that a lesson belongs to.
+    pub fn beside(&self, lesson: &Lesson) -> &[Lesson] {
+        let class = self.class.as_slice();
+        let mut lists = [&*self.questions, &*self.systems, &*self.incidents, class].into_iter();
+        lists.find(|list| list.iter().any(|it| std::ptr::eq(it, lesson))).unwrap_or(&self.lessons)
+    }
+
+    /// The path of each page, below the root of a language.
+    pub fn paths(&self) -> Vec<String> {
+        let others = [
+            ("", self.front().is_none()),
+            ("glossary/", !self.terms.is_empty()),
+            ("field/", !self.notes.is_empty()),
+            ("questions/", !self.questions.is_empty()),
+            ("incidents/", !self.incidents.is_empty()),
+            ("levels/", !self.levels.is_empty()),
+            ("lab/", self.shelf.is_some()),
+            ("syntax/", !self.syntax.is_empty()),
+            ("review/", true),
+            ("search/", true),
+            ("teach/", self.class.is_some()),
+            ("teach/slides/", self.class.is_some()),
+        ];
+        let others = others.into_iter().filter(|(_, is_there)| *is_there);
+        let prose = self.prose().map(|(path, _)| path);
+        let notes = self.notes.iter().map(Note::path);
+        let levels = self.levels.iter().map(Filed::path);
+        prose.chain(others.map(|(path, _)| path.to_owned())).chain(notes).chain(levels).collect()
+    }
+}
+
+/// Reads a list that a small site may not have.
+fn listed<T: DeserializeOwned>(root: &Root, file: &Path) -> Result<Option<T>, Problem> {
+    if file.is_file() { root.data(file).map(Some) } else { Ok(None) }
+}

@@ -1,0 +1,149 @@
+//! The cases of the lab's question "What happened to you?": incidents that become a program with
+//! the reader's numbers.
+
+mod v1;
+
+use crate::{content::files::Root, problem::Problem};
+use fencelab::{explore::Options, wording::Lang};
+use fencelab_lesson::Words;
+use serde::Deserialize;
+use std::{collections::BTreeMap, path::Path};
+
+/// One incident.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Case {
+    /// The id that links to it use.
+    pub id: String,
+    pub title: Words,
+    pub note: Words,
+    /// What happened, and then the attempts to fix it.
+    pub designs: Vec<Design>,
+    pub numbers: Vec<Number>,
+    /// It comes from a file of version 1: its designs are timelines, and claim no answer.
+    #[serde(skip)]
+    pub is_timeline: bool,
+}
+
+/// One program of a case.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Design {
+    /// What its button says.
+    pub label: Words,
+    pub note: Words,
+    /// `{lease}` stands for a number, and `{lease+1s}` for one that is 1 higher.
+    program: String,
+    /// Long pauses are left out, where they would hide what the case is about.
+    #[serde(default)]
+    short_pauses: bool,
+    /// Where one fault may happen.
+    fault: Option<Fault>,
+    /// The explorer's answer with the default numbers.
+    pub answer: String,
+    /// Words that its counterexample has to contain, so that it shows this incident and no other.
+    pub shows: Option<String>,
+    /// Numbers with which the answer is another.
+    #[serde(default)]
+    pub others: Vec<Other>,
+}
+
+#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Fault {
+    Clients,
+    Anywhere,
+}
+
+/// A number that the reader can change.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Number {
+    /// What the programs call it.
+    pub name: String,
+    pub label: Words,
+    /// Left out for an amount.
+    pub unit: Option<Unit>,
+    pub default: f64,
+    /// The lowest and the highest value.
+    pub range: [f64; 2],
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Unit {
+    S,
+    Items,
+}
+
+/// Some numbers, and the answer with them. The others have their defaults.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Other {
+    pub numbers: Numbers,
+    pub answer: String,
+}
+
+/// Numbers by name.
+pub type Numbers = BTreeMap<String, f64>;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    cases: Vec<Case>,
+}
+
+/// The cases of these lessons, if they have any.
+pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Case>, Problem> {
+    let path = lessons.join("lab/cases.toml");
+    if !path.is_file() {
+        return Ok(Vec::new());
+    }
+    match root.data::<v1::File>(&path) {
+        Ok(file) => Ok(file.cases.into_iter().map(Case::from).collect()),
+        Err(_) => Ok(root.data::<File>(&path)?.cases),
+    }
+}
+
+impl Case {
+    /// The template that the page's script fills in. `web/loader/case-text.ts` does it as
+    /// [`Self::text`] does. Its comment tells apart designs that have the same program.
+    pub fn template(&self, design: &Design, lang: Lang) -> String {
+        let [title, label] = [&self.title, &design.label].map(|words| words.in_lang(lang));
+        format!("# {title} · {label}\n{}", design.program)
+    }
+
+    /// A program with these numbers, and the defaults of all others.
+    pub fn text(&self, design: &Design, numbers: &Numbers) -> String {
+        let fill = |piece: &str| {
+            let (place, rest) = piece.split_once('}')?;
+            let (name, more) = place.split_once('+').unwrap_or((place, "0s"));
+            let number = self.numbers.iter().find(|it| it.name == name)?;
+            let value = numbers.get(name).unwrap_or(&number.default)
+                + more.strip_suffix('s')?.parse::<f64>().ok()?;
+            Some(format!("{}{rest}", (value * 1000.0).round() / 1000.0))
+        };
+        let mut pieces = design.program.split('{');
+        let first = pieces.next().unwrap_or_default().to_owned();
+        pieces
+            .fold(first, |text, piece| text + &fill(piece).unwrap_or_else(|| format!("{{{piece}")))
+    }
+}
+
+impl Design {
+    /// What the explorer assumes.
+    pub fn options(&self) -> Options {
+        Options {
+            short_pauses: self.short_pauses,
+            faults: self.fault.is_some().into(),
+            only_clients_fail: self.fault == Some(Fault::Clients),
+            ..Options::default()
+        }
+    }
+}
+
+impl Number {
+    pub fn is_time(&self) -> bool {
+        matches!(self.unit, Some(Unit::S))
+    }
+}

@@ -1,0 +1,85 @@
+//! Finds what a directive such as `{{timeline seed}}` puts into a page.
+
+use crate::{
+    content::{
+        book::Book,
+        lesson::Lesson,
+        level::Filed,
+        prose::DIRECTIVES,
+        recipe::{self, Recipe, Results},
+        sql::Statement,
+    },
+    problem::Problem,
+};
+use fencelab_lesson::{Item, Quiz};
+
+/// What a directive stands for.
+pub enum Shown<'a> {
+    Timeline {
+        name: &'a str,
+        text: &'a str,
+    },
+    Prediction(&'a Item),
+    Quiz(&'a Quiz),
+    Level(&'a Filed),
+    Sql(&'a Statement),
+    Recipe(Recipe),
+    Results(Results),
+    /// The cards of the lesson.
+    Cards,
+    AllCards,
+    Lessons,
+    Questions,
+    Field,
+    Incidents,
+}
+
+/// Looks up a directive in the prose of a lesson.
+///
+/// # Errors
+/// When there's no such directive, or nothing of that name.
+pub fn resolve<'a>(
+    name: &str,
+    argument: &'a str,
+    lesson: &'a Lesson,
+    book: &'a Book,
+) -> Result<Shown<'a>, Problem> {
+    let missing = || {
+        Problem::new(
+            format!("there is no {name} `{argument}` in lesson.toml: add it, or correct the name"),
+            format!("lesson.toml里没有叫{argument}的{name}：加上，或者改名字"),
+        )
+    };
+    Ok(match (name, argument) {
+        ("timeline", name) => {
+            Shown::Timeline { name, text: lesson.timelines.get(name).ok_or_else(missing)? }
+        }
+        ("predict", name) => Shown::Prediction(lesson.predictions.get(name).ok_or_else(missing)?),
+        ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
+        ("level", id) => Shown::Level(level(id, book)?),
+        ("sql", name) => Shown::Sql(lesson.statements.get(name).ok_or_else(missing)?),
+        ("recipe", name) => Shown::Recipe(recipe::read(name, &book.root)?),
+        ("results", system) => Shown::Results(recipe::results(system, &book.root)?),
+        ("cards", "") => Shown::Cards,
+        ("cards", "all") => Shown::AllCards,
+        ("lessons", "") => Shown::Lessons,
+        ("questions", "") => Shown::Questions,
+        ("field", "") => Shown::Field,
+        ("incidents", "") => Shown::Incidents,
+        _ => {
+            return Err(Problem::new(
+                format!("there is no directive `{name} {argument}`; there are {DIRECTIVES}"),
+                format!("没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}"),
+            ));
+        }
+    })
+}
+
+fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
+    book.levels.iter().find(|it| it.level.id == id).ok_or_else(|| {
+        Problem::new(
+            format!("there is no level `{id}`: add levels/{id}.toml, or correct the name"),
+            format!("没有叫{id}的关卡：加上levels/{id}.toml，或者改名字"),
+        )
+    })
+}

@@ -1,0 +1,355 @@
+//! Reads a lesson: a folder with `lesson.toml`, the prose in each language, and timelines.
+
+use crate::{
+    content::{
+        figure::Figure,
+        files::{Root, parsed, unreadable},
+        folder::Folder,
+        questions::{self, PredictFile, QuizFile},
+        spot,
+        sql::{self, SqlFile, Statement},
+    },
+    problem::Problem,
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::{Item, Quiz, Words};
+use fencelab_playground::Setup;
+use serde::Deserialize;
+use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+};
+
+/// A lesson with everything that belongs to it.
+pub struct Lesson {
+    /// The name of its folder and its pages.
+    pub id: String,
+    /// Its `lesson.toml`.
+    pub file: PathBuf,
+    /// Its title.
+    pub title: Words,
+    /// Its description, in a sentence or two.
+    pub description: Words,
+    /// Other words that people search for when they need this page.
+    pub search: Words,
+    /// How many minutes it takes.
+    pub minutes: u32,
+    /// The texts of its timelines, by name.
+    pub timelines: BTreeMap<String, String>,
+    /// The files that they come from.
+    pub timeline_files: BTreeMap<String, PathBuf>,
+    /// What its author chose for their figures, by name.
+    pub figures: BTreeMap<String, Figure>,
+    /// Predictions: questions that are asked before a timeline is run, by name.
+    pub predictions: BTreeMap<String, Item>,
+    /// Its quizzes, by name.
+    pub quizzes: BTreeMap<String, Quiz>,
+    /// Cards with what to remember.
+    pub cards: Vec<Card>,
+    /// SQL statements that a database executes, by name.
+    pub statements: BTreeMap<String, Statement>,
+    /// The sources of its facts.
+    pub sources: Vec<Source>,
+    /// The prose in Markdown, and the file that it comes from.
+    prose: BTreeMap<Lang, (PathBuf, String)>,
+}
+
+impl Lesson {
+    /// Whether this is the front page: a lesson like any other, except for its place.
+    pub fn is_front(&self) -> bool {
+        self.id == FRONT
+    }
+
+    /// The prose in one language, and its file.
+    pub fn prose(&self, lang: Lang) -> (&Path, &str) {
+        self.prose.get(&lang).map_or((Path::new(""), ""), |(file, text)| (file, text))
+    }
+
+    /// All its questions.
+    pub fn items(&self) -> impl Iterator<Item = &Item> {
+        self.quizzes.values().flat_map(|quiz| &quiz.items)
+    }
+
+    /// The questions on its page. The others are for reviews.
+    pub fn asked(&self) -> impl Iterator<Item = &Item> {
+        let asked = self.quizzes.values().filter(|quiz| {
+            let directive = format!("{{{{quiz {}}}}}", quiz.id);
+            Lang::ALL.iter().any(|lang| self.prose(*lang).1.contains(&directive))
+        });
+        asked.flat_map(|quiz| &quiz.items)
+    }
+
+    /// What its author chose for the figure of a timeline.
+    ///
+    /// # Errors
+    /// When the timeline lacks what they chose.
+    pub fn setup(&self, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
+        let chosen = self.figures.get(name).cloned().unwrap_or_default();
+        chosen
+            .setup(text, &self.timelines, lang)
+            .map_err(|why| why.at(spot::of(&self.file, &format!("figures.{name}"))))
+    }
+
+    /// The figures and questions that have a page for frames, by the name of that page.
+    ///
+    /// # Errors
+    /// When two of them have the same name.
+    pub fn embeds(&self) -> Result<BTreeMap<String, Embed<'_>>, Problem> {
+        let figures = self.timelines.iter().map(|(name, text)| (name.clone(), Embed::Figure(text)));
+        let mut all: BTreeMap<_, _> = figures.collect();
+        // A prediction's timeline may have the same name.
+        let predictions =
+            self.predictions.values().map(|item| (format!("predict-{}", item.id), item));
+        let questions = self.items().map(|item| (item.id.clone(), item));
+        for (name, item) in predictions.chain(questions) {
+            if all.insert(name.clone(), Embed::Question(item)).is_some() {
+                return Err(Problem::new(
+                    format!("`{name}` is a timeline and a question: give one of them another name"),
+                    format!("时间线和题目都叫“{name}”：给其中一个改名"),
+                )
+                .at(spot::of(&self.file, &name)));
+            }
+        }
+        Ok(all)
+    }
+}
+
+/// What a frame in another site can show of a lesson.
+pub enum Embed<'a> {
+    /// The figure of a timeline with this text.
+    Figure(&'a str),
+    Question(&'a Item),
+}
+
+/// The folder of the front page.
+const FRONT: &str = "00-front";
+
+/// A card with something to remember.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Card {
+    pub id: String,
+    pub front: Words,
+    pub back: Words,
+}
+
+/// The source of a fact.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Source {
+    pub url: String,
+    pub name: String,
+}
+
+/// The contents of `lesson.toml`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    id: Option<String>,
+    title: Words,
+    description: Words,
+    #[serde(default)]
+    search: Words,
+    #[serde(default)]
+    minutes: u32,
+    #[serde(default)]
+    timelines: BTreeMap<String, String>,
+    #[serde(default)]
+    figures: BTreeMap<String, Figure>,
+    #[serde(default)]
+    predict: Vec<PredictFile>,
+    #[serde(default)]
+    quiz: Vec<QuizFile>,
+    #[serde(default)]
+    cards: Vec<Card>,
+    #[serde(default)]
+    sql: Vec<SqlFile>,
+    #[serde(default)]
+    source: Vec<Source>,
+}
+
+/// The folder of every lesson below a folder, sorted by name.
+pub fn folders(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
+    let entries = std::fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
+    let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+    folders.sort();
+    let is_lesson = |path: &PathBuf| path.join("lesson.toml").is_file();
+    let has_prose = |path: &&PathBuf| Lang::ALL.iter().any(|lang| prose(path, *lang).is_file());
+    // Otherwise it would be missing in the site, and nothing would say so.
+    if let Some(path) = folders.iter().filter(has_prose).find(|path| !is_lesson(path)) {
+        return Err(Problem::new(
+            "there's prose here, but no lesson.toml: add it. Some editors name it lesson.toml.txt",
+            "有正文，却没有lesson.toml：请加上。有的编辑器会存成lesson.toml.txt",
+        )
+        .at(path.display()));
+    }
+    folders.retain(is_lesson);
+    if !folders.is_empty() {
+        return Ok(folders);
+    }
+    let problem = match folder.join("lesson.toml").is_file() {
+        true => Problem::new(
+            "this is one lesson: name the folder that it is in",
+            "这是一课，请写它所在的文件夹",
+        ),
+        false => Problem::new(
+            "no folder with a lesson.toml here: `fencelab new` makes one",
+            "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
+        ),
+    };
+    Err(problem.at(folder.display()))
+}
+
+/// The file with the prose in a language.
+fn prose(folder: &Path, lang: Lang) -> PathBuf {
+    folder.join(format!("{}.md", lang.as_tag()))
+}
+
+/// The languages in which these folders have prose.
+pub fn langs(folders: &[PathBuf]) -> Result<Vec<Lang>, Problem> {
+    let is_there = |lang: &Lang| folders.iter().any(|folder| prose(folder, *lang).is_file());
+    let langs: Vec<Lang> = Lang::ALL.into_iter().filter(is_there).collect();
+    match (langs.is_empty(), folders.first()) {
+        (true, Some(first)) => Err(Problem::new(
+            "there is no prose: write it in en.md, or in zh.md",
+            "没有正文：写在zh.md里，英文的写在en.md里",
+        )
+        .at(first.display())),
+        _ => Ok(langs),
+    }
+}
+
+/// Checks that a lesson's address can't be that of another page. The number is its place in the list, too.
+pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
+    let id = &lesson.id;
+    if id.starts_with(|first: char| first.is_ascii_digit()) {
+        return Ok(());
+    }
+    Err(Problem::new(
+        format!("the folder's name has to begin with a number: 01-{id}"),
+        format!("文件夹的名字要以数字开头：01-{id}"),
+    )
+    .at(lesson.file.display()))
+}
+
+/// Reads the lesson in a folder.
+pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
+    let folder = Folder { path, root, langs };
+    let path = folder.file();
+    let file: File = parsed(&path, &root.text(&path)?)?;
+    let id = folder.path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    if let Some(own) = file.id.filter(|own| *own != id) {
+        return Err(Problem::new(
+            format!("id is `{own}`, but the folder is {id}: give both the same name, or leave out the id"),
+            format!("id是{own}，文件夹却叫{id}：改成一样，或者删掉id"),
+        )
+        .at(spot::of(&path, "id")));
+    }
+    is_name(&path, &id)?;
+    let (mut timelines, mut timeline_files) = (BTreeMap::new(), BTreeMap::new());
+    for (name, file) in file.timelines {
+        is_name(&path, &name)?;
+        timelines.insert(name.clone(), folder.timeline(&file)?);
+        timeline_files.insert(name, folder.path(&file));
+    }
+    if let Some(name) = file.figures.keys().find(|name| !timelines.contains_key(*name)) {
+        return Err(Problem::new(
+            format!("there is no timeline `{name}`: add it to [timelines]"),
+            format!("没有时间线{name}：写到[timelines]里"),
+        )
+        .at(spot::of(&path, &format!("figures.{name}"))));
+    }
+    let mut predictions = BTreeMap::new();
+    for predict in file.predict {
+        let item = questions::predict(&folder, predict, &timelines)?;
+        is_name(&path, &item.id)?;
+        if let Some(item) = predictions.insert(item.id.clone(), item) {
+            return Err(twice(&path, &item.id));
+        }
+    }
+    let mut quizzes = BTreeMap::new();
+    for quiz in file.quiz {
+        let quiz = questions::quiz(&folder, quiz)?;
+        let items = quiz.items.iter().map(|item| &item.id);
+        items.chain([&quiz.id]).try_for_each(|name| is_name(&path, name))?;
+        if let Some(quiz) = quizzes.insert(quiz.id.clone(), quiz) {
+            return Err(twice(&path, &quiz.id));
+        }
+    }
+    let mut statements = BTreeMap::new();
+    for statement in file.sql {
+        let (id, statement) = sql::read(&folder, statement)?;
+        statements.insert(id, statement);
+    }
+    let mut texts = BTreeMap::new();
+    for lang in langs {
+        let path = prose(&folder.path, *lang);
+        texts.insert(*lang, (path.clone(), prose_text(&path, root)?));
+    }
+    let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
+    Ok(Lesson {
+        id,
+        file: path,
+        title,
+        description,
+        search,
+        minutes,
+        timelines,
+        timeline_files,
+        figures,
+        predictions,
+        quizzes,
+        cards,
+        statements,
+        sources,
+        prose: texts,
+    })
+}
+
+/// How much a page may take from runs: `{{…}}`.
+const MARKS_MAX: usize = 500;
+
+fn prose_text(path: &Path, root: &Root) -> Result<String, Problem> {
+    if !path.exists() {
+        return Err(Problem::new(
+            "this file is missing: each lesson needs the languages that others have",
+            "缺少这个文件：别的课有的语言，每一课都要有",
+        )
+        .at(path.display()));
+    }
+    let text = root.text(path)?;
+    if text.matches("{{").count() > MARKS_MAX {
+        return Err(Problem::new(
+            format!("more than {MARKS_MAX} `{{{{…}}}}`: make two lessons of it"),
+            format!("{{{{…}}}}超过了{MARKS_MAX}处：请拆成两课"),
+        )
+        .at(path.display()));
+    }
+    Ok(text)
+}
+
+/// Longer names aren't possible everywhere.
+const NAME_MAX: usize = 60;
+
+/// Checks a name that becomes part of an address and of a file's name.
+pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
+    let is_good = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-';
+    if (1..=NAME_MAX).contains(&name.len()) && name.chars().all(is_good) {
+        return Ok(());
+    }
+    Err(Problem::new(
+        format!(
+            "`{name}` becomes part of an address: use small letters, digits and hyphens, {NAME_MAX} at most"
+        ),
+        format!("“{name}”会出现在网址里：只能用小写字母、数字和连字符，最多{NAME_MAX}个"),
+    )
+    .at(spot::of(file, name)))
+}
+
+pub fn twice(file: &Path, name: &str) -> Problem {
+    Problem::new(
+        format!("`{name}` is there twice: choose another id for one of them"),
+        format!("“{name}”出现了两次：给其中一个换个id"),
+    )
+    .at(spot::of(file, name))
+}

@@ -1,0 +1,270 @@
+//! Questions as written in `lesson.toml`: predictions and quizzes. Each kind has exactly the fields
+//! that it needs.
+
+use crate::{
+    content::{facts::fill, folder::Folder, spot},
+    problem::Problem,
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::{
+    Change, ChangeKind, Choice, ChooseKind, Dragged, Item, Kind, Offer, Order, Quiz, Step, Task,
+    Words, plan,
+};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// `[[predict]]`: a question that is asked before a timeline is run.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PredictFile {
+    pub id: String,
+    timeline: String,
+    question: Words,
+    choices: Vec<PredictedFile>,
+    #[serde(default)]
+    explain: Words,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PredictedFile {
+    text: Words,
+    claim: String,
+}
+
+/// `[[quiz]]`
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct QuizFile {
+    id: String,
+    items: Vec<ItemFile>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ItemFile {
+    id: String,
+    misconception: Option<String>,
+    #[serde(default = "choice")]
+    kind: String,
+    timeline: Option<String>,
+    stem: Words,
+    explain: Words,
+    goal: Option<String>,
+    choices: Option<Vec<ChoiceFile>>,
+    keep: Option<Vec<String>>,
+    solution: Option<String>,
+    smallest: Option<Words>,
+    drag: Option<Dragged>,
+    options: Option<Vec<Offer>>,
+    steps: Option<Vec<StepFile>>,
+}
+
+fn choice() -> String {
+    Kind::Choice.as_text().to_owned()
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ChoiceFile {
+    id: String,
+    text: Words,
+    timeline: Option<String>,
+    claim: Option<String>,
+    feedback: Words,
+    refute: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StepFile {
+    id: String,
+    line: String,
+    text: Words,
+}
+
+/// Reads a prediction about one of the lesson's timelines.
+pub fn predict(
+    folder: &Folder<'_>,
+    predict: PredictFile,
+    timelines: &BTreeMap<String, String>,
+) -> Result<Item, Problem> {
+    let PredictFile { id, timeline, question, choices, explain } = predict;
+    let place = || spot::of(&folder.file(), &id);
+    let text = timelines.get(&timeline).ok_or_else(|| {
+        Problem::new(
+            format!("there is no timeline `{timeline}`: add it to [timelines]"),
+            format!("没有叫“{timeline}”的时间线：写到[timelines]里"),
+        )
+        .at(place())
+    })?;
+    let choices = choices.into_iter().enumerate().map(|(place, choice)| Choice {
+        id: place.to_string(),
+        text: choice.text,
+        timeline: None,
+        claim: choice.claim,
+        feedback: Words::default(),
+        refute: None,
+    });
+    let mut item = Item {
+        id: id.clone(),
+        misconception: String::new(),
+        stem: question,
+        timeline: text.clone(),
+        task: Task::Choose(ChooseKind::Predict, choices.collect()),
+        explain,
+    };
+    fill_in(&mut item, timelines, folder.langs).map_err(|why| why.at(place()))?;
+    Ok(item)
+}
+
+/// Reads a quiz, with the texts of its timelines.
+pub fn quiz(folder: &Folder<'_>, quiz: QuizFile) -> Result<Quiz, Problem> {
+    let QuizFile { id, items } = quiz;
+    let items: Result<_, Problem> = items.into_iter().map(|it| item(folder, it)).collect();
+    Ok(Quiz { id, items: items? })
+}
+
+fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
+    let own = file.id.clone();
+    let place = || spot::of(&folder.file(), &own);
+    let kind = file.kind.parse().ok().filter(|kind| *kind != Kind::Predict);
+    let kind = kind.ok_or_else(|| {
+        const KINDS: &str = "choice, happened, schedule, break, fix, place, order";
+        Problem::new(format!("kind is one of {KINDS}"), format!("kind只能是{KINDS}")).at(place())
+    })?;
+    let has = [
+        ("timeline", file.timeline.is_some()),
+        ("goal", file.goal.is_some()),
+        ("choices", file.choices.is_some()),
+        ("keep", file.keep.is_some()),
+        ("solution", file.solution.is_some()),
+        ("smallest", file.smallest.is_some()),
+        ("drag", file.drag.is_some()),
+        ("options", file.options.is_some()),
+        ("steps", file.steps.is_some()),
+    ];
+    for (name, is_there) in has {
+        let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution");
+        if is_there != needs(kind, name) && !is_optional {
+            let kind = kind.as_text();
+            let problem = match is_there {
+                true => Problem::new(
+                    format!("`{name}` does not belong to a question of kind {kind}: take it out"),
+                    format!("{kind}题不该有{name}：删掉"),
+                ),
+                false => Problem::new(
+                    format!("a question of kind {kind} needs `{name}`"),
+                    format!("{kind}题缺少{name}"),
+                ),
+            };
+            return Err(problem.at(place()));
+        }
+    }
+    let read = |name: &Option<String>| name.as_ref().map(|it| folder.timeline(it)).transpose();
+    let ItemFile { id, misconception, stem, explain, .. } = file;
+    // Without one, the question has a card of its own in the review.
+    let misconception = misconception.unwrap_or_else(|| id.clone());
+    let goal = file.goal.unwrap_or_default();
+    let choose = |kind, choices: Option<Vec<ChoiceFile>>| -> Result<Task, Problem> {
+        let choices = choices.unwrap_or_default().into_iter();
+        let choices: Result<_, _> = choices.map(|it| chosen(folder, &id, &goal, it)).collect();
+        Ok(Task::Choose(kind, choices?))
+    };
+    let timeline = read(&file.timeline)?.unwrap_or_default();
+    let change = |kind| -> Result<Task, Problem> {
+        let solution = read(&file.solution)?.unwrap_or_default();
+        let (keep, smallest) = (file.keep.clone(), file.smallest.clone());
+        let (keep, smallest) = (keep.unwrap_or_default(), smallest.unwrap_or_default());
+        let change = Change { goal: goal.clone(), keep, solution, smallest, ..Change::default() };
+        let controls = plan(kind, &timeline, &change, file.drag, file.options.unwrap_or_default())
+            .map_err(|Words { zh, en }| Problem::new(en, zh).at(place()))?;
+        Ok(Task::Change(kind, Change { controls, ..change }))
+    };
+    let task = match kind {
+        Kind::Choice | Kind::Predict => choose(ChooseKind::Answer, file.choices)?,
+        Kind::Happened => choose(ChooseKind::Happened, file.choices)?,
+        Kind::Schedule => choose(ChooseKind::Schedule, file.choices)?,
+        Kind::Break => change(ChangeKind::Break)?,
+        Kind::Fix => change(ChangeKind::Fix)?,
+        Kind::Place => change(ChangeKind::Place)?,
+        Kind::Order => {
+            let steps = file.steps.unwrap_or_default().into_iter();
+            let steps = steps.map(|StepFile { id, line, text }| Step { id, line, text }).collect();
+            Task::Order(Order { goal: goal.clone(), steps })
+        }
+    };
+    let mut item = Item { id, misconception, stem, timeline, task, explain };
+    let timelines = BTreeMap::from([("it".to_owned(), item.timeline.clone())]);
+    fill_in(&mut item, &timelines, folder.langs).map_err(|why| why.at(place()))?;
+    Ok(item)
+}
+
+fn needs(kind: Kind, field: &str) -> bool {
+    let fields: &[&str] = match kind {
+        Kind::Choice | Kind::Happened | Kind::Predict => &["timeline", "choices"],
+        Kind::Schedule => &["goal", "choices"],
+        Kind::Break | Kind::Fix | Kind::Place => {
+            &["timeline", "goal", "keep", "solution", "smallest"]
+        }
+        Kind::Order => &["timeline", "goal", "steps"],
+    };
+    fields.contains(&field)
+}
+
+/// Reads a choice. If it proposes a timeline, its claim is the question's goal, and the same
+/// timeline refutes it if it's wrong.
+fn chosen(
+    folder: &Folder<'_>,
+    item: &str,
+    goal: &str,
+    file: ChoiceFile,
+) -> Result<Choice, Problem> {
+    let ChoiceFile { id, text, timeline, claim, feedback, refute } = file;
+    let read = |name: Option<String>| name.map(|it| folder.timeline(&it)).transpose();
+    let (timeline, refute) = (read(timeline)?, read(refute)?);
+    match (timeline, claim, goal.is_empty()) {
+        (Some(timeline), None, false) if refute.is_none() => {
+            let (claim, refute) = (goal.to_owned(), Some(timeline.clone()));
+            Ok(Choice { id, text, timeline: Some(timeline), claim, feedback, refute })
+        }
+        (None, Some(claim), true) => {
+            Ok(Choice { id, text, timeline: None, claim, feedback, refute })
+        }
+        _ => Err(Problem::new(
+            "a choice has a claim; in a question of kind schedule, a timeline instead",
+            "选项要有claim；schedule题的选项改为timeline",
+        )
+        .at(spot::of(&folder.file(), &format!("{item}/{id}")))),
+    }
+}
+
+/// Fills numbers from runs into all texts of a question.
+fn fill_in(
+    item: &mut Item,
+    timelines: &BTreeMap<String, String>,
+    langs: &[Lang],
+) -> Result<(), Problem> {
+    let mut all = vec![&mut item.stem, &mut item.explain];
+    match &mut item.task {
+        Task::Choose(_, choices) => {
+            all.extend(choices.iter_mut().flat_map(|it| [&mut it.text, &mut it.feedback]));
+        }
+        Task::Change(_, change) => {
+            all.push(&mut change.smallest);
+            let versions = change.controls.versions.iter_mut();
+            all.extend(versions.flat_map(|it| [&mut it.text, &mut it.feedback]));
+        }
+        Task::Order(order) => all.extend(order.steps.iter_mut().map(|step| &mut step.text)),
+    }
+    // Where there's one language, a text may not say that it's in that.
+    let [zh, en] = match langs {
+        [only] => [*only; 2],
+        _ => [Lang::Zh, Lang::En],
+    };
+    for words in all {
+        words.zh = fill(&words.zh, timelines, zh)?;
+        words.en = fill(&words.en, timelines, en)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,8 @@
+//! Writes the site: pages, packages, and the files that they load.
+
+pub mod bundle;
+pub mod file;
+pub mod folder;
+pub mod scorm;
+pub mod worker;
+pub mod write;

@@ -1,0 +1,59 @@
+//! Pages for frames in other sites: one figure or one question each, and one for a timeline from a link.
+
+use crate::{
+    content::{
+        book::Book,
+        lesson::{Embed, Lesson},
+        level::Filed,
+    },
+    problem::Problem,
+    render::{island, lang::pick},
+};
+use fencelab::wording::Lang;
+use maud::{Markup, html};
+use std::collections::BTreeMap;
+
+/// The figures and questions of a lesson, by name. `path` is that of the lesson, below the root of the language.
+///
+/// # Errors
+/// When two of them have the same name, or as [`island::chosen`].
+pub fn parts(lesson: &Lesson, path: &str, lang: Lang) -> Result<BTreeMap<String, Markup>, Problem> {
+    let from = back(&format!("../../../{path}"), lesson.title.in_lang(lang));
+    let page = |(name, embed): (String, Embed<'_>)| {
+        let part = match embed {
+            Embed::Figure(text) => island::chosen(lesson, &name, text, lang)?,
+            Embed::Question(item) => island::question(lesson, item, lang)?,
+        };
+        Ok((name, html! { (part) (from) }))
+    };
+    lesson.embeds()?.into_iter().map(page).collect()
+}
+
+/// A level.
+pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    let from = back(&format!("../../../{}", filed.path()), filed.level.title.in_lang(lang));
+    html! { (island::level(None, filed, book, lang)) (from) }
+}
+
+/// The place for a timeline whose text comes with the address, and what to do if there is none.
+pub fn own(lang: Lang, has_lab: bool) -> Markup {
+    html! {
+        div data-own="" {
+            p {
+                (pick(lang,
+                    "这里显示链接里的时间线，可是这个网址里没有，或者不完整。请在演练场里重新复制链接，把#和它后面的部分接在这个网址后面。",
+                    "This page shows the timeline from a link, but this address has none, or it's incomplete. Copy the link in the lab again, and add everything from the # on to this address."))
+            }
+        }
+        @if has_lab {
+            (back("../lab/", pick(lang, "演练场", "Lab")))
+        } @else {
+            (back("../", pick(lang, "课程", "Lessons")))
+        }
+    }
+}
+
+/// The only link of these pages. It leaves the page around the frame as it is.
+fn back(to: &str, title: &str) -> Markup {
+    html! { p.from { a href=(to) target="_blank" rel="noopener" { "Fencelab · " (title) } } }
+}

@@ -1,0 +1,257 @@
+//! Islands: a first picture, drawn at build time, and the data that the page's script needs to make
+//! it interactive.
+
+use crate::{
+    content::{
+        book::{Author, Book},
+        lesson::Lesson,
+        level::{self, Filed},
+    },
+    problem::Problem,
+    render::lang::{html_lang, pick},
+};
+use fencelab::{
+    timeline::parse,
+    wording::{self, Lang},
+};
+use fencelab_lesson::{ChooseKind, Item, Quiz, Task};
+use fencelab_playground::{
+    FigureProps, HandleId, LevelData, QuizData, Setup, TimelineProps, quiz_words, still_figure,
+    still_level, still_quiz, still_timeline,
+};
+use maud::{Markup, PreEscaped, html};
+use serde_json::{Value, json};
+use std::rc::Rc;
+use tokio::{runtime, task::LocalSet};
+
+/// A timeline of a lesson as a figure.
+///
+/// # Errors
+/// When the timeline lacks what its author chose.
+pub fn chosen(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Markup, Problem> {
+    Ok(figure(&lesson.id, name, text, lesson.setup(name, text, lang)?, lang))
+}
+
+/// A timeline as a figure.
+pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) -> Markup {
+    let data = figure_data(&setup, lesson, name, text, lang);
+    let props = FigureProps {
+        lang,
+        lesson: lesson.to_owned(),
+        name: name.to_owned(),
+        text: text.to_owned(),
+        setup: Rc::new(setup),
+        width: 720.0,
+        now: None,
+        still: false,
+    };
+    let still = rendered(still_figure(props));
+    html! {
+        fencelab-timeline lang=(html_lang(lang)) name=(name) {
+            (island(&still, &data, lang))
+            noscript { (in_words(text, lang)) }
+        }
+    }
+}
+
+/// A figure's data, as the page's script reads it.
+fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) -> Value {
+    let Setup { handle, store, accepts, say, ask, names, fix } = setup;
+    let said =
+        |handle: Option<_>| handle.map(|HandleId { kind, line }| json!([kind.as_text(), line]));
+    let policies = accepts.iter().flatten().map(|policy| policy.as_text());
+    json!({
+        "lang": lang, "lesson": lesson, "name": name, "text": text,
+        "handle": said(*handle),
+        "store": store.map(|store| store.0),
+        "accepts": policies.collect::<Vec<_>>(),
+        "say": say, "ask": ask, "names": names,
+        "fix": fix.as_ref().map(|fix| json!({
+            "label": fix.label, "text": fix.text, "handle": said(fix.handle),
+        })),
+    })
+}
+
+/// A timeline as text, and everything that happens in it, for readers without scripts.
+fn in_words(text: &str, lang: Lang) -> Markup {
+    let timeline = parse(text).timeline;
+    let run = fencelab::run(&timeline);
+    html! {
+        pre translate="no" { (text.trim_end()) }
+        table {
+            @for event in &run.events {
+                tr { td { (event.at) } td { (wording::event(event, &timeline.cast, lang)) } }
+            }
+        }
+    }
+}
+
+/// A timeline in a workbench.
+pub fn workbench(lesson: &str, name: &str, text: &str, lang: Lang) -> Markup {
+    let props = TimelineProps {
+        lang,
+        lesson: lesson.to_owned(),
+        name: name.to_owned(),
+        text: text.to_owned(),
+        opened: None,
+        given: None,
+        syntax: None,
+        still: false,
+    };
+    let data = json!({ "lang": lang, "lesson": lesson, "name": name, "text": text });
+    let still = rendered(still_timeline(props));
+    html! {
+        fencelab-timeline lang=(html_lang(lang)) name=(name) data-workbench="" {
+            (island(&still, &data, lang))
+        }
+    }
+}
+
+/// A quiz. Its data is in a separate file, fetched when the quiz wakes up: in the page, it would
+/// make many lessons larger than what a connection delivers at once.
+pub fn quiz(lesson: &str, quiz: &Quiz, lang: Lang) -> Markup {
+    asked(lesson, quiz, quiz_file(&quiz.id), lang)
+}
+
+/// A question that is asked before its timeline is run.
+pub fn prediction(lesson: &str, item: &Item, lang: Lang) -> Markup {
+    html! { div.predict { (asked(lesson, &alone(item), prediction_file(&item.id), lang)) } }
+}
+
+/// One question alone. Its data is in the page: there's nothing else that it could delay.
+///
+/// # Errors
+/// As [`files`].
+pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Problem> {
+    let data = match item.task {
+        Task::Choose(ChooseKind::Predict, _) => prediction_data(lesson, item, lang)?,
+        _ => quiz_data(&lesson.id, &alone(item), lang),
+    };
+    let still = still(&lesson.id, &alone(item), lang);
+    Ok(html! {
+        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson.id) { (island(&still, &data, lang)) }
+    })
+}
+
+/// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
+pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
+    let still = rendered(still_level(LevelData {
+        lang,
+        lesson: lesson.to_owned(),
+        level: filed.level.clone(),
+        next: String::new(),
+        is_run: book.author == Author::Project,
+        home: None,
+        hash: String::new(),
+        still: true,
+    }));
+    html! {
+        fencelab-level lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
+            @if src.is_some() {
+                (PreEscaped(still)) (without_script(lang))
+            } @else {
+                (island(&still, &level_data(lesson, filed, book, lang), lang))
+            }
+        }
+    }
+}
+
+fn level_file(filed: &Filed) -> String {
+    format!("{}.json", filed.level.question_id())
+}
+
+fn level_data(lesson: &str, Filed { level, .. }: &Filed, book: &Book, lang: Lang) -> Value {
+    let next = book.levels.iter().skip_while(|it| it.level.id != level.id).nth(1);
+    let (next, is_run) = (next.map_or("", |it| &it.level.id), book.author == Author::Project);
+    json!({ "lang": lang, "lesson": lesson, "level": level, "next": next, "isRun": is_run })
+}
+
+fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {
+    html! {
+        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) data-src=(src) {
+            (PreEscaped(still(lesson, quiz, lang)))
+            (without_script(lang))
+        }
+    }
+}
+
+/// The first picture of a quiz.
+fn still(lesson: &str, quiz: &Quiz, lang: Lang) -> String {
+    let (lesson, quiz, words) = (lesson.to_owned(), quiz.in_lang(lang), quiz_words(lang));
+    let items = quiz.items.into_iter().map(Rc::new).collect();
+    rendered(still_quiz(QuizData { lang, lesson, items, words, review: false, still: true }))
+}
+
+fn quiz_file(id: &str) -> String {
+    format!("quiz-{id}.json")
+}
+
+fn prediction_file(id: &str) -> String {
+    format!("predict-{id}.json")
+}
+
+/// The data files of a lesson's quizzes and levels, next to its page: names and contents.
+///
+/// # Errors
+/// When a timeline lacks what its author chose for its figure.
+pub fn files(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Vec<(String, Value)>, Problem> {
+    let quizzes = lesson.quizzes.values();
+    let mut files: Vec<_> =
+        quizzes.map(|quiz| (quiz_file(&quiz.id), quiz_data(&lesson.id, quiz, lang))).collect();
+    for item in lesson.predictions.values() {
+        files.push((prediction_file(&item.id), prediction_data(lesson, item, lang)?));
+    }
+    for it in level::shown_in(lesson, &book.levels, lang) {
+        files.push((level_file(it), level_data(&lesson.id, it, book, lang)));
+    }
+    Ok(files)
+}
+
+fn prediction_data(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Value, Problem> {
+    let mut data = quiz_data(&lesson.id, &alone(item), lang);
+    // Once it's answered, its timeline is a figure of the lesson.
+    let name = lesson.timelines.iter().find(|(_, text)| **text == item.timeline);
+    let name = name.map_or("", |(name, _)| name);
+    let setup = lesson.setup(name, &item.timeline, lang)?;
+    data["figure"] = figure_data(&setup, &lesson.id, &item.id, &item.timeline, lang);
+    Ok(data)
+}
+
+fn quiz_data(lesson: &str, quiz: &Quiz, lang: Lang) -> Value {
+    let words = quiz_words(lang);
+    json!({ "lang": lang, "lesson": lesson, "quiz": quiz.in_lang(lang), "words": words })
+}
+
+/// A quiz of one question.
+fn alone(item: &Item) -> Quiz {
+    Quiz { id: item.id.clone(), items: vec![item.clone()] }
+}
+
+/// The first picture, the island's data, and a note for readers whose scripts didn't run.
+fn island(still: &str, data: &Value, lang: Lang) -> Markup {
+    // In a script element, only `<` could end the data early.
+    let data = data.to_string().replace('<', "\\u003c");
+    html! {
+        (PreEscaped(still))
+        (without_script(lang))
+        script type="application/json" { (PreEscaped(data)) }
+    }
+}
+
+fn without_script(lang: Lang) -> Markup {
+    html! {
+        p.fl-note.fl-note-scripts hidden {
+            (pick(lang, "页面的脚本没有运行，这里只能看，不能动手。", "The page's scripts didn't run, so you can read this but not use it."))
+        }
+    }
+}
+
+/// Renders a component once, to HTML.
+fn rendered(future: impl Future<Output = String>) -> String {
+    // A runtime that only runs tasks on this thread has nothing that could fail to start.
+    match runtime::Builder::new_current_thread().build() {
+        Ok(runtime) => LocalSet::new().block_on(&runtime, future),
+        Err(_) => String::new(),
+    }
+}

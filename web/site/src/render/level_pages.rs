@@ -1,0 +1,70 @@
+//! Where levels appear: in their list, on their own pages, and as links below questions.
+
+use crate::{
+    content::{
+        book::Book,
+        level::{self, Filed},
+    },
+    render::{island, lang::pick},
+};
+use fencelab::wording::Lang;
+use maud::{Markup, html};
+
+/// The title and description of the list.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => {
+            ("代码闯关", "评审一段真实的代码，亲手弄坏它，再修好它。也有的代码本来就是对的。")
+        }
+        Lang::En => {
+            ("Levels", "Review real code, break it, and fix it. Some of it is right as it is.")
+        }
+    }
+}
+
+/// The content of the list's page.
+pub fn list(book: &Book, lang: Lang) -> Markup {
+    let (title, about) = about(lang);
+    html! {
+        h1 { (title) }
+        div.short { p { (about) } }
+        ol.lessons.levels {
+            @for Filed { level, .. } in &book.levels {
+                li data-level=(level.id) {
+                    a href={ (level.id) "/" } { (level.title.in_lang(lang)) }
+                    p { (level.must.in_lang(lang)) }
+                }
+            }
+        }
+    }
+}
+
+/// The content of a level's page.
+pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    let shows =
+        |lesson| level::shown_in(lesson, &book.levels, lang).any(|it| it.file == filed.file);
+    html! {
+        h1 { (filed.level.title.in_lang(lang)) }
+        (island::level(None, filed, book, lang))
+        nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {
+            a href="../" { (pick(lang, "← 全部关卡", "← All levels")) }
+            @if let Some(lesson) = book.lessons.iter().find(|it| !it.is_front() && shows(it)) {
+                a href={ "../../" (lesson.id) "/" } { (pick(lang, "对应的课程", "The lesson on this")) }
+            }
+        }
+    }
+}
+
+/// Links to the levels of the question page at this path. Nothing for other pages.
+pub fn of_question(path: &str, book: &Book, lang: Lang) -> Markup {
+    let is_its =
+        |it: &&Filed| it.level.questions.iter().any(|id| path == format!("questions/{id}/"));
+    html! {
+        @for filed in book.levels.iter().filter(is_its) {
+            p.to-level {
+                (pick(lang, "这样的PR，你会批准吗？", "Would you approve this pull request? "))
+                a href={ "../../" (filed.path()) } { (filed.level.title.in_lang(lang)) }
+            }
+        }
+    }
+}

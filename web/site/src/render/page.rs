@@ -1,0 +1,401 @@
+//! The frame of every page: head, header and footer. `maud` escapes all text.
+
+use crate::{
+    content::{book::Author, prose::is_link},
+    render::{
+        lang::{html_lang, own_name, pick},
+        place::Place,
+    },
+};
+use fencelab::wording::Lang;
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// What makes open pages reload.
+pub const RELOAD: &str = "reload.js";
+
+/// The bundled files, relative to the root of the site.
+#[derive(Clone, Deserialize)]
+pub struct Assets {
+    pub script: String,
+    pub style: String,
+    /// What browsers store for reading offline, in each language.
+    #[serde(default)]
+    pub kept: BTreeMap<String, Vec<String>>,
+    /// All that a level needs, in each language.
+    #[serde(default)]
+    pub level: BTreeMap<String, Vec<String>>,
+    /// All that a page of each language may load, for packages.
+    #[serde(default)]
+    pub packaged: BTreeMap<String, Vec<String>>,
+}
+
+/// What all pages share.
+pub struct Site {
+    pub assets: Assets,
+    pub place: Place,
+    /// The address of the source code, if it is known.
+    pub source: Option<String>,
+    pub author: Author,
+    /// Whether open pages reload when the site is built again.
+    pub live: bool,
+    pub langs: Vec<Lang>,
+    pub has_lab: bool,
+    /// Whether there is a syntax reference.
+    pub has_syntax: bool,
+    pub has_class: bool,
+}
+
+impl Site {
+    /// The other language, if there are two.
+    fn other(&self, lang: Lang) -> Option<Lang> {
+        self.langs.iter().copied().find(|it| *it != lang)
+    }
+}
+
+/// What differs from page to page.
+pub struct Page<'a> {
+    pub lang: Lang,
+    pub title: &'a str,
+    pub description: &'a str,
+    /// The relative path from this page to the root of the site: `../../`.
+    pub root: &'a str,
+    /// The path from the root of a language to this page: `02-timeline/`.
+    pub path: &'a str,
+    pub class: &'static str,
+    /// Whether it's alone, without header and footer: for frames.
+    pub is_alone: bool,
+    /// The path below the site: `en/02-timeline/`. `None` for pages that nobody should find.
+    pub address: Option<String>,
+    /// Whether there's a preview picture of its own beside it, `card.png`, which shows what its description says.
+    pub has_card: bool,
+    pub body: Markup,
+}
+
+/// Content security policy: nothing is loaded from or sent to other hosts, and pages have no inline
+/// scripts, and no inline styles except [`UNSTYLED`].
+const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' \
+                      'sha256-Es/+5ilF5RVqgOApJpnpZD8phd1DKrRu90tvulCv0Zc='; \
+                      img-src 'self' data:; connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'";
+
+/// Hides pictures until the style sheet has loaded, because without it they are black shapes. The
+/// policy has the hash of this text.
+const UNSTYLED: &str = "@layer base{svg{display:none}}";
+
+/// A fence with three posts. The middle one stands out.
+const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E\
+                    %3Cg fill='%231f4f8f'%3E%3Cpath d='M4 10l4-5 4 5v18H4zM20 10l4-5 4 5v18h-8z'/%3E\
+                    %3Cpath d='M2 15h28v3H2z'/%3E%3C/g%3E%3Cpath fill='%23c2571a' d='M12 7l4-5 4 5v21h-8z'/%3E\
+                    %3C/svg%3E";
+
+const NAME: &str = "Fencelab";
+/// Width and height of the card.
+pub const CARD_SIZE: (u32, u32) = (1200, 630);
+
+/// The complete HTML document.
+pub fn document(page: &Page, site: &Site) -> String {
+    let Site { assets, place, .. } = site;
+    let own = page.address.as_deref().and_then(|address| place.address(address));
+    let title = match page.title {
+        "" => NAME.to_owned(),
+        title => format!("{title} · {NAME}"),
+    };
+    let lang_tag = html_lang(page.lang);
+    html! {
+        (DOCTYPE)
+        html lang=(lang_tag) {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { (title) }
+                meta name="description" content=(page.description);
+                meta name="color-scheme" content="light dark";
+                link rel="icon" href=(PreEscaped(ICON));
+                meta property="og:type" content="article";
+                meta property="og:site_name" content=(NAME);
+                meta property="og:title" content=(page.title);
+                meta property="og:description" content=(page.description);
+                meta property="og:locale" content=(pick(page.lang, "zh_CN", "en_GB"));
+                @if page.address.is_none() { meta name="robots" content="noindex"; } @else if site.langs.len() > 1 {
+                    @for lang in &site.langs {
+                        link rel="alternate" hreflang=(html_lang(*lang)) href=(alternate(page, *lang, place));
+                    }
+                }
+                @if let Some(own) = &own {
+                    link rel="canonical" href=(own);
+                    meta property="og:url" content=(own);
+                    (card(place, page))
+                }
+                style { (PreEscaped(UNSTYLED)) }
+                link rel="stylesheet" href={ (page.root) (assets.style) };
+                // The browser should load the page before the scripts.
+                script type="module" fetchpriority="low" src={ (page.root) (assets.script) } {}
+                @if site.live && !page.is_alone { script type="module" src={ (page.root) (RELOAD) } {} }
+            }
+            body class=(page.class) data-alone[page.is_alone] data-link-page=[link_page(page, site)]
+                data-syntax-page=[way_to("syntax", page, site).filter(|_| site.has_syntax)] {
+                @if !page.is_alone {
+                    a.skip href="#content" { (pick(page.lang, "跳到正文", "Skip to the text")) }
+                    (header(page, site))
+                }
+                p.unstyled {
+                    (pick(page.lang,
+                        "页面的样式文件没有加载，图暂时不显示。请重新加载页面。",
+                        "This page's style sheet didn't load, so its pictures are hidden. Try reloading the page."))
+                }
+                // In a page that has a main part, too.
+                main.prose #content aria-label=[page.is_alone.then_some(title.as_str())] { (without_scripts(page.lang)) (page.body) }
+                @if !page.is_alone { (footer(page, site)) }
+            }
+        }
+    }
+    .into_string()
+}
+
+/// Where "Copy link" leads for a timeline without a page of its own (web/loader/copy-link.ts).
+fn link_page(page: &Page, site: &Site) -> Option<String> {
+    way_to(if site.has_lab { "lab" } else { "embed" }, page, site)
+}
+
+/// The address of another page. An LMS serves a package only to its students, so that needs the site's full address.
+fn way_to(folder: &str, page: &Page, site: &Site) -> Option<String> {
+    let path = format!("{}/{folder}/", page.lang.as_tag());
+    let is_package = page.is_alone && page.path.is_empty();
+    if is_package { site.place.address(&path) } else { Some(format!("{}{path}", page.root)) }
+}
+
+/// The preview picture of a shared link: the page's own, or the one of the whole site. Its text is for readers who
+/// can't see it.
+fn card(place: &Place, page: &Page) -> Markup {
+    let of_site = pick(
+        page.lang,
+        "时间线：A暂停到租约过期之后，B拿到锁和令牌42并写入；A醒来，用令牌41写入，覆盖了B。",
+        "A timeline: A is paused until after its lease has expired. B gets the lock with token 42 and writes. A wakes up and overwrites it with token 41.",
+    );
+    let folder = page.address.as_ref().filter(|_| page.has_card);
+    let alt = if folder.is_some() { page.description } else { of_site };
+    let picture = format!("{}card.png", folder.map_or("", String::as_str));
+    html! {
+        @if let Some(picture) = place.address(&picture) {
+            meta property="og:image" content=(picture);
+            meta property="og:image:width" content=(CARD_SIZE.0);
+            meta property="og:image:height" content=(CARD_SIZE.1);
+            meta property="og:image:alt" content=(alt);
+            meta name="twitter:card" content="summary_large_image";
+        }
+    }
+}
+
+/// The same page in another language, with its full address if that is known.
+fn alternate(page: &Page, lang: Lang, place: &Place) -> String {
+    let whole = place.address(&format!("{}/{}", lang.as_tag(), page.path));
+    whole.unwrap_or_else(|| to_lang(page, lang))
+}
+
+/// The note for readers whose scripts didn't run, and what they or the host can do. The script
+/// removes it; the style sheet shows it after some seconds, on pages that need a script.
+fn without_scripts(lang: Lang) -> Markup {
+    html! {
+        p.fl-note.fl-note-scripts hidden {
+            (pick(lang,
+                "这一页的脚本没有运行，内容都能看，但时间线不能改，题目不能答。请打开JavaScript，或者重新加载页面。如果页面嵌在别的网站里，请那个网站在iframe的sandbox里加上allow-scripts和allow-same-origin。如果这个网站归你管，请检查内容安全策略（CSP）是否允许脚本。",
+                "This page's scripts didn't run, so you can read everything but change nothing. Turn on JavaScript or reload the page. If the page is in a frame, the site around it has to add allow-scripts and allow-same-origin to the frame's sandbox attribute. If you run this site, check that its Content-Security-Policy allows scripts."))
+        }
+    }
+}
+
+fn header(page: &Page, site: &Site) -> Markup {
+    html! {
+        header.site {
+            a.home href={ (page.root) (page.lang.as_tag()) "/" } { (NAME) }
+            nav aria-label=(pick(page.lang, "站内", "Site")) {
+                a.search href={ (page.root) (page.lang.as_tag()) "/search/" } { (pick(page.lang, "搜索", "Search")) }
+                @if site.has_lab {
+                    a.lab href={ (page.root) (page.lang.as_tag()) "/lab/" } { (pick(page.lang, "演练场", "Lab")) }
+                }
+                @if let Some(other) = site.other(page.lang) {
+                    a.language href=(to_lang(page, other)) lang=(html_lang(other)) hreflang=(html_lang(other)) {
+                        (own_name(other))
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn footer(page: &Page, site: &Site) -> Markup {
+    let lang = page.lang;
+    html! {
+        footer.site {
+            p {
+                // What others write has the licence that they choose.
+                @match site.author {
+                    Author::Project => {
+                        (pick(lang, "文字与时间线：", "Text and timelines: "))
+                        a href="https://creativecommons.org/licenses/by/4.0/" { "CC BY 4.0" }
+                        (pick(lang, "。代码：MIT或Apache-2.0。", ". Code: MIT or Apache-2.0. "))
+                    }
+                    Author::Anybody => {
+                        (pick(lang, "用Fencelab制作，其代码：MIT或Apache-2.0。", "Made with Fencelab, whose code is under MIT or Apache-2.0. "))
+                    }
+                }
+                @if let Some(source) = &site.source { a href=(source) { (pick(lang, "源码", "Source")) } }
+            }
+            p {
+                (pick(lang, "没有第三方请求。你的改动只保存在这个浏览器里。", "No third-party requests. Your changes stay in this browser. "))
+                @if site.has_class {
+                    a href={ (page.root) (lang.as_tag()) "/teach/" } { (pick(lang, "用它来讲课", "Teach with it")) }
+                }
+            }
+        }
+    }
+}
+
+/// The relative path to the same page in another language.
+fn to_lang(page: &Page, lang: Lang) -> String {
+    format!("{}{}/{}", page.root, lang.as_tag(), page.path)
+}
+
+/// A link from a lesson's data. What isn't the address of a page stays text.
+pub fn link(url: &str, name: &str) -> Markup {
+    html! { @if is_link(url) { a href=(url) { (name) } } @else { (name) } }
+}
+
+/// The page at the root: choose a language. If there's only one, it leads on to that. `about` gives its title
+/// and description.
+pub fn languages<'a>(about: impl Fn(Lang) -> (&'a str, &'a str), site: &Site) -> String {
+    if let [only] = site.langs[..] {
+        return only_language(about(only).0, only);
+    }
+    let choices = html! {
+        @for lang in site.langs.iter().copied() {
+            section lang=(html_lang(lang)) {
+                h1 { (about(lang).0) }
+                p { (about(lang).1) }
+                p { a.go href={ (lang.as_tag()) "/" } { (pick(lang, "用中文开始", "Start in English")) } }
+            }
+        }
+    };
+    let page = Page {
+        lang: Lang::Zh,
+        title: about(Lang::Zh).0,
+        description: about(Lang::En).1,
+        root: "",
+        path: "",
+        class: "choose",
+        is_alone: false,
+        address: Some(String::new()),
+        has_card: false,
+        body: choices,
+    };
+    document(&page, site)
+}
+
+fn only_language(title: &str, lang: Lang) -> String {
+    let to = format!("{}/", lang.as_tag());
+    html! {
+        (DOCTYPE)
+        html lang=(html_lang(lang)) {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="refresh" content={ "0; url=" (to) };
+                title { (title) }
+            }
+            body { a href=(to) { (title) } }
+        }
+    }
+    .into_string()
+}
+
+/// The page for addresses that don't exist. It can be shown at any depth, so its links start at the
+/// site's folder on the host.
+pub fn not_found(site: &Site) -> String {
+    let what = ["这里没有页面", "There is no page here"];
+    let why = [
+        "网址写错了，或者这一课、这种语言还没有。",
+        "The address is wrong, or this lesson doesn't exist in this language yet.",
+    ];
+    nowhere(site, "404", &site.place.folder, what, why)
+}
+
+/// The page that a browser shows if there's no network and it hasn't stored the requested page. It
+/// is always at `offline/`, so its links can be relative.
+pub fn no_network(site: &Site) -> String {
+    let what = ["没有网络，这一页也没有保存", "You're offline, and this page isn't saved"];
+    let why = [
+        "浏览器只保存了你所用语言的页面。联网后返回上一页，再点一次。",
+        "Only pages in the language you read are saved. Go back, and try again when you're online.",
+    ];
+    nowhere(site, "没有网络 · No network", "../", what, why)
+}
+
+/// A page shown in place of another, in both languages: what's wrong, why, and links back, which
+/// start at `root`.
+fn nowhere(site: &Site, title: &str, root: &str, what: [&str; 2], why: [&str; 2]) -> String {
+    let body = html! {
+        @for lang in site.langs.iter().copied() {
+            section lang=(html_lang(lang)) {
+                h1 { (pick(lang, what[0], what[1])) }
+                p { (pick(lang, why[0], why[1])) }
+                p {
+                    a.go href={ (root) (lang.as_tag()) "/" } {
+                        (pick(lang, "回到中文首页", "To the English front page"))
+                    }
+                }
+            }
+        }
+    };
+    let page = Page {
+        lang: site.langs[0],
+        title,
+        description: "",
+        root,
+        path: "",
+        class: "choose",
+        is_alone: false,
+        address: None,
+        has_card: false,
+        body,
+    };
+    document(&page, site)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_package_links_to_its_site_only_by_a_full_address() {
+        let link = |base: &str, has_lab: bool| {
+            let site = Site {
+                assets: serde_json::from_str(r#"{ "script": "", "style": "" }"#).expect("a list"),
+                place: Place::parse(base).expect("it is a base"),
+                source: None,
+                author: Author::Anybody,
+                live: false,
+                langs: vec![Lang::Zh],
+                has_lab,
+                has_syntax: false,
+                has_class: false,
+            };
+            let package = Page {
+                lang: Lang::Zh,
+                title: "",
+                description: "",
+                root: "",
+                path: "",
+                class: "lesson",
+                is_alone: true,
+                address: None,
+                has_card: false,
+                body: html! {},
+            };
+            link_page(&package, &site)
+        };
+        assert_eq!(link("https://host/a/", true).as_deref(), Some("https://host/a/zh/lab/"));
+        assert_eq!(link("https://host/a/", false).as_deref(), Some("https://host/a/zh/embed/"));
+        assert_eq!(link("/a/", true), None);
+    }
+}

@@ -1,0 +1,119 @@
+//! The review page, its questions, and all cards as a file.
+
+use crate::{
+    content::{book::Book, practice},
+    render::lang::{html_lang, pick},
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::{DAYS_MAX, ItemView};
+use fencelab_playground::quiz_words;
+use maud::{Markup, html};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+/// The title and description of the page.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => ("复习", "看看哪些答对了，哪些还有误区，再换一组数字练习。"),
+        Lang::En => (
+            "Review",
+            "See what you got right and which misconceptions you still hold, and practice with other numbers.",
+        ),
+    }
+}
+
+/// The content of the page.
+pub fn body(book: &Book, lang: Lang) -> Markup {
+    let (title, about) = about(lang);
+    html! {
+        h1 { (title) }
+        div.short { p.standing { (about) } }
+        fencelab-quiz.review lang=(html_lang(lang)) data-src="review.json" {}
+        div data-review {
+            p.practice {}
+            section data-ideas="held" {
+                h2 { (pick(lang, "你还有的误区", "Misconceptions you still hold")) }
+                p { (pick(lang, "这些题你答错了，或者是猜对的。练习时答对，就从这里移走。", "You got these wrong, or guessed. Get one right in practice, and it leaves this list.")) }
+                ul {}
+            }
+            section data-ideas="known" {
+                h2 { (pick(lang, "你答对的", "What you got right")) }
+                ul {}
+            }
+            details data-ideas="new" {
+                summary { (pick(lang, "还没做过的", "Not tried yet")) }
+                ul { (ideas(book, lang)) }
+            }
+        }
+        h2 { (pick(lang, "多久复习一次", "When questions come back")) }
+        p.nothing-due { (pick(lang, "答过的题到期后，会自动出现在本页开头。", "Questions come back at the top of this page when they're due.")) }
+        p {
+            @if !book.beliefs.is_empty() {
+                (pick(lang, "每次都换一道题。", "You get a different question each time. "))
+            }
+            (pick(lang,
+                "答对了，就隔更久再问：1、3、8、21、60天。猜对的，间隔不变。答错了，1天后再问。",
+                "Each time you're right, the gap grows: 1, 3, 8, 21, then 60 days. After a lucky guess, it stays the same. After a wrong answer, it's back to 1 day."))
+        }
+        h2 { (pick(lang, "你的进度", "Your progress")) }
+        p {
+            (pick(lang,
+                "进度只保存在这个浏览器里。换设备时，可以存成文件再导入。",
+                "Your progress is only in this browser. To move it to another one, save it to a file."))
+        }
+        div data-progress=(DAYS_MAX) {}
+        p {
+            a href="cards.tsv" download=(format!("fencelab-{}.tsv", lang.as_tag())) {
+                (pick(lang, "下载记忆卡片（可导入Anki）", "Download the cards for Anki"))
+            }
+        }
+    }
+}
+
+/// What the questions test, each with its lesson. Where no misconception is written down, the question stands for it.
+fn ideas(book: &Book, lang: Lang) -> Markup {
+    let mut seen = BTreeSet::new();
+    let items =
+        book.lessons.iter().flat_map(|lesson| lesson.items().map(move |item| (lesson, item)));
+    html! {
+        @for (lesson, item) in items.filter(|(_, item)| seen.insert(&item.misconception)) {
+            @let belief = book.beliefs.iter().find(|it| it.id == item.misconception);
+            @let taught = belief.and_then(|belief| book.lessons.iter().find(|it| it.id == belief.lesson));
+            @let lesson = taught.unwrap_or(lesson);
+            li data-belief=(item.misconception) {
+                @match belief {
+                    Some(it) => { b { (pick(lang, "误区：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
+                    None => (item.stem.in_lang(lang)),
+                }
+                a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
+            }
+        }
+    }
+}
+
+/// All questions of all lessons and their variants, for the page to choose from.
+pub fn questions(book: &Book, lang: Lang) -> Value {
+    let items = book.lessons.iter().flat_map(|lesson| lesson.items());
+    let items: Vec<ItemView> = items.map(|item| item.in_lang(lang)).collect();
+    json!({
+        "lang": lang,
+        "lesson": "review",
+        "review": true,
+        "quiz": { "id": "review", "items": items },
+        "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
+        "words": quiz_words(lang),
+    })
+}
+
+/// All cards in Anki's format, one per line: front, back, and the lesson as a tag.
+pub fn cards(book: &Book, lang: Lang) -> String {
+    let mut text = "#separator:tab\n#html:false\n#tags column:3\n".to_owned();
+    for lesson in &book.lessons {
+        for card in &lesson.cards {
+            let parts = [card.front.in_lang(lang), card.back.in_lang(lang), &lesson.id];
+            let parts = parts.map(|part| part.replace(['\t', '\n'], " "));
+            text += &(parts.join("\t") + "\n");
+        }
+    }
+    text
+}

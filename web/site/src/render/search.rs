@@ -1,0 +1,118 @@
+//! The search page and its index: the text of every page, split at its headings.
+
+use crate::{
+    content::{
+        book::Book,
+        facts,
+        lesson::Lesson,
+        prose::{self, Block, blocks},
+    },
+    render::{lab, lang::pick, level_pages, syntax},
+};
+use fencelab::wording::Lang;
+use maud::{Markup, html};
+use serde::Serialize;
+
+/// A section of a page.
+#[derive(Serialize)]
+pub struct Entry {
+    /// The page's title, and the heading.
+    title: String,
+    /// The path below the root of the language.
+    path: String,
+    /// The text of the section.
+    text: String,
+    /// Other words that people search for.
+    also: String,
+}
+
+/// The title and description of the page.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => ("搜索", "在所有页面里搜索。"),
+        Lang::En => ("Search", "Search all pages."),
+    }
+}
+
+/// The content of the page.
+pub fn body(lang: Lang) -> Markup {
+    let (title, about) = about(lang);
+    html! {
+        h1 { (title) }
+        div.short { p { (about) } }
+        div data-search="search.json" {
+            noscript { p { (pick(lang, "搜索需要JavaScript。也可以从首页进入每个页面。", "Search needs JavaScript. You can also get to every page from the front page.")) } }
+        }
+    }
+}
+
+/// The search index.
+pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for (path, lesson) in book.prose() {
+        prose(lesson, &path, lang, &mut entries);
+    }
+    for note in &book.notes {
+        let text: Vec<&str> = note.words().iter().map(|words| words.in_lang(lang)).collect();
+        let title = note.name.in_lang(lang).to_owned();
+        entries.push(Entry { title, path: note.path(), text: text.join(" "), also: String::new() });
+    }
+    for filed in &book.levels {
+        // Not the explanation: a result would give the bug away.
+        let (title, text) = (filed.level.title.in_lang(lang), filed.level.story.in_lang(lang));
+        let title = format!("{} · {title}", level_pages::about(lang).0);
+        entries.push(Entry {
+            title,
+            path: filed.path(),
+            text: text.to_owned(),
+            also: String::new(),
+        });
+    }
+    for topic in &book.syntax {
+        let title = format!("{} · {}", syntax::about(lang).0, topic.title.in_lang(lang));
+        let mut text = vec![topic.lead.in_lang(lang)];
+        text.extend(topic.rows.iter().map(|(code, _)| code.as_str()));
+        let (path, text) = (format!("syntax/#{}", topic.id), text.join(" ").replace('`', ""));
+        entries.push(Entry { title, path, text, also: String::new() });
+    }
+    if book.shelf.is_some() {
+        let [title, text] = lab::words().map(|words| words.in_lang(lang).to_owned());
+        entries.push(Entry { title, path: "lab/".to_owned(), text, also: String::new() });
+    }
+    for term in &book.terms {
+        let path = format!("glossary/#{}", term.id);
+        let text = term.meaning.in_lang(lang).to_owned();
+        let title = term.word(lang).to_owned();
+        entries.push(Entry { title, path, text, also: String::new() });
+    }
+    entries
+}
+
+fn prose(lesson: &Lesson, path: &str, lang: Lang, entries: &mut Vec<Entry>) {
+    let title = lesson.title.in_lang(lang);
+    let new = |heading: &str, place: String| Entry {
+        title: if heading.is_empty() { title.to_owned() } else { format!("{title} · {heading}") },
+        path: format!("{path}{place}"),
+        text: String::new(),
+        also: String::new(),
+    };
+    let mut entry = new("", String::new());
+    entry.also = lesson.search.in_lang(lang).to_owned();
+    let mut headings = 0;
+    for block in blocks(lesson.prose(lang).1) {
+        let Block::Prose { text, .. } = block else { continue };
+        // If a fact can't be filled in, the error is reported where the page is written.
+        let text = facts::fill(&text, &lesson.timelines, lang).unwrap_or(text);
+        for part in prose::plain(&text) {
+            match part {
+                prose::Plain::Text(text) => entry.text += &text,
+                prose::Plain::Heading(heading) => {
+                    headings += 1;
+                    let next = new(&heading, format!("#s{headings}"));
+                    entries.push(std::mem::replace(&mut entry, next));
+                }
+            }
+        }
+    }
+    entries.push(entry);
+}

@@ -1,0 +1,262 @@
+//! The page for instructors: what a course page can embed, a class, and other questions for each student.
+
+use crate::{
+    content::{
+        book::Book,
+        class,
+        lesson::Lesson,
+        level::Filed,
+        prose::{Block, blocks},
+        variants::Variants,
+    },
+    render::{lang::pick, level_pages, package::Attempts},
+};
+use fencelab::{
+    timeline,
+    wording::{self, Lang},
+};
+use fencelab_lesson::{Item, Kind};
+use maud::{Markup, html};
+
+/// The most students that a test is made for.
+const STUDENTS_MAX: usize = 200;
+
+/// The title and description of the page.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => (
+            "用它来讲课",
+            "把图、题目或整课放进你的课程页面，或者直接讲一节50分钟的课。学生不用安装，也不用注册。",
+        ),
+        Lang::En => (
+            "Teach with Fencelab",
+            "Put a figure, a question or a lesson into your course page, or teach a ready-made class. Students don't install anything or sign up.",
+        ),
+    }
+}
+
+/// The content of the page.
+pub fn body(book: &Book, lang: Lang) -> Markup {
+    let (title, about) = about(lang);
+    html! {
+        h1 { (title) }
+        div.short { p { (about) } }
+        (embeds(book, lang))
+        @if let Some(class) = &book.class { (plan(class, lang)) }
+        @if let Some(variants) = &book.variants { (questions(variants, lang)) }
+    }
+}
+
+/// Something to embed: its name within the lesson, and what it asks or shows.
+struct Embed {
+    name: String,
+    says: String,
+    /// Whether it counts for a score.
+    is_scored: bool,
+}
+
+fn embeds(book: &Book, lang: Lang) -> Markup {
+    let lessons: Vec<_> = book
+        .lessons
+        .iter()
+        .filter(|lesson| !lesson.is_front())
+        .map(|lesson| (lesson, parts(lesson, lang)))
+        .collect();
+    let whole = pick(lang, "整课", "The whole lesson");
+    html! {
+        section #embed data-embeds {
+            h2 { (pick(lang, "放进你的课程页面", "Put it in your course page")) }
+            label {
+                (pick(lang, "选一张图、一道题、一个关卡或者一整课", "Choose a figure, a question, a level or a lesson"))
+                select {
+                    @for (place, (lesson, parts)) in lessons.iter().enumerate() {
+                        optgroup label=(lesson.title.in_lang(lang)) {
+                            option value=(lesson.id) data-scored { (whole) }
+                            @for (part, embed) in parts.iter().enumerate() {
+                                option value={ (lesson.id) "/" (embed.name) } data-scored[embed.is_scored] selected[(place, part) == (0, 0)] { (embed.says) }
+                            }
+                        }
+                    }
+                    @if !book.levels.is_empty() {
+                        optgroup label=(level_pages::about(lang).0) {
+                            @for Filed { level, .. } in &book.levels {
+                                option value={ "levels/" (level.id) } data-scored { (level.title.in_lang(lang)) }
+                            }
+                        }
+                    }
+                }
+            }
+            label {
+                input type="checkbox" name="attempts" checked; " "
+                (pick(lang, "选择题只算第一次作答", "First attempt counts for choice questions"))
+            }
+            p.copies {}
+            p.hint {
+                (pick(lang,
+                    "Moodle、Canvas这类教学平台的编辑器通常会删掉脚本，请用第二个按钮。Moodle只在“网页”“图书”等资源里保留iframe。",
+                    "Editors in Moodle, Canvas and other LMSs usually remove scripts. Use the second button there. Moodle keeps the frame only in places such as a Page or a Book."))
+            }
+            div.preview role="region" tabindex="0" aria-label=(pick(lang, "预览", "Preview")) {}
+            noscript {
+                @for (lesson, parts) in &lessons {
+                    h3 { a href={ "../" (lesson.id) "/" } { (lesson.title.in_lang(lang)) } }
+                    ul { @for embed in parts { li { a href={ "../embed/" (lesson.id) "/" (embed.name) "/" } { (embed.says) } } } }
+                }
+            }
+            details {
+                summary { (pick(lang, "要把成绩记到教学平台？", "Do you want scores in your LMS?")) }
+                p {
+                    (pick(lang,
+                        "先下载SCORM 1.2课件包，再上传到教学平台，一课一个。成绩是答对的题占全部题目的比例。复习和预览不改变成绩。",
+                        "Download a SCORM 1.2 package, and upload it to your LMS. There's one for each lesson. The score is the share of questions that a student has answered correctly. Reviews and previews don't change it."))
+                }
+                @for attempts in Attempts::ALL {
+                    div data-packages=(attempts.as_text()) {
+                        p { (what_counts(attempts, lang)) }
+                        ul { @for (lesson, _) in &lessons { li { a href={ "../" (attempts.path(lesson)) } download { (lesson.title.in_lang(lang)) } } } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn what_counts(attempts: Attempts, lang: Lang) -> &'static str {
+    match attempts {
+        Attempts::First => pick(
+            lang,
+            "按上面的选择，这些课件包的选择题只算第一次作答：",
+            "As you chose above, the first answer to a choice question counts in these:",
+        ),
+        Attempts::Best => pick(
+            lang,
+            "按上面的选择，这些课件包可以反复作答，答对就算：",
+            "As you chose above, students can retry in these until they're right:",
+        ),
+    }
+}
+
+/// What a lesson has to embed, in the order of its prose.
+fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
+    let question = |name: String, item: &Item| {
+        let text = item.stem.in_lang(lang);
+        let is_scored = item.kind() != Kind::Predict;
+        // Long enough to tell one question from another.
+        let most = match lang {
+            Lang::Zh => 36,
+            Lang::En => 80,
+        };
+        let short = match text.char_indices().nth(most) {
+            Some((end, _)) => format!("{}…", text[..end].trim_end()),
+            None => text.to_owned(),
+        };
+        Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")), is_scored }
+    };
+    let directives = blocks(lesson.prose(lang).1).into_iter().filter_map(|block| match block {
+        Block::Directive { name, argument, .. } => Some((name, argument)),
+        Block::Prose { .. } => None,
+    });
+    let embeds = directives.flat_map(|(kind, name)| match kind.as_str() {
+        "timeline" => {
+            let says = lesson.timelines.get(&name).map(|text| figure(lesson, &name, text, lang));
+            says.map(|says| Embed { name, says, is_scored: false }).into_iter().collect()
+        }
+        "predict" => {
+            let item = lesson.predictions.get(&name);
+            item.map(|item| question(format!("predict-{name}"), item)).into_iter().collect()
+        }
+        "quiz" => {
+            let items = lesson.quizzes.get(&name).into_iter().flat_map(|quiz| &quiz.items);
+            items.map(|item| question(item.id.clone(), item)).collect()
+        }
+        _ => Vec::new(),
+    });
+    embeds.collect()
+}
+
+/// What a figure asks or, if it asks nothing, what it shows.
+fn figure(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> String {
+    let says = match lesson.figures.get(name).and_then(|figure| figure.asks(lang)) {
+        Some(question) => question.to_owned(),
+        None => {
+            let parsed = timeline::parse(text);
+            let headline = fencelab::Headline::of(&parsed, &fencelab::run(&parsed.timeline));
+            wording::headline(&headline, &parsed.timeline.cast, lang)
+        }
+    };
+    format!("{}{says}", pick(lang, "图：", "Figure: "))
+}
+
+/// The class at a glance, with the minute at which each part begins.
+fn plan(class: &Lesson, lang: Lang) -> Markup {
+    let mut start = 0;
+    let parts: Vec<_> = class::parts(class, lang)
+        .into_iter()
+        .map(|part| {
+            let at = start;
+            start += part.minutes;
+            (at, part)
+        })
+        .collect();
+    html! {
+        section #class {
+            h2 { (class.title.in_lang(lang)) }
+            p { (class.description.in_lang(lang)) }
+            table {
+                @for (place, (start, part)) in (1..).zip(&parts) {
+                    tr {
+                        th scope="row" { (start) (pick(lang, "分", " min")) }
+                        td { a href={ "class/#s" (place) } { (part.title) } }
+                    }
+                }
+            }
+            p {
+                a.go href="slides/" { (pick(lang, "打开幻灯片", "Open the slides")) }
+                " "
+                a href="class/" { (pick(lang, "怎么讲", "How to teach it")) }
+            }
+        }
+    }
+}
+
+fn questions(variants: &Variants, lang: Lang) -> Markup {
+    html! {
+        section #questions data-variants="variants.json" {
+            h2 { (pick(lang, "每个学生一份不同的试卷", "A different test for each student")) }
+            p {
+                (pick(lang,
+                    "考的内容相同，数字和场景每人不同，答案由模拟器算出来。可以打印，也可以导入Moodle的题库，再从每个分类随机抽一题。",
+                    "Everybody gets the same ideas with other numbers and names. The simulator works out each answer key. Print the sheets, or import the questions into Moodle and add one random question from each category to your quiz."))
+            }
+            fieldset {
+                legend { (pick(lang, "考什么", "What to ask about")) }
+                @for idea in &variants.ideas {
+                    label { input type="checkbox" name="idea" value=(idea.id) checked[!idea.further]; " " (idea.title.in_lang(lang)) }
+                }
+            }
+            p.fields {
+                label {
+                    (pick(lang, "学生人数", "Students")) " "
+                    input type="number" name="students" value="30" min="1" max=(STUDENTS_MAX) required;
+                }
+                label {
+                    (pick(lang, "口令", "Secret word")) " "
+                    input type="text" name="word" maxlength="40" autocomplete="off" autocapitalize="off" spellcheck="false";
+                }
+                button type="button" name="renew" disabled { (pick(lang, "换一套题", "New questions")) }
+            }
+            p.hint {
+                (pick(lang,
+                    "口令相同，题目就相同，所以别告诉学生。课后测换一套题。",
+                    "The same word makes the same questions, so keep it to yourself. Take new questions for the post-test."))
+            }
+            p {
+                button type="button" name="print" disabled { (pick(lang, "打印试卷和答案", "Print sheets and answer key")) }
+                " "
+                button type="button" name="gift" disabled { (pick(lang, "存成Moodle题库（GIFT）", "Save for Moodle (GIFT)")) }
+            }
+            p role="status" {}
+            div.sheets {}
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Tests of a site made from anybody's lessons: one language, one lesson, and whatever somebody puts into it.
+
+use crate::{Author, Bundle, Place, Plan, build};
+use std::{
+    collections::BTreeMap,
+    fs,
+    path::{Path, PathBuf},
+};
+
+/// An empty folder.
+fn scratch(name: &str) -> PathBuf {
+    let folder =
+        std::env::temp_dir().join(format!("fencelab-anybody-{}-{name}", std::process::id()));
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(folder.join("lessons/01-first")).expect("a temporary folder");
+    folder
+}
+
+/// Builds the lessons of a scratch folder, and removes it. Returns all text files of the site.
+fn built(folder: &Path) -> BTreeMap<String, String> {
+    let list =
+        br#"{ "script": "assets/m.js", "style": "assets/s.css", "kept": { "zh": [], "en": [] } }"#;
+    let files = BTreeMap::from([("assets.json".to_owned(), list.as_slice().into())]);
+    let plan = Plan {
+        bundle: Bundle::new(files).expect("it is complete"),
+        place: Place::parse("https://host/").expect("it is an address"),
+        source: None,
+        author: Author::Anybody,
+        live: false,
+    };
+    let out = folder.join("out");
+    build(&folder.join("lessons"), &out, &plan).expect("the lessons are good");
+    let files = crate::content::files::all(&out).expect("it can be read");
+    fs::remove_dir_all(folder).expect("removed");
+    let text = |(name, bytes)| Some((name, String::from_utf8(bytes).ok()?));
+    files.into_iter().filter_map(text).collect()
+}
+
+/// The first lesson of `fencelab new`.
+fn first(lang: &str) -> BTreeMap<String, String> {
+    let folder = scratch(lang);
+    let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cli/lesson").join(lang);
+    for entry in fs::read_dir(from).expect("it is there").flatten() {
+        let to = folder.join("lessons/01-first").join(entry.file_name());
+        fs::copy(entry.path(), to).expect("copied");
+    }
+    built(&folder)
+}
+
+#[test]
+fn a_site_in_one_language_knows_no_other() {
+    for (lang, other) in [("en", "zh"), ("zh", "en")] {
+        let site = first(lang);
+        assert!(site.keys().all(|name| !name.starts_with(&format!("{other}/"))));
+        assert!(site["index.html"].contains(&format!("0; url={lang}/")), "the root leads on");
+        for (name, page) in site.iter().filter(|(name, _)| name.ends_with(".html")) {
+            let links = [format!("href=\"{other}/"), format!("/{other}/"), "hreflang".to_owned()];
+            assert!(!links.iter().any(|link| page.contains(link)), "{name}: {page}");
+            assert!(!page.contains("CC BY"), "{name}: the licence is the author's matter");
+        }
+        assert!(!site["sitemap.xml"].contains(&format!("/{other}/")));
+        assert!(!site["sw.js"].contains(&format!("\"{other}\"")));
+        assert!(site[&format!("{lang}/index.html")].contains("href=\"01-first/\""), "it's listed");
+        assert!(!site[&format!("{lang}/index.html")].contains("/lab/"), "there is none");
+    }
+}
+
+#[test]
+fn whatever_is_in_a_lesson_is_text_on_its_page() {
+    let folder = scratch("hostile");
+    let evil = "'\\\"></script><img src=x onerror=alert(1)>{{";
+    let lesson = format!(
+        r#"
+        title = "{evil}"
+        description = "{evil}"
+        [timelines]
+        a = "a.tl"
+        [figures.a]
+        say = "{evil}"
+        ask = "{evil}"
+        names = {{ A = "{evil}" }}
+        [[cards]]
+        id = "{evil}"
+        front = "{evil}"
+        back = "{evil}"
+        [[predict]]
+        id = "p"
+        timeline = "a"
+        question = "{evil}"
+        choices = [{{ text = "{evil}", claim = "expect A accepted" }}]
+        [[quiz]]
+        id = "q"
+        [[quiz.items]]
+        id = "i"
+        misconception = "{evil}"
+        timeline = "a.tl"
+        stem = "{evil}"
+        explain = "{evil}"
+        choices = [{{ id = "{evil}", text = "{evil}", claim = "expect A accepted", feedback = "{evil}" }}]
+        [[source]]
+        url = "javascript:alert(1)"
+        name = "{evil}"
+        "#
+    );
+    let plain = "'\"></script><img src=x onerror=alert(1)>";
+    let prose = format!(
+        "{plain}\n\n[a](javascript:alert(1)) <javascript:alert(1)> ![b](https://host/b.png \"c\")\n\n{{{{timeline a}}}}\n\n{{{{predict p}}}}\n\n{{{{quiz q}}}}\n\n{{{{cards}}}}\n"
+    );
+    let timeline =
+        "lock L\nstore S\nA acquire\nA write \"</script><img src=x onerror=alert(1)>\"\n";
+    for (name, text) in [("lesson.toml", lesson.as_str()), ("en.md", &prose), ("a.tl", timeline)] {
+        fs::write(folder.join("lessons/01-first").join(name), text).expect("written");
+    }
+    let site = built(&folder);
+    let pages: Vec<_> = site.iter().filter(|(name, _)| name.ends_with(".html")).collect();
+    assert!(pages.len() > 5);
+    for (name, page) in pages {
+        assert!(!page.contains("<img") && !page.contains("href=\"javascript:"), "{name}: {page}");
+        let scripts = page.matches("<script").count();
+        assert_eq!(page.matches("</script>").count(), scripts, "{name}: {page}");
+        assert!(!page.contains("<script>"), "{name}: {page}");
+    }
+}
+
+#[test]
+fn an_author_adds_a_level_with_one_file() {
+    let folder = scratch("level");
+    let lessons = folder.join("lessons");
+    fs::create_dir_all(lessons.join("levels")).expect("a temporary folder");
+    let level = include_str!("../../../lessons/levels/02-sync.toml")
+        .replace("questions = [\"unlock\"]", "")
+        .replace("copy_orders()", "</script><img src=x>");
+    for (name, text) in [
+        ("01-first/lesson.toml", "title = \"t\"\ndescription = \"d\"\n"),
+        ("01-first/en.md", "{{level mine}}\n"),
+        // As Notepad saves it.
+        ("levels/10-mine.toml", &format!("\u{feff}{}", level.replace('\n', "\r\n"))),
+        ("levels/9-other.toml.txt", &level),
+        ("levels/._10-mine.toml", "\0"),
+    ] {
+        fs::write(lessons.join(name), text).expect("written");
+    }
+    let counts = crate::check(&lessons, Author::Anybody).expect("it has no mistake");
+    assert!(counts.contains("2 levels, 6 patches"), "{counts}");
+    let site = built(&folder);
+    assert!(
+        site["en/levels/index.html"].find("other/") < site["en/levels/index.html"].find("mine/")
+    );
+    assert!(site["en/01-first/level-mine.json"].contains("\"verdict\":\"broken\""));
+    for page in ["en/01-first/", "en/levels/mine/", "en/embed/levels/mine/"] {
+        let page = &site[&format!("{page}index.html")];
+        assert!(page.contains("&lt;/script&gt;&lt;img") && !page.contains("<img"), "{page}");
+        assert!(!page.contains("Our tests run"), "nobody has run an author's code");
+    }
+}
