@@ -1,6 +1,10 @@
 //! Reads input files, and writes output files atomically.
 
-use fencelab::{printable::visible, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
+use fencelab::{
+    printable::visible,
+    timeline::{decode, limits::TEXT_BYTES_MAX},
+    wording::Lang,
+};
 use same_file::Handle;
 #[cfg(unix)]
 use std::os::unix::fs::{MetadataExt, fchown};
@@ -13,8 +17,16 @@ use std::{
 /// The text of a file, or of standard input for `-`.
 ///
 /// # Errors
-/// Names the file and says why it can't be opened, that it's too long, or where it isn't UTF-8.
+/// Names the file and says why it can't be opened, that it's too long, or where it can't be decoded.
 pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
+    text(file, &bytes(file, lang)?, lang)
+}
+
+/// The bytes of a file, or of standard input for `-`.
+///
+/// # Errors
+/// Names the file and says why it can't be opened, or that it's too long.
+pub fn bytes(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
     let read = match is_standard_input(file) {
         true => up_to_the_limit(io::stdin().lock()),
         false => File::open(file).and_then(up_to_the_limit),
@@ -27,15 +39,18 @@ pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
         };
         return Err(about(file, &why, lang));
     }
-    String::from_utf8(bytes).map_err(|error| {
-        let before = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
-        let why = match lang {
-            Lang::Zh => format!("第{line}行不是UTF-8，请把文件存成UTF-8编码"),
-            Lang::En => format!("line {line} is not UTF-8; save the file in that encoding"),
-        };
-        about(file, &why, lang)
-    })
+    Ok(bytes)
+}
+
+/// The text in the bytes of this file.
+///
+/// # Errors
+/// Names the file and its likely encoding.
+pub fn text(file: &Path, bytes: &[u8], lang: Lang) -> Result<String, String> {
+    let text = decode(bytes).map_err(|error| about(file, &error.message(lang), lang))?;
+    // Spans in JSON count the bytes of a UTF-8 file, with its byte order mark.
+    let mark = "\u{feff}";
+    Ok(if bytes.starts_with(mark.as_bytes()) { [mark, &text].concat() } else { text })
 }
 
 /// Reads one byte more than a timeline may have, to find out whether it's too long.

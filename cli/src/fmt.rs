@@ -7,13 +7,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Rewrites files in place. With `check`, only names those that would change. Anything that isn't a
+/// Rewrites files in place, as UTF-8. With `check`, only names those that would change. Anything that isn't a
 /// file on disk goes to standard output.
 pub fn files(files: &[PathBuf], check: bool, lang: Lang) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
     for file in files {
         let done =
-            files::read(file, lang).and_then(|text| one(file, &text, check, &mut answer, lang));
+            files::bytes(file, lang).and_then(|bytes| one(file, &bytes, check, &mut answer, lang));
         if let Err(error) = done {
             answer.err += &error;
             answer.status = UNREADABLE;
@@ -24,20 +24,20 @@ pub fn files(files: &[PathBuf], check: bool, lang: Lang) -> Answer {
 
 fn one(
     file: &Path,
-    text: &str,
+    bytes: &[u8],
     check: bool,
     answer: &mut Answer,
     lang: Lang,
 ) -> Result<(), String> {
-    let neat = Document::format(text);
+    let neat = Document::format(&files::text(file, bytes, lang)?);
     if check {
-        if neat != text {
+        if neat.as_bytes() != bytes {
             let _ = writeln!(answer.out, "{}", files::name(file));
             answer.status = answer.status.max(UNMET);
         }
     } else if files::is_standard_input(file) || !file.is_file() {
         answer.out += &neat;
-    } else if neat != text {
+    } else if neat.as_bytes() != bytes {
         files::write(file, &neat, lang)?;
     }
     Ok(())

@@ -55,6 +55,19 @@ fn a_file_that_is_no_text_is_refused() {
 }
 
 #[test]
+fn utf16_is_read_like_utf8_and_fmt_converts_it() {
+    let neat = format!("{NEAT}甲 acquire  # 🔒\n");
+    for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        let utf16: Vec<u8> = format!("\u{feff}{neat}").encode_utf16().flat_map(bytes).collect();
+        let file = file(&folder("utf16"), "a.tl", utf16);
+        assert_eq!(fencelab(&["run", path(&file)], ""), fencelab(&["run", "-"], &neat));
+        assert_eq!(fencelab(&["fmt", "--check", path(&file)], "").0, Some(1));
+        assert_eq!(fencelab(&["fmt", path(&file)], "").0, Some(0));
+        assert_eq!(text(&file), neat);
+    }
+}
+
+#[test]
 fn what_cannot_be_read_or_written_is_said_in_both_languages() {
     let folder = folder("trouble");
     let file = file(&folder, "a.tl", TEXT);

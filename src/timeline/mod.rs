@@ -8,6 +8,7 @@ pub mod ast;
 mod claim;
 mod complete;
 mod cursor;
+mod decode;
 mod diagnostic;
 mod edit;
 mod expect;
@@ -24,6 +25,7 @@ mod wanted;
 
 pub use crate::compat::in_timeline::*;
 pub use complete::{Completion, WORDS_MAX, complete};
+pub use decode::{DecodeError, decode};
 pub use diagnostic::{Diagnostic, QUOTE_CHARS_MAX, Quote, Severity};
 pub use edit::{Edit, set_policy, set_time};
 pub(crate) use edit::{append, has_error};
