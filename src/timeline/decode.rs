@@ -40,7 +40,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
 fn utf8(bytes: &[u8]) -> Result<String, DecodeError> {
     let Some(chunk) = bytes.utf8_chunks().next() else { return Ok(String::new()) };
     // ASCII in UTF-16 is valid UTF-8, with a zero on both sides of each character.
-    let is_utf16 = bytes.windows(3).any(|it| matches!(it, [0, b' ' | b'\n', 0]));
+    let is_utf16 = bytes.windows(3).any(|it| matches!(it, [0, 1..=0x7f, 0]));
     match chunk.invalid() {
         [] if !is_utf16 => Ok(chunk.valid().to_owned()),
         _ if bytes.contains(&0) => Err(after("", Cause::NoByteOrderMark)),
