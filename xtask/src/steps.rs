@@ -15,6 +15,7 @@ use std::{
     env,
     path::PathBuf,
     process::Command,
+    sync::atomic::{AtomicBool, Ordering},
     time::{Duration, Instant},
 };
 
@@ -147,11 +148,22 @@ fn lessons() -> Outcome {
 }
 
 fn build_site() -> Outcome {
-    Site::default().build()
+    static IS_BUILT: AtomicBool = AtomicBool::new(false);
+    once(&IS_BUILT, || Site::default().build())
+}
+
+fn build_package() -> Outcome {
+    static IS_BUILT: AtomicBool = AtomicBool::new(false);
+    once(&IS_BUILT, site::package)
+}
+
+/// Several steps need the same modules. Cargo keeps only the last one of a package, and would link them all again.
+fn once(is_built: &AtomicBool, build: fn() -> Outcome) -> Outcome {
+    if is_built.swap(true, Ordering::Relaxed) { Ok(()) } else { build() }
 }
 
 fn types() -> Outcome {
-    site::package()?;
+    build_package()?;
     let tsc =
         |project: &str| run(npm_program(Tools::Tests, "tsc").args(["--noEmit", "-p", project]));
     tsc("web/tsconfig.json")?;
@@ -160,7 +172,7 @@ fn types() -> Outcome {
 }
 
 fn node() -> Outcome {
-    site::package()?;
+    build_package()?;
     // Pictures of the package are compared with those of the command.
     let command = own_program("fencelab")?;
     let mut tests = sorted(&root().join("web/bindings/tests"))?;
@@ -201,7 +213,7 @@ fn browser_units() -> Outcome {
 fn compat() -> Outcome {
     run(cargo().args(["test", "--workspace", "--test", "compat"]))?;
     build_site()?;
-    site::package()?;
+    build_package()?;
     run(program("node")
         .args(["--test", "tests/compat/released.test.mjs"])
         .env("FENCELAB_CLI", command_with_bundle()?.get_program()))?;

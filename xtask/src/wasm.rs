@@ -6,7 +6,10 @@ use crate::{
     shorten::shorten,
     stamp::Stamp,
 };
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    thread,
+};
 use wasm_bindgen_cli_support::Bindgen;
 
 /// How the modules are built.
@@ -90,48 +93,62 @@ pub fn build(modules: &[(Module, PathBuf)], profile: Profile) -> Outcome {
     if profile == Profile::Dev {
         run(cargo().arg("build").args(ALL))?;
     }
-    for (module, out) in modules {
-        if profile == Profile::Release {
-            let mut command = cargo();
-            command.args([
-                "build",
-                "--profile",
-                module.profile,
-                "--target",
-                WASM,
-                "-p",
-                module.package,
-            ]);
-            command.args(["--no-default-features", "--features", &module.features.join(",")]);
-            run(&mut command)?;
+    // Linking a module and optimising one each keep a single core busy, so they overlap.
+    thread::scope(|scope| {
+        let mut finishing = Vec::new();
+        for (module, out) in modules {
+            if profile == Profile::Release {
+                run(cargo()
+                    .args([
+                        "build",
+                        "--profile",
+                        module.profile,
+                        "--target",
+                        WASM,
+                        "-p",
+                        module.package,
+                    ])
+                    .args(["--no-default-features", "--features", &module.features.join(",")]))?;
+            }
+            // The next build may overwrite cargo's output, so this step can't wait.
+            let Some(stamp) = bind(module, profile, out)? else { continue };
+            finishing.push(scope.spawn(move || {
+                if profile == Profile::Release {
+                    println!("Optimising {} {}", module.package, module.features.join(","));
+                    let (wasm, glue) = files(module, out);
+                    shorten(&wasm, &glue)?;
+                    optimise(&wasm, module.profile == "fast")?;
+                }
+                stamp.set()
+            }));
         }
-        finish(module, profile, out)?;
-    }
-    Ok(())
+        let panicked = |_| Failure("optimising a module has panicked".to_owned());
+        finishing.into_iter().try_for_each(|it| it.join().map_err(panicked)?)
+    })
 }
 
-/// Turns cargo's output into what browsers load.
-fn finish(module: &Module, profile: Profile, out: &Path) -> Outcome {
+/// A module's WebAssembly and its JavaScript.
+fn files(module: &Module, out: &Path) -> (PathBuf, PathBuf) {
+    (out.join(format!("{}_bg.wasm", module.name)), out.join(format!("{}.js", module.name)))
+}
+
+/// Turns cargo's output into what browsers load. Returns the stamp to set when the module is finished, or `None` if it
+/// is up to date.
+fn bind(module: &Module, profile: Profile, out: &Path) -> Outcome<Option<Stamp>> {
     let folder = match profile {
         Profile::Dev => "debug",
         Profile::Release => module.profile,
     };
     let file = format!("{}.wasm", module.package.replace('-', "_"));
     let raw = target().join(WASM).join(folder).join(file);
-    let (wasm, glue) =
-        (out.join(format!("{}_bg.wasm", module.name)), out.join(format!("{}.js", module.name)));
+    let (wasm, glue) = files(module, out);
     let step = format!("{}-{folder}", out.file_name().unwrap_or_default().to_string_lossy());
     let stamp = Stamp::new(&step, &[&raw])?;
     if stamp.is_fresh(&[&wasm, &glue]) {
-        return Ok(());
+        return Ok(None);
     }
     bindgen(&raw, out, module)?;
-    if profile == Profile::Release {
-        println!("Optimising {} {}", module.package, module.features.join(","));
-        shorten(&wasm, &glue)?;
-        optimise(&wasm, module.profile == "fast")?;
-    }
-    stamp.set()
+    Ok(Some(stamp))
 }
 
 /// Writes the JavaScript of a module. This library has the same version as `wasm-bindgen` in
