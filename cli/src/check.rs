@@ -41,16 +41,16 @@ pub fn files(files: &[PathBuf], lang: Lang) -> Answer {
 }
 
 fn lessons(folder: &Path, lang: Lang) -> (u8, String) {
-    match fencelab_site::check(folder, Author::Anybody) {
-        Err(problems) => (UNMET, list(&problems, lang)),
-        Ok(_) => {
-            let nothing = match lang {
-                Lang::Zh => "没有发现错误",
-                Lang::En => "no mistakes found",
-            };
-            (0, format!("{}: {nothing}\n", files::name(folder)))
-        }
+    let problems = fencelab_site::problems(folder, Author::of(folder));
+    let told = list(&problems, lang);
+    if !problems.iter().all(Problem::is_warning) {
+        return (UNMET, told);
     }
+    let nothing = match lang {
+        Lang::Zh => "没有发现错误",
+        Lang::En => "no mistakes found",
+    };
+    (0, format!("{told}{}: {nothing}\n", files::name(folder)))
 }
 
 /// One line for a level's code, and one for each patch.

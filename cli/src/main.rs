@@ -132,14 +132,22 @@ enum Command {
         #[command(flatten)]
         language: Language,
     },
-    /// Make a folder of lessons with a first one, whose comments explain the rest
+    /// Make a folder of lessons with a first one, whose comments explain the rest, or with a copy of one of
+    /// Fencelab's own
     ///
     /// A lesson is Markdown with timelines and questions, in one language or in two. Exit status: 0, or 2
     /// if the folder can't be made.
-    #[command(after_help = "Example: fencelab new my-lessons && fencelab serve my-lessons")]
+    #[command(
+        after_help = "Examples: fencelab new my-lessons && fencelab serve my-lessons\n          fencelab new my-lessons --from 02-timeline --lang en"
+    )]
     New {
-        /// The folder
-        folder: PathBuf,
+        /// The folder. With --from, it may have lessons already, and is the current one if left out
+        #[arg(required_unless_present = "from")]
+        folder: Option<PathBuf>,
+        /// Copy this lesson of Fencelab's course (CC BY 4.0): 02-timeline, or just 2. The copy has the
+        /// languages of the folder's lessons; in a new folder, the one of --lang, or both
+        #[arg(long, value_name = "LESSON")]
+        from: Option<String>,
         #[command(flatten)]
         language: Language,
     },
@@ -242,7 +250,13 @@ fn main() -> ExitCode {
         }
         Command::Explain { code: Some(code), language } => explain::code(&code, language.chosen()),
         Command::Explain { code: None, language } => explain::all(language.chosen()),
-        Command::New { folder, language } => new::lessons(&folder, language.chosen()),
+        Command::New { folder, from, language } => {
+            let folder = folder.unwrap_or_else(|| ".".into());
+            match from {
+                Some(lesson) => new::copy(&lesson, &folder, language.lang, language.chosen()),
+                None => new::lessons(&folder, language.chosen()),
+            }
+        }
         Command::Serve { lessons, port, language } => {
             site::serve(&lessons, port, language.chosen())
         }

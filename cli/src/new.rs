@@ -1,8 +1,9 @@
-//! `new`: makes a folder of lessons with a first one, whose comments explain the format.
+//! `new`: makes a folder of lessons with a first one, whose comments explain the format, or with a copy of one of ours.
 
-use crate::{Answer, files};
+use crate::{Answer, check::list, files};
 use fencelab::wording::Lang;
-use std::path::Path;
+use fencelab_site::{LessonCopy, copy_lesson};
+use std::path::{Path, PathBuf};
 
 /// The folder of the first lesson.
 const FIRST: &str = "01-first";
@@ -26,40 +27,83 @@ const EN: [File; 4] = [
 
 /// Makes the folder. Says what to do next.
 pub fn lessons(folder: &Path, lang: Lang) -> Answer {
-    let first = folder.join(FIRST);
-    if first.exists() {
-        let what = match lang {
-            Lang::Zh => "已经有了，请换一个文件夹",
-            Lang::En => "this is there already; choose another folder",
-        };
-        return Answer::failure(files::about(&first, what, lang));
-    }
-    if let Err(error) = std::fs::create_dir_all(&first) {
-        return Answer::failure(files::about(&first, &files::reason(&error, lang), lang));
-    }
     let all = match lang {
         Lang::Zh => ZH,
         Lang::En => EN,
     };
-    for (name, text) in all {
-        if let Err(error) = files::write(&first.join(name), text, lang) {
-            return Answer::failure(error);
+    let all = all.map(|(name, text)| (Path::new(FIRST).join(name), text.to_owned()));
+    let first = files::name(&folder.join(FIRST));
+    let made = match lang {
+        Lang::Zh => format!("第一课在{first}里。"),
+        Lang::En => format!("Your first lesson is in {first}. "),
+    };
+    write(folder, FIRST, all, lang).map_or_else(Answer::failure, |()| next(&made, folder, lang))
+}
+
+/// Adds a copy of one of our lessons to the folder. `only` is the language that was asked for.
+pub fn copy(lesson: &str, folder: &Path, only: Option<Lang>, lang: Lang) -> Answer {
+    let LessonCopy { id, langs, files: all, .. } = match copy_lesson(lesson, folder, only) {
+        Ok(copy) => copy,
+        Err(problem) => return Answer::failure(list(&[problem], lang)),
+    };
+    let prose: Vec<_> = langs.iter().map(|it| format!("{}.md", it.as_tag())).collect();
+    let copy = files::name(&folder.join(id));
+    let mut made = match lang {
+        Lang::Zh => format!(
+            "副本在{copy}里，正文是{}。正文末尾的署名（CC BY 4.0）请保留。\n",
+            prose.join("和")
+        ),
+        Lang::En => format!(
+            "Your copy is in {copy}, with its text in {}. Please keep the credit at the end (CC BY 4.0).\n",
+            prose.join(" and ")
+        ),
+    };
+    if langs.len() > 1 && only.is_none() {
+        made += match lang {
+            Lang::Zh => "只要中文，就删掉各课的en.md。\n",
+            Lang::En => "For English alone, delete zh.md in each lesson.\n",
+        };
+    }
+    write(folder, id, all, lang).map_or_else(Answer::failure, |()| next(&made, folder, lang))
+}
+
+/// Writes the files of a new lesson. Those outside its own folder may be there already, and then stay.
+fn write(
+    folder: &Path,
+    id: &str,
+    all: impl IntoIterator<Item = (PathBuf, String)>,
+    lang: Lang,
+) -> Result<(), String> {
+    if folder.join(id).exists() {
+        let what = match lang {
+            Lang::Zh => "已经有了，请换一个文件夹",
+            Lang::En => "this is there already; choose another folder",
+        };
+        return Err(files::about(&folder.join(id), what, lang));
+    }
+    for (file, text) in all.into_iter().map(|(name, text)| (folder.join(name), text)) {
+        let parent = file.parent().unwrap_or(folder);
+        std::fs::create_dir_all(parent)
+            .map_err(|error| files::about(parent, &files::reason(&error, lang), lang))?;
+        if !file.exists() {
+            files::write(&file, &text, lang)?;
         }
     }
-    let (first, folder) = (files::name(&first), files::name(folder));
+    Ok(())
+}
+
+/// Says what was made, and how to see it.
+fn next(made: &str, folder: &Path, lang: Lang) -> Answer {
+    let folder = files::name(folder);
     // As it was called here: it may not be on the path.
     let program = std::env::args().next().unwrap_or_else(|| "fencelab".to_owned());
     let [program, folder] = [program, folder].map(|it| match it.contains(' ') {
         true => format!("\"{it}\""),
         false => it,
     });
-    let next = match lang {
-        Lang::Zh => format!("第一课在{first}里。在浏览器里看：\n\n  {program} serve {folder}\n"),
-        Lang::En => {
-            format!(
-                "Your first lesson is in {first}. To see it in a browser:\n\n  {program} serve {folder}\n"
-            )
-        }
+    let see = match lang {
+        Lang::Zh => "在浏览器里看：",
+        Lang::En => "To see it in a browser:",
     };
-    Answer::new(next, 0)
+    Answer::new(format!("{made}{see}\n\n  {program} serve {folder}\n"), 0)
 }

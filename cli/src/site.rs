@@ -1,6 +1,6 @@
 //! `serve` and `build`: lessons as a site.
 
-use crate::{Answer, UNMET, UNREADABLE, check::list, files};
+use crate::{Answer, UNMET, check::list, files};
 use fencelab::{printable::visible, wording::Lang};
 use fencelab_server::{changes, start};
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
@@ -15,22 +15,24 @@ const OTHER_PORT: u16 = 8474;
 /// Checks lessons and writes the site. Without `output`, it goes to a folder beside them.
 pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> Answer {
     let out = output.map_or_else(|| lessons.join("site"), Path::to_owned);
-    let plan = match plan(base, false) {
+    let plan = match plan(lessons, base, false) {
         Ok(plan) => plan,
         Err(problem) => return Answer::failure(list(&[problem], lang)),
     };
-    if let Err(problems) = fencelab_site::check(lessons, Author::Anybody) {
-        return Answer { out: String::new(), err: list(&problems, lang), status: UNMET };
+    let problems = fencelab_site::problems(lessons, plan.author);
+    let err = list(&problems, lang);
+    if !problems.iter().all(Problem::is_warning) {
+        return Answer { out: String::new(), err, status: UNMET };
     }
     if let Err(problem) = fencelab_site::build(lessons, &out, &plan) {
-        return Answer { out: String::new(), err: list(&[problem], lang), status: UNREADABLE };
+        return Answer::failure(err + &list(&[problem], lang));
     }
     let out = files::name(&out);
     let told = match lang {
         Lang::Zh => format!("网站在{out}里，可以放到任何网站空间上。\n"),
         Lang::En => format!("The site is in {out}, ready for any web server.\n"),
     };
-    Answer::new(told, 0)
+    Answer { out: told, err, status: 0 }
 }
 
 /// Serves the lessons until it's stopped, and builds them again when a file changes.
@@ -39,7 +41,7 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Answer {
     if let Err(error) = std::fs::read_dir(lessons) {
         return Answer::failure(files::about(lessons, &files::reason(&error, lang), lang));
     }
-    let plan = match plan("/", true) {
+    let plan = match plan(lessons, "/", true) {
         Ok(plan) => plan,
         Err(problem) => return Answer::failure(list(&[problem], lang)),
     };
@@ -88,13 +90,13 @@ fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> 
         }
     };
     let problems = match built {
-        Ok(()) => fencelab_site::check(lessons, Author::Anybody).err().unwrap_or_default(),
+        Ok(()) => fencelab_site::problems(lessons, plan.author),
         Err(problem) => vec![problem],
     };
     format!("\n{}{state}\n", list(&problems, lang))
 }
 
-fn plan(base: &str, live: bool) -> Result<Plan, Problem> {
+fn plan(lessons: &Path, base: &str, live: bool) -> Result<Plan, Problem> {
     if BUNDLE.is_empty() {
         return Err(Problem::new(
             "this `fencelab` can't make pages, because it was built without their scripts: take one from a release, \
@@ -104,5 +106,5 @@ fn plan(base: &str, live: bool) -> Result<Plan, Problem> {
     }
     let files = BUNDLE.iter().map(|(name, bytes)| ((*name).to_owned(), (*bytes).into()));
     let bundle = Bundle::new(files.collect())?;
-    Ok(Plan { bundle, place: Place::parse(base)?, source: None, author: Author::Anybody, live })
+    Ok(Plan { bundle, place: Place::parse(base)?, source: None, author: Author::of(lessons), live })
 }

@@ -61,12 +61,6 @@ fn a_mistake_is_told_with_its_file_and_line() {
         ("lesson.toml", "expect S = \"A\"", "expect S = \"B\"", "several answers' claims are true"),
         (
             "lesson.toml",
-            "refute =",
-            "# refute =",
-            "lesson.toml:35 (check/late-write/a): a wrong answer",
-        ),
-        (
-            "lesson.toml",
             "[[quiz]]",
             "[[source]]\nurl = \"javascript:1\"\nname = \"x\"\n[[quiz]]",
             "is no https address",
@@ -81,27 +75,9 @@ fn a_mistake_is_told_with_its_file_and_line() {
             "[B](javascript:alert(1))",
             "en.md:1: `javascript:alert(1)` leads nowhere",
         ),
-        ("en.md", "Worker B", "![B](b.png)", "en.md:1: pages have no pictures"),
-        (
-            "en.md",
-            "Worker B",
-            "[B](http://b.org/x)",
-            "en.md:1: only https is linked to: write https://b.org/x",
-        ),
-        ("en.md", "Worker B", "[B](../notes.pdf)", "`../notes.pdf` isn't part of the site"),
-        (
-            "en.md",
-            "{{quiz check}}",
-            "# Late\n\n{{quiz check}}",
-            ": the title comes from lesson.toml",
-        ),
+        ("en.md", "Worker B", "![B](b.png)", "en.md:1: b.png: there is no such file"),
+        ("en.md", "Worker B", "[B](../notes.pdf)", "`../notes.pdf` isn't in this lesson's folder"),
         ("lesson.toml", "[[quiz]]", "[quiz]", "write [[quiz]], not [quiz]"),
-        (
-            "en.md",
-            "{{quiz check}}",
-            "",
-            "no reader sees this question: write {{quiz check}} in en.md",
-        ),
         ("lesson.toml", "minutes = 3", "minutes = “3”", "write \"…\" instead of “…”"),
     ]
     .into_iter()
@@ -117,6 +93,68 @@ fn a_mistake_is_told_with_its_file_and_line() {
 }
 
 #[test]
+fn a_rule_of_style_is_only_a_warning() {
+    for (place, (file, piece, by, told)) in [
+        (
+            "lesson.toml",
+            "refute =",
+            "# refute =",
+            "lesson.toml:35 (check/late-write/a): warning: a wrong answer",
+        ),
+        (
+            "lesson.toml",
+            "B's value, because A's write is rejected",
+            "B's",
+            "warning: one answer is more than twice",
+        ),
+        (
+            "en.md",
+            "Worker B",
+            "[B](http://b.org/x)",
+            "en.md:1: warning: this link isn't encrypted: write https://b.org/x",
+        ),
+        (
+            "en.md",
+            "{{quiz check}}",
+            "# Late\n\n{{quiz check}}",
+            "warning: the title comes from lesson.toml",
+        ),
+        (
+            "en.md",
+            "{{quiz check}}",
+            "",
+            "warning: no reader sees this question: write {{quiz check}} in en.md",
+        ),
+        ("en.md", "## What", "##What", "en.md:5: warning: this isn't a heading"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let folder = lessons(&format!("warning-{place}"));
+        replace(&folder.join("01-first").join(file), piece, by);
+        let (code, out, _) = fencelab(&["check", path(&folder)], "");
+        assert!(code == Some(0) && out.contains(told), "{told} is missing: {out}");
+        assert!(fencelab(&["check", path(&folder), "--lang", "zh"], "").1.contains("警告："));
+    }
+}
+
+#[test]
+fn a_copy_of_our_lesson_overwrites_nothing() {
+    let folder = folder("copy");
+    let new = |lesson| fencelab(&["new", path(&folder), "--from", lesson, "--lang", "en"], "");
+    let (code, out, err) = new("02-timeline");
+    assert!(code == Some(0) && out.contains("CC BY 4.0") && out.contains(" serve "), "{out}{err}");
+    let helper = folder.join("levels/watchdog.py");
+    replace(&helper, "\n", "\n# mine\n");
+    assert_eq!(new("1").0, Some(0));
+    assert!(fs::read_to_string(helper).expect("it is there").contains("# mine"));
+    let (code, _, err) = new("2");
+    assert!(code == Some(2) && err.contains("there already"), "{err}");
+    let (code, out, _) = fencelab(&["check", path(&folder)], "");
+    assert!(code == Some(0) && out.lines().count() == 1, "{out}");
+}
+
+#[test]
 fn texts_may_come_from_any_editor_and_are_whole_or_refused() {
     let folder = lessons("editors");
     let first = folder.join("01-first");
@@ -128,8 +166,8 @@ fn texts_may_come_from_any_editor_and_are_whole_or_refused() {
     let prose = first.join("en.md");
     let marks = "{{outcome late}} ".repeat(501);
     for (bytes, told) in [
-        (&b"a\ncaf\xe9\n"[..], "en.md:2: this is not UTF-8"),
-        (b"\xff\xfea\0", "en.md:1: this is not UTF-8"),
+        (&b"a\ncaf\xe9\n"[..], "en.md:2: line 2 is not UTF-8"),
+        (b"a\0b\0c\0", "UTF-16 without a byte order mark"),
         (&vec![b'a'; 2 << 20], "en.md: too long"),
         (marks.as_bytes(), "en.md: more than 500"),
     ] {

@@ -7,7 +7,7 @@ use super::{
     grade::holds,
     lines::lines,
     objection::Objection,
-    quiz::{Change, Choice, ChooseKind, Item, Order, Quiz, Task},
+    quiz::{Change, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Task},
     words::Words,
 };
 use fencelab::{say, timeline::parse, wording::Lang};
@@ -52,6 +52,26 @@ pub enum ProblemCode {
     KeepsNothing,
     /// Too few or too many steps to put in order.
     StepCount,
+    /// An explanation or a feedback is left out.
+    NoFeedback,
+    /// In a question without a timeline, not exactly one answer is marked as right.
+    NotOneMarked,
+}
+
+impl ProblemCode {
+    /// Whether it's a rule of style: the question still works, and its key is right.
+    #[must_use]
+    pub fn is_style(self) -> bool {
+        matches!(
+            self,
+            Self::TooManyWrongAnswers
+                | Self::NoRefutation
+                | Self::LengthsDiffer
+                | Self::AboutTheOthers
+                | Self::AsksForNot
+                | Self::NoFeedback
+        )
+    }
 }
 
 /// A problem in a quiz.
@@ -111,31 +131,35 @@ impl Problems<'_> {
 
     fn words(&mut self, path: &str, item: &Item) {
         let mut all = vec![&item.stem];
-        let mut answers = Vec::new();
+        let (mut answers, mut reasons) = (Vec::new(), Vec::new());
         match &item.task {
             // A prediction is answered by the run.
             Task::Choose(ChooseKind::Predict, choices) => {
                 answers.extend(choices.iter().map(|choice| &choice.text));
             }
             Task::Choose(_, choices) => {
-                all.push(&item.explain);
+                reasons.push(&item.explain);
                 answers.extend(choices.iter().map(|choice| &choice.text));
-                all.extend(choices.iter().map(|choice| &choice.feedback));
+                reasons.extend(choices.iter().map(|choice| &choice.feedback));
             }
             Task::Change(_, change) => {
-                all.extend([&item.explain, &change.smallest]);
+                reasons.extend([&item.explain, &change.smallest]);
                 for option in change.controls.versions.iter().skip(1) {
                     answers.push(&option.text);
                     all.extend(Some(&option.feedback).filter(|it| **it != Words::default()));
                 }
             }
             Task::Order(order) => {
-                all.push(&item.explain);
+                reasons.push(&item.explain);
                 all.extend(order.steps.iter().map(|step| &step.text));
             }
         }
         let is_missing = |words: &&Words| words.missing(self.langs).is_some();
+        let (left_out, given): (Vec<_>, Vec<_>) =
+            reasons.into_iter().partition(|it| **it == Words::default());
+        all.extend(given);
         let found = [
+            (!left_out.is_empty(), ProblemCode::NoFeedback),
             (all.iter().chain(&answers).any(is_missing), ProblemCode::MissingWords),
             (answers.iter().any(|words| is_about_the_others(words)), ProblemCode::AboutTheOthers),
             (asks_for_not(&item.stem), ProblemCode::AsksForNot),
@@ -152,6 +176,14 @@ impl Problems<'_> {
     fn choices(&mut self, path: &str, item: &Item, kind: ChooseKind, choices: &[Choice]) {
         self.ids(path, choices.iter().map(|choice| choice.id.as_str()));
         self.lengths(path, choices);
+        if kind == ChooseKind::Answer && item.timeline.is_empty() {
+            let marked = choices.iter().filter(|it| it.claim == MARKED_RIGHT).count();
+            let found = [
+                (marked != 1, ProblemCode::NotOneMarked),
+                (choices.len() < 2, ProblemCode::OneAnswer),
+            ];
+            return self.add_all(path, found);
+        }
         let (mut right, mut unreadable) = (0, 0);
         for choice in choices {
             let path = [path, "/", &choice.id].concat();
@@ -293,6 +325,12 @@ fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::MissingWords => say!(lang,
             zh: "题干、解释、选项和反馈都要写；网站有中英文两种，就都写：stem = {{ zh = \"…\", en = \"…\" }}",
             en: "stem, explanation, answers and feedback need a text, in each language of the site: stem = {{ zh = \"…\", en = \"…\" }}"),
+        ProblemCode::NoFeedback => say!(lang,
+            zh: "读者看不到理由：给题目写explain，给每个选项写feedback",
+            en: "readers aren't told why: give the question an `explain`, and each answer a `feedback`"),
+        ProblemCode::NotOneMarked => say!(lang,
+            zh: "这道题没有时间线：给正好一个选项写right = true",
+            en: "this question has no timeline: mark exactly one answer with `right = true`"),
         ProblemCode::SameId => {
             say!(lang, zh: "id重复，换一个", en: "this id is used twice: choose another")
         }

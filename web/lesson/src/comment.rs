@@ -5,8 +5,9 @@
 pub fn comment_start(line: &str, language: &str) -> Option<usize> {
     let sign = match language {
         "sql" | "lua" => "--",
-        "sh" | "bash" | "py" | "python" | "toml" | "yaml" | "tl" => "#",
-        "java" | "js" | "ts" | "go" | "rust" => "//",
+        "sh" | "bash" | "py" | "python" | "toml" | "yaml" | "yml" | "shell" | "ruby" | "tl" => "#",
+        "java" | "js" | "ts" | "go" | "rust" | "javascript" | "typescript" | "kotlin" | "scala"
+        | "c" | "cpp" | "csharp" => "//",
         _ => return None,
     };
     let (mut quote, mut before) = (None, ' ');

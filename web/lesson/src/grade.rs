@@ -99,6 +99,9 @@ impl ItemView {
     /// Whether the answer's claim is true for its timeline.
     #[must_use]
     pub fn is_right(&self, choice: &ChoiceView) -> bool {
+        if self.is_concept() {
+            return choice.claim == crate::MARKED_RIGHT;
+        }
         holds(choice.timeline.as_ref().unwrap_or(&self.timeline), &choice.claim) == Ok(true)
     }
 

@@ -26,8 +26,10 @@ pub use grade::{ClaimError, Goal, Grade, holds};
 pub use hint::Hint;
 pub use lines::lines_changed;
 pub use objection::Objection;
-pub use quiz::{Change, ChangeKind, Choice, ChooseKind, Item, Order, Quiz, Step, Task};
+pub use quiz::{
+    Change, ChangeKind, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Step, Task,
+};
 pub use review::{Card, DAYS_MAX, Sure, in_turn, review};
 pub use setting::has_tokens;
 pub use view::{ChoiceView, ItemView, Kind, QuizView, StepView};
-pub use words::Words;
+pub use words::{Words, code_spans};

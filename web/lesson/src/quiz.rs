@@ -64,6 +64,9 @@ pub enum ChangeKind {
     Place,
 }
 
+/// The claim of the right answer to a question without a timeline. The other answers have none.
+pub const MARKED_RIGHT: &str = "right";
+
 /// One answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {

@@ -167,6 +167,14 @@ impl Item {
     }
 }
 
+impl ItemView {
+    /// Whether it's a question in words alone, whose author has marked the right answer.
+    #[must_use]
+    pub fn is_concept(&self) -> bool {
+        self.kind == Kind::Choice && self.timeline.is_empty()
+    }
+}
+
 impl Choice {
     fn in_lang(&self, lang: Lang) -> ChoiceView {
         ChoiceView {

@@ -40,6 +40,22 @@ impl Words {
     }
 }
 
+/// The parts of a text, and whether each is code: what stands between two backticks.
+pub fn code_spans(mut text: &str) -> impl Iterator<Item = (&str, bool)> {
+    std::iter::from_fn(move || {
+        let pair =
+            text.split_once('`').and_then(|(before, rest)| Some((before, rest.split_once('`')?)));
+        let (part, rest) = match pair {
+            Some(("", (code, rest))) => ((code, true), rest),
+            Some((before, _)) => ((before, false), &text[before.len()..]),
+            None if text.is_empty() => return None,
+            None => ((text, false), ""),
+        };
+        text = rest;
+        Some(part)
+    })
+}
+
 /// A text that doesn't say its language.
 impl From<String> for Words {
     fn from(text: String) -> Self {
@@ -93,6 +109,12 @@ mod read {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn code_stands_between_two_backticks() {
+        let parts: Vec<_> = code_spans("`a` b `c``d` e`f").collect();
+        assert_eq!(parts, [("a", true), (" b ", false), ("c", true), ("d", true), (" e`f", false)]);
+    }
 
     #[test]
     fn a_text_in_one_language_is_enough_where_there_is_one() {

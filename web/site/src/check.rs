@@ -8,6 +8,7 @@ mod guessing;
 mod languages;
 mod levels;
 mod links;
+mod pages;
 mod placed;
 mod report;
 mod syntax;
@@ -18,78 +19,83 @@ mod words;
 use crate::{
     content::{
         book::{Author, Book},
-        directive::resolve,
+        borrow,
         lesson::Lesson,
-        prose::{Block, blocks},
         spot,
     },
     problem::Problem,
 };
 use explored::executed;
-use fencelab::{timeline, wording::Lang};
+use fencelab::timeline;
 use fencelab_lesson::{Quiz, Task, Words, check};
-use report::{Report, finish};
+use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
 /// Checks all lessons in a folder. Returns what was checked, and how many of each kind.
 ///
 /// # Errors
-/// All problems, each with its place and what to do about it.
+/// All problems, if one of them is more than a warning.
 pub fn run(folder: &Path, author: Author) -> Result<String, Vec<Problem>> {
-    let book = Book::read(folder, author).map_err(|problem| vec![problem])?;
-    let mut report = Report::default();
-    for (_, lesson) in book.prose() {
-        report.counts.add("pages with prose", 1);
-        timelines(lesson, &mut report);
-        languages::agree(lesson, &book.langs, &mut report);
+    let report = report(folder, author);
+    if report.problems.iter().all(Problem::is_warning) {
+        Ok(report.counts.to_string())
+    } else {
+        Err(report.problems)
     }
-    for lesson in &book.lessons {
-        questions(lesson, &book.langs, &mut report);
-        placed::check(lesson, &book, &mut report);
-    }
-    answers(&book, &mut report);
-    words::check(&book, &mut report);
-    // This project's pages are written by the next step of its tests.
-    if author == Author::Anybody && report.problems.is_empty() {
-        pages(&book, &mut report);
-    }
-    if author == Author::Project {
-        denied::check(&book, &mut report);
-        guessing::check(&book, folder, &mut report);
-        exercises::check(&book, &mut report);
-    }
-    levels::check(&book, &mut report);
-    ids(&book, &mut report);
-    beliefs(&book, &mut report);
-    notes(&book, &mut report);
-    links::check(&book, &mut report);
-    terms::check(&book, &mut report);
-    statements(&book, &mut report);
-    cases::check(&book, &mut report);
-    syntax::check(&book, &mut report);
-    teach::check(&book, &mut report);
-    let shelf = book.shelf.iter().flat_map(|shelf| &shelf.sections);
-    report.counts.add("timelines of the lab", shelf.map(|section| section.items.len()).sum());
-    finish(report, author)
 }
 
-/// Checks that everything that the prose asks for is there.
-fn pages(book: &Book, report: &mut Report) {
-    for (_, lesson) in book.prose() {
-        report.problems.extend(lesson.embeds().err());
-        for lang in book.langs.iter().copied() {
-            let (file, text) = lesson.prose(lang);
-            for block in blocks(text) {
-                let Block::Directive { name, argument, line } = block else { continue };
-                let problem = resolve(&name, &argument, lesson, book).err();
-                report
-                    .problems
-                    .extend(problem.map(|it| it.at(format!("{}:{line}", file.display()))));
-            }
-            let setups = lesson.timelines.iter().map(|(name, text)| lesson.setup(name, text, lang));
-            report.problems.extend(setups.filter_map(Result::err));
-        }
+/// Checks all lessons in a folder. Returns their errors and warnings, each with its place and what to do about it.
+#[must_use]
+pub fn problems(folder: &Path, author: Author) -> Vec<Problem> {
+    report(folder, author).problems
+}
+
+fn report(folder: &Path, author: Author) -> Report {
+    let mut report = Report::default();
+    let read = Book::read(folder, author).and_then(|mut book| {
+        own(&book, folder, &mut report);
+        // What is borrowed is checked by this project's tests.
+        borrow::complete(&mut book)?;
+        pages::check(&book, &mut report);
+        links::check(&book, &mut report);
+        Ok(())
+    });
+    match read {
+        Ok(()) if author == Author::Project => report.be_strict(),
+        _ => report.problems.extend(read.err()),
     }
+    report
+}
+
+/// Checks what the author wrote.
+fn own(book: &Book, folder: &Path, report: &mut Report) {
+    for (_, lesson) in book.prose() {
+        report.counts.add("pages with prose", 1);
+        timelines(lesson, report);
+        questions(lesson, book, report);
+        languages::agree(lesson, &book.langs, report);
+    }
+    for lesson in &book.lessons {
+        placed::check(lesson, book, report);
+    }
+    answers(book, report);
+    words::check(book, report);
+    if book.author == Author::Project {
+        denied::check(book, report);
+        guessing::check(book, folder, report);
+        exercises::check(book, report);
+    }
+    levels::check(book, report);
+    ids(book, report);
+    beliefs(book, report);
+    notes(book, report);
+    terms::check(book, report);
+    statements(book, report);
+    cases::check(book, report);
+    syntax::check(book, report);
+    teach::check(book, report);
+    let shelf = book.shelf.iter().flat_map(|shelf| &shelf.sections);
+    report.counts.add("timelines of the lab", shelf.map(|section| section.items.len()).sum());
 }
 
 /// Checks that every timeline can be parsed, and meets its own expectations.
@@ -109,7 +115,7 @@ fn answers(book: &Book, report: &mut Report) {
         for (name, text) in &question.timelines {
             if fencelab::run(&timeline::parse(text).timeline).expectations.is_empty() {
                 let place = spot::of(&question.file, name);
-                report.problem(
+                report.warning(
                     place,
                     "this timeline expects nothing, so its answer isn't checked: add `expect …`",
                     "这条时间线没有写预期，答案就没有执行过：加上expect……",
@@ -120,17 +126,25 @@ fn answers(book: &Book, report: &mut Report) {
 }
 
 /// Checks predictions and quizzes.
-fn questions(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
+fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
     let predictions = lesson.predictions.values().cloned().collect();
     let predictions = Quiz { id: "predict".to_owned(), items: predictions };
     report.counts.add("predictions", predictions.items.len());
     for quiz in lesson.quizzes.values().chain([&predictions]) {
-        for problem in check(quiz, langs) {
+        for problem in check(quiz, &book.langs) {
             let place = spot::of(&lesson.file, &problem.path);
-            report.problem(place, &problem.message.en, &problem.message.zh);
+            report.question(place, problem);
         }
     }
     for item in lesson.items() {
+        if book.author == Author::Project && item.in_lang(book.langs[0]).is_concept() {
+            let place = spot::of(&lesson.file, &item.id);
+            report.problem(
+                place,
+                "this project's keys are executed: add a timeline",
+                "本项目的答案都要执行：请加上时间线",
+            );
+        }
         let (keys, refutations, solutions) = match &item.task {
             Task::Choose(_, choices) => {
                 let refuted = choices.iter().filter(|choice| choice.refute.is_some());
@@ -183,7 +197,7 @@ fn beliefs(book: &Book, report: &mut Report) {
         if !book.beliefs.iter().any(|belief| belief.id == item.misconception) {
             let place = spot::of(&lesson.file, &item.id);
             let id = &item.misconception;
-            report.problem(
+            report.warning(
                 place,
                 &format!(
                     "there is no belief `{id}` in misconceptions.toml: name one that is there"
@@ -197,7 +211,7 @@ fn beliefs(book: &Book, report: &mut Report) {
         let place = format!("misconceptions.toml: {} (“{en}” / “{zh}”)", belief.id);
         let asked = all().filter(|(_, item)| item.misconception == belief.id).count();
         if asked < QUESTIONS_OF_A_BELIEF {
-            report.problem(
+            report.warning(
                 &place,
                 &format!("{asked} questions are after this belief, and {QUESTIONS_OF_A_BELIEF} are needed"),
                 &format!("针对这个误区的题有{asked}道，至少要{QUESTIONS_OF_A_BELIEF}道"),

@@ -1,18 +1,24 @@
 //! Reads lessons and all that belongs to them. Knows nothing of HTML.
 
+pub mod attachment;
 pub mod balance;
 pub mod book;
+pub mod borrow;
 pub mod cases;
 pub mod class;
 pub mod comments;
+pub mod copy;
+pub mod course;
 pub mod directive;
 pub mod facts;
 pub mod field;
 pub mod figure;
 pub mod files;
 pub mod folder;
+pub mod layout;
 pub mod lesson;
 pub mod level;
+pub mod link;
 pub mod practice;
 pub mod prose;
 pub mod questions;
@@ -21,4 +27,5 @@ pub mod shelf;
 pub mod spot;
 pub mod sql;
 pub mod syntax;
+pub mod toml_file;
 pub mod variants;

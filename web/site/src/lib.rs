@@ -10,9 +10,10 @@ mod render;
 #[cfg(test)]
 mod tests;
 
-pub use check::run as check;
+pub use check::{problems, run as check};
 pub use content::{
     book::Author,
+    copy::{LessonCopy, copy_lesson},
     level::{check_level, is_level_file},
 };
 pub use output::{

@@ -10,12 +10,34 @@ pub struct Problem {
     /// The file and the line, as far as they are known.
     place: String,
     message: Words,
+    is_warning: bool,
 }
 
 impl Problem {
     /// A problem whose place is added by [`Self::at`].
     pub fn new(en: impl Into<String>, zh: impl Into<String>) -> Self {
         Words { zh: zh.into(), en: en.into() }.into()
+    }
+
+    /// Something that may not be meant, or that breaks a rule of style. It stops only this project's own lessons.
+    pub(crate) fn warning(en: impl Into<String>, zh: impl Into<String>) -> Self {
+        Self::new(en, zh).warning_if(true)
+    }
+
+    pub(crate) fn warning_if(self, is_warning: bool) -> Self {
+        Self { is_warning, ..self }
+    }
+
+    /// Whether a site can be built in spite of it.
+    #[must_use]
+    pub fn is_warning(&self) -> bool {
+        self.is_warning
+    }
+
+    /// Names a file in the message, so that the place can be where that file is asked for.
+    pub(crate) fn about(self, name: &str) -> Self {
+        let told = |lang| format!("{name}: {}", self.message.in_lang(lang));
+        Self::new(told(Lang::En), told(Lang::Zh))
     }
 
     /// Adds the place, unless it's already known better.
@@ -30,7 +52,12 @@ impl Problem {
     /// The message in one language, behind its place.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> String {
-        self.told(self.message.in_lang(lang))
+        let kind = match (self.is_warning, lang) {
+            (false, _) => "",
+            (true, Lang::Zh) => "警告：",
+            (true, Lang::En) => "warning: ",
+        };
+        self.told(&[kind, self.message.in_lang(lang)].concat())
     }
 
     fn told(&self, message: &str) -> String {
@@ -51,7 +78,7 @@ impl Display for Problem {
 
 impl From<Words> for Problem {
     fn from(message: Words) -> Self {
-        Self { place: String::new(), message }
+        Self { place: String::new(), message, is_warning: false }
     }
 }
 

@@ -1,6 +1,11 @@
 //! Tests of a site made from anybody's lessons: one language, one lesson, and whatever somebody puts into it.
 
-use crate::{Author, Bundle, Place, Plan, build};
+mod attachments;
+mod copies;
+mod markdown;
+mod questions;
+
+use crate::{Author, Bundle, Place, Plan, build, content::link};
 use std::{
     collections::BTreeMap,
     fs,
@@ -16,7 +21,7 @@ fn scratch(name: &str) -> PathBuf {
     folder
 }
 
-/// Builds the lessons of a scratch folder, and removes it. Returns all text files of the site.
+/// Builds the lessons of a scratch folder, and removes it. Returns all files of the site; those that aren't text, as empty ones.
 fn built(folder: &Path) -> BTreeMap<String, String> {
     let list =
         br#"{ "script": "assets/m.js", "style": "assets/s.css", "kept": { "zh": [], "en": [] } }"#;
@@ -32,36 +37,83 @@ fn built(folder: &Path) -> BTreeMap<String, String> {
     build(&folder.join("lessons"), &out, &plan).expect("the lessons are good");
     let files = crate::content::files::all(&out).expect("it can be read");
     fs::remove_dir_all(folder).expect("removed");
-    let text = |(name, bytes)| Some((name, String::from_utf8(bytes).ok()?));
-    files.into_iter().filter_map(text).collect()
+    files
+        .into_iter()
+        .map(|(name, bytes)| (name, String::from_utf8(bytes).unwrap_or_default()))
+        .collect()
 }
 
-/// The first lesson of `fencelab new`.
-fn first(lang: &str) -> BTreeMap<String, String> {
-    let folder = scratch(lang);
+/// A scratch folder with the first lesson of `fencelab new`.
+fn starter(name: &str, lang: &str) -> PathBuf {
+    let folder = scratch(name);
     let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cli/lesson").join(lang);
-    for entry in fs::read_dir(from).expect("it is there").flatten() {
-        let to = folder.join("lessons/01-first").join(entry.file_name());
-        fs::copy(entry.path(), to).expect("copied");
+    copy(&from, &folder.join("lessons/01-first"));
+    folder
+}
+
+fn copy(from: &Path, to: &Path) {
+    for (name, bytes) in crate::content::files::all(from).expect("it is there") {
+        put(&to.join(name), bytes);
     }
-    built(&folder)
+}
+
+fn put(file: &Path, bytes: impl AsRef<[u8]>) {
+    crate::output::file::write(file, bytes.as_ref()).expect("written");
+}
+
+fn append(file: &Path, more: &str) {
+    put(file, fs::read_to_string(file).expect("it is there") + more);
+}
+
+/// The errors and warnings of a scratch folder's lessons, a line each.
+fn told(folder: &Path) -> String {
+    let problems = crate::problems(&folder.join("lessons"), Author::Anybody);
+    problems.iter().map(|it| it.in_lang(fencelab::wording::Lang::En) + "\n").collect()
+}
+
+/// Asserts that each relative link and picture of these pages leads to a file, and to an anchor in it.
+fn assert_links_work(site: &BTreeMap<String, String>) {
+    let mut count = 0;
+    for (name, page) in site.iter().filter(|(name, _)| name.ends_with("/index.html")) {
+        let links = [" href=\"", "<img src=\""].into_iter().flat_map(|it| page.split(it).skip(1));
+        let links = links.filter_map(|it| it.split('"').next());
+        for to in
+            links.filter(|it| link::target(it) == link::Target::Relative && !it.contains("assets/"))
+        {
+            let path = link::page(to, name.trim_end_matches("index.html")).expect(to);
+            let found =
+                site.get(&format!("{path}index.html")).or(site.get(path.trim_end_matches('/')));
+            let (found, anchor) = (found.ok_or((name, to)).expect("a file"), link::split(to).1);
+            // The script reads the others.
+            let is_anchor = !anchor.is_empty() && anchor != "start=blank";
+            assert!(!is_anchor || found.contains(&format!("id=\"{anchor}\"")), "{name}: {to}");
+            count += 1;
+        }
+    }
+    assert!(count > 20, "{count} links: are they still found?");
 }
 
 #[test]
 fn a_site_in_one_language_knows_no_other() {
     for (lang, other) in [("en", "zh"), ("zh", "en")] {
-        let site = first(lang);
+        let site = built(&starter(lang, lang));
+        assert_links_work(&site);
         assert!(site.keys().all(|name| !name.starts_with(&format!("{other}/"))));
         assert!(site["index.html"].contains(&format!("0; url={lang}/")), "the root leads on");
         for (name, page) in site.iter().filter(|(name, _)| name.ends_with(".html")) {
             let links = [format!("href=\"{other}/"), format!("/{other}/"), "hreflang".to_owned()];
             assert!(!links.iter().any(|link| page.contains(link)), "{name}: {page}");
-            assert!(!page.contains("CC BY"), "{name}: the licence is the author's matter");
+            let is_ours = name.contains("/lab/") || name.contains("/syntax/");
+            assert_eq!(
+                page.contains("CC BY"),
+                is_ours,
+                "{name}: the licence is the author's matter"
+            );
         }
         assert!(!site["sitemap.xml"].contains(&format!("/{other}/")));
         assert!(!site["sw.js"].contains(&format!("\"{other}\"")));
         assert!(site[&format!("{lang}/index.html")].contains("href=\"01-first/\""), "it's listed");
-        assert!(!site[&format!("{lang}/index.html")].contains("/lab/"), "there is none");
+        assert!(site[&format!("{lang}/01-first/index.html")].contains("/lab/"), "it has a lab");
     }
 }
 

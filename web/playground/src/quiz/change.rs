@@ -8,6 +8,7 @@ mod text;
 
 use super::{
     answer::{Answer, announce},
+    code::with_code,
     question::QuestionProps,
     review,
     words::Word,
@@ -67,11 +68,11 @@ pub fn Change(props: &QuestionProps) -> Html {
             <div class="fl-aim"><strong>{ props.say(Word::Goal) }</strong>{ goals(&grade) }</div>
             { stage }
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
-                <strong>{ verdict }</strong>{ " " }{ reason }
+                <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
             <p class={if item.controls.is_choice() { "fl-first-counts" } else { "fl-hidden" }}>{ props.say(Word::FirstCounts) }</p>
             { options(props, &exercise, &act) }
-            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ &item.smallest }{ " " }{ &item.explain }</p>
+            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&item.smallest) }{ " " }{ with_code(&item.explain) }</p>
             <div class="fl-foot">
                 <button type="button" disabled={!exercise.is_changed()} onclick={open(&act, &item.timeline)}>{ buttons.reset }</button>
                 <button type="button" class={hidden(exercise.replaced.is_none())}
@@ -101,7 +102,7 @@ fn options(props: &QuestionProps, exercise: &Exercise, act: &Callback<Act>) -> H
         let onclick = open(act, if is_on { &item.timeline } else { &version.timeline });
         html! {
             <button key={place} type="button" aria-pressed={is_on.to_string()} disabled={props.data.still}
-                {onclick}>{ &version.text }</button>
+                {onclick}>{ with_code(&version.text) }</button>
         }
     });
     html! { <div class="fl-offers">{ each(buttons) }</div> }

@@ -2,6 +2,7 @@
 
 use super::{
     answer::Answer,
+    code::with_code,
     question::{QuestionProps, feedback},
     setting,
     shown::timeline,
@@ -34,7 +35,7 @@ fn choice(
         <label key={choice.id.clone()} class={classes!("fl-choice", picked.then_some("fl-on"))}>
             <input type="radio" name={format!("{}-{}", props.data.lesson, props.item().id)}
                 value={choice.id.clone()} checked={picked} {onchange} />
-            <span class="fl-choice-text">{ &choice.text }</span>
+            <span class="fl-choice-text">{ with_code(&choice.text) }</span>
             { each(setting::of_choice(props, answer, choice).into_iter()) }
         </label>
     }
@@ -55,9 +56,9 @@ pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
         right,
         html! {
             <>
-                <p><strong>{ if right { props.say(Word::Right) } else { props.say(Word::Wrong) } }</strong>{ " " }{ &choice.feedback }</p>
+                <p><strong>{ if right { props.say(Word::Right) } else { props.say(Word::Wrong) } }</strong>{ " " }{ with_code(&choice.feedback) }</p>
                 <p class={if certain { "" } else { "fl-hidden" }}>{ props.say(Word::SureAndWrong) }</p>
-                <p class={if right { "" } else { "fl-hidden" }}>{ &item.explain }</p>
+                <p class={if right { "" } else { "fl-hidden" }}>{ with_code(&item.explain) }</p>
             </>
         },
     )
@@ -79,8 +80,8 @@ fn predicted(props: &QuestionProps, chosen: Option<&ChoiceView>) -> Html {
         right,
         html! {
             <>
-                <p><strong>{ verdict }</strong>{ " " }{ props.say(Word::ComesOut) }{ &comes_true.text }</p>
-                <p class={if item.explain.is_empty() { "fl-hidden" } else { "" }}>{ &item.explain }</p>
+                <p><strong>{ verdict }</strong>{ " " }{ props.say(Word::ComesOut) }{ with_code(&comes_true.text) }</p>
+                <p class={if item.explain.is_empty() { "fl-hidden" } else { "" }}>{ with_code(&item.explain) }</p>
             </>
         },
     )

@@ -3,6 +3,7 @@
 mod answer;
 mod change;
 mod choose;
+mod code;
 mod order;
 mod question;
 #[cfg_attr(

@@ -3,6 +3,7 @@
 use super::{
     answer::Answer,
     change::{goals, stage::use_stage},
+    code::with_code,
     question::{QuestionProps, feedback},
     words::Word,
 };
@@ -31,7 +32,7 @@ pub fn view(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> H
                 <button type="button" class={classes!("fl-step", number.map(|_| "fl-on"))} {onclick}
                     value={step.id.clone()} aria-pressed={number.is_some().to_string()}>
                     <span class="fl-step-number">{ shown }</span>
-                    <span>{ &step.text }</span>
+                    <span>{ with_code(&step.text) }</span>
                 </button>
             </li>
         }
@@ -81,7 +82,7 @@ fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
     translatable(html! {
         <div class="fl-ordered" role="group" aria-label={question.say(Word::YourOrder).to_owned()}>
             { stage }
-            <p class={if is_right { "fl-why" } else { "fl-hidden" }}>{ &question.item.explain }</p>
+            <p class={if is_right { "fl-why" } else { "fl-hidden" }}>{ with_code(&question.item.explain) }</p>
             <details class="fl-typed">
                 <summary>{ question.say(Word::AsText) }</summary>
                 <pre translate="no">{ text }</pre>

@@ -4,7 +4,9 @@ use super::{
     QuizData,
     answer::{Answer, announce},
     change::Change,
-    choose, order, review, setting, sure,
+    choose,
+    code::with_code,
+    order, review, setting, sure,
     words::Word,
 };
 use crate::{timeline::note, words::words};
@@ -75,7 +77,7 @@ pub fn question(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html 
     html! {
         <form class="fl-question" {onsubmit} data-item={item.id.clone()} data-kind={item.kind.as_text()}>
             <h3 class="fl-title">{ props.title() }</h3>
-            <p class="fl-stem" id={props.stem_id()}>{ &item.stem }</p>
+            <p class="fl-stem" id={props.stem_id()}>{ with_code(&item.stem) }</p>
             <div class="fl-facts">{ facts(props, answer) }</div>
             { to_answer }
         </form>
@@ -128,7 +130,7 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
 
 /// What the question is about. An exercise shows that by itself.
 fn facts(props: &QuestionProps, answer: &Answer) -> Html {
-    if props.item().choices.is_empty() {
+    if props.item().choices.is_empty() || props.item().is_concept() {
         html! { <span /> }
     } else {
         setting::view(props, answer)

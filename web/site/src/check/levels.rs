@@ -31,7 +31,7 @@ pub fn check(book: &Book, report: &mut Report) {
         }
         for id in level.questions.iter().filter(|id| book.questions.iter().all(|it| it.id != **id))
         {
-            report.problem(
+            report.warning(
                 spot::of(file, "questions"),
                 &format!("there is no page questions/{id}/: correct the name, or remove it"),
                 &format!("没有questions/{id}/这一页：改名字，或者删掉"),

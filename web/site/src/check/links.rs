@@ -1,50 +1,38 @@
-//! Checks that links go to https addresses, existing pages or glossary terms.
+//! Checks that links lead somewhere: to the web, or to a page, a heading or a term of the site.
 
 use crate::{
     check::report::Report,
     content::{
-        book::Book,
+        book::{Author, Book},
         lesson::Source,
-        prose::{Link, links},
+        link::{self, Target},
         spot,
     },
+    problem::Problem,
 };
+use fencelab::wording::Lang;
 
 /// Checks every link in the prose, the incidents' sources and the field notes.
 pub fn check(book: &Book, report: &mut Report) {
     let paths = book.paths();
     for (path, lesson) in book.prose() {
         for lang in book.langs.iter().copied() {
-            let (file, text) = lesson.prose(lang);
-            for Link { line, to, is_picture } in links(text) {
+            let prose = lesson.prose(lang);
+            // One without an address was reported when it was read.
+            for (line, to) in prose.links().filter(|(_, to)| !to.is_empty()) {
                 report.counts.add("links", 1);
-                let place = format!("{}:{line}", file.display());
-                if is_picture {
-                    report.problem(
-                        place,
-                        &format!("pages have no pictures, so `{to}` isn't shown: draw a timeline, or link to it"),
-                        &format!("页面不放图片，“{to}”不会显示：画成时间线，或者改成链接"),
-                    );
-                } else if to.starts_with("http://") || to.starts_with("www.") {
-                    let to = to.trim_start_matches("http://");
-                    report.problem(
-                        place,
-                        &format!("only https is linked to: write https://{to}, if that's there"),
-                        &format!("只能链接到https地址：如果能打开，就写成https://{to}"),
-                    );
-                } else if is_file(&to) {
-                    report.problem(
-                        place,
-                        &format!("`{to}` isn't part of the site, which has only pages: put the file on the web and link to it with https://…"),
-                        &format!("网站里只有页面，没有“{to}”：把文件放到网上，再用https://…链接"),
-                    );
-                } else if !leads_somewhere(&to, &path, &paths, book) {
-                    report.problem(
-                        place,
-                        &format!("`{to}` leads nowhere: write https://…, or the path of a page, such as ../01-name/"),
-                        &format!("链接“{to}”无效：写成https://…，或者页面的路径，例如../01-name/"),
-                    );
-                }
+                let problem = match link::target(to) {
+                    _ if lesson.attachments.contains_key(to) => None,
+                    Target::Mail => None,
+                    Target::Web => on_the_web(to),
+                    Target::Relative if to.starts_with("www.") => Some(Problem::new(
+                        format!("an address on the web needs its beginning: write https://{to}"),
+                        format!("网址要写全：https://{to}"),
+                    )),
+                    Target::Relative => in_the_site(to, &path, &paths, book, lang),
+                    Target::Computer | Target::Other => Some(nowhere(to)),
+                };
+                report.problems.extend(problem.map(|it| it.at(prose.place(line))));
             }
         }
     }
@@ -62,45 +50,70 @@ pub fn check(book: &Book, report: &mut Report) {
 
 fn sources(sources: &[Source], place: &dyn Fn() -> String, report: &mut Report) {
     report.counts.add("sources", sources.len());
-    for url in sources.iter().map(|source| &source.url).filter(|url| !is_address(url)) {
-        report.problem(
-            place(),
-            &format!("`{url}` is no https address: write https://…"),
-            &format!("“{url}”不是https地址：写成https://…"),
-        );
+    for Source { url, .. } in sources {
+        let problem = match link::target(url) {
+            Target::Web => on_the_web(url),
+            _ => Some(no_address(url)),
+        };
+        report.problems.extend(problem.map(|it| it.at(place())));
     }
 }
 
-/// Whether this is the path of a file, such as `notes.pdf`, and not of a page.
-fn is_file(link: &str) -> bool {
-    let last = link.split(['#', '?']).next().and_then(|path| path.rsplit('/').next());
-    !link.contains(':') && last.is_some_and(|name| name.trim_start_matches('.').contains('.'))
+fn on_the_web(url: &str) -> Option<Problem> {
+    let (scheme, rest) = url.split_once("://").unwrap_or_default();
+    let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    if host.is_empty() || url.contains(char::is_whitespace) {
+        return Some(no_address(url));
+    }
+    if !scheme.eq_ignore_ascii_case("https") {
+        return Some(Problem::warning(
+            format!("this link isn't encrypted: write https://{rest}, if that's there"),
+            format!("这个链接没有加密：如果能打开，就写成https://{rest}"),
+        ));
+    }
+    // A university's own network may have such hosts.
+    (!host.contains('.')).then(|| no_address(url).warning_if(true))
 }
 
-/// `page` is the path of the page with the link, below the root of its language.
-fn leads_somewhere(link: &str, page: &str, paths: &[String], book: &Book) -> bool {
-    if link.starts_with("https://") {
-        return is_address(link);
+/// `from` is the path of the page with the link, below the root of its language.
+fn in_the_site(to: &str, from: &str, paths: &[String], book: &Book, lang: Lang) -> Option<Problem> {
+    let Some(page) = link::page(to, from).filter(|it| paths.contains(it)) else {
+        return Some(nowhere(to));
+    };
+    let anchor = Some(link::split(to).1).filter(|it| !it.is_empty())?;
+    if page == "glossary/" {
+        return book.terms.iter().all(|term| term.id != anchor).then(|| nowhere(to));
     }
-    if link.starts_with('#') {
-        return true;
+    let headings = &book.prose().find(|(path, _)| *path == page)?.1.prose(lang).headings;
+    let has_slugs = book.author == Author::Anybody;
+    if headings.iter().any(|it| it.id == anchor || has_slugs && it.slug == anchor) {
+        return None;
     }
-    let (mut rest, place) = link.split_once('#').unwrap_or((link, ""));
-    let mut folders: Vec<&str> = page.split_terminator('/').collect();
-    while let Some(above) = rest.strip_prefix("../") {
-        if folders.pop().is_none() {
-            return false;
-        }
-        rest = above;
-    }
-    folders.push(rest);
-    let to = folders.join("/");
-    let is_there = paths.contains(&to);
-    is_there
-        && (to != "glossary/" || book.terms.iter().any(|term| term.id == place || place.is_empty()))
+    let all: Vec<_> = headings
+        .iter()
+        .map(|it| format!("#{}", if has_slugs { &it.slug } else { &it.id }))
+        .collect();
+    let all = all.join(" ");
+    Some(Problem::warning(
+        format!("that page has no heading `#{anchor}`; it has: {all}"),
+        format!("那一页没有“#{anchor}”这个标题，有的是：{all}"),
+    ))
 }
 
-fn is_address(url: &str) -> bool {
-    let host = url.strip_prefix("https://").and_then(|rest| rest.split(['/', '?', '#']).next());
-    host.is_some_and(|host| host.contains('.') && !url.contains(char::is_whitespace))
+fn nowhere(to: &str) -> Problem {
+    Problem::new(
+        format!(
+            "`{to}` leads nowhere: write https://…, the path of a page, such as ../01-name/, or the name of a file in this lesson's folder"
+        ),
+        format!(
+            "链接“{to}”无效：写成https://…、页面的路径（例如../01-name/），或者这一课文件夹里的文件名"
+        ),
+    )
+}
+
+fn no_address(url: &str) -> Problem {
+    Problem::new(
+        format!("`{url}` is no https address: write https://…"),
+        format!("“{url}”不是https地址：写成https://…"),
+    )
 }

@@ -1,6 +1,7 @@
 //! What the checks have counted and found.
 
-use crate::{content::book::Author, problem::Problem};
+use crate::problem::Problem;
+use std::fmt::{self, Display, Formatter};
 
 /// Number of things that were executed or compared, by kind.
 #[derive(Default)]
@@ -15,6 +16,13 @@ impl Counts {
     }
 }
 
+impl Display for Counts {
+    fn fmt(&self, out: &mut Formatter<'_>) -> fmt::Result {
+        let told: Vec<_> = self.0.iter().map(|(what, number)| format!("{number} {what}")).collect();
+        out.write_str(&told.join(", "))
+    }
+}
+
 /// The counts, and all problems.
 #[derive(Default)]
 pub struct Report {
@@ -24,20 +32,28 @@ pub struct Report {
 
 impl Report {
     /// Adds a problem: where it is, what's wrong, and what to do, in both languages.
-    pub fn problem(&mut self, place: impl std::fmt::Display, en: &str, zh: &str) {
+    pub fn problem(&mut self, place: impl Display, en: &str, zh: &str) {
         self.problems.push(Problem::new(en, zh).at(place));
     }
-}
 
-pub fn finish(report: Report, author: Author) -> Result<String, Vec<Problem>> {
-    let Report { counts, mut problems } = report;
-    // This project has something of every kind: where nothing was found, the check is broken.
-    for (what, _) in counts.0.iter().filter(|(_, number)| *number == 0) {
-        if author == Author::Project {
+    /// Adds a problem that stops only this project's lessons.
+    pub fn warning(&mut self, place: impl Display, en: &str, zh: &str) {
+        self.problems.push(Problem::warning(en, zh).at(place));
+    }
+
+    /// Adds a problem of a question.
+    pub fn question(&mut self, place: impl Display, found: fencelab_lesson::Problem) {
+        self.problems
+            .push(Problem::from(found.message).warning_if(found.code.is_style()).at(place));
+    }
+
+    /// For this project's lessons, every warning is an error. And they have something of every kind: where nothing was
+    /// found, the check is broken.
+    pub fn be_strict(&mut self) {
+        self.problems = self.problems.drain(..).map(|it| it.warning_if(false)).collect();
+        for (what, _) in self.counts.0.iter().filter(|(_, number)| *number == 0) {
             let en = format!("0 {what}: nothing was checked there");
-            problems.push(Problem::new(en, format!("没有检查到任何{what}")));
+            self.problems.push(Problem::new(en, format!("没有检查到任何{what}")));
         }
     }
-    let told: Vec<_> = counts.0.iter().map(|(what, number)| format!("{number} {what}")).collect();
-    if problems.is_empty() { Ok(told.join(", ")) } else { Err(problems) }
 }

@@ -4,9 +4,11 @@ use crate::{
     check::report::Report,
     content::{
         book::{Book, Term},
-        prose::{Block, blocks},
+        prose::Prose,
     },
 };
+use pulldown_cmark::{Event, Tag, TagEnd};
+use std::collections::BTreeMap;
 
 /// Checks the lessons in order. The front page is a preface: it may use every term.
 pub fn check(book: &Book, report: &mut Report) {
@@ -14,16 +16,16 @@ pub fn check(book: &Book, report: &mut Report) {
     for lang in book.langs.iter().copied() {
         let mut introduced: Vec<&str> = Vec::new();
         for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
-            let (file, text) = lesson.prose(lang);
-            for (line, prose) in lines(text) {
-                let said = without_names(&prose);
-                let new = book.terms.iter().filter(|term| prose.contains(&link(term)));
+            let prose = lesson.prose(lang);
+            for (line, said) in lines(prose) {
+                let is_linked = |term: &&Term| prose.links().any(|it| it == (line, &link(term)));
+                let new = book.terms.iter().filter(is_linked);
                 introduced.extend(new.map(|term| term.id.as_str()));
                 for term in &book.terms {
                     let word = term.word(lang);
                     if !introduced.contains(&term.id.as_str()) && uses(&said, word) {
-                        report.problem(
-                            format!("{}:{line}", file.display()),
+                        report.warning(
+                            prose.place(line),
                             &format!(
                                 "“{word}” is used before it is introduced: link it to {}",
                                 link(term)
@@ -41,7 +43,7 @@ pub fn check(book: &Book, report: &mut Report) {
         }
         for term in book.terms.iter().filter(|term| !introduced.contains(&term.id.as_str())) {
             let tag = lang.as_tag();
-            report.problem(
+            report.warning(
                 format!("glossary.toml: {}", term.id),
                 &format!("no lesson introduces it in {tag}.md: link it, or take it out"),
                 &format!("没有一课的{tag}.md介绍过它：加上链接，或者删掉"),
@@ -54,29 +56,18 @@ fn link(term: &Term) -> String {
     format!("../glossary/#{}", term.id)
 }
 
-/// The lines of prose, numbered from 1.
-fn lines(text: &str) -> Vec<(usize, String)> {
-    let prose = blocks(text).into_iter().filter_map(|block| match block {
-        Block::Prose { text, line } => Some((text, line)),
-        Block::Directive { .. } => None,
-    });
-    let lines = prose.flat_map(|(text, first)| {
-        (first..).zip(text.lines()).map(|(line, text)| (line, text.to_owned())).collect::<Vec<_>>()
-    });
-    lines.collect()
-}
-
-/// The text that a reader sees, without `{{…}}`, `` `…` `` and link targets.
-fn without_names(line: &str) -> String {
-    let mut said = line.to_owned();
-    for (open, close) in [("{{", "}}"), ("](", ")"), ("`", "`")] {
-        while let Some(start) = said.find(open) {
-            let from = start + open.len();
-            let Some(length) = said[from..].find(close) else { break };
-            said.replace_range(start..from + length + close.len(), "\u{fffc}");
+/// The words of each line, without code and facts.
+fn lines(prose: &Prose) -> BTreeMap<usize, String> {
+    let (mut lines, mut is_code) = (BTreeMap::<_, String>::new(), false);
+    for (line, event) in prose.events() {
+        match event {
+            Event::Start(Tag::CodeBlock(_)) => is_code = true,
+            Event::End(TagEnd::CodeBlock) => is_code = false,
+            Event::Text(text) if !is_code => *lines.entry(*line).or_default() += text,
+            _ => lines.entry(*line).or_default().push(' '),
         }
     }
-    said
+    lines
 }
 
 /// Whether the text uses a word. Latin words have to stand alone, perhaps in the plural; Chinese
@@ -97,14 +88,19 @@ fn uses(text: &str, word: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{uses, without_names};
+    use super::*;
 
     #[test]
     fn words_stand_by_themselves() {
         assert!(uses("a Fencing Token is a number", "fencing token"));
         assert!(uses("fencing tokens grow", "fencing token"));
-        assert!(!uses("it was granted", "grant") && !uses(&without_names("`lock L`"), "lock"));
-        assert!(!uses(&without_names("[x](../lock/) {{lease lock L}} y"), "lock"));
+        let prose = Prose::parse(
+            "en.md".into(),
+            "`lock L` [x](../lock/) {{lease lock L}} y\n```\nlock\n```\n",
+            "",
+        );
+        let said: String = lines(&prose).into_values().collect();
+        assert!(!uses("it was granted", "grant") && !uses(&said, "lock") && uses(&said, "y"));
         assert!(uses("令牌是编号", "令牌") && !uses("编号", "令牌"));
     }
 }

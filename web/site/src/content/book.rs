@@ -7,6 +7,7 @@ use crate::{
         class,
         field::{self, Note},
         files::Root,
+        layout,
         lesson::{self, Lesson},
         level::{self, Filed},
         shelf::{self, Shelf},
@@ -17,7 +18,7 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::Words;
-use serde::{Deserialize, de::DeserializeOwned};
+use serde::Deserialize;
 use std::path::{Path, PathBuf};
 
 /// Whose lessons these are, and so what has to be there.
@@ -28,6 +29,18 @@ pub enum Author {
     Project,
     /// Anybody's: one lesson in one language is enough, and all files are in the folder.
     Anybody,
+}
+
+impl Author {
+    /// Whose lessons are in this folder: this project's only in `lessons/` of its repository.
+    #[must_use]
+    pub fn of(folder: &Path) -> Self {
+        let folder = folder.canonicalize().unwrap_or_default();
+        let manifest =
+            std::fs::read_to_string(folder.with_file_name("Cargo.toml")).unwrap_or_default();
+        let is_repository = manifest.lines().take(2).eq(["[package]", "name = \"fencelab\""]);
+        if is_repository && folder.ends_with("lessons") { Self::Project } else { Self::Anybody }
+    }
 }
 
 /// All content of the site.
@@ -64,6 +77,8 @@ pub struct Book {
     pub class: Option<Lesson>,
     /// Templates for questions that differ from student to student.
     pub variants: Option<Variants>,
+    /// The pages with texts from this project's course, which have to say so.
+    pub borrowed: Vec<String>,
 }
 
 /// A glossary term.
@@ -127,25 +142,26 @@ struct Beliefs {
 impl Book {
     /// Reads everything below `folder`.
     pub fn read(folder: &Path, author: Author) -> Result<Self, Problem> {
-        let root = Root::new(match author {
-            Author::Project => folder.join(".."),
-            Author::Anybody => folder.to_owned(),
-        })?;
-        let lessons = lesson::folders(folder)?;
+        let root = match author {
+            Author::Project => Root::new(folder.join(".."))?,
+            Author::Anybody => Root::new(folder.to_owned())?.borrowing(),
+        };
+        let lessons = layout::folders(folder, &root)?;
+        let first = lessons.first().ok_or_else(|| layout::no_lessons(folder))?;
         let langs = match author {
             Author::Project => Lang::ALL.to_vec(),
-            Author::Anybody => lesson::langs(&lessons)?,
+            Author::Anybody => layout::langs(&lessons),
         };
+        if langs.is_empty() {
+            return Err(layout::no_prose(first, None, &root));
+        }
         let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
             let all = folders.into_iter().map(|path| lesson::read(path, &root, &langs));
             let mut all = all.collect::<Result<Vec<_>, _>>()?;
             balance(&mut all);
             Ok(all)
         };
-        let below = |name: &str| -> Result<Vec<Lesson>, Problem> {
-            let folder = folder.join(name);
-            if folder.is_dir() { read_all(lesson::folders(&folder)?) } else { Ok(Vec::new()) }
-        };
+        let below = |name: &str| read_all(layout::folders(&folder.join(name), &root)?);
         let mut questions = below("questions")?;
         for question in &mut questions {
             // The number is only its place in the list: links to it have to work for ever.
@@ -164,13 +180,11 @@ impl Book {
         if let Some(shelf) = shelf.as_mut().filter(|_| !questions.is_empty()) {
             shelf.sections.insert(0, shelf::of_questions(&questions));
         }
-        let syntax = listed::<syntax::File>(&root, &folder.join("lab/syntax.toml"))?;
-        let syntax = syntax.map_or(Vec::new(), |it| it.topics);
+        let syntax = syntax::read(folder, &root)?;
         if let Some(shelf) = shelf.as_mut().filter(|_| !syntax.is_empty()) {
             shelf.sections.push(shelf::of_syntax(&syntax));
         }
-        let terms = listed::<Terms>(&root, &folder.join("glossary.toml"))?;
-        let beliefs = listed::<Beliefs>(&root, &folder.join("misconceptions.toml"))?;
+        let beliefs = root.optional::<Beliefs>(&folder.join("misconceptions.toml"))?;
         Ok(Self {
             lessons,
             questions,
@@ -179,9 +193,10 @@ impl Book {
             levels: level::read_all(&folder.join("levels"), &root)?,
             author,
             class,
-            variants: listed(&root, &folder.join("teach/variants.toml"))?,
+            variants: root.optional(&folder.join("teach/variants.toml"))?,
             notes: field::read_all(&folder.join("field"), &root)?,
-            terms: terms.map_or(Vec::new(), |it| it.term),
+            terms: terms(folder, &root)?,
+            borrowed: Vec::new(),
             beliefs: beliefs.map_or(Vec::new(), |it| it.misconception),
             cases: cases::read(folder, &root)?,
             shelf,
@@ -194,6 +209,18 @@ impl Book {
     /// The front page, if it's a lesson.
     pub fn front(&self) -> Option<&Lesson> {
         self.lessons.iter().find(|lesson| lesson.is_front())
+    }
+
+    /// Whether there's a page for instructors.
+    pub fn has_teach(&self) -> bool {
+        self.class.is_some() || self.variants.is_some()
+    }
+
+    /// The same pages as [`Self::prose`], in the same order.
+    pub fn prose_mut(&mut self) -> impl Iterator<Item = &mut Lesson> {
+        let lists =
+            [&mut self.lessons, &mut self.questions, &mut self.systems, &mut self.incidents];
+        lists.into_iter().flatten().chain(&mut self.class)
     }
 
     /// All pages with prose: lessons, questions, systems, incidents and the class, each with its path below the root of a language:
@@ -230,7 +257,7 @@ impl Book {
             ("syntax/", !self.syntax.is_empty()),
             ("review/", true),
             ("search/", true),
-            ("teach/", self.class.is_some()),
+            ("teach/", self.has_teach()),
             ("teach/slides/", self.class.is_some()),
         ];
         let others = others.into_iter().filter(|(_, is_there)| *is_there);
@@ -241,7 +268,7 @@ impl Book {
     }
 }
 
-/// Reads a list that a small site may not have.
-fn listed<T: DeserializeOwned>(root: &Root, file: &Path) -> Result<Option<T>, Problem> {
-    if file.is_file() { root.data(file).map(Some) } else { Ok(None) }
+/// The glossary of these lessons. It may be empty.
+pub fn terms(lessons: &Path, root: &Root) -> Result<Vec<Term>, Problem> {
+    Ok(root.optional::<Terms>(&lessons.join("glossary.toml"))?.map_or(Vec::new(), |it| it.term))
 }

@@ -96,7 +96,7 @@ struct File {
 /// The cases of these lessons, if they have any.
 pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Case>, Problem> {
     let path = lessons.join("lab/cases.toml");
-    if !path.is_file() {
+    if !root.has(&path) {
         return Ok(Vec::new());
     }
     match root.data::<v1::File>(&path) {

@@ -1,14 +1,15 @@
 //! A class: prose for the instructor, in parts that take some minutes each.
 
-use crate::content::{facts, lesson::Lesson};
+use crate::content::{lesson::Lesson, prose::Heading};
 use fencelab::wording::Lang;
 use fencelab_lesson::Item;
+use pulldown_cmark::HeadingLevel;
 
 /// Adds what the prose takes from the lessons: `{{timeline 02-timeline/seed}}`.
 pub fn borrow(class: &mut Lesson, lessons: &[Lesson]) {
-    let asked =
-        |lang| facts::asked(class.prose(lang).1).filter_map(|it| it.split_whitespace().nth(1));
-    let names: Vec<String> = Lang::ALL.into_iter().flat_map(asked).map(str::to_owned).collect();
+    let marks = Lang::ALL.into_iter().flat_map(|lang| class.prose(lang).marks());
+    let names: Vec<String> =
+        marks.filter_map(|it| it.asked.split(' ').nth(1)).map(str::to_owned).collect();
     for place in names {
         let Some((id, name)) = place.split_once('/') else { continue };
         let Some(lesson) = lessons.iter().find(|lesson| lesson.id == id) else { continue };
@@ -35,17 +36,25 @@ pub struct Part<'a> {
     pub minutes: u32,
 }
 
-/// Its parts. A heading without minutes takes none.
-pub fn parts(class: &Lesson, lang: Lang) -> Vec<Part<'_>> {
-    let (_, text) = class.prose(lang);
-    text.lines().filter_map(|line| line.strip_prefix("## ")).map(part).collect()
+/// Its parts, each with its heading. A heading without minutes takes none.
+pub fn parts(class: &Lesson, lang: Lang) -> impl Iterator<Item = (&Heading, Part<'_>)> {
+    let headings = class.prose(lang).headings.iter().filter(|it| it.level == HeadingLevel::H2);
+    headings.map(|heading| (heading, part(&heading.text)))
 }
 
 /// Reads a heading: `Pre-test (5 min)`, `课前测（5分钟）`.
 pub fn part(heading: &str) -> Part<'_> {
-    let timed = [("(", " min)"), ("（", "分钟）")].into_iter().find_map(|(open, close)| {
-        let (title, minutes) = heading.strip_suffix(close)?.rsplit_once(open)?;
-        Some(Part { title: title.trim_end(), minutes: minutes.parse().ok()? })
+    let inside =
+        heading.trim_end().strip_suffix([')', '）']).and_then(|it| it.rsplit_once(['(', '（']));
+    let timed = inside.and_then(|(title, time)| {
+        let (minutes, unit) =
+            time.trim().split_at(time.trim().find(|it: char| !it.is_ascii_digit())?);
+        let is_minutes =
+            unit.trim().to_lowercase().starts_with("min") || unit.trim().starts_with('分');
+        Some(Part {
+            title: title.trim_end(),
+            minutes: minutes.parse().ok().filter(|_| is_minutes)?,
+        })
     });
     timed.unwrap_or(Part { title: heading, minutes: 0 })
 }
@@ -58,6 +67,9 @@ mod tests {
     fn a_heading_says_how_long_its_part_takes() {
         assert_eq!(part("Pre-test (5 min)"), Part { title: "Pre-test", minutes: 5 });
         assert_eq!(part("课前测（12分钟）"), Part { title: "课前测", minutes: 12 });
+        for typed in ["A (5 minutes)", "A(5min)", "A（5 Mins）", "A (5分钟)"] {
+            assert_eq!(part(typed), Part { title: "A", minutes: 5 });
+        }
         assert_eq!(part("Why (not)"), Part { title: "Why (not)", minutes: 0 });
     }
 }

@@ -3,9 +3,11 @@
 use crate::{
     content::{
         book::Book,
+        facts::DIRECTIVES,
+        files::Root,
         lesson::Lesson,
         level::Filed,
-        prose::DIRECTIVES,
+        prose::Directive,
         recipe::{self, Recipe, Results},
         sql::Statement,
     },
@@ -39,8 +41,7 @@ pub enum Shown<'a> {
 /// # Errors
 /// When there's no such directive, or nothing of that name.
 pub fn resolve<'a>(
-    name: &str,
-    argument: &'a str,
+    Directive { name, argument, .. }: &'a Directive,
     lesson: &'a Lesson,
     book: &'a Book,
 ) -> Result<Shown<'a>, Problem> {
@@ -50,7 +51,7 @@ pub fn resolve<'a>(
             format!("lesson.toml里没有叫{argument}的{name}：加上，或者改名字"),
         )
     };
-    Ok(match (name, argument) {
+    Ok(match (name.as_str(), argument.as_str()) {
         ("timeline", name) => {
             Shown::Timeline { name, text: lesson.timelines.get(name).ok_or_else(missing)? }
         }
@@ -58,8 +59,8 @@ pub fn resolve<'a>(
         ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
         ("level", id) => Shown::Level(level(id, book)?),
         ("sql", name) => Shown::Sql(lesson.statements.get(name).ok_or_else(missing)?),
-        ("recipe", name) => Shown::Recipe(recipe::read(name, &book.root)?),
-        ("results", system) => Shown::Results(recipe::results(system, &book.root)?),
+        ("recipe", name) => Shown::Recipe(recipe::read(name, &recipes(book))?),
+        ("results", system) => Shown::Results(recipe::results(system, &recipes(book))?),
         ("cards", "") => Shown::Cards,
         ("cards", "all") => Shown::AllCards,
         ("lessons", "") => Shown::Lessons,
@@ -68,11 +69,20 @@ pub fn resolve<'a>(
         ("incidents", "") => Shown::Incidents,
         _ => {
             return Err(Problem::new(
-                format!("there is no directive `{name} {argument}`; there are {DIRECTIVES}"),
-                format!("没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}"),
+                format!(
+                    "there is no directive `{name} {argument}`; there are {DIRECTIVES}. To show it as typed, put it between backticks"
+                ),
+                format!(
+                    "没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}。要原样显示，就用反引号括起来"
+                ),
             ));
         }
     })
+}
+
+/// Where `recipes/` is. An author's own never get the notes and results of ours.
+fn recipes(book: &Book) -> Root {
+    if book.root.join("recipes").is_dir() { book.root.alone() } else { Root::course() }
 }
 
 fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {

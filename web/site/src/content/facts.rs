@@ -1,11 +1,37 @@
 //! Fills numbers from a run into a text: `{{time seed A resumes}}`.
 
-use crate::{content::prose::DIRECTIVES, problem::Problem};
+use crate::problem::Problem;
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, fact};
+use fencelab_lesson::{Words, code_spans, fact};
 use std::collections::BTreeMap;
 
-/// Replaces each `{{fact timeline …}}` with the result from that timeline's run.
+/// All directives, for error messages.
+pub const DIRECTIVES: &str = "timeline, predict, quiz, level, sql, recipe, results, cards, lessons, questions, field, incidents";
+
+pub const FACTS: [&str; 8] =
+    ["time", "length", "lease", "token", "value", "watermark", "flip", "outcome"];
+
+/// How far `}}` may be from its `{{`, in characters.
+const MARK_CHARS_MAX: usize = 500;
+
+/// If a text begins with `{{…}}` on one line: what it asks for, and what follows.
+pub fn first(text: &str) -> Option<(&str, &str)> {
+    let inside = ["{{", "｛｛"].iter().find_map(|open| text.strip_prefix(open))?;
+    let mut line = inside.char_indices().take(MARK_CHARS_MAX).take_while(|it| it.1 != '\n');
+    line.find_map(|(at, _)| {
+        let after = ["}}", "｝｝"].iter().find_map(|close| inside[at..].strip_prefix(close))?;
+        Some((inside[..at].trim(), after))
+    })
+}
+
+/// The first word in small letters, and the rest.
+pub fn split(asked: &str) -> (String, &str) {
+    let (name, rest) = asked.split_once(char::is_whitespace).unwrap_or((asked, ""));
+    (name.to_lowercase(), rest.trim())
+}
+
+/// Replaces each `{{fact timeline …}}` in the text of a question with the result from that timeline's run. Code stays
+/// as typed.
 ///
 /// # Errors
 /// Says which fact can't be filled in, and why, in both languages.
@@ -15,31 +41,53 @@ pub fn fill(
     lang: Lang,
 ) -> Result<String, Problem> {
     let mut filled = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once("{{") {
-        let Some((asked, after)) = after.split_once("}}") else { break };
-        filled.push_str(before);
-        filled.push_str(&told(asked.trim(), timelines, lang)?);
-        rest = after;
+    for (mut rest, is_code) in code_spans(text) {
+        if is_code {
+            filled.extend(["`", rest, "`"]);
+            continue;
+        }
+        while let Some(letter) = rest.chars().next() {
+            rest = match first(rest) {
+                Some((asked, after)) => {
+                    filled += &told(asked, timelines, lang)?;
+                    after
+                }
+                None => {
+                    filled.push(letter);
+                    &rest[letter.len_utf8()..]
+                }
+            };
+        }
     }
-    filled.push_str(rest);
     Ok(filled)
 }
 
-/// Every `fact timeline …` that a text asks for.
-pub fn asked(text: &str) -> impl Iterator<Item = &str> {
-    text.split("{{").skip(1).filter_map(|rest| rest.split_once("}}")).map(|(asked, _)| asked.trim())
-}
-
-fn told(asked: &str, timelines: &BTreeMap<String, String>, lang: Lang) -> Result<String, Problem> {
-    let (what, of) = asked.split_once(' ').unwrap_or((asked, ""));
+/// The value of one fact.
+///
+/// # Errors
+/// As [`fill`].
+pub fn told(
+    asked: &str,
+    timelines: &BTreeMap<String, String>,
+    lang: Lang,
+) -> Result<String, Problem> {
+    let (what, of) = split(asked);
     if DIRECTIVES.split(", ").any(|it| it == what) {
         return Err(Problem::new(
             format!("`{{{{{asked}}}}}` has to stand alone on its line"),
             format!("`{{{{{asked}}}}}`要单独占一行"),
         ));
     }
-    let (name, of) = of.trim().split_once(' ').unwrap_or((of.trim(), ""));
+    if !FACTS.contains(&&*what) {
+        let all = FACTS.join(", ");
+        return Err(Problem::new(
+            format!(
+                "`{{{{{asked}}}}}`: there is no such fact; there are {all}. To show it as typed, put it between backticks"
+            ),
+            format!("`{{{{{asked}}}}}`：没有这种数，可用的是{all}。要原样显示，就用反引号括起来"),
+        ));
+    }
+    let (name, of) = of.split_once(char::is_whitespace).unwrap_or((of, ""));
     let timeline = timelines.get(name).ok_or_else(|| {
         Problem::new(
             format!("`{{{{{asked}}}}}`: there is no timeline `{name}` here"),
@@ -65,6 +113,7 @@ mod tests {
         let text = "A拿到{{token seed A}}，停{{ length seed A pause }}。";
         assert_eq!(filled(text), Ok("A拿到41，停30s。".to_owned()));
         assert_eq!(filled("a {{ b"), Ok("a {{ b".to_owned()), "an opening alone is text");
+        assert_eq!(filled("`{{1,2}}` ｛｛Token　seed A｝｝ `"), Ok("`{{1,2}}` 41 `".to_owned()));
     }
 
     #[test]

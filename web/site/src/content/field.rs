@@ -1,10 +1,7 @@
 //! Field notes: what a real system can use as a fencing token, and where to check it.
 
 use crate::{
-    content::{
-        files::{Root, unreadable},
-        lesson::Source,
-    },
+    content::{files::Root, lesson::Source},
     problem::Problem,
 };
 use fencelab_lesson::Words;
@@ -78,13 +75,8 @@ impl Note {
 
 /// Reads all notes in a folder, sorted by name. The folder may be missing.
 pub fn read_all(folder: &Path, root: &Root) -> Result<Vec<Note>, Problem> {
-    if !folder.is_dir() {
-        return Ok(Vec::new());
-    }
-    let entries = std::fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
-    let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+    let mut files = root.list(folder)?;
     files.retain(|path| path.extension().is_some_and(|it| it == "toml"));
-    files.sort();
     files.iter().map(|file| read(file, root)).collect()
 }
 

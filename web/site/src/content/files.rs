@@ -1,8 +1,15 @@
 //! Reads the files of a book: whole texts of a reasonable size, and nothing from outside its folder.
 
-use crate::problem::Problem;
-use fencelab::timeline::limits::TEXT_BYTES_MAX;
+use crate::{
+    content::{course, toml_file},
+    problem::Problem,
+};
+use fencelab::{
+    timeline::{DecodeError, decode, limits::TEXT_BYTES_MAX},
+    wording::Lang,
+};
 use serde::de::DeserializeOwned;
+use sha2::{Digest, Sha256};
 use std::{
     collections::BTreeMap,
     io::{Error, ErrorKind},
@@ -10,17 +17,35 @@ use std::{
 };
 
 /// The folder that everything is in. In a lesson, `/…` starts here.
+#[derive(Clone)]
 pub struct Root {
     path: PathBuf,
-    /// The same, with all links followed.
-    real: PathBuf,
+    /// The same, with all links followed. `None` if it isn't on the disk.
+    real: Option<PathBuf>,
+    /// Whether a file that's missing here comes from this project's course, as a copy of one of its lessons needs it.
+    borrows: bool,
 }
 
 impl Root {
     /// This folder.
     pub fn new(path: PathBuf) -> Result<Self, Problem> {
         let real = path.canonicalize().map_err(|error| unreadable(&path, &error))?;
-        Ok(Self { path, real })
+        Ok(Self { path, real: Some(real), borrows: false })
+    }
+
+    /// This project's repository, as far as the program contains it.
+    pub fn course() -> Self {
+        Self { path: PathBuf::new(), real: None, borrows: true }
+    }
+
+    /// With the course's files behind its own.
+    pub fn borrowing(self) -> Self {
+        Self { borrows: true, ..self }
+    }
+
+    /// With only its own files.
+    pub fn alone(&self) -> Self {
+        Self { borrows: false, ..self.clone() }
     }
 
     /// The path of a file whose name starts here.
@@ -28,12 +53,55 @@ impl Root {
         self.path.join(name)
     }
 
+    /// The path in the course that stands in for this one.
+    fn borrowed<'a>(&self, path: &'a Path) -> Option<&'a Path> {
+        let is_own = self.real.is_some() && path.exists();
+        path.strip_prefix(&self.path).ok().filter(|_| self.borrows && !is_own)
+    }
+
+    pub fn has(&self, file: &Path) -> bool {
+        self.borrowed(file).map_or_else(|| file.is_file(), |it| course::text(it).is_some())
+    }
+
+    /// What is in a folder, in the order that people expect: 1, 2, 10. Nothing if there's no such folder. Editors and macOS
+    /// leave hidden copies, which don't count.
+    pub fn list(&self, folder: &Path) -> Result<Vec<PathBuf>, Problem> {
+        let mut paths: Vec<PathBuf> = match self.borrowed(folder) {
+            Some(ours) => course::names(ours).iter().map(|name| folder.join(name)).collect(),
+            None if !folder.is_dir() => Vec::new(),
+            None => {
+                let entries =
+                    std::fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
+                entries.flatten().map(|entry| entry.path()).collect()
+            }
+        };
+        paths.retain(|path| !name_of(path).starts_with('.'));
+        paths.sort_by_cached_key(|path| (by_numbers(&name_of(path)), path.clone()));
+        Ok(paths)
+    }
+
     /// The text of a file, whatever program has saved it: with `\n` at the ends of lines, and without a mark at its
     /// start.
     pub fn text(&self, file: &Path) -> Result<String, Problem> {
+        if let Some(text) = self.borrowed(file).and_then(course::text) {
+            return Ok(text.to_owned());
+        }
+        decoded(&self.bytes(file, TEXT_BYTES_MAX)?).map_err(|error| {
+            Problem::new(error.message(Lang::En), error.message(Lang::Zh)).at(format!(
+                "{}:{}",
+                file.display(),
+                error.line() + 1
+            ))
+        })
+    }
+
+    /// The content of a file of at most this size.
+    pub fn bytes(&self, file: &Path, most: usize) -> Result<Vec<u8>, Problem> {
         let about = |error: Error| unreadable(file, &error);
-        let real = file.canonicalize().map_err(about)?;
-        if !real.starts_with(&self.real) {
+        let real = file
+            .canonicalize()
+            .map_err(|error| misspelled(file).unwrap_or_else(|| about(error)))?;
+        if !self.real.as_ref().is_some_and(|own| real.starts_with(own)) {
             let folder = self.path.display();
             return Err(Problem::new(
                 format!("this leads out of {folder}: copy the file into that folder"),
@@ -45,72 +113,72 @@ impl Root {
         if !data.is_file() {
             return Err(Problem::new("this is not a file", "这不是文件").at(file.display()));
         }
-        if data.len() > TEXT_BYTES_MAX as u64 {
+        if data.len() > most as u64 {
+            let most = most >> 20;
             return Err(Problem::new(
-                format!("too long: {TEXT_BYTES_MAX} bytes at most"),
-                format!("太长了，最多{TEXT_BYTES_MAX}字节"),
+                format!("too long: {most} MB at most"),
+                format!("太大了，最多{most}MB"),
             )
             .at(file.display()));
         }
-        decoded(std::fs::read(&real).map_err(about)?)
-            .map_err(|line| not_text().at(format!("{}:{line}", file.display())))
+        std::fs::read(&real).map_err(about)
     }
 
     /// The contents of a TOML file.
     pub fn data<T: DeserializeOwned>(&self, file: &Path) -> Result<T, Problem> {
-        parsed(file, &self.text(file)?)
+        toml_file::parse(file, &self.text(file)?)
+    }
+
+    /// The contents of a TOML file that a small site may not have.
+    pub fn optional<T: DeserializeOwned>(&self, file: &Path) -> Result<Option<T>, Problem> {
+        if self.has(file) { self.data(file).map(Some) } else { Ok(None) }
     }
 }
 
-/// The contents of a TOML file with this text.
-pub fn parsed<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem> {
-    toml::from_str(text).map_err(|error| {
-        let start = error.span().map_or(0, |span| span.start);
-        let line = text.get(..start).unwrap_or_default().matches('\n').count();
-        // Authors don't know Rust's types.
-        let why = error.message().trim_end();
-        let why = why.replace("expected u32", "expected a whole number without quotes");
-        let why = why.replace(
-            "invalid type: map, expected a sequence",
-            "two brackets are needed here: write [[quiz]], not [quiz]",
-        );
-        // A word processor's quotes.
-        let is_curly =
-            text.lines().nth(line).is_some_and(|it| it.contains(['“', '”']) && !it.contains('"'));
-        let why = if is_curly { "write \"…\" instead of “…”".to_owned() } else { why };
-        // What's missing in the whole file isn't missing in its first line.
-        let shown = text.lines().nth(line).filter(|_| start > 0).unwrap_or_default().trim();
-        let shown = match shown.char_indices().nth(SHOWN_MAX) {
-            Some((end, _)) => format!(": {}…", &shown[..end]),
-            None if shown.is_empty() => String::new(),
-            None => format!(": {shown}"),
-        };
-        Problem::new(format!("{why}{shown}"), format!("TOML有误（{why}）{shown}")).at(format!(
-            "{}:{}",
-            file.display(),
-            line + 1
-        ))
-    })
+/// The last part of a path.
+pub fn name_of(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// How much of a line is shown, in characters.
-const SHOWN_MAX: usize = 60;
+/// A name whose numbers all have the same width.
+fn by_numbers(name: &str) -> String {
+    let pieces =
+        name.as_bytes().chunk_by(|one, other| one.is_ascii_digit() == other.is_ascii_digit());
+    let wide = |piece: &[u8]| match String::from_utf8_lossy(piece) {
+        digits if piece[0].is_ascii_digit() => format!("{digits:0>20}"),
+        text => text.into_owned(),
+    };
+    pieces.map(wide).collect()
+}
 
-/// The text, or the number of the first line that isn't UTF-8.
-fn decoded(bytes: Vec<u8>) -> Result<String, usize> {
-    let text = String::from_utf8(bytes).map_err(|error| {
-        let good = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        good.iter().filter(|byte| **byte == b'\n').count() + 1
+/// Names a file whose name differs from a missing one's only in case, which Windows and macOS ignore, or in a second
+/// ending, which they hide.
+pub fn misspelled(missing: &Path) -> Option<Problem> {
+    let wanted = name_of(missing);
+    let mut names =
+        std::fs::read_dir(missing.parent()?).ok()?.flatten().map(|it| name_of(&it.path()));
+    let small = wanted.to_lowercase();
+    let found = names.find(|name| {
+        let (name, is_other) = (name.to_lowercase(), *name != wanted);
+        is_other && (name == small || name.rsplit_once('.').is_some_and(|it| it.0 == small))
     })?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+    let problem = Problem::new(
+        format!("there is no such file, but there's `{found}`: rename that to `{wanted}`"),
+        format!("没有这个文件，倒是有“{found}”：把它改名为“{wanted}”"),
+    );
+    Some(problem.at(missing.display()))
 }
 
-fn not_text() -> Problem {
-    Problem::new(
-        "this is not UTF-8: save the file in that encoding",
-        "不是UTF-8，请把文件存成UTF-8编码",
-    )
+fn decoded(bytes: &[u8]) -> Result<String, DecodeError> {
+    Ok(decode(bytes)?.replace("\r\n", "\n").replace(['\r', '\u{85}', '\u{2028}', '\u{2029}'], "\n"))
+}
+
+/// Number of bytes kept of each hash: enough to tell versions of a file apart.
+const HASH_BYTES: usize = 8;
+
+/// The start of the SHA-256 of these bytes, in hex.
+pub fn hash(bytes: &[u8]) -> String {
+    Sha256::digest(bytes).iter().take(HASH_BYTES).map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Every file below a folder, by its path there: `en/index.html`.
@@ -156,26 +224,22 @@ mod tests {
 
     #[test]
     fn a_text_is_the_same_from_every_editor() {
-        for bytes in ["a\nb\n", "a\r\nb\r\n", "\u{feff}a\nb\n", "a\rb\r"] {
-            assert_eq!(decoded(bytes.into()).as_deref(), Ok("a\nb\n"), "{bytes:?}");
+        for bytes in [
+            &b"a\nb\n"[..],
+            b"a\r\nb\r\n",
+            b"\xef\xbb\xbfa\nb\n",
+            b"a\rb\r",
+            b"\xff\xfea\0\r\0\n\0b\0\n\0",
+        ] {
+            assert_eq!(decoded(bytes).as_deref(), Ok("a\nb\n"), "{bytes:?}");
         }
-        assert_eq!(decoded(b"a\ncaf\xe9\n".to_vec()), Err(2), "Latin-1");
-        assert_eq!(decoded(b"\xff\xfea\0".to_vec()), Err(1), "UTF-16");
+        assert_eq!(decoded(b"a\ncaf\xe9\n").map_err(|it| it.line()), Err(1), "Latin-1");
     }
 
     #[test]
-    fn a_mistake_in_toml_is_shown_with_its_line() {
-        let problem = |text: &str| match parsed::<BTreeMap<String, u32>>(Path::new("x"), text) {
-            Ok(_) => String::new(),
-            Err(problem) => problem.in_lang(fencelab::wording::Lang::En),
-        };
-        for (text, told) in [
-            ("a = 1\nb = “2”\n", "instead of “…”: b = “2”"),
-            ("a = 1\nb = \"2\"\n", "invalid type"),
-            ("a = 1\nb\n", ": b"),
-        ] {
-            let problem = problem(text);
-            assert!(problem.starts_with("x:2: ") && problem.contains(told), "{problem}");
-        }
+    fn names_are_in_the_order_of_their_numbers() {
+        let mut names = ["10-a", "2-b", "02-a", "1-10", "1-9", "周10", "周2"];
+        names.sort_by_key(|it| by_numbers(it));
+        assert_eq!(names, ["1-9", "1-10", "02-a", "2-b", "10-a", "周2", "周10"]);
     }
 }

@@ -26,6 +26,7 @@ impl Folder<'_> {
 
     /// The path of a file. `/…` starts at the root, any other name at this folder.
     pub fn path(&self, name: &str) -> PathBuf {
+        let name = name.replace('\\', "/");
         match name.strip_prefix('/') {
             Some(name) => self.root.join(name),
             None => self.path.join(name),
@@ -57,5 +58,5 @@ pub fn timeline(root: &Root, path: &Path) -> Result<String, Problem> {
 /// A mistake in a timeline, and what to do about it.
 pub fn mistake(found: &Diagnostic) -> Problem {
     let told = |lang| format!("{}: {}", found.message(lang), found.help(lang));
-    Problem::new(told(Lang::En), told(Lang::Zh))
+    Problem::new(told(Lang::En), told(Lang::Zh)).warning_if(found.severity == Severity::Warning)
 }

@@ -2,9 +2,12 @@
 
 use crate::{
     content::{
+        attachment::{Attachment, Attachments, attach},
         figure::Figure,
-        files::{Root, parsed, unreadable},
+        files::{Root, name_of},
         folder::Folder,
+        layout,
+        prose::Prose,
         questions::{self, PredictFile, QuizFile},
         spot,
         sql::{self, SqlFile, Statement},
@@ -14,6 +17,7 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_lesson::{Item, Quiz, Words};
 use fencelab_playground::Setup;
+use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,
@@ -50,8 +54,10 @@ pub struct Lesson {
     pub statements: BTreeMap<String, Statement>,
     /// The sources of its facts.
     pub sources: Vec<Source>,
-    /// The prose in Markdown, and the file that it comes from.
-    prose: BTreeMap<Lang, (PathBuf, String)>,
+    /// The pictures and downloads of its prose.
+    pub attachments: Attachments,
+    /// In each language. It's empty in one that the site doesn't have.
+    prose: [Prose; 2],
 }
 
 impl Lesson {
@@ -60,9 +66,21 @@ impl Lesson {
         self.id == FRONT
     }
 
-    /// The prose in one language, and its file.
-    pub fn prose(&self, lang: Lang) -> (&Path, &str) {
-        self.prose.get(&lang).map_or((Path::new(""), ""), |(file, text)| (file, text))
+    pub fn prose(&self, lang: Lang) -> &Prose {
+        &self.prose[lang as usize]
+    }
+
+    pub fn prose_mut(&mut self, lang: Lang) -> &mut Prose {
+        &mut self.prose[lang as usize]
+    }
+
+    /// The attachments of the prose in one language, by their paths.
+    pub fn attachments_in(&self, lang: Lang) -> impl Iterator<Item = (&String, &Attachment)> {
+        self.attachments.iter().filter(move |(path, _)| {
+            self.prose(lang).events().any(|(_, event)| {
+                matches!(event, Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) if **dest_url == ***path)
+            })
+        })
     }
 
     /// All its questions.
@@ -72,10 +90,8 @@ impl Lesson {
 
     /// The questions on its page. The others are for reviews.
     pub fn asked(&self) -> impl Iterator<Item = &Item> {
-        let asked = self.quizzes.values().filter(|quiz| {
-            let directive = format!("{{{{quiz {}}}}}", quiz.id);
-            Lang::ALL.iter().any(|lang| self.prose(*lang).1.contains(&directive))
-        });
+        let is_shown = |id: &str| self.prose.iter().any(|it| it.shown("quiz").any(|it| it == id));
+        let asked = self.quizzes.values().filter(move |quiz| is_shown(&quiz.id));
         asked.flat_map(|quiz| &quiz.items)
     }
 
@@ -168,57 +184,6 @@ struct File {
     source: Vec<Source>,
 }
 
-/// The folder of every lesson below a folder, sorted by name.
-pub fn folders(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
-    let entries = std::fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
-    let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    folders.sort();
-    let is_lesson = |path: &PathBuf| path.join("lesson.toml").is_file();
-    let has_prose = |path: &&PathBuf| Lang::ALL.iter().any(|lang| prose(path, *lang).is_file());
-    // Otherwise it would be missing in the site, and nothing would say so.
-    if let Some(path) = folders.iter().filter(has_prose).find(|path| !is_lesson(path)) {
-        return Err(Problem::new(
-            "there's prose here, but no lesson.toml: add it. Some editors name it lesson.toml.txt",
-            "有正文，却没有lesson.toml：请加上。有的编辑器会存成lesson.toml.txt",
-        )
-        .at(path.display()));
-    }
-    folders.retain(is_lesson);
-    if !folders.is_empty() {
-        return Ok(folders);
-    }
-    let problem = match folder.join("lesson.toml").is_file() {
-        true => Problem::new(
-            "this is one lesson: name the folder that it is in",
-            "这是一课，请写它所在的文件夹",
-        ),
-        false => Problem::new(
-            "no folder with a lesson.toml here: `fencelab new` makes one",
-            "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
-        ),
-    };
-    Err(problem.at(folder.display()))
-}
-
-/// The file with the prose in a language.
-fn prose(folder: &Path, lang: Lang) -> PathBuf {
-    folder.join(format!("{}.md", lang.as_tag()))
-}
-
-/// The languages in which these folders have prose.
-pub fn langs(folders: &[PathBuf]) -> Result<Vec<Lang>, Problem> {
-    let is_there = |lang: &Lang| folders.iter().any(|folder| prose(folder, *lang).is_file());
-    let langs: Vec<Lang> = Lang::ALL.into_iter().filter(is_there).collect();
-    match (langs.is_empty(), folders.first()) {
-        (true, Some(first)) => Err(Problem::new(
-            "there is no prose: write it in en.md, or in zh.md",
-            "没有正文：写在zh.md里，英文的写在en.md里",
-        )
-        .at(first.display())),
-        _ => Ok(langs),
-    }
-}
-
 /// Checks that a lesson's address can't be that of another page. The number is its place in the list, too.
 pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
     let id = &lesson.id;
@@ -236,8 +201,8 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
 pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
     let folder = Folder { path, root, langs };
     let path = folder.file();
-    let file: File = parsed(&path, &root.text(&path)?)?;
-    let id = folder.path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let file: File = root.data(&path)?;
+    let id = name_of(&folder.path);
     if let Some(own) = file.id.filter(|own| *own != id) {
         return Err(Problem::new(
             format!("id is `{own}`, but the folder is {id}: give both the same name, or leave out the id"),
@@ -281,10 +246,15 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         let (id, statement) = sql::read(&folder, statement)?;
         statements.insert(id, statement);
     }
-    let mut texts = BTreeMap::new();
-    for lang in langs {
-        let path = prose(&folder.path, *lang);
-        texts.insert(*lang, (path.clone(), prose_text(&path, root)?));
+    let (mut prose, mut attachments) = (<[Prose; 2]>::default(), Attachments::new());
+    for lang in langs.iter().copied() {
+        let path = layout::prose(&folder.path, lang);
+        if !path.exists() {
+            return Err(layout::no_prose(&folder.path, Some(lang), root));
+        }
+        let mut read = Prose::parse(path.clone(), &root.text(&path)?, file.title.in_lang(lang));
+        attach(&mut read, &folder.path, &mut attachments)?;
+        prose[lang as usize] = read;
     }
     let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
     Ok(Lesson {
@@ -302,30 +272,9 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         cards,
         statements,
         sources,
-        prose: texts,
+        attachments,
+        prose,
     })
-}
-
-/// How much a page may take from runs: `{{…}}`.
-const MARKS_MAX: usize = 500;
-
-fn prose_text(path: &Path, root: &Root) -> Result<String, Problem> {
-    if !path.exists() {
-        return Err(Problem::new(
-            "this file is missing: each lesson needs the languages that others have",
-            "缺少这个文件：别的课有的语言，每一课都要有",
-        )
-        .at(path.display()));
-    }
-    let text = root.text(path)?;
-    if text.matches("{{").count() > MARKS_MAX {
-        return Err(Problem::new(
-            format!("more than {MARKS_MAX} `{{{{…}}}}`: make two lessons of it"),
-            format!("{{{{…}}}}超过了{MARKS_MAX}处：请拆成两课"),
-        )
-        .at(path.display()));
-    }
-    Ok(text)
 }
 
 /// Longer names aren't possible everywhere.

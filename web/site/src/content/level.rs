@@ -2,9 +2,8 @@
 
 use crate::{
     content::{
-        files::{Root, unreadable},
+        files::Root,
         lesson::{Lesson, is_name, twice},
-        prose::{Block, blocks},
         spot,
     },
     problem::Problem,
@@ -28,16 +27,8 @@ impl Filed {
 
 /// All levels of a folder, in the order of their names. None if there's no such folder.
 pub fn read_all(folder: &Path, root: &Root) -> Result<Vec<Filed>, Problem> {
-    if !folder.is_dir() {
-        return Ok(Vec::new());
-    }
-    let entries = std::fs::read_dir(folder).map_err(|error| unreadable(folder, &error))?;
-    let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    // Editors and macOS leave hidden copies.
-    files.retain(|file| is_level_file(file) && !stem(file).starts_with('.'));
-    files.sort_by_key(|file| {
-        (stem(file).split('-').next().and_then(|it| it.parse::<u32>().ok()), file.clone())
-    });
+    let mut files = root.list(folder)?;
+    files.retain(|file| is_level_file(file));
     let mut all: Vec<Filed> = Vec::new();
     for file in files {
         let level = read(&file, root)?;
@@ -55,17 +46,22 @@ pub fn is_level_file(file: &Path) -> bool {
     file.to_string_lossy().to_lowercase().trim_end_matches(".txt").ends_with(".toml")
 }
 
-fn stem(file: &Path) -> String {
+/// The id of the level in a file. The number is only its place in the list: links and progress have to survive a new order.
+pub fn id_of(file: &Path) -> String {
     let stem = file.file_stem().unwrap_or_default().to_string_lossy();
-    stem.trim_end_matches(".toml").to_owned()
+    let stem = stem.trim_end_matches(".toml");
+    stem.split_once('-').filter(|it| it.0.parse::<u32>().is_ok()).map_or(stem, |it| it.1).to_owned()
 }
 
-fn read(file: &Path, root: &Root) -> Result<Level, Problem> {
+/// The file of a level in this project's course.
+pub fn in_course(id: &str) -> Option<PathBuf> {
+    let files = Root::course().list(Path::new("lessons/levels")).ok()?;
+    files.into_iter().find(|file| is_level_file(file) && id_of(file) == id)
+}
+
+pub fn read(file: &Path, root: &Root) -> Result<Level, Problem> {
     let written: LevelFile = root.data(file)?;
-    // The number is only its place in the list: links and progress have to survive a new order.
-    let stem = stem(file);
-    let id =
-        stem.split_once('-').filter(|it| it.0.parse::<u32>().is_ok()).map_or(&*stem, |it| it.1);
+    let id = &id_of(file);
     is_name(file, id)?;
     let helper =
         |name: &String| Ok((name.clone(), root.text(&file.with_file_name("").join(name))?));
@@ -78,16 +74,11 @@ fn read(file: &Path, root: &Root) -> Result<Level, Problem> {
 
 /// The levels that a lesson's prose shows.
 pub fn shown_in<'l>(
-    lesson: &Lesson,
+    lesson: &'l Lesson,
     all: &'l [Filed],
     lang: Lang,
 ) -> impl Iterator<Item = &'l Filed> {
-    blocks(lesson.prose(lang).1).into_iter().filter_map(|block| match block {
-        Block::Directive { name, argument, .. } if name == "level" => {
-            all.iter().find(|it| it.level.id == argument)
-        }
-        Block::Directive { .. } | Block::Prose { .. } => None,
-    })
+    lesson.prose(lang).shown("level").filter_map(|id| all.iter().find(|it| it.level.id == id))
 }
 
 /// Explores the level in a file. Returns a line about its code, and one about each patch.

@@ -32,11 +32,12 @@ const UNITS: [&str; 17] = [
 const SPELLED: &str = "a an one two three four five six seven eight nine ten twelve fifteen twenty thirty forty fifty sixty \
     一 二 两 三 四 五 六 七 八 九 十 百 半 个";
 
-/// The variants of a question with choices. There may be none.
+/// The variants of a question with choices. There may be none: without a timeline, nothing would show that its key
+/// stays right.
 pub fn variants(item: &ItemView) -> Vec<ItemView> {
     FACTORS
         .into_iter()
-        .filter(|_| !item.choices.is_empty())
+        .filter(|_| !item.choices.is_empty() && !item.is_concept())
         .filter_map(|factor| variant(item, factor))
         .collect()
 }

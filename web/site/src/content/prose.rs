@@ -1,190 +1,200 @@
-//! Parses lesson prose: Markdown with directives such as `{{timeline seed}}`, each alone on its
-//! line.
+//! The prose of a lesson: Markdown, with directives such as `{{timeline seed}}` alone on their lines, and facts such as
+//! `{{token seed A}}` in sentences.
 
-use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeStream};
+mod blocks;
+mod marks;
+mod slips;
 
-pub const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_STRIKETHROUGH);
+use crate::{content::facts, problem::Problem};
+use fencelab::wording::Lang;
+use pulldown_cmark::{CowStr, Event, HeadingLevel, Options, Tag, TagEnd};
+use std::{collections::BTreeMap, path::PathBuf};
 
-/// All directives, for error messages.
-pub const DIRECTIVES: &str = "timeline, predict, quiz, level, sql, recipe, results, cards, lessons, questions, field, incidents";
+const OPTIONS: Options = Options::ENABLE_TABLES
+    .union(Options::ENABLE_STRIKETHROUGH)
+    .union(Options::ENABLE_FOOTNOTES)
+    .union(Options::ENABLE_TASKLISTS);
 
-/// A part of a lesson's prose.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// A parsed Markdown file.
+#[derive(Default)]
+pub struct Prose {
+    pub file: PathBuf,
+    /// In their texts, a placeholder stands for each fact: [`Self::filled`] replaces it.
+    pub blocks: Vec<Block>,
+    pub headings: Vec<Heading>,
+    /// Every `{{…}}` outside of code and comments.
+    marks: Vec<Mark>,
+    /// What was wrong or doubtful when it was read.
+    pub problems: Vec<Problem>,
+}
+
+/// An event of the Markdown parser, and its line in the file, from 1.
+pub type Placed = (usize, Event<'static>);
+
+/// A part of the prose.
+#[derive(Clone)]
 pub enum Block {
     /// Markdown between two directives.
-    Prose {
-        /// The Markdown.
-        text: String,
-        /// The line of the file, from 1.
-        line: usize,
-    },
-    /// `{{name argument}}`
-    Directive {
-        /// What to insert.
-        name: String,
-        /// Which one.
-        argument: String,
-        /// The line of the file, from 1.
-        line: usize,
-    },
+    Markdown(Vec<Placed>),
+    Directive(Directive),
+    /// The text of a footnote. Footnotes come last, in the order of their numbers.
+    Footnote(Vec<Placed>),
 }
 
-/// Splits a text into prose and directives.
-pub fn blocks(text: &str) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    let (mut prose, mut begin) = (String::new(), 1);
-    for (line, source) in (1..).zip(text.lines()) {
-        let directive = source.trim().strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
-        // A line with several facts also starts with `{{` and ends with `}}`.
-        let Some(directive) = directive.filter(|it| !it.contains("}}")) else {
-            prose.push_str(source);
-            prose.push('\n');
-            continue;
-        };
-        blocks.push(Block::Prose { text: std::mem::take(&mut prose), line: begin });
-        begin = line + 1;
-        let (name, argument) = directive.trim().split_once(' ').unwrap_or((directive.trim(), ""));
-        let (name, argument) = (name.to_owned(), argument.trim().to_owned());
-        blocks.push(Block::Directive { name, argument, line });
-    }
-    blocks.push(Block::Prose { text: prose, line: begin });
-    blocks.retain(|block| !matches!(block, Block::Prose { text, .. } if text.trim().is_empty()));
-    blocks
+/// `{{name argument}}`
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Directive {
+    pub name: String,
+    pub argument: String,
+    pub line: usize,
 }
 
-/// Whether this is the address of a page: on the web, or without a scheme. A browser would run others, such as
-/// `javascript:`.
-pub fn is_link(url: &str) -> bool {
-    let has_scheme = url.split(['/', '?', '#']).next().is_some_and(|start| start.contains(':'));
-    !has_scheme || url.starts_with("https://") || url.starts_with("http://")
+/// What stands between `{{` and `}}`.
+pub struct Mark {
+    pub asked: String,
+    pub line: usize,
+    is_directive: bool,
 }
 
-/// Whether a reader would see the `**` of bold text: next to Chinese punctuation, Markdown may not
-/// recognise it.
-pub fn has_stray_marks(markdown: &str) -> bool {
-    let events = TextMergeStream::new(Parser::new_ext(markdown, OPTIONS));
-    events.into_iter().any(|event| matches!(event, Event::Text(text) if text.contains("**")))
+/// A heading.
+pub struct Heading {
+    pub level: HeadingLevel,
+    pub text: String,
+    /// `s1`, `s2`, …: the same in both languages.
+    pub id: String,
+    /// The anchor that GitHub and Markdown editors give it, or the one in its `{#…}`.
+    pub slug: String,
+    pub line: usize,
 }
 
-/// Plain text, without Markdown.
-pub enum Plain {
-    /// Text, with a space where it was cut.
-    Text(String),
-    /// The text of a heading.
-    Heading(String),
-}
-
-/// The plain text of some Markdown.
-pub fn plain(markdown: &str) -> Vec<Plain> {
-    let mut parts = Vec::new();
-    let mut heading: Option<String> = None;
-    for event in Parser::new_ext(markdown, OPTIONS) {
-        match (event, &mut heading) {
-            (Event::Start(Tag::Heading { .. }), _) => heading = Some(String::new()),
-            (Event::End(TagEnd::Heading(_)), _) => {
-                parts.extend(heading.take().map(Plain::Heading));
-            }
-            (Event::Text(text) | Event::Code(text), Some(heading)) => *heading += &text,
-            (Event::Text(text) | Event::Code(text), None) => {
-                parts.push(Plain::Text(text.to_string()))
-            }
-            (
-                Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell),
-                None,
-            ) => {
-                parts.push(Plain::Text(" ".to_owned()));
-            }
-            _ => {}
+impl Block {
+    /// Its events. A directive has none.
+    pub fn events(&self) -> &[Placed] {
+        match self {
+            Self::Markdown(events) | Self::Footnote(events) => events,
+            Self::Directive(_) => &[],
         }
     }
-    parts
+
+    pub fn events_mut(&mut self) -> &mut [Placed] {
+        match self {
+            Self::Markdown(events) | Self::Footnote(events) => events,
+            Self::Directive(_) => &mut [],
+        }
+    }
 }
 
-/// The lines of the titles (`# …`) in a text, from 1.
-pub fn titles(markdown: &str) -> Vec<usize> {
-    let events = Parser::new_ext(markdown, OPTIONS).into_offset_iter();
-    let titles = events.filter(|(event, _)| {
-        matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }))
-    });
-    let line = |start| markdown.get(..start).unwrap_or_default().matches('\n').count() + 1;
-    titles.map(|(_, place)| line(place.start)).collect()
-}
+impl Prose {
+    /// Parses the text of a file, for a page with this title. That never fails: mistakes are in [`Self::problems`].
+    pub fn parse(file: PathBuf, text: &str, title: &str) -> Self {
+        let mut prose = Self { file, ..Self::default() };
+        let lines = marks::replace(text, &mut prose);
+        blocks::read(&lines, title, &mut prose);
+        prose
+    }
 
-/// A link or a picture.
-#[derive(PartialEq, Eq, Debug)]
-pub struct Link {
-    /// The line of the text, from 1.
-    pub line: usize,
-    /// Where it leads.
-    pub to: String,
-    pub is_picture: bool,
-}
+    /// A line of its file, for messages.
+    pub fn place(&self, line: usize) -> String {
+        format!("{}:{line}", self.file.display())
+    }
 
-/// All links and pictures in a text.
-pub fn links(markdown: &str) -> Vec<Link> {
-    let (mut line, mut read) = (1, 0);
-    let events = Parser::new_ext(markdown, OPTIONS).into_offset_iter();
-    let links = events.filter_map(|(event, place)| {
-        let (to, is_picture) = match event {
-            Event::Start(Tag::Link { dest_url, .. }) => (dest_url, false),
-            Event::Start(Tag::Image { dest_url, .. }) => (dest_url, true),
-            _ => return None,
+    /// Adds a problem in this line.
+    pub fn report(&mut self, line: usize, problem: Problem) {
+        let problem = problem.at(self.place(line));
+        if self.problems.last() != Some(&problem) {
+            self.problems.push(problem);
+        }
+    }
+
+    pub fn directives(&self) -> impl Iterator<Item = &Directive> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Directive(directive) => Some(directive),
+            Block::Markdown(_) | Block::Footnote(_) => None,
+        })
+    }
+
+    /// The arguments of its directives with this name.
+    pub fn shown<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.directives().filter(move |it| it.name == name).map(|it| it.argument.as_str())
+    }
+
+    /// Its directives and facts.
+    pub fn marks(&self) -> &[Mark] {
+        &self.marks
+    }
+
+    pub fn facts(&self) -> impl Iterator<Item = &Mark> {
+        self.marks.iter().filter(|mark| !mark.is_directive)
+    }
+
+    pub fn events(&self) -> impl Iterator<Item = &Placed> {
+        self.blocks.iter().flat_map(Block::events)
+    }
+
+    /// The line and the address of each link.
+    pub fn links(&self) -> impl Iterator<Item = (usize, &str)> {
+        self.events().filter_map(|(line, event)| match event {
+            Event::Start(Tag::Link { dest_url, .. }) => Some((*line, &**dest_url)),
+            _ => None,
+        })
+    }
+
+    /// Its blocks, with the facts from the runs of these timelines. The Markdown is parsed already, so a value stays text.
+    ///
+    /// # Errors
+    /// The first fact that can't be filled in.
+    pub fn filled(
+        &self,
+        timelines: &BTreeMap<String, String>,
+        lang: Lang,
+    ) -> Result<Vec<Block>, Problem> {
+        let value = |mark: &Mark| match mark.is_directive {
+            true => Ok(String::new()),
+            false => facts::told(&mark.asked, timelines, lang)
+                .map_err(|why| why.at(self.place(mark.line))),
         };
-        line += markdown.get(read..place.start).unwrap_or_default().matches('\n').count();
-        read = read.max(place.start);
-        Some(Link { line, to: to.to_string(), is_picture })
-    });
-    links.collect()
+        let values = self.marks.iter().map(value).collect::<Result<Vec<_>, _>>()?;
+        let fill = |text: &mut CowStr<'static>| *text = marks::filled(text, &values).into();
+        let mut blocks = self.blocks.clone();
+        for (_, event) in blocks.iter_mut().flat_map(Block::events_mut) {
+            match event {
+                Event::Text(text) | Event::Code(text) => fill(text),
+                Event::Start(
+                    Tag::Link { dest_url, title, .. } | Tag::Image { dest_url, title, .. },
+                ) => {
+                    fill(dest_url);
+                    fill(title);
+                }
+                _ => {}
+            }
+        }
+        Ok(blocks)
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// Splits events into paragraphs, headings, lists, quotes and so on, without looking inside those.
+pub fn outermost(events: &[Placed]) -> impl Iterator<Item = &[Placed]> {
+    let mut depth = 0;
+    events.split_inclusive(move |(_, event)| {
+        depth +=
+            i32::from(matches!(event, Event::Start(_))) - i32::from(matches!(event, Event::End(_)));
+        depth == 0
+    })
+}
 
-    #[test]
-    fn directives_stand_alone_on_their_lines() {
-        let prose = |text: &str, line| Block::Prose { text: text.to_owned(), line };
-        let found = blocks("one\n\n{{timeline seed}}\ntwo {{not this}}\n{{ quiz  check }}\n");
-        let directive = |name: &str, argument: &str, line| Block::Directive {
-            name: name.to_owned(),
-            argument: argument.to_owned(),
-            line,
-        };
-        assert_eq!(
-            found,
-            [
-                prose("one\n\n", 1),
-                directive("timeline", "seed", 3),
-                prose("two {{not this}}\n", 4),
-                directive("quiz", "check", 5),
-            ]
-        );
-    }
+/// Whether these events begin with a `##` heading.
+pub fn is_section(events: &[Placed]) -> bool {
+    matches!(events.first(), Some((_, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }))))
+}
 
-    #[test]
-    fn plain_text_has_no_marks() {
-        let text: Vec<String> = plain("a *b* [c](../d/)\n\n## e `f`\n\ng\n")
-            .into_iter()
-            .map(|part| match part {
-                Plain::Text(text) => text,
-                Plain::Heading(text) => format!("<{text}>"),
-            })
-            .collect();
-        assert_eq!(text.concat(), "a b c <e f>g ");
-    }
-
-    #[test]
-    fn marks_beside_chinese_punctuation_are_noticed() {
-        assert!(has_stray_marks("**先试试。**再看"));
-        assert!(!has_stray_marks("**先试试**。再看 `**`"));
-    }
-
-    #[test]
-    fn links_are_found() {
-        let link = |line, to: &str, is_picture| Link { line, to: to.to_owned(), is_picture };
-        assert_eq!(
-            links("[a](https://a.example/x)\nand [b](../b/)\n\n![c](d)\n"),
-            [link(1, "https://a.example/x", false), link(2, "../b/", false), link(4, "d", true)]
-        );
-    }
+/// The words of these events, with a space wherever a line or a block ends.
+pub fn plain(events: &[Placed]) -> String {
+    let words = events.iter().map(|(_, event)| match event {
+        Event::Text(text) | Event::Code(text) => &**text,
+        Event::SoftBreak
+        | Event::HardBreak
+        | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell) => " ",
+        _ => "",
+    });
+    words.collect()
 }

@@ -7,8 +7,8 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    Change, ChangeKind, Choice, ChooseKind, Dragged, Item, Kind, Offer, Order, Quiz, Step, Task,
-    Words, plan,
+    Change, ChangeKind, Choice, ChooseKind, Dragged, Item, Kind, MARKED_RIGHT, Offer, Order, Quiz,
+    Step, Task, Words, plan,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -49,6 +49,7 @@ struct ItemFile {
     kind: String,
     timeline: Option<String>,
     stem: Words,
+    #[serde(default)]
     explain: Words,
     goal: Option<String>,
     choices: Option<Vec<ChoiceFile>>,
@@ -71,6 +72,10 @@ struct ChoiceFile {
     text: Words,
     timeline: Option<String>,
     claim: Option<String>,
+    /// Only in a question without a timeline, where nothing can be run.
+    #[serde(alias = "correct")]
+    right: Option<bool>,
+    #[serde(default)]
     feedback: Words,
     refute: Option<String>,
 }
@@ -145,7 +150,8 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         ("steps", file.steps.is_some()),
     ];
     for (name, is_there) in has {
-        let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution");
+        let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution")
+            || name == "timeline" && kind == Kind::Choice;
         if is_there != needs(kind, name) && !is_optional {
             let kind = kind.as_text();
             let problem = match is_there {
@@ -166,9 +172,15 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
     // Without one, the question has a card of its own in the review.
     let misconception = misconception.unwrap_or_else(|| id.clone());
     let goal = file.goal.unwrap_or_default();
+    let is_concept = kind == Kind::Choice && file.timeline.is_none();
     let choose = |kind, choices: Option<Vec<ChoiceFile>>| -> Result<Task, Problem> {
         let choices = choices.unwrap_or_default().into_iter();
-        let choices: Result<_, _> = choices.map(|it| chosen(folder, &id, &goal, it)).collect();
+        let choices: Result<_, _> = choices
+            .map(|it| match is_concept {
+                true => marked(folder, &id, it),
+                false => chosen(folder, &id, &goal, it),
+            })
+            .collect();
         Ok(Task::Choose(kind, choices?))
     };
     let timeline = read(&file.timeline)?.unwrap_or_default();
@@ -220,7 +232,15 @@ fn chosen(
     goal: &str,
     file: ChoiceFile,
 ) -> Result<Choice, Problem> {
-    let ChoiceFile { id, text, timeline, claim, feedback, refute } = file;
+    let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
+    let place = || spot::of(&folder.file(), &format!("{item}/{id}"));
+    if right.is_some() {
+        return Err(Problem::new(
+            "with a timeline, the run says which answer is right: write a `claim` instead of `right`",
+            "有时间线的题，答案由运行决定：不写right，改写claim",
+        )
+        .at(place()));
+    }
     let read = |name: Option<String>| name.map(|it| folder.timeline(&it)).transpose();
     let (timeline, refute) = (read(timeline)?, read(refute)?);
     match (timeline, claim, goal.is_empty()) {
@@ -235,8 +255,22 @@ fn chosen(
             "a choice has a claim; in a question of kind schedule, a timeline instead",
             "选项要有claim；schedule题的选项改为timeline",
         )
-        .at(spot::of(&folder.file(), &format!("{item}/{id}")))),
+        .at(place())),
     }
+}
+
+/// Reads a choice of a question without a timeline.
+fn marked(folder: &Folder<'_>, item: &str, file: ChoiceFile) -> Result<Choice, Problem> {
+    let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
+    if timeline.is_some() || claim.is_some() || refute.is_some() {
+        return Err(Problem::new(
+            "this question has no `timeline`: add one, or leave out `claim` and `refute` and mark the answer with `right = true`",
+            "这道题没有timeline：要么加上，要么删掉claim和refute，给正确选项写right = true",
+        )
+        .at(spot::of(&folder.file(), &format!("{item}/{id}"))));
+    }
+    let claim = if right == Some(true) { MARKED_RIGHT } else { "" }.to_owned();
+    Ok(Choice { id, text, timeline: None, claim, feedback, refute: None })
 }
 
 /// Fills numbers from runs into all texts of a question.

@@ -49,7 +49,7 @@ pub fn read(name: &str, root: &Root) -> Result<Recipe, Problem> {
 
 fn note(name: &str, root: &Root) -> Result<Option<Words>, Problem> {
     let path = root.join("recipes/notes.toml");
-    if !path.exists() {
+    if !root.has(&path) {
         return Ok(None);
     }
     let mut notes = root.data::<NotesFile>(&path)?.note.into_iter();

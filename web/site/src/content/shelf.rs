@@ -3,7 +3,7 @@
 use crate::{
     content::{
         comments::only_sources,
-        files::{Root, unreadable},
+        files::{Root, name_of},
         folder::timeline,
         lesson::Lesson,
         syntax::Topic,
@@ -72,10 +72,7 @@ struct ItemFile {
 /// The shelf of these lessons, if they have one.
 pub fn read(lessons: &Path, root: &Root) -> Result<Option<Shelf>, Problem> {
     let path = lessons.join("lab/shelf.toml");
-    if !path.is_file() {
-        return Ok(None);
-    }
-    let file: File = root.data(&path)?;
+    let Some(file) = root.optional::<File>(&path)? else { return Ok(None) };
     let mut sections = Vec::new();
     for section in file.sections {
         is_complete(root, &section).map_err(|why| why.at(path.display()))?;
@@ -86,10 +83,7 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Option<Shelf>, Problem> {
 
 /// Checks that every timeline in the folder is on the shelf.
 fn is_complete(root: &Root, section: &SectionFile) -> Result<(), Problem> {
-    let folder = root.join(&section.folder);
-    let entries = std::fs::read_dir(&folder).map_err(|error| unreadable(&folder, &error))?;
-    for entry in entries.flatten() {
-        let name = entry.file_name().to_string_lossy().into_owned();
+    for name in root.list(&root.join(&section.folder))?.iter().map(|it| name_of(it)) {
         let file = format!("{}/{name}", section.folder);
         if name.ends_with(".tl") && !section.items.iter().any(|item| item.file == file) {
             return Err(Problem::new(

@@ -1,10 +1,11 @@
 //! Finds the line of a problem in `lesson.toml`, so that an editor can jump to it.
 
+use fencelab::timeline::decode;
 use std::path::Path;
 
 /// The file, and the line that `path` leads to by names (`quiz/question/choice`), as far as they exist.
 pub fn of(file: &Path, path: &str) -> String {
-    let text = std::fs::read_to_string(file).unwrap_or_default();
+    let text = std::fs::read(file).ok().and_then(|it| decode(&it).ok()).unwrap_or_default();
     match line(&text, path) {
         Some(line) => format!("{}:{line} ({path})", file.display()),
         None => format!("{} ({path})", file.display()),

@@ -1,13 +1,15 @@
 //! The syntax reference: what can stand in a timeline or a program, by topic.
 
+use crate::{content::files::Root, problem::Problem};
 use fencelab_lesson::Words;
 use serde::Deserialize;
+use std::path::Path;
 
 /// The contents of `syntax.toml`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct File {
-    pub topics: Vec<Topic>,
+struct File {
+    topics: Vec<Topic>,
 }
 
 /// One section of the page.
@@ -45,4 +47,9 @@ impl Topic {
         let rows = self.rows.iter().map(|(_, meaning)| meaning);
         rows.chain([&self.title, &self.lead]).chain(self.example.iter().map(|it| &it.note))
     }
+}
+
+/// The reference of these lessons. It may be empty.
+pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Topic>, Problem> {
+    Ok(root.optional::<File>(&lessons.join("lab/syntax.toml"))?.map_or(Vec::new(), |it| it.topics))
 }

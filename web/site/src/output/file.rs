@@ -1,10 +1,6 @@
-//! Writes one file, and tells versions of it apart.
+//! Writes one file.
 
-use sha2::{Digest, Sha256};
 use std::path::Path;
-
-/// Number of bytes kept of each hash: enough to tell versions of a file apart.
-const HASH_BYTES: usize = 8;
 
 pub fn put(file: &Path, text: &str) -> Result<(), String> {
     write(file, text.as_bytes())
@@ -20,9 +16,4 @@ pub fn write(file: &Path, bytes: &[u8]) -> Result<(), String> {
 /// A message about a file.
 pub fn at(path: &Path, message: impl std::fmt::Display) -> String {
     format!("{}: {message}", path.display())
-}
-
-/// The start of the SHA-256 of these bytes, in hex.
-pub fn hash(bytes: &[u8]) -> String {
-    Sha256::digest(bytes).iter().take(HASH_BYTES).map(|byte| format!("{byte:02x}")).collect()
 }

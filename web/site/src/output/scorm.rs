@@ -40,21 +40,23 @@ pub fn package(
     assets: &Assets,
     lang: Lang,
 ) -> Result<Vec<u8>, Problem> {
-    let mut files = vec![("index.html".to_owned(), page.to_owned())];
+    let mut files = vec![("index.html".to_owned(), page.as_bytes().to_vec())];
     for (name, data) in island::files(lesson, book, lang)? {
-        files.push((name, data.to_string()));
+        files.push((name, data.to_string().into_bytes()));
     }
+    files
+        .extend(lesson.attachments_in(lang).map(|(name, file)| (name.clone(), file.bytes.clone())));
     let names = files.iter().map(|(name, _)| name).chain(&assets.names);
     let manifest = manifest(lesson, names, lang).into_string();
-    files.push(("imsmanifest.xml".to_owned(), manifest));
+    files.push(("imsmanifest.xml".to_owned(), manifest.into_bytes()));
     packed(assets, &files).map_err(|error| Problem::from(error.to_string()).at(&lesson.id))
 }
 
-fn packed(assets: &Assets, files: &[(String, String)]) -> ZipResult<Vec<u8>> {
+fn packed(assets: &Assets, files: &[(String, Vec<u8>)]) -> ZipResult<Vec<u8>> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     archive.merge_archive(ZipArchive::new(Cursor::new(&assets.archive))?)?;
-    for (name, text) in files {
-        put(&mut archive, name, text.as_bytes())?;
+    for (name, bytes) in files {
+        put(&mut archive, name, bytes)?;
     }
     Ok(archive.finish()?.into_inner())
 }

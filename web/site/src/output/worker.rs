@@ -1,11 +1,11 @@
 //! The service worker: `sw.js`, which starts with a list of the site's files.
 
 use crate::{
-    content::files,
-    output::{
-        bundle::Bundle,
-        file::{hash, put},
+    content::{
+        attachment::DOWNLOADS,
+        files::{self, hash},
     },
+    output::{bundle::Bundle, file::put},
     problem::Problem,
     render::page::Site,
 };
@@ -46,8 +46,8 @@ fn is_of_level(path: &str, tag: &str) -> bool {
     }
 }
 
-/// Folders and files that no page shows: they're for other sites, link previews and crawlers.
-const ONLINE: [&str; 5] = ["embed", "scorm", "card.png", "sitemap.xml", "robots.txt"];
+/// Folders and files that no page shows: they're downloads, or for other sites, link previews and crawlers.
+const ONLINE: [&str; 6] = [DOWNLOADS, "embed", "scorm", "card.png", "sitemap.xml", "robots.txt"];
 
 /// The start of each file's hash. A page is listed by the name of its folder, as in links.
 fn list(site: &Path) -> Result<Map<String, Value>, Problem> {

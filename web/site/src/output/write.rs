@@ -3,6 +3,7 @@
 use crate::{
     content::{
         book::{Author, Book},
+        borrow,
         lesson::Lesson,
         shelf,
     },
@@ -49,7 +50,8 @@ pub struct Plan {
 /// When the lessons can't be read or shown, a file can't be written, or `out` contains the lessons or a file
 /// that's in the way.
 pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
-    let book = Book::read(lessons, plan.author)?;
+    let mut book = Book::read(lessons, plan.author)?;
+    borrow::complete(&mut book)?;
     folder::check_apart(lessons, out)?;
     folder::replace(out, |new| {
         plan.bundle.write(new, plan.live)?;
@@ -62,7 +64,8 @@ pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
             langs: book.langs.clone(),
             has_lab: book.shelf.is_some(),
             has_syntax: !book.syntax.is_empty(),
-            has_class: book.class.is_some(),
+            has_teach: book.has_teach(),
+            borrowed: book.borrowed.clone(),
         };
         pages(&book, new, &site)?;
         worker::write(new, &plan.bundle, &site)?;
@@ -261,11 +264,14 @@ impl Writer<'_> {
         self.data(lesson, path)
     }
 
-    /// Writes the data of a lesson's questions next to a page that has them.
+    /// Writes a lesson's attachments and the data of its questions next to a page that has them.
     fn data(&self, lesson: &Lesson, path: &str) -> Result<(), Problem> {
         let folder = self.out.join(self.lang.as_tag()).join(path);
         for (name, data) in island::files(lesson, self.book, self.lang)? {
             put(&folder.join(name), &data.to_string())?;
+        }
+        for (name, file) in lesson.attachments_in(self.lang) {
+            write(&folder.join(name), &file.bytes)?;
         }
         Ok(())
     }
@@ -273,11 +279,14 @@ impl Writer<'_> {
     /// Writes the page for instructors, the slides of the class, and the templates of questions.
     fn teach(&self) -> Result<(), Problem> {
         let Self { book, lang, .. } = *self;
-        let Some(class) = &book.class else { return Ok(()) };
-        self.page("teach/", "teach", teach::about(lang), teach::body(book, lang))?;
-        let about = (class.title.in_lang(lang), class.description.in_lang(lang));
-        self.page("teach/slides/", "slides", about, slides(class, book, lang)?)?;
-        self.data(class, "teach/slides/")?;
+        if book.has_teach() {
+            self.page("teach/", "teach", teach::about(lang), teach::body(book, lang))?;
+        }
+        if let Some(class) = &book.class {
+            let about = (class.title.in_lang(lang), class.description.in_lang(lang));
+            self.page("teach/slides/", "slides", about, slides(class, book, lang)?)?;
+            self.data(class, "teach/slides/")?;
+        }
         let Some(variants) = &book.variants else { return Ok(()) };
         let file = self.out.join(lang.as_tag()).join("teach/variants.json");
         Ok(put(&file, &variants.data(lang).to_string())?)

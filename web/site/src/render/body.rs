@@ -2,35 +2,34 @@
 
 use crate::{
     content::{
-        book::Book,
+        book::{Author, Book},
         directive::{Shown, resolve},
-        facts,
         lesson::{Card, Lesson},
-        prose::{Block, blocks},
+        prose::{Block, Directive, Placed, is_section, outermost},
         sql::Statement,
     },
     problem::Problem,
-    render::{code, island, lang::pick, lists, markdown::to_html, page::link, recipe},
+    render::{code, island, lang::pick, lists, markdown::Markdown, page::link, recipe},
 };
 use fencelab::wording::Lang;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, html};
 
 /// Title, short version, prose and islands, sources.
 pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
-    let (file, text) = lesson.prose(lang);
-    let (mut parts, mut headings) = (Vec::new(), 0);
-    let blocks = blocks(text);
+    let prose = lesson.prose(lang);
+    // This project's links use the numbers, which are the same in both languages.
+    let slugs = if book.author == Author::Project { &[] } else { prose.headings.as_slice() };
+    let mut markdown = Markdown::new(&lesson.attachments, slugs, lang);
+    let blocks = prose.filled(&lesson.timelines, lang)?;
+    let (mut parts, mut footnotes) = (Vec::new(), Vec::new());
     for (place, block) in blocks.iter().enumerate() {
-        let (line, put) = match block {
-            Block::Prose { text, line } => {
-                let put = prose(text, blocks[..place].last(), lesson, lang, &mut headings);
-                (line, put)
+        match block {
+            Block::Markdown(events) => {
+                parts.push(text(events, blocks[..place].last(), &mut markdown, lang))
             }
-            Block::Directive { name, argument, line } => {
-                (line, directive(name, argument, lesson, book, lang))
-            }
-        };
-        parts.push(put.map_err(|why| why.at(format!("{}:{line}", file.display())))?);
+            Block::Directive(it) => parts.push(directive(it, lesson, book, lang)?),
+            Block::Footnote(events) => footnotes.push(events.as_slice()),
+        }
     }
     Ok(html! {
         h1 { (lesson.title.in_lang(lang)) }
@@ -38,6 +37,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             p.minutes { (pick(lang, "约", "about ")) (lesson.minutes) (pick(lang, "分钟", " minutes")) }
         }
         @for part in &parts { (part) }
+        @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         @if !lesson.sources.is_empty() {
             h2 { (pick(lang, "出处", "Sources")) }
             ul { @for source in &lesson.sources { li { (link(&source.url, &source.name)) } } }
@@ -45,47 +45,44 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
     })
 }
 
-fn prose(
-    text: &str,
+fn text(
+    events: &[Placed],
     before: Option<&Block>,
-    lesson: &Lesson,
+    markdown: &mut Markdown<'_>,
     lang: Lang,
-    headings: &mut usize,
-) -> Result<Markup, Problem> {
-    let text = facts::fill(text, &lesson.timelines, lang)?;
-    let (lead, rest) = text.split_at(before_heading(&text));
-    let mut part = |markdown| PreEscaped(to_html(markdown, headings));
-    Ok(match before {
+) -> Markup {
+    let (lead, rest) = events.split_at(before_heading(events));
+    match before {
+        _ if lead.is_empty() => markdown.html(rest),
         // The text above the first heading is the short version.
-        None => html! { div.short { (part(lead)) } (part(rest)) },
+        None => html! { div.short { (markdown.html(lead)) } (markdown.html(rest)) },
         // The text below a guess explains its answer, so the style sheet covers it until then.
-        Some(Block::Directive { name, .. }) if name == "predict" && !lead.trim().is_empty() => {
-            html! {
-                div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) {
-                    (part(lead))
-                }
-                (part(rest))
+        Some(Block::Directive(it)) if it.name == "predict" => html! {
+            div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) {
+                (markdown.html(lead))
             }
-        }
-        Some(_) => part(&text),
-    })
+            (markdown.html(rest))
+        },
+        Some(_) => markdown.html(events),
+    }
 }
 
-/// The length of the text above the first heading.
-fn before_heading(prose: &str) -> usize {
-    prose.split_inclusive('\n').take_while(|line| !line.starts_with("## ")).map(str::len).sum()
+/// The number of events above the first `##` heading.
+fn before_heading(events: &[Placed]) -> usize {
+    outermost(events).take_while(|part| !is_section(part)).map(<[_]>::len).sum()
 }
 
 /// What a directive puts in.
 pub fn directive(
-    name: &str,
-    argument: &str,
+    directive: &Directive,
     lesson: &Lesson,
     book: &Book,
     lang: Lang,
 ) -> Result<Markup, Problem> {
+    let shown = resolve(directive, lesson, book)
+        .map_err(|why| why.at(lesson.prose(lang).place(directive.line)))?;
     let id = &lesson.id;
-    Ok(match resolve(name, argument, lesson, book)? {
+    Ok(match shown {
         Shown::Timeline { name, text } => island::chosen(lesson, name, text, lang)?,
         Shown::Prediction(item) => island::prediction(id, item, lang),
         Shown::Quiz(quiz) => island::quiz(id, quiz, lang),
@@ -108,8 +105,8 @@ fn cards(cards: &[Card], lang: Lang) -> Markup {
         div.cards {
             @for card in cards {
                 details {
-                    summary { (card.front.in_lang(lang)) }
-                    p { (card.back.in_lang(lang)) }
+                    summary { (code::inline(card.front.in_lang(lang))) }
+                    p { (code::inline(card.back.in_lang(lang))) }
                 }
             }
         }

@@ -1,11 +1,20 @@
 //! Blocks of code, with their comments marked: on a phone, the rest of a wrapped comment would look like code.
 
-use fencelab_lesson::comment_start;
+use fencelab_lesson::{code_spans, comment_start};
 use maud::{Markup, html};
 
 /// `language` is the name after a Markdown fence, or the ending of a file.
 pub fn block(text: &str, language: &str) -> Markup {
     html! { pre { code translate="no" { (marked(text, language)) } } }
+}
+
+/// A short text in which what stands between backticks is code.
+pub fn inline(text: &str) -> Markup {
+    html! {
+        @for (part, is_code) in code_spans(text) {
+            @if is_code { code translate="no" { (part) } } @else { (part) }
+        }
+    }
 }
 
 /// The content of a block.

@@ -1,100 +1,162 @@
-//! Turns Markdown into HTML.
+//! Turns the Markdown parser's events into HTML.
 
 use crate::{
-    content::prose::{OPTIONS, is_link},
-    render::code,
+    content::{
+        attachment::Attachments,
+        link::is_link,
+        prose::{Heading, Placed},
+    },
+    render::{code, lang::pick},
 };
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, html};
+use fencelab::wording::Lang;
+use maud::{Markup, PreEscaped, html};
+use pulldown_cmark::{CodeBlockKind, CowStr, Event, Tag, TagEnd, html::push_html};
 
-/// Converts Markdown to HTML. HTML in it is shown as text. Headings are numbered throughout a page,
-/// `s1`, `s2`, …, so that both languages have the same anchors.
-pub fn to_html(markdown: &str, headings: &mut usize) -> String {
-    // Whether this is the text of a link that isn't one.
-    let mut is_text = false;
-    // Of the block of code that this is in.
-    let mut language = None;
-    let is_chinese = is_chinese(markdown);
-    let events = Parser::new_ext(markdown, OPTIONS).flat_map(|event| match event {
-        Event::Html(text) | Event::InlineHtml(text) => vec![Event::Text(text)],
-        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(ref name))) => {
-            language = Some(name.clone());
-            vec![event]
-        }
-        Event::End(TagEnd::CodeBlock) => {
-            language = None;
-            vec![event]
-        }
-        Event::Text(ref text) => match &language {
-            Some(language) => {
-                vec![Event::Html(code::marked(text, language).into_string().into())]
+/// Writes the Markdown of one page.
+pub struct Markdown<'a> {
+    attachments: &'a Attachments,
+    /// The headings that get their slug as a second anchor.
+    slugs: &'a [Heading],
+    /// The footnotes that have been referred to.
+    referred: Vec<String>,
+    lang: Lang,
+}
+
+impl<'a> Markdown<'a> {
+    pub fn new(attachments: &'a Attachments, slugs: &'a [Heading], lang: Lang) -> Self {
+        Self { attachments, slugs, referred: Vec::new(), lang }
+    }
+
+    pub fn html(&mut self, events: &[Placed]) -> Markup {
+        let raw = |markup: Markup| Event::InlineHtml(markup.into_string().into());
+        let (mut out, mut at) = (Vec::new(), 0);
+        // What each open link ends with.
+        let mut ends = Vec::new();
+        while let Some((_, event)) = events.get(at) {
+            at += 1;
+            match event {
+                Event::Start(Tag::CodeBlock(kind)) => {
+                    let text = text_until(TagEnd::CodeBlock, events, &mut at);
+                    let marked = code::marked(&text, &language(kind));
+                    out.extend([event.clone(), raw(marked), Event::End(TagEnd::CodeBlock)]);
+                }
+                Event::Start(Tag::Image { dest_url, title, .. }) => {
+                    let text = text_until(TagEnd::Image, events, &mut at);
+                    out.push(raw(self.picture(dest_url, &text, title)));
+                }
+                Event::Start(Tag::Link { dest_url, .. }) => {
+                    let start = self.link(dest_url, event);
+                    ends.push(start.as_ref().map(|_| Event::End(TagEnd::Link)));
+                    out.extend(start);
+                }
+                Event::End(TagEnd::Link) => out.extend(ends.pop().flatten()),
+                Event::SoftBreak if is_in_chinese(&events[..at], &events[at..]) => {}
+                // On a phone, a wide table may have to scroll by itself, also by keyboard.
+                Event::Start(Tag::Table(_)) => {
+                    out.extend([
+                        Event::Html("<div class=\"wide table\" tabindex=\"0\">".into()),
+                        event.clone(),
+                    ]);
+                }
+                Event::End(TagEnd::Table) => {
+                    out.extend([event.clone(), Event::Html("</div>".into())])
+                }
+                Event::Start(Tag::Heading { id, .. }) => {
+                    out.extend([event.clone(), raw(self.slug(id.as_deref()))])
+                }
+                Event::FootnoteReference(number) => out.push(raw(self.reference(number))),
+                _ => out.push(event.clone()),
             }
-            None => vec![event],
-        },
-        Event::SoftBreak if is_chinese => vec![Event::Text("".into())],
-        Event::Start(Tag::Link { ref dest_url, .. }) => {
-            is_text = !is_link(dest_url);
-            if is_text { Vec::new() } else { vec![event] }
         }
-        Event::End(TagEnd::Link) if std::mem::take(&mut is_text) => Vec::new(),
-        // Pages load nothing from elsewhere, so what's left of a picture is its description.
-        Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => Vec::new(),
-        // On a phone, a wide table may have to scroll by itself, also by keyboard.
-        Event::Start(Tag::Table(_)) => {
-            vec![Event::Html("<div class=\"wide table\" tabindex=\"0\">".into()), event]
+        let mut html = String::new();
+        push_html(&mut html, out.into_iter());
+        // Text can't contain `<`. Browsers that translate the page leave code unchanged, and the policy forbids `style`.
+        let html = html.replace("<code", "<code translate=\"no\"");
+        PreEscaped(["<th", "<td"].iter().fold(html, |html, cell| {
+            html.replace(&format!("{cell} style=\"text-align: "), &format!("{cell} data-align=\""))
+        }))
+    }
+
+    /// The footnotes of the page, in the order of their numbers.
+    pub fn footnotes(&mut self, texts: &[&[Placed]]) -> Markup {
+        html! {
+            ol.footnotes aria-label=(pick(self.lang, "脚注", "Footnotes")) {
+                @for (number, text) in (1..).zip(texts) {
+                    li id={ "fn:" (number) } {
+                        (self.html(text))
+                        a href={ "#fnref:" (number) } { (pick(self.lang, "返回正文", "Back to the text")) }
+                    }
+                }
+            }
         }
-        Event::End(TagEnd::Table) => vec![event, Event::Html("</div>".into())],
-        Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-            *headings += 1;
-            let id = Some(format!("s{headings}").into());
-            vec![Event::Start(Tag::Heading { level, id, classes, attrs })]
+    }
+
+    fn reference(&mut self, number: &str) -> Markup {
+        let is_first = !self.referred.iter().any(|it| it == number);
+        self.referred.push(number.to_owned());
+        // No slug has a colon.
+        let id = is_first.then(|| format!("fnref:{number}"));
+        html! { sup { a id=[id] href={ "#fn:" (number) } role="doc-noteref" { "[" (number) "]" } } }
+    }
+
+    fn slug(&self, id: Option<&str>) -> Markup {
+        let slug = self.slugs.iter().find(|it| Some(&*it.id) == id).map(|it| &it.slug);
+        let is_free = |slug: &&String| {
+            !slug.is_empty() && *slug != "content" && self.slugs.iter().all(|it| it.id != **slug)
+        };
+        html! { @if let Some(slug) = slug.filter(is_free) { span id=(slug) {} } }
+    }
+
+    /// The start of a link. What isn't the address of a page or a download stays text.
+    fn link(&self, to: &str, start: &Event<'static>) -> Option<Event<'static>> {
+        let Some(file) = self.attachments.get(to) else {
+            return (!to.is_empty() && is_link(to)).then(|| start.clone());
+        };
+        let whole = html! { a href=(to) download=(file.name) {} }.into_string();
+        Some(Event::InlineHtml(whole.trim_end_matches("</a>").to_owned().into()))
+    }
+
+    /// Pages load nothing from elsewhere. Of any other picture, its description is left.
+    fn picture(&self, from: &str, description: &str, title: &str) -> Markup {
+        let file = self.attachments.get(from);
+        let size = file.and_then(|it| it.size);
+        html! {
+            @if file.is_some() || from.starts_with("data:image/") {
+                img src=(from) alt=(description) title=[Some(title).filter(|it| !it.is_empty())]
+                    width=[size.map(|it| it.width)] height=[size.map(|it| it.height)] loading="lazy";
+            } @else {
+                (description)
+            }
         }
-        other => vec![other],
-    });
-    let mut out = String::new();
-    html::push_html(&mut out, events);
-    // Browsers that translate the page leave code unchanged. Text can't contain `<`.
-    out.replace("<code", "<code translate=\"no\"")
+    }
 }
 
-/// Whether this is Chinese prose, where a line break isn't a space.
-fn is_chinese(markdown: &str) -> bool {
-    markdown.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count() > markdown.len() / 20
+/// The text up to this end. Moves `at` past it.
+fn text_until(end: TagEnd, events: &[Placed], at: &mut usize) -> String {
+    let inner = events[*at..].iter().take_while(|it| it.1 != Event::End(end));
+    let texts: Vec<_> = inner.map(|it| text_of(&it.1).map_or("", |it| it)).collect();
+    *at += texts.len() + 1;
+    texts.concat()
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn html_in_the_prose_is_text() {
-        let html = to_html("a <script>alert(1)</script>\n\n<img src=x onerror=y>\n", &mut 0);
-        assert!(!html.contains("<script") && !html.contains("<img"), "{html}");
-        assert!(html.contains("&lt;script&gt;"));
+fn text_of<'e>(event: &'e Event<'static>) -> Option<&'e CowStr<'static>> {
+    match event {
+        Event::Text(text) | Event::Code(text) => Some(text),
+        _ => None,
     }
+}
 
-    #[test]
-    fn what_a_browser_would_run_is_no_link() {
-        for url in [
-            "javascript:alert(1)",
-            " java\tscript:alert(1)",
-            "JavaScript&colon;alert(1)",
-            "data:text/html,x",
-        ] {
-            let html =
-                to_html(&format!("[a](<{url}>) b <javascript:alert(1)> ![c](d.png)"), &mut 0);
-            assert!(
-                html.starts_with("<p>a b ") && !html.contains("<a") && !html.contains("<img"),
-                "{html}"
-            );
-        }
-        let html = to_html("[a](https://a.example/?b:c) [d](../e/#f)", &mut 0);
-        assert_eq!(html.matches("<a href").count(), 2, "{html}");
-    }
+/// The first word after the fence, in small letters.
+fn language(kind: &CodeBlockKind<'_>) -> String {
+    let CodeBlockKind::Fenced(words) = kind else { return String::new() };
+    words.split(|it: char| !it.is_alphanumeric()).next().unwrap_or_default().to_lowercase()
+}
 
-    #[test]
-    fn headings_are_numbered_through_a_page() {
-        let mut headings = 1;
-        let html = to_html("## a\n\nb\n\n## c\n", &mut headings);
-        assert!(html.contains("<h2 id=\"s2\">a") && html.contains("<h2 id=\"s3\">c"), "{html}");
-    }
+/// Whether a line break has Chinese on either side. Then it isn't a space.
+fn is_in_chinese(before: &[Placed], after: &[Placed]) -> bool {
+    let last = before.iter().rev().find_map(|it| text_of(&it.1)?.chars().next_back());
+    let next = after.iter().find_map(|it| text_of(&it.1)?.chars().next());
+    last.into_iter()
+        .chain(next)
+        .any(|it| matches!(it, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ff65}'))
 }

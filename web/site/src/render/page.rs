@@ -1,7 +1,7 @@
 //! The frame of every page: head, header and footer. `maud` escapes all text.
 
 use crate::{
-    content::{book::Author, prose::is_link},
+    content::{book::Author, link::is_link},
     render::{
         lang::{html_lang, own_name, pick},
         place::Place,
@@ -44,7 +44,10 @@ pub struct Site {
     pub has_lab: bool,
     /// Whether there is a syntax reference.
     pub has_syntax: bool,
-    pub has_class: bool,
+    /// Whether there is a page for instructors.
+    pub has_teach: bool,
+    /// The pages of an author's site that have texts from this project's course.
+    pub borrowed: Vec<String>,
 }
 
 impl Site {
@@ -239,13 +242,18 @@ fn footer(page: &Page, site: &Site) -> Markup {
                     }
                     Author::Anybody => {
                         (pick(lang, "用Fencelab制作，其代码：MIT或Apache-2.0。", "Made with Fencelab, whose code is under MIT or Apache-2.0. "))
+                        @if site.borrowed.iter().any(|it| it == page.path) {
+                            (pick(lang, "本页有Fencelab课程的内容：", "This page has parts of Fencelab's course: "))
+                            a href="https://creativecommons.org/licenses/by/4.0/" { "CC BY 4.0" }
+                            (pick(lang, "。", ". "))
+                        }
                     }
                 }
                 @if let Some(source) = &site.source { a href=(source) { (pick(lang, "源码", "Source")) } }
             }
             p {
                 (pick(lang, "没有第三方请求。你的改动只保存在这个浏览器里。", "No third-party requests. Your changes stay in this browser. "))
-                @if site.has_class {
+                @if site.has_teach {
                     a href={ (page.root) (lang.as_tag()) "/teach/" } { (pick(lang, "用它来讲课", "Teach with it")) }
                 }
             }
@@ -378,7 +386,8 @@ mod tests {
                 langs: vec![Lang::Zh],
                 has_lab,
                 has_syntax: false,
-                has_class: false,
+                has_teach: false,
+                borrowed: Vec::new(),
             };
             let package = Page {
                 lang: Lang::Zh,

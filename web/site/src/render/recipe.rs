@@ -1,11 +1,15 @@
 //! Shows a recipe, and what real servers answered to it.
 
 use crate::{
-    content::recipe::{Recipe, Results},
-    render::{code, lang::pick, markdown::to_html},
+    content::{
+        attachment::Attachments,
+        prose::Prose,
+        recipe::{Recipe, Results},
+    },
+    render::{code, lang::pick, markdown::Markdown},
 };
 use fencelab::wording::Lang;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, html};
 
 /// A recipe with the servers that it ran on, its call, and its note. Its comments are in one language
 /// only, but they hold its conditions, so they're left out only where a note replaces them.
@@ -24,7 +28,9 @@ pub fn text(Recipe { name, text, note, servers }: &Recipe, lang: Lang) -> Markup
         }
         (code(&lines.join("\n")))
         @if let Some(call) = call { (code::block(call.trim(), "sh")) }
-        (PreEscaped(to_html(note.in_lang(lang), &mut 0)))
+        @for block in &Prose::parse(name.into(), note.in_lang(lang), "").blocks {
+            (Markdown::new(&Attachments::new(), &[], lang).html(block.events()))
+        }
     }
 }
 

@@ -2,7 +2,10 @@
 
 use crate::{
     content::{book::Book, practice},
-    render::lang::{html_lang, pick},
+    render::{
+        code,
+        lang::{html_lang, pick},
+    },
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{DAYS_MAX, ItemView};
@@ -83,7 +86,7 @@ fn ideas(book: &Book, lang: Lang) -> Markup {
             li data-belief=(item.misconception) {
                 @match belief {
                     Some(it) => { b { (pick(lang, "误区：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
-                    None => (item.stem.in_lang(lang)),
+                    None => (code::inline(item.stem.in_lang(lang))),
                 }
                 a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
             }

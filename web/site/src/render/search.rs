@@ -3,14 +3,14 @@
 use crate::{
     content::{
         book::Book,
-        facts,
         lesson::Lesson,
-        prose::{self, Block, blocks},
+        prose::{outermost, plain},
     },
     render::{lab, lang::pick, level_pages, syntax},
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
+use pulldown_cmark::{Event, Tag};
 use serde::Serialize;
 
 /// A section of a page.
@@ -98,20 +98,13 @@ fn prose(lesson: &Lesson, path: &str, lang: Lang, entries: &mut Vec<Entry>) {
     };
     let mut entry = new("", String::new());
     entry.also = lesson.search.in_lang(lang).to_owned();
-    let mut headings = 0;
-    for block in blocks(lesson.prose(lang).1) {
-        let Block::Prose { text, .. } = block else { continue };
-        // If a fact can't be filled in, the error is reported where the page is written.
-        let text = facts::fill(&text, &lesson.timelines, lang).unwrap_or(text);
-        for part in prose::plain(&text) {
-            match part {
-                prose::Plain::Text(text) => entry.text += &text,
-                prose::Plain::Heading(heading) => {
-                    headings += 1;
-                    let next = new(&heading, format!("#s{headings}"));
-                    entries.push(std::mem::replace(&mut entry, next));
-                }
-            }
+    // If a fact can't be filled in, the error is reported where the page is written.
+    let blocks = lesson.prose(lang).filled(&lesson.timelines, lang).unwrap_or_default();
+    for part in blocks.iter().flat_map(|block| outermost(block.events())) {
+        if let [(_, Event::Start(Tag::Heading { id: Some(id), .. })), ..] = part {
+            entries.push(std::mem::replace(&mut entry, new(&plain(part), format!("#{id}"))));
+        } else {
+            entry.text += &plain(part);
         }
     }
     entries.push(entry);

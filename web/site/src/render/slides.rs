@@ -4,33 +4,35 @@ use crate::{
     content::{
         book::Book,
         class::part,
-        facts,
         lesson::Lesson,
-        prose::{Block, blocks},
+        prose::{Block, Placed, is_section, outermost, plain},
     },
-    render::{body::directive, lang::pick, markdown::to_html},
+    problem::Problem,
+    render::{body::directive, lang::pick, markdown::Markdown},
 };
 use fencelab::wording::Lang;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, html};
+use pulldown_cmark::{Event, Tag};
 
 /// The slides: one with the title, and one for each part.
-pub fn slides(class: &Lesson, book: &Book, lang: Lang) -> Result<Markup, String> {
+pub fn slides(class: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let mut slides = vec![html! { h1 { (class.title.in_lang(lang)) } }];
-    for block in blocks(class.prose(lang).1) {
-        let text = match block {
-            Block::Directive { name, argument, .. } => {
-                add(&mut slides, &directive(&name, &argument, class, book, lang)?);
-                continue;
-            }
-            Block::Prose { text, .. } => facts::fill(&text, &class.timelines, lang)?,
-        };
-        for paragraph in text.split("\n\n").map(str::trim) {
-            if let Some(heading) = paragraph.strip_prefix("## ") {
-                slides.push(html! { h2 { (part(heading).title) } });
-            } else if paragraph.starts_with('>') {
-                let lines = paragraph.lines().map(|line| line.trim_start_matches('>').trim_start());
-                let quote = lines.collect::<Vec<_>>().join("\n");
-                add(&mut slides, &html! { div.quote { (PreEscaped(to_html(&quote, &mut 0))) } });
+    let mut markdown = Markdown::new(&class.attachments, &[], lang);
+    for block in class.prose(lang).filled(&class.timelines, lang)? {
+        match &block {
+            Block::Directive(it) => add(&mut slides, &directive(it, class, book, lang)?),
+            Block::Footnote(_) => {}
+            Block::Markdown(events) => {
+                for events in outermost(events) {
+                    if is_section(events) {
+                        slides.push(html! { h2 { (part(&plain(events)).title) } });
+                    } else if let [(_, Event::Start(Tag::BlockQuote(_))), quote @ .., _] = events {
+                        add(
+                            &mut slides,
+                            &html! { div.quote { (markdown.html(&on_slide(quote))) } },
+                        );
+                    }
+                }
             }
         }
     }
@@ -47,6 +49,18 @@ pub fn slides(class: &Lesson, book: &Book, lang: Lang) -> Result<Markup, String>
             }
         }
     })
+}
+
+/// A quote without footnotes, which are for the teacher, and without anchors, which are the slides' own.
+fn on_slide(quote: &[Placed]) -> Vec<Placed> {
+    let mut events = quote.to_vec();
+    events.retain(|it| !matches!(it.1, Event::FootnoteReference(_)));
+    for (_, event) in &mut events {
+        if let Event::Start(Tag::Heading { id, .. }) = event {
+            *id = None;
+        }
+    }
+    events
 }
 
 /// Adds something to the last slide.

@@ -33,7 +33,7 @@ pub fn body(topics: &[Topic], lang: Lang) -> Markup {
 fn section(topic: &Topic, lang: Lang) -> Markup {
     html! {
         h2 id=(topic.id) { (topic.title.in_lang(lang)) }
-        p { (marked(topic.lead.in_lang(lang))) }
+        p { (code::inline(topic.lead.in_lang(lang))) }
         @if let Some(example) = &topic.example {
             (code::block(&example.text, "tl"))
             p {
@@ -43,17 +43,8 @@ fn section(topic: &Topic, lang: Lang) -> Markup {
         }
         dl {
             @for (code, meaning) in &topic.rows {
-                div { dt { code translate="no" { (code) } } dd { (marked(meaning.in_lang(lang))) } }
+                div { dt { code translate="no" { (code) } } dd { (code::inline(meaning.in_lang(lang))) } }
             }
-        }
-    }
-}
-
-/// What stands between backticks is code.
-fn marked(text: &str) -> Markup {
-    html! {
-        @for (part, is_code) in text.split('`').zip([false, true].into_iter().cycle()) {
-            @if is_code { code translate="no" { (part) } } @else { (part) }
         }
     }
 }

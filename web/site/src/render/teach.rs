@@ -2,12 +2,7 @@
 
 use crate::{
     content::{
-        book::Book,
-        class,
-        lesson::Lesson,
-        level::Filed,
-        prose::{Block, blocks},
-        variants::Variants,
+        book::Book, class, lesson::Lesson, level::Filed, prose::Directive, variants::Variants,
     },
     render::{lang::pick, level_pages, package::Attempts},
 };
@@ -26,7 +21,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
         Lang::Zh => (
             "用它来讲课",
-            "把图、题目或整课放进你的课程页面，或者直接讲一节50分钟的课。学生不用安装，也不用注册。",
+            "把图、题目或整课放进你的课程页面，或者直接讲一节现成的课。学生不用安装，也不用注册。",
         ),
         Lang::En => (
             "Teach with Fencelab",
@@ -139,7 +134,7 @@ fn what_counts(attempts: Attempts, lang: Lang) -> &'static str {
 /// What a lesson has to embed, in the order of its prose.
 fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
     let question = |name: String, item: &Item| {
-        let text = item.stem.in_lang(lang);
+        let text = item.stem.in_lang(lang).replace('`', "");
         let is_scored = item.kind() != Kind::Predict;
         // Long enough to tell one question from another.
         let most = match lang {
@@ -148,29 +143,29 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
         };
         let short = match text.char_indices().nth(most) {
             Some((end, _)) => format!("{}…", text[..end].trim_end()),
-            None => text.to_owned(),
+            None => text,
         };
         Embed { name, says: format!("{}{short}", pick(lang, "题：", "Question: ")), is_scored }
     };
-    let directives = blocks(lesson.prose(lang).1).into_iter().filter_map(|block| match block {
-        Block::Directive { name, argument, .. } => Some((name, argument)),
-        Block::Prose { .. } => None,
-    });
-    let embeds = directives.flat_map(|(kind, name)| match kind.as_str() {
-        "timeline" => {
-            let says = lesson.timelines.get(&name).map(|text| figure(lesson, &name, text, lang));
-            says.map(|says| Embed { name, says, is_scored: false }).into_iter().collect()
-        }
-        "predict" => {
-            let item = lesson.predictions.get(&name);
-            item.map(|item| question(format!("predict-{name}"), item)).into_iter().collect()
-        }
-        "quiz" => {
-            let items = lesson.quizzes.get(&name).into_iter().flat_map(|quiz| &quiz.items);
-            items.map(|item| question(item.id.clone(), item)).collect()
-        }
-        _ => Vec::new(),
-    });
+    let embeds = lesson.prose(lang).directives().flat_map(
+        |Directive { name: kind, argument: name, .. }| match kind.as_str() {
+            "timeline" => {
+                let says = lesson.timelines.get(name).map(|text| figure(lesson, name, text, lang));
+                says.map(|says| Embed { name: name.clone(), says, is_scored: false })
+                    .into_iter()
+                    .collect()
+            }
+            "predict" => {
+                let item = lesson.predictions.get(name);
+                item.map(|item| question(format!("predict-{name}"), item)).into_iter().collect()
+            }
+            "quiz" => {
+                let items = lesson.quizzes.get(name).into_iter().flat_map(|quiz| &quiz.items);
+                items.map(|item| question(item.id.clone(), item)).collect()
+            }
+            _ => Vec::new(),
+        },
+    );
     embeds.collect()
 }
 
@@ -191,11 +186,10 @@ fn figure(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> String {
 fn plan(class: &Lesson, lang: Lang) -> Markup {
     let mut start = 0;
     let parts: Vec<_> = class::parts(class, lang)
-        .into_iter()
-        .map(|part| {
+        .map(|(heading, part)| {
             let at = start;
-            start += part.minutes;
-            (at, part)
+            start = part.minutes.saturating_add(start);
+            (at, heading, part)
         })
         .collect();
     html! {
@@ -203,17 +197,17 @@ fn plan(class: &Lesson, lang: Lang) -> Markup {
             h2 { (class.title.in_lang(lang)) }
             p { (class.description.in_lang(lang)) }
             table {
-                @for (place, (start, part)) in (1..).zip(&parts) {
+                @for (start, heading, part) in &parts {
                     tr {
                         th scope="row" { (start) (pick(lang, "分", " min")) }
-                        td { a href={ "class/#s" (place) } { (part.title) } }
+                        td { a href={ (class.id) "/#" (heading.id) } { (part.title) } }
                     }
                 }
             }
             p {
                 a.go href="slides/" { (pick(lang, "打开幻灯片", "Open the slides")) }
                 " "
-                a href="class/" { (pick(lang, "怎么讲", "How to teach it")) }
+                a href={ (class.id) "/" } { (pick(lang, "怎么讲", "How to teach it")) }
             }
         }
     }

@@ -1,6 +1,9 @@
 //! The list of files that a build wrote, kept in the site for the next build.
 
-use crate::{content::files, output::file::hash, problem::Problem};
+use crate::{
+    content::files::{self, hash},
+    problem::Problem,
+};
 use serde::{Deserialize, Serialize};
 use std::{
     collections::BTreeMap,

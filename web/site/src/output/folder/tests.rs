@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::{
-    content::files,
-    output::file::{hash, put},
+    content::files::{self, hash},
+    output::file::put,
 };
 use serde_json::json;
 

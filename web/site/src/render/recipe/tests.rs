@@ -3,7 +3,6 @@
 use super::*;
 use crate::content::{
     book::{Author, Book},
-    prose::{Block, blocks, has_stray_marks},
     recipe,
 };
 use std::path::Path;
@@ -20,18 +19,13 @@ fn shown(name: &str, book: &Book, lang: Lang) -> String {
 #[test]
 fn every_recipe_on_a_page_has_a_note_and_names_its_servers() {
     let book = book();
-    let all = book.prose().flat_map(|(_, lesson)| blocks(lesson.prose(Lang::En).1));
     let mut count = 0;
-    for block in all {
-        let Block::Directive { name, argument, .. } = block else { continue };
-        if name != "recipe" {
-            continue;
-        }
+    for argument in book.prose().flat_map(|(_, lesson)| lesson.prose(Lang::En).shown("recipe")) {
         let note =
-            recipe::read(&argument, &book.root).expect("it is readable").note.expect(&argument);
+            recipe::read(argument, &book.root).expect("it is readable").note.expect(argument);
         assert_eq!(note.missing(&Lang::ALL), None, "{argument}");
-        assert!(!has_stray_marks(note.in_lang(Lang::Zh)), "{argument}");
-        let html = shown(&argument, &book, Lang::En);
+        assert_eq!(Prose::parse(argument.into(), note.in_lang(Lang::Zh), "").problems, []);
+        let html = shown(argument, &book, Lang::En);
         assert!(html.contains("run on ") && !html.contains("run on <"), "{html}");
         assert_eq!(html.contains(">redis-cli "), argument.ends_with(".lua"), "{html}");
         count += 1;
@@ -62,7 +56,8 @@ fn a_recipe_without_a_note_keeps_its_comments() {
 #[test]
 fn pages_that_recommend_redissons_fenced_lock_say_which_call_is_safe() {
     let book = book();
-    let all = book.prose().flat_map(|(_, lesson)| Lang::ALL.map(|lang| lesson.prose(lang)));
+    let all = book.prose().flat_map(|(_, lesson)| Lang::ALL.map(|lang| &lesson.prose(lang).file));
+    let all = all.map(|file| (file, book.root.text(file).expect("it was read")));
     let pages: Vec<_> = all.filter(|(_, text)| text.contains("RFencedLock")).collect();
     assert!(!pages.is_empty());
     for (file, text) in pages {

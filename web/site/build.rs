@@ -1,0 +1,41 @@
+//! Lists the text files of this project's course, for `src/content/course.rs`.
+
+use std::{env, fmt::Write, fs, io, path::Path};
+
+const FOLDERS: [&str; 3] = ["lessons", "recipes", "tests/timelines"];
+const ENDINGS: [&str; 8] = ["toml", "md", "tl", "py", "sql", "lua", "sh", "txt"];
+
+fn main() -> io::Result<()> {
+    let mut list = String::new();
+    for folder in FOLDERS {
+        println!("cargo::rerun-if-changed=../../{folder}");
+        collect(folder, &mut list)?;
+    }
+    let out = env::var_os("OUT_DIR").unwrap_or_default();
+    fs::write(Path::new(&out).join("course.rs"), format!("&[{list}]"))
+}
+
+fn collect(folder: &str, list: &mut String) -> io::Result<()> {
+    let entries = fs::read_dir(Path::new("../..").join(folder))?;
+    let mut entries = entries.collect::<io::Result<Vec<_>>>()?;
+    entries.sort_by_key(fs::DirEntry::file_name);
+    for entry in entries {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let path = format!("{folder}/{name}");
+        let is_text =
+            name == "LICENSE" || ENDINGS.contains(&name.rsplit('.').next().unwrap_or_default());
+        if name.starts_with('.') {
+            continue;
+        } else if entry.path().is_dir() {
+            collect(&path, list)?;
+        } else if is_text {
+            // Writing to a text never fails.
+            let _ = writeln!(
+                list,
+                "({path:?}, {:?}),",
+                fs::read_to_string(entry.path())?.replace("\r\n", "\n")
+            );
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,43 @@
+//! Checks that each page of prose can be shown: its Markdown, and everything that it asks for.
+
+use crate::{
+    check::report::Report,
+    content::{book::Book, directive::resolve, facts, layout},
+};
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+pub fn check(book: &Book, report: &mut Report) {
+    for (_, lesson) in book.prose() {
+        report
+            .problems
+            .extend(lesson.file.parent().into_iter().flat_map(|it| layout::strays(it, &book.root)));
+        report.problems.extend(lesson.embeds().err());
+        for lang in book.langs.iter().copied() {
+            let prose = lesson.prose(lang);
+            report.problems.extend(prose.problems.iter().cloned());
+            for directive in prose.directives() {
+                let problem = resolve(directive, lesson, book).err();
+                report.problems.extend(problem.map(|it| it.at(prose.place(directive.line))));
+            }
+            for fact in prose.facts() {
+                report.counts.add("numbers from runs", 1);
+                let problem = facts::told(&fact.asked, &lesson.timelines, lang).err();
+                report.problems.extend(problem.map(|it| it.at(prose.place(fact.line))));
+            }
+            for pair in prose.blocks.iter().flat_map(|block| block.events().windows(2)) {
+                if let [(line, Event::Start(Tag::Image { .. })), (_, Event::End(TagEnd::Image))] =
+                    pair
+                {
+                    report.warning(
+                        prose.place(*line),
+                        "say what this picture shows, for readers who can't see it: ![what it shows](…)",
+                        "给看不到图的读者写一句说明：![图片说明](…)",
+                    );
+                }
+            }
+        }
+        let setups =
+            lesson.timelines.iter().map(|(name, text)| lesson.setup(name, text, book.langs[0]));
+        report.problems.extend(setups.filter_map(Result::err));
+    }
+}

@@ -1,0 +1,108 @@
+//! Completes an author's site from this project's course: a lab, and the terms and levels that their lessons ask for. So
+//! every link and button works, also in a lesson that was copied from the course.
+
+use crate::{
+    content::{
+        book::{self, Author, Book},
+        cases, course,
+        files::Root,
+        level::{self, Filed},
+        link::{self, Target},
+        shelf, syntax,
+    },
+    problem::Problem,
+};
+use pulldown_cmark::{Event, Tag};
+use std::path::Path;
+
+/// Adds what the book lacks. What it has stays.
+pub fn complete(book: &mut Book) -> Result<(), Problem> {
+    if book.author == Author::Anybody {
+        let (lessons, course) = (Path::new("lessons"), Root::course());
+        lab(book, lessons, &course)?;
+        terms(book, lessons, &course)?;
+        levels(book, &course)?;
+        unlink(book);
+    }
+    Ok(())
+}
+
+fn lab(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
+    let has_examples = book.shelf.is_some() && !book.syntax.is_empty();
+    if book.syntax.is_empty() {
+        book.syntax = syntax::read(lessons, course)?;
+        book.borrowed.extend(["syntax/", "lab/"].map(str::to_owned));
+    }
+    if book.shelf.is_none() {
+        book.shelf = shelf::read(lessons, course)?;
+        book.borrowed.push("lab/".to_owned());
+        if book.cases.is_empty() {
+            book.cases = cases::read(lessons, course)?;
+        }
+    }
+    if let Some(shelf) = book.shelf.as_mut().filter(|_| !has_examples) {
+        shelf.sections.push(shelf::of_syntax(&book.syntax));
+    }
+    Ok(())
+}
+
+fn terms(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
+    let mut linked = Vec::new();
+    for (from, lesson) in book.prose() {
+        let links = book.langs.iter().flat_map(|lang| lesson.prose(*lang).links());
+        let to_glossary =
+            links.filter(|(_, to)| link::page(to, &from).as_deref() == Some("glossary/"));
+        linked.extend(to_glossary.map(|(_, to)| link::split(to).1));
+    }
+    let mut ours = book::terms(lessons, course)?;
+    ours.retain(|term| linked.contains(&term.id) && book.terms.iter().all(|own| own.id != term.id));
+    if !ours.is_empty() {
+        book.terms.extend(ours);
+        book.borrowed.push("glossary/".to_owned());
+    }
+    Ok(())
+}
+
+fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
+    let mut shown = Vec::new();
+    for (path, lesson) in book.prose() {
+        let ids = book.langs.iter().flat_map(|lang| lesson.prose(*lang).shown("level"));
+        shown.extend(ids.filter_map(level::in_course).map(|file| (path.clone(), file)));
+    }
+    for (path, file) in shown {
+        if book.levels.iter().all(|it| it.level.id != level::id_of(&file)) {
+            let filed = Filed { level: level::read(&file, course)?, file };
+            book.borrowed.extend([path, filed.path()]);
+            book.levels.push(filed);
+        }
+    }
+    Ok(())
+}
+
+/// Leaves only the text of links to pages of the course that this site doesn't have.
+fn unlink(book: &mut Book) {
+    let (paths, langs) = (book.paths(), book.langs.clone());
+    let pages: Vec<String> = book.prose().map(|(path, _)| path).collect();
+    for (from, lesson) in pages.iter().zip(book.prose_mut()) {
+        let is_missing = |to: &str| {
+            let page = link::page(to, from).filter(|_| link::target(to) == Target::Relative);
+            page.is_some_and(|page| !paths.contains(&page) && course::has_page(&page))
+        };
+        for lang in &langs {
+            let (prose, mut missing) = (lesson.prose_mut(*lang), Vec::new());
+            for (line, event) in prose.blocks.iter_mut().flat_map(|block| block.events_mut()) {
+                if let Event::Start(Tag::Link { dest_url, .. }) = event
+                    && is_missing(dest_url)
+                {
+                    missing.push((*line, std::mem::replace(dest_url, "".into())));
+                }
+            }
+            for (line, to) in missing {
+                prose.report(line, Problem::warning(
+                    format!("`{to}` is a page of Fencelab's course that your site doesn't have, so only the link's text is shown"),
+                    format!("“{to}”是Fencelab课程里的页面，你的网站里没有，所以只显示链接的文字"),
+                ));
+            }
+        }
+    }
+}

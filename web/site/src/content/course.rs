@@ -1,0 +1,55 @@
+//! This project's own course, as part of the program. Other authors' sites borrow from it, and `fencelab new --from`
+//! copies it.
+
+use std::path::{Component, Path};
+
+/// The text files of `lessons/`, `recipes/` and `tests/timelines/`, sorted by their paths in the repository.
+static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
+
+/// The text of a file.
+pub fn text(path: &Path) -> Option<&'static str> {
+    let path = key(path)?;
+    FILES.iter().find(|(name, _)| *name == path).map(|(_, text)| *text)
+}
+
+/// The names of the files and folders in a folder.
+pub fn names(folder: &Path) -> Vec<&'static str> {
+    let folder = key(folder).unwrap_or_default() + "/";
+    let mut names: Vec<_> = FILES
+        .iter()
+        .filter_map(|(path, _)| path.strip_prefix(&folder)?.split('/').next())
+        .collect();
+    names.dedup();
+    names
+}
+
+/// The folders of its lessons, without the front page.
+pub fn lessons() -> Vec<&'static str> {
+    let mut all = names(Path::new("lessons"));
+    all.retain(|name| name.starts_with(|it: char| it.is_ascii_digit()) && !name.starts_with("00"));
+    all
+}
+
+/// Whether this page, below the root of a language, belongs to it.
+pub fn has_page(path: &str) -> bool {
+    let is_in = |folder: &str, id: &str| {
+        let names = names(&Path::new("lessons").join(folder));
+        let mut ids = names.iter().map(|it| it.trim_end_matches(".toml"));
+        ids.any(|it| it.trim_start_matches(|it: char| !it.is_alphabetic()) == id)
+    };
+    match path.split_terminator('/').collect::<Vec<_>>()[..] {
+        ["field" | "incidents" | "questions" | "levels" | "teach"] => true,
+        [lesson] => lessons().contains(&lesson),
+        ["field", id] => is_in("field", id) || is_in("systems", id),
+        [folder @ ("incidents" | "questions" | "levels"), id] => is_in(folder, id),
+        _ => false,
+    }
+}
+
+fn key(path: &Path) -> Option<String> {
+    let names = path.components().map(|part| match part {
+        Component::Normal(name) => name.to_str(),
+        _ => None,
+    });
+    Some(names.collect::<Option<Vec<_>>>()?.join("/"))
+}

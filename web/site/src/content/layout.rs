@@ -1,0 +1,106 @@
+//! Finds the lessons in a folder and their languages, and points out files that would be left out unnoticed.
+
+use crate::{
+    content::files::{Root, misspelled, name_of},
+    problem::Problem,
+};
+use fencelab::wording::Lang;
+use std::path::{Path, PathBuf};
+
+/// The file with the prose in a language.
+pub fn prose(folder: &Path, lang: Lang) -> PathBuf {
+    folder.join(format!("{}.md", lang.as_tag()))
+}
+
+/// The folder of every lesson below a folder, in their order. There may be none.
+pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
+    let mut folders = root.list(folder)?;
+    let is_lesson = |path: &PathBuf| path.join("lesson.toml").is_file();
+    let has_prose = |path: &&PathBuf| Lang::ALL.iter().any(|lang| prose(path, *lang).is_file());
+    // Otherwise it would be missing in the site, and nothing would say so.
+    for path in folders.iter().filter(|path| !is_lesson(path)) {
+        if let Some(problem) = misspelled(&path.join("lesson.toml")) {
+            return Err(problem);
+        }
+        if has_prose(&path) {
+            return Err(Problem::new(
+                "there's prose here, but no lesson.toml: add it",
+                "有正文，却没有lesson.toml：请加上",
+            )
+            .at(path.display()));
+        }
+    }
+    folders.retain(is_lesson);
+    Ok(folders)
+}
+
+/// Why a folder has no lessons.
+pub fn no_lessons(folder: &Path) -> Problem {
+    let problem = match folder.join("lesson.toml").is_file() {
+        true => Problem::new(
+            "this is one lesson: name the folder that it is in",
+            "这是一课，请写它所在的文件夹",
+        ),
+        false => Problem::new(
+            "no folder with a lesson.toml here: `fencelab new` makes one",
+            "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
+        ),
+    };
+    problem.at(folder.display())
+}
+
+/// The languages in which these folders have prose.
+pub fn langs(folders: &[PathBuf]) -> Vec<Lang> {
+    let is_there = |lang: &Lang| folders.iter().any(|folder| prose(folder, *lang).is_file());
+    Lang::ALL.into_iter().filter(is_there).collect()
+}
+
+/// Why a lesson's folder lacks the prose in a language, or in any.
+pub fn no_prose(folder: &Path, lang: Option<Lang>, root: &Root) -> Problem {
+    let stray = strays(folder, root).into_iter().next().map(|it| it.warning_if(false));
+    stray.unwrap_or_else(|| match lang {
+        Some(lang) => Problem::new(
+            "this file is missing: each lesson needs the languages that others have",
+            "缺少这个文件：别的课有的语言，每一课都要有",
+        )
+        .at(prose(folder, lang).display()),
+        None => Problem::new(
+            "there is no prose: write it in en.md, or in zh.md",
+            "没有正文：写在zh.md里，英文的写在en.md里",
+        )
+        .at(folder.display()),
+    })
+}
+
+/// Warns about each file that's named like prose, but isn't read: `EN.md`, `en.md.txt`, `zh-CN.md`, `fr.md`.
+pub fn strays(folder: &Path, root: &Root) -> Vec<Problem> {
+    let stray = |file: PathBuf| {
+        let name = name_of(&file);
+        let small = name.to_lowercase();
+        let (stem, ending) = small.split_once('.')?;
+        let tag = stem.split(['-', '_']).next()?;
+        let is_prose = ["md", "md.txt", "md.md", "markdown"].contains(&ending);
+        let is_language = tag.len() == 2
+            && tag.chars().all(|it| it.is_ascii_lowercase())
+            && stem.len() <= "zh-hans".len();
+        let problem = match tag {
+            _ if !is_prose || !is_language || ["en.md", "zh.md"].contains(&&*name) => return None,
+            "en" | "zh" | "cn" => {
+                let right = if tag == "en" { "en.md" } else { "zh.md" };
+                Problem::warning(
+                    format!(
+                        "the prose has to be in a file called exactly `{right}`: rename this one"
+                    ),
+                    format!("正文的文件名必须正好是{right}：请改名"),
+                )
+            }
+            _ => Problem::warning(
+                "this file isn't read: the interface is in English and Chinese, so the prose is in en.md or zh.md. \
+                 You can write in any language there",
+                "不会读取这个文件：界面只有中文和英文，正文要写在zh.md或en.md里，里面用什么语言都可以",
+            ),
+        };
+        Some(problem.at(file.display()))
+    };
+    root.list(folder).unwrap_or_default().into_iter().filter_map(stray).collect()
+}

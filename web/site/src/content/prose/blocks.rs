@@ -1,0 +1,190 @@
+//! Sorts the Markdown parser's events into blocks, and numbers headings and footnotes.
+
+use super::{
+    Block, Directive, Heading, OPTIONS, Placed, Prose,
+    marks::{self, Line},
+    slips,
+};
+use crate::content::facts;
+use pulldown_cmark::{Event, HeadingLevel, LinkType, Parser, Tag, TagEnd, TextMergeWithOffset};
+
+/// Adds the blocks and headings of these lines to `prose`.
+pub fn read(lines: &[Line], title: &str, prose: &mut Prose) {
+    let mut events = events(lines, prose);
+    without_title(&mut events, title);
+    let footnotes = take_footnotes(&mut events, prose);
+    number_headings(&mut events, prose);
+    let mut rest = events.as_slice();
+    while let Some((at, directive)) =
+        rest.windows(3).enumerate().find_map(|(at, three)| Some((at, directive(three, prose)?)))
+    {
+        prose.blocks.extend([Block::Markdown(rest[..at].to_vec()), Block::Directive(directive)]);
+        rest = &rest[at + 3..];
+    }
+    prose.blocks.push(Block::Markdown(rest.to_vec()));
+    prose.blocks.retain(|block| !matches!(block, Block::Markdown(events) if events.is_empty()));
+    prose.blocks.extend(footnotes.into_iter().map(Block::Footnote));
+    // Inside `<pre>`, even a line of its own is no paragraph.
+    let found: Vec<usize> = prose.directives().map(|it| it.line).collect();
+    prose.marks.iter_mut().for_each(|mark| mark.is_directive &= found.contains(&mark.line));
+}
+
+/// All events, with HTML as text.
+fn events(lines: &[Line], prose: &mut Prose) -> Vec<Placed> {
+    let (mut text, mut starts) = (String::new(), Vec::new());
+    for line in lines {
+        starts.push(text.len());
+        text.extend([&line.text, "\n"]);
+    }
+    let mut is_code = false;
+    let parser = TextMergeWithOffset::new(Parser::new_ext(&text, OPTIONS).into_offset_iter());
+    let events = parser.map(|(event, range)| {
+        let line = lines[starts.partition_point(|start| *start <= range.start) - 1].number;
+        let (event, slip) = match event.into_static() {
+            // The only way to break a line in a table.
+            Event::InlineHtml(tag) if ["<br>", "<br/>", "<br />"].contains(&&*tag) => {
+                (Event::HardBreak, None)
+            }
+            Event::Html(html) | Event::InlineHtml(html) => {
+                (Event::Text(html.clone()), slips::in_html(&html))
+            }
+            Event::Start(Tag::HtmlBlock) => (Event::Start(Tag::Paragraph), None),
+            Event::End(TagEnd::HtmlBlock) => (Event::End(TagEnd::Paragraph), None),
+            Event::Text(text) if !is_code => (Event::Text(text.clone()), slips::in_text(&text)),
+            Event::TaskListMarker(is_done) => {
+                (Event::Text(if is_done { "☑ " } else { "☐ " }.into()), None)
+            }
+            Event::Start(Tag::Link { link_type: LinkType::Email, dest_url, title, id }) => {
+                let (link_type, dest_url) =
+                    (LinkType::Autolink, format!("mailto:{dest_url}").into());
+                (Event::Start(Tag::Link { link_type, dest_url, title, id }), None)
+            }
+            event => {
+                is_code = matches!(event, Event::Start(Tag::CodeBlock(_)))
+                    || is_code && matches!(event, Event::Text(_));
+                (event, None)
+            }
+        };
+        slip.into_iter().for_each(|slip| prose.report(line, slip));
+        (line, event)
+    });
+    events.collect()
+}
+
+/// Leaves out a first line that only repeats the page's title.
+fn without_title(events: &mut Vec<Placed>, title: &str) {
+    if let [
+        (_, Event::Start(Tag::Heading { level: HeadingLevel::H1, .. })),
+        (_, Event::Text(text)),
+        (_, Event::End(_)),
+        ..,
+    ] = &events[..]
+        && text.trim() == title.trim()
+    {
+        events.drain(..3);
+    }
+}
+
+/// The directive, if these events are a paragraph with nothing else.
+fn directive(events: &[Placed], prose: &Prose) -> Option<Directive> {
+    let [(_, Event::Start(Tag::Paragraph)), (_, Event::Text(text)), (_, Event::End(_))] = events
+    else {
+        return None;
+    };
+    let mark = prose.marks.get(marks::only_mark(text)?).filter(|it| it.is_directive)?;
+    let (name, argument) = facts::split(&mark.asked);
+    Some(Directive { name, argument: argument.to_owned(), line: mark.line })
+}
+
+/// Takes the footnotes' texts out, and labels each reference with its number. Returns them in that order.
+fn take_footnotes(events: &mut Vec<Placed>, prose: &mut Prose) -> Vec<Vec<Placed>> {
+    let (mut written, mut open) = (Vec::<(usize, String, Vec<Placed>)>::new(), None);
+    for (line, event) in std::mem::take(events) {
+        match (event, open) {
+            (Event::Start(Tag::FootnoteDefinition(label)), _) => {
+                open = Some(written.len());
+                written.push((line, label.to_lowercase(), Vec::new()));
+            }
+            (Event::End(TagEnd::FootnoteDefinition), _) => open = None,
+            (event, Some(at)) => written[at].2.push((line, event)),
+            (event, None) => events.push((line, event)),
+        }
+    }
+    let (mut labels, mut footnotes) = (Vec::new(), Vec::new());
+    number_references(events, &mut labels);
+    // A footnote may refer to another one.
+    while let Some(label) = labels.get(footnotes.len()) {
+        let at = written.iter().position(|it| it.1 == *label);
+        let mut text = at.map(|at| written.remove(at).2).unwrap_or_default();
+        number_references(&mut text, &mut labels);
+        footnotes.push(text);
+    }
+    for (line, label, _) in written {
+        prose.report(line, slips::unused_footnote(&label));
+    }
+    footnotes
+}
+
+fn number_references(events: &mut [Placed], labels: &mut Vec<String>) {
+    for (_, event) in events {
+        let Event::FootnoteReference(label) = event else { continue };
+        let own = label.to_lowercase();
+        let at = labels.iter().position(|it| *it == own).unwrap_or_else(|| {
+            labels.push(own);
+            labels.len() - 1
+        });
+        *label = (at + 1).to_string().into();
+    }
+}
+
+fn number_headings(events: &mut [Placed], prose: &mut Prose) {
+    for heading in events.split_inclusive_mut(|it| matches!(it.1, Event::End(TagEnd::Heading(_)))) {
+        let Some(start) =
+            heading.iter().position(|it| matches!(it.1, Event::Start(Tag::Heading { .. })))
+        else {
+            continue;
+        };
+        let [(line, Event::Start(Tag::Heading { level, id, .. })), inner @ .., (_, end)] =
+            &mut heading[start..]
+        else {
+            continue;
+        };
+        if *level == HeadingLevel::H1 {
+            prose.report(*line, slips::second_title());
+            (*level, *end) = (HeadingLevel::H2, Event::End(TagEnd::Heading(HeadingLevel::H2)));
+        }
+        let chosen = inner.last_mut().and_then(|last| take_anchor(&mut last.1));
+        let texts = inner.iter().filter_map(|(_, event)| match event {
+            Event::Text(text) | Event::Code(text) => Some(marks::filled(text, &[])),
+            _ => None,
+        });
+        let (text, own): (String, _) = (texts.collect(), format!("s{}", prose.headings.len() + 1));
+        let slug = unique(&chosen.unwrap_or_else(|| slug(&text)), &prose.headings);
+        *id = Some(own.clone().into());
+        prose.headings.push(Heading { level: *level, text, id: own, slug, line: *line });
+    }
+}
+
+/// Takes `{#name}` off the end of a heading.
+fn take_anchor(last: &mut Event<'static>) -> Option<String> {
+    let Event::Text(text) = last else { return None };
+    let (before, name) = text.strip_suffix('}')?.rsplit_once("{#")?;
+    let (before, name) = (before.trim_end().to_owned(), slug(name));
+    *text = before.into();
+    Some(name)
+}
+
+/// As GitHub makes it: <https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax#section-links>
+fn slug(text: &str) -> String {
+    let kept = |letter: char| match letter {
+        _ if letter.is_whitespace() => Some('-'),
+        _ => (letter.is_alphanumeric() || "-_".contains(letter)).then_some(letter),
+    };
+    text.trim().to_lowercase().chars().filter_map(kept).collect()
+}
+
+fn unique(slug: &str, others: &[Heading]) -> String {
+    let numbered = (1..).map(|number: u32| format!("{slug}-{number}"));
+    let mut all = [slug.to_owned()].into_iter().chain(numbered);
+    all.find(|it| others.iter().all(|other| other.slug != *it)).unwrap_or_default()
+}

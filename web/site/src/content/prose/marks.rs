@@ -1,0 +1,201 @@
+//! Takes out of a text what isn't Markdown: front matter, comments and `{{…}}`. The parser's events say where code is,
+//! and there everything stays as typed.
+//!
+//! A placeholder stands for each `{{…}}`. Markdown treats it as a letter, so `**{{token seed A}}**` is bold beside
+//! Chinese text too, and a `*` or `|` between the braces means nothing to it.
+
+use super::{Mark, OPTIONS, Prose, slips};
+use crate::content::facts::{self, FACTS};
+use pulldown_cmark::{Event, Parser, Tag};
+use std::ops::Range;
+
+/// How many `{{…}}` a page may have. Each of them runs a timeline.
+const MARKS_MAX: usize = 500;
+
+/// The placeholder of the first mark: the start of Unicode's last private plane.
+const FIRST: u32 = 0x10_0000;
+
+/// A line for the Markdown parser.
+pub struct Line {
+    /// Its number in the file, from 1.
+    pub number: usize,
+    pub text: String,
+    starts_in_code: bool,
+}
+
+/// The number of the mark that this character stands for.
+pub fn mark_of(letter: char) -> Option<usize> {
+    u32::from(letter).checked_sub(FIRST).map(|it| it as usize)
+}
+
+/// The number of the mark that this whole text stands for.
+pub fn only_mark(text: &str) -> Option<usize> {
+    text.trim().parse().ok().and_then(mark_of)
+}
+
+/// Replaces each placeholder by its value. One without a value is left out.
+pub fn filled(text: &str, values: &[String]) -> String {
+    let mut out = String::new();
+    for letter in text.chars() {
+        match mark_of(letter) {
+            Some(mark) => out.extend(values.get(mark).map(String::as_str)),
+            None => out.push(letter),
+        }
+    }
+    out
+}
+
+/// Returns the lines without comments, and with placeholders. Adds the marks to `prose`.
+pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
+    let text = filled(text, &[]);
+    let skipped = front_matter(&text);
+    let first = text[..skipped].matches('\n').count() + 1;
+    let mut lines = Vec::new();
+    for mut line in scan(&text[skipped..], first, prose) {
+        let alone = only_mark(&line.text).and_then(|mark| prose.marks.get_mut(mark));
+        if let Some(mark) = alone.filter(|it| !FACTS.contains(&&*facts::split(&it.asked).0)) {
+            mark.is_directive = true;
+            // A paragraph of its own, whatever stands above and below it.
+            let texts = ["", line.text.trim(), ""].map(str::to_owned);
+            lines.extend(texts.map(|text| Line { text, ..line }));
+            continue;
+        }
+        if !line.starts_in_code {
+            line.text = with_plain_start(&line.text);
+            if let Some(problem) = slips::in_line(&line.text) {
+                prose.report(line.number, problem);
+            }
+        }
+        lines.push(line);
+    }
+    lines
+}
+
+/// The length of the settings that other site generators and note-taking programs put at the top.
+fn front_matter(text: &str) -> usize {
+    let blank = text.len() - text.trim_start_matches('\n').len();
+    let mut lines = text[blank..].split_inclusive('\n');
+    let Some(open) = lines.next().filter(|it| ["---", "+++"].contains(&it.trim_end())) else {
+        return 0;
+    };
+    let is_setting = |line: &str| {
+        let key = line.split_once([':', '：', '=']).map(|it| it.0.trim_end());
+        key.is_some_and(|key| key.chars().all(|it| it.is_alphanumeric() || "-_".contains(it)))
+    };
+    let (mut end, mut has_setting) = (blank + open.len(), false);
+    for line in lines {
+        end += line.len();
+        if [open.trim_end(), "..."].contains(&line.trim_end()) {
+            // Otherwise these are two rules, with prose between them.
+            return if has_setting { end } else { 0 };
+        }
+        has_setting |= is_setting(line);
+        if !has_setting && !line.trim().is_empty() && !line.starts_with('#') {
+            return 0;
+        }
+    }
+    0
+}
+
+/// Where code is, in the order of the text.
+fn code(text: &str) -> Vec<Range<usize>> {
+    let events = Parser::new_ext(text, OPTIONS).into_offset_iter();
+    let code = events.filter(|it| matches!(it.0, Event::Code(_) | Event::Start(Tag::CodeBlock(_))));
+    code.map(|(_, range)| range).collect()
+}
+
+fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
+    let code = code(text);
+    let in_code = |at: usize| {
+        code.get(code.partition_point(|it| it.end <= at)).is_some_and(|it| it.contains(&at))
+    };
+    let new = |number, at: usize| {
+        let indent = text[at..].len() - text[at..].trim_start_matches([' ', '\t']).len();
+        Line { number, text: String::new(), starts_in_code: in_code(at + indent) }
+    };
+    let (mut lines, mut line, mut number, mut at) = (Vec::new(), new(first, 0), first, 0);
+    while let Some(letter) = text[at..].chars().next() {
+        let (rest, mut length) = (&text[at..], letter.len_utf8());
+        if letter == '\n' {
+            lines.push(std::mem::replace(&mut line, new(number + 1, at + 1)));
+        } else if in_code(at) {
+            line.text.push(letter);
+            if let Some((asked, _)) = facts::first(rest) {
+                slips::in_code(asked).into_iter().for_each(|it| prose.report(number, it));
+            }
+        } else if rest.starts_with("\\\\")
+            || rest.starts_with("\\{")
+            || rest.starts_with("\\}")
+            || rest.starts_with("\\<")
+        {
+            length = 2;
+            line.text += &rest[..length];
+        } else if let Some(inside) = comment_start(rest) {
+            let after = comment_end(inside).unwrap_or_else(|| {
+                prose.report(number, slips::open_comment());
+                ""
+            });
+            length = rest.len() - after.len();
+        } else if let Some((asked, after)) = facts::first(rest) {
+            length = rest.len() - after.len();
+            line.text.extend(add_mark(asked, number, prose));
+        } else {
+            if rest.starts_with("{{") {
+                prose.report(number, slips::open_mark());
+            }
+            line.text.push(letter);
+        }
+        number += rest[..length].matches('\n').count();
+        at += length;
+    }
+    lines.push(line);
+    lines
+}
+
+/// Returns its placeholder.
+fn add_mark(asked: &str, line: usize, prose: &mut Prose) -> Option<char> {
+    let count = prose.marks.len();
+    if count == MARKS_MAX {
+        let problem = slips::too_many_marks(MARKS_MAX).at(prose.file.display());
+        prose.report(line, problem);
+        return None;
+    }
+    let asked = asked.split_whitespace().collect::<Vec<_>>().join(" ");
+    prose.marks.push(Mark { asked, line, is_directive: false });
+    char::from_u32(FIRST + u32::try_from(count).ok()?)
+}
+
+/// `--`, and what word processors and Chinese keyboards make of it.
+const DASHES: [&str; 4] = ["--", "－－", "—", "–"];
+
+/// What follows `<!--`.
+fn comment_start(text: &str) -> Option<&str> {
+    let rest = text.strip_prefix(['<', '＜', '《'])?.strip_prefix(['!', '！'])?;
+    DASHES.iter().any(|dash| rest.starts_with(dash)).then_some(rest)
+}
+
+/// What follows `-->`.
+fn comment_end(text: &str) -> Option<&str> {
+    let mut ends = text.match_indices(['>', '＞', '》']);
+    // In a comment that's typed right, `—>` is an arrow.
+    let is_plain = text.starts_with("--") && text.contains("-->");
+    let dashes = &DASHES[..if is_plain { 1 } else { DASHES.len() }];
+    let (at, end) = ends.find(|(at, _)| dashes.iter().any(|dash| text[..*at].ends_with(dash)))?;
+    Some(&text[at + end.len()..])
+}
+
+/// Markdown knows only the plain space. Word, a Mac's option key and Chinese keyboards type others, which look the same.
+fn with_plain_start(line: &str) -> String {
+    if line.trim().is_empty() {
+        return String::new();
+    }
+    let (indent, rest) = line.split_at(line.len() - line.trim_start_matches([' ', '\t']).len());
+    let Some((sign, after)) = rest.split_once(char::is_whitespace) else { return line.to_owned() };
+    let sign = sign.replace('＃', "#").replace('＞', ">");
+    let is_heading = (1..=6).contains(&sign.len()) && sign.chars().all(|it| it == '#');
+    let is_number = sign.strip_suffix(['.', ')']).is_some_and(|it| it.parse::<u32>().is_ok());
+    match is_heading || is_number || ["-", "*", "+", ">"].contains(&&*sign) {
+        true => format!("{indent}{sign} {after}"),
+        false => line.to_owned(),
+    }
+}

@@ -1,0 +1,131 @@
+//! Notices where a page won't show what its author meant, and says what to type instead.
+
+use crate::{
+    content::facts::{self, FACTS},
+    problem::Problem,
+};
+
+/// A heading that Markdown takes for a sentence.
+pub fn in_line(line: &str) -> Option<Problem> {
+    let rest = line.trim_start_matches(['#', '＃']);
+    let signs = "#".repeat(line.chars().count() - rest.chars().count());
+    // `#1` is a number.
+    let is_meant = match signs.len() {
+        1 => rest.starts_with(char::is_alphabetic),
+        2..=6 => rest.starts_with(|it: char| !it.is_whitespace()),
+        _ => false,
+    };
+    is_meant.then(|| {
+        Problem::warning(
+            format!("this isn't a heading: put a space after `{signs}`"),
+            format!("这一行不是标题：在{signs}后面加一个空格"),
+        )
+    })
+}
+
+/// Markdown that the parser has left as text.
+pub fn in_text(text: &str) -> Option<Problem> {
+    let has =
+        |open: &str, close: &str| text.split_once(open).is_some_and(|it| it.1.contains(close));
+    let (en, zh) = if text.contains("**") && !text.contains(" ** ") {
+        (
+            "`**` is shown as it stands: move the punctuation or the space next to it outside",
+            "**会原样显示：把紧挨着它的标点或空格移到外面",
+        )
+    } else if has("![[", "]]") {
+        (
+            "this picture isn't shown: write ![what it shows](file.png)",
+            "这张图片不会显示：写成![图片说明](文件.png)",
+        )
+    } else if has("[", "]（") || has("【", "】(") || has("！【", "】（") {
+        (
+            "this isn't a link: type its brackets as [text](address)",
+            "这不是链接：括号要用半角的，写成[文字](地址)",
+        )
+    } else if text.split_once("](").is_some_and(|(_, to)| {
+        to.split(')').next().is_some_and(|it| it.contains(' ') && it.contains('.'))
+    }) {
+        (
+            "this isn't a link or a picture, because its address has a space: write (<my file.png>)",
+            "地址里有空格，这里不会成为链接或图片：写成(<my file.png>)",
+        )
+    } else if has("[^", "]") {
+        (
+            "this footnote has no text: add a line `[^name]: …`",
+            "这个脚注没有内容：另起一行写[^名字]: ……，冒号用半角",
+        )
+    } else if has("{", "}}")
+        && !text.contains("{{")
+        && text.matches('{').count() < text.matches('}').count()
+    {
+        ("`{{` and `}}` belong together: one is missing here", "{{和}}要成对，这一行缺了一个")
+    } else {
+        return None;
+    };
+    Some(Problem::warning(en, zh))
+}
+
+/// Tags that other Markdown programs follow. Something like `List<String>` is meant as text.
+const TAGS: &str = "a audio b center code details div em font h1 h2 h3 i iframe img kbd mark p pre script small span \
+                    strong style sub summary sup table u video";
+
+pub fn in_html(html: &str) -> Option<Problem> {
+    let mut names = html.split('<').skip(1).filter_map(|it| it.split([' ', '>', '\n']).next());
+    let name = names.find(|name| TAGS.split(' ').any(|it| it == *name))?;
+    let (en, zh) = match name {
+        "img" => ("write ![what it shows](file.png)", "写成![图片说明](文件.png)"),
+        "details" | "summary" => (
+            "readers see what's in it. Cards fold their answers away",
+            "里面的内容读者都能看到；要折叠答案，请用卡片（cards）",
+        ),
+        _ => ("use Markdown, or put it between backticks", "改用Markdown，或者用反引号括起来"),
+    };
+    Some(Problem::warning(
+        format!("HTML is shown as text, and so is `<{name}>`: {en}"),
+        format!("HTML会原样显示，<{name}>也一样：{zh}"),
+    ))
+}
+
+pub fn in_code(asked: &str) -> Option<Problem> {
+    let (name, of) = facts::split(asked);
+    (FACTS.contains(&&*name) && of.starts_with(char::is_alphanumeric)).then(|| {
+        Problem::warning(
+            format!("`{{{{{asked}}}}}` is in code, so it's shown as typed: for its value, move it out of the code"),
+            format!("{{{{{asked}}}}}在代码里，会原样显示：要显示它的值，就移到代码外面"),
+        )
+    })
+}
+
+pub fn open_comment() -> Problem {
+    Problem::new("this comment never ends: close it with `-->`", "这条注释没有结束：在末尾写-->")
+}
+
+pub fn open_mark() -> Problem {
+    Problem::new(
+        "`{{` and `}}` belong together: one is missing here. To show `{{`, put it between backticks",
+        "{{和}}要成对，这一行缺了一个。要显示{{本身，就用反引号括起来",
+    )
+}
+
+pub fn too_many_marks(most: usize) -> Problem {
+    Problem::new(
+        format!("more than {most} `{{{{…}}}}`: make two lessons of it"),
+        format!("{{{{…}}}}超过了{most}处：请拆成两课"),
+    )
+}
+
+pub fn second_title() -> Problem {
+    Problem::warning(
+        "the title comes from lesson.toml, so this is shown as a heading below it: remove this line, or begin it with `##`",
+        "标题已经写在lesson.toml里，这一行会显示成小标题：删掉它，或者以##开头",
+    )
+}
+
+pub fn unused_footnote(label: &str) -> Problem {
+    Problem::warning(
+        format!(
+            "no reader sees this footnote: write [^{label}] in a sentence, and only one text for it"
+        ),
+        format!("读者看不到这个脚注：在句子里写上[^{label}]，它的内容只能写一处"),
+    )
+}

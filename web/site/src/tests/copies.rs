@@ -1,0 +1,84 @@
+//! This project's lessons in an author's folder.
+
+use super::{assert_links_work, built, copy, put, scratch, starter, told};
+use crate::{Author, content::course, copy_lesson};
+use fencelab::wording::Lang;
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+fn ours() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons")
+}
+
+fn add(name: &str, folder: &Path, lang: Option<Lang>) -> Vec<Lang> {
+    let lessons = folder.join("lessons");
+    let copy = copy_lesson(name, &lessons, lang).expect(name);
+    copy.files.iter().for_each(|(name, text)| put(&lessons.join(name), text));
+    copy.langs
+}
+
+#[test]
+fn a_copy_of_each_lesson_builds_without_a_warning_and_gives_credit() {
+    assert_eq!(course::lessons().len(), 8);
+    for (id, lang) in course::lessons()
+        .into_iter()
+        .zip([None, Some(Lang::En), Some(Lang::Zh)].into_iter().cycle())
+    {
+        let folder = scratch(&format!("copy-{id}"));
+        let langs = add(id, &folder, lang);
+        assert_eq!(langs, lang.map_or(Lang::ALL.to_vec(), |it| vec![it]));
+        let data = fs::read_to_string(folder.join("lessons").join(id).join("lesson.toml"))
+            .expect("copied");
+        assert_eq!(data.contains("zh = "), lang.is_none(), "{data}");
+        assert_eq!(told(&folder), "", "{id}");
+        let site = built(&folder);
+        assert_links_work(&site);
+        for lang in langs {
+            assert!(
+                site[&format!("{}/{id}/index.html", lang.as_tag())].contains("by/4.0/\">CC BY 4.0")
+            );
+        }
+    }
+}
+
+#[test]
+fn a_copy_joins_the_lessons_that_are_there() {
+    let folder = starter("joined", "zh");
+    assert_eq!(add("1", &folder, None), [Lang::Zh]);
+    assert_eq!(add("lessons/02-timeline/", &folder, Some(Lang::En)), [Lang::Zh]);
+    assert_eq!(told(&folder), "");
+    let prose = fs::read_to_string(folder.join("lessons/02-timeline/zh.md")).expect("copied");
+    assert!(prose.contains("](../01-two-executors/)") && !prose.contains("04-checking"), "{prose}");
+    let missing = copy_lesson("9", &folder, None).err().expect("there's none").to_string();
+    assert!(missing.contains("there are 01-two-executors, "), "{missing}");
+    fs::remove_dir_all(folder).expect("removed");
+}
+
+#[test]
+fn a_folder_that_was_copied_by_hand_builds_too() {
+    for id in course::lessons() {
+        let folder = scratch(&format!("by-hand-{id}"));
+        copy(&ours().join(id), &folder.join("lessons").join(id));
+        let told = told(&folder);
+        assert!(
+            told.lines().all(|it| it.contains("warning: ") && it.contains("only the link's text")),
+            "{told}"
+        );
+        // It has a level, a recipe, terms, and links to other lessons.
+        if id == "04-checking" {
+            assert_links_work(&built(&folder));
+        } else {
+            fs::remove_dir_all(folder).expect("removed");
+        }
+    }
+}
+
+#[test]
+fn only_the_repositorys_own_folder_is_held_to_its_rules() {
+    assert_eq!(Author::of(&ours()), Author::Project);
+    for other in ["levels", "../tests/compat/b0b87db/lessons", "../tests", "missing"] {
+        assert_eq!(Author::of(&ours().join(other)), Author::Anybody, "{other}");
+    }
+}
