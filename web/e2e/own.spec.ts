@@ -1,4 +1,5 @@
-// The first lesson of `fencelab new`, in the site that the command makes of it: one language, and nothing else.
+// An author's site in one language: the first lesson of `fencelab new`, a copy of our second, and the lesson in `own/`.
+import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
 
 const address = process.env["FENCELAB_OWN_URL"];
@@ -11,7 +12,7 @@ test("somebody's own lesson can be dragged and answered, and opens offline", asy
   page.on("pageerror", (error) => said.push(error.message));
   await page.goto("/");
   await expect(page).toHaveURL(/\/en\/$/);
-  await expect(page.locator("header.site a")).toHaveText(["Fencelab", "Search"]);
+  await expect(page.locator("header.site a")).toHaveText(["Fencelab", "Search", "Lab"]);
   await page.getByRole("link", { name: "A pause that outlasts its lock" }).click();
 
   const figure = page.locator("fencelab-timeline[name=late]");
@@ -33,5 +34,47 @@ test("somebody's own lesson can be dragged and answered, and opens offline", asy
   await context.setOffline(true);
   await page.goto("/en/search/?q=token");
   await expect(page.locator(".found li").first()).toBeVisible();
+  expect(said).toEqual([]);
+});
+
+test("a copy of our lesson leads to its terms, and the site has a lab", async ({ page }) => {
+  await page.goto("/en/02-timeline/");
+  await expect(page.locator("main").getByRole("link", { name: "CC BY 4.0" })).toBeVisible();
+  await page.getByRole("link", { name: "watermark", exact: true }).click();
+  await expect(page.locator(":target dfn")).toHaveText("watermark");
+  await page.goto("/en/lab/#start=truths/08-lock-service.cured");
+  await expect(page.locator(".fl-note-start")).toContainText("is open");
+});
+
+test("pictures, downloads, footnotes and a question without a timeline work on a phone", async ({ page }) => {
+  const said: string[] = [];
+  page.on("console", (message) => said.push(message.text()));
+  page.on("pageerror", (error) => said.push(error.message));
+  page.on("response", (response) => response.ok() || said.push(response.url()));
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.goto("/en/03-markdown/");
+  const picture = page.getByRole("img", { name: "A wide picture" });
+  await expect.poll(() => picture.evaluate((it: HTMLImageElement) => it.naturalWidth)).toBe(1200);
+  await expect(page.locator("pre")).toContainText("{{41, 42}, {43, 44}}");
+  await expect(page.getByRole("cell", { name: "41" })).toHaveCSS("text-align", "right");
+
+  const download = page.waitForEvent("download");
+  await page.getByRole("link", { name: "Download it" }).click();
+  expect((await download).suggestedFilename()).toBe("Lock.java");
+  await page.getByRole("link", { name: "the code" }).click();
+  await expect(page.locator("h2:has(:target)")).toHaveText("The code");
+  await page.locator("sup a").click();
+  await expect(page.locator(":target")).toContainText("Or lose its network.");
+
+  const question = page.locator("[data-item=why-a-lease]");
+  await expect(question.locator(".fl-stem code")).toHaveText(["SET lock A NX", "EX"]);
+  for (const [choice, isRight] of [["speed", false], ["crash", true]]) {
+    await question.locator(`input[value=${choice}]`).check();
+    await question.getByRole("button", { name: "Check" }).click();
+    await expect(question.locator(`[data-right=${isRight}] code:visible`)).toHaveText("EX");
+    if (!isRight) await question.getByRole("button", { name: "Try again" }).click();
+  }
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  expect((await new AxeBuilder({ page }).analyze()).violations.map((it) => it.id)).toEqual([]);
   expect(said).toEqual([]);
 });
