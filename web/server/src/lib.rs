@@ -1,9 +1,12 @@
 //! A small static file server, for local use only, and what notices that files have changed.
 
+mod request;
 mod watch;
 
+use percent_encoding::percent_decode_str;
+use request::{Request, read};
 use std::{
-    io::{BufRead, BufReader, Error, ErrorKind, Read, Write},
+    io::{BufReader, Error, ErrorKind, Write},
     net::{TcpListener, TcpStream},
     path::{Path, PathBuf},
     thread,
@@ -46,59 +49,28 @@ fn listen(port: u16) -> std::io::Result<TcpListener> {
     Err(Error::new(ErrorKind::AddrInUse, format!("ports {port} to {last} are taken")))
 }
 
-/// Maximum size of a request, in bytes. No browser sends this server a longer one.
-const REQUEST_MAX: u64 = 16 * 1024;
-
-/// The parts of a request that matter here.
-struct Request {
-    method: String,
-    url: String,
-    host: String,
-    takes_brotli: bool,
-    is_last: bool,
-}
-
 /// Replies to requests on a connection until the browser has no more.
 fn answer_all(mut stream: TcpStream, site: &Path) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(10)))?;
-    let mut reader = BufReader::new(stream.try_clone()?.take(0));
+    let mut reader = BufReader::new(stream.try_clone()?);
     loop {
-        reader.get_mut().set_limit(REQUEST_MAX);
-        let Some(request) = read(&mut reader)? else { return Ok(()) };
-        // The body of any other request isn't read, and must not be taken for another request.
-        let is_last = request.is_last || !["GET", "HEAD"].contains(&request.method.as_str());
-        answer(&mut stream, site, &request)?;
-        if is_last {
-            return Ok(());
+        match read(&mut reader) {
+            Ok(Some(request)) => {
+                answer(&mut stream, site, &request)?;
+                if request.is_last {
+                    return Ok(());
+                }
+            }
+            Err(error) if error.kind() == ErrorKind::InvalidData => {
+                return stream.write_all(BAD_REQUEST);
+            }
+            end => return end.map(drop),
         }
     }
 }
 
-fn read(reader: &mut impl BufRead) -> std::io::Result<Option<Request>> {
-    let mut line = String::new();
-    if reader.read_line(&mut line)? == 0 {
-        return Ok(None);
-    }
-    let mut words = line.split_whitespace().map(str::to_owned);
-    let (method, url) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let host = String::new();
-    let mut request = Request { method, url, host, takes_brotli: false, is_last: false };
-    let mut header = String::new();
-    while reader.read_line(&mut header)? > 2 {
-        let (name, value) = header.split_once(':').unwrap_or_default();
-        match name.to_ascii_lowercase().as_str() {
-            "accept-encoding" => {
-                let mut ways = value.split(',').map(|way| way.split(';').next().unwrap_or(way));
-                request.takes_brotli = ways.any(|way| way.trim() == "br");
-            }
-            "host" => request.host.push_str(value.trim()),
-            "connection" => request.is_last = value.trim().eq_ignore_ascii_case("close"),
-            _ => {}
-        }
-        header.clear();
-    }
-    Ok(Some(request))
-}
+const BAD_REQUEST: &[u8] =
+    b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
 fn answer(stream: &mut impl Write, site: &Path, request: &Request) -> std::io::Result<()> {
     let Request { method, url, takes_brotli, .. } = request;
@@ -136,7 +108,8 @@ fn answer(stream: &mut impl Write, site: &Path, request: &Request) -> std::io::R
 /// Whether this is a name of this machine. Another site could point its own name at this machine,
 /// and the browser would then let it read the reply (DNS rebinding).
 fn is_own(host: &str) -> bool {
-    let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
+    let with_port = host.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
+    let name = with_port.map_or(host, |(name, _)| name);
     ["127.0.0.1", "localhost"].iter().any(|own| name.eq_ignore_ascii_case(own))
 }
 
@@ -188,46 +161,46 @@ fn not_found(site: &Path) -> Reply {
 
 /// The file or folder for the path of a URL, if it's inside the site.
 fn file_for(site: &Path, path: &str) -> Option<PathBuf> {
-    let path = decoded(path.strip_prefix('/')?)?;
+    // The decoder would let a `%` without its two digits stand.
+    let is_escape = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
+    if !path.split('%').skip(1).all(is_escape) {
+        return None;
+    }
+    let path = percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?;
     let mut file = site.to_path_buf();
     for part in path.split('/') {
         match part {
             "" | "." => {}
             ".." => return None,
-            _ if part.contains(['\\', '\0']) => return None,
+            // On Windows, `C:` would replace the whole path.
+            _ if part.contains(['\\', '\0', ':']) => return None,
             _ => file.push(part),
         }
     }
     Some(file)
 }
 
-/// Decodes a path: `%41` becomes `A`.
-fn decoded(path: &str) -> Option<String> {
-    let mut bytes = Vec::new();
-    let mut rest = path.bytes();
-    while let Some(byte) = rest.next() {
-        if byte != b'%' {
-            bytes.push(byte);
-            continue;
-        }
-        let (high, low) = (rest.next()?, rest.next()?);
-        let digit = |byte: u8| char::from(byte).to_digit(16);
-        bytes.push(u8::try_from(digit(high)? * 16 + digit(low)?).ok()?);
-    }
-    String::from_utf8(bytes).ok()
-}
-
 fn kind(file: &Path) -> &'static str {
-    match file.extension().and_then(|ending| ending.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("js" | "mjs") => "text/javascript; charset=utf-8",
-        Some("json") => "application/json",
-        Some("wasm") => "application/wasm",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        Some("xml") => "application/xml",
-        Some("txt" | "tl") => "text/plain; charset=utf-8",
+    // Cameras and Windows write `.JPG`.
+    let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
+    match extension.to_str().unwrap_or_default() {
+        "html" => "text/html; charset=utf-8",
+        "css" => "text/css; charset=utf-8",
+        "js" | "mjs" => "text/javascript; charset=utf-8",
+        "json" => "application/json",
+        "wasm" => "application/wasm",
+        "svg" => "image/svg+xml",
+        "png" => "image/png",
+        "jpg" | "jpeg" => "image/jpeg",
+        "gif" => "image/gif",
+        "webp" => "image/webp",
+        "avif" => "image/avif",
+        "mp4" => "video/mp4",
+        "pdf" => "application/pdf",
+        "zip" => "application/zip",
+        "xml" => "application/xml",
+        "csv" => "text/csv; charset=utf-8",
+        "txt" | "tl" => "text/plain; charset=utf-8",
         _ => "application/octet-stream",
     }
 }
@@ -235,6 +208,7 @@ fn kind(file: &Path) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::io::Read;
 
     #[test]
     fn a_path_never_leaves_the_site() {
@@ -245,6 +219,7 @@ mod tests {
         assert_eq!(file("/../etc"), None);
         assert_eq!(file("/%2e%2e/etc"), None);
         assert_eq!(file("/a%2f..%2f..%2fetc"), None);
+        assert_eq!(file("/C:/Windows"), None);
         assert_eq!(file("/%"), None);
         assert_eq!(file("relative"), None);
     }
@@ -278,15 +253,21 @@ mod tests {
     }
 
     #[test]
-    fn a_request_is_read_to_its_end_and_the_next_one_after_it() {
-        let mut two = &b"GET /a HTTP/1.1\r\nAccept-Encoding: gzip, br;q=0.9\r\n\r\n\
-                         GET /b HTTP/1.1\r\nConnection: close\r\n\r\n"[..];
-        let mut next = || read(&mut two).expect("nothing fails in memory");
-        let first = next().expect("there is a request");
-        assert_eq!((first.url.as_str(), first.takes_brotli, first.is_last), ("/a", true, false));
-        let second = next().expect("there is another");
-        assert_eq!((second.url.as_str(), second.takes_brotli, second.is_last), ("/b", false, true));
-        assert!(next().is_none());
+    fn a_malformed_request_gets_400() {
+        let address = start(Path::new("/site"), 0).expect("some port is free");
+        let address = address.trim_start_matches("http://");
+        let mut stream = TcpStream::connect(address).expect("it listens");
+        stream.write_all(b"GET /\r\n\r\n").expect("it is sent");
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).expect("it is answered");
+        assert!(answer.starts_with("HTTP/1.1 400 "), "{answer}");
+    }
+
+    #[test]
+    fn attachments_have_their_types() {
+        let kinds = ["a.JPG", "a.pdf", "a.mp4", "a.exe", "a"].map(|it| kind(Path::new(it)));
+        let unknown = "application/octet-stream";
+        assert_eq!(kinds, ["image/jpeg", "application/pdf", "video/mp4", unknown, unknown]);
     }
 
     #[test]
