@@ -86,7 +86,7 @@ async function openTeaching(page: Page, lang: Lang): Promise<void> {
   await expect(page.frameLocator(".preview iframe").locator("[data-awake]")).toBeVisible();
   await page.locator("[name=students]").fill("2");
   await page.locator("[name=print]").click();
-  await expect(page.locator(".sheet")).toHaveCount(3);
+  await expect(page.locator(".sheet")).toHaveCount(2);
   await unfold(page);
 }
 

@@ -28,14 +28,29 @@ const WORDS = {
 
 const LETTERS = "abcdef";
 
-// The key first, and then the sheets in their order.
-export function sheets(groups: Group[], sign: string, word: string, lang: Lang): HTMLElement[] {
-  const count = groups[0]?.questions.length ?? 0;
-  const students = Array.from({ length: count }, (_, student) => student);
-  return [key(groups, students, sign, word, lang), ...students.map((student) => sheet(groups, student, sign, lang))];
+// A file has no style sheet of the site.
+const STYLE = `body { max-width: 42rem; margin: auto; font: 0.95rem/1.5 system-ui, sans-serif; text-autospace: normal; }
+.sheet + .sheet { break-before: page; }
+.sheet-name { border-bottom: 1px solid; }
+.sheet:not(.sheet-key) li ol { list-style: lower-alpha; }
+li { break-inside: avoid; }
+th, td { padding-right: 1rem; text-align: left; }
+small, td span { color: #666; }`;
+
+const everybody = (groups: Group[]): number[] => Array.from({ length: groups[0]?.questions.length ?? 0 }, (_, student) => student);
+
+// A page for each student.
+export function sheets(groups: Group[], sign: string, lang: Lang): HTMLElement[] {
+  return everybody(groups).map((student) => sheet(groups, student, sign, lang));
 }
 
-function key(groups: Group[], students: number[], sign: string, word: string, lang: Lang): HTMLElement {
+// These pages as an HTML file that stands alone.
+export function asFile(pages: HTMLElement[], title: string, lang: Lang): string {
+  const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width">${make("title", title).outerHTML}<style>${STYLE}</style>`;
+  return `<!doctype html>\n<html lang="${lang}">${head}\n${pages.map(({ outerHTML }) => outerHTML).join("\n")}\n</html>\n`;
+}
+
+export function key(groups: Group[], sign: string, word: string, lang: Lang): HTMLElement {
   const words = WORDS[lang];
   const ideas = groups.map(({ idea }) =>
     make("li", idea.title, make("ol", ...idea.answers.map(({ belief, but }) => make("li", words.belief(belief, but))))),
@@ -44,7 +59,7 @@ function key(groups: Group[], students: number[], sign: string, word: string, la
   const title = heading("colgroup", words.key(sign));
   title.colSpan = groups.length + 1;
   const head = make("tr", heading("col", words.sheet), ...groups.map((_, place) => heading("col", String(place + 1))));
-  const rows = students.map((student) =>
+  const rows = everybody(groups).map((student) =>
     make("tr", heading("row", `${sign}-${student + 1}`), ...groups.map(({ questions }) => make("td", ...letters(questions[student]?.choices ?? [])))),
   );
   const table = make("table", make("thead", make("tr", title), head), make("tbody", ...rows));

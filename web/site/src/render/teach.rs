@@ -247,14 +247,21 @@ fn questions(variants: &Variants, lang: Lang) -> Markup {
             }
             p.hint {
                 (pick(lang,
-                    "口令相同，题目就相同，所以别告诉学生。课后测换一套题。",
-                    "The same word makes the same questions, so keep it to yourself. Take new questions for the post-test."))
+                    "口令相同，题目就相同，所以别告诉学生。这个浏览器会记住口令，重印的试卷和原来一样。课后测换一套题。",
+                    "The same word makes the same questions, so keep it to yourself. This browser remembers it, so a reprint matches. Take new questions for the post-test."))
             }
-            p {
-                button type="button" name="print" disabled { (pick(lang, "打印试卷和答案", "Print sheets and answer key")) }
-                " "
+            p.actions {
+                button type="button" name="print" disabled { (pick(lang, "打印试卷", "Print sheets")) }
+                button type="button" name="save" disabled { (pick(lang, "下载试卷", "Download sheets")) }
+            }
+            p.actions {
+                button type="button" name="print-key" disabled { (pick(lang, "打印答案", "Print answer key")) }
+                button type="button" name="save-key" disabled { (pick(lang, "下载答案", "Download answer key")) }
+            }
+            p.actions {
                 button type="button" name="gift" disabled { (pick(lang, "存成Moodle题库（GIFT）", "Save for Moodle (GIFT)")) }
             }
+            p.used {}
             p role="status" {}
             div.sheets {}
         }
