@@ -43,7 +43,8 @@ pub struct Assumptions {
 }
 
 impl Assumptions {
-    fn options(&self) -> Options {
+    /// As the explorer takes them.
+    pub fn options(&self) -> Options {
         Options {
             short_pauses: self.short_pauses,
             clocks_agree: !self.clocks_differ,

@@ -8,6 +8,7 @@ mod explain;
 mod explore;
 mod files;
 mod fmt;
+mod grade;
 mod json;
 mod new;
 mod program_examples;
@@ -175,6 +176,20 @@ enum Command {
         #[command(flatten)]
         language: Language,
     },
+    /// Grade students' files or links against an exercise, and print CSV: who, result, why
+    ///
+    /// Your goals count, whatever goals a student has written (docs/homework.md). The result is `pass`, `fail`, or
+    /// `stopped` at a limit. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
+    /// table can't be written, 3 if one was stopped.
+    #[command(
+        after_help = "Examples: fencelab grade my-lessons/02-timeline/when-to-raise submissions -o grades.csv\n          fencelab grade stock.tl links.csv"
+    )]
+    Grade {
+        #[command(flatten)]
+        arguments: grade::Arguments,
+        #[command(flatten)]
+        language: Language,
+    },
     /// Print a completion script for your shell
     #[command(
         after_help = "Example: fencelab completions bash > ~/.local/share/bash-completion/completions/fencelab"
@@ -249,6 +264,7 @@ fn main() -> ExitCode {
         Command::Build { lessons, output, base, language } => {
             site::build(&lessons, output.as_deref(), &base, language.chosen())
         }
+        Command::Grade { arguments, language } => grade::all(&arguments, language.chosen()),
         Command::Completions { shell } => completions(shell),
     };
     // If standard error can't be written, there's nowhere left to report that.

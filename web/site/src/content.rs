@@ -6,6 +6,7 @@ pub mod cases;
 pub mod class;
 pub mod comments;
 pub mod directive;
+pub mod exercise;
 pub mod facts;
 pub mod field;
 pub mod figure;

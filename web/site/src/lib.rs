@@ -13,6 +13,7 @@ mod tests;
 pub use check::run as check;
 pub use content::{
     book::Author,
+    exercise::exercise,
     level::{check_level, is_level_file},
 };
 pub use output::{

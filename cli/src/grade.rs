@@ -1,0 +1,205 @@
+//! `grade`: checks students' files and links against an exercise, and prints CSV (docs/homework.md).
+
+mod answer;
+mod assignment;
+mod link;
+mod list;
+mod program;
+mod question;
+mod submissions;
+mod table;
+mod text;
+mod timeline;
+mod work;
+
+use crate::{Answer, UNMET, check, explore, files};
+use assignment::Assignment;
+use fencelab::{program::Document, say, wording::Lang};
+use fencelab_lesson::ItemView;
+use std::{
+    collections::BTreeMap,
+    num::NonZero,
+    panic::{AssertUnwindSafe, catch_unwind},
+    path::{Path, PathBuf},
+    sync::{
+        OnceLock,
+        atomic::{AtomicUsize, Ordering},
+    },
+    thread,
+};
+
+/// What to grade, and how.
+#[derive(clap::Args)]
+// Lower than for `explore`: it applies to each submission.
+#[command(mut_arg("states", |it| it.default_value("100000").help("Stop after this many states, in each submission")))]
+pub struct Arguments {
+    /// A question of your lessons (my-lessons/02-timeline/ID), or a program or timeline with goals
+    exercise: PathBuf,
+    /// Files, links, lists of links, or folders with a file or a folder for each student
+    #[arg(required = true)]
+    submissions: Vec<PathBuf>,
+    /// Write the CSV to this file, in an encoding that Excel recognises
+    #[arg(short, long)]
+    output: Option<PathBuf>,
+    /// Lines of the exercise's file that begin with these words have to stay as they are. May be repeated
+    #[arg(long, value_name = "WORDS")]
+    keep: Vec<String>,
+    #[command(flatten)]
+    assumptions: explore::Assumptions,
+}
+
+/// The result of one submission, with its reason.
+#[derive(Clone)]
+enum Grade {
+    Pass(String),
+    Fail(String),
+    /// A search or a run reached its limit, so nothing is known.
+    Stopped(String),
+}
+
+/// What students were asked to do.
+enum Exercise {
+    Question(Box<ItemView>),
+    File(Box<Assignment>),
+}
+
+impl Exercise {
+    fn read(arguments: &Arguments, lang: Lang) -> Result<Self, String> {
+        let Arguments { exercise: path, keep, assumptions, .. } = arguments;
+        let options = assumptions.options();
+        let refuse = |why: String| files::about(path, &why, lang);
+        let exercise = match fencelab_site::exercise(path) {
+            Some(item) => {
+                let item = item.map_err(|problem| check::list(&[problem], lang))?;
+                let assumes = fencelab::explore::Options { states_max: 0, ..options }
+                    != fencelab::explore::Options { states_max: 0, ..Default::default() };
+                if assumes || !keep.is_empty() {
+                    return Err(refuse(say!(lang,
+                        zh: "课程里的题按页面的规则评分，--keep和各种假设只用于.tl文件",
+                        en: "a question is graded as on its page; --keep and assumptions are for .tl files")));
+                }
+                Self::Question(Box::new(question::checked(&item, lang).map_err(refuse)?))
+            }
+            None if fencelab_site::is_level_file(path) => {
+                return Err(refuse(say!(lang,
+                    zh: "关卡不能这样评分：把它的program存成.tl文件，让学生修改",
+                    en: "a level can't be graded here: save its program as a .tl file for students to repair")));
+            }
+            None => {
+                let text = files::read(path, lang)?;
+                Self::File(Box::new(Assignment::new(&text, keep, options, lang).map_err(refuse)?))
+            }
+        };
+        match exercise.judge(exercise.start(), lang) {
+            Grade::Pass(_) => Err(refuse(say!(lang,
+                zh: "题目本身已经达到目标，原样交上来也能通过：请用发给学生的那个版本",
+                en: "the exercise meets its goals already, so an unchanged copy would pass: name the version that students got"))),
+            Grade::Fail(_) | Grade::Stopped(_) => Ok(exercise),
+        }
+    }
+
+    /// The text that students start with.
+    fn start(&self) -> &str {
+        match self {
+            Self::Question(item) => &item.timeline,
+            Self::File(assignment) => assignment.document.parsed.text(),
+        }
+    }
+
+    fn judge(&self, text: &str, lang: Lang) -> Grade {
+        let document = Document::parse(text);
+        if let Some(error) = first_error(&document, lang) {
+            return Grade::Fail(error);
+        }
+        match self {
+            Self::Question(item) => question::grade(item, &document, lang),
+            Self::File(assignment) => assignment.grade(&document, lang),
+        }
+    }
+
+    fn grade(&self, text: &str, lang: Lang) -> Grade {
+        match catch_unwind(AssertUnwindSafe(|| self.judge(text, lang))) {
+            Ok(Grade::Fail(why)) if text::is_same(text, self.start()) => Grade::Fail(say!(lang,
+                zh: "和题目一样，没有改动。{why}",
+                en: "This is the exercise, unchanged. {why}")),
+            Ok(grade) => grade,
+            // A bug of ours costs neither this student's grade nor the others' rows.
+            Err(_) => Grade::Stopped(say!(lang,
+                zh: "Fencelab在这份作业上出了内部错误，请人工查看。",
+                en: "Fencelab had an internal error on this submission. Look at it yourself.")),
+        }
+    }
+}
+
+/// Grades all submissions.
+pub fn all(arguments: &Arguments, lang: Lang) -> Answer {
+    let output = arguments.output.as_deref().filter(|it| !files::is_standard_output(it));
+    if let Some(path) = output.filter(|it| !table::may_replace(it)) {
+        let why = say!(lang,
+            zh: "这个文件已经存在，而且不是成绩表，所以没有覆盖。请换一个文件名",
+            en: "this file exists and isn't a table of grades, so it stays as it is; choose another name");
+        return Answer::failure(files::about(path, &why, lang));
+    }
+    let exercise = match Exercise::read(arguments, lang) {
+        Ok(exercise) => exercise,
+        Err(error) => return Answer::failure(error),
+    };
+    let own: Vec<&Path> = [&*arguments.exercise].into_iter().chain(output).collect();
+    let submissions = submissions::collect(&arguments.submissions, &own, exercise.start(), lang);
+    let texts = submissions.iter().filter_map(|it| it.text.as_deref().ok());
+    let grades = in_parallel(texts, |text| exercise.grade(text, lang));
+    let rows: Vec<(&str, Grade)> = (submissions.iter())
+        .map(|it| match &it.text {
+            Ok(text) => (&*it.who, grades[&**text].clone()),
+            Err(why) => (&*it.who, Grade::Fail(why.clone())),
+        })
+        .collect();
+    let count = |is: fn(&Grade) -> bool| rows.iter().filter(|(_, grade)| is(grade)).count();
+    let (passed, failed) =
+        (count(|it| matches!(it, Grade::Pass(_))), count(|it| matches!(it, Grade::Fail(_))));
+    let stopped = rows.len() - passed - failed;
+    let status = match (stopped, failed) {
+        (0, 0) => 0,
+        (0, _) => UNMET,
+        _ => explore::status(fencelab::explore::Answer::Stopped),
+    };
+    let csv = table::csv(&rows);
+    let Some(path) = output else { return Answer::new(csv, status) };
+    let name = files::name(path);
+    // Without the byte order mark, Excel assumes the system's legacy encoding.
+    match files::write(path, &["\u{feff}", &csv].concat(), lang) {
+        Ok(()) => Answer::new(
+            say!(lang,
+                zh: "{name}：{passed}份通过，{failed}份未通过，{stopped}份提前停止\n",
+                en: "{name}: {passed} passed, {failed} failed, {stopped} stopped\n"),
+            status,
+        ),
+        Err(error) => Answer::failure(error),
+    }
+}
+
+/// Grades each different text once, on all cores.
+fn in_parallel<'t>(
+    texts: impl Iterator<Item = &'t str>,
+    grade: impl Fn(&str) -> Grade + Sync,
+) -> BTreeMap<&'t str, Grade> {
+    let slots: BTreeMap<_, _> = texts.map(|text| (text, OnceLock::new())).collect();
+    let (queue, next) = (Vec::from_iter(&slots), AtomicUsize::new(0));
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
+            scope.spawn(|| {
+                while let Some((text, slot)) = queue.get(next.fetch_add(1, Ordering::Relaxed)) {
+                    slot.get_or_init(|| grade(text));
+                }
+            });
+        }
+    });
+    slots.into_iter().filter_map(|(text, slot)| Some((text, slot.into_inner()?))).collect()
+}
+
+/// The first error of a text, with its line.
+fn first_error(document: &Document, lang: Lang) -> Option<String> {
+    let error = document.errors().next()?;
+    let (line, what) = (error.line + 1, error.message(lang));
+    Some(say!(lang, zh: "第{line}行读不懂：{what}", en: "Line {line} can't be read: {what}"))
+}

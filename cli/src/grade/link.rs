@@ -1,0 +1,142 @@
+//! Finds the site's links in a text, and decodes them as `web/loader/codec.ts` does. Nothing is fetched: the timeline is
+//! in the link.
+
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use fencelab::{say, wording::Lang};
+use flate2::{Decompress, FlushDecompress, Status};
+use serde_json::Value;
+use std::sync::LazyLock;
+
+/// Maximum size of an unpacked link, in bytes.
+const SIZE_MAX: usize = 256 * 1024;
+
+/// The only template literal of the page's own file, escaped as in JSON.
+static DICTIONARY: LazyLock<String> = LazyLock::new(|| {
+    let source = include_str!("../../../web/loader/dictionary.ts");
+    let typical = source.split('`').nth(1).unwrap_or_default().replace("\r\n", "\n");
+    let json = Value::from(typical).to_string();
+    json[1..json.len() - 1].to_owned()
+});
+
+/// Why a link can't be opened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum BadLink {
+    Version,
+    Damaged,
+    TooLarge,
+}
+
+impl BadLink {
+    /// The reason in a sentence.
+    pub fn why(self, lang: Lang) -> String {
+        match self {
+            Self::Version => say!(lang,
+                zh: "链接来自另一个版本的Fencelab。",
+                en: "The link was made by another version of Fencelab."),
+            Self::Damaged => say!(lang,
+                zh: "链接不完整或者被改动过，请让学生重新复制。",
+                en: "The link is incomplete or was changed. Ask for a new copy."),
+            Self::TooLarge => {
+                say!(lang, zh: "链接里的文本太长。", en: "The link's text is too long.")
+            }
+        }
+    }
+}
+
+/// Each link in a line: the byte at which its `#` stands, and its timeline.
+pub fn find(line: &str) -> impl Iterator<Item = (usize, Result<String, BadLink>)> {
+    line.match_indices(['#', '%']).filter_map(|(start, _)| {
+        // Mail scanners wrap a link in one of their own, and escape its `#`.
+        let rest = ["#v", "%23v"].iter().find_map(|it| line[start..].strip_prefix(it))?;
+        let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+        let (version, rest) = (&rest[..digits], rest[digits..].strip_prefix('.')?);
+        match version {
+            "" => None,
+            "1" => Some((start, decode(rest))),
+            _ => Some((start, Err(BadLink::Version))),
+        }
+    })
+}
+
+/// Decodes `NAME.CODEC.DATA`, and ignores what follows.
+fn decode(rest: &str) -> Result<String, BadLink> {
+    let is_data = |it: char| it.is_ascii_alphanumeric() || "-_".contains(it);
+    let after_name = rest.trim_start_matches(|it| is_data(it) || it == '%');
+    let (codec, data) = after_name.split_at_checked(3).ok_or(BadLink::Damaged)?;
+    let data = &data[..data.find(|it| !is_data(it)).unwrap_or(data.len())];
+    let bytes = URL_SAFE_NO_PAD.decode(data).map_err(|_| BadLink::Damaged)?;
+    let (packed, sum) = bytes.split_last_chunk().ok_or(BadLink::Damaged)?;
+    let json = match codec {
+        ".d." => inflate(packed)?,
+        ".r." => packed.to_vec(),
+        _ => return Err(BadLink::Damaged),
+    };
+    if json.len() > SIZE_MAX {
+        return Err(BadLink::TooLarge);
+    }
+    let state =
+        serde_json::from_slice::<Vec<Value>>(&json).ok().filter(|_| fletcher(&json) == *sum);
+    // The other parts are a text to compare with, and a moment.
+    match state.and_then(|it| it.into_iter().next()) {
+        Some(Value::String(text)) => Ok(text),
+        _ => Err(BadLink::Damaged),
+    }
+}
+
+/// The buffer never grows, so a small link can't fill the memory.
+fn inflate(packed: &[u8]) -> Result<Vec<u8>, BadLink> {
+    let (mut inflater, mut bytes) = (Decompress::new(false), vec![0; SIZE_MAX + 1]);
+    inflater.set_dictionary(DICTIONARY.as_bytes()).map_err(|_| BadLink::Damaged)?;
+    let status = inflater.decompress(packed, &mut bytes, FlushDecompress::Finish);
+    let size = usize::try_from(inflater.total_out()).unwrap_or(usize::MAX);
+    match status {
+        _ if size > SIZE_MAX => Err(BadLink::TooLarge),
+        Ok(Status::StreamEnd) => Ok(bytes[..size].to_vec()),
+        _ => Err(BadLink::Damaged),
+    }
+}
+
+fn fletcher(bytes: &[u8]) -> [u8; 2] {
+    let add = |a: u8, b: u8| u8::try_from((u16::from(a) + u16::from(b)) % 255).unwrap_or_default();
+    bytes.iter().fold([0, 0], |[low, high], byte| {
+        let low = add(low, *byte);
+        [low, add(high, low)]
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use flate2::{Compression, write::DeflateEncoder};
+    use std::io::Write;
+
+    fn only(line: &str) -> Option<Result<String, BadLink>> {
+        find(line).next().map(|(_, text)| text)
+    }
+
+    #[test]
+    fn the_links_of_the_page_open_and_no_part_of_one_does() {
+        let frozen = include_str!("../../../web/loader/links.frozen.json");
+        let frozen: Vec<Value> = serde_json::from_str(frozen).expect("it is JSON");
+        assert!(frozen.len() > 10);
+        for it in &frozen {
+            let link = it["link"].as_str().expect("a link");
+            let text = it["state"]["text"].as_str().expect("a text").to_owned();
+            assert_eq!(only(&format!("See (https://a.example/lab/{link}).")), Some(Ok(text)));
+            for end in [link.len() - 1, link.len() - 4, link.len() / 2, 4] {
+                assert_eq!(only(&link[..end]), Some(Err(BadLink::Damaged)), "{}", &link[..end]);
+            }
+        }
+        assert_eq!(only("#v2.lab.d.AAAA"), Some(Err(BadLink::Version)));
+        assert_eq!(only("#value. 100% #v.1"), None);
+    }
+
+    #[test]
+    fn a_link_unpacks_to_a_bounded_size() {
+        let mut encoder = DeflateEncoder::new(Vec::new(), Compression::fast());
+        encoder.write_all(&vec![b'a'; 4 * SIZE_MAX]).expect("nothing fails in memory");
+        let data = [encoder.finish().expect("nothing fails in memory"), vec![0, 0]].concat();
+        let link = format!("#v1.lab.d.{}", URL_SAFE_NO_PAD.encode(data));
+        assert_eq!(only(&link), Some(Err(BadLink::TooLarge)));
+    }
+}

@@ -1,0 +1,60 @@
+//! Finds the question that homework is graded against, by the path of its lesson and its id.
+
+use crate::{
+    content::{
+        files::{Root, unreadable},
+        lesson,
+    },
+    problem::Problem,
+};
+use fencelab_lesson::{Item, Task};
+use std::path::Path;
+
+/// The `break`, `fix` or `place` question at `LESSON/ID`, or the only one of `LESSON`. `None` if the path is no such
+/// thing, but may be a file.
+#[must_use]
+pub fn exercise(path: &Path) -> Option<Result<Item, Problem>> {
+    let parent = path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new("."));
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_lesson = |folder: &Path| folder.join("lesson.toml").is_file();
+    match () {
+        () if is_lesson(path) => Some(find(path, None)),
+        () if is_lesson(parent) && name == "lesson.toml" => Some(find(parent, None)),
+        () if is_lesson(parent) && !path.is_file() && !name.contains('.') => {
+            Some(find(parent, Some(&name)))
+        }
+        () if path.is_dir() => Some(Err(Problem::new(
+            "there is no lesson.toml here: name a question, such as my-lessons/02-timeline/ID, or a .tl file",
+            "这里没有lesson.toml：请写一道题，例如my-lessons/02-timeline/题目id，或者一个.tl文件",
+        )
+        .at(path.display()))),
+        () => None,
+    }
+}
+
+fn find(folder: &Path, id: Option<&str>) -> Result<Item, Problem> {
+    let real = folder.canonicalize().map_err(|error| unreadable(folder, &error))?;
+    let lessons = real.parent().unwrap_or(&real);
+    // This project's own lessons take timelines from the whole repository.
+    let repository = lessons.parent().filter(|it| it.join("tests/timelines").is_dir());
+    let root = repository.filter(|_| lessons.ends_with("lessons")).unwrap_or(lessons);
+    let langs = lesson::langs(std::slice::from_ref(&real))?;
+    let lesson = lesson::read(real.clone(), &Root::new(root.to_owned())?, &langs)?;
+    let all: Vec<_> = lesson.items().filter(|it| matches!(it.task, Task::Change(..))).collect();
+    let mut named = all.iter().filter(|it| id.is_none_or(|id| it.id == id));
+    if let (Some(item), None) = (named.next(), named.next()) {
+        return Ok((*item).clone());
+    }
+    let paths = all.iter().map(|it| format!("\n  {}", folder.join(&it.id).display()));
+    let problem = match paths.collect::<String>() {
+        paths if paths.is_empty() => Problem::new(
+            "this lesson has no question of kind break, fix or place, and only those can be graded",
+            "这一课没有break、fix或place题，只有这三种题能评分",
+        ),
+        paths => Problem::new(
+            format!("name one of this lesson's break, fix and place questions:{paths}"),
+            format!("请从这一课的break、fix、place题里选一道：{paths}"),
+        ),
+    };
+    Err(problem.at(folder.display()))
+}
