@@ -61,16 +61,14 @@ pub fn find(line: &str) -> impl Iterator<Item = (usize, Result<String, BadLink>)
 /// Decodes `NAME.CODEC.DATA`, and ignores what follows.
 fn decode(rest: &str) -> Result<String, BadLink> {
     let is_data = |it: char| it.is_ascii_alphanumeric() || "-_".contains(it);
-    let after_name = rest.trim_start_matches(|it| is_data(it) || it == '%');
-    let (codec, data) = after_name.split_at_checked(3).ok_or(BadLink::Damaged)?;
+    // A name may contain dots, and a sentence may end in one.
+    let end = rest.find(|it| !is_data(it) && !"%.".contains(it)).unwrap_or(rest.len());
+    let at = [".d.", ".r."].iter().filter_map(|it| rest[..end].rfind(it)).max();
+    let (codec, data) = rest[at.ok_or(BadLink::Damaged)?..].split_at(".d.".len());
     let data = &data[..data.find(|it| !is_data(it)).unwrap_or(data.len())];
     let bytes = URL_SAFE_NO_PAD.decode(data).map_err(|_| BadLink::Damaged)?;
     let (packed, sum) = bytes.split_last_chunk().ok_or(BadLink::Damaged)?;
-    let json = match codec {
-        ".d." => inflate(packed)?,
-        ".r." => packed.to_vec(),
-        _ => return Err(BadLink::Damaged),
-    };
+    let json = if codec == ".d." { inflate(packed)? } else { packed.to_vec() };
     if json.len() > SIZE_MAX {
         return Err(BadLink::TooLarge);
     }
@@ -117,12 +115,15 @@ mod tests {
     #[test]
     fn the_links_of_the_page_open_and_no_part_of_one_does() {
         let frozen = include_str!("../../../web/loader/links.frozen.json");
-        let frozen: Vec<Value> = serde_json::from_str(frozen).expect("it is JSON");
+        // One text has half of a surrogate pair, which no Rust string can hold.
+        let frozen = frozen.replace("\\ud800", "HALF");
+        let frozen: Vec<Value> = serde_json::from_str(&frozen).expect("it is JSON");
         assert!(frozen.len() > 10);
         for it in &frozen {
             let link = it["link"].as_str().expect("a link");
             let text = it["state"]["text"].as_str().expect("a text").to_owned();
-            assert_eq!(only(&format!("See (https://a.example/lab/{link}).")), Some(Ok(text)));
+            let text = if text.contains("HALF") { Err(BadLink::Damaged) } else { Ok(text) };
+            assert_eq!(only(&format!("See (https://a.example/lab/{link}).")), Some(text));
             for end in [link.len() - 1, link.len() - 4, link.len() / 2, 4] {
                 assert_eq!(only(&link[..end]), Some(Err(BadLink::Damaged)), "{}", &link[..end]);
             }
