@@ -2,8 +2,9 @@
 
 use crate::{
     content::{
+        book::Author,
         files::{Root, unreadable},
-        lesson,
+        layout, lesson,
     },
     problem::Problem,
 };
@@ -35,11 +36,15 @@ pub fn exercise(path: &Path) -> Option<Result<Item, Problem>> {
 fn find(folder: &Path, id: Option<&str>) -> Result<Item, Problem> {
     let real = folder.canonicalize().map_err(|error| unreadable(folder, &error))?;
     let lessons = real.parent().unwrap_or(&real);
-    // This project's own lessons take timelines from the whole repository.
-    let repository = lessons.parent().filter(|it| it.join("tests/timelines").is_dir());
-    let root = repository.filter(|_| lessons.ends_with("lessons")).unwrap_or(lessons);
-    let langs = lesson::langs(std::slice::from_ref(&real))?;
-    let lesson = lesson::read(real.clone(), &Root::new(root.to_owned())?, &langs)?;
+    let root = match Author::of(lessons) {
+        Author::Project => Root::new(lessons.join(".."))?,
+        Author::Anybody => Root::new(lessons.to_owned())?.borrowing(),
+    };
+    let langs = layout::langs(std::slice::from_ref(&real));
+    if langs.is_empty() {
+        return Err(layout::no_prose(folder, None, &root));
+    }
+    let lesson = lesson::read(real.clone(), &root, &langs)?;
     let all: Vec<_> = lesson.items().filter(|it| matches!(it.task, Task::Change(..))).collect();
     let mut named = all.iter().filter(|it| id.is_none_or(|id| it.id == id));
     if let (Some(item), None) = (named.next(), named.next()) {
