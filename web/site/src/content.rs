@@ -10,6 +10,7 @@ pub mod comments;
 pub mod copy;
 pub mod course;
 pub mod directive;
+pub mod exercise;
 pub mod facts;
 pub mod field;
 pub mod figure;

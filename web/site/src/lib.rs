@@ -14,6 +14,7 @@ pub use check::{problems, run as check};
 pub use content::{
     book::Author,
     copy::{LessonCopy, copy_lesson},
+    exercise::exercise,
     level::{check_level, is_level_file},
 };
 pub use output::{
