@@ -29,4 +29,4 @@ const escaped = (text: string): string => text.replace(/[\\~=#{}:]/g, "\\$&");
 
 const ENTITIES: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
-const html = (text: string): string => escaped(text.replace(/[&<>"]/g, (sign) => ENTITIES[sign] ?? sign));
+const html = (text: string): string => escaped(text.replace(/[&<>"]/g, (sign) => ENTITIES[sign] ?? sign).replace(/`([^`]*)`/g, "<code>$1</code>"));

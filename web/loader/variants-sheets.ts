@@ -53,7 +53,7 @@ export function asFile(pages: HTMLElement[], title: string, lang: Lang): string 
 export function key(groups: Group[], sign: string, word: string, lang: Lang): HTMLElement {
   const words = WORDS[lang];
   const ideas = groups.map(({ idea }) =>
-    make("li", idea.title, make("ol", ...idea.answers.map(({ belief, but }) => make("li", words.belief(belief, but))))),
+    make("li", idea.title, make("ol", ...idea.answers.map(({ belief, but }) => make("li", ...withCode(words.belief(belief, but)))))),
   );
   // A table may go on on another page, which repeats its head.
   const title = heading("colgroup", words.key(sign));
@@ -81,13 +81,18 @@ function sheet(groups: Group[], student: number, sign: string, lang: Lang): HTML
     const { stem = "", choices = [] } = questions[student] ?? {};
     // Pages may get separated.
     const own = make("small", ` ${sign}-${student + 1}`);
-    return make("li", make("p", stem, own), make("ol", ...choices.map(({ text }) => make("li", text))));
+    return make("li", make("p", ...withCode(stem), own), make("ol", ...choices.map(({ text }) => make("li", ...withCode(text)))));
   });
   const name = make("p", `${words.name} `);
   name.className = "sheet-name";
   const it = make("section", make("h3", `${words.sheet} ${sign}-${student + 1}`), name, make("p", words.task), make("ol", ...questions));
   it.className = "sheet";
   return it;
+}
+
+// What stands between two backticks is code.
+function withCode(text: string): (Node | string)[] {
+  return text.split(/`([^`]*)`/).map((part, place) => (place % 2 === 0 ? part : make("code", part)));
 }
 
 function heading(scope: string, text: string): HTMLTableCellElement {
