@@ -86,7 +86,7 @@ pub fn use_steady_middle(figure: &NodeRef, width: f64) {
 
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i32 holds")]
 fn rounded(pixels: f64) -> i32 {
-    pixels.clamp(0.0, 1e9).round() as i32
+    crate::layout::within(pixels, 0.0, 1e9).round() as i32
 }
 
 /// Lets a finger on a handle drag the handle instead of scrolling the page. Browsers ignore `touch-action`

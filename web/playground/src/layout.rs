@@ -301,7 +301,18 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 /// Rounds to the nearest integer; NaN becomes zero.
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i64 holds exactly")]
 pub(crate) fn rounded(value: f64) -> i64 {
-    value.clamp(-1e12, 1e12).round() as i64
+    within(value, -1e12, 1e12).round() as i64
+}
+
+/// Like `f64::clamp`, whose panic message would add the formatting of floats to each module: 7 KB after brotli.
+pub fn within(value: f64, least: f64, most: f64) -> f64 {
+    if value < least {
+        least
+    } else if value > most {
+        most
+    } else {
+        value
+    }
 }
 
 #[cfg(test)]

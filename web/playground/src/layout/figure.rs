@@ -63,11 +63,11 @@ impl Layout {
     ) -> Self {
         let (all, lacks_lanes) = lanes_of(timeline, run);
         let count = u32::try_from(all.len().max(1)).unwrap_or(u32::MAX);
-        let each = (LANES_MAX / f64::from(count)).clamp(LANE_MIN, heights.lane).round();
+        let each = super::within(LANES_MAX / f64::from(count), LANE_MIN, heights.lane).round();
         let bar = if each < 44.0 { 16.0 } else { heights.bar };
         let is_narrow = width < NARROW;
         let wide = all.iter().map(|lane| text_width(&name(*lane), 12.0)).fold(0.0, f64::max);
-        let beside = (wide + 16.0).clamp(*NAMES.start(), *NAMES.end());
+        let beside = super::within(wide + 16.0, *NAMES.start(), *NAMES.end());
         let (left, below) =
             if is_narrow { (12.0, bar / 2.0 + 8.0) } else { (beside, (each * 0.46).round()) };
         let (mut lanes, mut names, mut top) = (Vec::new(), Vec::new(), 0.0);
