@@ -18,7 +18,7 @@ pub fn example(code: Code) -> Option<&'static str> {
         Code::UnknownTokenSource => "lock L  tokens 41\n",
         Code::MissingDuration => "lock L\nA pause\n",
         Code::NoUnit => "lock L\nA pause 30\n",
-        Code::BadDuration => "lock L\nA pause 30sec\n",
+        Code::BadDuration => "lock L\nA pause 1,500s\n",
         Code::DurationTooLong => "lock L\nA pause 25h\n",
         Code::BadNumber => "lock L  tokens from x\n",
         Code::NumberTooLarge => "lock L  tokens from 18446744073709551616\n",

@@ -9,6 +9,7 @@ use fencelab::{
     printable::visible,
     say,
     store::Policy,
+    timeline::Code,
     wording::{self, Lang},
 };
 use std::{fmt::Write as _, ops::ControlFlow, path::Path};
@@ -84,8 +85,10 @@ pub fn file(
         Ok(document) => document,
         Err(answer) => return answer,
     };
-    // A program's warning, such as a goal about a row that nobody writes, can make "safe" meaningless.
-    let warnings = if document.is_program {
+    // A program's warning, such as a goal about a row that nobody writes, can make "safe" meaningless. So can
+    // a mistyped name, which is one more client.
+    let has_alike = document.diagnostics.iter().any(|it| it.code() == Code::NameTaken.as_text());
+    let warnings = if document.is_program || has_alike {
         report::diagnostics(&document, file, lang)
     } else {
         String::new()

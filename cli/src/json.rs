@@ -5,7 +5,7 @@ use fencelab::{
     ids::Cast,
     printable::sign,
     program::{Diagnostic, Document},
-    timeline::Parsed,
+    timeline::{self, Parsed},
     verdict::{Headline, Impact},
     wording::{self, Lang},
 };
@@ -94,6 +94,9 @@ struct Readable<'a> {
     /// For a program: the timeline that was run. The run's lines and spans are in this text.
     #[serde(skip_serializing_if = "Option::is_none")]
     timeline: Option<&'a str>,
+    /// The warnings about the text that was run.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    warnings: &'a [timeline::Diagnostic],
     run: &'a Run,
 }
 
@@ -130,6 +133,7 @@ pub fn run(parsed: &Parsed, run: &Run, is_program: bool, lang: Lang) -> String {
         met: passed,
         headline,
         timeline,
+        warnings: &parsed.diagnostics,
         run,
     })
 }

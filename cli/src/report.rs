@@ -6,7 +6,7 @@ use fencelab::{
     printable::visible,
     program::{Diagnostic, Document},
     say,
-    timeline::{Parsed, Severity, limits::DIAGNOSTICS_MAX},
+    timeline::{Parsed, Severity, limits::DIAGNOSTICS_MAX, with_plain_line_ends},
     verdict::{Checked, Headline},
     wording::{self, Lang},
 };
@@ -39,9 +39,15 @@ fn excerpt(diagnostic: &Diagnostic, parsed: &Parsed, path: &str, lang: Lang) -> 
         Lang::En => Level::HELP,
         Lang::Zh => Level::HELP.with_name("帮助"),
     };
-    let span = diagnostic.span.start as usize..diagnostic.span.end as usize;
-    let snippet =
-        Snippet::source(parsed.text()).path(path).annotation(AnnotationKind::Primary.span(span));
+    // Only its line, since the renderer knows fewer line ends than the parser.
+    let line = parsed.whole_line(diagnostic.line);
+    let source = with_plain_line_ends(line.of(parsed.text()));
+    let column = |byte: u32| (byte.saturating_sub(line.start) as usize).min(source.len());
+    let span = column(diagnostic.span.start)..column(diagnostic.span.end);
+    let snippet = Snippet::source(&source)
+        .line_start(diagnostic.line as usize + 1)
+        .path(path)
+        .annotation(AnnotationKind::Primary.span(span));
     let mut advice = vec![diagnostic.help(lang)];
     advice.extend(diagnostic.fix_label(lang));
     let advice = advice.into_iter().map(|text| help.clone().message(text));
@@ -103,7 +109,6 @@ fn expectations(parsed: &Parsed, run: &Run, lang: Lang) -> String {
         Lang::Zh => format!("{all}条预期，符合{passed}条。\n"),
         Lang::En => format!("{passed} of {all} expectations met.\n"),
     };
-    let lines: Vec<&str> = parsed.text().lines().collect();
     for unmet in unmet {
         let (line, sentence) =
             (unmet.line + 1, wording::expectation(unmet, &parsed.timeline.cast, lang));
@@ -111,7 +116,7 @@ fn expectations(parsed: &Parsed, run: &Run, lang: Lang) -> String {
             Lang::Zh => writeln!(out, "✗ 第{line}行：{sentence}"),
             Lang::En => writeln!(out, "✗ line {line}: {sentence}"),
         };
-        let source = lines.get(unmet.line as usize).copied().unwrap_or_default();
+        let source = parsed.whole_line(unmet.line).of(parsed.text());
         let _ = writeln!(out, "  {}", visible(source.trim()));
     }
     out

@@ -68,6 +68,27 @@ fn utf16_is_read_like_utf8_and_fmt_converts_it() {
 }
 
 #[test]
+fn reports_count_every_line_end() {
+    for end in ["\r\n", "\r", "\u{2028}"] {
+        let (_, out, _) = fencelab(&["run", "-"], &"lock L\n\nA pasue 1s\n# x".replace('\n', end));
+        assert!(out.contains("-:3:3\n") && out.contains("3 | A pasue 1s\n"), "{out}");
+        let (_, out, _) =
+            fencelab(&["run", "-"], &"lock L\nA acquire -> denied\n# x".replace('\n', end));
+        assert!(out.contains("line 2") && out.ends_with("\n  A acquire -> denied\n"), "{out}");
+    }
+}
+
+#[test]
+fn names_that_look_alike_are_reported() {
+    let text = "lock L\nA acquire\na release\n";
+    assert!(fencelab(&["run", "-"], text).1.starts_with("warning[name-taken]: this name and `A`"));
+    assert!(fencelab(&["explore", "-"], text).2.starts_with("warning[name-taken]"));
+    let json: serde_json::Value =
+        serde_json::from_str(&fencelab(&["run", "--json", "-"], text).1).expect("it's JSON");
+    assert_eq!(json["warnings"][0]["code"], "name-taken");
+}
+
+#[test]
 fn what_cannot_be_read_or_written_is_said_in_both_languages() {
     let folder = folder("trouble");
     let file = file(&folder, "a.tl", TEXT);

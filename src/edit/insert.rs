@@ -6,6 +6,8 @@ use crate::{
     timeline::{
         Edit, Parsed, PieceKind,
         ast::{Line, Span, When},
+        is_newline,
+        parts::keyword,
     },
 };
 
@@ -39,8 +41,8 @@ pub fn delete(parsed: &Parsed, line: u32) -> Option<Edit> {
     if !ends_line(span.of(parsed.text())) {
         // For the last line, delete the line break before it instead.
         let above = Span { start: 0, end: span.start }.of(parsed.text());
-        let above = above.strip_suffix('\n').unwrap_or(above);
-        span.start = Span::new(0, above.strip_suffix('\r').unwrap_or(above).len()).end;
+        let kept = above.strip_suffix("\r\n").or(above.strip_suffix(is_newline));
+        span.start = Span::new(0, kept.unwrap_or(above).len()).end;
     }
     Some(Edit { span, text: String::new() })
 }
@@ -98,7 +100,7 @@ fn last_line_with(parsed: &Parsed, words: &[&str]) -> Option<u32> {
     let mut last = None;
     let mut opens = true;
     for piece in parsed.pieces.iter().filter(|piece| piece.kind != PieceKind::Space) {
-        if opens && words.contains(&piece.span.of(parsed.text())) {
+        if opens && keyword(piece.span.of(parsed.text()), words).is_some() {
             last = Some(parsed.line_of(piece.span.start));
         }
         opens = piece.kind == PieceKind::Newline;
@@ -121,7 +123,7 @@ fn below(parsed: &Parsed, line: u32, text: &str) -> Edit {
 }
 
 fn ends_line(line: &str) -> bool {
-    line.ends_with(['\n', '\r'])
+    line.ends_with(is_newline)
 }
 
 /// The line break that this text uses.

@@ -13,7 +13,7 @@ use crate::{
     timeline::{
         Edit, Parsed, PieceKind,
         ast::{Action, ReadHow, Span, Statement},
-        parse, set_policy,
+        parse, pieces, set_policy,
     },
 };
 use std::ops::ControlFlow;
@@ -72,7 +72,9 @@ fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {
 fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
     let (mut text, mut clients) = (parsed.text().to_owned(), Vec::new());
     let mut lines = Vec::new();
-    for step in Subject::new(parsed).iter().flat_map(|it| &it.scenario.steps) {
+    let Some(subject) = Subject::new(parsed) else { return (text, clients) };
+    let plain: Vec<_> = subject.text.split('\n').collect();
+    for step in &subject.scenario.steps {
         if let Statement::Do(client, Action::Read { how: ReadHow::Plain, .. }) = step.statement {
             lines.push(step.line);
             if !clients.contains(&client) {
@@ -82,18 +84,23 @@ fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
     }
     order::unique(&mut lines, |it| u64::from(*it));
     // From the end, so that the places of the others stay the same.
-    for edit in lines.into_iter().rev().filter_map(|line| line_above(parsed, line)) {
+    for edit in lines
+        .into_iter()
+        .rev()
+        .filter_map(|line| line_above(parsed, line, plain.get(line as usize)?))
+    {
         text = edit.apply(&text);
     }
     (text, clients)
 }
 
 /// A line above this read that raises instead: at the same time or depth, and about the same row.
-fn line_above(parsed: &Parsed, line: u32) -> Option<Edit> {
-    let Span { start, end } = parsed.whole_line(line);
-    let own = parsed.pieces.iter().filter(|it| (start..end).contains(&it.span.start));
-    let own = own.take_while(|it| !matches!(it.kind, PieceKind::Arrow | PieceKind::Comment));
-    let mut words: Vec<_> = own.map(|it| it.span.of(parsed.text())).collect();
+fn line_above(parsed: &Parsed, line: u32, plain: &str) -> Option<Edit> {
+    let start = parsed.whole_line(line).start;
+    let own = pieces(plain)
+        .into_iter()
+        .take_while(|it| !matches!(it.kind, PieceKind::Arrow | PieceKind::Comment));
+    let mut words: Vec<_> = own.map(|it| it.span.of(plain)).collect();
     *words.iter_mut().find(|it| **it == "read")? = "raise";
     Some(Edit {
         span: Span { start, end: start },

@@ -35,17 +35,26 @@ pub(super) struct Subject {
     /// Its own order: the timeline itself, or a program's workers one after the other.
     own: Parsed,
     run: Run,
+    /// The text in plain spelling, for the steps that work on its words.
+    pub(super) text: String,
 }
 
 impl Subject {
     pub(super) fn new(parsed: &Parsed) -> Option<Self> {
         if !program::is_program(parsed.text()) {
-            let run = run(&parsed.timeline);
-            return Some(Self { scenario: of_timeline(parsed, &run), own: parsed.clone(), run });
+            let text = parsed.plain_text();
+            let own = if text == parsed.text() { parsed.clone() } else { parse(&text) };
+            let run = run(&own.timeline);
+            return Some(Self { scenario: of_timeline(&own, &run), own, run, text });
         }
         let parsed = program::parse(parsed.text());
         let own = parse(&parsed.program()?.in_turn());
-        Some(Self { scenario: of_program(parsed.program()?)?, run: run(&own.timeline), own })
+        Some(Self {
+            scenario: of_program(parsed.program()?)?,
+            run: run(&own.timeline),
+            own,
+            text: parsed.scene().plain_text(),
+        })
     }
 
     fn world(&self, options: Options, reductions: Reductions) -> World<'_> {
@@ -77,7 +86,7 @@ pub fn report_with(
     let subject = Subject::new(parsed)?;
     let report = answer(&subject, options, reductions, progress);
     if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
-        let others = scaled(parsed.text(), &subject.own).into_iter();
+        let others = scaled(&subject.text, &subject.own).into_iter();
         let broken = others
             .filter_map(|text| {
                 Some(answer(&Subject::new(&parse(&text))?, options, reductions, progress))
@@ -97,7 +106,7 @@ fn answer(
     reductions: Reductions,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Report {
-    let Subject { scenario, own, run } = subject;
+    let Subject { scenario, own, run, .. } = subject;
     let mut world = subject.world(options, reductions);
     let decisive = if scenario.goals.is_empty() { marks::HARM } else { marks::GOAL };
     // A run that was cut short has no end at which a task could be half done, or a goal missed.

@@ -9,7 +9,7 @@ use crate::{
 /// A text whose times are all between these has room enough.
 const ROOMY: [Ms; 2] = [Ms(100), Ms(600_000)];
 
-/// The versions of the text that leave more room, the closest first. `own` is its own run, which knows the defaults.
+/// The versions of a plainly spelled text that leave more room, the closest first. `own` is its own run, which knows the defaults.
 pub(super) fn scaled(text: &str, own: &Parsed) -> Vec<String> {
     let text = with_defaults(text, own);
     let times: Vec<_> = words(&text).filter_map(|it| it.1).filter(|it| *it > Ms::ZERO).collect();
@@ -45,11 +45,11 @@ fn unsigned(word: &str) -> &str {
 /// The text with the leases and the step that it leaves out, since they have to change with the rest.
 fn with_defaults(text: &str, own: &Parsed) -> String {
     let (mut all, mut needs_step) = (String::new(), own.text() == text);
-    for line in text.split(['\n', '\r']) {
+    for line in text.split('\n') {
         let code = pieces(line).into_iter().filter(|it| it.kind != PieceKind::Comment);
-        let code: Vec<_> = code.map(|it| it.span.of(line)).collect();
-        let words: Vec<_> = code.iter().copied().filter(|it| !it.trim().is_empty()).collect();
-        all += &code.concat();
+        let words = code.clone().filter(|it| it.kind != PieceKind::Space);
+        let words: Vec<_> = words.map(|it| it.span.of(line)).collect();
+        all.extend(code.map(|it| it.span.of(line)));
         needs_step &= words.first() != Some(&"step");
         if let ["lock", name, settings @ ..] = &words[..]
             && !settings.iter().any(|it| ["lease", "half"].contains(it))

@@ -7,11 +7,11 @@ use super::{
     limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
     mistake::Mistake,
     outline::{Line, OUTER, Section},
-    statement::{STATEMENTS, Simple, condition, simple},
+    statement::{CONDITIONS, STATEMENTS, Simple, condition, simple},
 };
 use crate::timeline::{
     PieceKind, Problem,
-    parts::{Cursor, Names, Word},
+    parts::{Cursor, Names, Word, keyword},
 };
 use std::cmp::Ordering;
 
@@ -70,7 +70,7 @@ impl<'t> Blocks<'_, 't> {
             if self.workers.len() == WORKERS_MAX {
                 return Err(Diagnostic::new(Mistake::TooManyWorkers, name).into());
             }
-            self.names.client(name)?;
+            self.names.add_client(name, true)?;
             self.workers.push(name.text);
             // As in the other lists of names, the comma is optional.
             let is_name =
@@ -89,7 +89,7 @@ impl<'t> Blocks<'_, 't> {
         around: Around,
         head: fn(&mut Self, &mut Cursor<'t>) -> Result<T, Failure>,
     ) -> (Option<T>, Vec<Node<'t>>) {
-        let keyword = cursor.take();
+        let keyword = cursor.accept(cursor.among(&["worker", "if", "else", "repeat"]));
         if around.blocks > NESTING_MAX {
             self.findings.add(Diagnostic::new(Mistake::TooDeep, keyword));
             return (None, Vec::new());
@@ -118,7 +118,7 @@ impl<'t> Blocks<'_, 't> {
             let is_deeper = |it: &&Line| it.indent > line.indent && it.indent > indent;
             let below;
             (below, lines) = rest.split_at(rest.iter().take_while(is_deeper).count());
-            let (cursor, first) = (line.cursor, line.cursor.here());
+            let (cursor, first) = (line.cursor, line.cursor.among(&STATEMENTS));
             self.depths[first.line as usize] = around.blocks;
             match line.indent.partial_cmp(&indent) {
                 Some(Ordering::Equal) => {}
@@ -128,8 +128,9 @@ impl<'t> Blocks<'_, 't> {
             match first.text {
                 "" => offer(&cursor, around, if follows_if { &[] } else { &["else"] }),
                 "if" => {
-                    let (head, then) = self
-                        .compound(cursor, below, around, |_, it| Ok((it.here(), condition(it)?)));
+                    let (head, then) = self.compound(cursor, below, around, |_, it| {
+                        Ok((it.among(&CONDITIONS), condition(it)?))
+                    });
                     nodes.extend(head.map(|(at, condition)| Node {
                         at,
                         kind: Kind::If { condition, then, otherwise: Vec::new() },
@@ -163,10 +164,10 @@ impl<'t> Blocks<'_, 't> {
         below: &[Line],
         around: Around,
     ) -> Option<Node<'t>> {
-        let at = cursor.here();
+        let at = cursor.among(&STATEMENTS);
         // With a lock declared, `lock` is more likely meant as `acquire`.
         let is_outer =
-            OUTER.contains(&at.text) && (at.text != "lock" || self.names.locks.is_empty());
+            keyword(at.text, &OUTER).is_some_and(|it| it != "lock" || self.names.locks.is_empty());
         let read = if is_outer {
             Err(Diagnostic::new(Mistake::InsideWorker, at).into())
         } else if at.text == "break" && !around.has_loop {
@@ -195,7 +196,7 @@ fn rounds(cursor: &mut Cursor) -> Result<u32, Failure> {
 
 fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
     cursor.complete_with(&[":"]);
-    let (next, end) = (cursor.here(), cursor.end_of_last());
+    let (next, end) = (cursor.among(&STATEMENTS), cursor.end_of_last());
     let missing = Diagnostic::new(Mistake::MissingColon, next);
     Err(match next.text {
         word if is_colon(word) => {

@@ -2,26 +2,33 @@
 
 use crate::timeline::{
     self,
-    parts::{ACTIONS, lines, nearest},
+    parts::{ACTIONS, Cursor, is_subject, keyword, lines, nearest, spells},
     pieces,
 };
 
 /// Whether the text has a `worker …:` block, even a mistyped one. No timeline without errors has one.
 #[must_use]
 pub fn is_program(text: &str) -> bool {
-    if !text.contains("orker") {
+    if !text.contains("orker") && !text.contains([':', '：']) {
         return false;
     }
     let mut without_colon = None;
-    for line in lines(&pieces(text)) {
-        let mut words = line.pieces.iter().map(|piece| piece.span.of(text));
-        let Some(first @ ("worker" | "workers" | "Worker" | "Workers")) = words.next() else {
+    let lines = lines(&pieces(text));
+    for line in &lines {
+        let mut cursor = Cursor::new(text, line, 0, None);
+        // In `worker: acquire`, it's a client's name.
+        if !spells(cursor.here().text, "worker") || is_colon(cursor.second()) && is_subject(&cursor)
+        {
             continue;
-        };
-        if words.clone().any(is_colon) {
+        }
+        let first = cursor.take().text;
+        if line.pieces.iter().any(|piece| is_colon(piece.span.of(text))) {
             return true;
         }
-        if words.next().is_some_and(|second| nearest(second, &ACTIONS).is_none()) {
+        if !cursor.is_done()
+            && nearest(cursor.here().text, &ACTIONS).is_none()
+            && keyword(cursor.here().text, &ACTIONS).is_none()
+        {
             without_colon = Some(first);
         }
     }

@@ -7,7 +7,7 @@ use crate::{
         self, Edit, Problem, Quote, Severity,
         ast::Span,
         limits::DIAGNOSTICS_MAX,
-        parts::{Unreadable, Word, fix_label},
+        parts::{Unreadable, Word, fix_label, told},
     },
 };
 
@@ -105,7 +105,7 @@ impl Diagnostic {
 
     fn told(&self, lang: Lang) -> [String; 2] {
         match &self.what {
-            What::Shared(problem) => problem.told(lang),
+            What::Shared(problem) => told(problem, self.severity, lang),
             What::Own { code, word } => code.told(word, lang),
         }
     }

@@ -1,4 +1,4 @@
-//! Formats a program: two spaces for each block, and within a line the spacing of timelines.
+//! Formats a program: two spaces for each block, and within a line the spelling and spacing of timelines.
 
 use super::{outline::Indent, parse::parse};
 use crate::timeline::parts::format_line;
@@ -11,11 +11,10 @@ pub fn format(text: &str) -> String {
     if parsed.program.is_none() {
         return text.to_owned();
     }
-    let line = |(number, &depth)| {
-        let source = parsed.scene.whole_line(number).of(text).trim_end_matches(['\r', '\n']);
-        Line { words: format_line(source), indent: Indent::of(source), depth }
-    };
-    let lines: Vec<Line> = (0..).zip(&parsed.depths).map(line).collect();
+    let plain = parsed.scene.plain_text();
+    let line =
+        |(source, &depth)| Line { words: format_line(source), indent: Indent::of(source), depth };
+    let lines: Vec<Line> = plain.split('\n').zip(&parsed.depths).map(line).collect();
     let mut out = Vec::new();
     let mut above = 0;
     // Each statement with the comments above it. Those at the end line up with the start of the text.
@@ -45,6 +44,6 @@ struct Line {
 
 impl Line {
     fn is_code(&self) -> bool {
-        !self.words.is_empty() && !self.words.starts_with(['#', '＃'])
+        !self.words.is_empty() && !self.words.starts_with('#')
     }
 }

@@ -5,7 +5,10 @@ use super::{
     mistake::Mistake,
     statement::{STATEMENTS, of_timelines},
 };
-use crate::timeline::parts::{Cursor, GOALS, Names, SourceLine, Wanted, nearest};
+use crate::timeline::{
+    is_newline,
+    parts::{Cursor, GOALS, Names, SourceLine, Wanted, is_invisible, keyword, nearest},
+};
 use std::cmp::Ordering;
 
 /// The words that start a line outside the blocks.
@@ -24,10 +27,10 @@ impl Indent {
         let mut indent = Self::default();
         for c in text.chars() {
             match c {
-                '\u{feff}' => {}
+                _ if is_invisible(c) => {}
                 '\t' => indent.tabs += 1,
                 '\u{3000}' => indent.spaces += 2,
-                _ if c.is_whitespace() && !matches!(c, '\n' | '\r') => indent.spaces += 1,
+                _ if c.is_whitespace() && !is_newline(c) => indent.spaces += 1,
                 _ => break,
             }
         }
@@ -57,26 +60,24 @@ pub(super) struct Section<'t> {
     pub(super) body: Vec<Line<'t>>,
 }
 
-/// Returns the sections, and the text's lines with all but the scene's left empty.
+/// Returns the sections, and the lines of the scene.
 pub(super) fn outline<'t>(
     text: &'t str,
     lines: &'t [SourceLine],
     asked: Option<(u32, &'t Wanted)>,
     names: &mut Names,
     findings: &mut Findings,
-) -> (Vec<Section<'t>>, Vec<SourceLine>) {
+) -> (Vec<Section<'t>>, Vec<Cursor<'t>>) {
     let mut sections: Vec<Section> = Vec::new();
-    let empty = |line: &SourceLine| SourceLine { start: line.start, pieces: Vec::new() };
-    let mut scene: Vec<SourceLine> = lines.iter().map(empty).collect();
+    let mut scene = Vec::new();
     let mut is_open = false;
     for (number, source) in (0..).zip(lines) {
-        let asked = asked.filter(|(line, _)| *line == number).map(|(_, wanted)| wanted);
-        let cursor = Cursor::new(text, &source.pieces, number, source.start).asking(asked);
+        let cursor = Cursor::new(text, source, number, asked);
         if cursor.is_done() && !cursor.is_asked() || findings.is_enough() {
             continue;
         }
         let line = Line { cursor, indent: Indent::of(&text[source.start as usize..]) };
-        let first = cursor.here();
+        let first = cursor.among(&OUTER);
         if let Some(section) = sections.last_mut().filter(|_| is_open) {
             let order = line.indent.partial_cmp(&section.head.indent);
             if order.is_none() {
@@ -89,7 +90,8 @@ pub(super) fn outline<'t>(
             }
         }
         cursor.complete_with(&OUTER);
-        let meant = nearest(first.text, &OUTER).filter(|_| !STATEMENTS.contains(&first.text));
+        let meant =
+            nearest(first.text, &OUTER).filter(|_| keyword(first.text, &STATEMENTS).is_none());
         if meant != Some(first.text) {
             let mistake = of_timelines(first.text).unwrap_or(Mistake::OutsideWorker);
             findings.add(Diagnostic::new(mistake, first).meaning(meant));
@@ -100,7 +102,7 @@ pub(super) fn outline<'t>(
                 is_open = true;
             }
             Some(word) if word == first.text => {
-                scene[number as usize].pieces.clone_from(&source.pieces);
+                scene.push(cursor);
                 is_open = false;
             }
             Some(word) => names.announce(word),

@@ -16,7 +16,7 @@ use crate::{
         self, Completion, Piece, Problem,
         ast::{Action, Span, Write},
         limits::{LINES_MAX, TEXT_BYTES_MAX},
-        parts::{Reader, SourceLine, Wanted, Word, complete_by, format_line, lines, too_much},
+        parts::{Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, spells, too_much},
         pieces,
     },
 };
@@ -66,7 +66,7 @@ pub fn parse(text: &str) -> Parsed {
     let pieces = pieces(text);
     let lines = lines(&pieces);
     if let Some(too_much) = too_much(text, &lines) {
-        let scene = Reader::new(text, None).finish(pieces, &lines);
+        let scene = Reader::new(text).finish(pieces, &lines);
         return Parsed {
             diagnostics: vec![too_much.into()],
             scene,
@@ -82,7 +82,7 @@ pub fn parse(text: &str) -> Parsed {
     }
     // With a line left out, checking the paths would only mislead.
     let program = match findings.errors {
-        0 => compile(&scene, scene_text(text, &scene_lines), &teams, &mut findings),
+        0 => compile(&scene, scene_text(&scene_lines), &teams, &mut findings),
         _ => None,
     };
     let mut diagnostics = findings.all;
@@ -96,7 +96,8 @@ pub fn complete(text: &str, caret: u32) -> Option<Completion> {
     let mut completion =
         complete_by(text, caret, |lines, asked| read(text, lines, Some(asked)).reader.names.cast)?;
     // The parser of `renew` offers `then write`, which only timelines have.
-    if text[..completion.span.start as usize].trim_end().ends_with("renew") {
+    let before = text[..completion.span.start as usize].trim_end();
+    if before.rsplit(|c: char| !c.is_alphabetic()).next().is_some_and(|it| spells(it, "renew")) {
         completion.words.retain(|word| word != "then");
     }
     (!completion.words.is_empty()).then_some(completion)
@@ -107,17 +108,16 @@ const START: Word = Word { text: "", span: Span { start: 0, end: 0 }, line: 0 };
 
 struct Read<'t> {
     reader: Reader<'t>,
-    scene_lines: Vec<SourceLine>,
+    scene_lines: Vec<Cursor<'t>>,
     teams: Vec<Team<'t>>,
     depths: Vec<usize>,
     findings: Findings,
 }
 
 fn read<'t>(text: &'t str, lines: &'t [SourceLine], asked: Option<(u32, &'t Wanted)>) -> Read<'t> {
-    let (mut reader, mut findings) = (Reader::new(text, None), Findings::default());
+    let (mut reader, mut findings) = (Reader::new(text), Findings::default());
     let (sections, scene_lines) = outline(text, lines, asked, &mut reader.names, &mut findings);
-    reader.asked = asked.filter(|(line, _)| !scene_lines[*line as usize].pieces.is_empty());
-    reader.read_scene(&scene_lines);
+    reader.read_scene(scene_lines.clone());
     let mut depths = vec![0; lines.len()];
     let mut blocks = Blocks {
         names: &mut reader.names,
@@ -129,9 +129,8 @@ fn read<'t>(text: &'t str, lines: &'t [SourceLine], asked: Option<(u32, &'t Want
     Read { reader, scene_lines, teams, depths, findings }
 }
 
-fn scene_text(text: &str, lines: &[SourceLine]) -> String {
-    let span = |line: &SourceLine| Some(line.pieces.first()?.span.to(line.pieces.last()?.span));
-    lines.iter().filter_map(span).map(|span| format_line(span.of(text)) + "\n").collect()
+fn scene_text(lines: &[Cursor]) -> String {
+    lines.iter().map(|line| line.plain() + "\n").collect()
 }
 
 fn compile(

@@ -13,8 +13,8 @@ use crate::{
         PieceKind,
         ast::{Action, Job, Span, Statement},
         parts::{
-            ACTIONS, Cursor, Names, Word, action_reader, comparison, is_claim, is_ordinal, lock,
-            nearest,
+            ACTIONS, Cursor, Names, Word, action_reader, comparison, folded, initial, is_claim,
+            is_ordinal, keyword, lock, nearest, spells,
         },
     },
 };
@@ -25,7 +25,7 @@ pub(super) const STATEMENTS: [&str; 16] = [
     "mint", "if", "else", "repeat", "break", "stop",
 ];
 
-const CONDITIONS: [&str; 7] =
+pub(super) const CONDITIONS: [&str; 7] =
     ["granted", "denied", "accepted", "rejected", "unanswered", "empty", "value"];
 
 /// A statement without a block.
@@ -38,11 +38,11 @@ pub(super) enum Simple {
 
 /// Parses the rest of the line.
 pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
-    let first = cursor.here();
+    let first = cursor.among(&STATEMENTS);
     if !STATEMENTS.contains(&first.text) {
         return Err(no_statement(*cursor, names));
     }
-    if matches!((first.text, cursor.second()), ("check" | "renew", "then")) {
+    if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.second(), &["then"]) {
         return Err(Diagnostic::new(Mistake::ThenWrite, first).into());
     }
     let simple = if cursor.eat("stop") {
@@ -70,11 +70,11 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, F
 /// A request or a job, as timelines have it.
 fn request(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
     let tries = cursor.eat("try");
-    if tries && cursor.here().text != "acquire" {
+    if tries && !spells(cursor.here().text, "acquire") {
         return Err(cursor.unknown_setting(&["acquire"]).into());
     }
-    let mut again = *cursor;
-    let word = cursor.take();
+    let start = *cursor;
+    let word = cursor.accept(cursor.among(&STATEMENTS));
     let read = action_reader(word.text).map(|read| read(cursor, names, word, ClientId(0)));
     // The other statements are those with a block.
     let Some(Statement::Do(_, action)) = read.transpose()? else {
@@ -86,34 +86,30 @@ fn request(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
         let at = Word { span: every.span, ..word };
         return Err(Diagnostic::new(Mistake::TooManyRenewals, at).into());
     }
-    // With single spaces, so that equal statements have equal texts.
-    let mut words = Vec::new();
-    while again.end_of_last() != cursor.end_of_last() {
-        words.push(again.take().text);
-    }
-    Ok(Simple::Do { action, text: words.join(" "), tries })
+    // Formatted, so that equal statements have equal texts.
+    Ok(Simple::Do { action, text: start.plain(), tries })
 }
 
 /// The mistake, if only a timeline's line can start with this word.
 pub(super) fn of_timelines(word: &str) -> Option<Mistake> {
-    let is_time = word.starts_with(|c: char| c.is_ascii_digit() || c == '+') || is_ordinal(word);
-    if is_time || word == "step" {
+    let is_time = matches!(initial(word), '0'..='9' | '+') || is_ordinal(&folded(word));
+    if is_time || spells(word, "step") {
         Some(Mistake::TimeInProgram)
-    } else if word == "expect" {
+    } else if spells(word, "expect") {
         Some(Mistake::ExpectationInProgram)
     } else {
-        let is_fault = ACTIONS.contains(&word) && !STATEMENTS.contains(&word);
-        (is_fault || matches!(word, "lease" | "sleep")).then_some(Mistake::FaultInProgram)
+        let is_fault = keyword(word, &ACTIONS).is_some_and(|it| !STATEMENTS.contains(&it));
+        (is_fault || keyword(word, &["lease", "sleep"]).is_some())
+            .then_some(Mistake::FaultInProgram)
     }
 }
 
-fn no_statement(mut cursor: Cursor, names: &Names) -> Failure {
+fn no_statement(cursor: Cursor, names: &Names) -> Failure {
     if cursor.is_punctuation() {
         return cursor.stray().into();
     }
-    let start = cursor;
-    let (first, second) = (cursor.take(), cursor.here());
-    let goes_on = STATEMENTS.contains(&second.text) || ACTIONS.contains(&second.text);
+    let (first, second) = (cursor.here(), cursor.behind_name().here());
+    let goes_on = keyword(second.text, &STATEMENTS).or(keyword(second.text, &ACTIONS)).is_some();
     let mistake = match of_timelines(first.text) {
         Some(mistake) => mistake,
         None if goes_on
@@ -121,7 +117,7 @@ fn no_statement(mut cursor: Cursor, names: &Names) -> Failure {
         {
             Mistake::NameInFront
         }
-        None => return start.unknown_action(&STATEMENTS, &STATEMENTS.join(", ")).into(),
+        None => return cursor.unknown_action(&STATEMENTS, &STATEMENTS.join(", ")).into(),
     };
     let found = Diagnostic::new(mistake, first);
     match goes_on {
@@ -133,7 +129,7 @@ fn no_statement(mut cursor: Cursor, names: &Names) -> Failure {
 /// Parses what follows `if`.
 pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
     cursor.complete_with(&CONDITIONS);
-    let word = cursor.take();
+    let word = cursor.accept(cursor.among(&CONDITIONS));
     let condition = match word.text {
         "granted" => Condition::Reply(Reply::Granted),
         "denied" => Condition::Reply(Reply::Denied),
@@ -148,7 +144,7 @@ pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
             return Err(unknown.meaning(nearest(text, &CONDITIONS)).into());
         }
     };
-    let next = cursor.here();
+    let next = cursor.among(&STATEMENTS);
     if cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&next.text) {
         return Err(Diagnostic::new(Mistake::UnknownCondition, next).into());
     }

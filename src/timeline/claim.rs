@@ -7,12 +7,13 @@ use super::{
     lex::{PieceKind, is_wrong_arrow},
     names::{Names, unreadable},
     problem::Problem,
+    spelling::keyword,
     statement::asks_a_store,
 };
 use crate::{compat::OTHER_OWNER, ids::StoreId, token::Token};
 
 /// Expectations about the lock service come first.
-const CLAIMS: [&str; 13] = [
+pub(super) const CLAIMS: [&str; 13] = [
     "token",
     "lease",
     "granted",
@@ -55,7 +56,7 @@ const DENIALS: [(&str, DenialKind); 6] = [
 
 /// Whether an expectation can start with this word.
 pub(crate) fn is_claim(word: &str) -> bool {
-    CLAIMS.contains(&word)
+    keyword(word, &CLAIMS).is_some()
 }
 
 /// Parses all expectations of a line.
@@ -114,49 +115,41 @@ fn claim(
     names: &mut Names,
     statement: &Statement,
 ) -> Result<Claim, Unreadable> {
-    let first = cursor.here();
-    let is_store = first.text == "storage" || names.is_store(first.text);
-    if is_store && cursor.kind() == Some(PieceKind::Word) {
-        return storage(cursor, names, statement);
+    let first =
+        if names.is_store(cursor.here().text) { cursor.here() } else { cursor.among(&CLAIMS) };
+    if first.text == "storage" || names.is_store(first.text) {
+        cursor.accept(first);
+        return storage(cursor, names, statement, first);
     }
-    match first.text {
+    let before = *cursor;
+    Ok(match cursor.accept(first).text {
         "token" => {
-            cursor.take();
             cursor.equals("=", "token=41")?;
-            Ok(Claim::Token(Token(cursor.number()?)))
+            Claim::Token(Token(cursor.number()?))
         }
         "lease" => {
-            cursor.take();
             cursor.equals("=", "lease=10s")?;
-            Ok(Claim::Lease(cursor.time("lease=10s")?.value))
+            Claim::Lease(cursor.time("lease=10s")?.value)
         }
-        "granted" => take(cursor, Claim::Granted),
-        "denied" => {
-            cursor.take();
-            Ok(Claim::Denied(why(cursor, false, &DENIALS)?))
-        }
-        "queued" => take(cursor, Claim::Queued),
-        "replayed" => take(cursor, Claim::Replayed),
-        "unanswered" => take(cursor, Claim::Unanswered),
-        "empty" => take(cursor, Claim::Read(None)),
+        "granted" => Claim::Granted,
+        "denied" => Claim::Denied(why(cursor, false, &DENIALS)?),
+        "queued" => Claim::Queued,
+        "replayed" => Claim::Replayed,
+        "unanswered" => Claim::Unanswered,
+        "empty" => Claim::Read(None),
         "value" => {
-            cursor.take();
             cursor.equals("=", "value=\"x\"")?;
-            Ok(Claim::Read(Some(names.value(cursor.value(&[])?))))
+            Claim::Read(Some(names.value(cursor.value(&[])?)))
         }
-        "skipped" => take(cursor, Claim::Skipped),
-        "accepted" => take(cursor, Claim::Accepted { implied: None }),
-        "rejected" => {
-            cursor.take();
-            Ok(Claim::Rejected { implied: None, reason: reason(cursor)? })
+        "skipped" => Claim::Skipped,
+        "accepted" => Claim::Accepted { implied: None },
+        "rejected" => Claim::Rejected { implied: None, reason: reason(cursor)? },
+        _ => {
+            return Err(
+                before.unknown(&CLAIMS, |word| Problem::UnknownClaim { word, known: "".into() })
+            );
         }
-        _ => Err(cursor.unknown(&CLAIMS, |word| Problem::UnknownClaim { word, known: "".into() })),
-    }
-}
-
-fn take(cursor: &mut Cursor, claim: Claim) -> Result<Claim, Unreadable> {
-    cursor.take();
-    Ok(claim)
+    })
 }
 
 /// `storage accepts`, `S rejects stale`. On a line that isn't a write itself, this implies one.
@@ -164,16 +157,16 @@ fn storage(
     cursor: &mut Cursor,
     names: &mut Names,
     statement: &Statement,
+    name: Word,
 ) -> Result<Claim, Unreadable> {
-    let name = cursor.take();
-    let answer = cursor.here();
+    let answer = cursor.among(&ANSWERS);
     if !ANSWERS.contains(&answer.text) {
         return Err(cursor.unknown(&ANSWERS, |word| {
             let known = ANSWERS.join(", ").into();
             Problem::UnknownClaim { word, known }
         }));
     }
-    cursor.take();
+    cursor.accept(answer);
     let implied = implied_store(names, statement, name)?;
     if answer.text == "accepts" {
         return Ok(Claim::Accepted { implied });
@@ -204,8 +197,9 @@ fn implied_store(
 pub(super) fn reason(cursor: &mut Cursor) -> Result<Option<ReasonKind>, Unreadable> {
     // Not with `eat`, which would offer it as a completion.
     let (word, nearest) = OTHER_OWNER;
-    if cursor.here().text == word {
-        cursor.take();
+    let here = cursor.among(&[word]);
+    if here.text == word {
+        cursor.accept(here);
         return Ok(Some(nearest));
     }
     why(cursor, true, &REASONS)

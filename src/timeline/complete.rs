@@ -6,8 +6,10 @@
 use super::{
     Reader, SourceLine,
     ast::Span,
-    lex::{self, Piece, PieceKind, narrow},
-    lines, too_much,
+    lex::{self, Piece, PieceKind},
+    lines,
+    spelling::folded,
+    too_much,
     wanted::Wanted,
 };
 use crate::ids::Cast;
@@ -29,8 +31,8 @@ pub struct Completion {
 #[must_use]
 pub fn complete(text: &str, caret: u32) -> Option<Completion> {
     complete_by(text, caret, |lines, asked| {
-        let mut reader = Reader::new(text, Some(asked));
-        reader.read(lines);
+        let mut reader = Reader::new(text);
+        reader.read(lines, Some(asked));
         reader.names.cast
     })
 }
@@ -82,11 +84,10 @@ fn word_at(pieces: &[Piece], caret: u32) -> Option<Span> {
 
 /// The words that start with what is already typed, except the word that is already there.
 fn fitting(words: Vec<String>, begun: &str, there: &str) -> Vec<String> {
-    let plain = |word: &str| narrow(word).to_ascii_lowercase();
-    let begun = plain(begun);
+    let begun = folded(begun);
     let mut fitting: Vec<String> = Vec::new();
     for word in words {
-        let fits = word != there && plain(&word).starts_with(&begun);
+        let fits = word != there && folded(&word).starts_with(&begun);
         if fits && fitting.len() < WORDS_MAX && !fitting.contains(&word) {
             fitting.push(word);
         }

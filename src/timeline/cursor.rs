@@ -1,16 +1,23 @@
 //! Reads the words of one line from left to right, and reports a diagnostic where it stops.
 
+mod amount;
+
 use super::{
-    ast::{Span, Spanned},
+    SourceLine,
+    ast::Span,
+    cause::UNSUPPORTED,
     diagnostic::{Diagnostic, Quote},
-    lex::{self, Piece, PieceKind, narrow},
+    edit::Edit,
+    format::format_line,
+    lex::{self, Piece, PieceKind},
     names::{is_name, unreadable},
+    plain::{plain_piece, respell},
     problem::Problem,
-    suggest::{self, nearest},
+    spelling::{folded, keyword, spells},
+    suggest::nearest,
     wanted::Wanted,
 };
-use crate::time::{Ms, MsError};
-use std::str::FromStr;
+use std::cell::RefCell;
 
 /// Why a line couldn't be parsed.
 pub(crate) enum Unreadable {
@@ -45,17 +52,21 @@ pub(crate) struct Cursor<'t> {
     end: u32,
     /// Records what could go at the end of the line, if that's needed for a completion.
     wanted: Option<&'t Wanted>,
+    /// Records the words that were read as others.
+    respelled: &'t RefCell<Vec<Edit>>,
 }
 
 impl<'t> Cursor<'t> {
-    /// Starts at the beginning of a line, at byte `start`.
-    pub(crate) fn new(text: &'t str, pieces: &'t [Piece], line: u32, start: u32) -> Self {
-        Self { text, pieces, line, end: start, wanted: None }
-    }
-
-    /// The same line, parsed to record the completions at its end.
-    pub(crate) fn asking(self, wanted: Option<&'t Wanted>) -> Self {
-        Self { wanted, ..self }
+    /// Starts at the beginning of a line. If it's the one that is `asked` for, it records the completions at its end.
+    pub(crate) fn new(
+        text: &'t str,
+        source: &'t SourceLine,
+        line: u32,
+        asked: Option<(u32, &'t Wanted)>,
+    ) -> Self {
+        let wanted = asked.filter(|(asked, _)| *asked == line).map(|(_, wanted)| wanted);
+        let SourceLine { start, pieces, respelled } = source;
+        Self { text, pieces, line, end: *start, wanted, respelled }
     }
 
     /// Whether this line is parsed for a completion.
@@ -120,19 +131,55 @@ impl<'t> Cursor<'t> {
         word
     }
 
-    /// Whether the next word is this one.
-    pub(super) fn sees(&self, word: &str) -> bool {
-        self.complete_with(&[word]);
-        !self.is_done() && self.here().text == word
+    /// The next word, without taking it. If it spells one of these keywords, that is its text.
+    pub(crate) fn among(&self, keywords: &[&'t str]) -> Word<'t> {
+        let here = self.here();
+        Word { text: keyword(here.text, keywords).unwrap_or(here.text), ..here }
     }
 
-    /// Takes the next word if it is this one.
-    pub(crate) fn eat(&mut self, word: &str) -> bool {
-        let is_it = self.sees(word);
+    /// Takes the words in this one's span, and notes that they mean its text.
+    pub(crate) fn accept<'w>(&mut self, word: Word<'w>) -> Word<'w> {
+        if word.text != word.span.of(self.text) {
+            self.respelled.borrow_mut().push(Edit { span: word.span, text: word.text.to_owned() });
+        }
+        self.take_to(word.span);
+        word
+    }
+
+    /// The rest of the line, formatted, once a copy of this cursor has parsed it.
+    pub(crate) fn plain(&self) -> String {
+        format_line(&respell(self.text, self.pieces, &self.respelled.borrow(), " "))
+    }
+
+    /// Whether the next word spells this keyword.
+    pub(super) fn sees(&self, keyword: &str) -> bool {
+        self.complete_with(&[keyword]);
+        spells(self.here().text, keyword)
+    }
+
+    /// Takes the next word if it spells this keyword.
+    pub(crate) fn eat(&mut self, keyword: &str) -> bool {
+        let is_it = self.sees(keyword);
         if is_it {
-            self.take();
+            self.accept(Word { text: keyword, ..self.here() });
         }
         is_it
+    }
+
+    /// Takes the colon that people put after a label or a name, as in a play: `A: acquire`.
+    pub(crate) fn skip_colon(&mut self) {
+        if spells(self.here().text, ":") {
+            self.accept(Word { text: " ", ..self.here() });
+        }
+    }
+
+    /// A cursor behind the next word and its colon, to look ahead.
+    pub(crate) fn behind_name(mut self) -> Self {
+        self.take();
+        if spells(self.here().text, ":") {
+            self.take();
+        }
+        self
     }
 
     /// Takes the next piece if it is of this kind.
@@ -147,9 +194,7 @@ impl<'t> Cursor<'t> {
     /// Takes `=`. If it's missing, the diagnostic shows `example`, and its fix inserts `equals`.
     pub(super) fn equals(&mut self, equals: &str, example: &str) -> Result<(), Unreadable> {
         let here = self.here();
-        self.complete_with(&["="]);
-        if matches!(here.text, "=" | "＝") {
-            self.take();
+        if self.eat("=") {
             return Ok(());
         }
         let missing = Diagnostic::new(
@@ -182,84 +227,6 @@ impl<'t> Cursor<'t> {
         Err(missing.with_fix_if_any(here.span, inner).into())
     }
 
-    /// Takes a timestamp or duration. If it's missing, the diagnostic shows `example`.
-    pub(super) fn time(&mut self, example: &'static str) -> Result<Spanned<Ms>, Unreadable> {
-        let word = self.here();
-        // The time in `lease 10s` or `lease=10s`.
-        self.complete_with(&[example.rsplit([' ', '=']).next().unwrap_or(example)]);
-        if self.kind() != Some(PieceKind::Word) {
-            return Err(unreadable(Problem::MissingDuration { example }, word));
-        }
-        let value = time_of(word).map_err(|unreadable| self.unit_apart().unwrap_or(unreadable))?;
-        self.take();
-        Ok(Spanned { value, span: word.span })
-    }
-
-    /// `30 s`: a space before the unit.
-    fn unit_apart(&self) -> Option<Unreadable> {
-        let [number, unit, ..] = self.pieces else { return None };
-        let (number, unit) = (number.span, unit.span);
-        let meant = suggest::time(&[number.of(self.text), unit.of(self.text)].concat())?;
-        let problem = Problem::NoUnit { number: number.of(self.text).into() };
-        let no_unit = Diagnostic::new(problem, self.line, number);
-        let is_number = suggest::time_without_unit(number.of(self.text)).is_some();
-        is_number.then(|| no_unit.with_fix(number.to(unit), meant).into())
-    }
-
-    /// Takes a 64-bit integer.
-    pub(super) fn number(&mut self) -> Result<u64, Unreadable> {
-        self.up_to(u64::MAX)
-    }
-
-    /// Takes a 32-bit integer.
-    pub(super) fn count(&mut self) -> Result<u32, Unreadable> {
-        self.up_to(u32::MAX)
-    }
-
-    /// Takes a number with a sign, such as `-1` or `+5`, if that's next.
-    pub(super) fn signed(&mut self) -> Result<Option<i32>, Unreadable> {
-        let word = self.here();
-        let plain = narrow(word.text).replace('−', "-");
-        if !plain.strip_prefix(['+', '-']).is_some_and(is_digits) {
-            return Ok(None);
-        }
-        let too_large = |_| {
-            let (number, most) = (word.text.into(), i32::MAX.to_string());
-            unreadable(Problem::NumberTooLarge { number, most }, word)
-        };
-        let number = plain.parse().map_err(too_large)?;
-        self.take();
-        Ok(Some(number))
-    }
-
-    /// Takes a number from 1 to `most`.
-    pub(crate) fn one_to(&mut self, most: u32) -> Result<u32, Unreadable> {
-        let word = self.here();
-        let problem = match self.count()? {
-            0 => Problem::BadNumber { word: word.text.into() },
-            number if number <= most => return Ok(number),
-            _ => Problem::NumberTooLarge { number: word.text.into(), most: most.to_string() },
-        };
-        Err(unreadable(problem, word))
-    }
-
-    fn up_to<T: FromStr + ToString>(&mut self, most: T) -> Result<T, Unreadable> {
-        let word = self.here();
-        if !is_digits(word.text) {
-            let problem = Problem::BadNumber { word: word.text.into() };
-            let bad = Diagnostic::new(problem, word.line, word.span);
-            let plain = Some(narrow(word.text)).filter(|plain| is_digits(plain));
-            return Err(bad.with_fix_if_any(word.span, plain).into());
-        }
-        let too_large = |_| {
-            let (number, most) = (word.text.into(), most.to_string());
-            unreadable(Problem::NumberTooLarge { number, most }, word)
-        };
-        let number = word.text.parse().map_err(too_large)?;
-        self.take();
-        Ok(number)
-    }
-
     /// Takes a quoted value and returns the text between the quotes. If there's a word of `known`
     /// instead, the value is missing; any other word is a value without quotes.
     pub(super) fn value(&mut self, known: &[&str]) -> Result<&'t str, Unreadable> {
@@ -268,19 +235,22 @@ impl<'t> Cursor<'t> {
         if self.kind() != Some(PieceKind::Quoted) {
             return Err(self.missing_value(word, known));
         }
-        let straight = word.text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-        let value = straight.ok_or_else(|| badly_quoted(word))?;
+        // Examples and formatted texts have the value in straight quotes.
+        let value = lex::inside(word.text).filter(|value| !value.contains('"'));
+        let value = value.ok_or_else(|| badly_quoted(word))?;
         self.take();
         Ok(value)
     }
 
     fn missing_value(&self, word: Word, known: &[&str]) -> Unreadable {
-        let is_value = self.kind() == Some(PieceKind::Word) && !known.contains(&word.text);
+        let is_value = self.kind() == Some(PieceKind::Word) && keyword(word.text, known).is_none();
         if !is_value {
             return unreadable(Problem::MissingValue, word);
         }
         let unquoted = Diagnostic::new(Problem::WrongQuotes, word.line, word.span);
-        unquoted.with_fix(word.span, format!("\"{}\"", word.text.trim_end_matches('”'))).into()
+        // In `a#b`, the comment is probably a part of the value.
+        let is_whole = lex::comment(&self.text[word.span.end as usize..]).is_none();
+        unquoted.with_fix_if_any(word.span, is_whole.then(|| quoted(word.text))).into()
     }
 
     /// Checks that nothing is left on the line.
@@ -289,13 +259,13 @@ impl<'t> Cursor<'t> {
         let here = self.here();
         let rest = here.span.to(last.span);
         let problem = Problem::Leftover { text: rest.of(self.text).into() };
+        // More than one word, a number or a value says something, and a fix mustn't drop that.
+        let is_noise = self.pieces.len() == 1
+            && self.kind() != Some(PieceKind::Quoted)
+            && !says_more(here.text);
+        let gap = Span { start: self.end, end: rest.end };
         let leftover = Diagnostic::new(problem, here.line, rest);
-        Err(match here.text {
-            // A comment as in other languages.
-            "//" => leftover.with_fix(here.span, "#"),
-            _ => leftover.with_fix(Span { start: self.end, end: rest.end }, ""),
-        }
-        .into())
+        Err(leftover.with_fix_if_any(gap, is_noise.then(String::new)).into())
     }
 
     /// The diagnostic for a piece that doesn't belong here. Its fix removes the piece.
@@ -303,9 +273,6 @@ impl<'t> Cursor<'t> {
         let here = self.here();
         let problem = Problem::Leftover { text: here.text.into() };
         let stray = Diagnostic::new(problem, here.line, here.span);
-        if here.text == "//" {
-            return stray.with_fix(here.span, "#").into();
-        }
         let Some(next) = self.pieces.get(1) else {
             return stray.with_fix(Span { start: self.end, end: here.span.end }, "").into();
         };
@@ -324,7 +291,7 @@ impl<'t> Cursor<'t> {
     /// Takes an optional word. A typo of it is an error.
     pub(super) fn option(&mut self, word: &str) -> Result<bool, Unreadable> {
         let is_slip = self.kind() == Some(PieceKind::Word)
-            && self.here().text != word
+            && !spells(self.here().text, word)
             && nearest(self.here().text, &[word]).is_some();
         match is_slip {
             true => Err(self.unknown_setting(&[word])),
@@ -349,16 +316,14 @@ impl<'t> Cursor<'t> {
         Err(self.unknown_setting(&known))
     }
 
-    /// The text up to one of these words, with single spaces and half-width characters, and its
-    /// span.
+    /// The text up to one of these keywords, folded and with single spaces, and its span.
     pub(super) fn rest_until(&self, stop: &[&str]) -> (String, Span) {
-        let ends = |piece: &&Piece| !stop.contains(&piece.span.of(self.text));
-        let rest: Vec<Piece> = self.pieces.iter().take_while(ends).copied().collect();
-        let words: Vec<_> = rest.iter().map(|piece| narrow(piece.span.of(self.text))).collect();
-        let empty = self.end_of_last();
-        let (first, last) = (rest.first(), rest.last());
-        let span = first.zip(last).map_or(empty, |(first, last)| first.span.to(last.span));
-        (words.join(" ").replace('≥', ">="), span)
+        let (mut rest, mut words) = (*self, Vec::new());
+        while let Some(kind) = rest.kind().filter(|_| keyword(rest.here().text, stop).is_none()) {
+            words.push(folded(&plain_piece(kind, rest.take().text)));
+        }
+        let first = if words.is_empty() { self.end_of_last() } else { self.here().span };
+        (words.join(" "), first.to(rest.end_of_last()))
     }
 
     /// Takes everything up to the end of this span.
@@ -384,7 +349,9 @@ impl<'t> Cursor<'t> {
         // The arrow is fine where it is: something is missing before it.
         let word = if self.kind() == Some(PieceKind::Arrow) { "" } else { here.text };
         let diagnostic = Diagnostic::new(problem(word.into()), here.line, here.span);
-        let meant = nearest(here.text, known).map(str::to_owned);
+        // `pause` for `pause5s` would drop the time.
+        let meant = nearest(here.text, known).filter(|it| says_more(it) || !says_more(here.text));
+        let meant = meant.map(str::to_owned);
         diagnostic.with_fix_if_any(here.span, meant).into()
     }
 
@@ -402,52 +369,36 @@ impl<'t> Cursor<'t> {
     }
 }
 
-/// The diagnostic for a value in quotes other than `"`, or without a closing quote. An unclosed
-/// value ends before the expectations or the comment it has swallowed.
+/// Whether the word has a number, or asks for something that no fix can give.
+fn says_more(word: &str) -> bool {
+    folded(word).bytes().any(|it| it.is_ascii_digit()) || keyword(word, &UNSUPPORTED).is_some()
+}
+
+fn quoted(value: &str) -> String {
+    ["\"", value, "\""].concat()
+}
+
+/// The diagnostic for a value without a closing quote, or with a `"` in it. An unclosed value ends
+/// before the expectations or the comment it has swallowed.
 fn badly_quoted(word: Word) -> Unreadable {
     let open = word.text.chars().next().map_or(0, char::len_utf8);
-    let (problem, inner, length) = match lex::inside(word.text) {
-        Some(inner) => (Problem::WrongQuotes, inner, word.text.len()),
-        None => {
-            let inner = until_arrow(&word.text[open..]);
-            (Problem::UnclosedQuote, inner, open + inner.len())
-        }
-    };
+    let inner = until_arrow(&word.text[open..]);
+    if inner.contains('"') || lex::inside(word.text).is_some() {
+        return unreadable(Problem::WrongQuotes, word);
+    }
     let start = word.span.start as usize;
-    let span = Span::new(start, start + length);
-    let mended = format!("\"{}\"", inner.replace('"', ""));
-    Diagnostic::new(problem, word.line, span).with_fix(span, mended).into()
+    let span = Span::new(start, start + open + inner.len());
+    Diagnostic::new(Problem::UnclosedQuote, word.line, span).with_fix(span, quoted(inner)).into()
 }
 
+/// Without a space before it, an arrow or a comment sign is probably a part of the value: `"http://x`.
 fn until_arrow(text: &str) -> &str {
-    let ends = |piece: &Piece| matches!(piece.kind, PieceKind::Arrow | PieceKind::Comment);
-    let end = lex::pieces(text).into_iter().find(ends);
-    text[..end.map_or(text.len(), |piece| piece.span.start as usize)].trim_end()
-}
-
-fn is_digits(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-/// Parses a word as a time.
-pub(super) fn time_of(word: Word) -> Result<Ms, Unreadable> {
-    let error = match word.text.parse() {
-        Ok(time) => return Ok(time),
-        Err(_) if word.text.is_empty() => {
-            return Err(unreadable(Problem::MissingDuration { example: "500ms" }, word));
+    let mut rest = text;
+    while let Some((_, after)) = rest.split_once(' ') {
+        rest = after;
+        if lex::comment(rest).is_some() || lex::arrow(rest).is_some() {
+            return text[..text.len() - rest.len()].trim_end();
         }
-        Err(error) => error,
-    };
-    let quote = word.text.into();
-    let (problem, meant) = match error {
-        MsError::NoUnit => {
-            (Problem::NoUnit { number: quote }, suggest::time_without_unit(word.text))
-        }
-        MsError::TooLong => (Problem::DurationTooLong { word: quote }, None),
-        MsError::BadUnit | MsError::BadNumber => {
-            (Problem::BadDuration { word: quote }, suggest::time(word.text))
-        }
-    };
-    let bad = Diagnostic::new(problem, word.line, word.span);
-    Err(bad.with_fix_if_any(word.span, meant).into())
+    }
+    text.trim_end()
 }

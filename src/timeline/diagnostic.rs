@@ -2,6 +2,7 @@
 
 use super::{
     ast::Span,
+    cause::told,
     edit::Edit,
     problem::{Code, Problem},
 };
@@ -74,14 +75,14 @@ impl Diagnostic {
     /// What is wrong.
     #[must_use]
     pub fn message(&self, lang: Lang) -> String {
-        let [message, _] = self.problem.told(lang);
+        let [message, _] = told(&self.problem, self.severity, lang);
         message
     }
 
     /// How to fix it.
     #[must_use]
     pub fn help(&self, lang: Lang) -> String {
-        let [_, help] = self.problem.told(lang);
+        let [_, help] = told(&self.problem, self.severity, lang);
         help
     }
 

@@ -8,13 +8,14 @@ use super::{
     lex::PieceKind,
     names::{Names, Thing},
     problem::Problem,
+    spelling::keyword,
     suggest::nearest,
 };
 use crate::{ids::RowId, time::Ms, timeline::ast::Property, token::Token};
 
 /// Parses a line that starts with `expect`.
 pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Expect, Unreadable> {
-    cursor.take();
+    cursor.eat("expect");
     let first = cursor.here();
     let kind = final_claim(cursor, names)?;
     cursor.done()?;
@@ -22,9 +23,10 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Expect, Unr
 }
 
 fn final_claim(cursor: &mut Cursor, names: &mut Names) -> Result<FinalClaim, Unreadable> {
-    let first = cursor.here();
-    if let Ok(property) = first.text.parse() {
-        cursor.take();
+    let (first, properties) = (cursor.here(), Property::ALL.map(Property::as_text));
+    let word = cursor.among(&properties);
+    if let (true, Ok(property)) = (names.is_keyword(first.text, &properties), word.text.parse()) {
+        cursor.accept(word);
         return judged(cursor, property, first);
     }
     match names.thing(first.text) {
@@ -34,10 +36,10 @@ fn final_claim(cursor: &mut Cursor, names: &mut Names) -> Result<FinalClaim, Unr
         None => {}
     }
     // These words only follow a store, so the first word must be an undeclared one.
-    if matches!(cursor.second(), "=" | "＝" | "empty" | "row" | "watermark") {
+    if keyword(cursor.second(), &["=", "empty", "row", "watermark"]).is_some() {
         return stored(cursor, names);
     }
-    let mut known: Vec<&str> = Property::ALL.map(Property::as_text).to_vec();
+    let mut known: Vec<&str> = properties.to_vec();
     let cast = &names.cast;
     let things = cast.stores.iter().chain(&cast.clients).chain(&cast.locks);
     known.extend(things.map(String::as_str));
@@ -99,7 +101,8 @@ fn of_client(cursor: &mut Cursor, names: &mut Names) -> Result<FinalClaim, Unrea
     let believes = cursor.eat("believes");
     if believes || cursor.eat("doubts") {
         cursor.complete_with_names("lock");
-        let is_name = cursor.kind() == Some(PieceKind::Word) && !cursor.sees("at");
+        let is_name = cursor.kind() == Some(PieceKind::Word)
+            && !names.is_keyword(cursor.here().text, &["at"]);
         let lock = is_name.then(|| cursor.take());
         let lock = names.lock(lock, name)?;
         return Ok(FinalClaim::Believes(client, lock, believes, moment(cursor)?));

@@ -1,4 +1,4 @@
-//! Formats a timeline: aligned labels, single spaces, comments set apart.
+//! Formats a timeline: plain spelling, aligned labels, single spaces, comments set apart.
 
 use super::{
     Code, Diagnostic, Piece, PieceKind, Severity, ast::Span, lex, limits::DIAGNOSTICS_MAX,
@@ -8,7 +8,7 @@ use super::{
 /// Longer labels don't shift the statements of other lines.
 const LABEL_CHARS_MAX: usize = 16;
 
-/// Formats the text with canonical spacing and `\n` at the end of each line. Its meaning and its
+/// Formats the text with canonical spelling and spacing, and `\n` at the end of each line. Its meaning and its
 /// comments stay the same; lines that can't be parsed are left as they are. Formatting twice
 /// changes nothing more.
 #[must_use]
@@ -23,7 +23,8 @@ pub fn format(text: &str) -> String {
     }
     let broken: Vec<u32> = errors.iter().map(|diagnostic| diagnostic.line).collect();
     let sources: Vec<&str> = lines(text, &parsed.pieces);
-    let lines: Vec<Words> = sources.iter().map(|source| words(source)).collect();
+    let plain = parsed.plain_text();
+    let lines: Vec<Words> = plain.split('\n').map(words).collect();
     let labels = lines.iter().filter_map(|line| line.label()).map(|label| label.chars().count());
     let column = labels.filter(|width| *width <= LABEL_CHARS_MAX).max().map_or(0, |it| it + 2);
     let is_goal = |line| parsed.goals.binary_search_by_key(&line, |goal| goal.line).is_ok();
@@ -111,7 +112,7 @@ impl Words<'_> {
         match kind {
             PieceKind::Comment => 2,
             PieceKind::Comma | PieceKind::Mark => 0,
-            _ if is_tight && (is_equals(word) || is_equals(before)) => 0,
+            _ if is_tight && (word == "=" || before == "=") => 0,
             // Two spaces separate the parts of a header line.
             _ if self.is_header() && PARTS.contains(&word) => 2,
             _ => 1,
@@ -139,10 +140,6 @@ const PARTS: [&str; 18] = [
     "clock",
     "rate",
 ];
-
-fn is_equals(word: &str) -> bool {
-    matches!(word, "=" | "＝")
-}
 
 #[cfg(test)]
 mod tests {

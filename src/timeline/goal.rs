@@ -2,11 +2,14 @@
 
 use super::{
     ast::{Comparison, Goal},
-    cursor::{Cursor, Unreadable},
-    lex::{PieceKind, narrow},
+    cursor::{Cursor, Unreadable, Word},
+    duration::squeezed,
+    lex::PieceKind,
     names::{Names, as_number, unreadable},
+    plain::plain_piece,
     problem::Problem,
-    statement::ACTIONS,
+    spelling::keyword,
+    statement::is_subject,
 };
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
@@ -18,7 +21,7 @@ const SIGNS: [&str; 6] = ["=", "!=", "<", "<=", ">", ">="];
 /// Whether the line is a goal, and no statement about something named `always` or `finally`.
 pub(super) fn is_goal(cursor: &Cursor, names: &Names) -> bool {
     let first = cursor.here().text;
-    if !GOALS.contains(&first) {
+    if keyword(first, &GOALS).is_none() {
         return false;
     }
     // A statement has no operator before its arrow.
@@ -26,13 +29,12 @@ pub(super) fn is_goal(cursor: &Cursor, names: &Names) -> bool {
     while !matches!(rest.kind(), None | Some(PieceKind::Operator | PieceKind::Arrow)) {
         rest.take();
     }
-    rest.kind() == Some(PieceKind::Operator)
-        || names.thing(first).is_none() && !ACTIONS.contains(&cursor.second())
+    rest.kind() == Some(PieceKind::Operator) || names.thing(first).is_none() && !is_subject(cursor)
 }
 
 /// Parses a line that starts with `always` or `finally`.
 pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Goal, Unreadable> {
-    let first = cursor.take();
+    let first = cursor.accept(cursor.among(&GOALS));
     if cursor.is_punctuation() {
         return Err(cursor.stray());
     }
@@ -53,20 +55,21 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Goal, Unrea
 
 /// `>= 0`, `= "done"`
 pub(crate) fn comparison(cursor: &mut Cursor) -> Result<Comparison, Unreadable> {
-    let allowed: &[Ordering] = match narrow(cursor.here().text).as_str() {
+    let allowed: &[Ordering] = match &*plain_piece(PieceKind::Operator, cursor.here().text) {
         "=" | "==" => &[Equal],
-        "!=" | "≠" => &[Less, Greater],
+        "!=" => &[Less, Greater],
         "<" => &[Less],
-        "<=" | "≤" => &[Less, Equal],
+        "<=" => &[Less, Equal],
         ">" => &[Greater],
-        ">=" | "≥" => &[Greater, Equal],
+        ">=" => &[Greater, Equal],
         _ => return Err(no_sign(cursor)),
     };
     cursor.take();
     cursor.complete_with(&["0"]);
-    let word = cursor.here();
-    if let Ok(number) = narrow(word.text).replace('−', "-").parse() {
-        cursor.take();
+    let word = cursor.amount(false);
+    let plain = squeezed(word.text);
+    if let Ok(number) = plain.parse() {
+        cursor.accept(Word { text: &plain, ..word });
         return Ok(Comparison::Number { allowed, number });
     }
     // Texts have no order.

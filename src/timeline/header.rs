@@ -5,11 +5,13 @@ mod store;
 
 use super::{
     ast::ClientSpec,
-    cursor::{Cursor, Unreadable, Word, time_of},
+    cursor::{Cursor, Unreadable, Word},
     diagnostic::Diagnostic,
+    duration::squeezed,
     lex::PieceKind,
     names::{Names, unreadable},
     problem::Problem,
+    spelling::initial,
 };
 use crate::{clock::Clock, time::Ms};
 
@@ -21,20 +23,24 @@ pub(super) fn line(
     step: &mut Option<Ms>,
 ) -> Option<Result<(), Unreadable>> {
     type Reader = fn(&mut Cursor, &mut Names, Word) -> Result<(), Unreadable>;
-    let (keyword, read): (_, Reader) = match cursor.here().text {
+    let first = cursor.among(&["lock", "store", "client", "step"]);
+    let (keyword, read): (_, Reader) = match first.text {
         "lock" => ("lock", lock::read),
         "store" => ("store", store::read),
         "client" => ("client", client),
-        "step" => return Some(read_step(cursor, step)),
+        "step" => return Some(read_step(cursor, first, step)),
         _ => return None,
     };
-    cursor.take();
+    cursor.accept(first);
     names.announce(keyword);
-    Some(cursor.new_name(keyword).and_then(|name| read(cursor, names, name)))
+    Some(cursor.new_name(keyword).and_then(|name| {
+        cursor.skip_colon();
+        read(cursor, names, name)
+    }))
 }
 
-fn read_step(cursor: &mut Cursor, step: &mut Option<Ms>) -> Result<(), Unreadable> {
-    let keyword = cursor.take();
+fn read_step(cursor: &mut Cursor, keyword: Word, step: &mut Option<Ms>) -> Result<(), Unreadable> {
+    cursor.accept(keyword);
     let length = cursor.time("1s")?.value;
     cursor.done()?;
     once(step, length, keyword)
@@ -70,7 +76,7 @@ fn client_settings(
     const SETTINGS: [&str; 3] = ["clock", "rate", "counts"];
     let mut taken = Vec::new();
     while cursor.goes_on(&SETTINGS, &taken) {
-        let keyword = cursor.here();
+        let keyword = cursor.among(&SETTINGS);
         taken.push(keyword.text);
         if cursor.eat("clock") {
             once(offset_ms, offset(cursor)?, keyword)?;
@@ -89,34 +95,30 @@ fn client_settings(
 
 /// `+5s` or `-5s`, in milliseconds.
 pub(super) fn offset(cursor: &mut Cursor) -> Result<i32, Unreadable> {
-    let word = cursor.here();
+    let amount = cursor.amount(true);
     cursor.complete_with(&["+5s", "-5s"]);
-    let (sign, length) = match word.text.strip_prefix(['-', '−', '－']) {
-        Some(length) => (-1, length),
-        None => (1, word.text.strip_prefix(['+', '＋']).unwrap_or(word.text)),
+    let (sign, factor) = match initial(amount.text) {
+        '-' => ("-", -1),
+        '+' => ("+", 1),
+        _ => ("", 1),
     };
-    if length.is_empty() {
-        return Err(unreadable(Problem::MissingDuration { example: "clock -5s" }, word));
-    }
-    let mut span = word.span;
-    span.start += u32::try_from(word.text.len() - length.len()).unwrap_or(0);
-    let length = time_of(Word { text: length, span, ..word })?;
-    cursor.take();
+    let length = cursor.time_in(amount, sign, "clock -5s")?.value;
     // A day in milliseconds easily fits in an i32.
-    Ok(i32::try_from(length.0).unwrap_or(i32::MAX) * sign)
+    Ok(i32::try_from(length.0).unwrap_or(i32::MAX) * factor)
 }
 
 /// `90%`, from 1% to 1000%.
 fn rate(cursor: &mut Cursor) -> Result<u32, Unreadable> {
-    let word = cursor.here();
+    let word = cursor.amount(false);
+    let plain = squeezed(word.text);
     cursor.complete_with(&["110%"]);
     let in_range = |number: &str| number.parse().ok().filter(|it| (1..=1_000).contains(it));
-    if let Some(percent) = word.text.strip_suffix(['%', '％']).and_then(in_range) {
-        cursor.take();
+    if let Some(percent) = plain.strip_suffix('%').and_then(in_range) {
+        cursor.accept(Word { text: &plain, ..word });
         return Ok(percent);
     }
     let bad = Diagnostic::new(Problem::BadRate { word: word.text.into() }, word.line, word.span);
-    let meant = in_range(word.text).map(|percent| format!("{percent}%"));
+    let meant = in_range(&plain).map(|percent| format!("{percent}%"));
     Err(bad.with_fix_if_any(word.span, meant).into())
 }
 

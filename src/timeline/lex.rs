@@ -1,17 +1,20 @@
 //! Splits a text into pieces that cover it byte for byte.
 
-use super::ast::Span;
+use super::{
+    ast::Span,
+    spelling::{is_invisible, narrow},
+};
 
 /// The kinds of pieces.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
 pub enum PieceKind {
-    /// Spaces and tabs, including the full-width space of Chinese keyboards.
+    /// Spaces and tabs, including the full-width space of Chinese keyboards, and spaces without a width.
     Space,
     /// The end of a line.
     Newline,
-    /// From `#` to the end of the line.
+    /// From `#` or `//` to the end of the line.
     Comment,
     /// A value in any kind of quotes. The closing quote may be missing.
     Quoted,
@@ -21,7 +24,7 @@ pub enum PieceKind {
     Comma,
     /// `=`, `==`, `!=`, `<`, `<=`, `>`, `>=`, also full-width.
     Operator,
-    /// Punctuation that this language doesn't have: `:`, `;`, brackets, `//`.
+    /// Other punctuation: `:`, `;`, brackets.
     Mark,
     /// Anything else: labels, keywords, names, numbers.
     Word,
@@ -58,25 +61,30 @@ fn first_piece(rest: &str) -> Option<(PieceKind, usize)> {
     }
     Some(match first {
         '\r' if rest.starts_with("\r\n") => (PieceKind::Newline, 2),
-        // A lone `\r` ends a line too, as it does in a browser's text field.
-        '\n' | '\r' => (PieceKind::Newline, 1),
-        '#' | '＃' => (PieceKind::Comment, run(|c| !is_newline(c))),
-        '/' if rest.starts_with("//") => (PieceKind::Mark, 2),
+        _ if is_newline(first) => (PieceKind::Newline, first.len_utf8()),
+        _ if comment(rest).is_some() => (PieceKind::Comment, run(|c| !is_newline(c))),
         _ if closers(first).is_some() => (PieceKind::Quoted, quoted(rest)),
         _ if is_comma(first) => (PieceKind::Comma, first.len_utf8()),
         _ if starts_with_operator(rest) => (PieceKind::Operator, operator(rest)),
         _ if is_mark(first) => (PieceKind::Mark, first.len_utf8()),
-        _ if is_space(first) => (PieceKind::Space, run(is_space)),
+        _ if is_blank(first) => (PieceKind::Space, run(is_blank)),
         _ => (PieceKind::Word, word(rest)),
     })
 }
 
-fn is_newline(c: char) -> bool {
-    matches!(c, '\n' | '\r')
+/// Whether this ends a line. These are all of Unicode's line ends: word processors write VT and U+2028.
+#[must_use]
+pub fn is_newline(c: char) -> bool {
+    matches!(c, '\n'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
 fn is_space(c: char) -> bool {
     c.is_whitespace() && !is_newline(c) || c == '\u{feff}'
+}
+
+/// Between words, invisible characters are spaces. Within one, they don't split it.
+fn is_blank(c: char) -> bool {
+    is_space(c) || is_invisible(c)
 }
 
 fn is_comma(c: char) -> bool {
@@ -89,27 +97,41 @@ fn starts_with_operator(rest: &str) -> bool {
         Some('!' | '！') => matches!(chars.next(), Some('=' | '＝')),
         // A message quotes `<name` as one word.
         Some('<') => !chars.next().is_some_and(char::is_alphabetic),
-        first => matches!(first, Some('=' | '＝' | '>' | '＞' | '≥' | '＜' | '≤' | '≠')),
+        first => matches!(first.map(narrow), Some('=' | '>' | '<' | '≥' | '≤' | '≠')),
     }
 }
 
 fn is_mark(c: char) -> bool {
-    matches!(c, ':' | '：' | ';' | '；' | '。' | '(' | ')' | '（' | '）' | '[' | ']' | '{' | '}')
+    c == '。' || matches!(narrow(c), ':' | ';' | '(' | ')' | '[' | ']' | '{' | '}')
 }
 
-const ARROWS: [&str; 5] = ["->", "→", "－＞", "－>", "-＞"];
+/// What follows one of these signs, if the text starts with it in any width.
+fn after<'t>(text: &'t str, signs: &[&str]) -> Option<&'t str> {
+    signs.iter().find_map(|sign| {
+        let mut rest = text.chars();
+        sign.chars().all(|c| rest.next().map(narrow) == Some(c)).then_some(rest.as_str())
+    })
+}
 
-/// Arrows of other languages, and what word processors turn an arrow into.
-const WRONG_ARROWS: [&str; 8] = ["=>", "-->", "—>", "–>", "⇒", "＝＞", "＝>", "=＞"];
+/// What follows the sign that starts a comment.
+pub(super) fn comment(text: &str) -> Option<&str> {
+    after(text, &["#", "//"])
+}
 
-fn arrow(rest: &str) -> Option<usize> {
-    let all = ARROWS.iter().chain(&WRONG_ARROWS);
-    all.filter(|arrow| rest.starts_with(**arrow)).map(|arrow| arrow.len()).next()
+/// The two arrows, then those of other languages, and what word processors turn an arrow into.
+const ARROWS: [&str; 6] = ["->", "→", "=>", "-->", "—>", "⇒"];
+
+pub(super) fn arrow(rest: &str) -> Option<usize> {
+    // Most pieces are words, and this runs for each of them.
+    if rest.starts_with(|c: char| c.is_ascii_alphanumeric() || c == ' ') {
+        return None;
+    }
+    after(rest, &ARROWS).map(|after| rest.len() - after.len())
 }
 
 /// Whether this is an arrow that this language doesn't have.
 pub(super) fn is_wrong_arrow(text: &str) -> bool {
-    WRONG_ARROWS.contains(&text)
+    after(text, &ARROWS[2..]).is_some()
 }
 
 /// The length of an operator: `>=` and `==` are one piece.
@@ -124,15 +146,15 @@ fn operator(rest: &str) -> usize {
     }
 }
 
-/// The characters that can close a value opened by this one, if it's a quote at all. Only `"` is
-/// valid; the others are recognized so that a diagnostic can fix them.
+/// The characters that can close a value opened by this one, if it's a quote at all.
 fn closers(open: char) -> Option<&'static [char]> {
     Some(match open {
         '"' => &['"'],
-        '“' | '”' | '„' => &['”', '“', '"'],
-        '‘' | '’' | '\'' => &['’', '‘', '\''],
-        '「' | '『' => &['」', '』'],
-        '«' => &['»'],
+        '“' | '”' | '„' | '＂' => &['”', '“', '"', '＂'],
+        '‘' | '’' | '‚' | '\'' | '＇' => &['’', '‘', '\'', '＇'],
+        '「' | '『' | '｢' => &['」', '』', '｣'],
+        '«' | '»' => &['»', '«'],
+        '`' => &['`'],
         _ => return None,
     })
 }
@@ -150,37 +172,46 @@ pub(super) fn inside(text: &str) -> Option<&str> {
     let open = text.chars().next()?;
     let closers = closers(open)?;
     let inner = &text[open.len_utf8()..];
-    let before = |closes: &[char]| {
-        let end = inner.find(|c| is_newline(c) || closes.contains(&c))?;
-        (!inner[end..].starts_with(is_newline)).then(|| &inner[..end])
-    };
+    let value =
+        &inner[..inner.find(|c| matches!(c, '\n' | '\r') || closers.contains(&c)).unwrap_or(0)];
+    // Between straight quotes, the rarer line ends are part of the value.
+    if open == '"' && inner[value.len()..].starts_with('"') {
+        return Some(value);
+    }
     // `"x”`: an input method has replaced the closing quote.
-    before(closers).or_else(|| before(&['”']).filter(|_| open == '"'))
+    let closers = if open == '"' { &['”', '“'] } else { closers };
+    let (value, rest) = inner.split_at(inner.find(|c| is_newline(c) || closers.contains(&c))?);
+    (!rest.starts_with(is_newline)).then_some(value)
 }
 
-fn word(rest: &str) -> usize {
-    let ends = |(place, c): (usize, char)| {
-        let ends = is_space(c)
-            || is_newline(c)
-            || is_comma(c)
-            || starts_with_operator(&rest[place..])
-            || is_mark(c)
-            || matches!(c, '#' | '＃' | '"' | '“' | '”' | '「' | '」')
-            || (!c.is_alphanumeric() && arrow(&rest[place..]).is_some());
-        ends.then_some(place)
-    };
-    // The first character can't end the word, or this wouldn't be a word.
-    rest.char_indices().skip(1).find_map(ends).unwrap_or(rest.len())
-}
-
-/// Replaces the full-width letters, digits and signs of Chinese keyboards with ASCII.
-pub(super) fn narrow(text: &str) -> String {
-    let narrow = |c: char| match c {
-        // Each full-width character has the same distance from its ASCII one.
-        '！'..='～' => char::from_u32(u32::from(c) - 0xFEE0).unwrap_or(c),
-        _ => c,
-    };
-    text.chars().map(narrow).collect()
+fn word(text: &str) -> usize {
+    let is_digit = |c| narrow(c).is_ascii_digit();
+    let mut end = 0;
+    for (place, c) in text.char_indices() {
+        let (before, rest) = text.split_at(place);
+        let next = place + c.len_utf8();
+        // `1,5s` and `12:00` are one word, so that no fix keeps just a part of them.
+        let is_in_number = || before.ends_with(is_digit) && text[next..].starts_with(is_digit);
+        let ends = || {
+            is_space(c)
+                || is_newline(c)
+                || (is_comma(c) || is_mark(c))
+                    && !(matches!(narrow(c), ',' | ':' | '.') && is_in_number())
+                || starts_with_operator(rest)
+                || matches!(c, '"' | '＂' | '“' | '”' | '‘' | '「' | '」' | '『')
+                || comment(rest).is_some()
+                || arrow(rest).is_some()
+        };
+        // The first character can't end the word, or this wouldn't be a word.
+        if place > 0 && !c.is_ascii_alphanumeric() && ends() {
+            break;
+        }
+        // A joiner can be the last character of a name.
+        if !is_invisible(c) || matches!(c, '\u{200c}' | '\u{200d}') {
+            end = next;
+        }
+    }
+    end
 }
 
 #[cfg(test)]
@@ -216,10 +247,13 @@ mod tests {
         );
         assert_eq!(
             cut("write “a b” => x==y // z"),
-            ["write", "“a b”", "=>", "x", "==", "y", "//", "z"]
+            ["write", "“a b”", "=>", "x", "==", "y", "// z"]
         );
         assert_eq!(cut("\"a” 'b c' 「d e」"), ["\"a”", "'b c'", "「d e」"]);
-        assert_eq!(narrow("ｔ０＞＝～一"), "t0>=~一");
+        assert_eq!(
+            cut("1,5s 12:00 t1:A w1,w2 \u{200b}a\u{200b}b\u{200b}"),
+            ["1,5s", "12:00", "t1", ":", "A", "w1", ",", "w2", "a\u{200b}b"]
+        );
     }
 
     #[test]

@@ -4,12 +4,15 @@
 //! stays the only state: a change in the diagram is an [`Edit`] of a few bytes of it.
 //! `docs/timeline-language.md` is the reference for authors.
 
+mod alike;
 pub mod ast;
+mod cause;
 mod claim;
 mod complete;
 mod cursor;
 mod decode;
 mod diagnostic;
+mod duration;
 mod edit;
 mod expect;
 mod format;
@@ -18,7 +21,9 @@ mod header;
 mod lex;
 pub mod limits;
 mod names;
+mod plain;
 mod problem;
+mod spelling;
 mod statement;
 mod suggest;
 mod wanted;
@@ -27,17 +32,20 @@ pub use crate::compat::in_timeline::*;
 pub use complete::{Completion, WORDS_MAX, complete};
 pub use decode::{DecodeError, decode};
 pub use diagnostic::{Diagnostic, QUOTE_CHARS_MAX, Quote, Severity};
+pub use duration::parse_time;
 pub use edit::{Edit, set_policy, set_time};
 pub(crate) use edit::{append, has_error};
 pub use format::format;
 pub(crate) use lex::pieces;
-pub use lex::{Piece, PieceKind};
+pub use lex::{Piece, PieceKind, is_newline};
+pub use plain::with_plain_line_ends;
 pub use problem::{Code, Problem};
 
 /// The parts of this parser that programs are read with.
 pub(crate) mod parts {
     pub(crate) use super::{
         Reader, SourceLine,
+        cause::told,
         claim::is_claim,
         complete::complete_by,
         cursor::{Cursor, Unreadable, Word},
@@ -46,7 +54,8 @@ pub(crate) mod parts {
         goal::{GOALS, comparison},
         lines,
         names::{Names, is_ordinal},
-        statement::{ACTIONS, action_reader, lock},
+        spelling::{folded, initial, is_invisible, keyword, spells},
+        statement::{ACTIONS, action_reader, is_subject, lock},
         suggest::nearest,
         too_much,
         wanted::Wanted,
@@ -58,6 +67,7 @@ use ast::{Goal, Span, Timeline};
 use cursor::{Cursor, Unreadable};
 use limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX};
 use names::Names;
+use std::cell::RefCell;
 use wanted::Wanted;
 
 /// A parsed text: its timeline, its diagnostics and its pieces.
@@ -72,6 +82,8 @@ pub struct Parsed {
     goals: Vec<Goal>,
     text: String,
     line_starts: Vec<u32>,
+    /// In text order: what turns each keyword, number and time into its plain spelling.
+    respelled: Vec<Edit>,
 }
 
 /// Parsing the same text always gives the same result, so comparing the texts is enough.
@@ -108,6 +120,13 @@ impl Parsed {
         self.pieces.iter().map(|piece| piece.span.of(&self.text)).collect()
     }
 
+    /// The text with the plain spelling of each keyword, number, time, sign and line end, line for line. It means the
+    /// same, and has the same names, values and comments.
+    #[must_use]
+    pub fn plain_text(&self) -> String {
+        plain::respell(&self.text, &self.pieces, &self.respelled, "")
+    }
+
     /// The number of the line that holds this byte, from 0.
     #[must_use]
     pub fn line_of(&self, byte: u32) -> u32 {
@@ -116,7 +135,8 @@ impl Parsed {
     }
 
     /// The span of a line with its line ending. Lines count from 0.
-    pub(crate) fn whole_line(&self, line: u32) -> Span {
+    #[must_use]
+    pub fn whole_line(&self, line: u32) -> Span {
         let end = Span::new(0, self.text.len()).end;
         let start_of = |line| self.line_starts.get(line).copied().unwrap_or(end);
         Span { start: start_of(line as usize), end: start_of(line as usize + 1) }
@@ -131,27 +151,29 @@ const STEP: Ms = Ms(1_000);
 pub fn parse(text: &str) -> Parsed {
     let pieces = pieces(text);
     let lines = lines(&pieces);
-    let mut reader = Reader::new(text, None);
+    let mut reader = Reader::new(text);
     if let Some(too_much) = too_much(text, &lines) {
         reader.diagnostics.push(too_much);
     } else {
-        reader.read(&lines);
+        reader.read(&lines, None);
     }
     reader.finish(pieces, &lines)
 }
 
 /// One line of the text: its pieces without blanks and comments, and its first byte.
+#[derive(Default)]
 pub(crate) struct SourceLine {
     pub(crate) start: u32,
     pub(crate) pieces: Vec<Piece>,
+    respelled: RefCell<Vec<Edit>>,
 }
 
 pub(crate) fn lines(pieces: &[Piece]) -> Vec<SourceLine> {
-    let mut lines = vec![SourceLine { start: 0, pieces: Vec::new() }];
+    let mut lines = vec![SourceLine::default()];
     for piece in pieces {
         match piece.kind {
             PieceKind::Newline => {
-                lines.push(SourceLine { start: piece.span.end, pieces: Vec::new() });
+                lines.push(SourceLine { start: piece.span.end, ..SourceLine::default() });
             }
             PieceKind::Space | PieceKind::Comment => {}
             _ => {
@@ -184,15 +206,12 @@ pub(crate) struct Reader<'t> {
     expects: Vec<ast::Expect>,
     goals: Vec<Goal>,
     diagnostics: Vec<Diagnostic>,
-    /// The line to complete, and the recorder for its completions.
-    pub(crate) asked: Option<(u32, &'t Wanted)>,
 }
 
 impl<'t> Reader<'t> {
-    pub(crate) fn new(text: &'t str, asked: Option<(u32, &'t Wanted)>) -> Self {
+    pub(crate) fn new(text: &'t str) -> Self {
         Self {
             text,
-            asked,
             names: Names::new(),
             step: None,
             statements: Vec::new(),
@@ -204,12 +223,16 @@ impl<'t> Reader<'t> {
 
     /// Parses the lines in three passes: the header lines, which may be anywhere; the schedule; and
     /// the goals and `expect` lines, which may name any row or client in the schedule.
-    fn read(&mut self, lines: &[SourceLine]) {
-        let rest = self.headers(lines);
+    ///
+    /// `asked` is the line to complete, and the recorder for its completions.
+    fn read(&mut self, lines: &[SourceLine], asked: Option<(u32, &Wanted)>) {
+        let all =
+            (0..).zip(lines).map(|(number, line)| Cursor::new(self.text, line, number, asked));
+        let rest = self.headers(all.collect(), true);
         let (mut statements, mut expects, mut goals) = (Vec::new(), Vec::new(), Vec::new());
         for cursor in rest {
-            match cursor.here().text {
-                "expect" => expects.push(cursor),
+            match statement::opening(&cursor, &self.names) {
+                Some("expect") => expects.push(cursor),
                 _ if goal::is_goal(&cursor, &self.names) => goals.push(cursor),
                 _ => statements.push(cursor),
             }
@@ -220,24 +243,24 @@ impl<'t> Reader<'t> {
     }
 
     /// Parses lines that are all header lines or goals.
-    pub(crate) fn read_scene(&mut self, lines: &[SourceLine]) {
-        let goals = self.headers(lines);
+    pub(crate) fn read_scene(&mut self, lines: Vec<Cursor>) {
+        let goals = self.headers(lines, false);
         self.goals = self.each(goals, goal::line);
     }
 
-    /// Parses the header lines, and returns the others.
-    fn headers<'l>(&mut self, lines: &'l [SourceLine]) -> Vec<Cursor<'l>>
-    where
-        't: 'l,
-    {
+    /// Parses the header lines, and returns the others. Among statements, `Lock` may be a name.
+    fn headers<'l>(&mut self, lines: Vec<Cursor<'l>>, has_statements: bool) -> Vec<Cursor<'l>> {
         let mut rest = Vec::new();
-        for (number, line) in (0..).zip(lines) {
+        for mut cursor in lines {
             if self.is_enough() {
                 return Vec::new();
             }
-            let asked = self.asked.filter(|(line, _)| *line == number).map(|(_, wanted)| wanted);
-            let mut cursor = Cursor::new(self.text, &line.pieces, number, line.start).asking(asked);
-            match header::line(&mut cursor, &mut self.names, &mut self.step) {
+            let is_name = has_statements && statement::opening(&cursor, &self.names).is_none();
+            let read = match is_name {
+                true => None,
+                false => header::line(&mut cursor, &mut self.names, &mut self.step),
+            };
+            match read {
                 Some(result) => self.note(result),
                 None if cursor.is_done() && !cursor.is_asked() => None,
                 None => {
@@ -258,12 +281,23 @@ impl<'t> Reader<'t> {
         let Self { text, names, step, statements, expects, goals, mut diagnostics, .. } = self;
         diagnostics.extend(out_of_order(&statements));
         diagnostics.extend(names.stores.iter().filter_map(unused_lock));
+        diagnostics.extend(names.alike.warnings);
+        let mut respelled = Vec::new();
+        lines.iter().for_each(|line| respelled.extend_from_slice(&line.respelled.borrow()));
         order::by_key(&mut diagnostics, |it| order::pair(it.span.end, it.code() as u32));
         order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
         let Names { cast, clients, locks, stores, .. } = names;
         let step = step.unwrap_or(STEP);
         let timeline = Timeline { cast, clients, locks, stores, step, lines: statements, expects };
-        Parsed { timeline, diagnostics, pieces, goals, text: text.to_owned(), line_starts }
+        Parsed {
+            timeline,
+            diagnostics,
+            pieces,
+            goals,
+            text: text.to_owned(),
+            line_starts,
+            respelled,
+        }
     }
 
     fn each<T>(

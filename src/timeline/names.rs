@@ -1,11 +1,13 @@
 //! The names in a timeline: declares them, looks them up and turns them into ids.
 
 use super::{
+    alike::Alike,
     ast::{ClientSpec, LockSpec, Span, StoreSpec},
     cursor::{Unreadable, Word},
     diagnostic::{Diagnostic, Quote},
     limits::{NAME_CHARS_MAX, NAMES_MAX},
     problem::Problem,
+    spelling::keyword,
     suggest::nearest,
 };
 use crate::ids::{Cast, ClientId, KeyId, LockId, RowId, StoreId, TaskId, Value, ValueId};
@@ -95,6 +97,7 @@ pub(crate) struct Names {
     words: HashMap<(WordKind, String), u32>,
     /// References to resolve once all names are known.
     links: Vec<(Link, String, Span, u32)>,
+    pub(super) alike: Alike,
     /// A missing lock or store is reported once, however many lines need it.
     told_no_lock: bool,
     told_no_store: bool,
@@ -112,6 +115,7 @@ impl Names {
             kinds: HashMap::new(),
             words: HashMap::new(),
             links: Vec::new(),
+            alike: Alike::default(),
             told_no_lock: false,
             told_no_store: false,
         }
@@ -119,6 +123,12 @@ impl Names {
 
     fn kind(&self, name: &str) -> Option<(Kind, u32)> {
         self.kinds.get(name).copied()
+    }
+
+    /// Whether the word is one of these keywords where a name could be, too. `Delay` is one, unless something has
+    /// that name.
+    pub(crate) fn is_keyword(&self, word: &str, keywords: &[&str]) -> bool {
+        keyword(word, keywords).is_some_and(|it| it == word || self.kind(word).is_none())
     }
 
     /// Whether there's a declared store with this name.
@@ -143,7 +153,7 @@ impl Names {
         name: Word,
         spec: LockSpec,
     ) -> Result<LockId, Unreadable> {
-        let id = self.declare(name, Kind::Lock, self.locks.len())?;
+        let id = self.declare(name, Kind::Lock, self.locks.len(), true)?;
         self.cast.locks.push(name.text.to_owned());
         self.locks.push(spec);
         Ok(LockId(id))
@@ -154,7 +164,7 @@ impl Names {
         name: Word,
         spec: StoreSpec,
     ) -> Result<StoreId, Unreadable> {
-        let id = self.declare(name, Kind::Store, self.stores.len())?;
+        let id = self.declare(name, Kind::Store, self.stores.len(), true)?;
         self.cast.stores.push(name.text.to_owned());
         self.stores.push(spec);
         Ok(StoreId(id))
@@ -234,23 +244,38 @@ impl Names {
         if self.is_client(name.text) {
             return Err(unreadable(Problem::DeclaredTwice { name: name.text.into() }, name));
         }
-        let client = self.client(name)?;
+        let client = self.add_client(name, true)?;
         self.clients[client.index()] = spec;
         Ok(())
     }
 
     /// The client with this name, new or known.
     pub(crate) fn client(&mut self, name: Word) -> Result<ClientId, Unreadable> {
+        self.add_client(name, false)
+    }
+
+    /// The same, where the line may be one that declares it.
+    pub(crate) fn add_client(
+        &mut self,
+        name: Word,
+        is_declared: bool,
+    ) -> Result<ClientId, Unreadable> {
         if let Some((Kind::Client, id)) = self.kind(name.text) {
             return Ok(ClientId(id));
         }
-        let id = self.declare(name, Kind::Client, self.clients.len())?;
+        let id = self.declare(name, Kind::Client, self.clients.len(), is_declared)?;
         self.cast.clients.push(name.text.to_owned());
         self.clients.push(ClientSpec::default());
         Ok(ClientId(id))
     }
 
-    fn declare(&mut self, name: Word, kind: Kind, count: usize) -> Result<u32, Unreadable> {
+    fn declare(
+        &mut self,
+        name: Word,
+        kind: Kind,
+        count: usize,
+        is_declared: bool,
+    ) -> Result<u32, Unreadable> {
         check_name(name)?;
         if kind == Kind::Client && is_ordinal(name.text) {
             return Err(unreadable(Problem::BadName { word: name.text.into() }, name));
@@ -266,6 +291,7 @@ impl Names {
             None => {
                 let id = number(count, name)?;
                 self.kinds.insert(name.text.to_owned(), (kind, id));
+                self.alike.add(kind.as_text(), name, is_declared);
                 Ok(id)
             }
         }
@@ -278,6 +304,7 @@ impl Names {
             return Ok(RowId(row));
         }
         number(self.cast.rows.len(), name)?;
+        self.alike.add("row", name, false);
         Ok(RowId(self.add_word(WordKind::Row, name.text)))
     }
 
@@ -288,6 +315,7 @@ impl Names {
             return Ok(TaskId(task));
         }
         number(self.cast.tasks.len(), name)?;
+        self.alike.add("task", name, false);
         Ok(TaskId(self.add_word(WordKind::Task, name.text)))
     }
 
@@ -432,8 +460,8 @@ pub(crate) fn is_ordinal(word: &str) -> bool {
 
 fn unknown(name: Word, there: &[String], problem: fn(Quote, Quote) -> Problem) -> Unreadable {
     let there: Vec<&str> = there.iter().map(String::as_str).collect();
-    // If there's only one, suggest that one.
-    let only = there.first().filter(|_| there.len() == 1).copied();
+    // If there's only one, suggest that one, but not in place of a time.
+    let only = there.first().filter(|_| there.len() == 1 && is_name(name.text)).copied();
     let meant = nearest(name.text, &there).or(only).map(str::to_owned);
     let problem = problem(name.text.into(), there.join(", ").into());
     Diagnostic::new(problem, name.line, name.span).with_fix_if_any(name.span, meant).into()

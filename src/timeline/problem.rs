@@ -1,6 +1,6 @@
 //! Every problem that a text can have, with its message in both languages.
 
-use super::diagnostic::Quote;
+use super::{cause::cause, diagnostic::Quote};
 use crate::{
     lang::{Lang, pick, say},
     store::Policy,
@@ -49,7 +49,8 @@ problems! {
     MissingName { kind: &'static str } = "missing-name",
     /// Not a valid name.
     BadName { word: Quote } = "bad-name",
-    /// The name belongs to something of another kind.
+    /// The name belongs to something of another kind. As a warning: the name at the span differs from `name` only in
+    /// case, width or Unicode form.
     NameTaken { name: Quote, kind: &'static str } = "name-taken",
     /// Declared twice.
     DeclaredTwice { name: Quote } = "declared-twice",
@@ -101,7 +102,7 @@ problems! {
     WhichStore { known: Quote } = "which-store",
     /// A value in quotes is missing.
     MissingValue = "missing-value",
-    /// A value without quotes, or in quotes other than `"`.
+    /// A value without quotes, or with a `"` in it.
     WrongQuotes = "wrong-quotes",
     /// The closing quote is missing.
     UnclosedQuote = "unclosed-quote",
@@ -143,6 +144,9 @@ impl Problem {
     /// The message: what is wrong, and how to fix it.
     #[must_use]
     pub fn told(&self, lang: Lang) -> [String; 2] {
+        if let Some(told) = cause(self, lang) {
+            return told;
+        }
         match self {
             Self::UnknownStatement { word } => [
                 say!(lang, zh: "一行不能以“{word}”开头", en: "a line can't start with `{word}`"),
@@ -240,8 +244,8 @@ impl Problem {
             Self::BadDuration { word } => [
                 say!(lang, zh: "“{word}”不是时间", en: "`{word}` is not a time"),
                 say!(lang,
-                    zh: "时间写作数字加单位：300ms、10s、1.5s、2m、1h，最细到毫秒",
-                    en: "write a number with a unit: 300ms, 10s, 1.5s, 2m, 1h; nothing finer than a millisecond"),
+                    zh: "时间写作数字加单位：300ms、10s、1.5s、1m30s、1h，最细到毫秒",
+                    en: "write a number with a unit: 300ms, 10s, 1.5s, 1m30s, 1h; nothing finer than a millisecond"),
             ],
             Self::DurationTooLong { word } => [
                 say!(lang, zh: "“{word}”超过了一天", en: "`{word}` is longer than a day"),
@@ -329,7 +333,7 @@ impl Problem {
                 say!(lang, zh: "例如\"x\"", en: "for example \"x\""),
             ],
             Self::WrongQuotes => [
-                say!(lang, zh: "值要放在直引号里", en: "values need straight quotes"),
+                say!(lang, zh: "值要放在引号里，里面不能有\"", en: "a value needs quotes around it, and can't contain \""),
                 say!(lang, zh: "例如\"x\"", en: "for example \"x\""),
             ],
             Self::UnclosedQuote => [

@@ -9,13 +9,15 @@ pub(crate) use action::{ACTIONS, lock, reader as action_reader};
 
 use super::{
     ast::{Line, Span, Spanned, Statement, When},
+    cause::UNSUPPORTED,
     claim,
-    cursor::{Cursor, Unreadable, Word, time_of},
+    cursor::{Cursor, Unreadable, Word},
     diagnostic::Diagnostic,
     goal::{GOALS, is_goal},
-    lex::{PieceKind, narrow},
+    lex::PieceKind,
     names::{Names, Thing, is_ordinal, unreadable},
     problem::Problem,
+    spelling::{folded, initial, keyword},
     suggest::nearest,
 };
 use crate::time::Ms;
@@ -33,8 +35,10 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Line, Unrea
     }
     let when = label(cursor)?;
     let first = cursor.here();
-    if is_timeless(first.text) || names.is_store(cursor.second()) && is_goal(cursor, names) {
-        names.announce(first.text);
+    // Header and `expect` lines have no time, so such a line only gets here if it has a label.
+    let timeless = opening(cursor, names).filter(|it| *it != "lease");
+    if timeless.is_some() || names.is_store(cursor.second()) && is_goal(cursor, names) {
+        names.announce(timeless.unwrap_or_default());
         return Err(labelled.stray());
     }
     let statement = statement(cursor, names)?;
@@ -50,34 +54,47 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Line, Unrea
     Ok(line)
 }
 
-/// Whether this word starts a header or `expect` line. These have no time, so such a line only gets
-/// here if it has a label, which is an error.
-fn is_timeless(word: &str) -> bool {
-    word != "lease" && FIRST_WORDS.contains(&word)
+/// The keyword that a line starts with. `Lock` and `clients` are valid names, too, and stay names before an action.
+pub(super) fn opening(cursor: &Cursor, names: &Names) -> Option<&'static str> {
+    let first = cursor.here().text;
+    let opening = keyword(first, &FIRST_WORDS)?;
+    let mut rest = cursor.behind_name();
+    // Otherwise `Client aquire` would silently declare a client.
+    let is_typo = nearest(rest.take().text, &ACTIONS).is_some() && rest.is_done();
+    let is_name =
+        names.thing(first).is_some() || is_subject(cursor) || opening == "client" && is_typo;
+    (opening == first || !is_name).then_some(opening)
+}
+
+/// Whether an action or a fault follows the next word.
+pub(crate) fn is_subject(cursor: &Cursor) -> bool {
+    let second = cursor.behind_name().here().text;
+    keyword(second, &ACTIONS).is_some() || fault::is_fault(second)
 }
 
 /// `t3`, `11s`, `+500ms`, or nothing.
 fn label(cursor: &mut Cursor) -> Result<When, Unreadable> {
-    let word = cursor.here();
-    let none = When::Next(Span { end: word.span.start, ..word.span });
-    if cursor.kind() != Some(PieceKind::Word) {
-        return Ok(none);
-    }
-    if is_ordinal(word.text) {
-        cursor.take();
-        return Ok(When::Next(word.span));
-    }
-    if let Some(length) = word.text.strip_prefix('+') {
-        let mut span = word.span;
-        span.start += 1;
-        let value = time_of(Word { text: length, span, ..word })?;
-        cursor.take();
-        return Ok(When::After(Spanned { value, span }));
-    }
-    if word.text.starts_with(|c: char| c.is_ascii_digit()) {
-        return cursor.time("11s").map(When::At);
-    }
-    Ok(none)
+    let (word, rest) = (cursor.here(), cursor.behind_name());
+    // In `10 S restore`, the unit is missing.
+    let amount = || cursor.amount(!is_subject(&rest));
+    let when = match initial(word.text) {
+        _ if cursor.kind() != Some(PieceKind::Word) => None,
+        '+' => Some(When::After(cursor.time_in(amount(), "+", "500ms")?)),
+        '0'..='9' | '.' => Some(When::At(cursor.time_in(amount(), "", "11s")?)),
+        _ => {
+            let plain = folded(word.text);
+            // `T1` is a valid name, too.
+            let has_statement = || is_subject(&rest) || rest.among(&["lease"]).text == "lease";
+            let is_label = is_ordinal(&plain)
+                && (plain == word.text || !is_subject(cursor) && has_statement());
+            is_label.then(|| When::Next(cursor.accept(Word { text: &plain, ..word }).span))
+        }
+    };
+    let Some(when) = when else {
+        return Ok(When::Next(Span { end: word.span.start, ..word.span }));
+    };
+    cursor.skip_colon();
+    Ok(when)
 }
 
 fn statement(cursor: &mut Cursor, names: &mut Names) -> Result<Statement, Unreadable> {
@@ -85,21 +102,24 @@ fn statement(cursor: &mut Cursor, names: &mut Names) -> Result<Statement, Unread
         return Err(cursor.stray());
     }
     offer_subjects(cursor);
-    if cursor.eat("lease") {
+    cursor.complete_with(&["lease"]);
+    if opening(cursor, names).is_some() && cursor.eat("lease") {
         return lease_expires(cursor, names);
     }
     let name = cursor.new_name("subject")?;
+    cursor.skip_colon();
     match names.thing(name.text) {
         Some(Thing::Lock(lock)) => return fault::of_lock(cursor, names, name, lock),
         Some(Thing::Store(store)) => return fault::of_store(cursor, names, name, store),
         Some(Thing::Client) | None => {}
     }
     cursor.complete_with(&ACTIONS);
-    let Some(read) = action::reader(cursor.here().text) else {
+    let word = cursor.among(&ACTIONS);
+    let Some(read) = action::reader(word.text) else {
         return Err(no_action(cursor, names, name));
     };
     let client = names.client(name)?;
-    let word = cursor.take();
+    cursor.accept(word);
     read(cursor, names, word, client)
 }
 
@@ -115,7 +135,15 @@ pub(super) fn is_like_a_keyword(name: &str) -> bool {
 
 /// The diagnostic for a line whose second word isn't an action. The first word may be the problem.
 fn no_action(cursor: &Cursor, names: &mut Names, first: Word) -> Unreadable {
-    if ACTIONS.contains(&first.text) && !names.is_client(first.text) {
+    if keyword(first.text, &["if", "else", "repeat", "while", "try"]).is_some()
+        && !names.is_client(first.text)
+    {
+        return unreadable(Problem::UnknownStatement { word: first.text.into() }, first);
+    }
+    if keyword(first.text, &ACTIONS).is_some()
+        && !names.is_client(first.text)
+        && nearest(cursor.here().text, &ACTIONS).is_none()
+    {
         return unreadable(Problem::MissingName { kind: "subject" }, first);
     }
     if cursor.is_punctuation() {
@@ -139,6 +167,10 @@ fn no_action(cursor: &Cursor, names: &mut Names, first: Word) -> Unreadable {
         return unreadable;
     }
     match cursor.kind() {
+        // `A try acquire`
+        _ if keyword(cursor.here().text, &UNSUPPORTED).is_some() => {
+            cursor.unknown_setting(&ACTIONS)
+        }
         Some(PieceKind::Word) => cursor.unknown_action(&ACTIONS, &ACTIONS.join(", ")),
         _ => {
             let (name, known) = (first.text.into(), "".into());
@@ -147,12 +179,8 @@ fn no_action(cursor: &Cursor, names: &mut Names, first: Word) -> Unreadable {
     }
 }
 
-/// The keyword or label that the first word is probably a typo of.
+/// The keyword that the first word is probably a typo of.
 fn first_word(cursor: &Cursor, names: &Names, first: Word) -> Option<String> {
-    let plain = narrow(first.text).to_ascii_lowercase();
-    if plain != first.text && is_ordinal(&plain) && ACTIONS.contains(&cursor.second()) {
-        return Some(plain);
-    }
     let names_something = cursor.kind() == Some(PieceKind::Word);
     if !names_something || nearest(cursor.here().text, &ACTIONS).is_some() {
         return None;

@@ -1,7 +1,6 @@
-//! "Did you mean …?": suggests the word or time that a typo was probably meant to be.
+//! "Did you mean …?": suggests the word that a typo was probably meant to be.
 
-use super::lex::narrow;
-use crate::time::Ms;
+use super::spelling::folded;
 
 /// Longer words aren't compared: no keyword is that long, and a crafted text must not make the
 /// search slow.
@@ -48,7 +47,7 @@ fn synonym(word: &str) -> Option<&'static str> {
 /// The letters in lowercase and half-width, or `None` if there are too many.
 fn letters(word: &str) -> Option<Vec<char>> {
     let is_short = word.chars().nth(LETTERS_MAX).is_none();
-    is_short.then(|| narrow(word).to_ascii_lowercase().chars().collect())
+    is_short.then(|| folded(word).chars().collect())
 }
 
 /// The edit distance: how many letters have to be added, dropped, changed or swapped with a
@@ -74,36 +73,6 @@ fn slips(a: &[char], b: &[char]) -> usize {
     above[b.len()]
 }
 
-/// The time that was probably meant: `30s` for `30sec` and `30秒`, `0.5s` for `.5s`.
-#[must_use]
-pub fn time(word: &str) -> Option<String> {
-    let plain = narrow(word).to_ascii_lowercase();
-    let split = plain.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    known_time(&plain[..split], unit(&plain[split..])?)
-}
-
-/// The same for a number without a unit: `30s` for `30`.
-#[must_use]
-pub fn time_without_unit(number: &str) -> Option<String> {
-    known_time(&narrow(number), "s")
-}
-
-fn known_time(number: &str, unit: &str) -> Option<String> {
-    let zero = if number.starts_with('.') { "0" } else { "" };
-    let time = format!("{zero}{number}{unit}");
-    time.parse::<Ms>().is_ok().then_some(time)
-}
-
-fn unit(word: &str) -> Option<&'static str> {
-    Some(match word {
-        "ms" | "msec" | "msecs" | "millis" | "millisecond" | "milliseconds" | "毫秒" => "ms",
-        "s" | "sec" | "secs" | "second" | "seconds" | "秒" | "秒钟" => "s",
-        "m" | "min" | "mins" | "minute" | "minutes" | "分" | "分钟" => "m",
-        "h" | "hr" | "hrs" | "hour" | "hours" | "时" | "小时" => "h",
-        _ => return None,
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -121,25 +90,5 @@ mod tests {
         assert_eq!(nearest("lock", &["clock"]), Some("clock"));
         assert_eq!(nearest("暂停", words), None);
         assert_eq!(nearest(&"pause".repeat(1_000), words), None);
-    }
-
-    #[test]
-    fn times_in_other_ways_of_writing_are_recognised() {
-        let table = [
-            ("30sec", Some("30s")),
-            ("30秒", Some("30s")),
-            ("2 分钟", None),
-            ("５ＭＳ", Some("5ms")),
-            (".5s", Some("0.5s")),
-            ("-5s", None),
-            ("25hours", None),
-            ("3x", None),
-            ("", None),
-        ];
-        for (written, meant) in table {
-            assert_eq!(time(written).as_deref(), meant, "{written}");
-        }
-        assert_eq!(time_without_unit("30").as_deref(), Some("30s"));
-        assert_eq!(time_without_unit("99999999"), None);
     }
 }

@@ -9,7 +9,7 @@ use fencelab::{
 const TABLE: &[(&str, &str, &str)] = &[
     ("  read\nA acquire #!", "outside-worker", ""),
     ("  read\nrelease #!\n  read", "outside-worker", ""),
-    ("  read\nworkers C: #!\n  read", "outside-worker", "worker C:"),
+    ("  read\nwroker C: #!\n  read", "outside-worker", "worker C:"),
     ("  read\n  always S > 0 #!", "inside-worker", ""),
     ("  read\n  if empty #!\n    stop\n  else: stop", "missing-colon", "if empty:"),
     ("  read\n  if empty stop #!", "missing-colon", "if empty: stop"),
@@ -36,6 +36,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("  acquire -> granted #!", "expectation-in-program", "acquire"),
     ("  read\nexpect S empty #!", "expectation-in-program", ""),
     ("  A acquire #!", "name-in-front", "acquire"),
+    ("  A: Acquires #!", "name-in-front", "Acquires"),
     ("  check then write +1 #!", "then-write", ""),
     ("  renew then write +1 #!", "then-write", ""),
     ("  lock L #!", "unknown-action", "acquire L"),

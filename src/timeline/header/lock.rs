@@ -11,6 +11,7 @@ use crate::{
         diagnostic::Diagnostic,
         names::{Link, Names, unreadable},
         problem::Problem,
+        spelling::initial,
     },
     token::{AtEnd, Token, TokenSource, Width},
 };
@@ -113,7 +114,7 @@ impl Settings {
         // The first setting that a lock on several nodes can't have.
         let mut of_one_server = None;
         while cursor.goes_on(if self.nodes.is_some() { &ON_NODES } else { &SETTINGS }, &taken) {
-            let word = cursor.here();
+            let word = cursor.among(&SETTINGS);
             taken.push(word.text);
             if !SETTINGS.contains(&word.text) {
                 return Err(setting(cursor, &SETTINGS[..10]));
@@ -121,7 +122,7 @@ impl Settings {
             if !ON_NODES.contains(&word.text) {
                 of_one_server.get_or_insert(word);
             }
-            cursor.take();
+            cursor.accept(word);
             self.setting(cursor, word)?;
             if let Some(span) = self.span(word.text) {
                 *span = word.span.to(cursor.end_of_last());
@@ -178,7 +179,7 @@ const AT_ENDS: [(&str, AtEnd); 3] =
     [("refuse", AtEnd::Refuse), ("wrap", AtEnd::Wrap), ("epoch", AtEnd::Epoch)];
 
 fn lease(cursor: &mut Cursor) -> Result<Spanned<Ms>, Unreadable> {
-    let word = cursor.here();
+    let word = cursor.amount(true);
     let lease = cursor.time("lease 10s")?;
     match lease.value {
         Ms::ZERO => Err(unreadable(Problem::ZeroLease { word: word.text.into() }, word)),
@@ -257,7 +258,7 @@ fn first_token(cursor: &mut Cursor, known: &[&str]) -> Result<Token, Unreadable>
         return cursor.number().map(Token);
     }
     let here = cursor.here();
-    if here.text.starts_with(|c: char| c.is_ascii_digit()) {
+    if initial(here.text).is_ascii_digit() {
         let problem = Problem::UnknownTokenSource { word: here.text.into() };
         let no_from = Diagnostic::new(problem, here.line, here.span);
         return Err(no_from.with_fix(here.span, format!("from {}", here.text)).into());

@@ -77,11 +77,11 @@ impl<'t> Settings<'t> {
         cursor.complete_with(&SETTINGS);
         self.first_value(cursor, names, RowId(0))?;
         while cursor.goes_on(&SETTINGS, &taken) {
-            let word = cursor.here();
+            let word = cursor.among(&SETTINGS);
             if !SETTINGS.contains(&word.text) {
                 return Err(setting(cursor, &SETTINGS));
             }
-            taken.push(cursor.take().text);
+            taken.push(cursor.accept(word).text);
             match word.text {
                 "accepts" => once(&mut self.policy, policy(cursor)?, word),
                 "watermark" => once(&mut self.watermark, watermark(cursor)?, word),
@@ -132,7 +132,7 @@ impl<'t> Settings<'t> {
         names: &mut Names,
         row: RowId,
     ) -> Result<(), Unreadable> {
-        if cursor.sees("=") || cursor.here().text == "＝" {
+        if cursor.sees("=") {
             let equals = cursor.take();
             let value = names.value(cursor.value(&SETTINGS)?);
             if self.data.iter().any(|(it, _)| *it == row) {
@@ -157,8 +157,12 @@ impl<'t> Settings<'t> {
 fn policy(cursor: &mut Cursor) -> Result<Spanned<Policy>, Unreadable> {
     let (text, span) = cursor.rest_until(&SETTINGS);
     offer_rest(*cursor, &text, span);
-    if let Ok(value) = text.parse() {
-        cursor.take_to(span);
+    // `token+operation` is one word.
+    let unspaced = |text: &str| text.replace(' ', "");
+    if let Some(value) =
+        Policy::ALL.into_iter().find(|it| unspaced(it.as_text()) == unspaced(&text))
+    {
+        cursor.accept(Word { text: value.as_text(), span, ..cursor.here() });
         return Ok(Spanned { value, span });
     }
     let unknown = Diagnostic::new(

@@ -8,13 +8,15 @@ use crate::{
     ids::{ClientId, LockId},
     timeline::{
         ast::{Action, Ask, AskKind, ClientFault, Guarded, Peer, Statement},
-        claim::is_claim,
+        cause::UNSUPPORTED,
+        claim::CLAIMS,
         cursor::{Cursor, Unreadable, Word},
         diagnostic::Diagnostic,
         header::offset,
         lex::PieceKind,
         names::{Names, Thing},
         problem::Problem,
+        spelling::{initial, keyword},
         suggest::nearest,
     },
 };
@@ -30,7 +32,7 @@ const KEYWORDS: [(&str, Reader); 17] = [
     ("renew", |cursor, names, word, client| {
         Ok(Statement::Do(
             client,
-            match cursor.sees("then") {
+            match cursor.sees("then") && names.is_keyword(cursor.here().text, &["then"]) {
                 true => Action::RenewThenWrite(then_write(cursor, names, word)?),
                 false => ask(cursor, names, word, AskKind::Renew)?,
             },
@@ -63,6 +65,11 @@ const KEYWORDS: [(&str, Reader); 17] = [
     ("partition", |cursor, names, _, client| {
         let from = peers(cursor, names)?;
         let keeps_messages = keeps(cursor, "messages", "keeps messages")?;
+        // `A partition 40s` has the same cause as `A partition for 40s`.
+        if initial(cursor.here().text).is_ascii_digit() {
+            let (word, known) = ("for".into(), "".into());
+            return Err(unreadable(Problem::UnknownSetting { word, known }, cursor.amount(true)));
+        }
         Ok(Statement::ClientFault(client, ClientFault::Partition { from, keeps_messages }))
     }),
     ("heal", |_, _, _, client| Ok(Statement::ClientFault(client, ClientFault::Heal))),
@@ -102,8 +109,9 @@ pub(crate) fn lock(
     let next = cursor.here().text;
     // A lock may have the name of an option.
     let is_lock = matches!(names.thing(next), Some(Thing::Lock(_)));
-    let is_option =
-        is_claim(next) || next == "unchecked" || ASK_OPTIONS.contains(&next) && !is_lock;
+    let is_option = names.is_keyword(next, &CLAIMS)
+        || next == "unchecked"
+        || !is_lock && keyword(next, &ASK_OPTIONS).or(keyword(next, &UNSUPPORTED)).is_some();
     let is_name = cursor.kind() == Some(PieceKind::Word) && !is_option;
     let name = is_name.then(|| cursor.take());
     names.lock(name, here)
@@ -159,8 +167,9 @@ fn peers(cursor: &mut Cursor, names: &mut Names) -> Result<Vec<Peer>, Unreadable
     ["lock", "store"].into_iter().for_each(|what| cursor.complete_with_names(what));
     while cursor.eat_kind(PieceKind::Comma)
         || cursor.kind() == Some(PieceKind::Word)
-            && !is_claim(cursor.here().text)
-            && cursor.here().text != "keeps"
+            && !names.is_keyword(cursor.here().text, &CLAIMS)
+            && !names.is_keyword(cursor.here().text, &["keeps"])
+            && !initial(cursor.here().text).is_ascii_digit()
     {
         peers.push(peer(cursor, names)?);
     }

@@ -10,6 +10,7 @@ use crate::{
         lex::PieceKind,
         names::{Names, unreadable},
         problem::Problem,
+        spelling::spells,
     },
 };
 
@@ -48,6 +49,15 @@ const STORE_FAULTS: [Keyword<StoreFault>; 6] = [
     ("slow", |cursor, _| Ok(StoreFault::Slow { by: cursor.time("slow 5s")?.value })),
 ];
 
+/// Whether a fault can start with this word.
+pub(super) fn is_fault(word: &str) -> bool {
+    is_of_lock(word) || STORE_FAULTS.iter().any(|it| spells(word, it.0)) || spells(word, "node")
+}
+
+fn is_of_lock(word: &str) -> bool {
+    LOCK_FAULTS.iter().any(|it| spells(word, it.0))
+}
+
 /// `row X`, or nothing.
 fn row(cursor: &mut Cursor, names: &mut Names) -> Result<Option<RowId>, Unreadable> {
     let is_named = cursor.option("row")?;
@@ -75,7 +85,7 @@ fn of_nodes(cursor: &mut Cursor, name: Word, nodes: u32) -> Result<(LockFault, S
         return Ok((LockFault::Revoke, Span::default()));
     }
     let word = cursor.here();
-    if LOCK_FAULTS.iter().any(|(keyword, _)| *keyword == word.text) {
+    if is_of_lock(word.text) {
         return Err(unreadable(Problem::NotOnNodes { word: word.text.into() }, word));
     }
     if !cursor.eat("node") {
@@ -113,9 +123,7 @@ fn read<F>(
     name: Word,
     faults: &[Keyword<F>],
 ) -> Result<F, Unreadable> {
-    let word = cursor.here();
-    if let Some((_, rest)) = faults.iter().find(|(keyword, _)| *keyword == word.text) {
-        cursor.take();
+    if let Some((_, rest)) = faults.iter().find(|(keyword, _)| cursor.eat(keyword)) {
         return rest(cursor, names);
     }
     let known: Vec<&str> = faults.iter().map(|(keyword, _)| *keyword).collect();

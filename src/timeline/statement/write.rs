@@ -5,7 +5,8 @@ use crate::{
     time::Ms,
     timeline::{
         ast::{Action, Ask, AskKind, Guarded, Job, ReadHow, Spanned, TokenChoice, Travel, Write},
-        claim::is_claim,
+        cause::UNSUPPORTED,
+        claim::{CLAIMS, is_claim},
         cursor::{Cursor, Unreadable, Word},
         lex::PieceKind,
         names::{Names, unreadable},
@@ -78,7 +79,7 @@ fn with_options(
     cursor: &mut Cursor,
     names: &mut Names,
     here: Word,
-    known: &[&str],
+    known: &[&'static str],
 ) -> Result<Guarded, Unreadable> {
     cursor.complete_with(&["\"x\"", "-1"]);
     let added = cursor.signed()?;
@@ -186,15 +187,18 @@ pub(super) fn ask_options(
 fn store_and_options<'t>(
     cursor: &mut Cursor<'t>,
     names: &mut Names,
-    known: &[&str],
+    known: &[&'static str],
 ) -> Result<Options<'t>, Unreadable> {
     if matches!(cursor.here().text, "to" | "store") {
         return Err(cursor.stray());
     }
     cursor.complete_with_names("store");
     let mut options = Options::default();
-    let is_store = cursor.kind() == Some(PieceKind::Word) && !known.contains(&cursor.here().text);
-    if is_store && !is_claim(cursor.here().text) {
+    let next = cursor.here().text;
+    let is_option = names.is_keyword(next, known)
+        || names.is_keyword(next, &CLAIMS)
+        || names.is_keyword(next, &UNSUPPORTED) && !names.is_store(next);
+    if cursor.kind() == Some(PieceKind::Word) && !is_option {
         options.store = Some(cursor.take());
     }
     options.read(cursor, names, known)?;
@@ -245,17 +249,18 @@ impl<'t> Options<'t> {
         &mut self,
         cursor: &mut Cursor<'t>,
         names: &mut Names,
-        known: &[&str],
+        known: &[&'static str],
     ) -> Result<(), Unreadable> {
         let mut taken = Vec::new();
         while cursor.goes_on(known, &taken)
             && cursor.kind() == Some(PieceKind::Word)
-            && !is_end(cursor.here().text)
+            && !is_claim(cursor.here().text)
         {
-            if !known.contains(&cursor.here().text) {
+            let keyword = cursor.among(known);
+            if !known.contains(&keyword.text) {
                 return Err(cursor.unknown_setting(known));
             }
-            let keyword = cursor.take();
+            cursor.accept(keyword);
             taken.push(keyword.text);
             if self.option(cursor, names, keyword, known)? {
                 return Err(unreadable(Problem::GivenTwice { word: keyword.text.into() }, keyword));
@@ -270,7 +275,7 @@ impl<'t> Options<'t> {
         cursor: &mut Cursor<'t>,
         names: &mut Names,
         keyword: Word<'t>,
-        known: &[&str],
+        known: &[&'static str],
     ) -> Result<bool, Unreadable> {
         Ok(match keyword.text {
             "to" => self.store.replace(cursor.name("store")?).is_some(),
@@ -302,7 +307,7 @@ impl<'t> Options<'t> {
             }
             "renewing" => {
                 cursor.choose(&[("every", ())])?;
-                let word = cursor.here();
+                let word = cursor.amount(true);
                 let interval = cursor.time("10s")?;
                 if interval.value == Ms::ZERO {
                     return Err(unreadable(Problem::ZeroInterval { word: word.text.into() }, word));
@@ -326,9 +331,4 @@ impl<'t> Options<'t> {
             _ => return Err(cursor.unknown_setting(known)),
         })
     }
-}
-
-/// Whether an expectation without its arrow starts here. `reply` counts as an option.
-fn is_end(word: &str) -> bool {
-    is_claim(word) && word != "reply"
 }

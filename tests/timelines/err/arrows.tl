@@ -17,8 +17,6 @@ A acquire -> lease: 10s
 #! 18..19 missing-equals => A acquire -> lease= 10s
 A acquire ->-> granted
 #! 12..14 missing-claim
-A write "x" -> accepted  // said so
-#! 25..35 leftover => A write "x" -> accepted  # said so
 expect S == "x"
 #! 9..11 missing-equals => expect S = "x"
 expect S "x"

@@ -16,7 +16,7 @@ finally S = done
 finally: S = 1
 #! 7..8 leftover => finally S = 1
 finally S = 1 at 3s
-#! 14..19 leftover => finally S = 1
+#! 14..19 leftover
 alwyas S = 1
 #! 0..6 unknown-statement => always S = 1
 3s always S = 1

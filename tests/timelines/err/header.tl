@@ -7,7 +7,7 @@ lock N  tokens random
 #! 15..21 unknown-token-source
 store S  accepts token < seen
 #! 17..29 unknown-policy => store S  accepts token > seen
-store T  accept any
+store T  acepts any
 #! 9..15 unknown-setting => store T  accepts any
 store S  accepts any
 #! 6..7 declared-twice

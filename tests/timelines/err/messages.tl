@@ -23,5 +23,5 @@ A write "x" reply delay 2s
 #! 18..23 unknown-setting
 A partition keeps token
 #! 18..23 unknown-setting
-A partition from L keep messages
+A partition from L keps messages
 #! 19..23 unknown-setting

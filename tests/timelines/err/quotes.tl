@@ -1,14 +1,10 @@
-# Values in the quotes of word processors and of Chinese keyboards.
+# Quotes that are missing, and quotes where none can be.
 lock L
 store S  accepts any
-A write “two words” to S
-#! 8..19 wrong-quotes => A write "two words" to S
-A write 「two words」 row R
-#! 8..19 wrong-quotes => A write "two words" row R
-A write 'two words'
-#! 8..19 wrong-quotes => A write "two words"
-A write "two words”
-#! 8..19 wrong-quotes => A write "two words"
+A write 「two "words"」
+#! 8..21 wrong-quotes
+A write “two words
+#! 8..18 unclosed-quote => A write "two words"
 A write "two words -> accepted  # and so on
 #! 8..18 unclosed-quote => A write "two words" -> accepted  # and so on
 A write to S

@@ -3,10 +3,10 @@ lock  L
 store S
 A crash
 #! 7..7 missing-duration
-A crash 3s keep token
+A crash 3s keps token
 #! 11..15 unknown-setting => A crash 3s keeps token
-A crash 3s keeps tokens
-#! 17..23 unknown-setting => A crash 3s keeps token
+A crash 3s keeps tokne
+#! 17..22 unknown-setting => A crash 3s keeps token
 A partition from M
 #! 17..18 unknown-setting
 A partition form L

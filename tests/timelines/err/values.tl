@@ -5,22 +5,20 @@ A pause 30
 #! 8..10 no-unit => A pause 30s
 A pause
 #! 7..7 missing-duration
-A pause 3sec
-#! 8..12 bad-duration => A pause 3s
+A pause 3days
+#! 8..13 bad-duration
 A pause 25h
 #! 8..11 duration-too-long
 1.2345s A acquire
 #! 0..7 bad-duration
-A acquire -> token=４１
-#! 19..21 bad-number => A acquire -> token=41
+A acquire -> token=4,100
+#! 19..24 bad-number
 A acquire -> token=x
 #! 19..20 bad-number
 A acquire -> token=18446744073709551616
 #! 19..39 number-too-large
 A write x
 #! 8..9 wrong-quotes => A write "x"
-A write “x”
-#! 8..11 wrong-quotes => A write "x"
 A write "x
 #! 8..10 unclosed-quote => A write "x"
 A write

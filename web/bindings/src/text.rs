@@ -13,7 +13,6 @@ use crate::{
 use fencelab::{
     ids::{Cast, StoreId},
     program::Document,
-    time::Ms,
     timeline::{self, ast::Span, limits::TEXT_BYTES_MAX},
 };
 use js_sys::JsString;
@@ -62,7 +61,7 @@ pub fn parse(#[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue) ->
     source.naming().shape(&ParsedView::of(&source.document))
 }
 
-/// Formats a timeline or a program: labels in a column, single spaces. Its meaning, its comments and the lines
+/// Formats a timeline or a program: plain spelling, labels in a column, single spaces. Its meaning, its comments and the lines
 /// that can't be parsed stay the same. Formatting twice changes nothing more. A text that is too
 /// long or not well-formed is returned unchanged.
 #[wasm_bindgen(unchecked_return_type = "string")]
@@ -112,7 +111,7 @@ pub fn set_time(
     let (start, end) = span(&text, where_to, "span")?;
     let to = argument::time(ms, "ms")?;
     let number = String::from(text.slice(start, end.min(start + TIME_UNITS_MAX)));
-    if end - start > TIME_UNITS_MAX || number.parse::<Ms>().is_err() {
+    if end - start > TIME_UNITS_MAX || timeline::parse_time(&number).is_err() {
         return Err(bad_argument("span", "span must be that of a time in the text, such as 30s"));
     }
     let new = timeline::set_time(&number, Span::new(0, number.len()), to).text;
@@ -120,7 +119,7 @@ pub fn set_time(
 }
 
 /// Maximum length of a time in the text, in code units. No real one comes near it.
-const TIME_UNITS_MAX: u32 = 32;
+const TIME_UNITS_MAX: u32 = 128;
 
 /// Creates an edit that changes a store's policy.
 #[wasm_bindgen(js_name = setPolicy, unchecked_return_type = "Edit")]

@@ -37,6 +37,13 @@ test("a warning is no obstacle", () => {
   assert.deepEqual(run(text).warnings, parsed.diagnostics);
 });
 
+test("a name that looks like another one is a warning", () => {
+  const text = "lock L\u2028A acquire\u2028a release";
+  const [{ code, line, fix }] = run(text).warnings;
+  assert.deepEqual([code, line], ["name-taken", 2]);
+  assert.deepEqual(parse(edit(text, fix)).diagnostics, []);
+});
+
 test("spans count UTF-16 code units, past emoji and Chinese", () => {
   const text = "# 🧪🧪 客户端\nlock 锁🧪 lease 10s\nlock 锁  lease 10s\n客户 aquire 锁\n";
   const found = parse(text).diagnostics.map(({ span }) => text.slice(span.start, span.end));
@@ -73,6 +80,7 @@ test("a time keeps its unit where it can", () => {
   assert.equal(after("客户🧪 pause 30s # gc", "30s", 5_000), "客户🧪 pause 5s # gc");
   assert.equal(after("A pause 1500ms", "1500ms", 900), "A pause 900ms");
   assert.equal(after("A pause 2m", "2m", 61_500), "A pause 61.5s");
+  assert.equal(after("A: pauses 1分 30 秒 // gc", "1分 30 秒", 5_000), "A: pauses 5s // gc");
 });
 
 test("only a time can be set, and only to a time", () => {

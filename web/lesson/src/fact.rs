@@ -128,8 +128,10 @@ impl Asked<'_> {
     }
 
     fn length(&self, line: &str) -> Result<String, Words> {
-        let statement = &self.parsed.timeline.lines[self.statement(line)?];
-        let mut words = statement.span.of(self.parsed.text()).split_whitespace();
+        // In plain spelling, `1m 30s` is one word.
+        let plain = parse(&self.parsed.plain_text());
+        let statement = &plain.timeline.lines[self.statement(line)?];
+        let mut words = statement.span.of(plain.text()).split_whitespace();
         let length = words.find_map(|word| word.trim_start_matches('+').parse().ok());
         length
             .map(|it| self.in_words(it))

@@ -2,7 +2,7 @@
 
 use fencelab::{
     time::Ms,
-    timeline::{PieceKind, parse},
+    timeline::{PieceKind, parse, with_plain_line_ends},
 };
 
 /// A line that isn't empty, without its comment, and with single spaces.
@@ -53,6 +53,7 @@ impl Bare {
 
 /// All lines of a text that hold more than a comment.
 pub fn lines(text: &str) -> Vec<Bare> {
+    let text = with_plain_line_ends(text);
     let numbered = (0..).zip(text.lines());
     let bare = numbered.map(|(number, line)| Bare { number, text: spaced(line) });
     bare.filter(|line| !line.text.is_empty()).collect()

@@ -12,7 +12,10 @@ mod suggest;
 pub use problems::first_error;
 
 use crate::{context::Context, picture::Picture, translatable::translatable};
-use fencelab::{program::Document, timeline::Edit};
+use fencelab::{
+    program::Document,
+    timeline::{Edit, with_plain_line_ends},
+};
 use notes::Notes;
 use sheet::Sheet;
 use std::rc::Rc;
@@ -113,7 +116,7 @@ impl TextField {
     fn write(&self, text: &str, edit: &Edit) {
         let Some(field) = self.field() else { return };
         let after = edit.apply(text);
-        field.set_value(&place::plain(&after));
+        field.set_value(&with_plain_line_ends(&after));
         let end = edit.span.start + u32::try_from(edit.text.len()).unwrap_or(0);
         self.stand(&field, place::units_before(&after, end));
     }

@@ -1,9 +1,9 @@
 //! A copy of the text behind the textarea that underlines diagnostics and highlights a line.
 
-use super::place::plain;
+use super::place;
 use fencelab::{
     program::Document,
-    timeline::{Severity, ast::Span},
+    timeline::{Severity, ast::Span, is_newline, with_plain_line_ends},
 };
 use yew::prelude::*;
 
@@ -29,19 +29,7 @@ pub fn view(document: &Document, lit_line: Option<u32>) -> Html {
 
 /// The span of each line, including its line end.
 fn line_spans(document: &Document) -> Vec<Span> {
-    let text = document.parsed.text();
-    let mut lines: Vec<Span> = Vec::new();
-    let mut start = 0;
-    let bytes = text.as_bytes();
-    for (place, byte) in bytes.iter().enumerate() {
-        let is_first_half = *byte == b'\r' && bytes.get(place + 1) == Some(&b'\n');
-        if matches!(byte, b'\n' | b'\r') && !is_first_half {
-            lines.push(Span::new(start, place + 1));
-            start = place + 1;
-        }
-    }
-    lines.push(Span::new(start, text.len()));
-    lines
+    (0..place::lines(&document.parsed)).map(|line| document.parsed.whole_line(line)).collect()
 }
 
 /// A span to underline.
@@ -58,7 +46,7 @@ fn slips(document: &Document) -> Vec<Slip> {
     for diagnostic in &document.diagnostics {
         let mut span = diagnostic.span;
         let rest = document.parsed.text().get(span.start as usize..).unwrap_or_default();
-        let next = rest.chars().next().filter(|c| !matches!(c, '\n' | '\r'));
+        let next = rest.chars().next().filter(|c| !is_newline(*c));
         if span.start == span.end {
             span.end += next.map_or(0, |c| u32::try_from(c.len_utf8()).unwrap_or(0));
         }
@@ -82,7 +70,7 @@ fn parts(text: &str, block: Span, lit: Option<Span>, is_last: bool, slips: &[Sli
     if before.start < before.end {
         part("before", "fl-block", before, false);
     }
-    let is_end = is_last && !lit.of(text).ends_with(['\n', '\r']);
+    let is_end = is_last && !lit.of(text).ends_with(is_newline);
     part("lit", "fl-block fl-lit", lit, is_end);
     if after.start < after.end || is_last && !is_end {
         part("after", "fl-block", after, is_last);
@@ -111,7 +99,7 @@ fn marked(text: &str, piece: Span, ends: bool, slips: &[Slip]) -> Vec<Html> {
             Severity::Error => "fl-slip fl-error",
             Severity::Warning => "fl-slip fl-warning",
         });
-        let words = plain(span.of(text));
+        let words = with_plain_line_ends(span.of(text));
         let end = if key == last && ends { "\n" } else { "" };
         // There's no character to underline at the end of a line, so add a space.
         let gap = if class.is_some() && words.is_empty() { "\u{a0}" } else { "" };
@@ -138,6 +126,7 @@ mod tests {
             ("甲 pause", vec![("", Error)]),
             ("甲 pause  # gc", vec![(" ", Error)]),
             ("3s A acquire\n2s A release\nA 😀", vec![("2s", Warning), ("😀", Error)]),
+            ("A acquire\u{2028}a release", vec![("a", Warning)]),
             ("A acquire", vec![]),
         ];
         for (line, expected) in table {
@@ -148,17 +137,13 @@ mod tests {
 
     #[test]
     fn lines_end_where_the_parser_ends_them() {
-        for text in ["", "a", "a\n", "a\r\nb\rc\n\nd", "\r\n"] {
+        for text in ["", "a", "a\n", "a\r\nb\rc\n\nd", "\r\n", "a\u{2028}b\x0b"] {
             let document = Document::parse(text);
             let lines = line_spans(&document);
             for (number, line) in (0..).zip(&lines) {
                 assert_eq!(document.parsed.line_of(line.start), number, "{text:?}");
             }
-            assert_eq!(
-                lines.len(),
-                super::super::place::lines(&document.parsed) as usize,
-                "{text:?}"
-            );
+            assert_eq!(lines.len(), place::lines(&document.parsed) as usize, "{text:?}");
         }
     }
 }

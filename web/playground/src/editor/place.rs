@@ -7,20 +7,6 @@ pub fn lines(parsed: &Parsed) -> u32 {
     parsed.line_of(u32::MAX) + 1
 }
 
-/// The text as the textarea holds it, with `\n` line ends.
-pub fn plain(text: &str) -> String {
-    let mut chars = text.chars().peekable();
-    let mut plain = String::with_capacity(text.len());
-    while let Some(c) = chars.next() {
-        match c {
-            '\r' if chars.peek() == Some(&'\n') => {}
-            '\r' => plain.push('\n'),
-            _ => plain.push(c),
-        }
-    }
-    plain
-}
-
 /// The number of UTF-16 units before this byte.
 pub fn units_before(text: &str, byte: u32) -> u32 {
     count(text, |place, _| place < byte).1
@@ -53,7 +39,7 @@ pub fn end_of_change(before: &str, after: &str) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab::timeline::parse;
+    use fencelab::timeline::{parse, with_plain_line_ends};
 
     #[test]
     fn bytes_and_units_are_counted_side_by_side() {
@@ -63,7 +49,7 @@ mod tests {
             assert_eq!(units_before(text, byte), units, "before byte {byte}");
             assert_eq!(byte_after(text, units), byte, "after {units} units");
         }
-        assert_eq!(plain(text).encode_utf16().count(), 8);
+        assert_eq!(with_plain_line_ends(text).encode_utf16().count(), 8);
         assert_eq!(byte_after(text, 99), 13);
         assert_eq!(lines(&parse(text)), 3);
         assert_eq!(lines(&parse("")), 1);

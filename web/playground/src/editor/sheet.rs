@@ -1,11 +1,11 @@
 //! The gutter, the textarea, and the backdrop that underlines its words.
 
-use super::{
-    TextField, backdrop, gutter, id,
-    place::{end_of_change, plain},
-};
+use super::{TextField, backdrop, gutter, id, place::end_of_change};
 use crate::{action::Action, context::Context, picture::Picture};
-use fencelab::{program::Document, timeline::Severity};
+use fencelab::{
+    program::Document,
+    timeline::{Severity, with_plain_line_ends},
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ fn use_text(document: &Rc<Document>, field: &TextField) {
     // After typing, it never differs.
     let field = field.clone();
     use_effect_with(document.clone(), move |document| {
-        let text = plain(document.parsed.text());
+        let text = with_plain_line_ends(document.parsed.text());
         let Some(field) = field.field() else { return };
         let before = field.value();
         if before == *text {

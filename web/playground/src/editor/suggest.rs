@@ -61,5 +61,9 @@ pub fn write(
 /// At the end of a line, a completed word is followed by a space, ready for the next one.
 fn blank(text: &str, end: u32, word: &str) -> &'static str {
     let rest = text.get(end as usize..).unwrap_or_default();
-    if word != "=" && (rest.is_empty() || rest.starts_with(['\n', '\r'])) { " " } else { "" }
+    if word != "=" && (rest.is_empty() || rest.starts_with(timeline::is_newline)) {
+        " "
+    } else {
+        ""
+    }
 }

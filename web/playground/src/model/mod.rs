@@ -26,7 +26,7 @@ use fencelab::{
     },
     program::Document,
     time::Ms,
-    timeline::Edit,
+    timeline::{Edit, is_newline},
     verdict::Property,
 };
 use history::{History, Streak};
@@ -348,10 +348,9 @@ impl Model {
     }
 
     fn add_line(&mut self, edit: &Edit) {
-        let before = &self.text[..(edit.span.start as usize).min(self.text.len())];
-        let line = before.matches('\n').count() + usize::from(edit.text.starts_with(['\n', '\r']));
+        let line = self.document.parsed.line_of(edit.span.start)
+            + u32::from(edit.text.starts_with(is_newline));
         self.change(edit.apply(&self.text), None);
-        let line = u32::try_from(line).unwrap_or(u32::MAX);
         let mut stops = self.picture.stops.iter();
         let added = stops.find(|stop| match stop.id {
             StopId::Handle(id) => id.line == line && id.kind == HandleKind::Start,

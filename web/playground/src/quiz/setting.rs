@@ -39,11 +39,12 @@ fn sentences(setting: &str) -> Html {
 
 /// A timeline without what tells how it ends: comments and expectations.
 fn untold(text: &str) -> String {
+    let text = fencelab::timeline::parse(text).plain_text();
     let lines = text.lines().filter(|line| !line.trim_start().starts_with("expect ")).map(|line| {
         let mut is_quoted = false;
         let end = line.char_indices().find(|(at, sign)| {
             is_quoted ^= *sign == '"';
-            !is_quoted && (matches!(sign, '#' | '＃' | '→') || line[*at..].starts_with("->"))
+            !is_quoted && (*sign == '#' || line[*at..].starts_with("->"))
         });
         line[..end.map_or(line.len(), |(at, _)| at)].trim_end()
     });
@@ -56,5 +57,6 @@ mod tests {
     fn the_text_does_not_say_how_it_ends() {
         let text = "# A loses\nA write \"#1 -> 2\" -> rejected\nB acquire # late\nexpect S empty\n";
         assert_eq!(super::untold(text), "A write \"#1 -> 2\"\nB acquire");
+        assert_eq!(super::untold("B Acquires → granted\nExpect L free // late"), "B acquire");
     }
 }

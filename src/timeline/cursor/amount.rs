@@ -1,0 +1,142 @@
+//! Takes numbers and times, which can be several words long: `- 1`, `90 %`, `1 min 30 sec`.
+
+use super::{Cursor, Unreadable, Word};
+use crate::{
+    time::{Ms, MsError},
+    timeline::{
+        ast::{Span, Spanned},
+        diagnostic::Diagnostic,
+        duration::{self, squeezed},
+        lex::PieceKind,
+        names::unreadable,
+        problem::Problem,
+        spelling::{folded, initial, is_invisible, keyword},
+    },
+};
+
+impl<'t> Cursor<'t> {
+    /// The next word, with those that belong to the same number, and with its units if it's a time.
+    pub(in crate::timeline) fn amount(&self, has_units: bool) -> Word<'t> {
+        let mut rest = *self;
+        let mut word = rest.take();
+        let is_number = matches!(initial(word.text), '0'..='9' | '.' | '+' | '-');
+        let mut last = word.text;
+        while is_number && rest.kind() == Some(PieceKind::Word) {
+            let next = rest.take();
+            // No name starts with a digit, but `s` and `min` are units only behind one.
+            let needs_unit = last.ends_with(|c| matches!(c, '0'..='9' | '０'..='９'));
+            let goes_on = matches!(initial(next.text), '0'..='9' | '.' | '%')
+                || has_units && needs_unit && duration::unit(&folded(next.text)).is_some();
+            if !goes_on {
+                break;
+            }
+            (word.span, last) = (word.span.to(next.span), next.text);
+        }
+        Word { text: word.span.of(self.text), ..word }
+    }
+
+    /// Takes a timestamp or duration. If it's missing, the diagnostic shows `example`.
+    pub(in crate::timeline) fn time(
+        &mut self,
+        example: &'static str,
+    ) -> Result<Spanned<Ms>, Unreadable> {
+        // `pause for 30s`, `lease=10s`, `step: 1s`
+        if keyword(self.here().text, &["for", "=", ":"]).is_some() {
+            self.accept(Word { text: " ", ..self.here() });
+        }
+        // The time in `lease 10s` or `lease=10s`.
+        self.complete_with(&[example.rsplit([' ', '=']).next().unwrap_or(example)]);
+        self.time_in(self.amount(true), "", example)
+    }
+
+    /// Takes the time in this [amount](Self::amount), whose first character is `sign` unless that's empty. The span
+    /// leaves the sign out.
+    pub(in crate::timeline) fn time_in(
+        &mut self,
+        amount: Word,
+        sign: &str,
+        example: &'static str,
+    ) -> Result<Spanned<Ms>, Unreadable> {
+        let mut rest = amount.text.chars();
+        if !sign.is_empty() {
+            rest.next();
+        }
+        let text = rest.as_str().trim_start_matches(|c: char| c.is_whitespace() || is_invisible(c));
+        let end = amount.span.end as usize;
+        let word = Word { text, span: Span::new(end - text.len(), end), ..amount };
+        if text.is_empty() || self.kind() != Some(PieceKind::Word) {
+            return Err(unreadable(Problem::MissingDuration { example }, word));
+        }
+        let (value, plain) = duration::read(text).map_err(|error| no_time(word, error))?;
+        self.accept(Word { text: &[sign, &plain].concat(), ..amount });
+        Ok(Spanned { value, span: word.span })
+    }
+
+    /// Takes a 64-bit integer.
+    pub(in crate::timeline) fn number(&mut self) -> Result<u64, Unreadable> {
+        self.up_to(u64::MAX)
+    }
+
+    /// Takes a 32-bit integer.
+    pub(in crate::timeline) fn count(&mut self) -> Result<u32, Unreadable> {
+        Ok(u32::try_from(self.up_to(u32::MAX.into())?).unwrap_or(u32::MAX))
+    }
+
+    /// Takes a number with a sign, such as `-1` or `+5`, if that's next.
+    pub(in crate::timeline) fn signed(&mut self) -> Result<Option<i32>, Unreadable> {
+        let word = self.amount(false);
+        let plain = squeezed(word.text);
+        if !matches!(plain.as_bytes(), [b'+' | b'-', b'0'..=b'9', ..]) {
+            return Ok(None);
+        }
+        let number = plain.parse().map_err(|_| no_number(word, &plain[1..], i32::MAX as u64))?;
+        self.accept(Word { text: &plain, ..word });
+        Ok(Some(number))
+    }
+
+    /// Takes a number from 1 to `most`.
+    pub(crate) fn one_to(&mut self, most: u32) -> Result<u32, Unreadable> {
+        let word = self.here();
+        let problem = match self.count()? {
+            0 => Problem::BadNumber { word: "0".into() },
+            number if number <= most => return Ok(number),
+            _ => Problem::NumberTooLarge { number: word.text.into(), most: most.to_string() },
+        };
+        Err(unreadable(problem, word))
+    }
+
+    fn up_to(&mut self, most: u64) -> Result<u64, Unreadable> {
+        let word = self.amount(false);
+        let plain = squeezed(word.text);
+        let number = plain.parse().ok().filter(|it| *it <= most && is_digits(&plain));
+        let number = number.ok_or_else(|| no_number(word, &plain, most))?;
+        self.accept(Word { text: &plain, ..word });
+        Ok(number)
+    }
+}
+
+fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn no_number(word: Word, digits: &str, most: u64) -> Unreadable {
+    let problem = match is_digits(digits) {
+        true => Problem::NumberTooLarge { number: word.text.into(), most: most.to_string() },
+        false => Problem::BadNumber { word: word.text.into() },
+    };
+    unreadable(problem, word)
+}
+
+/// Only a plain number has a fix. For anything else, a guess could change the time.
+fn no_time(word: Word, error: MsError) -> Unreadable {
+    let quote = word.text.into();
+    let (problem, meant) = match error {
+        MsError::NoUnit => {
+            (Problem::NoUnit { number: quote }, duration::read(&[word.text, "s"].concat()).ok())
+        }
+        MsError::TooLong => (Problem::DurationTooLong { word: quote }, None),
+        MsError::BadUnit | MsError::BadNumber => (Problem::BadDuration { word: quote }, None),
+    };
+    let bad = Diagnostic::new(problem, word.line, word.span);
+    bad.with_fix_if_any(word.span, meant.map(|(_, plain)| plain)).into()
+}

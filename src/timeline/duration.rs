@@ -1,0 +1,84 @@
+//! Reads a length of time as people write it: `90s`, `1 min 30 sec`, `1,5s`, `1分30秒`.
+
+use super::spelling::{folded, keyword};
+use crate::time::{Ms, MsError};
+
+/// The words for each unit, from the longest unit to the shortest. The first word is the plain one.
+const UNITS: [&[&str]; 4] = [
+    &["h", "hr", "hour", "时", "小时", "个小时", "小時"],
+    &["m", "min", "minute", "分", "分钟", "分鐘"],
+    &["s", "sec", "second", "秒", "秒钟", "秒鐘"],
+    &["ms", "msec", "milli", "millisecond", "毫秒"],
+];
+
+/// The place in [`UNITS`] of the unit at the start of a folded text, and what follows the unit.
+pub(super) fn unit(text: &str) -> Option<(usize, &str)> {
+    let (word, rest) = text.split_at(text.find(is_of_number).unwrap_or(text.len()));
+    // `ms` isn't the plural of `m`, and `m` isn't its singular.
+    let is_it = |words: &&[&str]| words[0] == word || keyword(word, &words[1..]).is_some();
+    Some((UNITS.iter().position(is_it)?, rest))
+}
+
+fn is_of_number(c: char) -> bool {
+    matches!(c, '0'..='9' | '.' | ',')
+}
+
+/// Folds a number or a time, and removes its spaces. Those between digits stay: `1 5s` isn't `15s`.
+pub(super) fn squeezed(text: &str) -> String {
+    let mut squeezed = String::new();
+    for part in folded(text).split_whitespace() {
+        if squeezed.ends_with(is_of_number) && part.starts_with(is_of_number) {
+            squeezed.push(' ');
+        }
+        squeezed += part;
+    }
+    squeezed
+}
+
+/// Whether a comma could separate thousands as well as decimals, as in `1,500s`.
+pub(super) fn has_ambiguous_comma(text: &str) -> bool {
+    text.split_once(',').is_some_and(|(whole, rest)| {
+        whole != "0" && rest.bytes().take_while(u8::is_ascii_digit).count() == 3
+    })
+}
+
+/// Parses a time in any spelling that a timeline can have. [`Ms`] itself parses only the plain one.
+///
+/// ```
+/// use fencelab::{time::Ms, timeline::parse_time};
+/// assert_eq!(parse_time("1 min 30 sec"), Ok(Ms(90_000)));
+/// ```
+///
+/// # Errors
+/// If it isn't a time, could be two different ones (`1,500s`), or is longer than a day.
+pub fn parse_time(text: &str) -> Result<Ms, MsError> {
+    read(text).map(|(time, _)| time)
+}
+
+/// The time and its plain spelling.
+pub(super) fn read(text: &str) -> Result<(Ms, String), MsError> {
+    let text = squeezed(text);
+    let (mut rest, mut total, mut longest) = (&*text, 0, 0);
+    loop {
+        let (number, after) = rest.split_at(rest.find(|c| !is_of_number(c)).unwrap_or(rest.len()));
+        let is_first = rest.len() == text.len();
+        if has_ambiguous_comma(number) {
+            return Err(MsError::BadNumber);
+        }
+        if is_first && after.is_empty() {
+            return Err(MsError::NoUnit);
+        }
+        // Each unit is shorter than the one before: `1s 2s` is two times.
+        let (place, after) = unit(after).filter(|it| it.0 >= longest).ok_or(MsError::BadUnit)?;
+        let zero = if number.starts_with('.') { "0" } else { "" };
+        let part = [zero, &number.replace(',', "."), UNITS[place][0]].concat();
+        total += part.parse::<Ms>()?.0;
+        if total > Ms::MAX.0 {
+            return Err(MsError::TooLong);
+        }
+        if after.is_empty() {
+            return Ok((Ms(total), if is_first { part } else { Ms(total).to_string() }));
+        }
+        (rest, longest) = (after, place + 1);
+    }
+}
