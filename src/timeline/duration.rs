@@ -1,6 +1,9 @@
 //! Reads a length of time as people write it: `90s`, `1 min 30 sec`, `1,5s`, `1分30秒`.
 
-use super::spelling::{folded, keyword};
+use super::{
+    spelling::{folded, keyword},
+    suggest::nearest,
+};
 use crate::time::{Ms, MsError};
 
 /// The words for each unit, from the longest unit to the shortest. The first word is the plain one.
@@ -11,8 +14,27 @@ const UNITS: [&[&str]; 4] = [
     &["ms", "msec", "milli", "millisecond", "毫秒"],
 ];
 
+/// Whether the word is meant as a unit, even a mistyped one or one that timelines don't have. The fix for a missing
+/// unit would turn `2 days` into `2s`.
+pub(super) fn is_like_a_unit(word: &str) -> bool {
+    let others = [
+        "seconds",
+        "minutes",
+        "hours",
+        "days",
+        "day",
+        "d",
+        "weeks",
+        "us",
+        "microseconds",
+        "天",
+        "微秒",
+    ];
+    unit(&folded(word)).is_some() || nearest(word, &others).is_some()
+}
+
 /// The place in [`UNITS`] of the unit at the start of a folded text, and what follows the unit.
-pub(super) fn unit(text: &str) -> Option<(usize, &str)> {
+fn unit(text: &str) -> Option<(usize, &str)> {
     let (word, rest) = text.split_at(text.find(is_of_number).unwrap_or(text.len()));
     // `ms` isn't the plural of `m`, and `m` isn't its singular.
     let is_it = |words: &&[&str]| words[0] == word || keyword(word, &words[1..]).is_some();

@@ -10,7 +10,7 @@ use crate::{
         lex::PieceKind,
         names::unreadable,
         problem::Problem,
-        spelling::{folded, initial, is_invisible, keyword},
+        spelling::{initial, is_invisible, keyword},
     },
 };
 
@@ -26,7 +26,7 @@ impl<'t> Cursor<'t> {
             // No name starts with a digit, but `s` and `min` are units only behind one.
             let needs_unit = last.ends_with(|c| matches!(c, '0'..='9' | '０'..='９'));
             let goes_on = matches!(initial(next.text), '0'..='9' | '.' | '%')
-                || has_units && needs_unit && duration::unit(&folded(next.text)).is_some();
+                || has_units && needs_unit && duration::is_like_a_unit(next.text);
             if !goes_on {
                 break;
             }

@@ -109,9 +109,12 @@ pub(crate) fn lock(
     let next = cursor.here().text;
     // A lock may have the name of an option.
     let is_lock = matches!(names.thing(next), Some(Thing::Lock(_)));
+    if !is_lock && keyword(next, &UNSUPPORTED).is_some() {
+        return Err(cursor.unknown_setting(&ASK_OPTIONS));
+    }
     let is_option = names.is_keyword(next, &CLAIMS)
         || next == "unchecked"
-        || !is_lock && keyword(next, &ASK_OPTIONS).or(keyword(next, &UNSUPPORTED)).is_some();
+        || !is_lock && keyword(next, &ASK_OPTIONS).is_some();
     let is_name = cursor.kind() == Some(PieceKind::Word) && !is_option;
     let name = is_name.then(|| cursor.take());
     names.lock(name, here)

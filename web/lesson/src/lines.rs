@@ -1,4 +1,4 @@
-//! Compares lines of timelines by their words, ignoring spacing and comments.
+//! Compares lines of timelines by their words, ignoring spelling, spacing and comments.
 
 use fencelab::{
     time::Ms,
@@ -10,8 +10,10 @@ use fencelab::{
 pub struct Bare {
     /// Line number in the text, from 0.
     pub number: u32,
-    /// Its text.
+    /// Its text, in plain spelling.
     pub text: String,
+    /// As it was typed, since an author may quote it that way.
+    typed: String,
 }
 
 impl Bare {
@@ -46,16 +48,20 @@ impl Bare {
             let rest = text.strip_prefix(with.as_str());
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ',']))
         };
-        let behind_label = self.text.split_once(' ').map(|(_, rest)| rest);
-        !with.is_empty() && (begins(&self.text) || behind_label.is_some_and(begins))
+        let fits = |text: &str| begins(text) || text.split_once(' ').is_some_and(|it| begins(it.1));
+        !with.is_empty() && (fits(&self.text) || fits(&self.typed))
     }
 }
 
 /// All lines of a text that hold more than a comment.
 pub fn lines(text: &str) -> Vec<Bare> {
-    let text = with_plain_line_ends(text);
-    let numbered = (0..).zip(text.lines());
-    let bare = numbered.map(|(number, line)| Bare { number, text: spaced(line) });
+    let (plain, typed) = (parse(text).plain_text(), with_plain_line_ends(text));
+    let numbered = (0..).zip(plain.lines().zip(typed.lines()));
+    let bare = numbered.map(|(number, (plain, typed))| Bare {
+        number,
+        text: spaced(plain),
+        typed: spaced(typed),
+    });
     bare.filter(|line| !line.text.is_empty()).collect()
 }
 
@@ -120,6 +126,7 @@ mod tests {
         assert_eq!(lines_changed(before, "lock L\nA acquire\nA pause 5s\n"), 1);
         assert_eq!(lines_changed(before, "lock L\nA acquire\nA pause 5s\nA write\n"), 2);
         assert_eq!(lines_changed(before, "A pause 30s\n"), 2);
+        assert_eq!(lines_changed(before, "Lock L\u{2028}A: acquires\nA pauses 30 秒"), 0);
         assert_eq!(lines_changed("A write\n", "A write\nA write\n"), 1);
     }
 }
