@@ -79,6 +79,9 @@ pub fn parse_time(text: &str) -> Result<Ms, MsError> {
 
 /// The time and its plain spelling.
 pub(super) fn read(text: &str) -> Result<(Ms, String), MsError> {
+    if let Ok(time) = text.parse() {
+        return Ok((time, text.to_owned()));
+    }
     let text = squeezed(text);
     let (mut rest, mut total, mut longest) = (&*text, 0, 0);
     loop {

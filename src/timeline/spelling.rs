@@ -39,14 +39,22 @@ pub(crate) fn initial(text: &str) -> char {
 
 /// Whether the word is this keyword in any case and width, with or without the `s` of a third person or a plural.
 pub(crate) fn spells(word: &str, keyword: &str) -> bool {
+    // Each word is compared with many keywords, and nearly all differ in their first letter.
+    match (word.as_bytes(), keyword.as_bytes()) {
+        ([], _) => false,
+        ([one @ ..0x80, ..], [other, ..]) if one | 0x20 != other | 0x20 => false,
+        _ => word == keyword || spells_loosely(word, keyword),
+    }
+}
+
+fn spells_loosely(word: &str, keyword: &str) -> bool {
     let (mut typed, mut wanted) = (word.chars(), keyword.chars());
     loop {
         let (rest, missing) = (typed.as_str(), wanted.as_str());
         match (next_folded(&mut typed), wanted.next()) {
             (None, None) => return true,
             (one, other) if one == other => {}
-            // Most words differ from the start, and then they need no copy.
-            _ if missing.len() > 1 || missing == keyword => return false,
+            _ if missing.len() > 1 => return false,
             _ => {
                 return match (&*folded(rest), missing) {
                     ("s", "") | ("", "s") | ("ies", "y") => true,

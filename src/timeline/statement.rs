@@ -76,7 +76,7 @@ pub(crate) fn is_subject(cursor: &Cursor) -> bool {
 fn label(cursor: &mut Cursor) -> Result<When, Unreadable> {
     let (word, rest) = (cursor.here(), cursor.behind_name());
     // In `10 S restore`, the unit is missing.
-    let amount = || cursor.amount(!is_subject(&rest));
+    let amount = || cursor.amount(word.text.ends_with('s') || !is_subject(&rest));
     let when = match initial(word.text) {
         _ if cursor.kind() != Some(PieceKind::Word) => None,
         '+' => Some(When::After(cursor.time_in(amount(), "+", "500ms")?)),
