@@ -27,7 +27,13 @@ pub fn files(files: &[PathBuf], lang: Lang) -> Answer {
             continue;
         }
         let (status, line) = match files::read(file, lang) {
-            Ok(text) => text_line(&text, lang),
+            Ok(text) => {
+                let document = Document::parse(&text);
+                if document.is_readable() {
+                    answer.err += &report::warnings(&document, file, lang);
+                }
+                text_line(&document, lang)
+            }
             Err(error) => {
                 answer.err += &error;
                 answer.status = UNREADABLE;
@@ -69,8 +75,7 @@ pub fn list(problems: &[Problem], lang: Lang) -> String {
     problems.iter().map(|problem| visible(&problem.in_lang(lang)) + "\n").collect()
 }
 
-fn text_line(text: &str, lang: Lang) -> (u8, String) {
-    let document = Document::parse(text);
+fn text_line(document: &Document, lang: Lang) -> (u8, String) {
     let (parsed, mut errors) = (&document.parsed, document.errors());
     if let Some(first) = errors.next() {
         let (line, message) = (first.line + 1, first.message(lang));

@@ -9,7 +9,6 @@ use fencelab::{
     printable::visible,
     say,
     store::Policy,
-    timeline::Code,
     wording::{self, Lang},
 };
 use std::{fmt::Write as _, ops::ControlFlow, path::Path};
@@ -86,14 +85,7 @@ pub fn file(
         Ok(document) => document,
         Err(answer) => return answer,
     };
-    // A program's warning, such as a goal about a row that nobody writes, can make "safe" meaningless. So can
-    // a mistyped name, which is one more client.
-    let has_alike = document.diagnostics.iter().any(|it| it.code() == Code::NameTaken.as_text());
-    let warnings = if document.is_program || has_alike {
-        report::diagnostics(&document, file, lang)
-    } else {
-        String::new()
-    };
+    let warnings = report::warnings(&document, file, lang);
     let parsed = document.parsed;
     let options = assumptions.options();
     let go_on = &mut |_: u32| ControlFlow::Continue(());

@@ -331,7 +331,17 @@ fn run(file: &Path, lang: Lang, json: bool) -> Answer {
                 + &report::run(&parsed, &run, document.is_program, lang)
         }
     };
-    Answer::new(output, if Document::passes(&parsed, &run) && !run.cut { 0 } else { UNMET })
+    // The JSON is about the timeline that a program became.
+    let err = if json && document.is_program {
+        report::warnings(&document, file, lang)
+    } else {
+        String::new()
+    };
+    Answer {
+        out: output,
+        err,
+        status: if Document::passes(&parsed, &run) && !run.cut { 0 } else { UNMET },
+    }
 }
 
 fn completions(shell: clap_complete::Shell) -> Answer {

@@ -6,7 +6,7 @@ use fencelab::{
     printable::visible,
     program::{Diagnostic, Document},
     say,
-    timeline::{Parsed, Severity, limits::DIAGNOSTICS_MAX, with_plain_line_ends},
+    timeline::{Code, Parsed, Severity, limits::DIAGNOSTICS_MAX, with_plain_line_ends},
     verdict::{Checked, Headline},
     wording::{self, Lang},
 };
@@ -26,6 +26,13 @@ pub fn diagnostics(document: &Document, file: &Path, lang: Lang) -> String {
         };
     }
     visible(&out)
+}
+
+/// The warnings of a readable text, if they can change what its verdict means: a program's, such as a goal about a row that
+/// nobody writes, or a mistyped name, which is one more client.
+pub fn warnings(document: &Document, file: &Path, lang: Lang) -> String {
+    let has_alike = document.diagnostics.iter().any(|it| it.code() == Code::NameTaken.as_text());
+    if document.is_program || has_alike { diagnostics(document, file, lang) } else { String::new() }
 }
 
 fn excerpt(diagnostic: &Diagnostic, parsed: &Parsed, path: &str, lang: Lang) -> String {

@@ -83,6 +83,9 @@ fn names_that_look_alike_are_reported() {
     let text = "lock L\nA acquire\na release\n";
     assert!(fencelab(&["run", "-"], text).1.starts_with("warning[name-taken]: this name and `A`"));
     assert!(fencelab(&["explore", "-"], text).2.starts_with("warning[name-taken]"));
+    assert!(fencelab(&["check", "-"], text).2.starts_with("warning[name-taken]"));
+    let program = "lock L\nworker A, a:\n  acquire\n  release\n";
+    assert!(fencelab(&["run", "--json", "-"], program).2.starts_with("warning[name-taken]"));
     let json: serde_json::Value =
         serde_json::from_str(&fencelab(&["run", "--json", "-"], text).1).expect("it's JSON");
     assert_eq!(json["warnings"][0]["code"], "name-taken");

@@ -4,7 +4,7 @@
 pub mod orders;
 
 use super::{
-    grade::holds,
+    grade::{holds, says_holds},
     lines::lines,
     objection::Objection,
     quiz::{Change, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Task},
@@ -254,7 +254,7 @@ impl Problems<'_> {
 
     fn orders(&mut self, path: &str, timeline: &str, claim: &str) {
         // Most claims are about one run.
-        if !claim.contains(" holds") {
+        if !says_holds(timeline, claim) {
             return;
         }
         if let Some((code, what)) =

@@ -8,7 +8,7 @@ use super::{
 };
 use fencelab::{
     say,
-    timeline::{Parsed, parse},
+    timeline::{Parsed, ast::FinalClaim, parse},
     verdict::Checked,
     wording::{self, Lang},
 };
@@ -35,6 +35,13 @@ impl Error for ClaimError {}
 /// When timeline and claim together can't be parsed, or the claim has no `expect` line.
 pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
     Ok(checked(timeline, claim)?.1.iter().all(|claim| claim.passed))
+}
+
+/// Whether a claim says that something can't happen: `expect … holds`, however it's typed.
+pub(crate) fn says_holds(timeline: &str, claim: &str) -> bool {
+    let parsed = parse(&[timeline, "\n", claim].concat());
+    let mut all = parsed.timeline.expects.iter();
+    all.any(|it| it.span.start as usize > timeline.len() && matches!(it.kind, FinalClaim::Holds(_)))
 }
 
 /// Runs a timeline and checks each line of a claim about it.

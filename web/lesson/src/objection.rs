@@ -1,5 +1,6 @@
 //! Changes that don't count, even if their run meets the goal.
 
+use super::grade::says_holds;
 use crate::{
     lines::{Bare, lines},
     view::{ItemView, Kind},
@@ -41,8 +42,9 @@ impl ItemView {
         let is_retimed = |all: &[Bare]| {
             all.len() == old.len() && all.iter().all(|it| old.contains(&it.untimed()))
         };
-        let needs_more =
-            self.kind == Kind::Fix && self.goal.contains(" holds") && !is_retimed(&solution);
+        let needs_more = self.kind == Kind::Fix
+            && says_holds(&self.timeline, &self.goal)
+            && !is_retimed(&solution);
         (needs_more && is_retimed(&own)).then_some(Objection::OnlyTimes)
     }
 

@@ -87,6 +87,15 @@ for (const lang of ["zh", "en"] as const) {
   });
 }
 
+test("in a GIFT file, code is marked and stays text", () => {
+  const templates = inLang(file, "en") as Templates;
+  const [idea] = templates.ideas;
+  assert.ok(idea);
+  const questions = [{ ...question(templates, 0, "a", 0, run), stem: "Is `a<b>{1}` safe?" }];
+  const [, asked] = parseGift(gift([{ idea, questions }], "n", "See", () => ""));
+  assert.equal((asked as MultipleChoice).stem.text, "<p>Is <code>a&lt;b&gt;{1}</code> safe?</p>");
+});
+
 test("the same word makes the same questions, and another word others", () => {
   const templates = inLang(file, "en") as Templates;
   const stem = (word: string): string => question(templates, 0, word, 3, run).stem;

@@ -178,15 +178,17 @@ fn a_solution_prevents_it_in_every_order() {
         "31s  A write \"A\"",
     ]
     .join("\n");
-    let found = |solution| {
-        let goal = "expect acknowledged-write-lost holds".to_owned();
+    let found = |solution, holds| {
+        let goal = format!("expect acknowledged-write-lost{holds}");
         let change = Change { goal, keep: Vec::new(), solution, ..change() };
         found(item(&broken, Task::Change(ChangeKind::Fix, change)))
     };
     // A is in time here, but it could be paused for longer.
     let in_time = broken.replace("31s  A write", "12s  A write").replace("30s", "11s");
-    assert_eq!(found(in_time), [ProblemCode::InOneOrderOnly]);
-    assert_eq!(found(broken.replace("accepts any", "accepts token > seen")), []);
+    for holds in [" holds", " Holds", "\u{3000}ｈｏｌｄｓ", "\tholds"] {
+        assert_eq!(found(in_time.clone(), holds), [ProblemCode::InOneOrderOnly], "{holds}");
+    }
+    assert_eq!(found(broken.replace("accepts any", "accepts token > seen"), " holds"), []);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::{Controls, Drag, Version, axis_end, handles_of};
 use crate::{
     check::orders::unproved,
     fact::handle,
-    grade::holds,
+    grade::{holds, says_holds},
     lines::{differing, lines_changed},
     quiz::{Change, ChangeKind},
     words::Words,
@@ -69,7 +69,7 @@ pub fn plan(
         false => derived(start, &change.solution),
     };
     // Other goals are about one run.
-    for version in versions.iter_mut().filter(|_| change.goal.contains(" holds")) {
+    for version in versions.iter_mut().filter(|it| says_holds(&it.timeline, &change.goal)) {
         // The explorer tries all times, so one value of a dragged number stands for all.
         let mut all = version.timelines().into_iter();
         let met = all.find(|text| holds(text, &change.goal) == Ok(true));

@@ -170,7 +170,7 @@ pub fn misspelled(missing: &Path) -> Option<Problem> {
 }
 
 fn decoded(bytes: &[u8]) -> Result<String, DecodeError> {
-    Ok(decode(bytes)?.replace("\r\n", "\n").replace(['\r', '\u{85}', '\u{2028}', '\u{2029}'], "\n"))
+    Ok(decode(bytes)?.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 /// Number of bytes kept of each hash: enough to tell versions of a file apart.

@@ -47,7 +47,7 @@ impl Folder<'_> {
 
 /// The text of a timeline that can be parsed. Otherwise, its first error, with file and line.
 pub fn timeline(root: &Root, path: &Path) -> Result<String, Problem> {
-    let text = root.text(path)?;
+    let text = timeline::with_plain_line_ends(&root.text(path)?);
     let parsed = timeline::parse(&text);
     match parsed.diagnostics.iter().find(|it| it.severity == Severity::Error) {
         None => Ok(text),

@@ -72,6 +72,7 @@ fn a_page_shows_what_was_meant() {
         ("# Title\n\na", "<p>a</p>"),
         // Spaces
         ("##\u{a0}a\n\u{3000}\n＃＃\u{3000}b", "<h2 id=\"s1\">a</h2><h2 id=\"s2\">b</h2>"),
+        ("a\u{2028}{{cards}}\u{b}b", "<p>a</p>[cards ]<p>b</p>"),
         ("-\u{a0}a\n-\u{3000}b", "<ul><li>a</li><li>b</li></ul>"),
         ("甲，\n乙\n`a`\nb", "<p>甲，乙<code>a</code>b</p>"),
         ("#1 is `a`, and List<String>", "<p>#1 is <code>a</code>, and List&lt;String&gt;</p>"),

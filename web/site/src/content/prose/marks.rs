@@ -6,6 +6,7 @@
 
 use super::{Mark, OPTIONS, Prose, slips};
 use crate::content::facts::{self, FACTS};
+use fencelab::timeline::is_newline;
 use pulldown_cmark::{Event, Parser, Tag};
 use std::ops::Range;
 
@@ -47,7 +48,7 @@ pub fn filled(text: &str, values: &[String]) -> String {
 
 /// Returns the lines without comments, and with placeholders. Adds the marks to `prose`.
 pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
-    let text = filled(text, &[]);
+    let text = filled(text, &[]).replace(is_newline, "\n");
     let skipped = front_matter(&text);
     let first = text[..skipped].matches('\n').count() + 1;
     let mut lines = Vec::new();
