@@ -303,6 +303,22 @@ fn a_question_is_graded_as_on_its_page() {
 }
 
 #[test]
+fn own_expectations_do_not_spoil_an_answer_and_own_writes_do_not_make_one() {
+    let lesson = format!("{ROOT}/lessons/02-timeline");
+    for (question, file, more, result) in [
+        ("when-to-raise", "q-placed-raise.tl", "\nexpect A rejected stale", "pass"),
+        ("when-to-raise", "q-placed-raise.tl", " -> accepted", "pass"),
+        ("freshly-renewed", "q-renewed.tl", "\n20s C write \"x\"", "fail"),
+        ("freshly-renewed", "q-renewed.tl", "\n20s A write \"x\"", "fail"),
+        ("freshly-renewed", "q-renewed-broken.tl", "\n60s A write \"x\"", "pass"),
+    ] {
+        let text = fs::read_to_string(format!("{lesson}/{file}")).expect("it is there");
+        let answer = put(&folder("grade-own"), "a.tl", [text.trim_end(), more].concat());
+        assert_eq!(grade(&[&format!("{lesson}/{question}"), &answer]).1[0][1], result, "{more}");
+    }
+}
+
+#[test]
 fn an_export_has_one_row_for_each_student() {
     let folder = folder("grade-export");
     let (exercise, class) = (put(&folder, "seed.tl", SEED), folder.join("class"));
@@ -311,13 +327,15 @@ fn an_export_has_one_row_for_each_student() {
         "<!DOCTYPE html><body><p>{}</p></body>",
         fenced.replace('>', "&gt;").replace('\n', "<br>")
     );
-    let files: [(&str, Vec<u8>); 17] = [
+    let files: [(&str, Vec<u8>); 19] = [
         (".DS_Store", vec![0]),
         ("__MACOSX/a.tl", vec![0]),
         ("=1+1, a.txt", format!("Homework #1: {FENCED}. Thanks!").into()),
         ("b/onlinetext.html", format!("<p><a href=\"{FENCED}\">{}…</a></p>", &FENCED[..45]).into()),
         ("c/onlinetext.html", html.into()),
         ("d/a.url", format!("[InternetShortcut]\r\nURL={FENCED}\r\n").into()),
+        ("d/b.tl.bak", SEED.replace("any", "absent").into()),
+        ("d2.txt", [b"\xb4\xf0\xb0\xb8 ", FENCED.as_bytes()].concat()),
         ("d/exercise.tl", SEED.into()),
         ("d/notes.txt", "It was the store.".into()),
         ("e/1.tl", fenced.clone().into()),
@@ -341,6 +359,7 @@ fn an_export_has_one_row_for_each_student() {
             ("b", "pass", "Goals met"),
             ("c", "pass", "Goals met"),
             ("d", "pass", "Goals met"),
+            ("d2.txt", "pass", "Goals met"),
             ("e", "fail", "2 different answers"),
             ("f.txt", "fail", "incomplete"),
             ("g.docx", "fail", ".docx"),

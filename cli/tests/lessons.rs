@@ -123,8 +123,9 @@ fn a_rule_of_style_is_only_a_warning() {
             "en.md",
             "{{quiz check}}",
             "",
-            "warning: no reader sees this question: write {{quiz check}} in en.md",
+            "warning: this question is published, but isn't on the lesson's page: write {{quiz check}} in en.md",
         ),
+        ("lesson.toml", "How long can", "Is $\\tau$", "lesson.toml:14: warning: between"),
         ("en.md", "## What", "##What", "en.md:5: warning: this isn't a heading"),
     ]
     .into_iter()

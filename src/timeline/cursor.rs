@@ -205,6 +205,8 @@ impl<'t> Cursor<'t> {
         let gap = Span { start: self.end, end: here.span.start };
         Err(match self.kind() {
             Some(PieceKind::Word | PieceKind::Quoted) => missing.with_fix(gap, equals).into(),
+            // `=` in place of `!=` or `>` would say something else.
+            Some(PieceKind::Operator) if folded(here.text) != "==" => missing.into(),
             Some(PieceKind::Operator | PieceKind::Mark) => missing.with_fix(here.span, "=").into(),
             _ => missing.into(),
         })

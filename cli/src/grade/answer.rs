@@ -13,16 +13,25 @@ const LINKS_MAX: usize = 50;
 
 /// The text of a file with `\n` at the ends of its lines, or why there's none.
 pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
-    let (extension, text) = (extension(file), files::read(file, lang));
+    let extension = extension(file);
+    let text = files::bytes(file, lang).and_then(|bytes| {
+        // A link is the same in GBK and other code pages, whatever words stand around it.
+        let lossy = String::from_utf8_lossy(&bytes);
+        let links = || lossy.lines().filter(|it| !is_comment(it)).flat_map(link::find).count();
+        files::text(file, &bytes, lang)
+            .or_else(|why| if links() == 1 { Ok(lossy.to_string()) } else { Err(why) })
+    });
     match (&*extension, text) {
         ("zip" | "rar" | "7z" | "gz" | "tar", _) => Err(say!(lang,
             zh: "这是压缩包，请先解压。",
             en: "This is an archive. Unpack it first.")),
-        ("doc" | "docx" | "odt" | "pages" | "wps" | "pdf" | "xls" | "xlsx" | "png" | "jpg", _) => {
-            Err(say!(lang,
+        (
+            "doc" | "docx" | "odt" | "rtf" | "pages" | "wps" | "pdf" | "xls" | "xlsx" | "png"
+            | "jpg",
+            _,
+        ) => Err(say!(lang,
                 zh: "读不了.{extension}文件，需要链接或纯文本。",
-                en: "A .{extension} file can't be read. It has to be a link or plain text."))
-        }
+                en: "A .{extension} file can't be read. It has to be a link or plain text.")),
         (_, Ok(text)) if text.contains('\0') => {
             Err(say!(lang, zh: "这不是文本文件。", en: "This isn't a text file."))
         }

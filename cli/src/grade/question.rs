@@ -5,8 +5,14 @@ use super::{
     text::{lines, words},
     timeline, work,
 };
-use fencelab::{program::Document, say, timeline::parse, wording::Lang};
+use fencelab::{
+    program::Document,
+    say,
+    timeline::{PieceKind, parse},
+    wording::Lang,
+};
 use fencelab_lesson::{Item, ItemView, Objection, holds};
+use std::mem::discriminant;
 
 /// The question in one language, if its goal can be read.
 pub fn checked(item: &Item, lang: Lang) -> Result<ItemView, String> {
@@ -31,6 +37,21 @@ fn respelled(item: &ItemView, answer: &Document) -> String {
     spelled.collect::<Vec<_>>().join("\n")
 }
 
+/// The answer without what it expects behind arrows, unless an arrow stands for a write.
+fn without_arrows(answer: &Document) -> Option<Document> {
+    let parsed = &answer.parsed;
+    let cut = parsed.pieces.split(|it| it.kind == PieceKind::Newline).map(|line| {
+        let pieces = line.iter().take_while(|it| it.kind != PieceKind::Arrow);
+        pieces.map(|it| it.span.of(parsed.text())).chain(["\n"]).collect::<String>()
+    });
+    let bare = Document::parse(&cut.collect::<String>());
+    let events = |it: &Document| {
+        let events = fencelab::run(&it.parsed.timeline).events;
+        events.iter().map(|it| (it.at, discriminant(&it.kind))).collect::<Vec<_>>()
+    };
+    (events(&bare) == events(answer)).then_some(bare)
+}
+
 /// Grades a text without errors.
 pub fn grade(item: &ItemView, answer: &Document, lang: Lang) -> Grade {
     if answer.is_program {
@@ -39,6 +60,10 @@ pub fn grade(item: &ItemView, answer: &Document, lang: Lang) -> Grade {
     let mut grade = item.grade(answer.parsed.text(), lang);
     if grade.is_met() && grade.objection.is_some() {
         grade = item.grade(&respelled(item, answer), lang);
+    }
+    if grade.is_met() && grade.objection.is_some() {
+        let bare = without_arrows(answer).map(|it| item.grade(&respelled(item, &it), lang));
+        grade = bare.filter(|it| it.is_right()).unwrap_or(grade);
     }
     let goals = |are_met: bool| {
         let goals = grade.goals.iter().filter(|it| it.is_met == are_met).map(|it| &*it.text);

@@ -117,7 +117,8 @@ fn entries(folder: &Path, lang: Lang) -> Result<Vec<PathBuf>, String> {
     })?;
     all.retain(|entry| {
         let name = entry.file_name().to_string_lossy().to_lowercase();
-        !(name.starts_with('.') || name.starts_with("~$") || JUNK.contains(&&*name))
+        let is_backup = name.ends_with('~') || name.ends_with(".bak");
+        !(is_backup || name.starts_with('.') || name.starts_with("~$") || JUNK.contains(&&*name))
     });
     all.sort_by_key(fs::DirEntry::file_name);
     Ok(all.iter().map(fs::DirEntry::path).collect())

@@ -21,3 +21,5 @@ expect S == "x"
 #! 9..11 missing-equals => expect S = "x"
 expect S "x"
 #! 9..12 missing-equals => expect S = "x"
+expect S != "x"
+#! 9..11 missing-equals

@@ -127,7 +127,10 @@ impl<T> Controls<T> {
 }
 
 fn without(lines: &[Bare], number: Option<u32>) -> impl Iterator<Item = &str> {
-    lines.iter().filter(move |line| Some(line.number) != number).map(|line| &*line.text)
+    // An `expect` line changes nothing in a run.
+    let counts =
+        move |line: &&Bare| Some(line.number) != number && !line.text.starts_with("expect ");
+    lines.iter().filter(counts).map(|line| &*line.text)
 }
 
 fn handles_of(text: &str) -> Vec<Handle> {

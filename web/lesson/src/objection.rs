@@ -1,6 +1,6 @@
 //! Changes that don't count, even if their run meets the goal.
 
-use super::grade::says_holds;
+use super::grade::{holds, says_holds};
 use crate::{
     lines::{Bare, lines},
     view::{ItemView, Kind},
@@ -35,7 +35,7 @@ impl ItemView {
         if let Some(line) = self.not_kept(&start, &own).or_else(|| start.iter().find(is_removed)) {
             return Some(Objection::NotKept(line.text.clone()));
         }
-        if self.controls.closed {
+        if self.controls.closed || self.needs_own_writes(&own, [&start, &solution]) {
             return Some(Objection::NotOffered);
         }
         let old: Vec<String> = start.iter().map(Bare::untimed).collect();
@@ -46,6 +46,24 @@ impl ItemView {
             && says_holds(&self.timeline, &self.goal)
             && !is_retimed(&solution);
         (needs_more && is_retimed(&own)).then_some(Objection::OnlyTimes)
+    }
+
+    /// Whether a design only breaks because of writes that the answer has added. Anybody can overwrite a store that way.
+    fn needs_own_writes(&self, own: &[Bare], given: [&[Bare]; 2]) -> bool {
+        let mut rest = String::new();
+        let mut has_own = false;
+        for line in own {
+            let count = |all: &[Bare]| all.iter().filter(|it| it.topic().eq(line.topic())).count();
+            let is_added = |all: &&[Bare]| {
+                count(own) > count(all) && all.iter().all(|it| it.text != line.text)
+            };
+            let writes = line.text.split(' ').any(|it| matches!(it, "write" | "work" | "storage"));
+            match writes && given.iter().all(is_added) {
+                true => has_own = true,
+                false => rest.extend([&line.text, "\n"]),
+            }
+        }
+        self.kind == Kind::Break && has_own && holds(&rest, &self.goal) != Ok(true)
     }
 
     /// The first line of `keep` that is gone or changed.

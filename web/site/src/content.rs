@@ -16,6 +16,7 @@ pub mod field;
 pub mod figure;
 pub mod files;
 pub mod folder;
+pub mod hidden;
 pub mod layout;
 pub mod lesson;
 pub mod level;

@@ -2,7 +2,7 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, directive::resolve, facts, layout},
+    content::{book::Book, directive::resolve, facts, layout, toml_file},
 };
 use pulldown_cmark::{Event, Tag, TagEnd};
 
@@ -11,6 +11,8 @@ pub fn check(book: &Book, report: &mut Report) {
         report
             .problems
             .extend(lesson.file.parent().into_iter().flat_map(|it| layout::strays(it, &book.root)));
+        let data = book.root.text(&lesson.file).unwrap_or_default();
+        report.problems.extend(toml_file::escapes(&lesson.file, &data));
         report.problems.extend(lesson.embeds().err());
         for lang in book.langs.iter().copied() {
             let prose = lesson.prose(lang);
@@ -25,8 +27,8 @@ pub fn check(book: &Book, report: &mut Report) {
                 report.problems.extend(problem.map(|it| it.at(prose.place(fact.line))));
             }
             for pair in prose.blocks.iter().flat_map(|block| block.events().windows(2)) {
-                if let [(line, Event::Start(Tag::Image { .. })), (_, Event::End(TagEnd::Image))] =
-                    pair
+                if let [(line, Event::Start(Tag::Image { .. })), (_, next)] = pair
+                    && [Event::End(TagEnd::Image), Event::Text("".into())].contains(next)
                 {
                     report.warning(
                         prose.place(*line),

@@ -23,8 +23,8 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                 let asked = format!("{{{{{kind} {id}}}}}");
                 report.warning(
                     spot::of(&lesson.file, id),
-                    &format!("no reader sees this question: write {asked} in {name}, on a line of its own"),
-                    &format!("读者看不到这道题：在{name}里单独写一行{asked}"),
+                    &format!("this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml"),
+                    &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉"),
                 );
             }
         }

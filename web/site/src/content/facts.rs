@@ -1,8 +1,8 @@
 //! Fills numbers from a run into a text: `{{time seed A resumes}}`.
 
-use crate::problem::Problem;
+use crate::{content::hidden, problem::Problem};
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, code_spans, fact};
+use fencelab_lesson::{Words, fact};
 use std::collections::BTreeMap;
 
 /// All directives, for error messages.
@@ -31,7 +31,7 @@ pub fn split(asked: &str) -> (String, &str) {
 }
 
 /// Replaces each `{{fact timeline …}}` in the text of a question with the result from that timeline's run. Code stays
-/// as typed.
+/// as typed, and comments are left out.
 ///
 /// # Errors
 /// Says which fact can't be filled in, and why, in both languages.
@@ -40,24 +40,19 @@ pub fn fill(
     timelines: &BTreeMap<String, String>,
     lang: Lang,
 ) -> Result<String, Problem> {
-    let mut filled = String::new();
-    for (mut rest, is_code) in code_spans(text) {
-        if is_code {
-            filled.extend(["`", rest, "`"]);
-            continue;
-        }
-        while let Some(letter) = rest.chars().next() {
-            rest = match first(rest) {
-                Some((asked, after)) => {
-                    filled += &told(asked, timelines, lang)?;
-                    after
-                }
-                None => {
-                    filled.push(letter);
-                    &rest[letter.len_utf8()..]
-                }
-            };
-        }
+    let (mut filled, mut rest) = (String::new(), text);
+    while let Some(letter) = rest.chars().next() {
+        rest = if let Some((asked, after)) = first(rest) {
+            filled += &told(asked, timelines, lang)?;
+            after
+        } else if let Some(inside) = hidden::start(rest) {
+            hidden::end(inside).unwrap_or_default()
+        } else {
+            let code = rest.strip_prefix('`').and_then(|it| it.find('`')).map(|length| length + 2);
+            let (kept, after) = rest.split_at(code.unwrap_or(letter.len_utf8()));
+            filled += kept;
+            after
+        };
     }
     Ok(filled)
 }
@@ -113,6 +108,7 @@ mod tests {
         let text = "A拿到{{token seed A}}，停{{ length seed A pause }}。";
         assert_eq!(filled(text), Ok("A拿到41，停30s。".to_owned()));
         assert_eq!(filled("a {{ b"), Ok("a {{ b".to_owned()), "an opening alone is text");
+        assert_eq!(filled("a<!-- `b` {{c}} -->d"), Ok("ad".to_owned()));
         assert_eq!(filled("`{{1,2}}` ｛｛Token　seed A｝｝ `"), Ok("`{{1,2}}` 41 `".to_owned()));
     }
 

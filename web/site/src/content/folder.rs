@@ -40,6 +40,13 @@ impl Folder<'_> {
 
     /// The text of a timeline. If its name starts with `/`, it's read without its comments.
     pub fn timeline(&self, name: &str) -> Result<String, Problem> {
+        if name.contains(char::is_control) {
+            return Err(Problem::new(
+                format!("TOML has read a backslash in {name:?} as a control character: write `/` instead"),
+                format!("{name:?}里的反斜杠被TOML当成了控制字符：改写成/"),
+            )
+            .at(self.file().display()));
+        }
         let text = timeline(self.root, &self.path(name))?;
         Ok(if name.starts_with('/') { only_sources(&text) } else { text })
     }

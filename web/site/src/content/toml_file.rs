@@ -3,6 +3,10 @@
 use crate::problem::Problem;
 use serde::de::DeserializeOwned;
 use std::path::Path;
+use toml::{
+    Spanned,
+    de::{DeTable, DeValue},
+};
 
 /// How much of a line is shown, in characters.
 const SHOWN_MAX: usize = 60;
@@ -13,14 +17,15 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
         let start = error.span().map_or(0, |span| span.start);
         let number = text.get(..start).unwrap_or_default().matches('\n').count();
         let line = text.lines().nth(number).unwrap_or_default();
-        let is_toml = toml::de::DeTable::parse(text).is_ok();
+        let is_toml = DeTable::parse(text).is_ok();
         let (en, zh) = mistyped(line).filter(|_| !is_toml).unwrap_or_else(|| {
             // Authors don't know Rust's types.
             let why = error.message().trim_end();
             let why = why.replace("expected u32", "expected a whole number without quotes");
+            let table = line.trim();
             let why = why.replace(
                 "invalid type: map, expected a sequence",
-                "two brackets are needed here: write [[quiz]], not [quiz]",
+                &format!("two brackets are needed here: write [{table}], not {table}"),
             );
             (why.clone(), format!("TOML有误（{why}）"))
         });
@@ -39,6 +44,35 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
     })
 }
 
+/// Warns where TOML reads a backslash and the start of a word as a control character: `"$\tau$"`, `"week\two.tl"`.
+pub fn escapes(file: &Path, text: &str) -> Vec<Problem> {
+    fn collect(value: &Spanned<DeValue<'_>>, found: &mut Vec<usize>) {
+        match value.get_ref() {
+            DeValue::Table(table) => table.values().for_each(|it| collect(it, found)),
+            DeValue::Array(values) => values.iter().for_each(|it| collect(it, found)),
+            DeValue::String(text) if text.contains(|it: char| it.is_control() && it != '\n') => {
+                found.push(value.span().start)
+            }
+            _ => {}
+        }
+    }
+    let mut found = Vec::new();
+    DeTable::parse(text)
+        .iter()
+        .flat_map(|it| it.get_ref().values())
+        .for_each(|it| collect(it, &mut found));
+    let warning = |start: usize| {
+        let (before, line) = (&text[..start], text[start..].lines().next()?);
+        let problem = Problem::warning(
+            "between \"…\", `\\t` and the like are control characters: for a backslash, write `\\\\`",
+            "在\"…\"里面，\\t等是控制字符：反斜杠要写成\\\\",
+        );
+        line.contains('\\')
+            .then(|| problem.at(format!("{}:{}", file.display(), before.matches('\n').count() + 1)))
+    };
+    found.into_iter().filter_map(warning).collect()
+}
+
 /// The first sign in a line that a word processor, a Chinese keyboard or Windows has put in place of TOML's own, and what
 /// to type instead.
 fn mistyped(line: &str) -> Option<(String, String)> {
@@ -51,6 +85,12 @@ fn mistyped(line: &str) -> Option<(String, String)> {
                 return told(
                     "between \"…\", write `/` or `\\\\` instead of `\\`",
                     "在\"…\"里面，\\要写成/或\\\\",
+                );
+            }
+            (Some('"'), '"') if letters.as_str().starts_with(char::is_alphanumeric) => {
+                return told(
+                    "a `\"` ends the text: inside it, write “…” or \\\"",
+                    "文字到半角的\"就结束了：里面的引号写成“…”或\\\"",
                 );
             }
             (Some(open), _) => quote = quote.filter(|_| letter != open),
@@ -106,6 +146,7 @@ mod tests {
             ("b =\u{3000}2", "wide or non-breaking space", "全角空格"),
             ("\u{a0}b = 2", "wide or non-breaking space", "不换行空格"),
             ("b = \"week\\late.tl\"", "write `/`", "要写成/"),
+            ("b = \"Is \"A\" late?\"", "ends the text", "里面的引号"),
             ("b = \"2\"", "invalid type", "TOML有误"),
             ("b", ": b", "TOML有误"),
         ] {

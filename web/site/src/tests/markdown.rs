@@ -38,7 +38,7 @@ fn a_page_shows_what_was_meant() {
         ("a<！-- 答案：B --》b<!—C—>c＜！－－D－－＞", "<p>abc</p>"),
         ("a<!-- A —> B -->b", "<p>ab</p>"),
         ("{{timeline late}} <!-- B -->", "[timeline late]"),
-        ("`<!-- a -->` \\<!-- b", "<p><code>&lt;!-- a --&gt;</code> &lt;!-- b</p>"),
+        ("`<!-- a -->` b", "<p><code>&lt;!-- a --&gt;</code> b</p>"),
         // Code
         (
             "```c\nint x[2][2] = {{1,2},{3,4}};\n```",
@@ -76,6 +76,12 @@ fn a_page_shows_what_was_meant() {
         ("-\u{a0}a\n-\u{3000}b", "<ul><li>a</li><li>b</li></ul>"),
         ("甲，\n乙\n`a`\nb", "<p>甲，乙<code>a</code>b</p>"),
         ("#1 is `a`, and List<String>", "<p>#1 is <code>a</code>, and List&lt;String&gt;</p>"),
+        (
+            "**注意：**不要**“这样”**做，**一**。",
+            "<p><strong>注意：</strong>不要<strong>“这样”</strong>做，<strong>一</strong>。</p>",
+        ),
+        ("1、一\n2、二\n\n1、2都对", "<ol><li>一</li><li>二</li></ol><p>1、2都对</p>"),
+        ("<img src=\"a.png\" alt=\"b\" style=\"zoom:50%;\" />\n\n！[c](d.png)", "<p>b</p><p>c</p>"),
         // Links, lists and tables
         (
             "[a](mailto:a@b.edu) <c@d.edu>",
@@ -101,11 +107,18 @@ fn what_a_page_would_not_show_as_meant_is_pointed_out() {
         ("##What", "warning: this isn't a heading: put a space after `##`"),
         ("＃＃标题", "warning: this isn't a heading"),
         ("# Other", "warning: the title comes from lesson.toml"),
-        ("**先试试。**再看", "warning: `**` is shown"),
+        ("**Note: **text", "warning: `**` is shown"),
+        ("a %%note%% b", "warning: readers see this"),
+        ("\\<!-- note --\\>", "warning: readers see this"),
+        ("<!-- A --> B -->", "warning: this comment ends at its first"),
+        ("<!-- a\n\n## b\n<!-- c -->", "warning: this comment ends only with the next"),
+        ("```java\na();\n\nb", "warning: this code never ends"),
+        ("$$a^2$$", "warning: formulas aren't typeset"),
+        ("> [!tip]- Answer", "warning: this is shown as typed"),
         ("![[a.png]]", "warning: this picture isn't shown"),
         ("![a](my picture.png)", "warning: this isn't a link or a picture"),
         ("[a]（https://b.org）", "warning: this isn't a link"),
-        ("<img src=\"a.png\" onerror=b>", "warning: HTML is shown as text, and so is `<img>`"),
+        ("<img src=a.png onerror=b>", "warning: HTML is shown as text, and so is `<img>`"),
         ("<details>", "warning: HTML is shown as text, and so is `<details>`"),
         ("a[^b]", "warning: this footnote has no text"),
         ("[^b]: c", "warning: no reader sees this footnote"),

@@ -2,11 +2,13 @@
 
 use super::{
     Block, Directive, Heading, OPTIONS, Placed, Prose,
-    marks::{self, Line},
+    marks::{self, LETTER, Line},
     slips,
 };
 use crate::content::facts;
-use pulldown_cmark::{Event, HeadingLevel, LinkType, Parser, Tag, TagEnd, TextMergeWithOffset};
+use pulldown_cmark::{
+    CodeBlockKind, Event, HeadingLevel, LinkType, Parser, Tag, TagEnd, TextMergeWithOffset,
+};
 
 /// Adds the blocks and headings of these lines to `prose`.
 pub fn read(lines: &[Line], title: &str, prose: &mut Prose) {
@@ -38,19 +40,24 @@ fn events(lines: &[Line], prose: &mut Prose) -> Vec<Placed> {
     }
     let mut is_code = false;
     let parser = TextMergeWithOffset::new(Parser::new_ext(&text, OPTIONS).into_offset_iter());
-    let events = parser.map(|(event, range)| {
+    let events = parser.flat_map(|(event, range)| {
         let line = lines[starts.partition_point(|start| *start <= range.start) - 1].number;
+        if let Some(picture) = picture(&event) {
+            return picture.map(|event| (line, event)).to_vec();
+        }
         let (event, slip) = match event.into_static() {
             // The only way to break a line in a table.
             Event::InlineHtml(tag) if ["<br>", "<br/>", "<br />"].contains(&&*tag) => {
                 (Event::HardBreak, None)
             }
             Event::Html(html) | Event::InlineHtml(html) => {
-                (Event::Text(html.clone()), slips::in_html(&html))
+                (Event::Text(html.replace(LETTER, "").into()), slips::in_html(&html))
             }
             Event::Start(Tag::HtmlBlock) => (Event::Start(Tag::Paragraph), None),
             Event::End(TagEnd::HtmlBlock) => (Event::End(TagEnd::Paragraph), None),
-            Event::Text(text) if !is_code => (Event::Text(text.clone()), slips::in_text(&text)),
+            Event::Text(text) if !is_code => {
+                (Event::Text(text.replace(LETTER, "").into()), slips::in_text(&text))
+            }
             Event::TaskListMarker(is_done) => {
                 (Event::Text(if is_done { "☑ " } else { "☐ " }.into()), None)
             }
@@ -62,13 +69,30 @@ fn events(lines: &[Line], prose: &mut Prose) -> Vec<Placed> {
             event => {
                 is_code = matches!(event, Event::Start(Tag::CodeBlock(_)))
                     || is_code && matches!(event, Event::Text(_));
-                (event, None)
+                let is_fence =
+                    matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))));
+                (event, is_fence.then(|| slips::in_fence(&text[range])).flatten())
             }
         };
         slip.into_iter().for_each(|slip| prose.report(line, slip));
-        (line, event)
+        vec![(line, event)]
     });
     events.collect()
+}
+
+/// The events of a picture, if this is one `<img>`. Markdown editors write that when a picture is resized.
+fn picture(event: &Event<'_>) -> Option<[Event<'static>; 3]> {
+    let (Event::Html(html) | Event::InlineHtml(html)) = event else { return None };
+    let tag = html.trim().strip_prefix("<img")?.strip_suffix('>').filter(|it| !it.contains('<'))?;
+    let value =
+        |name: &str| Some(tag.split_once(&format!(" {name}=\""))?.1.split('"').next()?.to_owned());
+    let (link_type, dest_url) = (LinkType::Inline, value("src")?.into());
+    let start = Tag::Image { link_type, dest_url, title: "".into(), id: "".into() };
+    Some([
+        Event::Start(start),
+        Event::Text(value("alt").unwrap_or_default().into()),
+        Event::End(TagEnd::Image),
+    ])
 }
 
 /// Leaves out a first line that only repeats the page's title.

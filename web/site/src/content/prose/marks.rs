@@ -5,7 +5,10 @@
 //! Chinese text too, and a `*` or `|` between the braces means nothing to it.
 
 use super::{Mark, OPTIONS, Prose, slips};
-use crate::content::facts::{self, FACTS};
+use crate::content::{
+    facts::{self, FACTS},
+    hidden,
+};
 use fencelab::timeline::is_newline;
 use pulldown_cmark::{Event, Parser, Tag};
 use std::ops::Range;
@@ -15,6 +18,10 @@ const MARKS_MAX: usize = 500;
 
 /// The placeholder of the first mark: the start of Unicode's last private plane.
 const FIRST: u32 = 0x10_0000;
+
+/// A placeholder for nothing. Markdown wants a letter on the inside of `**` if there's one on the outside, and in Chinese
+/// there always is: `**注意：**不要`.
+pub const LETTER: char = '\u{10fffd}';
 
 /// A line for the Markdown parser.
 pub struct Line {
@@ -131,12 +138,25 @@ fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
         {
             length = 2;
             line.text += &rest[..length];
-        } else if let Some(inside) = comment_start(rest) {
-            let after = comment_end(inside).unwrap_or_else(|| {
-                prose.report(number, slips::open_comment());
-                ""
-            });
-            length = rest.len() - after.len();
+        } else if let Some(inside) = hidden::start(rest) {
+            let after = hidden::end(inside);
+            let slip = slips::in_comment(inside, after);
+            slip.into_iter().for_each(|it| prose.report(number, it));
+            length = rest.len() - after.map_or(0, str::len);
+        } else if let Some(after) = rest.strip_prefix("**").filter(|it| !it.starts_with('*')) {
+            let is_sign = |it: char| !it.is_ascii() && !it.is_alphanumeric() && !it.is_whitespace();
+            length = 2;
+            line.text.extend(
+                (line.text.ends_with(is_sign) && after.starts_with(char::is_alphanumeric))
+                    .then_some(LETTER),
+            );
+            line.text += "**";
+            line.text.extend(
+                (text[..at].ends_with(char::is_alphanumeric) && after.starts_with(is_sign))
+                    .then_some(LETTER),
+            );
+        } else if is_picture(rest) {
+            line.text.push('!');
         } else if let Some((asked, after)) = facts::first(rest) {
             length = rest.len() - after.len();
             line.text.extend(add_mark(asked, number, prose));
@@ -166,23 +186,13 @@ fn add_mark(asked: &str, line: usize, prose: &mut Prose) -> Option<char> {
     char::from_u32(FIRST + u32::try_from(count).ok()?)
 }
 
-/// `--`, and what word processors and Chinese keyboards make of it.
-const DASHES: [&str; 4] = ["--", "－－", "—", "–"];
-
-/// What follows `<!--`.
-fn comment_start(text: &str) -> Option<&str> {
-    let rest = text.strip_prefix(['<', '＜', '《'])?.strip_prefix(['!', '！'])?;
-    DASHES.iter().any(|dash| rest.starts_with(dash)).then_some(rest)
-}
-
-/// What follows `-->`.
-fn comment_end(text: &str) -> Option<&str> {
-    let mut ends = text.match_indices(['>', '＞', '》']);
-    // In a comment that's typed right, `—>` is an arrow.
-    let is_plain = text.starts_with("--") && text.contains("-->");
-    let dashes = &DASHES[..if is_plain { 1 } else { DASHES.len() }];
-    let (at, end) = ends.find(|(at, _)| dashes.iter().any(|dash| text[..*at].ends_with(dash)))?;
-    Some(&text[at + end.len()..])
+/// Whether this begins as `！[…](a.png)`, with the exclamation mark of a Chinese keyboard.
+fn is_picture(text: &str) -> bool {
+    let link = text.strip_prefix("！[").and_then(|it| it.lines().next()?.split_once("]("));
+    let file = link.and_then(|it| it.1.split_once(')')).map(|it| it.0.to_lowercase());
+    file.is_some_and(|file| {
+        [".png", ".jpg", ".jpeg", ".gif", ".webp", ".svg"].iter().any(|it| file.ends_with(it))
+    })
 }
 
 /// Markdown knows only the plain space. Word, a Mac's option key and Chinese keyboards type others, which look the same.
@@ -191,6 +201,13 @@ fn with_plain_start(line: &str) -> String {
         return String::new();
     }
     let (indent, rest) = line.split_at(line.len() - line.trim_start_matches([' ', '\t']).len());
+    // A Chinese list. `1、2` only names two things.
+    if let Some((number, item)) = rest.split_once('、')
+        && number.parse::<u8>().is_ok()
+        && !item.starts_with(char::is_numeric)
+    {
+        return format!("{indent}{number}. {item}");
+    }
     let Some((sign, after)) = rest.split_once(char::is_whitespace) else { return line.to_owned() };
     let sign = sign.replace('＃', "#").replace('＞', ">");
     let is_heading = (1..=6).contains(&sign.len()) && sign.chars().all(|it| it == '#');

@@ -32,6 +32,24 @@ pub fn in_text(text: &str) -> Option<Problem> {
             "`**` is shown as it stands: move the punctuation or the space next to it outside",
             "**会原样显示：把紧挨着它的标点或空格移到外面",
         )
+    } else if ["%%", "[//]:", "<!--"]
+        .iter()
+        .any(|it| text.starts_with(it) || has(it, it) || text.contains(&format!(" {it}")))
+    {
+        (
+            "readers see this: a comment is written `<!-- … -->`",
+            "这些内容读者能看到：注释要写成<!-- … -->",
+        )
+    } else if text.contains("$$") || has("$\\", "$") {
+        (
+            "formulas aren't typeset: write this as code or in words, or make a picture of it",
+            "公式不会排版：请写成代码或文字，或者做成图片",
+        )
+    } else if text.starts_with("[!") || text.starts_with("···") || text.trim() == "[TOC]" {
+        (
+            "this is shown as typed: there are no callouts, folded boxes or tables of contents, and code begins with ```",
+            "这里会原样显示：不支持提示框、折叠框和目录；代码块以```开头",
+        )
     } else if has("![[", "]]") {
         (
             "this picture isn't shown: write ![what it shows](file.png)",
@@ -96,8 +114,38 @@ pub fn in_code(asked: &str) -> Option<Problem> {
     })
 }
 
-pub fn open_comment() -> Problem {
-    Problem::new("this comment never ends: close it with `-->`", "这条注释没有结束：在末尾写-->")
+/// A comment that hides more or less than was meant. `after` is what follows its end, if it has one.
+pub fn in_comment(inside: &str, after: Option<&str>) -> Option<Problem> {
+    let Some(after) = after else {
+        return Some(Problem::new(
+            "this comment never ends: close it with `-->`",
+            "这条注释没有结束：在末尾写-->",
+        ));
+    };
+    if inside[..inside.len() - after.len()].contains("<!--") {
+        return Some(Problem::warning(
+            "this comment ends only with the next one, and hides everything between them: close it with `-->`",
+            "这条注释到下一条注释的末尾才结束，中间的内容都不会显示：在它的末尾写-->",
+        ));
+    }
+    let shown = after.lines().next()?.split("<!--").next()?;
+    shown.contains("-->").then(|| {
+        Problem::warning(
+            "this comment ends at its first `-->`, and readers see the rest: write `->` inside a comment",
+            "这条注释在第一个-->处就结束了，后面的内容读者能看到：注释里的箭头写成->",
+        )
+    })
+}
+
+/// A block of code with this source that takes the rest of the file.
+pub fn in_fence(source: &str) -> Option<Problem> {
+    let last = source.trim_end().lines().skip(1).last().unwrap_or_default();
+    (!last.ends_with("```") && !last.ends_with("~~~")).then(|| {
+        Problem::warning(
+            "this code never ends, so readers see all that follows as code, comments too: close it with ```",
+            "这段代码没有结束，后面的内容连同注释都会当作代码显示：在末尾单独写一行```",
+        )
+    })
 }
 
 pub fn open_mark() -> Problem {
