@@ -170,9 +170,9 @@ function offByPixels(timeline: Timeline, words: string): Promise<number> {
 
 test("marks lie under their characters, whatever the script", async ({ page }) => {
   const timeline = await Timeline.open(page, "zh");
-  await timeline.text.fill(`${SCENE}写入者\tacqiure\n甲 write “早” \n乙😀A pause 3s\n\t3s 甲 write "注释，a" -> storag accepts\n`);
-  await expect(slips(timeline)).toHaveText(["acqiure", "“早”", "乙😀A", "storag"]);
-  for (const words of ["acqiure", "“早”", "乙😀A", "storag"]) {
+  await timeline.text.fill(`${SCENE}写入者\tacqiure\n甲 write “早” 迟\n乙😀A pause 3s\n\t3s 甲 write "注释，a" -> storag accepts\n`);
+  await expect(slips(timeline)).toHaveText(["acqiure", "迟", "乙😀A", "storag"]);
+  for (const words of ["acqiure", "迟", "乙😀A", "storag"]) {
     expect(await offByPixels(timeline, words), words).toBeLessThan(1);
   }
 });
