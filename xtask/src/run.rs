@@ -3,6 +3,7 @@
 use std::{
     path::{Path, PathBuf},
     process::Command,
+    thread::{self, ScopedJoinHandle},
 };
 
 /// Why an xtask command failed, in words for the person who ran it.
@@ -124,6 +125,19 @@ pub fn output(command: &mut Command) -> Outcome<String> {
 /// Whether a program can be started and succeeds. Hides its output.
 pub fn works(command: &mut Command) -> bool {
     command.output().is_ok_and(|output| output.status.success())
+}
+
+/// Works on all items at the same time, and waits for all of them.
+pub fn together<T: Sync>(items: &[T], work: impl Fn(&T) -> Outcome + Sync) -> Outcome {
+    thread::scope(|scope| {
+        let running: Vec<_> = items.iter().map(|item| scope.spawn(|| work(item))).collect();
+        running.into_iter().try_for_each(joined)
+    })
+}
+
+/// Waits for a thread's result.
+pub fn joined(thread: ScopedJoinHandle<Outcome>) -> Outcome {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 fn cannot_start(command: &Command, error: &std::io::Error) -> Failure {

@@ -1,7 +1,8 @@
 //! Remembers the inputs of a step, so that it runs again only if they have changed.
 
-use crate::run::{Outcome, about, target};
+use crate::run::{Outcome, about, root, target};
 use std::{
+    collections::BTreeSet,
     hash::{DefaultHasher, Hash, Hasher},
     path::{Path, PathBuf},
 };
@@ -25,10 +26,21 @@ impl Stamp {
         Ok(Self { file, now: format!("{:016x}", hasher.finish()) })
     }
 
+    /// The stamp of a step that compiles the files in one of cargo's `.d` lists.
+    pub fn of_sources(step: &str, list: &Path) -> Outcome<Self> {
+        let inputs = with_settings(&about(list, std::fs::read_to_string(list))?, &root());
+        Self::new(step, &inputs.iter().map(PathBuf::as_path).collect::<Vec<_>>())
+    }
+
     /// Whether the step was last done with the same inputs, and its outputs still exist.
     pub fn is_fresh(&self, made: &[&Path]) -> bool {
         let same = std::fs::read_to_string(&self.file).is_ok_and(|last| last == self.now);
         same && made.iter().all(|path| path.exists())
+    }
+
+    /// Marks the step as not done, since its outputs are about to change.
+    pub fn clear(&self) -> Outcome {
+        if self.file.exists() { about(&self.file, std::fs::remove_file(&self.file)) } else { Ok(()) }
     }
 
     /// Marks the step as done.
@@ -38,6 +50,21 @@ impl Stamp {
         }
         about(&self.file, std::fs::write(&self.file, &self.now))
     }
+}
+
+/// The sources in a `.d` list, and the files that say how they're compiled.
+fn with_settings(list: &str, root: &Path) -> BTreeSet<PathBuf> {
+    let sources = list.split_once(": ").map_or("", |(_, sources)| sources.trim_end());
+    // A space that's part of a name has a backslash before it.
+    let sources = sources.replace("\\ ", "\0");
+    let settings = ["Cargo.lock", "rust-toolchain.toml", ".cargo/config.toml"];
+    let mut all = BTreeSet::from(settings.map(|name| root.join(name)));
+    for source in sources.split(' ').map(|name| PathBuf::from(name.replace('\0', " "))) {
+        let folders = source.ancestors().skip(1).take_while(|folder| folder.starts_with(root));
+        all.extend(folders.map(|folder| folder.join("Cargo.toml")));
+        all.insert(source);
+    }
+    all
 }
 
 fn hash(path: &Path, hasher: &mut DefaultHasher) -> Outcome {
@@ -58,4 +85,19 @@ pub fn sorted(folder: &Path) -> Outcome<Vec<PathBuf>> {
     let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
     paths.sort();
     Ok(paths)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_module_depends_on_its_sources_and_their_manifests() {
+        let list = "/my\\ code/target/a.wasm: /my\\ code/src/lib.rs /my\\ code/web/a/b.css\n";
+        let all = with_settings(list, Path::new("/my code"));
+        for name in ["src/lib.rs", "web/a/b.css", "web/a/Cargo.toml", "Cargo.toml", "Cargo.lock"] {
+            assert!(all.contains(&Path::new("/my code").join(name)), "{name} in {all:?}");
+        }
+        assert!(all.iter().all(|it| it.starts_with("/my code") && !it.ends_with("a.wasm")));
+    }
 }

@@ -1,12 +1,13 @@
 //! Compiles a Rust crate to a WebAssembly module and its JavaScript.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, cargo, npm_program, run, target},
+    run::{Failure, Outcome, Tools, about, cargo, joined, npm_program, run, target, together},
     setup::WASM,
     shorten::shorten,
     stamp::Stamp,
 };
 use std::{
+    fs,
     path::{Path, PathBuf},
     thread,
 };
@@ -29,9 +30,13 @@ pub struct Module {
     pub features: &'static [&'static str],
     /// The name of its output files.
     pub name: &'static str,
-    /// Cargo's profile for it: `web` makes small modules, `fast` makes fast ones.
+    /// Cargo's profile for it.
     pub profile: &'static str,
 }
+
+/// Cargo's profiles for small modules and for fast ones.
+const SMALL: &str = "web";
+const FAST: &str = "fast";
 
 /// The languages of the site.
 pub const LANGS: [&str; 2] = ["zh", "en"];
@@ -49,27 +54,27 @@ pub fn playground(part: &str, lang: &str) -> Module {
         (_, "zh") => &["csr", "workbench", "zh"],
         _ => &["csr", "workbench", "en"],
     };
-    Module { package: "fencelab-playground", features, name: "playground", profile: "web" }
+    Module { package: "fencelab-playground", features, name: "playground", profile: SMALL }
 }
 
 /// Turns a drawing into a file.
 pub const PICTURE: Module =
-    Module { package: "fencelab-picture", features: &["page"], name: "picture", profile: "web" };
+    Module { package: "fencelab-picture", features: &["page"], name: "picture", profile: SMALL };
 
 /// The JavaScript bindings of the core.
 pub const BINDINGS: Module =
-    Module { package: "fencelab-bindings", features: &[], name: "fencelab", profile: "fast" };
+    Module { package: "fencelab-bindings", features: &[], name: "fencelab", profile: FAST };
 
 /// The same, with pictures.
 pub const BINDINGS_THAT_DRAW: Module =
-    Module { package: "fencelab-bindings", features: &["draw"], name: "fencelab", profile: "fast" };
+    Module { package: "fencelab-bindings", features: &["draw"], name: "fencelab", profile: FAST };
 
 /// The bindings with an export that panics, for the tests.
 pub const BINDINGS_THAT_PANIC: Module = Module {
     package: "fencelab-bindings",
     features: &["panic-test"],
     name: "fencelab",
-    profile: "fast",
+    profile: FAST,
 };
 
 /// Cargo arguments that build all modules at once. Tests, lints and dev builds use them, so that
@@ -87,68 +92,83 @@ pub const ALL: [&str; 10] = [
     "fencelab-picture/page,fencelab-playground/csr",
 ];
 
-/// Builds modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm. Cargo knows what is
-/// up to date; the steps after it run only if its output has changed.
+/// Builds modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm.
 pub fn build(modules: &[(Module, PathBuf)], profile: Profile) -> Outcome {
     if profile == Profile::Dev {
         run(cargo().arg("build").args(ALL))?;
+        return together(modules, |(module, out)| bind_for_development(module, out));
     }
-    // Linking a module and optimising one each keep a single core busy, so they overlap.
-    thread::scope(|scope| {
-        let mut finishing = Vec::new();
-        for (module, out) in modules {
-            if profile == Profile::Release {
-                run(cargo()
-                    .args([
-                        "build",
-                        "--profile",
-                        module.profile,
-                        "--target",
-                        WASM,
-                        "-p",
-                        module.package,
-                    ])
-                    .args(["--no-default-features", "--features", &module.features.join(",")]))?;
+    // Linking keeps one core busy, and cargo lets only one build at a time use a profile.
+    together(&[SMALL, FAST], |profile| {
+        let of_profile = modules.iter().filter(|(module, _)| module.profile == *profile);
+        thread::scope(|scope| {
+            let mut finishing = Vec::new();
+            for (module, out) in of_profile {
+                let Some(stamp) = link(module, out)? else { continue };
+                finishing.push(scope.spawn(move || finish(module, out).and_then(|()| stamp.set())));
             }
-            // The next build may overwrite cargo's output, so this step can't wait.
-            let Some(stamp) = bind(module, profile, out)? else { continue };
-            finishing.push(scope.spawn(move || {
-                if profile == Profile::Release {
-                    println!("Optimising {} {}", module.package, module.features.join(","));
-                    let (wasm, glue) = files(module, out);
-                    shorten(&wasm, &glue)?;
-                    optimise(&wasm, module.profile == "fast")?;
-                }
-                stamp.set()
-            }));
-        }
-        let panicked = |_| Failure("optimising a module has panicked".to_owned());
-        finishing.into_iter().try_for_each(|it| it.join().map_err(panicked)?)
+            finishing.into_iter().try_for_each(joined)
+        })
     })
+}
+
+fn bind_for_development(module: &Module, out: &Path) -> Outcome {
+    let raw = compiled(module, "debug");
+    let stamp = Stamp::new(&step(out, "debug"), &[&raw])?;
+    let (wasm, glue) = files(module, out);
+    if stamp.is_fresh(&[&wasm, &glue]) {
+        return Ok(());
+    }
+    bindgen(&raw, out, module)?;
+    stamp.set()
+}
+
+/// Compiles a module for readers. Returns the stamp to set when it's finished, or `None` if it is up to date.
+///
+/// Cargo keeps one module for all features of a package, and would compile each again. So we keep each module's list of
+/// sources.
+fn link(module: &Module, out: &Path) -> Outcome<Option<Stamp>> {
+    let step = step(out, module.profile);
+    let (wasm, glue) = files(module, out);
+    let list = target().join("xtask").join(format!("{step}.d"));
+    if list.exists() && Stamp::of_sources(&step, &list)?.is_fresh(&[&wasm, &glue]) {
+        return Ok(None);
+    }
+    // Only as a `cdylib` alone: cargo turns link-time optimisation off for a crate that's also an `rlib`.
+    run(cargo()
+        .args(["rustc", "--lib", "--crate-type", "cdylib", "--package", module.package])
+        .args(["--profile", module.profile, "--target", WASM])
+        .args(["--no-default-features", "--features", &module.features.join(",")]))?;
+    let raw = compiled(module, module.profile);
+    about(&list, fs::create_dir_all(target().join("xtask")))?;
+    about(&list, fs::copy(raw.with_extension("d"), &list))?;
+    let stamp = Stamp::of_sources(&step, &list)?;
+    stamp.clear()?;
+    // The next build overwrites cargo's output, so this can't wait.
+    bindgen(&raw, out, module)?;
+    Ok(Some(stamp))
+}
+
+fn finish(module: &Module, out: &Path) -> Outcome {
+    println!("Optimising {} {}", module.package, module.features.join(","));
+    let (wasm, glue) = files(module, out);
+    shorten(&wasm, &glue)?;
+    optimise(&wasm, module.profile == FAST)
+}
+
+/// The name of a module's stamp.
+fn step(out: &Path, profile: &str) -> String {
+    format!("{}-{profile}", out.file_name().unwrap_or_default().to_string_lossy())
+}
+
+/// Cargo's output, in this folder of a profile.
+fn compiled(module: &Module, folder: &str) -> PathBuf {
+    target().join(WASM).join(folder).join(format!("{}.wasm", module.package.replace('-', "_")))
 }
 
 /// A module's WebAssembly and its JavaScript.
 fn files(module: &Module, out: &Path) -> (PathBuf, PathBuf) {
     (out.join(format!("{}_bg.wasm", module.name)), out.join(format!("{}.js", module.name)))
-}
-
-/// Turns cargo's output into what browsers load. Returns the stamp to set when the module is finished, or `None` if it
-/// is up to date.
-fn bind(module: &Module, profile: Profile, out: &Path) -> Outcome<Option<Stamp>> {
-    let folder = match profile {
-        Profile::Dev => "debug",
-        Profile::Release => module.profile,
-    };
-    let file = format!("{}.wasm", module.package.replace('-', "_"));
-    let raw = target().join(WASM).join(folder).join(file);
-    let (wasm, glue) = files(module, out);
-    let step = format!("{}-{folder}", out.file_name().unwrap_or_default().to_string_lossy());
-    let stamp = Stamp::new(&step, &[&raw])?;
-    if stamp.is_fresh(&[&wasm, &glue]) {
-        return Ok(None);
-    }
-    bindgen(&raw, out, module)?;
-    Ok(Some(stamp))
 }
 
 /// Writes the JavaScript of a module. This library has the same version as `wasm-bindgen` in
@@ -179,5 +199,5 @@ fn optimise(wasm: &Path, for_speed: bool) -> Outcome {
         .arg(wasm)
         .arg("-o")
         .arg(&smaller))?;
-    about(wasm, std::fs::rename(&smaller, wasm))
+    about(wasm, fs::rename(&smaller, wasm))
 }
