@@ -36,6 +36,18 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
+    /// Take the course in your browser: lessons, levels and the lab, in Chinese and English
+    ///
+    /// It's served on this machine only, and needs no network. Your browser keeps your progress for each port.
+    #[command(after_help = "Example: fencelab learn")]
+    Learn {
+        /// The port to start with, if others are taken
+        // Not the one of `serve`: the course's offline copy would hide an author's lessons.
+        #[arg(long, default_value_t = 8041)]
+        port: u16,
+        #[command(flatten)]
+        language: Language,
+    },
     /// Run a timeline: print each event, the verdicts, and whether its expectations are met
     ///
     /// A program's workers run one after the other. Exit status: 0 if all expectations and goals are met, 1
@@ -254,6 +266,10 @@ const UNREADABLE: u8 = 2;
 
 fn main() -> ExitCode {
     let answer = match Arguments::parse().command {
+        Command::Learn { port, language } => {
+            let Err(answer) = site::learn(port, language.chosen());
+            answer
+        }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
         Command::Check { files, language } => check::files(&files, language.chosen()),
         Command::Explore { file, assumptions, policies, language, json } => {
@@ -273,7 +289,8 @@ fn main() -> ExitCode {
             }
         }
         Command::Serve { lessons, port, language } => {
-            site::serve(&lessons, port, language.chosen())
+            let Err(answer) = site::serve(&lessons, port, language.chosen());
+            answer
         }
         Command::Build { lessons, output, base, language } => {
             site::build(&lessons, output.as_deref(), &base, language.chosen())

@@ -1,21 +1,31 @@
-//! `serve` and `build`: lessons as a site.
+//! `learn`, `serve` and `build`: lessons as a site.
 
 use crate::{Answer, UNMET, check::list, files};
 use fencelab::{printable::visible, wording::Lang};
 use fencelab_server::{changes, start};
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
-use std::{io::Write, path::Path, thread::sleep, time::Duration};
+use std::{
+    convert::Infallible,
+    io::Write,
+    path::{Path, PathBuf},
+    thread,
+    time::Duration,
+};
+use tempfile::TempDir;
 
-/// The files that pages load, by name. There are none unless `cargo xtask release` has built this command.
+/// The files that pages load, by name. `build.rs` says when there are none.
 static BUNDLE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
 
 /// A port that hardly anything else uses, and that needs no rights.
 const OTHER_PORT: u16 = 8474;
 
+/// The exit status that shells give a program that Ctrl+C has stopped.
+const INTERRUPTED: i32 = 130;
+
 /// Checks lessons and writes the site. Without `output`, it goes to a folder beside them.
 pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> Answer {
     let out = output.map_or_else(|| lessons.join("site"), Path::to_owned);
-    let plan = match plan(lessons, base, false) {
+    let plan = match plan(Author::of(lessons), base, false) {
         Ok(plan) => plan,
         Err(problem) => return Answer::failure(list(&[problem], lang)),
     };
@@ -35,43 +45,93 @@ pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> A
     Answer { out: told, err, status: 0 }
 }
 
+/// Serves this project's course until it's stopped.
+pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
+    let failure = |problem| Answer::failure(list(&[problem], lang));
+    let plan = plan(Author::Project, "/", false).map_err(failure)?;
+    let Served { folder, out, address } = Served::start(port, lang)?;
+    tell(match lang {
+        Lang::Zh => "正在生成课程……\n",
+        Lang::En => "Making the course…\n",
+    });
+    let lessons = fencelab_site::unpack_course(&folder.path().join("course")).map_err(failure)?;
+    fencelab_site::build(&lessons, &out, &plan).map_err(failure)?;
+    // Browsers keep progress for each address.
+    let is_elsewhere = port != 0 && !address.ends_with(&format!(":{port}"));
+    match lang {
+        Lang::Zh if is_elsewhere => {
+            tell(&format!("端口{port}已被占用。在那里保存的进度，这个地址看不到。\n"))
+        }
+        Lang::En if is_elsewhere => {
+            tell(&format!(
+                "Port {port} is taken. Progress that you saved there won't show here.\n"
+            ));
+        }
+        Lang::Zh | Lang::En => {}
+    }
+    tell(&match lang {
+        Lang::Zh => format!("用浏览器打开 {address} （按Ctrl+C停止）\n"),
+        Lang::En => format!("Open {address} in a browser  (Ctrl+C stops)\n"),
+    });
+    loop {
+        thread::park();
+    }
+}
+
 /// Serves the lessons until it's stopped, and builds them again when a file changes.
-pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Answer {
+pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer> {
     // A folder with mistakes is built when they are mended, but nobody waits for one that isn't there.
     if let Err(error) = std::fs::read_dir(lessons) {
-        return Answer::failure(files::about(lessons, &files::reason(&error, lang), lang));
+        return Err(Answer::failure(files::about(lessons, &files::reason(&error, lang), lang)));
     }
-    let plan = match plan(lessons, "/", true) {
-        Ok(plan) => plan,
-        Err(problem) => return Answer::failure(list(&[problem], lang)),
-    };
-    let served = tempfile::Builder::new().prefix("fencelab-").tempdir().and_then(|folder| {
-        let out = folder.path().join("site");
-        let address = start(&out, port)?;
-        Ok((folder, out, address))
-    });
-    let (_folder, out, address) = match served {
-        Ok(served) => served,
-        Err(error) => {
-            let why = files::reason(&error, lang);
-            let advice = match lang {
-                Lang::Zh => format!("换一个端口试试：--port {OTHER_PORT}"),
-                Lang::En => format!("try another port: --port {OTHER_PORT}"),
-            };
-            return Answer::failure(format!("fencelab: 127.0.0.1:{port}: {why}\n{advice}\n"));
-        }
-    };
+    let plan = plan(Author::of(lessons), "/", true)
+        .map_err(|problem| Answer::failure(list(&[problem], lang)))?;
+    let served = Served::start(port, lang)?;
     let mut seen = None;
     loop {
         let now = changes(&[lessons.to_owned()]);
         if seen.as_ref() != Some(&now) {
             seen = Some(now);
-            let told = again(lessons, &out, &plan, &address, lang);
-            // If nobody reads it, the pages are still served.
-            let _ = std::io::stdout().lock().write_all(visible(&told).as_bytes());
+            tell(&again(lessons, &served.out, &plan, &served.address, lang));
         }
-        sleep(Duration::from_millis(100));
+        thread::sleep(Duration::from_millis(100));
     }
+}
+
+/// A temporary folder, whose site is served.
+struct Served {
+    folder: TempDir,
+    out: PathBuf,
+    address: String,
+}
+
+impl Served {
+    fn start(port: u16, lang: Lang) -> Result<Self, Answer> {
+        let folder = tempfile::Builder::new().prefix("fencelab-").tempdir().map_err(|error| {
+            Answer::failure(files::about(&std::env::temp_dir(), &files::reason(&error, lang), lang))
+        })?;
+        let out = folder.path().join("site");
+        let address = start(&out, port).map_err(|error| {
+            let why = files::reason(&error, lang);
+            let advice = match lang {
+                Lang::Zh => format!("换一个端口试试：--port {OTHER_PORT}"),
+                Lang::En => format!("try another port: --port {OTHER_PORT}"),
+            };
+            Answer::failure(format!("fencelab: 127.0.0.1:{port}: {why}\n{advice}\n"))
+        })?;
+        let path = folder.path().to_owned();
+        // This is refused where signals are ignored, as under `nohup`. Then the folder stays.
+        let _ = ctrlc::try_set_handler(move || {
+            let _ = std::fs::remove_dir_all(&path);
+            std::process::exit(INTERRUPTED);
+        });
+        Ok(Self { folder, out, address })
+    }
+}
+
+fn tell(text: &str) {
+    // If nobody reads it, the pages are still served.
+    let _ = std::io::stdout().lock().write_all(visible(text).as_bytes());
 }
 
 /// Builds the site again. Returns what's wrong, and where the pages are.
@@ -96,15 +156,21 @@ fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> 
     format!("\n{}{state}\n", list(&problems, lang))
 }
 
-fn plan(lessons: &Path, base: &str, live: bool) -> Result<Plan, Problem> {
-    if BUNDLE.is_empty() {
+fn plan(author: Author, base: &str, live: bool) -> Result<Plan, Problem> {
+    if let Some(why) = option_env!("FENCELAB_WHY_NO_BUNDLE") {
+        let install = "cargo install --locked --force --path cli";
         return Err(Problem::new(
-            "this `fencelab` can't make pages, because it was built without their scripts: take one from a release, \
-             or make one with `cargo xtask release`",
-            "这个fencelab编译时没有带上页面的脚本，不能生成网页：请用发布的版本，或者用cargo xtask release编译",
+            format!(
+                "this `fencelab` can't make pages, because it was built without their scripts ({why}). Take one from \
+                 a release, or install it again with rustup and Node 20 or newer: {install}"
+            ),
+            format!(
+                "这个fencelab编译时没有带上页面的脚本（{why}），不能生成网页。请用发布的版本，\
+                 或者装好rustup和Node 20以上版本，再重新安装：{install}"
+            ),
         ));
     }
     let files = BUNDLE.iter().map(|(name, bytes)| ((*name).to_owned(), (*bytes).into()));
     let bundle = Bundle::new(files.collect())?;
-    Ok(Plan { bundle, place: Place::parse(base)?, source: None, author: Author::of(lessons), live })
+    Ok(Plan { bundle, place: Place::parse(base)?, source: None, author, live })
 }

@@ -2,17 +2,25 @@
 
 use crate::{
     measure,
-    run::{Outcome, run, target},
+    run::{Outcome, clear, program, run, target},
     site::Site,
     speed,
 };
+use std::path::Path;
 
 /// Builds the site as a host would serve it, with its address known and every file compressed, and
 /// measures it. Fails if a page misses a goal of the design.
-pub fn measure() -> Outcome {
+pub fn measure(other: Option<&Path>) -> Outcome {
     let out = target().join("web/hosted");
     let address = fencelab_server::start(&out, 0)?;
     Site { out: out.clone(), base: format!("{address}/"), ..Site::default() }.build()?;
     measure::pack(&out, &out)?;
-    run(&mut speed::bench("lighthouse", &address))
+    // A copy, since the compressed files go beside the others.
+    let copy = target().join("web/other");
+    if let Some(other) = other {
+        clear(&copy)?;
+        run(program("cp").arg("-R").arg(std::path::absolute(other)?.join(".")).arg(&copy))?;
+        measure::pack(&copy, &copy)?;
+    }
+    run(&mut speed::bench("lighthouse", &address, other.map(|_| copy.as_path()))?)
 }

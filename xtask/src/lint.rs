@@ -107,7 +107,8 @@ fn extension(file: &Path) -> &str {
 
 /// The project's files below this folder that aren't exempt, relative to the root.
 fn new_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    const NOT_OURS: [&str; 5] = [".git", ".venv", "node_modules", "target", "web/e2e/output"];
+    const NOT_OURS: [&str; 6] =
+        [".git", ".venv", "dist", "node_modules", "target", "web/e2e/output"];
     let mut files = Vec::new();
     for path in sorted(folder)? {
         let name = path.strip_prefix(root()).unwrap_or(&path);

@@ -1,5 +1,6 @@
 //! The project's own commands: `cargo xtask serve | test | build | measure`.
 
+mod background;
 mod deny;
 mod lighthouse;
 mod lint;
@@ -16,12 +17,13 @@ mod source;
 mod speed;
 mod stamp;
 mod steps;
+mod trial;
 mod wasm;
 mod watch;
 
 use run::{Failure, Outcome};
 use site::Site;
-use std::process::ExitCode;
+use std::{path::Path, process::ExitCode};
 
 const HELP: &str = "\
 Usage: cargo xtask COMMAND
@@ -35,11 +37,18 @@ Usage: cargo xtask COMMAND
                      https://host/folder/, for a sitemap, canonical links and a social card
     --source URL     where its source code is, for the footer; otherwise git's remote `origin`
     --dev            quickly, as `serve` does it; not for readers
-  measure            prints the size of each file on the wire, what a drag, a key and a long run
+  bundle             builds only what pages load, which the `fencelab` command contains, in target/web/bundle
+  package            builds the npm package, in target/npm/fencelab
+  modules            builds only the WebAssembly modules of both
+  measure [OPTIONS]  prints the size of each file on the wire, what a drag, a key and a long run
                      cost in a browser, and what Lighthouse says; exit status 1 when a size is over
-                     its budget or a page misses a goal. `measure --only lighthouse` is the last part
+                     its budget or a page misses a goal
+    --only PART      only `speed` or `lighthouse`
+    --against DIR    measures the site in DIR in the same run, and compares
   release            builds what is published, in target/release-files: the `fencelab` command, the site,
-                     the npm package, the crate. On a Mac, `release macos` adds the command for it
+                     the npm package, the crate. Then tries each way to install, outside the checkout
+    try WAY          only tries one: zip, path, git, npm-tarball or npm-git
+    macos            on a Mac, adds the command for it
   deny               checks licences, sources and known faults of all dependencies
   semver             checks that the core crate still has the API of the last release
   setup              installs what the tests need and does nothing else
@@ -70,25 +79,45 @@ fn command(arguments: &[String]) -> Outcome {
         }
         ["test", "--only", step] => steps::only(step),
         ["build", options @ ..] => build(options),
-        ["measure"] => {
-            setup::for_measuring()?;
-            let site = Site::default();
-            site.build()?;
-            measure::measure(&site.out)?;
-            speed::measure(&site.out)?;
-            lighthouse::measure()
-        }
-        ["measure", "--only", "lighthouse"] => {
-            setup::for_measuring()?;
-            lighthouse::measure()
-        }
+        ["bundle"] => setup::for_the_site().and_then(|()| site::bundle_for_readers()),
+        ["package"] => setup::for_the_site().and_then(|()| npm::package().map(drop)),
+        ["modules"] => setup::for_the_site().and_then(|()| site::all_modules()),
+        ["measure", options @ ..] => benchmarks(options),
         ["release"] => release::all(),
+        ["release", "try", way] => setup::for_tests().and_then(|()| trial::only(way)),
         ["release", "macos"] => release::macos(),
         ["deny"] => deny::check(),
         ["semver"] => semver::check(),
         ["setup"] => setup::for_tests(),
         _ => Err(Failure(HELP.to_owned())),
     }
+}
+
+fn benchmarks(mut options: &[&str]) -> Outcome {
+    let (mut only, mut other) = (None, None);
+    while let [option, rest @ ..] = options {
+        options = match (*option, rest) {
+            ("--only", [part @ ("speed" | "lighthouse"), rest @ ..]) => {
+                only = Some(*part);
+                rest
+            }
+            ("--against", [folder, rest @ ..]) => {
+                other = Some(Path::new(folder));
+                rest
+            }
+            _ => return Err(Failure(HELP.to_owned())),
+        };
+    }
+    setup::for_measuring()?;
+    if only != Some("lighthouse") {
+        let site = Site::default();
+        site.build()?;
+        if only.is_none() {
+            measure::measure(&site.out)?;
+        }
+        speed::measure(&site.out, other)?;
+    }
+    if only == Some("speed") { Ok(()) } else { lighthouse::measure(other) }
 }
 
 fn build(mut options: &[&str]) -> Outcome {

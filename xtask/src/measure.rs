@@ -16,15 +16,24 @@ use std::{
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const TIMELINE_MAX: usize = 220_000;
+const TIMELINE_MAX: usize = 200_000;
 /// The same for each module that is loaded later: the workbench, the levels, the explorer, the picture.
 const LATER_MAX: usize = 340_000;
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
 const OFFLINE_MAX: usize = 1_200_000;
 
+/// Bytes on the wire.
+#[derive(Clone, Copy, Default)]
 struct Size {
-    raw: usize,
     brotli: usize,
+    /// For hosts that have no brotli, such as GitHub Pages.
+    gzip: usize,
+}
+
+impl Size {
+    fn plus(self, other: Self) -> Self {
+        Self { brotli: self.brotli + other.brotli, gzip: self.gzip + other.gzip }
+    }
 }
 
 /// Prints the table. Fails if anything is over its budget.
@@ -32,27 +41,29 @@ pub fn measure(site: &Path) -> Outcome {
     let mut sizes = BTreeMap::new();
     let compressed = target().join("packed");
     pack(site, &compressed)?;
+    println!("{:>9} {:>9} {:>9}", "raw", "gzip", "brotli");
     for file in files(site)? {
         let name = file.strip_prefix(site).unwrap_or(&file).to_string_lossy().into_owned();
-        let size = Size { raw: size(&file)?, brotli: size(&packed(&compressed.join(&name)))? };
-        println!("{:>9} {:>9}  {name}", size.raw, size.brotli);
+        let brotli = packed(&compressed.join(&name));
+        let size = Size { brotli: size(&brotli)?, gzip: size(&brotli.with_extension("gz"))? };
+        println!("{:>9} {:>9} {:>9}  {name}", self::size(&file)?, size.gzip, size.brotli);
         sizes.insert(name, size);
     }
     let with = |ending: &'static str| {
         let fitting = sizes.iter().filter(move |(name, _)| name.ends_with(ending));
-        fitting.map(|(name, size)| (name.as_str(), size.brotli))
+        fitting.map(|(name, size)| (name.as_str(), *size))
     };
-    let style: usize = with(".css").map(|(_, size)| size).sum();
+    let style = with(".css").fold(Size::default(), |sum, (_, size)| sum.plus(size));
     let mut over = Vec::new();
-    println!("\n{:>9} {:>9}  (bytes after brotli)", "size", "budget");
+    println!("\n{:>9} {:>9} {:>9}  (bytes; the budget is for brotli)", "gzip", "brotli", "budget");
     for (name, size) in with(".html") {
-        check(&format!("{name} with its style"), size + style, PAGE_MAX, &mut over);
+        check(&format!("{name} with its style"), size.plus(style), PAGE_MAX, &mut over);
     }
     let assets = read_json(&list_of_assets(Profile::Release), "")?;
     let worker = read_json(&site.join("sw.js"), "const SITE=")?;
     for Download { name, files, budget } in &downloads(&assets, &worker) {
-        let size = files.iter().try_fold(0, |sum, name| match sizes.get(name) {
-            Some(size) => Ok(sum + size.brotli),
+        let size = files.iter().try_fold(Size::default(), |sum, name| match sizes.get(name) {
+            Some(size) => Ok(sum.plus(*size)),
             None => Err(Failure(format!("{name} is not in the site: build it anew"))),
         })?;
         check(name, size, *budget, &mut over);
@@ -67,7 +78,7 @@ pub fn measure(site: &Path) -> Outcome {
     }
 }
 
-/// Writes a compressed copy of each file of `site` to `out`.
+/// Writes compressed copies of each file of `site` to `out`.
 pub fn pack(site: &Path, out: &Path) -> Outcome {
     run(program("node").arg("xtask/pack.mjs").args([site, out]))
 }
@@ -133,10 +144,10 @@ fn read_json(file: &Path, prefix: &str) -> Outcome<Value> {
         .map_err(|error| Failure(format!("{}: {error}", file.display())))
 }
 
-fn check(name: &str, size: usize, budget: usize, over: &mut Vec<String>) {
-    println!("{size:>9} {budget:>9}  {name}");
-    if size > budget {
-        over.push(format!("{name} ({size} of {budget} bytes)"));
+fn check(name: &str, Size { brotli, gzip }: Size, budget: usize, over: &mut Vec<String>) {
+    println!("{gzip:>9} {brotli:>9} {budget:>9}  {name}");
+    if brotli > budget {
+        over.push(format!("{name} ({brotli} of {budget} bytes)"));
     }
 }
 
@@ -173,7 +184,7 @@ mod tests {
         let offline =
             "index.html en/lab/index.html en/lab/shelf.json zh/index.html assets/f.wasm sw.js";
         for (name, files, budget) in [
-            ("en: all that the figure needs", "assets/f.wasm", 220_000),
+            ("en: all that the figure needs", "assets/f.wasm", 200_000),
             ("all that the explorer needs", "assets/e.wasm", 340_000),
             ("en: the offline copy", offline, 1_200_000),
         ] {
@@ -185,9 +196,9 @@ mod tests {
     #[test]
     fn a_budget_is_kept_up_to_the_last_byte() {
         let mut over = Vec::new();
-        check("just", 10, 10, &mut over);
+        check("just", Size { brotli: 10, gzip: 12 }, 10, &mut over);
         assert!(over.is_empty());
-        check("more", 11, 10, &mut over);
+        check("more", Size { brotli: 11, gzip: 12 }, 10, &mut over);
         assert_eq!(over, ["more (11 of 10 bytes)"]);
     }
 }

@@ -1,10 +1,45 @@
 //! Puts the npm package together from what wasm-bindgen has made and the hand-written files.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, npm_program, program, root, run},
+    run::{Failure, Outcome, Tools, about, npm_program, program, root, run, target},
     stamp::sorted,
+    wasm::{self, Module, Profile},
 };
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The folder of an npm package.
+pub fn folder(profile: Profile, name: &str) -> PathBuf {
+    match profile {
+        Profile::Dev => profile.folder().join("npm").join(name),
+        Profile::Release => target().join("npm").join(name),
+    }
+}
+
+/// The package's modules, each with its folder. The site has the first one too.
+pub fn modules() -> [(Module, PathBuf); 2] {
+    [(wasm::BINDINGS, "fencelab"), (wasm::BINDINGS_THAT_DRAW, "fencelab-that-draws")]
+        .map(|(module, name)| (module, folder(Profile::Release, name)))
+}
+
+/// A variant for the tests.
+pub fn module_that_panics() -> (Module, PathBuf) {
+    (wasm::BINDINGS_THAT_PANIC, folder(Profile::Release, "fencelab-that-panics"))
+}
+
+/// Builds the package. Returns its folder.
+pub fn package() -> Outcome<PathBuf> {
+    let modules = modules();
+    build(&modules)?;
+    let [(_, package), (_, drawing)] = modules;
+    bundle(&package, &drawing)?;
+    Ok(package)
+}
+
+/// Builds each module into a folder that can be imported.
+pub fn build(modules: &[(Module, PathBuf)]) -> Outcome {
+    wasm::build(modules, Profile::Release)?;
+    modules.iter().try_for_each(|(_, folder)| complete(folder).and_then(|()| inline(folder)))
+}
 
 /// Adds the hand-written files and the types to a folder that has a module and its JavaScript.
 pub fn complete(package: &Path) -> Outcome {
@@ -30,7 +65,7 @@ fn types(package: &Path) -> Outcome<String> {
 }
 
 /// Adds the module as text, and what unpacks it, for the entries that bring it along.
-pub fn inline(package: &Path) -> Outcome {
+fn inline(package: &Path) -> Outcome {
     let files = ["fencelab_bg.wasm", "module.js"].map(|name| package.join(name));
     run(program("node").arg("xtask/inline.mjs").args(files))?;
     let inflate = root().join("web/bindings/package/inflate.js");
@@ -41,7 +76,7 @@ pub fn inline(package: &Path) -> Outcome {
 
 /// Adds the entry that draws, whose module is in the folder `drawing`, and both entries for `require` and
 /// script tags.
-pub fn bundle(package: &Path, drawing: &Path) -> Outcome {
+fn bundle(package: &Path, drawing: &Path) -> Outcome {
     esbuild(&drawing.join("draw.js"), &package.join("draw.js"), &["--format=esm"])?;
     let scripts = package.join("script");
     about(&scripts, std::fs::create_dir_all(&scripts))?;

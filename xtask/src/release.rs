@@ -1,9 +1,11 @@
 //! `release`: builds what is published, and tries the command where nothing else is installed.
 
 use crate::{
-    run::{Failure, Outcome, about, cargo, program, root, run, target},
+    npm,
+    run::{Failure, Outcome, about, cargo, clear, program, root, run, target},
     setup,
     site::{self, Site},
+    trial,
     wasm::Profile,
 };
 use std::path::{Path, PathBuf};
@@ -21,18 +23,23 @@ const WINDOWS: System = System { name: "windows-x86_64", target: "x86_64-pc-wind
 /// Only a Mac can build for it, so the workflow does.
 const MACOS: System = System { name: "macos-arm64", target: "aarch64-apple-darwin" };
 
-const VERSION: &str = env!("CARGO_PKG_VERSION");
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// What authors need besides the command.
 const BESIDE: [&str; 4] =
     ["docs/authoring.md", "docs/timeline-language.md", "LICENSE-MIT", "LICENSE-APACHE"];
 
 /// The folder with all files.
-fn folder() -> PathBuf {
+pub fn folder() -> PathBuf {
     target().join("release-files")
 }
 
-/// Builds the site, the npm package, the crate, and the command for Linux and Windows.
+/// The zip with the command for Linux.
+pub fn linux_zip() -> PathBuf {
+    folder().join(format!("fencelab-{VERSION}-{}.zip", LINUX.name))
+}
+
+/// Builds the site, the npm package, the crate, and the command for Linux and Windows. Then tries them.
 pub fn all() -> Outcome {
     setup::for_releases(WINDOWS.target)?;
     let out = folder();
@@ -40,9 +47,8 @@ pub fn all() -> Outcome {
     let site = Site::default();
     site.build()?;
     zip(&site.out, &format!("fencelab-site-{VERSION}"))?;
-    site::package()?;
     run(program("npm")
-        .current_dir(target().join("npm/fencelab"))
+        .current_dir(npm::package()?)
         .args(["pack", "--silent", "--pack-destination"])
         .arg(&out))?;
     run(cargo().args(["package", "--package", "fencelab"]))?;
@@ -51,6 +57,7 @@ pub fn all() -> Outcome {
     about(&made, std::fs::copy(&made, out.join(name)))?;
     in_an_empty_root(&command(&LINUX)?)?;
     command(&WINDOWS)?;
+    trial::all()?;
     sums()
 }
 
@@ -116,12 +123,4 @@ fn sums() -> Outcome {
     run(program("sh").current_dir(&out).args(["-c", "shasum -a 256 fencelab-* > SHA256SUMS"]))?;
     println!("What is to be published is in {}", out.display());
     Ok(())
-}
-
-/// Makes an empty folder.
-fn clear(folder: &Path) -> Outcome {
-    if folder.exists() {
-        about(folder, std::fs::remove_dir_all(folder))?;
-    }
-    about(folder, std::fs::create_dir_all(folder))
 }

@@ -40,6 +40,14 @@ pub fn target() -> PathBuf {
     }
 }
 
+/// Makes an empty folder.
+pub fn clear(folder: &Path) -> Outcome {
+    if folder.exists() {
+        about(folder, std::fs::remove_dir_all(folder))?;
+    }
+    about(folder, std::fs::create_dir_all(folder))
+}
+
 /// A program to run at the root of the repository.
 pub fn program(name: impl AsRef<std::ffi::OsStr>) -> Command {
     let mut command = Command::new(name);

@@ -13,6 +13,9 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 /// Debian packages for the browser tests. Without the font, Chinese text is shown as boxes.
 const APT: [&str; 3] = ["chromium-headless-shell", "chromium-driver", "fonts-noto-cjk"];
 
+/// Debian packages for the tests in Firefox and WebKit, which needs a display.
+const ENGINES: [&str; 4] = ["firefox-esr", "webkit2gtk-driver", "xauth", "xvfb"];
+
 /// A server that the `real` step asks.
 struct Server {
     /// What tests that need it have in their names.
@@ -42,16 +45,27 @@ fn has_libraries() -> bool {
 
 /// Installs what building the site needs.
 pub fn for_the_site() -> Outcome {
+    node()?;
     rust_target(WASM)?;
     npm(Tools::Site)
 }
 
+fn node() -> Outcome {
+    let node = output(program("node").arg("--version"))
+        .map_err(|_| Failure("Node is missing: install Node 20 or newer, with npm".to_owned()))?;
+    let major = node.trim().trim_start_matches('v').split('.').next().and_then(|n| n.parse().ok());
+    if major.is_none_or(|major: u32| major < 20) {
+        return Err(Failure(format!("Node 20 or newer is needed; this is {}", node.trim())));
+    }
+    Ok(())
+}
+
 /// Packages that a release needs: a compiler for Windows, and what packs files.
-const RELEASE: [&str; 2] = ["gcc-mingw-w64-x86-64", "zip"];
+const RELEASE: [&str; 3] = ["gcc-mingw-w64-x86-64", "unzip", "zip"];
 
 /// Installs what a release needs as well. `windows` is Rust's name of that system.
 pub fn for_releases(windows: &str) -> Outcome {
-    for_the_site()?;
+    for_tests()?;
     rust_target(windows)?;
     apt(&RELEASE, || works(program("x86_64-w64-mingw32-gcc").arg("--version")))
 }
@@ -61,6 +75,12 @@ pub fn for_tests() -> Outcome {
     for_the_site()?;
     npm(Tools::Tests)?;
     apt(&APT, has_browser)
+}
+
+/// Installs Firefox and WebKit.
+pub fn engines() -> Outcome {
+    let find = "command -v firefox-esr && command -v WebKitWebDriver";
+    apt(&ENGINES, || works(program("sh").args(["-c", find])))
 }
 
 /// Installs the servers that the `real` step asks.
@@ -101,6 +121,10 @@ fn rust_target(name: &str) -> Outcome {
     if library.exists() {
         return Ok(());
     }
+    if !works(program("rustup").arg("--version")) {
+        let why = format!("Rust's {name} target is missing, and so is rustup, which would add it");
+        return Err(Failure(format!("{why}: install Rust from https://rustup.rs")));
+    }
     install(&format!("Rust's {name} target"), program("rustup").args(["target", "add", name]))
 }
 
@@ -113,22 +137,16 @@ fn npm(tools: Tools) -> Outcome {
     if std::fs::read(&installed).is_ok_and(|from| from == lock) {
         return Ok(());
     }
-    let node = output(program("node").arg("--version"))
-        .map_err(|_| Failure("Node is missing: install Node 20 or newer, with npm".to_owned()))?;
-    let major = node.trim().trim_start_matches('v').split('.').next().and_then(|n| n.parse().ok());
-    if major.is_none_or(|major: u32| major < 20) {
-        return Err(Failure(format!("Node 20 or newer is needed; this is {}", node.trim())));
-    }
     let mut npm = program("npm");
     npm.current_dir(&folder)
-        .args(["ci", "--no-audit", "--no-fund"])
+        .args(["ci", "--include=dev", "--no-audit", "--no-fund"])
         .env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
     install(&format!("the npm packages of {}", tools.folder()), &mut npm)?;
     about(&installed, std::fs::write(&installed, lock))
 }
 
 /// Installs Debian packages. On other systems, only checks that their programs are there.
-pub fn apt(packages: &[&str], has_programs: fn() -> bool) -> Outcome {
+pub fn apt(packages: &[&str], has_programs: impl Fn() -> bool) -> Outcome {
     let missing: Vec<&str> =
         packages.iter().copied().filter(|package| !is_installed(package)).collect();
     if missing.is_empty() {

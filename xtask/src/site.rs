@@ -4,7 +4,7 @@ use crate::{
     npm,
     run::{Failure, Outcome, Tools, about, built, npm_program, own_program, root, run, target},
     source,
-    wasm::{self, Profile},
+    wasm::{self, Module, Profile},
 };
 use serde_json::Value;
 use std::path::{Path, PathBuf};
@@ -43,23 +43,13 @@ impl Site {
 
     /// Runs cargo: builds the modules, and the program that writes the pages.
     pub fn compile(&self) -> Outcome {
-        let profile = self.profile;
-        // A dev build has one module for all of them.
-        let count = if profile == Profile::Dev { 1 } else { usize::MAX };
-        let playgrounds = playgrounds().take(count);
-        let playgrounds = playgrounds
-            .map(|(part, lang)| (wasm::playground(part, lang), playground(profile, part, lang)));
-        let mut modules: Vec<_> = playgrounds.collect();
-        modules.push((wasm::PICTURE, made(profile, "picture")));
-        modules.push((wasm::BINDINGS, npm(profile, "fencelab")));
-        wasm::build(&modules, profile)?;
+        wasm::build(&modules(self.profile), self.profile)?;
         own_program(WRITER)?;
         Ok(())
     }
 
     /// Builds the rest from what was last compiled: bundles and pages.
     pub fn assemble(&self) -> Outcome {
-        npm::complete(&npm(self.profile, "fencelab"))?;
         bundle(self.profile)?;
         let mut command = built(WRITER);
         command
@@ -80,13 +70,36 @@ impl Site {
     }
 }
 
+/// The site's modules, each with its folder.
+fn modules(profile: Profile) -> Vec<(Module, PathBuf)> {
+    // A dev build has one module for all parts of the playground.
+    let count = if profile == Profile::Dev { 1 } else { usize::MAX };
+    let playgrounds = playgrounds()
+        .take(count)
+        .map(|(part, lang)| (wasm::playground(part, lang), playground(profile, part, lang)));
+    let others = [
+        (wasm::PICTURE, made(profile, "picture")),
+        (wasm::BINDINGS, npm::folder(profile, "fencelab")),
+    ];
+    playgrounds.chain(others).collect()
+}
+
+/// Builds all that pages load, without the pages: the `fencelab` command contains it.
+pub fn bundle_for_readers() -> Outcome {
+    wasm::build(&modules(Profile::Release), Profile::Release)?;
+    bundle(Profile::Release)
+}
+
+/// Builds the modules of the site and of the npm package, for the steps that will need them.
+pub fn all_modules() -> Outcome {
+    let mut all = modules(Profile::Release);
+    all.extend(npm::modules().into_iter().skip(1).chain([npm::module_that_panics()]));
+    wasm::build(&all, Profile::Release)
+}
+
 /// Where a part of the site is built.
 fn made(profile: Profile, name: &str) -> PathBuf {
-    let folder = match profile {
-        Profile::Dev => "web-dev",
-        Profile::Release => "web",
-    };
-    target().join(folder).join(name)
+    profile.folder().join(name)
 }
 
 /// Each part of the playground in each language.
@@ -109,6 +122,8 @@ pub fn bundled(profile: Profile) -> PathBuf {
 
 /// Bundles scripts and styles, each named after its content, and writes a list of them.
 fn bundle(profile: Profile) -> Outcome {
+    let package = npm::folder(profile, "fencelab");
+    npm::complete(&package)?;
     let (out, meta) = (bundled(profile), made(profile, "bundle.json"));
     if out.exists() {
         about(&out, std::fs::remove_dir_all(&out))?;
@@ -125,7 +140,7 @@ fn bundle(profile: Profile) -> Outcome {
             format!("--alias:fencelab-{part}-{lang}={}", folder.display())
         }))
         .arg(format!("--alias:fencelab-picture={}", made(profile, "picture").display()))
-        .arg(format!("--alias:fencelab={}", npm(profile, "fencelab").display()))
+        .arg(format!("--alias:fencelab={}", package.display()))
         .arg(format!("--outdir={}", out.join("assets").display()))
         .arg(format!("--metafile={}", meta.display()));
     run(&mut esbuild)?;
@@ -249,30 +264,6 @@ fn made_from(made: &Value, fits: impl Fn(&Value) -> bool) -> Outcome<String> {
     let found = outputs.into_iter().find(|(_, output)| fits(output));
     let name = found.and_then(|(path, _)| in_assets(path));
     name.ok_or_else(|| Failure("esbuild did not make what it was asked for".to_owned()))
-}
-
-/// Builds the npm package, and a variant for the tests.
-pub fn package() -> Outcome {
-    let folder = |name| npm(Profile::Release, name);
-    let modules = [
-        (wasm::BINDINGS, folder("fencelab")),
-        (wasm::BINDINGS_THAT_DRAW, folder("fencelab-that-draws")),
-        (wasm::BINDINGS_THAT_PANIC, folder("fencelab-that-panics")),
-    ];
-    wasm::build(&modules, Profile::Release)?;
-    for (_, folder) in &modules {
-        npm::complete(folder)?;
-        npm::inline(folder)?;
-    }
-    npm::bundle(&folder("fencelab"), &folder("fencelab-that-draws"))
-}
-
-/// The folder of an npm package.
-fn npm(profile: Profile, name: &str) -> PathBuf {
-    match profile {
-        Profile::Dev => made(profile, "npm").join(name),
-        Profile::Release => target().join("npm").join(name),
-    }
 }
 
 #[cfg(test)]

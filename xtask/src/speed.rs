@@ -2,30 +2,36 @@
 //! and doesn't judge them.
 
 use crate::{
-    run::{Outcome, Tools, cargo, npm_program, root, run, target},
-    site,
+    npm,
+    run::{Outcome, Tools, about, cargo, npm_program, root, run, target},
     steps::CHROMIUM,
 };
 use std::{path::Path, process::Command};
 
 /// Runs the benchmarks of `web/bench` on a site that is already built. Fails if nothing could be
 /// measured.
-pub fn measure(site: &Path) -> Outcome {
-    site::package()?;
+pub fn measure(site: &Path, other: Option<&Path>) -> Outcome {
+    npm::package()?;
     // Check the types here: the tests don't install the packages that this needs.
     run(npm_program(Tools::Bench, "tsc").args(["--noEmit", "-p", "web/bench/tsconfig.json"]))?;
-    run(cargo().args(["build", "--release", "--package", "fencelab-cli"]))?;
+    run(cargo()
+        .args(["build", "--release", "--package", "fencelab-cli"])
+        .env("FENCELAB_BUNDLE", "none"))?;
     let address = fencelab_server::start(site, 0)?;
-    run(bench("speed", &address).env("FENCELAB_CLI", target().join("release/fencelab")))
+    run(bench("speed", &address, other)?.env("FENCELAB_CLI", target().join("release/fencelab")))
 }
 
-/// The command for a benchmark of the site at this address.
-pub fn bench(name: &str, address: &str) -> Command {
+/// The command for a benchmark of the site at this address, and of another site to compare it with.
+pub fn bench(name: &str, address: &str, other: Option<&Path>) -> Outcome<Command> {
     let mut command = npm_program(Tools::Bench, "playwright");
     command
         .current_dir(root().join(Tools::Bench.folder()))
         .args(["test", name])
         .env("FENCELAB_URL", address)
         .env("FENCELAB_CHROMIUM", CHROMIUM);
-    command
+    if let Some(other) = other {
+        about(other, other.join("index.html").metadata())?;
+        command.env("FENCELAB_OTHER_URL", fencelab_server::start(other, 0)?);
+    }
+    Ok(command)
 }

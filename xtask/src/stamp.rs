@@ -40,7 +40,11 @@ impl Stamp {
 
     /// Marks the step as not done, since its outputs are about to change.
     pub fn clear(&self) -> Outcome {
-        if self.file.exists() { about(&self.file, std::fs::remove_file(&self.file)) } else { Ok(()) }
+        if self.file.exists() {
+            about(&self.file, std::fs::remove_file(&self.file))
+        } else {
+            Ok(())
+        }
     }
 
     /// Marks the step as done.

@@ -1,7 +1,8 @@
 //! `test`: runs all checks, step by step. Each step can also run alone.
 
 use crate::{
-    lint, measure, mysql,
+    background::Background,
+    lint, measure, mysql, npm,
     run::{
         Failure, Outcome, Tools, about, built, cargo, npm_program, own_program, program, root, run,
         target,
@@ -25,7 +26,7 @@ struct Step {
     run: fn() -> Outcome,
 }
 
-const STEPS: [Step; 15] = [
+const STEPS: [Step; 16] = [
     Step { name: "fmt", about: "the code is formatted", run: fmt },
     Step { name: "lint", about: "new TypeScript, JavaScript, Python and shell", run: lint::check },
     Step { name: "clippy", about: "no warnings, natively and for browsers", run: clippy },
@@ -44,6 +45,7 @@ const STEPS: [Step; 15] = [
     Step { name: "serve", about: "the site that `serve` builds", run: || watch::site().build() },
     Step { name: "compat", about: "programs and data of releases still work", run: compat },
     Step { name: "browser", about: "the pages in a headless browser", run: browser },
+    Step { name: "engines", about: "the main journeys in Firefox and WebKit", run: engines },
     Step { name: "measure", about: "sizes keep within the budgets", run: measure },
 ];
 
@@ -74,9 +76,13 @@ pub fn all() -> Outcome {
         setup::servers()?;
     }
     let start = Instant::now();
+    let mut modules = Some(Background::start("modules")?);
     let mut passed: Vec<(&str, Duration)> = Vec::new();
     for step in &STEPS {
         let step_start = Instant::now();
+        if let Some(modules) = modules.take_if(|_| step.name == "site") {
+            modules.wait()?;
+        }
         perform(step)?;
         passed.push((step.name, step_start.elapsed()));
     }
@@ -154,10 +160,10 @@ fn build_site() -> Outcome {
 
 fn build_package() -> Outcome {
     static IS_BUILT: AtomicBool = AtomicBool::new(false);
-    once(&IS_BUILT, site::package)
+    once(&IS_BUILT, || npm::package().and_then(|_| npm::build(&[npm::module_that_panics()])))
 }
 
-/// Several steps need the same modules. Cargo keeps only the last one of a package, and would link them all again.
+/// Several steps need the same site and package.
 fn once(is_built: &AtomicBool, build: fn() -> Outcome) -> Outcome {
     if is_built.swap(true, Ordering::Relaxed) { Ok(()) } else { build() }
 }
@@ -221,11 +227,20 @@ fn compat() -> Outcome {
 }
 
 fn browser() -> Outcome {
-    run(playwright("pages")?.env("FENCELAB_OWN_URL", fencelab_server::start(&own_lessons()?, 0)?))
+    let own = fencelab_server::start(&own_lessons()?, 0)?;
+    let command = built("fencelab");
+    run(playwright("pages")?
+        .env("FENCELAB_OWN_URL", own)
+        .env("FENCELAB_CLI", command.get_program()))
+}
+
+fn engines() -> Outcome {
+    setup::engines()?;
+    run(&mut playwright("engines")?)
 }
 
 /// Serves the site, and returns the command that runs a project of `playwright.config.ts` on it.
-fn playwright(project: &str) -> Outcome<Command> {
+pub fn playwright(project: &str) -> Outcome<Command> {
     let out = target().join("site");
     if !out.join("index.html").exists() {
         build_site()?;

@@ -22,6 +22,16 @@ pub enum Profile {
     Release,
 }
 
+impl Profile {
+    /// Where the parts of a site are built.
+    pub fn folder(self) -> PathBuf {
+        target().join(match self {
+            Self::Dev => "web-dev",
+            Self::Release => "web",
+        })
+    }
+}
+
 /// A crate that is compiled to a WebAssembly module.
 pub struct Module {
     /// The package.
@@ -153,7 +163,7 @@ fn finish(module: &Module, out: &Path) -> Outcome {
     println!("Optimising {} {}", module.package, module.features.join(","));
     let (wasm, glue) = files(module, out);
     shorten(&wasm, &glue)?;
-    optimise(&wasm, module.profile == FAST)
+    optimise(&wasm, module)
 }
 
 /// The name of a module's stamp.
@@ -181,7 +191,7 @@ fn bindgen(raw: &Path, out: &Path, module: &Module) -> Outcome {
 }
 
 /// Runs `wasm-opt` from npm's binaryen: Debian's is too old and breaks wasm-bindgen's output.
-fn optimise(wasm: &Path, for_speed: bool) -> Outcome {
+fn optimise(wasm: &Path, module: &Module) -> Outcome {
     let smaller = wasm.with_extension("opt");
     // Rust puts the stack below the data, so nothing is ever stored in the first kilobyte. And
     // memory is all zeros when a module starts.
@@ -189,8 +199,12 @@ fn optimise(wasm: &Path, for_speed: bool) -> Outcome {
     // A large function that's called once stays a function of its own. Inlined, its code is shorter, but
     // it uses other locals than similar code elsewhere, and the module compresses 5 % worse.
     let inlines = "--one-caller-inline-max-function-size=30";
-    let passes: &[&str] =
-        if for_speed { &["-O3"] } else { &["--flatten", "--rereloop", "-Oz", "-Oz"] };
+    let passes: &[&str] = match module.profile {
+        FAST => &["-O3"],
+        // This saves another 2 % and takes more than twice as long: worth it for what every reader waits for.
+        _ if module.features.contains(&"figure") => &["--flatten", "--rereloop", "-Oz", "-Oz"],
+        _ => &["-Oz"],
+    };
     run(npm_program(Tools::Site, "wasm-opt")
         .args(passes)
         .args(knows)

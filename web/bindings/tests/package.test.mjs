@@ -124,3 +124,15 @@ test("tokens are decimal strings in JSON", async () => {
   assert.equal(toJSON({ token: 2n ** 64n - 1n, at: 1 }), '{"token":"18446744073709551615","at":1}');
   assert.equal(toJSON({ token: undefined, none: [1n] }, 1), '{\n "none": [\n  "1"\n ]\n}');
 });
+
+test("what is installed from git has the same entries, in dist/", () => {
+  const fromGit = JSON.parse(read("package.json").replaceAll('"./dist/', '"./'));
+  for (const field of ["name", "version", "description", "license", "engines", "main", "types", "exports", "sideEffects"]) {
+    assert.deepEqual(fromGit[field], described[field], field);
+  }
+});
+
+test("the trial of a release passes with the packed package", () => {
+  writeFileSync(join(place, "installed.mjs"), read("web/bindings/tests/installed.mjs"));
+  assert.match(output("node", ["installed.mjs"], place), /works/);
+});

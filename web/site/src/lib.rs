@@ -19,7 +19,7 @@ pub use content::{
 };
 pub use output::{
     bundle::Bundle,
-    write::{Plan, build},
+    write::{Plan, build, unpack_course},
 };
 pub use problem::Problem;
 pub use render::place::Place;

@@ -1,10 +1,15 @@
-//! This project's own course, as part of the program. Other authors' sites borrow from it, and `fencelab new --from`
-//! copies it.
+//! This project's own course, as part of the program. Other authors' sites borrow from it, `fencelab new --from`
+//! copies it, and `fencelab learn` serves it.
 
 use std::path::{Component, Path};
 
 /// The text files of `lessons/`, `recipes/` and `tests/timelines/`, sorted by their paths in the repository.
 static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
+
+/// Each file's path and text.
+pub fn files() -> &'static [(&'static str, &'static str)] {
+    FILES
+}
 
 /// The text of a file.
 pub fn text(path: &Path) -> Option<&'static str> {

@@ -3,7 +3,7 @@
 use crate::{
     content::{
         book::{Author, Book},
-        borrow,
+        borrow, course,
         lesson::Lesson,
         shelf,
     },
@@ -28,7 +28,10 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use maud::{Markup, PreEscaped, html};
-use std::{path::Path, time::SystemTime};
+use std::{
+    path::{Path, PathBuf},
+    time::SystemTime,
+};
 
 /// What a site is built from, besides its lessons.
 pub struct Plan {
@@ -75,6 +78,15 @@ pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
         }
         Ok(())
     })
+}
+
+/// Writes the sources of this project's course to `folder`. Returns the folder of its lessons.
+///
+/// # Errors
+/// When a file can't be written.
+pub fn unpack_course(folder: &Path) -> Result<PathBuf, Problem> {
+    course::files().iter().try_for_each(|(name, text)| put(&folder.join(name), text))?;
+    Ok(folder.join("lessons"))
 }
 
 /// Writes all pages to `out`. Adds a sitemap if the site's full address is known.

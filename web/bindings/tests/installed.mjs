@@ -1,0 +1,18 @@
+// Uses each entry of an installed package. `cargo xtask release` copies this into a project that has one.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+
+const require = createRequire(import.meta.url);
+const slim = await import("fencelab/slim");
+await slim.init(readFile(require.resolve("fencelab/fencelab_bg.wasm")));
+const drawing = [await import("fencelab/draw"), require("fencelab/draw")];
+const text = "lock L\nstore S\nA acquire -> token=1\nA write -> accepted\n";
+for (const { run } of [await import("fencelab"), require("fencelab"), slim, ...drawing]) {
+  assert.deepEqual(
+    run(text).expectations.map((it) => it.passed),
+    [true, true],
+  );
+}
+for (const { draw } of drawing) assert.match(draw(text), /<svg/);
+console.log("Each entry of the package works.");

@@ -1,0 +1,89 @@
+// The `fencelab` command in a folder outside the checkout: it serves the course, and an author's lessons.
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { expect, type Page, test } from "@playwright/test";
+import { LANGS, type Lang, WORDS } from "./lesson";
+
+const command = process.env["FENCELAB_CLI"] ?? "fencelab";
+let folder: string;
+let server: ChildProcess | undefined;
+
+test.describe.configure({ timeout: 300_000 });
+test.beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "fencelab-command-"));
+  mkdirSync(join(folder, "tmp"));
+});
+test.afterEach(() => {
+  server?.kill("SIGKILL");
+  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+});
+
+// Without a PATH, it can't lean on cargo or Node.
+const place = (): { cwd: string; env: Record<string, string> } => ({ cwd: folder, env: { TMPDIR: join(folder, "tmp") } });
+
+// Starts a server, and returns the address that it prints.
+async function start(...words: string[]): Promise<string> {
+  const child = spawn(command, [...words, "--port", "0"], { ...place(), stdio: ["ignore", "pipe", "inherit"] });
+  server = child;
+  for await (const line of createInterface(child.stdout)) {
+    const address = /http:\/\/127\.0\.0\.1:\d+/.exec(line);
+    if (address) return address[0];
+  }
+  throw new Error(`fencelab ${words[0]} ended without an address`);
+}
+
+async function stop(): Promise<void> {
+  if (!server) throw new Error("nothing was started");
+  server.kill("SIGINT");
+  await once(server, "exit");
+  expect(readdirSync(join(folder, "tmp")), "what it leaves behind").toEqual([]);
+}
+
+async function shortenPause(page: Page, lang: Lang, name: string): Promise<void> {
+  const figure = page.locator(`fencelab-timeline[name=${name}]`);
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure).toHaveAttribute("data-awake");
+  const outcome = figure.locator("[data-outcome]");
+  await expect(outcome).not.toHaveText(WORDS[lang].inOrder);
+  await figure.getByRole("slider").first().focus();
+  await page.keyboard.press("Home");
+  await expect(outcome).toHaveText(WORDS[lang].inOrder);
+}
+
+test("`learn` serves every file of the course, and a lesson works", async ({ page, request }) => {
+  const address = await start("learn");
+  const worker = await (await request.get("/sw.js")).text();
+  const { files } = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as { files: Record<string, string> };
+  // Assets are named after their content, which depends on where they were compiled.
+  const paths = Object.keys(files).filter((path) => !path.startsWith("assets/"));
+  expect(paths.length).toBeGreaterThan(200);
+  for (const path of [...paths, "zh/embed/02-timeline/seed/"]) {
+    expect((await request.head(`${address}/${path}`)).status(), path).toBe(200);
+  }
+  for (const lang of LANGS) {
+    await page.goto(`${address}/${lang}/02-timeline/`);
+    await shortenPause(page, lang, "seed");
+  }
+  await stop();
+});
+
+test("`new` makes a lesson that `serve` shows as it changes, and that `build` writes", async ({ page }) => {
+  execFileSync(command, ["new", "mine", "--lang", "en"], place());
+  await page.goto(`${await start("serve", "mine")}/en/01-first/`);
+  await shortenPause(page, "en", "late");
+  const prose = join(folder, "mine/01-first/en.md");
+  writeFileSync(prose, `${readFileSync(prose, "utf8")}\nA sentence of my own.\n`);
+  await expect(page.getByText("A sentence of my own.")).toBeVisible({ timeout: 120_000 });
+  await stop();
+
+  execFileSync(command, ["build", "mine", "--output", "public"], place());
+  const built = readFileSync(join(folder, "public/en/01-first/index.html"), "utf8");
+  expect(built).toContain("A sentence of my own.");
+  const assets = built.match(/assets\/[\w.-]+/g) ?? [];
+  expect(assets.length).toBeGreaterThan(1);
+  expect(assets.filter((name) => !existsSync(join(folder, "public", name)))).toEqual([]);
+});
