@@ -26,8 +26,13 @@ const MACOS: System = System { name: "macos-arm64", target: "aarch64-apple-darwi
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// What authors need besides the command.
-const BESIDE: [&str; 4] =
-    ["docs/authoring.md", "docs/timeline-language.md", "LICENSE-MIT", "LICENSE-APACHE"];
+const BESIDE: [&str; 5] = [
+    "docs/authoring.md",
+    "docs/install.md",
+    "docs/timeline-language.md",
+    "LICENSE-MIT",
+    "LICENSE-APACHE",
+];
 
 /// The folder with all files.
 pub fn folder() -> PathBuf {

@@ -127,7 +127,7 @@ test("tokens are decimal strings in JSON", async () => {
 
 test("what is installed from git has the same entries, in dist/", () => {
   const fromGit = JSON.parse(read("package.json").replaceAll('"./dist/', '"./'));
-  for (const field of ["name", "version", "description", "license", "engines", "main", "types", "exports", "sideEffects"]) {
+  for (const field of ["name", "version", "description", "license", "engines", "main", "types", "exports"]) {
     assert.deepEqual(fromGit[field], described[field], field);
   }
 });

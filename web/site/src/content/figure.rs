@@ -5,7 +5,10 @@ use fencelab::{ids::StoreId, store::Policy, timeline::parse, wording::Lang};
 use fencelab_lesson::{Words, handle};
 use fencelab_playground::{Fix, NOTHING, Setup, planned};
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, PoisonError},
+};
 
 /// The choices, as written. What is left out is found from the timeline.
 #[derive(Clone, Default, Deserialize)]
@@ -106,7 +109,7 @@ impl Figure {
                 ));
             }
         };
-        let setup = Setup {
+        Ok(Setup {
             handle: handle_in(text)?,
             store: self.store.as_ref().map(store).transpose()?,
             accepts: self
@@ -122,12 +125,26 @@ impl Figure {
                 .map(|(name, own)| (name.clone(), own.in_lang(lang).to_owned()))
                 .collect(),
             fix,
-        };
-        Ok(planned(text, setup))
+        })
     }
 
     /// All its texts.
     pub fn words(&self) -> impl Iterator<Item = &Words> {
         self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values())
+    }
+}
+
+/// What was found for the figures of a lesson, by name and text. Finding it runs a timeline hundreds of times, and each
+/// language, frame and package asks again.
+#[derive(Default)]
+pub struct Plans(Mutex<BTreeMap<(String, String), Setup>>);
+
+impl Plans {
+    /// Adds the handle and the switch that the author has left open.
+    pub fn complete(&self, name: &str, text: &str, chosen: Setup) -> Setup {
+        let mut plans = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let key = (name.to_owned(), text.to_owned());
+        let found = plans.entry(key).or_insert_with(|| planned(text, chosen.clone()));
+        Setup { handle: found.handle, store: found.store, accepts: found.accepts.clone(), ..chosen }
     }
 }
