@@ -1,6 +1,6 @@
 // Questions with choices: each reader has their own order, and each question has a picture and fits a screen.
 import { expect, type Locator, type Page, test } from "@playwright/test";
-import { LANGS, type Lang, question } from "./lesson";
+import { LANGS, type Lang, question, wake } from "./lesson";
 import type { Item } from "./scorm-package";
 
 const LESSON = "/en/02-timeline/";
@@ -12,12 +12,7 @@ const order = (page: Page): Promise<string[]> =>
     return all.sort((one, other) => top(one) - top(other)).map((it) => it.value);
   });
 
-async function wakeAll(page: Page): Promise<void> {
-  for (const quiz of await page.locator("fencelab-quiz").all()) {
-    await quiz.evaluate((it) => it.scrollIntoView());
-    await expect(quiz).toHaveAttribute("data-awake");
-  }
-}
+const wakeAll = (page: Page): Promise<void> => wake(page, "fencelab-quiz");
 
 test("each reader has an order of their own, before and after waking up and reloading, and all print the same", async ({ page }) => {
   await page.setViewportSize({ width: 600, height: 800 });

@@ -1,16 +1,10 @@
 // Opens every kind of page once and checks it in every way: axe, light and dark theme, landmarks, narrow windows,
 // wide text spacing, and touch targets.
-import AxeBuilder from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
+import { allFaults, colourFaults } from "./axe";
 import { kinds, speaksBoth } from "./kinds";
 import { LANGS } from "./lesson";
 import { crowded, small } from "./room";
-
-async function axe(page: Page): Promise<string[]> {
-  const { violations, passes } = await new AxeBuilder({ page }).analyze();
-  expect(passes.length, "something is looked at").toBeGreaterThan(10);
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id} at ${node.target.join(" ")}`));
-}
 
 // WCAG 2.2, 1.4.12: text spacing set by the reader.
 const SPACING = `* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }
@@ -41,17 +35,33 @@ function unmarked(): string[] {
   return faults;
 }
 
+// What a theme sets besides variables that hold a colour. While that's nothing, only axe's rules about colours can
+// find something else in the dark.
+function moreThanColours(): string[] {
+  const settings = (rule: CSSRule | CSSStyleSheet, isInTheme: boolean): string[] => {
+    const isThemed = isInTheme || ("media" in rule && String(rule.media).includes("prefers-color-scheme"));
+    const style = isThemed && "style" in rule ? (rule.style as CSSStyleDeclaration) : undefined;
+    const own = [...(style ?? [])].filter((name) => !name.startsWith("--") || !CSS.supports("color", style?.getPropertyValue(name) ?? ""));
+    const inner = "cssRules" in rule ? [...rule.cssRules] : [];
+    return [...own, ...inner.flatMap((it) => settings(it, isThemed))];
+  };
+  return [...document.styleSheets].flatMap((sheet) => settings(sheet, false));
+}
+
 for (const lang of LANGS) {
   for (const [kind, open] of Object.entries(kinds(lang))) {
+    // It's the same page for each language.
+    if (speaksBoth(kind) && lang !== LANGS[0]) continue;
+
     test(`${lang}, ${kind}: axe finds nothing, and everything has room at any width`, async ({ page }) => {
       test.slow();
       await open(page);
       await expect(page.locator("html")).toHaveAttribute("lang", speaksBoth(kind) ? /./ : new RegExp(`^${lang}`));
       expect.soft(await page.evaluate(unmarked), "landmarks").toEqual([]);
-      for (const colorScheme of ["light", "dark"] as const) {
-        await page.emulateMedia({ colorScheme });
-        expect.soft(await axe(page), colorScheme).toEqual([]);
-      }
+      expect.soft(await allFaults(page), "light").toEqual([]);
+      await page.emulateMedia({ colorScheme: "dark" });
+      expect.soft(await page.evaluate(moreThanColours), "the dark theme only changes colours").toEqual([]);
+      expect.soft(await colourFaults(page), "dark").toEqual([]);
       // The second is a window of 1,280 pixels at 200% zoom.
       for (const [width, height] of [
         [320, 640],
@@ -72,7 +82,7 @@ for (const lang of LANGS) {
         await open(page);
         expect.soft(await page.evaluate(small)).toEqual([]);
         await page.setViewportSize({ width: 320, height: 640 });
-        expect.soft(await axe(page)).toEqual([]);
+        expect.soft(await allFaults(page)).toEqual([]);
       });
     });
   }
@@ -86,7 +96,26 @@ test("axe is asked in earnest: a button without a name and a pale text are found
     text.style.color = "#bbb";
     document.querySelector("main")?.append(document.createElement("button"), text);
   });
-  expect((await axe(page)).map((it) => it.split(" ")[0]).sort()).toEqual(["button-name", "color-contrast"]);
+  expect((await allFaults(page)).map((it) => it.split(" ")[0]).sort()).toEqual(["button-name", "color-contrast"]);
+});
+
+test("a text that is too dark for the dark theme, and a theme that changes more than colours, are found", async ({ page }) => {
+  await page.goto("/en/glossary/");
+  await page.evaluate(() => {
+    document.querySelector("h1")?.style.setProperty("color", "#333");
+    document.styleSheets[0]?.insertRule("@media (prefers-color-scheme: dark) { nav { --gap: 0px; --edge: #fff; display: none } }");
+  });
+  expect(await allFaults(page)).toEqual([]);
+  await page.emulateMedia({ colorScheme: "dark" });
+  expect(await colourFaults(page)).toEqual(["color-contrast at h1"]);
+  expect((await page.evaluate(moreThanColours)).sort()).toEqual(["--gap", "display"]);
+});
+
+test("axe looks into frames", async ({ page }) => {
+  await page.goto("/en/teach/");
+  const island = page.frameLocator(".preview iframe").locator("[data-awake]");
+  await island.evaluate((it) => it.after(document.createElement("button")));
+  expect(await allFaults(page)).toEqual([expect.stringMatching(/^button-name at .*iframe/)]);
 });
 
 test("a missing landmark and a heading that leaves out a level are found", async ({ page }) => {

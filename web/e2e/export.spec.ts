@@ -1,7 +1,7 @@
 // Exports: each file contains what its name promises.
 import { readFile } from "node:fs/promises";
 import { expect, test } from "@playwright/test";
-import { LANGS, Timeline } from "./lesson";
+import { LANGS, paste, Timeline } from "./lesson";
 
 const WORDS = {
   zh: { tl: "时间线（.tl）", svg: "图片（SVG）", png: "图片（PNG）", trace: "事件记录（文本）", json: "事件记录（JSON）" },
@@ -150,7 +150,7 @@ test("a picture wider than its place is whole in a file and on paper", async ({ 
   await expect(lab.text).toBeVisible();
   const times = Array.from({ length: 60 }, (_, second) => second * 5);
   const lines = times.map((second) => `${second}s A acquire\n${second + 1}s A write "w${second}"\n${second + 2}s A release`);
-  await lab.text.fill(`lock L lease 3s\nstore S accepts token > seen\n${lines.join("\n")}\n`);
+  await paste(lab.text, `lock L lease 3s\nstore S accepts token > seen\n${lines.join("\n")}\n`);
   const written = lab.root.locator(".fl-svg .fl-yes");
   await expect(written.first()).toBeAttached();
   await expect.poll(() => written.count()).toBeLessThan(times.length);

@@ -1,14 +1,9 @@
 // Every kind of page, with all islands mounted, sections open, and something selected and answered.
 import { expect, type Page } from "@playwright/test";
-import { Timeline, type Lang } from "./lesson";
+import { paste, Timeline, wake, type Lang } from "./lesson";
 import { openLevel, play, press } from "./level";
 
-async function awake(page: Page): Promise<void> {
-  for (const island of await page.locator("fencelab-timeline, fencelab-quiz, fencelab-level").all()) {
-    await island.scrollIntoViewIfNeeded();
-    await expect(island).toHaveAttribute("data-awake");
-  }
-}
+const awake = (page: Page): Promise<void> => wake(page, "fencelab-timeline, fencelab-quiz, fencelab-level");
 
 async function unfold(page: Page): Promise<void> {
   await page.evaluate(() => {
@@ -50,7 +45,7 @@ async function openLab(page: Page, lang: Lang): Promise<void> {
   await expect(lab.root.locator(".fl-panel .fl-share-said")).not.toBeEmpty();
   await page.getByRole("searchbox").fill("a");
   // An extra line, so that there is a diagnostic and a completion.
-  await lab.text.fill(`${await lab.text.inputValue()}\nA pasue 3s`);
+  await paste(lab.text, `${await lab.text.inputValue()}\nA pasue 3s`);
   await expect(lab.root.locator(".fl-problem").first()).toBeVisible();
   await lab.text.press("End");
 }

@@ -3,7 +3,7 @@
 import { expect, test } from "@playwright/test";
 import { readdirSync, readFileSync } from "node:fs";
 import { setInOwnFonts } from "./fonts";
-import { LANGS, Timeline } from "./lesson";
+import { LANGS, paste, Timeline } from "./lesson";
 
 // Page widths: the narrowest phones, common phones, a desktop.
 const WIDTHS = [320, 360, 1100];
@@ -64,11 +64,13 @@ for (const lang of LANGS) {
         if (fonts === "the project's") await setInOwnFonts(page);
         await expect(page.locator("fencelab-timeline[data-awake]")).toBeVisible();
         const lab = new Timeline(page, lang);
+        // Finding it by its role would take longer than drawing.
+        const field = lab.root.locator("textarea.fl-text");
         const all = texts();
         expect(all.length).toBeGreaterThan(100);
         const found: string[] = [];
         for (const [name, text] of all) {
-          await lab.text.fill(text);
+          await paste(field, text);
           const wrong = await lab.root.evaluate(faults);
           found.push(...wrong.map((it) => `${name}: ${it}`));
         }

@@ -43,6 +43,38 @@ export async function question(page: Page, path: string, item: string): Promise<
   return question;
 }
 
+// Scrolls to each of these islands in turn, until it's mounted.
+export const wake = (page: Page, islands: string): Promise<void> =>
+  page.evaluate(async (islands) => {
+    // By place, because a quiz that wakes up replaces the islands in it.
+    const count = document.querySelectorAll(islands).length;
+    for (let place = 0; place < count; place += 1) {
+      const end = Date.now() + 20_000;
+      for (;;) {
+        const island = document.querySelectorAll(islands)[place] as Element & { scrollIntoViewIfNeeded(): void };
+        island.scrollIntoViewIfNeeded();
+        if (island.hasAttribute("data-awake")) break;
+        if (Date.now() > end) throw new Error(`${island.localName} ${place} of ${location.pathname} doesn't wake up`);
+        await new Promise((resolve) => setTimeout(resolve, 30));
+      }
+    }
+  }, islands);
+
+// Replaces the text of an editor in one edit, as pasting does, and waits until it's drawn. `fill` makes two edits for
+// each line, and the editor simulates and draws after each of them.
+export const paste = (field: Locator, text: string): Promise<void> =>
+  field.evaluate(async (field: HTMLTextAreaElement, text) => {
+    field.focus();
+    field.value = text;
+    field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
+    const shown = (): string | undefined => field.closest(".fl-sheet")?.querySelector(".fl-backdrop")?.textContent.replaceAll(/\s/g, "");
+    const end = Date.now() + 20_000;
+    do {
+      if (Date.now() > end) throw new Error(`the editor still shows ${shown()}`);
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    } while (shown() !== text.replaceAll(/\s/g, ""));
+  }, text);
+
 // A mounted timeline editor.
 export class Timeline {
   readonly root: Locator;

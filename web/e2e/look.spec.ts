@@ -2,7 +2,7 @@
 // editing a lesson changes no screenshot. docs/testing.md says how to update them.
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { setInOwnFonts } from "./fonts";
-import { type Lang, Timeline } from "./lesson";
+import { type Lang, paste, Timeline } from "./lesson";
 
 const SEED = `lock L  lease 10s  tokens from 41
 store S  accepts token > seen
@@ -74,7 +74,7 @@ async function open(page: Page, lang: Lang, text: string): Promise<Timeline> {
   await visit(page, `/${lang}/lab/`);
   const lab = new Timeline(page, lang);
   await expect(lab.root.getByRole("tab").first()).toBeVisible();
-  await lab.text.fill(text);
+  await paste(lab.text, text);
   return lab;
 }
 

@@ -1,6 +1,6 @@
 // An author's site in one language: the first lesson of `fencelab new`, a copy of our second, and the lesson in `own/`.
-import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
+import { allFaults } from "./axe";
 
 const address = process.env["FENCELAB_OWN_URL"];
 test.skip(address === undefined, "cargo xtask test --only browser builds that site");
@@ -75,6 +75,6 @@ test("pictures, downloads, footnotes and a question without a timeline work on a
     if (!isRight) await question.getByRole("button", { name: "Try again" }).click();
   }
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  expect((await new AxeBuilder({ page }).analyze()).violations.map((it) => it.id)).toEqual([]);
+  expect(await allFaults(page)).toEqual([]);
   expect(said).toEqual([]);
 });

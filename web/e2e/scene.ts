@@ -1,6 +1,6 @@
 // A timeline that shows every mark, bar and line of the diagram, with everything selected and open that can be.
 import { expect, type Page } from "@playwright/test";
-import { Timeline, type Lang } from "./lesson";
+import { paste, Timeline, type Lang } from "./lesson";
 
 const TEXT = `lock L  lease 10s  tokens from 41
 store S  accepts token > seen
@@ -55,7 +55,7 @@ export async function openScene(page: Page, lang: Lang): Promise<Timeline> {
   await page.goto(`/${lang}/lab/`);
   const lab = new Timeline(page, lang);
   await expect(lab.text).toBeVisible();
-  await lab.text.fill(TEXT);
+  await paste(lab.text, TEXT);
   await expect(lab.headline).toHaveAttribute("data-outcome", "let-in");
   const verdict = lab.root.locator("[data-property=two-believe-they-hold] button");
   await verdict.click();

@@ -1,6 +1,6 @@
 // The text editor: underlined diagnostics, completions, and input methods.
 import { expect, type Locator, test } from "@playwright/test";
-import { LANGS, Timeline } from "./lesson";
+import { LANGS, paste, Timeline } from "./lesson";
 
 const SCENE = "lock L  lease 10s\nstore S  accepts token > seen\n";
 const WORDS = {
@@ -132,7 +132,7 @@ test("while somebody types, the picture stays and is right again at the end", as
 
 test("a problem leads to its place, in a long text too", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
-  await timeline.text.fill(`${SCENE}0s A acquire\n${"+1s A write \"x\"\n".repeat(300)}1h 甲 pasue 3s\n`);
+  await paste(timeline.text, `${SCENE}0s A acquire\n${"+1s A write \"x\"\n".repeat(300)}1h 甲 pasue 3s\n`);
   await timeline.root.locator(".fl-source").evaluate((source) => (source.scrollTop = 0));
   await timeline.root.getByRole("button", { name: "Line 304" }).click();
   await expect(timeline.text).toBeFocused();
@@ -201,7 +201,7 @@ test("numbers and lines stay beside each other, however many there are", async (
   const timeline = await Timeline.open(page, "zh");
   for (const lines of [1, 3, 40, 41, 80, 100]) {
     for (const end of ["", "\n"]) {
-      await timeline.text.fill(`${"# 甲😀\n".repeat(lines)}${end}`);
+      await paste(timeline.text, `${"# 甲😀\n".repeat(lines)}${end}`);
       await expect(timeline.root.locator(".fl-backdrop")).toContainText("# 甲😀");
       const [numbers, marks] = await heights(timeline);
       expect(marks, `${lines} lines`).toBe(numbers);
