@@ -53,16 +53,13 @@ test("the facts are in words, and the text is one tap away", async ({ page }) =>
   await expect(asked.locator("pre")).not.toContainText(/->|expect|#/);
 });
 
-// Opens each lesson, and then a review with the questions that no lesson's page has.
+// Each click draws the whole quiz again, so several short reviews are quicker than a long one.
+const ROUND = 3;
+
+// Opens each lesson, and then reviews with the questions that no lesson's page has.
 async function* everyQuestion(page: Page, lang: Lang): AsyncGenerator<[string, Locator]> {
   const seen = new Set<string>();
-  await page.route("**/review.json", async (route) => {
-    const data = (await (await route.fetch()).json()) as { quiz: { items: Item[] } };
-    await route.fulfill({ json: { ...data, round: 0, quiz: { items: data.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id)) } } });
-  });
-  await page.goto(`/${lang}/`);
-  const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"]));
-  for (const path of [...lessons, "review"]) {
+  async function* open(path: string): AsyncGenerator<[string, Locator]> {
     await page.goto(`/${lang}/${path}/`);
     await wakeAll(page);
     for (const asked of await page.locator("[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])").all()) {
@@ -71,6 +68,16 @@ async function* everyQuestion(page: Page, lang: Lang): AsyncGenerator<[string, L
       yield [id, asked];
     }
   }
+  await page.goto(`/${lang}/`);
+  const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"] ?? ""));
+  for (const lesson of lessons) yield* open(lesson);
+
+  const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as { quiz: { items: Item[] } };
+  const unseen = (): Item[] => review.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id));
+  // No sooner, because a route turns the browser's cache off.
+  await page.route("**/review.json", (route) => route.fulfill({ json: { ...review, round: 0, quiz: { items: unseen().slice(0, ROUND) } } }));
+  for (let rounds = Math.ceil(unseen().length / ROUND); rounds > 0; rounds -= 1) yield* open("review");
+  expect(unseen().map((it) => it.id)).toEqual([]);
   expect(seen.size).toBeGreaterThan(40);
 }
 
