@@ -1,7 +1,7 @@
 // Figures: one thing to drag, one switch, play, and the way to the workbench. Each fits on one screen.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, type Locator, type Page } from "@playwright/test";
-import { LANGS, Timeline, type Lang } from "./lesson";
+import { LANGS, Timeline, wake, type Lang } from "./lesson";
 
 const WORDS = {
   zh: { handle: "进程A的暂停时长", older: "拒绝过时令牌", lost: "进程A覆盖了进程B在数据库中已确认的写入。", reset: "还原" },
@@ -150,16 +150,19 @@ for (const lang of LANGS) {
       await page.setViewportSize({ width, height });
       for (const path of pages()) {
         await page.goto(`/${lang}/${path}`);
-        const figures = await page.locator("fencelab-timeline").all();
+        await wake(page, "fencelab-timeline");
+        const figures = await page.evaluate(() =>
+          [...document.querySelectorAll("fencelab-timeline")].map((it) => ({
+            name: it.getAttribute("name"),
+            high: it.getBoundingClientRect().height,
+            isInside: it.scrollWidth <= it.clientWidth + 1,
+          })),
+        );
         expect(figures.length, path).toBeGreaterThan(0);
-        for (const figure of figures) {
-          await figure.scrollIntoViewIfNeeded();
-          await expect(figure, path).toHaveAttribute("data-awake");
-          const box = await figure.boundingBox();
-          const name = `${path} ${await figure.getAttribute("name")}`;
-          expect.soft(box?.height, name).toBeLessThanOrEqual(height);
-          const inside = await figure.evaluate((it) => it.scrollWidth <= it.clientWidth + 1);
-          expect.soft(inside, `${name} isn't wider than its place`).toBe(true);
+        for (const { name, high, isInside } of figures) {
+          expect.soft(high, `${path} ${name}`).toBeGreaterThan(0);
+          expect.soft(high, `${path} ${name}`).toBeLessThanOrEqual(height);
+          expect.soft(isInside, `${path} ${name} isn't wider than its place`).toBe(true);
         }
       }
     });

@@ -1,20 +1,22 @@
 // Labels never overlap: draws every timeline of the lessons and the lab, narrow and wide, in both languages (Chinese
 // in two sets of fonts), and compares the boxes of all text.
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
 import { readdirSync, readFileSync } from "node:fs";
 import { setInOwnFonts } from "./fonts";
-import { LANGS, paste, Timeline } from "./lesson";
+import { LANGS, replaceText, Timeline, type Lang } from "./lesson";
 
 // Page widths: the narrowest phones, common phones, a desktop.
 const WIDTHS = [320, 360, 1100];
 
 // Describes the overlaps in the current diagram.
-function faults(root: Element): string[] {
+function faults(root: Element, isInOwnFonts: boolean): string[] {
   // A letter may touch the empty edge of its neighbour's box.
   const SLACK = 2;
   type Box = { name: string; left: number; right: number; top: number; bottom: number };
   const svg = root.querySelector(".fl-live-part .fl-svg");
   if (!svg) return ["no picture"];
+  root.toggleAttribute("data-own-fonts", isInOwnFonts);
+  if (isInOwnFonts && getComputedStyle(svg).fontFamily !== '"Noto Sans CJK SC"') return ["the fonts don't change"];
   const boxes = (selector: string, name: (it: Element) => string): Box[] =>
     [...svg.querySelectorAll(selector)].flatMap((it) => {
       const { left, right, top, bottom } = it.getBoundingClientRect();
@@ -38,6 +40,7 @@ function faults(root: Element): string[] {
   grips.forEach((one, n) => {
     for (const other of grips.slice(n + 1)) if (meet(one, other)) found.push(`grip “${one.name}” meets “${other.name}”`);
   });
+  root.removeAttribute("data-own-fonts");
   return found;
 }
 
@@ -50,32 +53,44 @@ function texts(): [string, string][] {
   });
 }
 
-// Chinese fonts draw punctuation like “ and · wide.
-const FONTS = { zh: ["the machine's", "the project's"], en: ["the machine's"] };
+// Returns a function that draws a timeline, and describes its overlaps.
+async function openLab(page: Page, lang: Lang, width: number): Promise<(text: string) => Promise<string[]>> {
+  await page.setViewportSize({ width, height: 800 });
+  const lab = await Timeline.open(page, lang);
+  await expect(lab.root).toHaveAttribute("data-awake");
+  await setInOwnFonts(page, "[data-own-fonts] .fl-svg");
+  // Looking them up for each timeline would take as long as drawing it.
+  const [root, field] = [await lab.root.evaluateHandle((it) => it), await lab.text.evaluateHandle((it: HTMLTextAreaElement) => it)];
+  return async (text) => {
+    await field.evaluate(replaceText, text);
+    const found = await root.evaluate(faults, false);
+    // Chinese fonts draw punctuation like “ and · wide.
+    if (lang === "zh") found.push(...(await root.evaluate(faults, true)).map((it) => `in the project's fonts, ${it}`));
+    return found;
+  };
+}
 
 for (const lang of LANGS) {
-  for (const fonts of FONTS[lang]) {
-    for (const width of WIDTHS) {
-      test(`${lang}: labels never collide, ${width} pixels wide, in ${fonts} fonts`, async ({ page }) => {
-        // More than a hundred timelines.
-        test.slow();
-        await page.setViewportSize({ width, height: 800 });
-        await page.goto(`/${lang}/lab/`);
-        if (fonts === "the project's") await setInOwnFonts(page);
-        await expect(page.locator("fencelab-timeline[data-awake]")).toBeVisible();
-        const lab = new Timeline(page, lang);
-        // Finding it by its role would take longer than drawing.
-        const field = lab.root.locator("textarea.fl-text");
-        const all = texts();
-        expect(all.length).toBeGreaterThan(100);
-        const found: string[] = [];
-        for (const [name, text] of all) {
-          await paste(field, text);
-          const wrong = await lab.root.evaluate(faults);
-          found.push(...wrong.map((it) => `${name}: ${it}`));
-        }
-        expect(found).toEqual([]);
-      });
-    }
+  for (const width of WIDTHS) {
+    test(`${lang}: labels never collide, ${width} pixels wide`, async ({ page }) => {
+      // More than a hundred timelines.
+      test.setTimeout(400_000);
+      const faultsOf = await openLab(page, lang, width);
+      const all = texts();
+      expect(all.length).toBeGreaterThan(100);
+      const found: string[] = [];
+      for (const [name, text] of all) found.push(...(await faultsOf(text)).map((it) => `${name}: ${it}`));
+      expect(found).toEqual([]);
+    });
   }
 }
+
+test("labels that are too large are found, in the timeline that was put in last and in each set of fonts", async ({ page }) => {
+  const faultsOf = await openLab(page, "zh", 320);
+  const text = (worker: string): string => `lock L\nstore S\n0s ${worker} acquire\n1s ${worker} write "a"\n`;
+  expect(await faultsOf(text("A"))).toEqual([]);
+  await page.evaluate(() => document.styleSheets[0]?.insertRule(".fl-svg text { font-size: 200px !important }"));
+  const found = await faultsOf(text("Q"));
+  expect(found).toContainEqual(expect.stringMatching(/^“[^”]*Q[^”]*” is cut off/));
+  expect(found).toContainEqual(expect.stringMatching(/^in the project's fonts, .* meets /));
+});

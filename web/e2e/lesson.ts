@@ -53,27 +53,30 @@ export const wake = (page: Page, islands: string): Promise<void> =>
       for (;;) {
         const island = document.querySelectorAll(islands)[place] as Element & { scrollIntoViewIfNeeded(): void };
         island.scrollIntoViewIfNeeded();
-        if (island.hasAttribute("data-awake")) break;
+        if (island.hasAttribute("data-awake") && island.checkVisibility()) break;
         if (Date.now() > end) throw new Error(`${island.localName} ${place} of ${location.pathname} doesn't wake up`);
         await new Promise((resolve) => setTimeout(resolve, 30));
       }
     }
+    // A diagram learns its exact width when it's first laid out, and is drawn again.
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   }, islands);
 
-// Replaces the text of an editor in one edit, as pasting does, and waits until it's drawn. `fill` makes two edits for
-// each line, and the editor simulates and draws after each of them.
-export const paste = (field: Locator, text: string): Promise<void> =>
-  field.evaluate(async (field: HTMLTextAreaElement, text) => {
-    field.focus();
-    field.value = text;
-    field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
-    const shown = (): string | undefined => field.closest(".fl-sheet")?.querySelector(".fl-backdrop")?.textContent.replaceAll(/\s/g, "");
-    const end = Date.now() + 20_000;
-    do {
-      if (Date.now() > end) throw new Error(`the editor still shows ${shown()}`);
-      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    } while (shown() !== text.replaceAll(/\s/g, ""));
-  }, text);
+// Runs in the page. Replaces the text of an editor in one edit, as pasting does, and waits until it's drawn.
+export async function replaceText(field: HTMLTextAreaElement, text: string): Promise<void> {
+  field.focus();
+  field.value = text;
+  field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
+  const shown = (): string | undefined => field.closest(".fl-sheet")?.querySelector(".fl-backdrop")?.textContent.replaceAll(/\s/g, "");
+  const end = Date.now() + 20_000;
+  do {
+    if (Date.now() > end) throw new Error(`the editor still shows ${shown()}`);
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  } while (shown() !== text.replaceAll(/\s/g, ""));
+}
+
+// For long texts: `fill` makes two edits for each line, and the editor simulates and draws after each of them.
+export const paste = (field: Locator, text: string): Promise<void> => field.evaluate(replaceText, text);
 
 // A mounted timeline editor.
 export class Timeline {

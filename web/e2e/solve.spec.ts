@@ -97,7 +97,8 @@ for (const lang of LANGS) {
         await expect(asked.locator("[data-right=true]"), `at ${size.width} px`).toBeInViewport(WHOLE);
         expect(await cutOff(asked)).toEqual([]);
         const parts = showsAll ? await asked.locator(".fl-stem, .fl-goals, .fl-svg, .fl-offers button, .fl-step").all() : [];
-        for (const part of parts) await expect(part, `at ${size.width} px`).toBeInViewport(WHOLE);
+        // Together, because each waits for a frame.
+        await Promise.all(parts.map((part) => expect(part, `at ${size.width} px`).toBeInViewport(WHOLE)));
       }
     });
   }
