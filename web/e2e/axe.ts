@@ -25,7 +25,14 @@ async function run(page: Page, rules: Axe.RunOptions): Promise<Findings> {
   }, options);
 }
 
+// Runs in the page. After a change of width or theme, diagrams are drawn again and colours fade.
+async function settle(): Promise<void> {
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  for (const it of document.getAnimations()) if (it instanceof CSSTransition) it.finish();
+}
+
 async function faults(page: Page, rules: Axe.RunOptions, leastPassed: number): Promise<string[]> {
+  await page.evaluate(settle);
   const { violations, passed } = await run(page, rules);
   expect(passed, "something is looked at").toBeGreaterThanOrEqual(leastPassed);
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id} at ${node.target.join(" ")}`));
