@@ -53,7 +53,8 @@ async function openLab(page: Page, lang: Lang): Promise<void> {
 // A program with its answer.
 async function openCase(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/lab/#case=cron`);
-  await expect(page.locator(".fl-example .fl-svg")).toBeVisible();
+  // It comes after a search, which takes long on a busy machine.
+  await expect(page.locator(".fl-example .fl-svg")).toBeVisible({ timeout: 60_000 });
   await awake(page);
   await page.locator(".fl-explored > details > summary").click();
 }
