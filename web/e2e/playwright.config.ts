@@ -4,8 +4,10 @@ import { defineConfig } from "@playwright/test";
 export default defineConfig({
   testDir: ".",
   projects: [
-    { name: "pages", testIgnore: "compat.spec.ts" },
+    { name: "pages", testIgnore: ["compat.spec.ts", "engines/**"] },
     { name: "compat", testMatch: "compat.spec.ts" },
+    // Playwright only runs these: they start Debian's Firefox and WebKit themselves.
+    { name: "engines", testMatch: "engines/*.spec.ts", timeout: 240_000 },
   ],
   outputDir: "output",
   fullyParallel: true,

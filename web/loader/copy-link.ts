@@ -1,6 +1,7 @@
 // "Copy link": copies an address at which anybody can open a timeline as it is now.
 
 import { encode, type Link } from "./codec";
+import type { Write } from "./copy";
 import type { Lang } from "./notes";
 
 export type CopyWords = Record<"copied" | "byHand" | "label", string>;
@@ -27,13 +28,13 @@ const WORDS: Record<Lang, { link: CopyWords; text: CopyWords; large: string }> =
 };
 
 // `root` is the timeline's workbench, and `place` gets the answer.
-export async function copyLink({ name, state }: Link, root: HTMLElement, place: HTMLElement, lang: Lang): Promise<void> {
+export async function copyLink({ name, state }: Link, root: HTMLElement, place: HTMLElement, lang: Lang, write?: Write): Promise<void> {
   const words = WORDS[lang];
   const home = homeOf(name, root);
-  if (!home) return copy(state.text, "textarea", place, words.text);
+  if (!home) return copy(state.text, "textarea", place, words.text, write);
   const hash = encode({ name: home.name, state });
   if (hash === undefined) place.replaceChildren(words.large);
-  else await copy(new URL(hash, home.page).href, "input", place, words.link);
+  else await copy(new URL(hash, home.page).href, "input", place, words.link, write);
 }
 
 // The page that opens a timeline again, and the timeline's name there. Those of questions, counterexamples, frames and
@@ -50,9 +51,10 @@ export function lab(): { page: URL; name: string } | undefined {
   return { page: new URL(linkPage, location.href), name: linkPage.endsWith("/lab/") ? "lab" : "shared-link" };
 }
 
-export async function copy(text: string, fieldTag: "input" | "textarea", place: HTMLElement, words: CopyWords): Promise<void> {
+// Without `write`, it has to be called during a click.
+export async function copy(text: string, fieldTag: "input" | "textarea", place: HTMLElement, words: CopyWords, write?: Write): Promise<void> {
   try {
-    await navigator.clipboard.writeText(text);
+    await (write ? write(text) : navigator.clipboard.writeText(text));
     place.replaceChildren(words.copied);
     // The copy has the text as it is now.
     place.closest(".fl")?.addEventListener("fencelab-change", () => place.replaceChildren(), { once: true });

@@ -1,6 +1,7 @@
 // Exports from an island: a link, the text, the picture, the trace.
 
 import type { State } from "./codec";
+import type { Write } from "./copy";
 import { copyLink } from "./copy-link";
 import type { Lang, Tools } from "./notes";
 import { NoFile, drawn, loaded, standAlone } from "./picture";
@@ -32,12 +33,12 @@ const WORDS: Record<Lang, Record<Said, string>> = {
   },
 };
 
-// Runs an export, and shows the result next to the buttons.
-export async function handleExport(request: ExportRequest, root: HTMLElement, place: HTMLElement, tools: Tools): Promise<void> {
+// Runs an export, and shows the result next to the buttons. A link goes to `write`.
+export async function handleExport(request: ExportRequest, root: HTMLElement, place: HTMLElement, tools: Tools, write?: Write): Promise<void> {
   const words = WORDS[tools.langOf(root)];
   const say = (text: string): void => place.replaceChildren(text);
   if (request.format === "link") {
-    await copyLink({ name: request.name, state: request }, root, place, tools.langOf(root));
+    await copyLink({ name: request.name, state: request }, root, place, tools.langOf(root), write);
     return;
   }
   say(words.working);

@@ -21,12 +21,17 @@ export function keepFocus({ focusOn }: Tools): void {
 function home(): HTMLElement | undefined {
   const [last] = path;
   if (!last || (document.activeElement !== document.body && document.activeElement !== last)) return undefined;
-  if (last.isConnected && !last.matches(":disabled") && last.checkVisibility()) return undefined;
+  if (last.isConnected && !last.matches(":disabled") && isShown(last)) return undefined;
   const island = path.find((it) => it.localName.startsWith("fencelab-"));
   for (const part of path.slice(1)) {
     if (!part.isConnected || !island?.contains(part)) continue;
-    const home = [...part.querySelectorAll<HTMLElement>(HOMES)].find((it) => it.checkVisibility());
+    const home = [...part.querySelectorAll<HTMLElement>(HOMES)].find(isShown);
     if (home) return home;
   }
   return undefined;
+}
+
+// Safari has `checkVisibility` from 17.4. Before, what's in closed details has no box either.
+function isShown(element: Element): boolean {
+  return element.checkVisibility?.() ?? element.getClientRects().length > 0;
 }

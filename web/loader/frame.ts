@@ -39,7 +39,7 @@ function setTheme(theme: "light" | "dark"): void {
     for (const rule of rules) {
       if (rule instanceof CSSMediaRule && rule.media.mediaText.includes("prefers-color-scheme: dark")) {
         rule.media.mediaText = theme === "dark" ? "screen" : "not all";
-      } else if (rule instanceof CSSLayerBlockRule) change(rule.cssRules);
+      } else if (rule instanceof CSSGroupingRule) change(rule.cssRules);
     }
   };
   document.documentElement.style.colorScheme = theme;

@@ -319,7 +319,7 @@ export class Island extends HTMLElement {
       if (text !== undefined) this.dispatchEvent(new CustomEvent<State>("fencelab-shown", { detail: { text } }));
     } catch (error) {
       // The module has stopped: `watch` handles that error.
-      if (error instanceof WebAssembly.RuntimeError) throw error;
+      if (error instanceof Error && error.name === "RuntimeError") throw error;
       living.delete(this);
       console.error(error);
       note(this, langOf(this), failure(), () => void this.wake());

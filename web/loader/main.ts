@@ -1,6 +1,6 @@
 // Loaded by every page: starts the islands, and loads everything else only if it's needed.
 
-import { offerCopies } from "./copy";
+import { offerCopies, startWrite } from "./copy";
 import { calm, define, Island, painted, waitFor } from "./island";
 import type { ExportRequest } from "./export";
 import { keepFocus } from "./focus";
@@ -81,7 +81,10 @@ addEventListener("fencelab-export", (event) => {
   const buttons = event.target;
   if (!(event instanceof CustomEvent && buttons instanceof HTMLElement)) return;
   const [root, said] = [buttons.closest<HTMLElement>(".fl"), buttons.querySelector<HTMLElement>(".fl-share-said")];
-  if (root && said) lazily(said, () => import("./export"), (part) => void part.handleExport(event.detail as ExportRequest, root, said, tools));
+  if (!(root && said)) return;
+  const request = event.detail as ExportRequest;
+  const write = request.format === "link" ? startWrite() : undefined;
+  lazily(said, () => import("./export"), (part) => void part.handleExport(request, root, said, tools, write));
 });
 
 addEventListener("fencelab-explore", (event) => {

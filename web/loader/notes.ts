@@ -3,12 +3,14 @@
 import { focusOn, scrollTo, showAll } from "./view";
 
 export type Lang = "zh" | "en";
-export type Kind = "slow" | "failed" | "no-wasm" | "no-origin" | "missing";
+export type Kind = "slow" | "failed" | "outdated" | "wasm-off" | "no-wasm" | "no-origin" | "missing";
 
 const WORDS: Record<Lang, Record<Kind | "retry" | "reload", string>> = {
   zh: {
     slow: "可编辑的部分还在加载，可以先看图和文字。",
     failed: "可编辑的部分没能加载，图和文字不受影响。",
+    outdated: "浏览器版本太旧，这部分只能看，不能改。请升级浏览器，iPhone请升级iOS。",
+    "wasm-off": "浏览器关闭了WebAssembly（比如开了锁定模式），所以这部分只能看，不能改。",
     "no-wasm":
       "这里禁用了WebAssembly，所以这部分只能看，不能改。如果网站归你管，请在内容安全策略（CSP）的script-src里加上'wasm-unsafe-eval'。",
     "no-origin":
@@ -20,6 +22,8 @@ const WORDS: Record<Lang, Record<Kind | "retry" | "reload", string>> = {
   en: {
     slow: "The part you can change is still loading. You can already read the picture and text.",
     failed: "The part you can change couldn't be loaded. You can still read the picture and text.",
+    outdated: "This browser is too old, so you can read this part but not change it. Update it, or iOS on an iPhone.",
+    "wasm-off": "WebAssembly is turned off in this browser, as in Lockdown Mode, so you can read this part but not change it.",
     "no-wasm":
       "WebAssembly is blocked here, so you can read this part but not change it. If you run this site, add 'wasm-unsafe-eval' to script-src in its Content-Security-Policy.",
     "no-origin":
@@ -30,8 +34,11 @@ const WORDS: Record<Lang, Record<Kind | "retry" | "reload", string>> = {
   },
 };
 
-// Why an island can't wake up: the host's settings forbid WebAssembly, or a file didn't load.
+// Why an island can't wake up: the browser can't run it, the host's settings forbid WebAssembly, or a file didn't load.
 export function failure(): Kind {
+  // Set by outdated.css. Such a browser may not know 'wasm-unsafe-eval', and then our own policy looks like the cause.
+  if (getComputedStyle(document.body).getPropertyValue("--outdated")) return "outdated";
+  if (typeof WebAssembly !== "object") return "wasm-off";
   try {
     // The shortest valid module.
     new WebAssembly.Module(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0));

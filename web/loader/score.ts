@@ -20,9 +20,9 @@ interface Answer {
 // Returns the student's id, if there's an LMS.
 export function reportScore(tools: Tools): string | undefined {
   // A prediction is right or wrong by luck.
-  const questions = asked(":not([data-kind=predict])");
+  const questions = asked((it) => it.dataset["kind"] !== "predict");
   // Only where the question says so: what has to be dragged or ordered is solved by trying.
-  const once = document.querySelector("[data-attempts=first]") ? asked(":has(.fl-first-counts)") : [];
+  const once = document.querySelector("[data-attempts=first]") ? asked((it) => it.querySelector(".fl-first-counts") !== null) : [];
   const lesson = document.querySelector<HTMLElement>(SCORED)?.dataset["lesson"];
   if (lesson === undefined) return undefined;
   const attempt = new Attempt(lesson, questions, once);
@@ -37,8 +37,9 @@ export function reportScore(tools: Tools): string | undefined {
   return lms?.get("cmi.core.student_id");
 }
 
-function asked(kinds: string): string[] {
-  return [...document.querySelectorAll<HTMLElement>(`:is(${SCORED}) [data-item]${kinds}`)].map((it) => it.dataset["item"] ?? "");
+// Not by `:has()`: a browser without it may still show questions, and their grade would get lost.
+function asked(counts: (question: HTMLElement) => boolean): string[] {
+  return [...document.querySelectorAll<HTMLElement>(`:is(${SCORED}) [data-item]`)].filter(counts).map((it) => it.dataset["item"] ?? "");
 }
 
 function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {

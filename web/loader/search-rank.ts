@@ -105,7 +105,8 @@ export class Index {
 // A text from the sentence on that has most of the query's terms.
 export function fromBestSentence(text: string, query: string): string {
   const terms = termsOf(query);
-  const sentences = text.split(/(?<=[。？！]|[.?!] )/);
+  // Safari can look behind only from 16.4.
+  const sentences = text.match(/.*?(?:[。？！]|[.?!] )|.+/gs) ?? [];
   const hits = sentences.map(termsOf).map((own) => terms.filter((term) => count(term, own)).length);
   return sentences.slice(hits.indexOf(Math.max(...hits))).join("").trim();
 }

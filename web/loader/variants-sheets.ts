@@ -30,6 +30,7 @@ const LETTERS = "abcdef";
 
 // A file has no style sheet of the site.
 const STYLE = `body { max-width: 42rem; margin: auto; font: 0.95rem/1.5 system-ui, sans-serif; text-autospace: normal; }
+@supports (-webkit-nbsp-mode: space) { body { text-autospace: ideograph-alpha; } }
 .sheet + .sheet { break-before: page; }
 .sheet-name { border-bottom: 1px solid; }
 .sheet:not(.sheet-key) li ol { list-style: lower-alpha; }

@@ -1,0 +1,233 @@
+// The main journeys, in Firefox and in WebKit. The other specs cover the details, in Chromium.
+import { test as base, expect } from "@playwright/test";
+import { WORDS } from "../lesson";
+import { actions, type Level } from "../level";
+import type { Browser } from "./browser";
+import { startFirefox } from "./firefox";
+import { Mirror } from "./mirror";
+import { View } from "./view";
+import { startWebKit } from "./webkit";
+
+// `course` is another origin, which embeds the site.
+const test = base.extend<{ site: Mirror; course: Mirror }>({
+  site: ({ baseURL }, use) => mirrored(baseURL, use),
+  course: ({ baseURL }, use) => mirrored(baseURL, use),
+});
+
+async function mirrored(baseURL: string | undefined, use: (mirror: Mirror) => Promise<void>): Promise<void> {
+  const mirror = await Mirror.start(baseURL ?? "");
+  await use(mirror);
+  mirror.stop();
+  expect(mirror.errors, "errors in pages").toEqual([]);
+}
+
+const HANDLE = "[data-handle] circle:not(.fl-pulse)";
+const RIGHT = "[data-right=true]";
+const TEXT = "textarea.fl-text";
+
+for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: startWebKit })) {
+  test.describe(engine, () => {
+    // Starting a browser takes longer than a journey, so they share one.
+    test.describe.configure({ mode: "default" });
+    let browser: Browser;
+    let page: View;
+    let close: Browser["close"] | undefined;
+
+    test.beforeAll(async () => {
+      browser = await start();
+      [page, close] = [new View(browser), browser.close];
+    });
+    test.afterAll(() => close?.());
+
+    // Opens a question on a page of its own.
+    async function ask(site: Mirror, path: string, kind: string): Promise<void> {
+      await browser.goto(site.address + path);
+      await page.wake("fencelab-quiz");
+      await page.sees(`[data-kind=${kind}]`);
+      expect(await page.has("[data-right]"), "it's unanswered").toBe(false);
+    }
+
+    // What the clipboard has, as another site gets it from the keyboard.
+    async function pasted(course: Mirror): Promise<string> {
+      await browser.goto(course.pageWith("<textarea></textarea>"));
+      await page.click("textarea");
+      await browser.shortcut("v");
+      await page.reads("textarea", /./);
+      return page.read("textarea");
+    }
+
+    test("a drag loses a write, the switch saves it, and keys move the handle", async ({ site }) => {
+      await browser.goto(`${site.address}/zh/`);
+      await page.wake("fencelab-timeline");
+      await page.sees("[data-outcome=in-order]");
+      await page.slide(await page.hold(HANDLE), 300);
+      await page.sees("[data-outcome=overwritten]");
+      await browser.up();
+      await page.click("[role=switch]");
+      await page.sees("[data-outcome=late-refused]");
+      await page.click(HANDLE);
+      await browser.press("Home");
+      await page.sees("[data-outcome=in-order]");
+      await browser.press("End");
+      await page.sees("[data-outcome=late-refused]");
+    });
+
+    test("Chinese has gaps around letters, and around digits where the browser can draw them", async ({ site }) => {
+      await browser.goto(`${site.address}/zh/glossary/`);
+      expect(await page.run(gapsIn, "存储S记住")).toBeGreaterThan(1);
+      // With these gaps, WebKit draws the 4 on top of the 2.
+      expect((await page.run(gapsIn, "令牌42的写入")) > 1).toBe(engine !== "WebKit");
+    });
+
+    test("exploring finds an order that breaks it, and proves the fix", async ({ site }) => {
+      await browser.goto(`${site.address}/en/embed/06-limits/derived/`);
+      await page.wake("fencelab-timeline");
+      await page.click(".fl-break");
+      await page.sees("[data-answer=broken]");
+      await page.sees(".fl-example [data-awake] [data-outcome=overwritten]");
+      await page.click(".fl-tried-fix button");
+      await page.sees("[data-answer=safe]");
+    });
+
+    test("in a lesson, a prediction runs, a wrong choice is refuted, and a reload keeps the answer", async ({ site }) => {
+      await browser.goto(`${site.address}/zh/02-timeline/`);
+      const [guess, choice] = ["[data-item=close]", "[data-item=asked-first]"];
+      await page.wake(`fencelab-quiz:has(${guess})`);
+      await page.click(`${guess} input[value="1"]`);
+      await page.click(`${guess} [type=submit]`);
+      await page.sees(`${guess} ${RIGHT}`);
+      await page.sees(`${guess} [data-awake] [data-outcome]`);
+      await page.wake(`fencelab-quiz:has(${choice})`);
+      await page.click(`${choice} input[value=b-is-safe]`);
+      await browser.press("Enter");
+      await page.reads(`${choice} .fl-refutation [data-awake] [data-outcome]`, WORDS.zh.overwritten);
+      await browser.reload();
+      await page.wake(`fencelab-quiz:has(${choice})`);
+      await page.sees(`${choice} [data-right=false]`);
+    });
+
+    for (const [kind, path, answer] of [
+      ["happened", "/zh/embed/01-two-executors/asleep-overwrites/", "replaced"],
+      ["schedule", "/en/embed/01-two-executors/which-renewals/", "long-pause"],
+    ] as const) {
+      test(`a "${kind}" question is answered from its pictures`, async ({ site }) => {
+        await ask(site, path, kind);
+        await page.sees(".fl-sketch");
+        await page.click(`input[value=${answer}]`);
+        await page.click("[type=submit]");
+        await page.sees(RIGHT);
+      });
+    }
+
+    test('an "order" exercise is solved by choosing its steps', async ({ site }) => {
+      await ask(site, "/zh/embed/01-two-executors/order-of-two/", "order");
+      for (const step of ["one-acquires", "one-stands-still", "lease-ends", "two-acquires"]) {
+        await page.click(`button[value=${step}]`);
+        await page.sees(`button[value=${step}][aria-pressed=true]`);
+      }
+      await page.click("[type=submit]");
+      await page.sees(RIGHT);
+    });
+
+    test('a "break" exercise is solved by dragging', async ({ site }) => {
+      await ask(site, "/en/embed/01-two-executors/outlast-the-delay/", "break");
+      await page.slide(await page.hold(HANDLE), 500);
+      await browser.up();
+      await page.sees(RIGHT);
+    });
+
+    test('a "place" exercise is solved by dragging to a moment', async ({ site }) => {
+      await ask(site, "/zh/embed/01-two-executors/during-the-report/", "place");
+      const distance = (await page.run(widthOfSecond)) * 45;
+      await page.slide(await page.hold(HANDLE), distance);
+      await browser.up();
+      await page.sees(RIGHT);
+    });
+
+    test('a "fix" exercise rejects one option, and accepts another', async ({ site }) => {
+      await ask(site, "/en/embed/02-timeline/right-at-every-moment/", "fix");
+      await page.click(".fl-offers button:nth-of-type(1)");
+      await page.reads(".fl-so-far", "A still wrote");
+      await page.click(".fl-offers button:nth-of-type(3)");
+      await page.sees(RIGHT);
+    });
+
+    test("a level is broken and fixed, and its code is copied", async ({ site, course }) => {
+      const address = `${site.address}/en/levels/price/`;
+      const data = /<script type="application\/json">(.*?)<\/script>/.exec(await (await fetch(address)).text())?.[1];
+      const { versions } = (JSON.parse(data ?? "") as { level: Level }).level;
+      await browser.goto(address);
+      await page.wake("fencelab-level");
+      await page.click("button[name=reject]");
+      for (const action of actions(versions[0].schedule)) await page.click(`button[value="${action}"]`);
+      await page.sees(".fl-must[data-broken]");
+      await page.click("button[name=fix]");
+      await page.click(`[name=patch][value=${versions.find((it) => it.verdict === "safe")?.id}]`);
+      await page.sees(RIGHT);
+      await page.click("button[name=copy]");
+      await page.reads(".fl-level-copied", "Copied.");
+      expect(await pasted(course)).toContain("def publish_price");
+    });
+
+    test("what was typed survives a reload, and the first copied link opens it", async ({ site, course }) => {
+      const note = "# typed here";
+      await browser.goto(`${site.address}/en/lab/`);
+      await page.wake("fencelab-timeline");
+      await page.click(TEXT);
+      await browser.press("End");
+      await browser.type(` ${note}`);
+      await page.until(async () => expect(await page.run(() => localStorage.getItem("fencelab:1:lab:lab"))).toContain(note));
+      await browser.reload();
+      await page.wake("fencelab-timeline");
+      await page.reads(TEXT, note);
+      const text = await page.read(TEXT);
+      await page.click("[data-export=link]");
+      await page.reads(".fl-head .fl-share-said", /./);
+      expect(await page.read(".fl-head .fl-share-said")).toBe("The link is copied.");
+      // At the other origin, nothing is stored.
+      await browser.goto((await pasted(course)).replace(site.address, course.address));
+      await page.sees(".fl-note-link");
+      await page.reads(TEXT, text);
+    });
+
+    test("an embedded figure fits its frame, can be dragged, and tells the page", async ({ site, course }) => {
+      await browser.goto(
+        course.pageWith(`
+          <output style="position: fixed; bottom: 0"></output>
+          <script>addEventListener("change", ({ detail }) => (document.querySelector("output").value = detail.outcome), true)</script>
+          <fencelab-figure lesson="02-timeline" name="seed" lang="en" theme="dark"></fencelab-figure>
+          <script src="${site.address}/embed.js"></script>`),
+      );
+      const frame = new View(browser, "frame");
+      await frame.sees("fencelab-timeline[data-awake]");
+      await page.until(async () => {
+        const outer = await page.run(() => document.querySelector("iframe")?.clientHeight ?? 0);
+        expect(Math.abs(outer - (await frame.run(() => document.body.offsetHeight))), "room left or missing").toBeLessThanOrEqual(1);
+      });
+      const paper = await frame.run(() => getComputedStyle(document.body).backgroundColor);
+      expect(Math.max(...(paper.match(/\d+/g) ?? []).map(Number)), `${paper} is dark`).toBeLessThan(64);
+      await frame.click("[role=switch]");
+      await page.reads("output", "overwritten");
+      const distance = (await frame.run(widthOfSecond)) * -28;
+      await frame.slide(await frame.hold(HANDLE), distance);
+      await browser.up();
+      await frame.reads("[data-outcome]", WORDS.en.inOrder);
+      await page.reads("output", "in-order");
+    });
+  });
+}
+
+// Runs in the page: the pixels of a second on the first axis.
+function widthOfSecond(): number {
+  const [zero, next] = document.querySelectorAll(".fl-tick");
+  return (Number(next?.getAttribute("x")) - Number(zero?.getAttribute("x"))) / Number.parseFloat(next?.textContent ?? "");
+}
+
+// Runs in the page: how many pixels the style sheet's gaps add to a text.
+function gapsIn(text: string): number {
+  const span = document.body.appendChild(document.createElement("span"));
+  span.textContent = text;
+  const spaced = span.getBoundingClientRect().width;
+  span.style.setProperty("text-autospace", "no-autospace");
+  return spaced - span.getBoundingClientRect().width;
+}
