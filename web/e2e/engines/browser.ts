@@ -6,7 +6,7 @@ export interface Point {
   y: number;
 }
 
-export type Key = "Enter" | "Tab" | "ArrowLeft" | "ArrowRight" | "Home" | "End";
+export type Key = "Enter" | "Home" | "End";
 
 export interface Browser {
   goto(address: string): Promise<void>;
@@ -19,8 +19,8 @@ export interface Browser {
   up(): Promise<void>;
   press(key: Key): Promise<void>;
   type(text: string): Promise<void>;
-  // Presses a letter with Control.
-  shortcut(letter: "a" | "v"): Promise<void>;
+  // Presses Control and V.
+  paste(): Promise<void>;
   close(): Promise<void>;
 }
 

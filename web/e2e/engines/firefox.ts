@@ -46,9 +46,9 @@ export async function startFirefox(): Promise<Browser> {
     up: () => mouse.up(),
     press: (key) => keyboard.press(key),
     type: (text) => keyboard.type(text),
-    shortcut: async (letter) => {
+    paste: async () => {
       await keyboard.down("Control");
-      await keyboard.press(letter);
+      await keyboard.press("v");
       await keyboard.up("Control");
     },
     close: () => firefox.close(),

@@ -41,7 +41,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
 
     // Opens a question on a page of its own.
     async function ask(site: Mirror, path: string, kind: string): Promise<void> {
-      await browser.goto(site.address + path);
+      await page.open(site.address + path);
       await page.wake("fencelab-quiz");
       await page.sees(`[data-kind=${kind}]`);
       expect(await page.has("[data-right]"), "it's unanswered").toBe(false);
@@ -49,15 +49,15 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
 
     // What the clipboard has, as another site gets it from the keyboard.
     async function pasted(course: Mirror): Promise<string> {
-      await browser.goto(course.pageWith("<textarea></textarea>"));
+      await page.open(course.pageWith("<textarea></textarea>"));
       await page.click("textarea");
-      await browser.shortcut("v");
+      await browser.paste();
       await page.reads("textarea", /./);
       return page.read("textarea");
     }
 
     test("a drag loses a write, the switch saves it, and keys move the handle", async ({ site }) => {
-      await browser.goto(`${site.address}/zh/`);
+      await page.open(`${site.address}/zh/`);
       await page.wake("fencelab-timeline");
       await page.sees("[data-outcome=in-order]");
       await page.slide(await page.hold(HANDLE), 300);
@@ -73,14 +73,14 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
     });
 
     test("Chinese has gaps around letters, and around digits where the browser can draw them", async ({ site }) => {
-      await browser.goto(`${site.address}/zh/glossary/`);
+      await page.open(`${site.address}/zh/glossary/`);
       expect(await page.run(gapsIn, "存储S记住")).toBeGreaterThan(1);
       // With these gaps, WebKit draws the 4 on top of the 2.
       expect((await page.run(gapsIn, "令牌42的写入")) > 1).toBe(engine !== "WebKit");
     });
 
     test("exploring finds an order that breaks it, and proves the fix", async ({ site }) => {
-      await browser.goto(`${site.address}/en/embed/06-limits/derived/`);
+      await page.open(`${site.address}/en/embed/06-limits/derived/`);
       await page.wake("fencelab-timeline");
       await page.click(".fl-break");
       await page.sees("[data-answer=broken]");
@@ -90,7 +90,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
     });
 
     test("in a lesson, a prediction runs, a wrong choice is refuted, and a reload keeps the answer", async ({ site }) => {
-      await browser.goto(`${site.address}/zh/02-timeline/`);
+      await page.open(`${site.address}/zh/02-timeline/`);
       const [guess, choice] = ["[data-item=close]", "[data-item=asked-first]"];
       await page.wake(`fencelab-quiz:has(${guess})`);
       await page.click(`${guess} input[value="1"]`);
@@ -101,7 +101,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.click(`${choice} input[value=b-is-safe]`);
       await browser.press("Enter");
       await page.reads(`${choice} .fl-refutation [data-awake] [data-outcome]`, WORDS.zh.overwritten);
-      await browser.reload();
+      await page.reload();
       await page.wake(`fencelab-quiz:has(${choice})`);
       await page.sees(`${choice} [data-right=false]`);
     });
@@ -146,9 +146,9 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
 
     test('a "fix" exercise rejects one option, and accepts another', async ({ site }) => {
       await ask(site, "/en/embed/02-timeline/right-at-every-moment/", "fix");
-      await page.click(".fl-offers button:nth-of-type(1)");
+      await page.choose(".fl-offers button", "Make the lease half as long");
       await page.reads(".fl-so-far", "A still wrote");
-      await page.click(".fl-offers button:nth-of-type(3)");
+      await page.choose(".fl-offers button", "S compares each write's token");
       await page.sees(RIGHT);
     });
 
@@ -156,7 +156,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       const address = `${site.address}/en/levels/price/`;
       const data = /<script type="application\/json">(.*?)<\/script>/.exec(await (await fetch(address)).text())?.[1];
       const { versions } = (JSON.parse(data ?? "") as { level: Level }).level;
-      await browser.goto(address);
+      await page.open(address);
       await page.wake("fencelab-level");
       await page.click("button[name=reject]");
       for (const action of actions(versions[0].schedule)) await page.click(`button[value="${action}"]`);
@@ -170,14 +170,14 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
     });
 
     test("what was typed survives a reload, and the first copied link opens it", async ({ site, course }) => {
-      const note = "# typed here";
-      await browser.goto(`${site.address}/en/lab/`);
+      const note = "#me";
+      await page.open(`${site.address}/en/lab/`);
       await page.wake("fencelab-timeline");
       await page.click(TEXT);
       await browser.press("End");
       await browser.type(` ${note}`);
       await page.until(async () => expect(await page.run(() => localStorage.getItem("fencelab:1:lab:lab"))).toContain(note));
-      await browser.reload();
+      await page.reload();
       await page.wake("fencelab-timeline");
       await page.reads(TEXT, note);
       const text = await page.read(TEXT);
@@ -185,19 +185,21 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.reads(".fl-head .fl-share-said", /./);
       expect(await page.read(".fl-head .fl-share-said")).toBe("The link is copied.");
       // At the other origin, nothing is stored.
-      await browser.goto((await pasted(course)).replace(site.address, course.address));
+      await page.open((await pasted(course)).replace(site.address, course.address));
       await page.sees(".fl-note-link");
       await page.reads(TEXT, text);
     });
 
     test("an embedded figure fits its frame, can be dragged, and tells the page", async ({ site, course }) => {
-      await browser.goto(
+      await page.open(
         course.pageWith(`
           <output style="position: fixed; bottom: 0"></output>
           <script>addEventListener("change", ({ detail }) => (document.querySelector("output").value = detail.outcome), true)</script>
           <fencelab-figure lesson="02-timeline" name="seed" lang="en" theme="dark"></fencelab-figure>
           <script src="${site.address}/embed.js"></script>`),
       );
+      // The frame has loaded once it has asked for a height.
+      await page.sees('iframe[style*="height"]:not([style*=rem])');
       const frame = new View(browser, "frame");
       await frame.sees("fencelab-timeline[data-awake]");
       await page.until(async () => {

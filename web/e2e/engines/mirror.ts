@@ -1,13 +1,20 @@
 // The site at an address of its own, so that a test starts with nothing stored. Its pages report their errors here,
 // because WebKit's driver doesn't tell of them.
 import { once } from "node:events";
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer, get, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { text } from "node:stream/consumers";
+import { buffer, text } from "node:stream/consumers";
 
 // Runs first in every page.
 function watch(): void {
+  // Leaving a page breaks off what it was loading.
+  let isLeaving = false;
+  addEventListener("beforeunload", () => {
+    isLeaving = true;
+  });
   const report = (what: unknown): void => {
+    // A browser says this when it puts off an observer until the next frame. No script has failed.
+    if (isLeaving || String(what).startsWith("ResizeObserver loop")) return;
     // It waits for the answer, so a test can't end before the report has arrived.
     const request = new XMLHttpRequest();
     request.open("POST", "/mirror/errors", false);
@@ -21,6 +28,7 @@ function watch(): void {
   Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
 }
 
+const WATCH = '<script src="/mirror/watch.js"></script>';
 const HTML = "text/html; charset=utf-8";
 
 export class Mirror {
@@ -50,7 +58,7 @@ export class Mirror {
 
   // Serves a page with this body, and returns its address.
   pageWith(body: string): string {
-    this.#ownPage = `<!doctype html><script src="/mirror/watch.js"></script><title>Course</title>${body}`;
+    this.#ownPage = `<!doctype html>${WATCH}<title>Course</title>${body}`;
     return `${this.address}/mirror/page.html`;
   }
 
@@ -61,7 +69,7 @@ export class Mirror {
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const send = (type: string, body: string | Buffer, status = 200): void => {
-      response.writeHead(status, { "content-type": type }).end(body);
+      response.writeHead(status, { "content-type": type, connection: "close" }).end(body);
     };
     if (request.url === "/mirror/watch.js") return send("text/javascript", `(${watch})()`);
     if (request.url === "/mirror/page.html") return send(HTML, this.#ownPage);
@@ -69,9 +77,10 @@ export class Mirror {
       this.errors.push(await text(request));
       return send("text/plain", "");
     }
-    const answer = await fetch(this.#source + request.url);
-    const type = answer.headers.get("content-type") ?? "";
-    if (!type.startsWith("text/html")) return send(type, Buffer.from(await answer.arrayBuffer()), answer.status);
-    send(type, (await answer.text()).replace("<title>", '<script src="/mirror/watch.js"></script><title>'), answer.status);
+    // On a connection of its own: the server may close an idle one just as it's used again.
+    const [answer] = (await once(get(this.#source + request.url, { agent: false }), "response")) as [IncomingMessage];
+    const type = answer.headers["content-type"] ?? "";
+    const body = type.startsWith("text/html") ? (await text(answer)).replace("<title>", `${WATCH}<title>`) : await buffer(answer);
+    send(type, body, answer.statusCode);
   }
 }

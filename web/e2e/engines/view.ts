@@ -24,6 +24,14 @@ export class View {
     await expect(check).toPass(WAITING);
   }
 
+  async open(address: string): Promise<void> {
+    await this.#leave(() => this.#browser.goto(address));
+  }
+
+  async reload(): Promise<void> {
+    await this.#leave(() => this.#browser.reload());
+  }
+
   // The value of the first such field, or the text of the first such element.
   read(selector: string): Promise<string> {
     return this.run((selector) => {
@@ -52,6 +60,13 @@ export class View {
     });
   }
 
+  // For options, which come in any order.
+  async choose(options: string, text: string): Promise<void> {
+    const texts = await this.run((options) => [...document.querySelectorAll(options)].map((it) => it.textContent), options);
+    expect(texts).toContain(text);
+    await this.click(`${options}:nth-of-type(${texts.indexOf(text) + 1})`);
+  }
+
   async click(selector: string): Promise<void> {
     await this.hold(selector);
     await this.#browser.up();
@@ -75,6 +90,13 @@ export class View {
   // Moves a held pointer sideways in a few steps, as a hand does.
   async slide({ x, y }: Point, distance: number): Promise<void> {
     for (const part of [0.25, 0.5, 0.75, 1]) await this.#browser.moveTo({ x: Math.round(x + part * distance), y });
+  }
+
+  // A driver may answer while the old page is still there.
+  async #leave(go: () => Promise<void>): Promise<void> {
+    await this.run(() => Reflect.set(window, "isOld", true));
+    await go();
+    await this.until(async () => expect(await this.run(() => ("isOld" in window ? "old" : document.readyState))).toBe("complete"));
   }
 
   async #corner(): Promise<Point> {

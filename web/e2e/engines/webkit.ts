@@ -10,14 +10,7 @@ import { expect } from "@playwright/test";
 import { type Actions, Builder, Key as Keys, type WebDriver } from "selenium-webdriver";
 import { type Browser, type Key, PATIENCE_MS, program, WINDOW } from "./browser";
 
-const KEYS: Record<Key, string> = {
-  Enter: Keys.RETURN,
-  Tab: Keys.TAB,
-  ArrowLeft: Keys.ARROW_LEFT,
-  ArrowRight: Keys.ARROW_RIGHT,
-  Home: Keys.HOME,
-  End: Keys.END,
-};
+const KEYS: Record<Key, string> = { Enter: Keys.RETURN, Home: Keys.HOME, End: Keys.END };
 
 export async function startWebKit(): Promise<Browser> {
   const [xvfb, webDriver] = [program("/usr/bin/Xvfb", "xvfb"), program("/usr/bin/WebKitWebDriver", "webkit2gtk-driver")];
@@ -29,8 +22,8 @@ export async function startWebKit(): Promise<Browser> {
   };
   try {
     // It finds a free display itself, and writes its number once it's ready.
-    const size = `${WINDOW.width}x${WINDOW.height}x24`;
-    const screen = spawn(xvfb, ["-displayfd", "1", "-screen", "0", size, "-nolisten", "tcp"], { stdio: ["ignore", "pipe", "ignore"], detached: true });
+    const options = ["-displayfd", "1", "-screen", "0", `${WINDOW.width}x${WINDOW.height}x24`, "-nolisten", "tcp", "-noreset"];
+    const screen = spawn(xvfb, options, { stdio: ["ignore", "pipe", "ignore"], detached: true });
     started.push(screen);
     const display = (await text(screen.stdout)).trim();
     if (display === "") throw new Error("Xvfb didn't start");
@@ -100,7 +93,8 @@ function drive(driver: WebDriver, end: () => Promise<void>): Browser {
     up: () => input().release().perform(),
     press: (key) => input().sendKeys(KEYS[key]).perform(),
     type: (text) => input().sendKeys(text).perform(),
-    shortcut: (letter) => input().keyDown(Keys.CONTROL).sendKeys(letter).keyUp(Keys.CONTROL).perform(),
-    close: () => driver.quit().finally(end),
+    paste: () => input().keyDown(Keys.CONTROL).sendKeys("v").keyUp(Keys.CONTROL).perform(),
+    // The driver would answer `quit` only after a command that hangs.
+    close: end,
   };
 }
