@@ -8,8 +8,11 @@ const MINIMUMS = "safari16,ios16,chrome105,firefox121";
 const ESBUILD = fileURLToPath(new URL("../node_modules/.bin/esbuild", import.meta.url));
 const TOO_OLD = { zh: "浏览器版本太旧", en: "This browser is too old" };
 
+// esbuild would rewrite `\p{sc=Han}`, which all of them have had for years.
+const OPTIONS = ["--supported:regexp-unicode-property-escapes=true", "--log-level=error"];
+
 const rewritten = (input: string, loader: "js" | "css", target: string): string =>
-  execFileSync(ESBUILD, [`--loader=${loader}`, `--target=${target}`, "--log-level=error"], { input, encoding: "utf8" });
+  execFileSync(ESBUILD, [`--loader=${loader}`, `--target=${target}`, ...OPTIONS], { input, encoding: "utf8" });
 
 const seedOf = (page: Page): Locator => page.locator("fencelab-timeline[name=seed]");
 const notice = (page: Page): Promise<string> => page.locator("main").evaluate((it) => getComputedStyle(it, "::before").content);
