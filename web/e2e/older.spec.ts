@@ -36,7 +36,7 @@ async function withoutPermission(page: Page): Promise<void> {
 test("no script or style needs a newer syntax than the oldest browsers have", async ({ request }) => {
   test.slow();
   const text = async (path: string): Promise<string> => (await request.get(`/${path}`)).text();
-  const named = (text: string): string[] => [...text.matchAll(/(?:assets|\.)\/([\w-]+\.(?:js|css))"/g)].map((it) => `assets/${it[1]}`);
+  const named = (text: string): string[] => [...text.matchAll(/(?:assets|\.)\/([\w-]+-[A-Z\d]{8}\.(?:js|css))"/g)].map((it) => `assets/${it[1]}`);
   const files = new Set(["sw.js", "embed.js", ...named(await text("en/"))]);
   for (const path of files) {
     const source = await text(path);
