@@ -48,6 +48,11 @@ export function open(at: HTMLElement, tools: Tools): void {
   const [word, students] = [field(at, "word"), field(at, "students")];
   const [said, place, used] = [at.querySelector("[role=status]"), at.querySelector(".sheets"), at.querySelector(".used")];
   if (!word || !students || !said || !place || !used) return;
+  const show = (pages: Element[]): void => {
+    place.replaceChildren(...pages);
+    // A `:has()` for this would make browsers restyle every page at every change.
+    document.body.classList.toggle("has-sheets", pages.length > 0);
+  };
   const ideas = [...at.querySelectorAll<HTMLInputElement>("[name=idea]")];
   const current = (): kept.Test => ({
     word: word.value.trim(),
@@ -73,7 +78,7 @@ export function open(at: HTMLElement, tools: Tools): void {
   };
   // What's shown below was made for other settings.
   const changed = (): void => {
-    place.replaceChildren();
+    show([]);
     said.textContent = "";
     remember(false);
   };
@@ -112,7 +117,7 @@ export function open(at: HTMLElement, tools: Tools): void {
     void make((groups, word) => {
       const pages = part === "key" ? [key(groups, sign(word), word, lang)] : sheets(groups, sign(word), lang);
       const name = `fencelab-${sign(word)}-${part}`;
-      place.replaceChildren(...pages);
+      show(pages);
       if (isFile) {
         save(asFile(pages, name, lang), `${name}.html`, "text/html");
         return words.file(`${name}.html`);

@@ -14,7 +14,7 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 const APT: [&str; 3] = ["chromium-headless-shell", "chromium-driver", "fonts-noto-cjk"];
 
 /// Debian packages for the tests in Firefox and WebKit, which needs a display.
-const ENGINES: [&str; 4] = ["firefox-esr", "webkit2gtk-driver", "xauth", "xvfb"];
+const ENGINES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
 
 /// A server that the `real` step asks.
 struct Server {
