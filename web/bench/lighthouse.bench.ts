@@ -2,6 +2,8 @@
 import { createServer, type AddressInfo } from "node:net";
 import { chromium, expect, test } from "@playwright/test";
 import lighthouse, { type Result } from "lighthouse";
+import { Table } from "./figures";
+import { OTHER_URL, inTurns } from "./sites";
 
 const PAGES = ["zh", "en"].flatMap((lang) => ["", "02-timeline/", "04-checking/"].map((page) => `/${lang}/${page}`));
 
@@ -38,6 +40,7 @@ async function measure(url: string, executablePath: string, args: string[]): Pro
 const scoreOf = (result: Result, category: string): number => Math.round(100 * (result.categories[category]?.score ?? Number.NaN));
 const timeOf = (result: Result, audit: string): number => result.audits[audit]?.numericValue ?? Number.NaN;
 const lcpOf = (result: Result): number => timeOf(result, "largest-contentful-paint");
+const blockedOf = (result: Result): number => timeOf(result, "total-blocking-time");
 const liveOf = (result: Result): number => timeOf(result, "interactive");
 
 function missed(result: Result): string[] {
@@ -61,18 +64,25 @@ function reasons(result: Result): string[] {
 }
 
 for (const path of PAGES) {
-  test(`Lighthouse: ${path}`, async ({ baseURL }, { project }) => {
+  test(`Lighthouse: ${path}`, async ({ baseURL = "" }, { project }) => {
     const { executablePath = "", args = [] } = project.use.launchOptions ?? {};
-    let best: Result | undefined;
-    for (let tries = 0; tries < TRIES && (!best || missed(best).length > 0); tries += 1) {
-      const result = await measure(`${baseURL}${path}`, executablePath, args);
-      if (!best || isBetter(result, best)) best = result;
-    }
-    if (!best) throw new Error("nothing was measured");
+    if (OTHER_URL !== undefined) test.setTimeout(2 * project.timeout);
+    const open = (site: string) => measure(`${site}${path}`, executablePath, args);
+    const results = await inTurns(baseURL, TRIES, open);
+    const { own } = results;
+    while (own.length < TRIES && own.every((result) => missed(result).length > 0)) own.push(await open(baseURL));
+    const best = own.reduce((best, result) => (isBetter(result, best) ? result : best));
     const scores = Object.keys(LEAST).map((category) => `${category} ${scoreOf(best, category)}`);
-    const tbt = timeOf(best, "total-blocking-time");
+    const tbt = blockedOf(best);
     const lines = [`${path.padEnd(20)} ${scores.join("  ")}  LCP ${lcpOf(best).toFixed(0)} ms  live ${liveOf(best).toFixed(0)} ms  TBT ${tbt.toFixed(0)} ms`, ...reasons(best)];
     console.log(lines.join("\n"));
+    if (OTHER_URL !== undefined) {
+      const table = new Table(`${path}, ${TRIES} times on each site`);
+      table.compare("total blocking time", results, blockedOf);
+      table.compare("largest contentful paint", results, lcpOf);
+      table.compare("time to interactive", results, liveOf);
+      table.print();
+    }
     expect(missed(best)).toEqual([]);
   });
 }

@@ -1,13 +1,14 @@
 // A drag in a short and in a long timeline, a key in a short and in a long text, a run of 100,000 events, a link
 // that holds 10,000, and every order of a text.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, test, type Browser, type Locator, type Page } from "@playwright/test";
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { encode } from "../loader/codec";
 import { Table } from "./figures";
 import { openPackage } from "./package";
-import { install, record, settle, totals } from "./recorder";
+import { install, record, settle, totals, type Recorded, type Totals } from "./recorder";
+import { OTHER_URL, inTurns, type Both } from "./sites";
 import { SHORT, gateway, lines, orders, turns } from "./texts";
 
 test.beforeAll(() => {
@@ -64,73 +65,104 @@ async function open(page: Page, text: string): Promise<Locator> {
   return lab;
 }
 
+// How often each of two sites is measured.
+const ROUNDS = 3;
+
+// Each time in a page that knows nothing of the site, and has compiled none of its code.
+function onEachSite<T>(browser: Browser, ownUrl: string, measure: (page: Page) => Promise<T>): Promise<Both<T>> {
+  if (OTHER_URL !== undefined) test.setTimeout(test.info().timeout * ROUNDS);
+  return inTurns(ownUrl, ROUNDS, async (baseURL) => {
+    const page = await browser.newPage({ baseURL });
+    try {
+      return await measure(page);
+    } finally {
+      await page.close();
+    }
+  });
+}
+
 const MOVES = 150;
+
+async function drag(page: Page, text: string): Promise<Recorded & Totals> {
+  const lab = await open(page, text);
+  const grip = lab.locator("[data-handle=pause-end] circle").first();
+  await grip.scrollIntoViewIfNeeded();
+  const box = await grip.boundingBox();
+  if (!box) throw new Error("there is nothing to be dragged");
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  const grown = await totals(page);
+  const { acts, gaps } = await record(page, async () => {
+    // To and fro, so that it goes through many outcomes and never stands still.
+    for (let move = 1; move <= MOVES; move += 1) await page.mouse.move(x + 100 * Math.sin(move / 10) + (move % 2), y);
+  });
+  const spent = await grown();
+  await page.mouse.up();
+  const seen = new Set(acts.map((act) => act.shown));
+  expect(acts.length, "moves that were seen").toBeGreaterThan(MOVES / 2);
+  expect(seen.size, "numbers that were shown").toBeGreaterThan(20);
+  return { acts, gaps, ...spent };
+}
 
 for (const [name, text, expected] of [
   ["a", SHORT, 25],
   ["b", turns(87), 2_003],
 ] as const) {
-  test(`${name}: the end of a pause is dragged among ${expected} events`, async ({ page }) => {
+  test(`${name}: the end of a pause is dragged among ${expected} events`, async ({ page, browser, baseURL = "" }) => {
     expect(await events(page, text)).toBe(expected);
-    const lab = await open(page, text);
-    const grip = lab.locator("[data-handle=pause-end] circle").first();
-    await grip.scrollIntoViewIfNeeded();
-    const box = await grip.boundingBox();
-    if (!box) throw new Error("there is nothing to be dragged");
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    await page.mouse.move(x, y);
-    await page.mouse.down();
-    const grown = await totals(page);
-    const { acts, gaps } = await record(page, async () => {
-      // To and fro, so that it goes through many outcomes and never stands still.
-      for (let move = 1; move <= MOVES; move += 1) await page.mouse.move(x + 100 * Math.sin(move / 10) + (move % 2), y);
-    });
-    const { script, styleAndLayout } = await grown();
-    await page.mouse.up();
-    const seen = new Set(acts.map((act) => act.shown));
-    expect(acts.length, "moves that were seen").toBeGreaterThan(MOVES / 2);
-    expect(seen.size, "numbers that were shown").toBeGreaterThan(20);
-    const table = new Table(`(${name}) dragging the end of a pause, ${expected} events, ${acts.length} moves`);
-    table.spread("script of a move", acts.map((act) => act.script));
-    table.spread("move to new pixels, page's own thread", acts.map((act) => act.frame));
-    table.spread("from frame to frame", gaps);
-    table.figure("processor for script, mean of a move", script / acts.length);
-    table.figure("processor for style and layout, mean", styleAndLayout / acts.length);
+    const drags = await onEachSite(browser, baseURL, (page) => drag(page, text));
+    const moves = drags.own.flatMap((it) => it.acts).length;
+    const table = new Table(`(${name}) dragging the end of a pause, ${expected} events, ${moves} moves`);
+    table.compare("script of a move", drags, (it) => it.acts.map((act) => act.script));
+    table.compare("move to new pixels, page's own thread", drags, (it) => it.acts.map((act) => act.frame));
+    table.compare("from frame to frame", drags, (it) => it.gaps);
+    table.compare("processor for script, mean of a move", drags, (it) => it.script / it.acts.length);
+    table.compare("processor for style and layout, mean", drags, (it) => it.styleAndLayout / it.acts.length);
     table.print();
   });
 }
 
 const KEYS = 40;
 
+interface Typed extends Totals {
+  keys: Record<"script" | "frame", number>[];
+}
+
+async function press(page: Page, count: number): Promise<Typed> {
+  const text = lines(count);
+  expect(text.trimEnd().split("\n")).toHaveLength(count);
+  const lab = await open(page, text);
+  const field = lab.getByRole("textbox", { name: "The timeline as text" });
+  // Into the value of a write in the middle.
+  const place = text.indexOf('"', text.indexOf(`"v${Math.floor(count / 2)}`)) + 1;
+  await field.evaluate((it: HTMLTextAreaElement, place) => {
+    it.focus();
+    it.setSelectionRange(place, place);
+  }, place);
+  const keys: Typed["keys"] = [];
+  const grown = await totals(page);
+  for (let key = 0; key < KEYS; key += 1) {
+    const { acts } = await record(page, () => page.keyboard.press("x"));
+    // A key is three events; the last of them to be seen is what one waits for.
+    const script = acts.reduce((sum, act) => sum + act.script, 0);
+    const input = acts.find((act) => act.type === "input");
+    if (input) keys.push({ script, frame: input.frame });
+  }
+  const spent = await grown();
+  await expect(lab.locator(".fl-backdrop")).toContainText(`"${"x".repeat(KEYS)}v`);
+  expect(keys.length, "keys that were seen").toBe(KEYS);
+  return { keys, ...spent };
+}
+
 for (const count of [25, 2_000]) {
-  test(`c: a key is pressed in ${count} lines`, async ({ page }) => {
-    const text = lines(count);
-    expect(text.trimEnd().split("\n")).toHaveLength(count);
-    const lab = await open(page, text);
-    const field = lab.getByRole("textbox", { name: "The timeline as text" });
-    // Into the value of a write in the middle.
-    const place = text.indexOf('"', text.indexOf(`"v${Math.floor(count / 2)}`)) + 1;
-    await field.evaluate((it: HTMLTextAreaElement, place) => {
-      it.focus();
-      it.setSelectionRange(place, place);
-    }, place);
-    const shown: Record<"script" | "frame", number>[] = [];
-    const grown = await totals(page);
-    for (let key = 0; key < KEYS; key += 1) {
-      const { acts } = await record(page, () => page.keyboard.press("x"));
-      // A key is three events; the last of them to be seen is what one waits for.
-      const script = acts.reduce((sum, act) => sum + act.script, 0);
-      const input = acts.find((act) => act.type === "input");
-      if (input) shown.push({ script, frame: input.frame });
-    }
-    const { script, styleAndLayout } = await grown();
-    await expect(lab.locator(".fl-backdrop")).toContainText(`"${"x".repeat(KEYS)}v`);
-    expect(shown.length, "keys that were seen").toBe(KEYS);
-    const table = new Table(`(c) a key in a text of ${count} lines, ${shown.length} keys`);
-    table.spread("script of a key", shown.map((it) => it.script));
-    table.spread("key to new pixels, page's own thread", shown.map((it) => it.frame));
-    table.figure("processor for script, mean of a key", script / KEYS);
-    table.figure("processor for style and layout, mean", styleAndLayout / KEYS);
+  test(`c: a key is pressed in ${count} lines`, async ({ browser, baseURL = "" }) => {
+    const typed = await onEachSite(browser, baseURL, (page) => press(page, count));
+    const table = new Table(`(c) a key in a text of ${count} lines, ${KEYS * typed.own.length} keys`);
+    table.compare("script of a key", typed, (it) => it.keys.map((key) => key.script));
+    table.compare("key to new pixels, page's own thread", typed, (it) => it.keys.map((key) => key.frame));
+    table.compare("processor for script, mean of a key", typed, (it) => it.script / KEYS);
+    table.compare("processor for style and layout, mean", typed, (it) => it.styleAndLayout / KEYS);
     table.print();
   });
 }
