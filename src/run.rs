@@ -1,7 +1,7 @@
 //! Runs a timeline: simulates it, judges the events and checks the expectations.
 
 use crate::{
-    sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans},
+    sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans, Trace},
     time::Ms,
     timeline::{
         Parsed,
@@ -80,11 +80,21 @@ impl Headline {
 /// Runs a timeline to its end.
 #[must_use]
 pub fn run(timeline: &Timeline) -> Run {
+    run_with(timeline, verdict::check_expectations)
+}
+
+/// The same, for callers that don't look at [`Run::expectations`]: that list stays empty.
+#[must_use]
+pub fn without_expectations(timeline: &Timeline) -> Run {
+    run_with(timeline, |_, _, _| Vec::new())
+}
+
+fn run_with(timeline: &Timeline, check: fn(&Timeline, &Trace, &[Verdict]) -> Vec<Checked>) -> Run {
     let trace = sim::simulate(timeline);
     let verdicts = verdict::judge(timeline, &trace.events);
     let spans = Spans::of(&trace.events);
     let outcome = Outcome::of(timeline, &trace.events, &spans, &verdicts);
-    let expectations = verdict::check_expectations(timeline, &trace, &verdicts);
+    let expectations = check(timeline, &trace, &verdicts);
     Run {
         end: spans.end,
         leases: spans.leases,

@@ -2,6 +2,7 @@
 //! added.
 
 mod find;
+mod retime;
 
 pub use find::handles;
 

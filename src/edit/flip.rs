@@ -4,11 +4,12 @@ use crate::{
     Run,
     edit::drag::Handle,
     order,
+    run::without_expectations,
     time::Ms,
     timeline::{Parsed, parse},
     verdict::Outcome,
 };
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 /// A value at which the outcome changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,8 +47,15 @@ const BYTES_AN_EVENT: usize = 16;
 pub fn flips(parsed: &Parsed, run: &Run, handle: &Handle) -> Vec<Flip> {
     let text = parsed.text();
     let cost = run.events.len() + text.len() / BYTES_AN_EVENT;
-    let outcome =
-        |value: Ms| crate::run(&parse(&handle.edit(text, value).apply(text)).timeline).outcome;
+    // Parsing takes longer than running.
+    let retimed = RefCell::new(parsed.timeline.clone());
+    let outcome = |value: Ms| {
+        let timeline = &mut *retimed.borrow_mut();
+        if handle.retime(timeline, value).is_some() {
+            return without_expectations(timeline).outcome;
+        }
+        without_expectations(&parse(&handle.edit(text, value).apply(text)).timeline).outcome
+    };
     let tries = (TRIES_COST_MAX / cost.max(1)).min(TRIES_MAX);
     let values = candidates(run, handle, tries);
     let left = Cell::new((COST_MAX / cost.max(1)).saturating_sub(values.len()));

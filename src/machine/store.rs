@@ -179,8 +179,13 @@ impl FencedStore {
     #[must_use]
     pub fn new(settings: StoreSettings) -> Self {
         let first = |value| Kept { value: Some(value), version: 1, write: 0 };
+        // `collect` would add a sorting algorithm to what a browser downloads.
+        let mut rows = LiteMap::new();
+        for (row, value) in &settings.data {
+            rows.insert(*row, first(*value));
+        }
         Self {
-            rows: settings.data.iter().map(|(row, value)| (*row, first(*value))).collect(),
+            rows,
             settings,
             marks: LiteMap::new(),
             keys: LiteMap::new(),

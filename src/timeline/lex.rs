@@ -54,6 +54,13 @@ pub fn pieces(text: &str) -> Vec<Piece> {
 }
 
 fn first_piece(rest: &str) -> Option<(PieceKind, usize)> {
+    // Most pieces are plain words and the single spaces between them.
+    match rest.as_bytes() {
+        [first, ..] if first.is_ascii_alphanumeric() => return Some((PieceKind::Word, word(rest))),
+        [b' ', b'!'..=b'~', ..] => return Some((PieceKind::Space, 1)),
+        [b'\n', ..] => return Some((PieceKind::Newline, 1)),
+        _ => {}
+    }
     let first = rest.chars().next()?;
     let run = |belongs: fn(char) -> bool| rest.find(|c| !belongs(c)).unwrap_or(rest.len());
     if let Some(length) = arrow(rest) {
@@ -122,8 +129,8 @@ pub(super) fn comment(text: &str) -> Option<&str> {
 const ARROWS: [&str; 6] = ["->", "→", "=>", "-->", "—>", "⇒"];
 
 pub(super) fn arrow(rest: &str) -> Option<usize> {
-    // Most pieces are words, and this runs for each of them.
-    if rest.starts_with(|c: char| c.is_ascii_alphanumeric() || c == ' ') {
+    // This runs for most pieces that aren't words.
+    if rest.starts_with(|c: char| c.is_ascii() && c != '-' && c != '=') {
         return None;
     }
     after(rest, &ARROWS).map(|after| rest.len() - after.len())
@@ -185,6 +192,11 @@ pub(super) fn inside(text: &str) -> Option<&str> {
 }
 
 fn word(text: &str) -> usize {
+    let bytes = text.as_bytes();
+    let plain = bytes.iter().position(|byte| !byte.is_ascii_alphanumeric()).unwrap_or(bytes.len());
+    if plain > 0 && matches!(bytes.get(plain), None | Some(b' ' | b'\n')) {
+        return plain;
+    }
     let is_digit = |c| narrow(c).is_ascii_digit();
     let mut end = 0;
     for (place, c) in text.char_indices() {

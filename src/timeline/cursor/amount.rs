@@ -84,6 +84,9 @@ impl<'t> Cursor<'t> {
 
     /// Takes a number with a sign, such as `-1` or `+5`, if that's next.
     pub(in crate::timeline) fn signed(&mut self) -> Result<Option<i32>, Unreadable> {
+        if self.kind() == Some(PieceKind::Quoted) {
+            return Ok(None);
+        }
         let word = self.amount(false);
         let plain = squeezed(word.text);
         if !matches!(plain.as_bytes(), [b'+' | b'-', b'0'..=b'9', ..]) {

@@ -7,6 +7,7 @@ use crate::{
     layout::Layout,
     model::Model,
     picture::{Picture, Still},
+    shape::Easel,
 };
 use fencelab::{
     sim::EventId,
@@ -54,18 +55,20 @@ pub fn difference(model: &Model, context: &Context) -> Html {
 }
 
 /// The pinned run, on the same time axis.
-pub fn pinned(model: &Model, layout: &Layout, context: &Context) -> Html {
-    let Some(pinned) = &model.pinned else { return html! { <span /> } };
+pub fn pinned(model: &Model, layout: &Layout, context: &Context, easel: &Easel) -> Html {
+    let Some(pinned) = &model.pinned else {
+        return html! { <div class="fl-pinned-part"><span /></div> };
+    };
     let Still { picture, choice } = &**pinned;
     let (lang, id) = (context.lang, &[context.id.as_str(), "-pinned"].concat());
     let mut own = Layout::new(picture.timeline(), &picture.run, layout.view, layout.end);
     own.width = layout.width;
     let mut canvas = Canvas::new(picture, choice, &own, lang, id);
     canvas.differs = model.difference.and_then(|it| it.one);
-    html! {
-        <>
+    let part = html! {
+        <div class="fl-pinned-part">
             <p class="fl-which">{ title(context.words().pinned, picture, lang) }</p>
-            { diagram::view(canvas) }
-        </>
-    }
+        </div>
+    };
+    easel.show(part, diagram::view(canvas))
 }

@@ -14,7 +14,7 @@ pub fn view(text: &str, lang: Lang, width: u32, id: &str) -> Html {
     let Still { picture, choice } = &Still::read(text);
     let view = View { all: true, ..View::whole(f64::from(width)) };
     let layout = &Layout::new(picture.timeline(), &picture.run, view, picture.axis_end());
-    diagram::view(Canvas::new(picture, choice, layout, lang, id))
+    diagram::view(Canvas::new(picture, choice, layout, lang, id)).html()
 }
 
 /// The diagram of a valid timeline as an `svg` element, with the classes of `web/styles/diagram.css`.

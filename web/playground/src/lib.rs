@@ -32,6 +32,7 @@ mod policy;
 mod props;
 mod quiz;
 mod room;
+mod shape;
 mod share;
 #[cfg(feature = "ssr")]
 mod still;

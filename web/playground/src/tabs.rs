@@ -1,8 +1,8 @@
 //! The tabs of the editor: what readers need now and then, one part at a time.
 
 use crate::{
-    context::Context, diagram, keys_list, list::each, model::Model, moment, options, share,
-    trace::Trace, verdicts,
+    context::Context, diagram, keys_list, list::each, model::Model, moment, options, shape::Easel,
+    share, trace::Trace, verdicts,
 };
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -44,6 +44,8 @@ pub struct Tabs<'a> {
     pub speed: &'a UseStateHandle<u32>,
     /// The name of the timeline.
     pub name: &'a str,
+    /// Shows the verdicts.
+    pub verdicts: &'a Easel,
 }
 
 pub fn view(model: &UseReducerHandle<Model>, context: &Context, tabs: &Tabs) -> Html {
@@ -53,7 +55,7 @@ pub fn view(model: &UseReducerHandle<Model>, context: &Context, tabs: &Tabs) -> 
             <div key={*id} class={if tab.stays() { "fl-panel fl-stays" } else { "fl-panel" }} hidden={!is_open}
                 role="tabpanel" id={panel_id(context, id)} aria-label={name}>
                 <h3 class="fl-title">{ name }</h3>
-                <div>{ if is_open || tab.stays() { part(*tab, model, context, tabs) } else { html! { <span /> } } }</div>
+                { if is_open || tab.stays() { part(*tab, model, context, tabs) } else { html! { <div><span /></div> } } }
             </div>
         }
     });
@@ -70,17 +72,20 @@ fn panel_id(context: &Context, id: &str) -> String {
 }
 
 fn part(tab: Tab, model: &UseReducerHandle<Model>, context: &Context, tabs: &Tabs) -> Html {
-    match tab {
-        Tab::Verdicts => verdicts::view(model, context),
+    let part = match tab {
+        Tab::Verdicts => {
+            return tabs.verdicts.show(html! { <div /> }, verdicts::view(model, context));
+        }
         Tab::Trace => html! {
             <Trace picture={model.calm_picture().clone()} at={model.stand.map(|stand| stand.at)}
-                blamed={model.picture.blamed(model.lit)} context={context.clone()} />
+                blamed={model.calm_picture().blamed(model.lit)} context={context.clone()} />
         },
         Tab::Moment => moment::view(model, context, tabs.speed),
         Tab::Settings => options::view(model, context),
         Tab::Keys => html! { <>{ keys_list::view(context) }{ diagram::legend(context) }</> },
         Tab::Share => share::files(tabs.name, model, context),
-    }
+    };
+    html! { <div>{ part }</div> }
 }
 
 /// The row of tabs. Only the open one is reached by Tab; arrow keys go to the others.

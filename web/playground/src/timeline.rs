@@ -16,6 +16,7 @@ use crate::{
     model::Model,
     picture::Picture,
     policy,
+    shape::{Shape, use_easel},
     share::{self, Given, Opened},
     storage,
     tabs::{self, Tab, Tabs},
@@ -81,7 +82,8 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
         use_memo((), move |()| Context::new(lang, id, (!still).then_some(act)))
     };
     let context: &Context = &context;
-    let [root, figure, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let [root, figure] = [use_node_ref(), use_node_ref()];
+    let [live, pinned, verdicts] = [use_easel(), use_easel(), use_easel()];
     let zoom = use_state_eq(|| 1.0_f64);
     let speed = use_state_eq(|| 100_u32);
     let tab = use_state_eq(|| Tab::Verdicts);
@@ -103,7 +105,14 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
     // Below the answer about every order, the style sheet folds a program's one run away until something needs it.
     let needs_run =
         *is_unfolded || is_pinned || model.stand.is_some() || model.lit.is_some() || *zoom > 1.0;
-    let tabs = Tabs { open: &tab, speed: &speed, name: &props.name };
+    let tabs = Tabs { open: &tab, speed: &speed, name: &props.name, verdicts: &verdicts };
+    let live_part = html! {
+        <div class="fl-live-part">
+            <p class={if is_pinned { "fl-which" } else { "fl-hidden" }}>
+                if is_pinned { { compare::title(context.words().now, &model.picture, props.lang) } } else { <span /> }
+            </p>
+        </div>
+    };
     translatable(html! {
         <div class="fl" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={context.words().editor}
             data-key={key} data-program={is_program.then_some("")} data-foldable={(is_program && !needs_run).then_some("")}
@@ -117,13 +126,8 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
                 </div>
                 <div class="fl-mistake-part">{ editor::first_error(&model.document, props.lang) }</div>
                 <figure class="fl-figure" ref={figure} aria-label={context.words().diagram}>
-                    <div class="fl-pinned-part">{ compare::pinned(&model, &layout, context) }</div>
-                    <div class="fl-live-part">
-                        <p class={if is_pinned { "fl-which" } else { "fl-hidden" }}>
-                            if is_pinned { { compare::title(context.words().now, &model.picture, props.lang) } } else { <span /> }
-                        </p>
-                        { picture(&model, &layout, context, &svg) }
-                    </div>
+                    { compare::pinned(&model, &layout, context, &pinned) }
+                    { live.show(live_part, picture(&model, &layout, context)) }
                 </figure>
                 <div class="fl-menu-part">{ menu::view(&model, context) }</div>
             </div>
@@ -148,11 +152,10 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
 }
 
 /// The diagram, with controls unless it is static.
-fn picture(model: &Model, layout: &Layout, context: &Context, svg: &NodeRef) -> Html {
+fn picture(model: &Model, layout: &Layout, context: &Context) -> Shape {
     let drag = model.drag.as_ref();
     let controls = Controls {
         context,
-        svg,
         held: drag.map(|drag| drag.id),
         by_key: drag.is_some_and(|drag| drag.by_key),
         snapped: drag.and_then(|drag| drag.snapped),

@@ -3,8 +3,9 @@
 use crate::{
     action::Action,
     context::Context,
-    list::{each, part},
+    list::part,
     picture::Picture,
+    shape::{Heard, Shape, use_easel},
     tabs::Tab,
     translatable::translatable,
 };
@@ -37,46 +38,48 @@ pub fn Trace(props: &TraceProps) -> Html {
     let words = props.context.words();
     let events = &props.picture.run.events;
     let rows = events.iter().take(ROWS_MAX).map(|event| row(props, event));
+    let table = html! {
+        <table>
+            <thead>
+                <tr>
+                    <th scope="col">{ words.time }</th>
+                    <th scope="col">{ words.place }</th>
+                    <th scope="col">{ words.event }</th>
+                </tr>
+            </thead>
+        </table>
+    };
+    let easel = use_easel();
     translatable(html! {
         <div class="fl-trace">
             { part(events.len() > ROWS_MAX, words) }
             <div class="fl-scroll" tabindex="0" role="group" aria-label={words.tabs[Tab::Trace as usize]}>
-                <table>
-                    <thead>
-                        <tr>
-                            <th scope="col">{ words.time }</th>
-                            <th scope="col">{ words.place }</th>
-                            <th scope="col">{ words.event }</th>
-                        </tr>
-                    </thead>
-                    <tbody>{ each(rows) }</tbody>
-                </table>
+                { easel.show(table, Shape::new("tbody").with_all(rows)) }
             </div>
         </div>
     })
 }
 
-fn row(props: &TraceProps, event: &Event) -> Html {
+fn row(props: &TraceProps, event: &Event) -> Shape {
     let TraceProps { picture, at: now, blamed, context } = props;
     let (at, lang) = (event.at, context.lang);
-    let class = classes!(
-        (*now == Some(at)).then_some("fl-here"),
-        blamed.binary_search(&event.id).is_ok().then_some("fl-blamed"),
-    );
-    let time = match context.act.is_some() {
-        true => {
-            let context = context.clone();
-            let onclick =
-                Callback::from(move |_: MouseEvent| context.tell(Action::Stand(Some(at))));
-            html! { <button type="button" {onclick}>{ at.to_string() }</button> }
-        }
-        false => html! { <span>{ at.to_string() }</span> },
+    let class = match (*now == Some(at), blamed.binary_search(&event.id).is_ok()) {
+        (true, true) => "fl-here fl-blamed",
+        (true, false) => "fl-here",
+        (false, true) => "fl-blamed",
+        (false, false) => "",
     };
-    html! {
-        <tr key={event.id.0} {class}>
-            <td>{ time }</td>
-            <td>{ wording::place(event.kind.place(), picture.cast(), lang) }</td>
-            <td>{ wording::event(event, picture.cast(), lang) }</td>
-        </tr>
-    }
+    let time = match context.act.clone() {
+        Some(act) => Shape::new("button").word("type", "button").hears(move |heard| {
+            if matches!(heard, Heard::Click(_)) {
+                act.emit(Action::Stand(Some(at)));
+            }
+        }),
+        None => Shape::new("span"),
+    };
+    Shape::new("tr")
+        .class(class)
+        .with(Shape::new("td").with(time.says(at.to_string())))
+        .with(Shape::new("td").says(wording::place(event.kind.place(), picture.cast(), lang)))
+        .with(Shape::new("td").says(wording::event(event, picture.cast(), lang)))
 }

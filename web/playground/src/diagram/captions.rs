@@ -1,19 +1,22 @@
 //! Names the events that their marks don't explain: all faults have the same diamond.
 
-use super::{Canvas, px};
-use crate::{layout::text_width, list::each, room::Area};
+use super::Canvas;
+use crate::{
+    layout::text_width,
+    room::Area,
+    shape::{self, Shape, group},
+};
 use fencelab::{
     sim::EventKind,
     time::Ms,
     timeline::ast::{LockFault, StoreFault},
     wording::Lang,
 };
-use yew::prelude::*;
 
 /// A word above or below each such event, if there's room for it.
-pub(super) fn view(canvas: &Canvas) -> Html {
+pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
-    each(canvas.drawn.events.iter().filter_map(|event| {
+    group().with_all(canvas.drawn.events.iter().filter_map(|event| {
         let [zh, en] = caption(&event.kind)?;
         let text = if canvas.lang.spoken() == Lang::Zh { zh } else { en };
         let (x, y) = (layout.x(event.at), layout.event_y(event));
@@ -25,7 +28,7 @@ pub(super) fn view(canvas: &Canvas) -> Html {
         });
         let area = places.find(|area| canvas.room.blocker(area).is_none())?;
         canvas.room.take(area);
-        Some(html! { <text key={event.id.0} x={px(area.x)} y={px(area.y + 4.0)}>{ text }</text> })
+        Some(shape::text(area.x, area.y + 4.0).key(event.id.0.into()).says(text))
     }))
 }
 

@@ -14,8 +14,6 @@ use yew::prelude::*;
 pub struct Controls<'a> {
     /// Receives the reader's actions, and what to focus next.
     pub context: &'a Context,
-    /// Refers to the `svg` element once it is drawn.
-    pub svg: &'a NodeRef,
     /// The handle being dragged.
     pub held: Option<HandleId>,
     /// Whether the drag is by keyboard rather than by pointer.
@@ -37,32 +35,21 @@ impl Controls<'_> {
     pub(super) fn holds(&self, id: StopId) -> bool {
         self.held.is_some_and(|held| StopId::Handle(held) == id)
     }
-
-    pub(super) fn surface(&self, layout: &Layout) -> Surface {
-        Surface { layout: layout.clone(), svg: self.svg.clone() }
-    }
 }
 
-/// The `svg` element, to convert pointer positions.
-pub(crate) struct Surface {
-    pub layout: Layout,
-    pub svg: NodeRef,
+/// The position of the pointer, in pixels of the drawing that it is on. A page may show the drawing larger, as slides do.
+pub(super) fn place(event: &MouseEvent, layout: &Layout) -> (f64, f64) {
+    let svg = event.target_dyn_into::<Element>().and_then(|shape| shape.closest("svg").ok()?);
+    let Some(svg) = svg else { return (0.0, 0.0) };
+    let shown = svg.get_bounding_client_rect();
+    let scale = layout.width / shown.width().max(1.0);
+    let from = |edge: f64, at: i32| (f64::from(at) - edge) * scale;
+    (from(shown.left(), event.client_x()), from(shown.top(), event.client_y()))
 }
 
-impl Surface {
-    /// The position of the pointer, in pixels of the drawing. A page may show the drawing larger, as slides do.
-    pub(super) fn place(&self, event: &MouseEvent) -> (f64, f64) {
-        let Some(svg) = self.svg.cast::<Element>() else { return (0.0, 0.0) };
-        let shown = svg.get_bounding_client_rect();
-        let scale = self.layout.width / shown.width().max(1.0);
-        let from = |edge: f64, at: i32| (f64::from(at) - edge) * scale;
-        (from(shown.left(), event.client_x()), from(shown.top(), event.client_y()))
-    }
-
-    /// The time under the pointer.
-    pub(crate) fn time(&self, event: &MouseEvent) -> i64 {
-        self.layout.time(self.place(event).0)
-    }
+/// The time under the pointer.
+pub(crate) fn time(event: &MouseEvent, layout: &Layout) -> i64 {
+    layout.time(place(event, layout).0)
 }
 
 /// Captures the pointer, so that this shape gets all its moves. Call it on the shape that was hit, not on the

@@ -5,6 +5,7 @@ use crate::{
     action::{Action, Limit, Spot},
     context::{Context, Want},
     picture::Way,
+    shape::Heard,
 };
 use web_sys::Element;
 use yew::prelude::*;
@@ -14,17 +15,18 @@ const NUDGE: i64 = 100;
 const NUDGE_FAR: i64 = 1_000;
 
 /// Handles keys pressed on a stop.
-pub(super) fn on_stops(canvas: &Canvas, controls: &Controls) -> Callback<KeyboardEvent> {
+pub(super) fn on_stops(canvas: &Canvas, controls: &Controls) -> impl Fn(Heard) + use<> {
     let (context, held) = (controls.context.clone(), controls.held.is_some());
     let stop = canvas.choice.stop.and_then(|id| canvas.picture.stop(id));
     let spot = stop.map(|stop| Spot { lane: stop.lane, at: stop.at.min(canvas.layout.end) });
-    Callback::from(move |event: KeyboardEvent| {
+    move |heard| {
+        let Heard::Key(event) = heard else { return };
         let at_stop =
             event.target_dyn_into::<Element>().is_some_and(|it| it.has_attribute("data-stop"));
         if !at_stop || event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let (if_held, at_rest) = (while_held(&event), at_rest(&event, spot));
+        let (if_held, at_rest) = (while_held(event), at_rest(event, spot));
         if if_held.is_some() || at_rest.is_some() {
             event.prevent_default();
             event.stop_propagation();
@@ -35,7 +37,7 @@ pub(super) fn on_stops(canvas: &Canvas, controls: &Controls) -> Callback<Keyboar
             event.prevent_default();
             show_keys(&context);
         }
-    })
+    }
 }
 
 fn while_held(event: &KeyboardEvent) -> Option<Action> {

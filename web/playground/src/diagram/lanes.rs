@@ -1,10 +1,10 @@
 //! Draws the lanes: the holder of each lock, each client's lease, pauses and jobs, and each row's values.
 
-use super::{Canvas, px};
+use super::Canvas;
 use crate::{
     layout::{JOB, Lane, text_width},
-    list::each,
     room::Area,
+    shape::{self, Shape, group, line, rect},
     words::words,
 };
 use fencelab::{
@@ -14,48 +14,39 @@ use fencelab::{
     time::Ms,
     token::Token,
 };
-use yew::prelude::*;
 
 /// The gap between the strips of two lanes.
 const GAP: f64 = 4.0;
 /// The size of small text.
 const SMALL: f64 = 12.0;
 
-pub(crate) fn view(canvas: &Canvas, hatch: &str) -> Html {
+pub(crate) fn view(canvas: &Canvas, hatch: &str) -> Shape {
     let lanes = canvas.layout.lanes.iter().map(|&(lane, y)| {
-        let (key, content) = match lane {
-            Lane::Lock(lock) => (format!("l{}", lock.0), lock_lane(canvas, lock, y)),
-            Lane::Client(client) => {
-                (format!("c{}", client.0), client_lane(canvas, client, y, hatch))
-            }
-            Lane::Row(store, row) => (format!("s{}-{}", store.0, row.0), row_lane(canvas, lane, y)),
+        let content = match lane {
+            Lane::Lock(lock) => lock_lane(canvas, lock, y),
+            Lane::Client(client) => client_lane(canvas, client, y, hatch),
+            Lane::Row(..) => row_lane(canvas, lane, y),
         };
-        html! {
-            <g {key} class="fl-lane">
-                <line class="fl-line" x1={px(canvas.layout.x(Ms::ZERO))} y1={px(y)}
-                    x2={px(canvas.layout.right() - 8.0)} y2={px(y)} />
-                { content }
-            </g>
-        }
+        let (left, right) = (canvas.layout.x(Ms::ZERO), canvas.layout.right() - 8.0);
+        group().class("fl-lane").with(line(left, y, right, y).class("fl-line")).with(content)
     });
-    let lanes = each(lanes);
-    html! { <><g>{ strips(canvas) }</g><g>{ unused_leases(canvas) }</g><g>{ lanes }</g></> }
+    // What's in the lanes gets the space first.
+    let lanes = group().with_all(lanes);
+    group().with(strips(canvas)).with(unused_leases(canvas)).with(lanes)
 }
 
 /// A name between two lines could belong to either, so each lane shares a strip with its name.
-fn strips(canvas: &Canvas) -> Html {
+fn strips(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     let (x, right) = layout.trimmed(0.5, layout.right() - 0.5);
-    each(layout.strips.iter().enumerate().map(|(key, strip)| {
-        html! {
-            <rect {key} class="fl-strip" x={px(x)} y={px(strip.start + 0.5)} width={px(right - x)}
-                height={px(strip.end - strip.start - GAP)} rx="4" />
-        }
+    group().with_all(layout.strips.iter().map(|strip| {
+        let height = strip.end - strip.start - GAP;
+        rect(x, strip.start + 0.5, right - x, height).px("rx", 4.0).class("fl-strip")
     }))
 }
 
 /// A lease's handle is where the lease would expire. If it ended earlier, an outline leads from there to the handle.
-fn unused_leases(canvas: &Canvas) -> Html {
+fn unused_leases(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     let handles = canvas.picture.handles.iter().filter(|it| {
         let is_shown = match layout.is_low {
@@ -64,7 +55,7 @@ fn unused_leases(canvas: &Canvas) -> Html {
         };
         it.kind == HandleKind::LeaseEnd && is_shown
     });
-    each(handles.filter_map(|handle| {
+    group().with_all(handles.filter_map(|handle| {
         let lease = canvas.run.leases.iter().find(|lease| {
             let spec = canvas.picture.timeline().locks.get(lease.lock.index());
             spec.is_some_and(|spec| spec.line == handle.line)
@@ -73,32 +64,32 @@ fn unused_leases(canvas: &Canvas) -> Html {
         let y = layout.find(Lane::Client(lease.client)).filter(|_| from < until)?;
         let place = if layout.is_low { middle(canvas, y) } else { above(canvas, y) };
         let text = words(canvas.lang).unused.to_owned();
-        Some(html! { <g key={handle.line}>{ bar(canvas, "fl-unused", from, until, place, &[text]) }</g> })
+        Some(group().with(bar(canvas, "fl-unused", from, until, place, &[text])))
     }))
 }
 
 /// The name of each lane, in its upper left corner. The first one also says when parts of the run aren't
 /// drawn.
-pub(super) fn names(canvas: &Canvas) -> Html {
+pub(super) fn names(canvas: &Canvas) -> Shape {
     let left = canvas.layout.view.left + 6.0;
     let write = |class: &'static str, text: String, x: f64, y: f64| {
         let half = text_width(&text, SMALL) / 2.0;
         canvas.room.take(Area::new(x + half, y - 4.0, half, 7.0));
-        html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> }
+        shape::text(x, y).class(class).says(text)
     };
     let lanes = canvas.layout.lanes.iter().zip(&canvas.layout.names).enumerate();
-    let names = lanes.map(|(key, (&(lane, _), &y))| {
+    let names = lanes.map(|(place, (&(lane, _), &y))| {
         let name = name(canvas, lane);
-        let part = match canvas.drawn.is_part && key == 0 {
+        let part = match canvas.drawn.is_part && place == 0 {
             true => {
                 let x = left + text_width(&name, SMALL) + 10.0;
                 write("fl-name fl-part", words(canvas.lang).part.to_owned(), x, y)
             }
-            false => html! { <g /> },
+            false => group(),
         };
-        html! { <g {key}>{ write("fl-name", name, left, y) }{ part }</g> }
+        group().with(write("fl-name", name, left, y)).with(part)
     });
-    html! { <>{ each(names) }</> }
+    group().with_all(names)
 }
 
 fn name(canvas: &Canvas, lane: Lane) -> String {
@@ -136,7 +127,7 @@ fn bar(
     until: Ms,
     (top, height): (f64, f64),
     texts: &[String],
-) -> Html {
+) -> Shape {
     let (x, right) = canvas.layout.trimmed(canvas.layout.x(from), canvas.layout.x(until));
     let width = (right - x).max(2.0);
     // If the bar begins left of the view, its text starts at the edge of the view.
@@ -145,23 +136,17 @@ fn bar(
     let text = texts
         .iter()
         .find_map(|text| Some((text, canvas.room.fit(least, until, y, text_width(text, SMALL))?)));
-    html! {
-        <g class={class}>
-            <rect x={px(x)} y={px(top)} width={px(width)} height={px(height)} rx="3" />
-            { written(text, y) }
-        </g>
-    }
+    group().class(class).with(rect(x, top, width, height).px("rx", 3.0)).with(written(text, y))
 }
 
 /// The text of a bar, if one fits.
-fn written(text: Option<(&String, f64)>, y: f64) -> Html {
+fn written(text: Option<(&String, f64)>, y: f64) -> Shape {
     let (text, x) = text.map(|(text, x)| (text.clone(), x)).unwrap_or_default();
-    let class = if text.is_empty() { "fl-hidden" } else { "" };
-    html! { <text {class} x={px(x)} y={px(y + 4.0)}>{ text }</text> }
+    shape::text(x, y + 4.0).shown_if(!text.is_empty()).says(text)
 }
 
 /// The actual holder of the lock, with its token.
-fn lock_lane(canvas: &Canvas, lock: LockId, y: f64) -> Html {
+fn lock_lane(canvas: &Canvas, lock: LockId, y: f64) -> Shape {
     let leases = canvas.drawn.leases.iter().filter(|it| it.lock == lock);
     let bar_at = middle(canvas, y);
     let bars = leases.map(|lease| {
@@ -170,16 +155,13 @@ fn lock_lane(canvas: &Canvas, lock: LockId, y: f64) -> Html {
             Some(token) => format!("{client} · {token}"),
             None => client.to_string(),
         };
-        html! {
-            <g key={lease.granted.0}>
-                { bar(canvas, "fl-held", lease.from, lease.until, bar_at, &[text]) }
-            </g>
-        }
+        let drawn = bar(canvas, "fl-held", lease.from, lease.until, bar_at, &[text]);
+        group().key(lease.granted.0.into()).with(drawn)
     });
-    html! { <g>{ each(bars) }</g> }
+    group().with_all(bars)
 }
 
-fn client_lane(canvas: &Canvas, client: ClientId, y: f64, hatch: &str) -> Html {
+fn client_lane(canvas: &Canvas, client: ClientId, y: f64, hatch: &str) -> Shape {
     let leases = canvas.drawn.leases.iter().filter(|it| it.client == client);
     let lease = if canvas.layout.is_low { lease_line } else { lease_bars };
     let leases = leases.map(|it| lease(canvas, it, y));
@@ -196,46 +178,40 @@ fn client_lane(canvas: &Canvas, client: ClientId, y: f64, hatch: &str) -> Html {
         let middle = x + (width - wide) / 2.0;
         let fit = |from: f64| canvas.room.fit(from, right - 6.0, y, wide);
         let text = fit(middle.max(x + 6.0)).or_else(|| fit(x + 6.0)).map(|x| (&text, x));
-        html! {
-            <g key={pause.paused.0} class={if pause.crashed { "fl-pause fl-crash" } else { "fl-pause" }}>
-                <rect x={px(x)} y={px(top)} width={px(width)} height={px(height)}
-                    fill={format!("url(#{hatch})")} />
-                { written(text, y) }
-            </g>
-        }
+        group()
+            .key(pause.paused.0.into())
+            .class(if pause.crashed { "fl-pause fl-crash" } else { "fl-pause" })
+            .with(rect(x, top, width, height).attribute("fill", ["url(#", hatch, ")"].concat()))
+            .with(written(text, y))
     });
     // Below the line, so that a pause doesn't hide any part of the job.
     let jobs = canvas.drawn.jobs.iter().filter(|it| it.client == client).map(|job| {
         let name = job.task.map(|task| canvas.cast.task(task).to_string());
         let text = name.unwrap_or_else(|| words(canvas.lang).job.to_owned());
         let drawn = bar(canvas, "fl-job", job.from, job.until, (top + height + 1.0, JOB), &[text]);
-        html! { <g key={job.started.0}>{ drawn }</g> }
+        group().key(job.started.0.into()).with(drawn)
     });
-    html! {
-        <g>
-            <g class="fl-jobs">{ each(jobs) }</g>
-            <g class="fl-leases">{ each(leases) }</g>
-            <g class="fl-pauses">{ each(pauses) }</g>
-        </g>
-    }
+    group()
+        .with(group().class("fl-jobs").with_all(jobs))
+        .with(group().class("fl-leases").with_all(leases))
+        .with(group().class("fl-pauses").with_all(pauses))
 }
 
 /// The lease as a line, dashed where the client still believes in it after it expired.
-fn lease_line(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Html {
-    let y = px(y - canvas.layout.bar / 2.0 - 5.0);
+fn lease_line(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
+    let y = y - canvas.layout.bar / 2.0 - 5.0;
     let [from, until, believed] =
-        [lease.from, lease.until, lease.believed_until].map(|at| px(canvas.layout.x(at)));
+        [lease.from, lease.until, lease.believed_until].map(|at| canvas.layout.x(at));
     let belief = if lease.believed_until > lease.until { "fl-believed" } else { "fl-hidden" };
-    html! {
-        <g key={lease.granted.0} class="fl-lease-line">
-            <line x1={from} x2={until.clone()} y1={y.clone()} y2={y.clone()} />
-            <line class={belief} x1={until} x2={believed} y1={y.clone()} y2={y} />
-        </g>
-    }
+    group()
+        .key(lease.granted.0.into())
+        .class("fl-lease-line")
+        .with(line(from, y, until, y))
+        .with(line(until, y, believed, y).class(belief))
 }
 
 /// The lease while it is valid, and a dashed bar if the client still believes in it after it expired.
-fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Html {
+fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
     let (top, height) = above(canvas, y);
     let token = token_texts(canvas, lease.token);
     let (from, until) = (canvas.layout.x(lease.until), canvas.layout.x(lease.believed_until));
@@ -248,16 +224,15 @@ fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Html {
             (top, height),
             &[words(canvas.lang).believes.to_owned()],
         ),
-        false => html! { <g /> },
+        false => group(),
     };
     let edge = if until > from { "fl-lease-end fl-unnoticed" } else { "fl-lease-end" };
-    html! {
-        <g key={lease.granted.0} class="fl-lease">
-            <g>{ belief }</g>
-            { bar(canvas, "fl-valid", lease.from, lease.until, (top, height), &token) }
-            <line class={edge} x1={px(from)} x2={px(from)} y1={px(top - 3.0)} y2={px(top + height + 3.0)} />
-        </g>
-    }
+    group()
+        .key(lease.granted.0.into())
+        .class("fl-lease")
+        .with(group().with(belief))
+        .with(bar(canvas, "fl-valid", lease.from, lease.until, (top, height), &token))
+        .with(line(from, top - 3.0, from, top + height + 3.0).class(edge))
 }
 
 /// The token as a phrase and as a bare number.
@@ -271,7 +246,7 @@ fn token_texts(canvas: &Canvas, token: Option<Token>) -> Vec<String> {
 }
 
 /// The value of the row after each write.
-fn row_lane(canvas: &Canvas, lane: Lane, y: f64) -> Html {
+fn row_lane(canvas: &Canvas, lane: Lane, y: f64) -> Shape {
     let values = canvas.drawn.values.iter().filter(|value| value.lane == lane);
     let boxes = values.map(|value| {
         let plain = format!("“{}”", canvas.cast.value(value.value));
@@ -284,7 +259,7 @@ fn row_lane(canvas: &Canvas, lane: Lane, y: f64) -> Html {
             false => "fl-value",
         };
         let drawn = bar(canvas, class, value.from, value.until, middle(canvas, y), &texts);
-        html! { <g key={value.since.0}>{ drawn }</g> }
+        group().key(value.since.0.into()).with(drawn)
     });
-    html! { <g>{ each(boxes) }</g> }
+    group().with_all(boxes)
 }

@@ -3,9 +3,9 @@
 use super::{Canvas, px};
 use crate::{
     layout::{Lane, Layout, text_width},
-    list::each,
     picture::Picture,
     room::Area,
+    shape::{self, Shape, group, rect, text},
 };
 use fencelab::{
     lease::Denied,
@@ -14,33 +14,32 @@ use fencelab::{
     store::Reason,
     verdict::{Impact, Property},
 };
-use yew::prelude::*;
 
 /// The gap between an arrow's end and the middle of its lane.
 const GAP: f64 = 9.0;
 
 /// Requests to the lock service, drawn below the lanes that they cross.
-pub(crate) fn asks(canvas: &Canvas) -> Html {
+pub(crate) fn asks(canvas: &Canvas) -> Shape {
     let asks = canvas.drawn.events.iter().filter_map(|event| ask(canvas, event));
-    html! { <>{ each(asks) }</> }
+    group().with_all(asks)
 }
 
 /// Writes, drawn above everything else, since they matter most.
-pub(crate) fn arrows(canvas: &Canvas) -> Html {
-    html! { <>{ each(canvas.drawn.messages.iter().enumerate().map(|(key, it)| arrow(canvas, key, it))) }</> }
+pub(crate) fn arrows(canvas: &Canvas) -> Shape {
+    group().with_all(canvas.drawn.messages.iter().map(|it| arrow(canvas, it)))
 }
 
 /// The token of each write, beside the tip of its arrow.
-pub(crate) fn tags(canvas: &Canvas) -> Html {
+pub(crate) fn tags(canvas: &Canvas) -> Shape {
     // Without a lock, nobody misses a token.
     let has_lock = !canvas.picture.timeline().locks.is_empty();
     let tagged = canvas.drawn.messages.iter().filter(|it| has_lock || it.request.token.is_some());
-    html! { <>{ each(tagged.enumerate().map(|(key, it)| tag(canvas, key, it))) }</> }
+    group().with_all(tagged.map(|it| tag(canvas, it)))
 }
 
 /// A request to the lock service and its reply as one line; the mark at its end shows the reply. The line is slanted if
 /// the request took a while, and a slow answer has a line of its own.
-fn ask(canvas: &Canvas, event: &Event) -> Option<Html> {
+fn ask(canvas: &Canvas, event: &Event) -> Option<Shape> {
     let (lock, granted) = match event.kind {
         EventKind::Granted { lock, .. } | EventKind::Renewed { lock, .. } => (lock, true),
         EventKind::ToldWrongly { lock, .. } | EventKind::Queued { lock, .. } => (lock, true),
@@ -71,10 +70,9 @@ fn ask(canvas: &Canvas, event: &Event) -> Option<Html> {
     let (top, bottom) = (layout.y(Lane::Lock(lock)), layout.y(Lane::Client(event.kind.client()?)));
     let (top, bottom) = (top + GAP, bottom - 3.0);
     let (y1, y2) = if is_answer { (top, bottom) } else { (bottom, top) };
-    let ends = layout.trimmed_line([layout.x(other), y1, layout.x(event.at), y2]);
-    let [x1, y1, x2, y2] = ends.map(px);
+    let ends = [layout.x(other), y1, layout.x(event.at), y2];
     let class = if granted { "fl-ask" } else { "fl-ask fl-no" };
-    Some(html! { <line key={event.id.0} {class} {x1} {x2} {y1} {y2} /> })
+    Some(line(layout, ends).key(event.id.0.into()).class(class))
 }
 
 /// The two ends of an arrow.
@@ -98,21 +96,19 @@ fn class(canvas: &Canvas, message: &MessageSpan) -> &'static str {
     }
 }
 
-fn arrow(canvas: &Canvas, key: usize, message: &MessageSpan) -> Html {
+fn arrow(canvas: &Canvas, message: &MessageSpan) -> Shape {
     let [x1, y1, x2, y2] = ends(canvas, message);
     // Text in bars keeps clear of vertical arrows only; slanted ones cross too many bars.
     if x1 == x2 {
         canvas.room.take(Area::new(x1, f64::midpoint(y1, y2), 2.0, (y2 - y1).abs() / 2.0));
     }
-    html! {
-        <g {key} class={class(canvas, message)}>
-            { line(canvas.layout, [x1, y1, x2, y2]) }
-            <path d={head(x1, y1, x2, y2)} />
-        </g>
-    }
+    group()
+        .class(class(canvas, message))
+        .with(line(canvas.layout, [x1, y1, x2, y2]))
+        .with(Shape::new("path").attribute("d", head(x1, y1, x2, y2)))
 }
 
-fn tag(canvas: &Canvas, key: usize, message: &MessageSpan) -> Html {
+fn tag(canvas: &Canvas, message: &MessageSpan) -> Shape {
     let [x1, y1, x2, y2] = ends(canvas, message);
     let (token, seen) = tag_text(canvas, message);
     let half = text_width(&[&*token, &*seen].concat(), 12.0) / 2.0 + 5.0;
@@ -128,15 +124,14 @@ fn tag(canvas: &Canvas, key: usize, message: &MessageSpan) -> Html {
         it.x >= half && it.x + half <= canvas.layout.width && canvas.room.blocker(it).is_none()
     };
     let Some(Area { x, y, .. }) = { places }.find(is_free) else {
-        return html! { <g {key} /> };
+        return group();
     };
     canvas.room.take(Area::new(x, y, half, 9.0));
-    html! {
-        <g {key} class={class(canvas, message)}>
-            <rect x={px(x - half)} y={px(y - 9.0)} width={px(2.0 * half)} height="18" rx="9" />
-            <text class="fl-tag" x={px(x)} y={px(y + 4.0)}><tspan>{ token }</tspan><tspan class="fl-seen">{ seen }</tspan></text>
-        </g>
-    }
+    let [token, seen] = [token, seen].map(|it| Shape::new("tspan").says(it));
+    group()
+        .class(class(canvas, message))
+        .with(rect(x - half, y - 9.0, 2.0 * half, 18.0).px("rx", 9.0))
+        .with(text(x, y + 4.0).class("fl-tag").with(token).with(seen.class("fl-seen")))
 }
 
 /// The token, and the newer one that the store rejected it for.
@@ -153,9 +148,9 @@ fn tag_text(canvas: &Canvas, message: &MessageSpan) -> (String, String) {
 }
 
 /// A line from one time to a later one.
-pub(super) fn line(layout: &Layout, ends: [f64; 4]) -> Html {
-    let [x1, y1, x2, y2] = layout.trimmed_line(ends).map(px);
-    html! { <line {x1} {y1} {x2} {y2} /> }
+pub(super) fn line(layout: &Layout, ends: [f64; 4]) -> Shape {
+    let [x1, y1, x2, y2] = layout.trimmed_line(ends);
+    shape::line(x1, y1, x2, y2)
 }
 
 /// An arrowhead: a triangle at the end of the line.
@@ -163,9 +158,9 @@ fn head(x1: f64, y1: f64, x2: f64, y2: f64) -> String {
     let length = (x2 - x1).hypot(y2 - y1).max(1.0);
     let (dx, dy) = ((x2 - x1) / length, (y2 - y1) / length);
     let (back_x, back_y) = (x2 - 8.0 * dx, y2 - 8.0 * dy);
-    let corner =
-        |side: f64| format!("{} {}", px(back_x - side * 4.5 * dy), px(back_y + side * 4.5 * dx));
-    format!("M{} {}L{}L{}z", px(x2), px(y2), corner(1.0), corner(-1.0))
+    let point = |x: f64, y: f64| [&px(x), " ", &px(y)].concat();
+    let corner = |side: f64| point(back_x - side * 4.5 * dy, back_y + side * 4.5 * dx);
+    ["M", &point(x2, y2), "L", &corner(1.0), "L", &corner(-1.0), "z"].concat()
 }
 
 /// Writes accepted from a client that didn't hold the lock, over the result of a newer holder, or against a goal.

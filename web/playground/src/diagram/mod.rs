@@ -4,6 +4,7 @@ mod axis;
 mod captions;
 pub(crate) mod controls;
 mod drawn;
+mod hand;
 mod keys;
 pub(crate) mod lanes;
 mod legend;
@@ -21,11 +22,11 @@ use crate::{
     layout::Layout,
     picture::{Choice, Picture},
     room::Room,
+    shape::{Shape, group},
     words::words,
 };
 use drawn::Drawn;
 use fencelab::{Run, ids::Cast, sim::EventId, wording::Lang};
-use yew::prelude::*;
 
 /// Everything needed to draw the diagram.
 pub struct Canvas<'a> {
@@ -81,9 +82,8 @@ impl<'a> Canvas<'a> {
 }
 
 /// Draws the diagram.
-pub fn view(canvas: Canvas) -> Html {
+pub fn view(canvas: Canvas) -> Shape {
     let Canvas { picture, layout, lang, id, controls, .. } = canvas;
-    let (width, height) = (px(layout.right()), px(layout.height));
     let hatch = format!("{id}-hatch");
     // Earlier parts get the space: fixed shapes first, then text in bars, token tags and labels.
     let names = lanes::names(&canvas);
@@ -94,46 +94,71 @@ pub fn view(canvas: Canvas) -> Html {
     let tags = messages::tags(&canvas);
     let labels = axis::labels(&canvas);
     let is_old = !picture.parsed.is_readable() || controls.is_some_and(|it| it.is_old);
-    html! {
-        <svg ref={controls.map(|it| it.svg.clone()).unwrap_or_default()} class={classes!("fl-svg", is_old.then_some("fl-old"))}
-            width={width.clone()} height={height.clone()} viewBox={format!("0 0 {width} {height}")}
-            role="group" aria-label={words(lang).diagram} onclick={controls.map(|it| spot::find(it, layout))}>
-            <defs>{ pattern(&hatch) }</defs>
-            <g class="fl-axis-part">{ axis::view(&canvas) }</g>
-            <g class="fl-asks-part">{ messages::asks(&canvas) }</g>
-            <g class="fl-lanes-part">{ lanes }</g>
-            <g class="fl-path-part">{ path::view(&canvas) }</g>
-            <g class="fl-writes-part">{ arrows }</g>
-            <g class="fl-tags-part">{ tags }</g>
-            <g class="fl-names-part">{ names }{ labels }</g>
-            <g class="fl-marks-part">{ marks }</g>
-            <g class="fl-spot-part">{ spot::view(&canvas) }</g>
-            <g class="fl-stops-part" onkeydown={controls.map(|it| keys::on_stops(&canvas, it))}>{ stops }</g>
-            <g class="fl-playhead-part">{ playhead::view(&canvas) }</g>
-        </svg>
+    let stops = match controls {
+        Some(controls) => stops.hears(keys::on_stops(&canvas, controls)),
+        None => stops,
+    };
+    let svg = svg(layout.right(), layout.height, lang)
+        .class(if is_old { "fl-svg fl-old" } else { "fl-svg" })
+        .with(Shape::new("defs").with(pattern(&hatch)))
+        .with(axis::view(&canvas).class("fl-axis-part"))
+        .with(messages::asks(&canvas).class("fl-asks-part"))
+        .with(lanes.class("fl-lanes-part"))
+        .with(group().class("fl-path-part").with(path::view(&canvas)))
+        .with(arrows.class("fl-writes-part"))
+        .with(tags.class("fl-tags-part"))
+        .with(names.with(labels).class("fl-names-part"))
+        .with(marks.class("fl-marks-part"))
+        .with(group().class("fl-spot-part").with(spot::view(&canvas)))
+        .with(stops.class("fl-stops-part"))
+        .with(group().class("fl-playhead-part").with(playhead::view(&canvas)));
+    match controls {
+        Some(controls) => svg.hears(spot::find(controls, layout)),
+        None => svg,
     }
+}
+
+/// An empty drawing of this size.
+pub(crate) fn svg(width: f64, height: f64, lang: Lang) -> Shape {
+    Shape::new("svg")
+        .px("width", width)
+        .px("height", height)
+        .attribute("viewBox", ["0 0 ", &px(width), " ", &px(height)].concat())
+        .word("role", "group")
+        .word("aria-label", words(lang).diagram)
 }
 
 /// The hatching of pauses.
-pub(crate) fn pattern(id: &str) -> Html {
-    html! {
-        <pattern id={id.to_owned()} width="6" height="6" patternUnits="userSpaceOnUse"
-            patternTransform="rotate(45)">
-            <rect class="fl-hatch-ground" width="6" height="6" />
-            <rect class="fl-hatch-line" width="2" height="6" />
-        </pattern>
-    }
+pub(crate) fn pattern(id: &str) -> Shape {
+    let tile = |tag, width| Shape::new(tag).px("width", width).px("height", 6.0);
+    tile("pattern", 6.0)
+        .attribute("id", id.to_owned())
+        .word("patternUnits", "userSpaceOnUse")
+        .word("patternTransform", "rotate(45)")
+        .with(tile("rect", 6.0).class("fl-hatch-ground"))
+        .with(tile("rect", 2.0).class("fl-hatch-line"))
 }
 
-/// Formats a length for an attribute, to a tenth of a pixel. Whole numbers are formatted here, since the
-/// general code for fractions would add a lot to the download.
+/// Formats a length for an attribute, to a tenth of a pixel. The digits are written here: the general code for
+/// fractions would add a lot to the download, and `format!` is slow.
 pub(crate) fn px(value: f64) -> String {
-    let tenths = crate::layout::rounded(value * 10.0);
-    let (sign, tenths) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
-    match tenths % 10 {
-        0 => format!("{sign}{}", tenths / 10),
-        rest => format!("{sign}{}.{rest}", tenths / 10),
+    fn digits(text: &mut String, number: u64) {
+        if number >= 10 {
+            digits(text, number / 10);
+        }
+        text.push(char::from(b'0' + (number % 10) as u8));
     }
+    let tenths = crate::layout::rounded(value * 10.0);
+    let mut text = String::with_capacity(8);
+    if tenths < 0 {
+        text.push('-');
+    }
+    digits(&mut text, tenths.unsigned_abs() / 10);
+    if tenths % 10 != 0 {
+        text.push('.');
+        digits(&mut text, tenths.unsigned_abs() % 10);
+    }
+    text
 }
 
 #[cfg(test)]

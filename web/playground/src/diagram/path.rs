@@ -1,14 +1,12 @@
 //! Draws the path to a violation: a line from each cause to its effect.
 
 use super::{Canvas, messages::line};
-use crate::list::each;
-use fencelab::verdict::path;
-use yew::prelude::*;
+use crate::shape::{Shape, group};
+use fencelab::{order, verdict::path};
 
 /// The steps that led to the blamed events, once the reader has highlighted them.
-pub(super) fn view(canvas: &Canvas) -> Html {
-    // The placeholder must be an SVG element: an HTML parser closes the `svg` at any other element.
-    let Some(lit) = canvas.controls.and_then(|it| it.lit) else { return html! { <g /> } };
+pub(super) fn view(canvas: &Canvas) -> Shape {
+    let Some(lit) = canvas.controls.and_then(|it| it.lit) else { return group() };
     let (run, layout) = (canvas.run, canvas.layout);
     let blamed = canvas.picture.blamed(Some(lit));
     let steps = path(&run.events, &blamed).into_iter().filter_map(|step| {
@@ -18,9 +16,8 @@ pub(super) fn view(canvas: &Canvas) -> Html {
             return None;
         }
         let (y1, y2) = (layout.event_y(cause), layout.event_y(effect));
-        let key = format!("{}-{}", step.cause.0, step.effect.0);
-        Some(html! { <g {key}>{ line(layout, [x1, y1, x2, y2]) }</g> })
+        let key = order::pair(step.cause.0, step.effect.0);
+        Some(group().key(key).with(line(layout, [x1, y1, x2, y2])))
     });
-    let steps = steps.take(layout.view.most());
-    html! { <g class="fl-path">{ each(steps) }</g> }
+    group().class("fl-path").with_all(steps.take(layout.view.most()))
 }

@@ -1,13 +1,11 @@
 //! Draws the stops: events and drag handles that you can focus, by pointer or keyboard.
 
-use super::{Canvas, Controls, controls::capture, px};
+use super::{Canvas, Controls, hand::Hand};
 use crate::{
-    action::{Action, Pull},
-    context::Want,
     layout::Lane,
-    list::each,
     picture::{HandleId, Stop, StopId},
     room::Area,
+    shape::{Shape, circle, group, line, path, rect},
     words::{colon, handle_name},
 };
 use fencelab::{
@@ -16,10 +14,7 @@ use fencelab::{
     sim::{Event, Place},
     wording::{self, Lang},
 };
-use yew::prelude::*;
 
-/// The snapping distance of a handle, in pixels.
-const REACH: f64 = 6.0;
 /// The maximum number of stops drawn at once; a fuller diagram is unreadable anyway.
 const STOPS_MAX: usize = 400;
 
@@ -35,26 +30,25 @@ struct Placed<'a> {
 
 /// Handles are drawn on top, in text order. That order must not change when a handle is dragged past others:
 /// moving an element in the document makes it lose pointer and focus.
-pub(super) fn view(canvas: &Canvas) -> Html {
+pub(super) fn view(canvas: &Canvas) -> Shape {
     // Static diagrams reserve the same space, so that nothing moves when the island mounts.
     let placed = placed(canvas);
-    let Some(controls) = canvas.controls else { return html! { <g /> } };
+    let Some(controls) = canvas.controls else { return group().with(group()) };
     let (mut grips, events): (Vec<_>, Vec<_>) =
         placed.into_iter().partition(|placed| placed.handle.is_some());
     order::by_key(&mut grips, |placed| {
-        placed.handle.map_or(0, |handle| order::pair(handle.line, handle.kind as u32))
+        placed.handle.map_or(0, |handle| key(StopId::Handle(HandleId::of(handle))))
     });
-    html! {
-        <>
-            <g>{ pause_bars(canvas, controls) }</g>
-            <g class="fl-events">{ each(events.iter().map(|placed| view_one(canvas, controls, placed))) }</g>
-            <g class="fl-grips">{ each(grips.iter().map(|placed| view_one(canvas, controls, placed))) }</g>
-        </>
-    }
+    let hand = Hand::new(controls, canvas.layout);
+    let one = |placed| view_one(canvas, controls, placed).hears(hand.on_stop(placed.stop.id));
+    group()
+        .with(pause_bars(canvas, controls, &hand))
+        .with(group().class("fl-events").with_all(events.iter().map(one)))
+        .with(group().class("fl-grips").with_all(grips.iter().map(one)))
 }
 
 /// Dragging the bar of a pause drags the start of its line. Keys reach that start by its own stop.
-fn pause_bars(canvas: &Canvas, controls: &Controls) -> Html {
+fn pause_bars(canvas: &Canvas, controls: &Controls, hand: &Hand) -> Shape {
     let layout = canvas.layout;
     let bars = canvas.drawn.pauses.iter().filter_map(|pause| {
         let line = canvas.picture.line_of(pause.paused)?;
@@ -68,18 +62,9 @@ fn pause_bars(canvas: &Canvas, controls: &Controls) -> Html {
     let gone = held.filter(|held| bars.iter().all(|bar| bar.0 != *held));
     bars.extend(gone.map(|id| (id, 0.0, 0.0, 0.0)));
     order::unique(&mut bars, |bar| u64::from(bar.0.line));
-    each(bars.into_iter().map(|(handle, x, right, y)| {
-        let (id, context) = (StopId::Handle(handle), controls.context.clone());
-        // Afterwards, keys such as Ctrl+Z reach the editor.
-        let onpointerup = let_go(controls, id).reform(move |event| {
-            context.want.set(Want::Stop);
-            event
-        });
-        html! {
-            <rect key={handle.line} class="fl-pause-reach" x={px(x)} y={px(y - 12.0)} width={px(right - x)} height="24"
-                onpointerdown={grab(canvas, controls, id)} onpointermove={pull(canvas, controls, id)} {onpointerup}
-                onlostpointercapture={let_go(controls, id)} onpointercancel={give_up(controls, id)} />
-        }
+    group().with_all(bars.into_iter().map(|(handle, x, right, y)| {
+        let bar = rect(x, y - 12.0, right - x, 24.0).class("fl-pause-reach");
+        bar.key(handle.line.into()).hears(hand.on_bar(handle))
     }))
 }
 
@@ -152,59 +137,56 @@ fn free_y(canvas: &Canvas, all: &[Placed], handle: &Handle, x: f64, home: f64) -
     STEPS.into_iter().map(|n| home + n * step).find(is_free).unwrap_or(home)
 }
 
-fn view_one(canvas: &Canvas, controls: &Controls, placed: &Placed) -> Html {
+fn view_one(canvas: &Canvas, controls: &Controls, placed: &Placed) -> Shape {
     let Placed { stop, handle, x, y, .. } = *placed;
     let id = stop.id;
     let chosen = canvas.choice.stop == Some(id);
     let held = handle.is_some() && controls.holds(id);
     let is_start = handle.is_some_and(is_dot);
-    let class = classes!(
+    let class = [
         "fl-stop",
-        handle.map(|_| "fl-grip"),
-        is_start.then_some("fl-start"),
-        chosen.then_some("fl-chosen"),
-        held.then_some("fl-held-now"),
-    );
+        if handle.is_some() { " fl-grip" } else { "" },
+        if is_start { " fl-start" } else { "" },
+        if chosen { " fl-chosen" } else { "" },
+        if held { " fl-held-now" } else { "" },
+    ];
     let half = match handle {
         Some(_) if !is_start => 22.0,
         _ => 14.0,
     };
-    let context = controls.context.clone();
-    let focused = Callback::from(move |_: FocusEvent| context.tell(Action::Select(id)));
-    html! {
-        <g key={key(id)} {class} role="button" tabindex={if chosen { "0" } else { "-1" }}
-            aria-label={name(canvas, stop, handle)} aria-describedby={format!("{}-how", canvas.id)}
-            aria-pressed={handle.map(|_| held.to_string())}
-            data-stop="" data-handle={handle.map(|it| it.kind.as_text())}
-            data-line={handle.map(|it| it.line.to_string())}
-            data-value={handle.map(|it| it.value.0.to_string())}
-            onpointerdown={grab(canvas, controls, id)} onpointermove={pull(canvas, controls, id)}
-            onpointerup={let_go(controls, id)} onlostpointercapture={let_go(controls, id)}
-            onpointercancel={give_up(controls, id)} onfocus={focused} onblur={left(controls, held)}>
-            <rect class="fl-reach" x={px(x - half)} y={px(y - half)} width={px(2.0 * half)} height={px(2.0 * half)} />
-            { shape(placed) }
-        </g>
-    }
+    let drawn = group()
+        .word("role", "button")
+        .word("tabindex", if chosen { "0" } else { "-1" })
+        .attribute("aria-label", name(canvas, stop, handle))
+        .attribute("aria-describedby", [canvas.id, "-how"].concat())
+        .word("data-stop", "")
+        .attribute("class", class.concat())
+        .key(key(id))
+        .with(rect(x - half, y - half, 2.0 * half, 2.0 * half).class("fl-reach"))
+        .with(shape(placed));
+    let Some(handle) = handle else { return drawn };
+    drawn
+        .whether("aria-pressed", held)
+        .word("data-handle", handle.kind.as_text())
+        .number("data-line", handle.line)
+        .number("data-value", handle.value.0)
 }
 
 /// A dot where a line begins, a knob at the end of a duration, nothing for an event, which has a mark already.
-fn shape(placed: &Placed) -> Html {
+fn shape(placed: &Placed) -> Shape {
     let Placed { handle, x, y, home, .. } = *placed;
-    let Some(handle) = handle else { return html! { <g /> } };
+    let Some(handle) = handle else { return group() };
     let (dot, over) = (is_dot(handle), if is_dot(handle) { 0.0 } else { 14.0 });
-    html! {
-        <g>
-            <line x1={px(x)} x2={px(x)} y1={px(y.min(home) - over)} y2={px(y.max(home) + over)} />
-            <circle cx={px(x)} cy={px(y)} r={if dot { "5" } else { "8" }} />
-            <path class={if dot { "fl-hidden" } else { "" }} d={format!("M{} {}m-3 -2l-2 2l2 2m6 -4l2 2l-2 2", px(x), px(y))} />
-        </g>
-    }
+    group()
+        .with(line(x, y.min(home) - over, x, y.max(home) + over))
+        .with(circle(x, y, if dot { 5.0 } else { 8.0 }))
+        .with(path(x, y, "m-3 -2l-2 2l2 2m6 -4l2 2l-2 2").shown_if(!dot))
 }
 
-fn key(id: StopId) -> String {
+fn key(id: StopId) -> u64 {
     match id {
-        StopId::Handle(id) => [id.kind.as_text(), "-", &id.line.to_string()].concat(),
-        StopId::Event(event) => event.0.to_string(),
+        StopId::Handle(id) => order::pair(id.line, id.kind as u32),
+        StopId::Event(event) => event.0.into(),
     }
 }
 
@@ -225,60 +207,5 @@ fn name(canvas: &Canvas, stop: &Stop, handle: Option<&Handle>) -> String {
     parts.join(match lang.spoken() {
         Lang::Zh => "。",
         Lang::En => ". ",
-    })
-}
-
-fn grab(canvas: &Canvas, controls: &Controls, id: StopId) -> Callback<PointerEvent> {
-    let (context, surface) = (controls.context.clone(), controls.surface(canvas.layout));
-    Callback::from(move |event: PointerEvent| {
-        if event.button() != 0 {
-            return;
-        }
-        match id {
-            StopId::Handle(id) => {
-                capture(&event);
-                context.tell(Action::Grab(id, surface.time(&event)));
-            }
-            StopId::Event(_) => context.tell(Action::Select(id)),
-        }
-    })
-}
-
-fn pull(canvas: &Canvas, controls: &Controls, id: StopId) -> Callback<PointerEvent> {
-    if controls.by_key || !controls.holds(id) {
-        return Callback::noop();
-    }
-    let (context, surface) = (controls.context.clone(), controls.surface(canvas.layout));
-    let near = canvas.layout.length(REACH);
-    Callback::from(move |event: PointerEvent| {
-        let reach = (!event.alt_key()).then_some(near);
-        let end = surface.layout.end;
-        context.tell(Action::Pull(Pull { to: surface.time(&event), end, reach }));
-    })
-}
-
-fn let_go(controls: &Controls, id: StopId) -> Callback<PointerEvent> {
-    end(controls, id, true)
-}
-
-/// The browser took over the pointer, to scroll or for a gesture: undo the drag.
-fn give_up(controls: &Controls, id: StopId) -> Callback<PointerEvent> {
-    end(controls, id, false)
-}
-
-fn end(controls: &Controls, id: StopId, keep: bool) -> Callback<PointerEvent> {
-    let context = controls.context.clone();
-    Callback::from(move |_| context.tell(Action::LetGo(id, keep)))
-}
-
-/// A handle moved by keyboard stays where it is when it loses focus.
-fn left(controls: &Controls, held: bool) -> Callback<FocusEvent> {
-    let context = controls.context.clone();
-    let by_key = held && controls.by_key;
-    Callback::from(move |_| {
-        // During a render, the focus may be moving to the same stop.
-        if by_key && context.want.get() == Want::Nothing {
-            context.tell(Action::Drop);
-        }
     })
 }

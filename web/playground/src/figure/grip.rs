@@ -1,12 +1,10 @@
 //! The one thing in a figure that can be dragged: a slider for mouse, finger and keyboard.
 
 use crate::{
-    diagram::{
-        controls::{Surface, capture, is_captured},
-        px,
-    },
+    diagram::controls::{capture, is_captured, time},
     layout::{Layout, text_width},
     room::{Area, Room},
+    shape::{Heard, Shape, circle, group, path, rect, text},
 };
 use fencelab::{edit::drag::Handle, time::Ms};
 use yew::prelude::*;
@@ -81,68 +79,71 @@ impl Grip<'_> {
     }
 
     /// Draws it.
-    pub fn view(&self, layout: &Layout, room: &Room, svg: &NodeRef) -> Html {
+    pub fn view(&self, layout: &Layout, room: &Room) -> Shape {
         let label = self.take_room(layout, room);
-        let Some(act) = &self.act else { return html! { <g /> } };
+        let Some(act) = &self.act else { return group() };
         let (handle, (least, most), [name, value]) =
             (self.handle, self.limits, self.spoken.clone());
         let (x, y) = self.place(layout);
         let reach = (x - layout.x(handle.at)).max(22.0);
-        let class = classes!(
-            "fl-handle",
-            self.is_held.then_some("fl-held-now"),
-            self.is_used.then_some("fl-used")
-        );
-        let drag =
-            |down| drag(Surface { layout: layout.clone(), svg: svg.clone() }, act.clone(), down);
-        let end = act.reform(|_: PointerEvent| Gesture::Drop);
-        html! {
-            <g {class} role="slider" tabindex="0" data-handle={handle.kind.as_text()} aria-label={name}
-                aria-valuemin={least.0.to_string()} aria-valuemax={most.0.to_string()}
-                aria-valuenow={handle.value.0.to_string()} aria-valuetext={value}
-                onpointerdown={drag(true)} onpointermove={drag(false)}
-                onpointerup={end.clone()} onpointercancel={end.clone()} onlostpointercapture={end}
-                onkeydown={self.keys(act.clone())}>
-                <circle class="fl-pulse" cx={px(x)} cy={px(y)} r="18" />
-                <circle cx={px(x)} cy={px(y)} r="12" />
-                <g><text x={px(label)} y={px(y - 20.0)}>{ &self.label }</text></g>
-                <path d={format!("M{} {}m-3 -5l-5 5l5 5m6 -10l5 5l-5 5", px(x), px(y))} />
-                <rect class="fl-reach" x={px(x - reach)} y={px(y - 22.0)} width={px(2.0 * reach)} height="44" />
-            </g>
-        }
+        let class = match (self.is_held, self.is_used) {
+            (true, true) => "fl-handle fl-held-now fl-used",
+            (true, false) => "fl-handle fl-held-now",
+            (false, true) => "fl-handle fl-used",
+            (false, false) => "fl-handle",
+        };
+        group()
+            .word("role", "slider")
+            .word("tabindex", "0")
+            .word("data-handle", handle.kind.as_text())
+            .attribute("aria-label", name)
+            .number("aria-valuemin", least.0)
+            .number("aria-valuemax", most.0)
+            .number("aria-valuenow", handle.value.0)
+            .attribute("aria-valuetext", value)
+            .class(class)
+            .with(circle(x, y, 18.0).class("fl-pulse"))
+            .with(circle(x, y, 12.0))
+            .with(group().with(text(label, y - 20.0).says(self.label.clone())))
+            .with(path(x, y, "m-3 -5l-5 5l5 5m6 -10l5 5l-5 5"))
+            .with(rect(x - reach, y - 22.0, 2.0 * reach, 44.0).class("fl-reach"))
+            .hears(self.listener(layout.clone(), act.clone()))
     }
 
-    /// The keys of a slider.
-    fn keys(&self, act: Callback<Gesture>) -> Callback<KeyboardEvent> {
-        let (value, step, (least, most)) = (self.handle.value, self.step, self.limits);
-        Callback::from(move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.meta_key() || event.alt_key() {
-                return;
-            }
-            let by = if event.shift_key() { 10 * step } else { step };
-            let to = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => value.minus(Ms(by)),
-                "ArrowRight" | "ArrowUp" => value.plus(Ms(by)),
-                "PageDown" => value.minus(Ms(10 * step)),
-                "PageUp" => value.plus(Ms(10 * step)),
-                "Home" => least,
-                "End" => most,
+    fn listener(&self, layout: Layout, act: Callback<Gesture>) -> impl Fn(Heard) + use<> {
+        let (value, step, limits) = (self.handle.value, self.step, self.limits);
+        move |heard| {
+            act.emit(match heard {
+                Heard::Down(event) => {
+                    capture(event);
+                    Gesture::Grab(time(event, &layout))
+                }
+                Heard::Move(event) if is_captured(event) => Gesture::Pull(time(event, &layout)),
+                Heard::Up | Heard::Cancel | Heard::Lost => Gesture::Drop,
+                Heard::Key(event) => {
+                    let Some(to) = slid(event, value, step, limits) else { return };
+                    event.prevent_default();
+                    Gesture::Set(to)
+                }
                 _ => return,
-            };
-            event.prevent_default();
-            act.emit(Gesture::Set(to));
-        })
+            });
+        }
     }
 }
 
-fn drag(surface: Surface, act: Callback<Gesture>, down: bool) -> Callback<PointerEvent> {
-    Callback::from(move |event: PointerEvent| {
-        if down {
-            capture(&event);
-        } else if !is_captured(&event) {
-            return;
-        }
-        let at = surface.time(&event);
-        act.emit(if down { Gesture::Grab(at) } else { Gesture::Pull(at) });
+/// The number after a key of a slider.
+fn slid(event: &KeyboardEvent, value: Ms, step: u32, (least, most): (Ms, Ms)) -> Option<Ms> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return None;
+    }
+    let by = if event.shift_key() { 10 * step } else { step };
+    Some(match event.key().as_str() {
+        "ArrowLeft" | "ArrowDown" => value.minus(Ms(by)),
+        "ArrowRight" | "ArrowUp" => value.plus(Ms(by)),
+        "PageDown" => value.minus(Ms(10 * step)),
+        "PageUp" => value.plus(Ms(10 * step)),
+        "Home" => least,
+        "End" => most,
+        _ => return None,
     })
 }

@@ -2,10 +2,9 @@
 
 use super::state::Figure;
 use crate::{
-    diagram::px,
     layout::{Layout, text_width},
-    list::each,
     room::{Area, Room},
+    shape::{Shape, group, text},
 };
 use fencelab::{
     order,
@@ -13,10 +12,9 @@ use fencelab::{
     verdict::Outcome,
     wording::{self, Lang},
 };
-use yew::prelude::*;
 
 /// Draws it.
-pub fn view(figure: &Figure, layout: &Layout, lang: Lang) -> Html {
+pub fn view(figure: &Figure, layout: &Layout, lang: Lang) -> Shape {
     let now = figure.handle().map_or(Ms::ZERO, |handle| handle.at);
     let is_on = |(from, until, _): &(Ms, Ms, Outcome)| *from <= now && now < *until;
     let mut bands = figure.choice.bands(&figure.picture, figure.end);
@@ -29,7 +27,7 @@ pub fn view(figure: &Figure, layout: &Layout, lang: Lang) -> Html {
     // A word may be wider than its band if there's room. The current one comes first.
     order::by_key(&mut bands, |band| u64::from(!is_on(band)));
     let room = Room::default();
-    each(bands.iter().map(|band| {
+    group().with_all(bands.iter().map(|band| {
         let (from, until, outcome) = *band;
         let (x, right) = (layout.x(from), layout.x(until));
         let word = wording::outcome_in_short(outcome, lang);
@@ -40,13 +38,12 @@ pub fn view(figure: &Figure, layout: &Layout, lang: Lang) -> Html {
         if fits {
             room.take(area);
         }
-        let class = classes!("fl-ground", is_on(band).then_some("fl-on"));
-        html! {
-            <g key={from.0} {class} data-impact={outcome.impact().as_text()} data-band={outcome.as_text()}>
-                <rect x={px(x)} width={px(right - x)} height={px(layout.axis)} />
-                <g><text class={if fits { "" } else { "fl-hidden" }} x={px(middle)}
-                    y={px(layout.axis + 16.0)}>{ word }</text></g>
-            </g>
-        }
+        let ground = Shape::new("rect").px("x", x).px("width", right - x).px("height", layout.axis);
+        group()
+            .word("data-impact", outcome.impact().as_text())
+            .word("data-band", outcome.as_text())
+            .class(if is_on(band) { "fl-ground fl-on" } else { "fl-ground" })
+            .with(ground)
+            .with(group().with(text(middle, layout.axis + 16.0).shown_if(fits).says(word)))
     }))
 }

@@ -20,6 +20,7 @@ use crate::{
     hooks::{WIDTH, use_said, use_still_page, use_view, wants_less_motion},
     layout::{Lane, Layout},
     list::each,
+    shape::use_easel,
     share::{set, tell},
     storage,
     translatable::translatable,
@@ -76,7 +77,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
     let figure: &Figure = &state;
-    let [root, place, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
     let outcome = words::sentence(figure.picture.sentence(lang));
@@ -102,11 +103,10 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         layout: &layout,
         lang,
         id: &id,
-        svg: &svg,
-        ground: Some(ground::view(figure, &layout, lang)),
         grip: grip(figure, (!still).then_some(&act), lang),
         frame: figure.playing.map(|it| it.frame),
     };
+    let drawing = picture::view(&scene, ground::view(figure, &layout, lang));
     let (say, ask) = instruction(figure, setup, lang);
     let impact = if figure.playing.is_some() { "nothing" } else { worst.impact().as_text() };
     translatable(html! {
@@ -119,7 +119,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <div class="fl-stage">
-                <div class="fl-figure" ref={place}>{ picture::view(&scene) }</div>
+                { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
                 <div class="fl-switch">{ switch(figure, &act, lang) }</div>
             </div>
             <p class="fl-before">{ before(figure, lang) }</p>

@@ -2,18 +2,17 @@
 
 use super::{grip::Grip, play::Frame};
 use crate::{
-    diagram::{Canvas, lanes, marks, messages, pattern, px},
+    diagram::{Canvas, lanes, marks, messages, pattern, svg},
     layout::{Lane, Layout, text_width},
-    list::each,
     picture::{Choice, HandleId, Picture, StopId},
     room::Area,
+    shape::{Shape, circle, group, line, rect, text},
 };
 use fencelab::{
     ids::Cast,
     sim::{EventKind, Place},
     wording::{self, Lang},
 };
-use yew::prelude::*;
 
 /// What to draw.
 pub struct Scene<'a> {
@@ -24,16 +23,13 @@ pub struct Scene<'a> {
     pub lang: Lang,
     /// The prefix of element ids.
     pub id: &'a str,
-    pub svg: &'a NodeRef,
-    /// What lies behind the lanes.
-    pub ground: Option<Html>,
     pub grip: Option<Grip<'a>>,
     /// While it plays, how far it is.
     pub frame: Option<Frame>,
 }
 
-/// Draws it.
-pub fn view(scene: &Scene) -> Html {
+/// Draws it, on a ground that lies behind the lanes.
+pub fn view(scene: &Scene, ground: Shape) -> Shape {
     let Scene { picture, layout, lang, id, .. } = *scene;
     let stop = scene.grip.as_ref().map(|grip| StopId::Handle(HandleId::of(grip.handle)));
     let choice = Choice { stop, ..Choice::default() };
@@ -41,7 +37,7 @@ pub fn view(scene: &Scene) -> Html {
     let (hatch, past) = ([id, "-hatch"].concat(), [id, "-past"].concat());
     // Earlier parts get the space.
     let names = names(scene, &canvas);
-    let grip = scene.grip.as_ref().map(|grip| grip.view(layout, &canvas.room, scene.svg));
+    let grip = scene.grip.as_ref().map(|grip| grip.view(layout, &canvas.room));
     let marks = marks::view(&canvas);
     let arrows = messages::arrows(&canvas);
     let lanes = lanes::view(&canvas, &hatch);
@@ -51,35 +47,30 @@ pub fn view(scene: &Scene) -> Html {
             (layout.x(frame.now) - 9.0, frame.seen.map_or(0.0, |at| layout.x(at) + 10.0));
         now.max(seen)
     });
-    let [width, height] = [layout.width, layout.height].map(px);
-    html! {
-        <svg ref={scene.svg.clone()} class="fl-svg" width={width.clone()} height={height.clone()}
-            viewBox={format!("0 0 {width} {height}")} role="group" aria-label={crate::words::words(lang).diagram}>
-            <defs>
-                { pattern(&hatch) }
-                <clipPath id={past.clone()}><rect y="-20" width={px(end)} height={height} /></clipPath>
-            </defs>
-            <g class={if scene.frame.is_some() { "fl-hidden" } else { "" }}>{ scene.ground.clone() }</g>
-            <g>{ ticks(layout) }</g>
-            <g>{ names }</g>
-            <g clip-path={format!("url(#{past})")}>
-                <g>{ messages::asks(&canvas) }</g>
-                <g>{ lanes }</g>
-                <g>{ arrows }</g>
-                <g class="fl-dots">{ dots(scene) }</g>
-                <g>{ tags }</g>
-                <g>{ marks }</g>
-            </g>
-            <g>{ travelling(scene, &canvas) }</g>
-            <g class={if scene.frame.is_some() { "fl-hidden" } else { "" }}>{ grip }</g>
-        </svg>
-    }
+    let so_far = Shape::new("rect").px("y", -20.0).px("width", end).px("height", layout.height);
+    let run = group()
+        .attribute("clip-path", ["url(#", &past, ")"].concat())
+        .with(messages::asks(&canvas))
+        .with(lanes)
+        .with(arrows)
+        .with(dots(scene).class("fl-dots"))
+        .with(tags)
+        .with(marks);
+    let clip = Shape::new("clipPath").attribute("id", past).with(so_far);
+    svg(layout.width, layout.height, lang)
+        .class("fl-svg")
+        .with(Shape::new("defs").with(pattern(&hatch)).with(clip))
+        .with(ground.shown_if(scene.frame.is_none()))
+        .with(ticks(layout))
+        .with(names)
+        .with(run)
+        .with(travelling(scene, &canvas))
+        .with(group().shown_if(scene.frame.is_none()).with_all(grip))
 }
 
-fn ticks(layout: &Layout) -> Html {
-    each(layout.ticks(52.0).into_iter().map(|tick| {
-        let (x, y) = (px(layout.x(tick)), px(layout.height - 12.0));
-        html! { <text key={tick.0} class="fl-tick" {x} {y}>{ tick.to_string() }</text> }
+fn ticks(layout: &Layout) -> Shape {
+    group().with_all(layout.ticks(52.0).into_iter().map(|tick| {
+        text(layout.x(tick), layout.height - 12.0).class("fl-tick").says(tick.to_string())
     }))
 }
 
@@ -102,18 +93,18 @@ pub fn name(cast: &Cast, is_renamed: bool, lane: Lane, lang: Lang) -> String {
 }
 
 /// Beside the lanes, or above them where there's little room.
-fn names(scene: &Scene, canvas: &Canvas) -> Html {
+fn names(scene: &Scene, canvas: &Canvas) -> Shape {
     let Scene { picture, layout, lang, .. } = *scene;
-    each(layout.lanes.iter().zip(&layout.names).enumerate().map(|(key, (&(lane, _), &y))| {
+    group().with_all(layout.lanes.iter().zip(&layout.names).map(|(&(lane, _), &y)| {
         let text = name(picture.cast(), scene.is_renamed, lane, lang);
         let half = text_width(&text, 12.0) / 2.0;
         canvas.room.take(Area::new(half, y - 4.0, half, 7.0));
-        html! { <text {key} class="fl-name" y={px(y)}>{ text }</text> }
+        Shape::new("text").px("y", y).class("fl-name").says(text)
     }))
 }
 
 /// A dot where a client does something.
-fn dots(scene: &Scene) -> Html {
+fn dots(scene: &Scene) -> Shape {
     let Scene { picture, layout, .. } = *scene;
     let run = &picture.run;
     let writes = run.messages.iter().map(|message| (message.origin, message.from));
@@ -125,18 +116,18 @@ fn dots(scene: &Scene) -> Html {
         .iter()
         .filter(|event| matches!(event.kind.place(), Place::Lock(_)) && !by_itself(event.kind));
     let asks = asks.filter_map(|event| Some((Place::Client(event.kind.client()?), event.at)));
-    each(writes.chain(asks).enumerate().map(|(key, (place, at))| {
-        html! { <circle {key} cx={px(layout.x(at))} cy={px(layout.place_y(place))} r="3.5" /> }
-    }))
+    group().with_all(
+        writes.chain(asks).map(|(place, at)| circle(layout.x(at), layout.place_y(place), 3.5)),
+    )
 }
 
 /// The tokens that are on their way while it plays.
-fn travelling(scene: &Scene, canvas: &Canvas) -> Html {
-    let Some(Frame { now, seen, travelled }) = scene.frame else { return html! { <g /> } };
+fn travelling(scene: &Scene, canvas: &Canvas) -> Shape {
+    let Some(Frame { now, seen, travelled }) = scene.frame else { return group() };
     let messages = scene.picture.run.messages.iter();
     let on_the_way =
         messages.filter(|it| it.from <= now && now <= it.until && seen != Some(it.until));
-    each(on_the_way.enumerate().map(|(key, message)| {
+    group().with_all(on_the_way.map(|message| {
         let way = message.until.minus(message.from).0;
         let part = match way {
             0 => travelled,
@@ -146,12 +137,10 @@ fn travelling(scene: &Scene, canvas: &Canvas) -> Html {
         let (x, y) = (x1 + (x2 - x1) * part, y1 + (y2 - y1) * part);
         let token = message.request.token.map(|token| token.to_string()).unwrap_or_default();
         let half = text_width(&token, 12.0) / 2.0 + 6.0;
-        html! {
-            <g {key} class="fl-travelling">
-                <line x1={px(x1)} y1={px(y1)} x2={px(x)} y2={px(y)} />
-                <rect x={px(x - half)} y={px(y - 10.0)} width={px(2.0 * half)} height="20" rx="10" />
-                <text x={px(x)} y={px(y + 4.0)}>{ token }</text>
-            </g>
-        }
+        group()
+            .class("fl-travelling")
+            .with(line(x1, y1, x, y))
+            .with(rect(x - half, y - 10.0, 2.0 * half, 20.0).px("rx", 10.0))
+            .with(text(x, y + 4.0).says(token))
     }))
 }

@@ -9,6 +9,7 @@ use crate::picture::{Choice, Picture};
 use fencelab::{
     Headline,
     edit::drag::Handle,
+    run::without_expectations,
     time::Ms,
     timeline::{parse, set_policy},
 };
@@ -157,7 +158,7 @@ impl Figure {
             self.show(&handle.edit(self.text(), value).apply(self.text()));
             self.before = self.before.take().and_then(|(setting, _)| {
                 let parsed = parse(&self.with(setting)?);
-                Some((setting, Headline::of(&parsed, &fencelab::run(&parsed.timeline))))
+                Some((setting, Headline::of(&parsed, &without_expectations(&parsed.timeline))))
             });
         }
     }

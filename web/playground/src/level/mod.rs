@@ -23,6 +23,7 @@ use crate::{
     list::each,
     picture::Picture,
     quiz::announce_answer,
+    shape::{Shape, group, use_easel},
     share::tell,
     storage,
     timeline::note,
@@ -94,7 +95,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
         true => State::new(props.data.clone(), None, None),
         false => State::load(props.data.clone()),
     });
-    let [root, place, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let is_saved = use_effects(&state, &root);
     let width = use_view(&place, WIDTH).width;
     let act = {
@@ -104,6 +105,10 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
     let (lang, level) = (data.lang, &data.level);
     let parts = Parts { state: &state, data, lang, act, root: &root };
     let (said, mood) = words::said(&state);
+    let figure = match drawing(&parts, width) {
+        Some(drawing) => easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing),
+        None => html! { <div class="fl-figure" ref={place}><span /></div> },
+    };
     translatable(html! {
         <section class="fl fl-level" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={level.title.in_lang(lang).to_owned()}
             data-item={level.question_id()} data-kind="level" data-stage={state.stage_name()}>
@@ -119,7 +124,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
                     <div>{ stages::controls(&parts) }</div>
                 </div>
             </div>
-            <div class="fl-fig"><div class="fl-figure" ref={place}>{ drawing(&parts, width, &svg) }</div></div>
+            <div class="fl-fig">{ figure }</div>
             <div class="fl-level-copied" role="status"></div>
             <div class="fl-level-foot">{ stages::foot(&parts) }</div>
             { note(if is_saved { "" } else { crate::words::words(lang).not_saved }) }
@@ -164,8 +169,8 @@ fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
 }
 
 /// The timeline so far. What the simulator goes on to do after the last action is hidden.
-fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64, svg: &NodeRef) -> Html {
-    let Some((text, now)) = &state.timeline else { return html! { <span /> } };
+fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64) -> Option<Shape> {
+    let (text, now) = state.timeline.as_ref()?;
     let is_broken = state.is_broken();
     // The timeline ends here, but the game doesn't.
     let lines = text
@@ -176,15 +181,14 @@ fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64, svg: &NodeRef) -
     let end = now.plus(Ms((now.0 / 8).max(1_000)));
     let seen = if is_broken { end } else { now.plus(Ms(400)) };
     let name = |lane| picture::name(picture.cast(), false, lane, *lang);
-    picture::view(&Scene {
+    let scene = Scene {
         picture: &picture,
         is_renamed: false,
         layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
         lang: *lang,
         id: &["fl-", &data.level.question_id()].concat(),
-        svg,
-        ground: None,
         grip: None,
         frame: Some(Frame { now: seen, seen: Some(seen), travelled: 1.0 }),
-    })
+    };
+    Some(picture::view(&scene, group()))
 }

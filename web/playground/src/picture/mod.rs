@@ -46,11 +46,14 @@ impl PartialEq for Picture {
     }
 }
 
+impl Eq for Picture {}
+
 impl Picture {
-    /// Runs a timeline.
+    /// Runs a timeline. Only the editor shows expectations, so they aren't checked, and a figure does without that code.
     #[must_use]
     pub fn of(parsed: Rc<Parsed>) -> Self {
-        Self::new(parsed, None)
+        let run = run::without_expectations(&parsed.timeline);
+        Self::new(parsed, run, None)
     }
 
     /// Runs a timeline, or a program's workers one after the other. Figures don't call this, so that their module
@@ -58,11 +61,12 @@ impl Picture {
     #[must_use]
     pub fn of_document(document: &Document) -> Self {
         let program = document.is_program.then(|| document.parsed.clone());
-        Self::new(Rc::new(document.timeline().into_owned()), program)
+        let parsed = Rc::new(document.timeline().into_owned());
+        let run = run(&parsed.timeline);
+        Self::new(parsed, run, program)
     }
 
-    fn new(parsed: Rc<Parsed>, program: Option<Parsed>) -> Self {
-        let run = run(&parsed.timeline);
+    fn new(parsed: Rc<Parsed>, run: Run, program: Option<Parsed>) -> Self {
         // A handle edits the timeline, which isn't a program's text.
         let handles = if program.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
         let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));

@@ -11,6 +11,7 @@ use crate::{
     layout::Layout,
     picture::{HandleId, Picture},
     quiz::question::QuestionProps,
+    shape::{group, use_easel},
     words::colon,
 };
 use fencelab::{edit::drag::HandleKind, time::Ms, wording::Lang};
@@ -21,7 +22,7 @@ use yew::prelude::*;
 #[hook]
 pub fn use_stage(props: &QuestionProps, picture: &Picture, grip: Option<Grip<'_>>) -> Html {
     let (lang, still) = (props.data.lang, props.data.still);
-    let [place, svg] = [use_node_ref(), use_node_ref()];
+    let (place, easel) = (use_node_ref(), use_easel());
     let width = use_view(&place, WIDTH).width;
     use_still_page(&place);
     // Only a typed text needs a longer axis.
@@ -33,14 +34,12 @@ pub fn use_stage(props: &QuestionProps, picture: &Picture, grip: Option<Grip<'_>
         layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
         lang,
         id: &["fl-", &props.data.lesson, "-", &props.item.id].concat(),
-        svg: &svg,
-        ground: None,
         grip: grip.filter(|_| !still),
         frame: None,
     };
     html! {
         <div class={if still { "fl-fig fl-still" } else { "fl-fig" }}>
-            <div class="fl-figure" ref={place}>{ picture::view(&scene) }</div>
+            { easel.show(html! { <div class="fl-figure" ref={place} /> }, picture::view(&scene, group())) }
         </div>
     }
 }
