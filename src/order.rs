@@ -8,9 +8,10 @@ use std::collections::BinaryHeap;
 pub fn by_key<T>(things: &mut Vec<T>, key: impl Fn(&T) -> u64) {
     let mut keys: Vec<(u64, usize)> =
         things.iter().enumerate().map(|(place, thing)| (key(thing), place)).collect();
-    if !keys.is_sorted() {
-        keys = sorted(keys);
+    if keys.is_sorted() {
+        return;
     }
+    keys = sorted(keys);
     let mut old: Vec<Option<T>> = std::mem::take(things).into_iter().map(Some).collect();
     things.extend(keys.iter().filter_map(|(_, place)| old.get_mut(*place)?.take()));
 }

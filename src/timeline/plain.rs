@@ -51,6 +51,9 @@ pub(super) fn plain_piece(kind: PieceKind, typed: &str) -> String {
 /// The text with `\n` wherever the parser ends a line, for text fields and terminals, which know fewer line ends.
 #[must_use]
 pub fn with_plain_line_ends(text: &str) -> String {
+    if !text.contains(|c| c != '\n' && lex::is_newline(c)) {
+        return text.to_owned();
+    }
     let mut plain = String::with_capacity(text.len());
     for piece in lex::pieces(text) {
         plain += if piece.kind == PieceKind::Newline { "\n" } else { piece.span.of(text) };

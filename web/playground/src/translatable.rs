@@ -5,7 +5,7 @@
 //! Elements survive a translation. So Yew gets no text nodes: each text is set as the `textContent` of an element,
 //! which replaces whatever is in there.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsValue;
 use yew::{
     prelude::*,
@@ -45,15 +45,41 @@ fn visit(node: &mut VNode) {
     }
 }
 
+const TEXT: &str = "textContent";
+
+/// `VTag::add_property` would make a hash map of the attributes, at every render.
 fn say(tag: &mut VTag, text: &str) {
-    const KEYS: &[&str] = &["textContent"];
     let text = JsValue::from_str(text);
-    match tag.attributes {
-        // The most common case, and much faster.
-        Attributes::Static([]) => {
-            let values = Box::new([Some(AttributeOrProperty::Property(text))]);
-            tag.attributes = Attributes::Dynamic { keys: KEYS, values };
+    let (keys, mut values) = match &mut tag.attributes {
+        Attributes::Static(all) => {
+            let keys = with_text((all.as_ptr().addr(), all.len()), &|place| all[place].0);
+            (keys, all.iter().map(|(_, value)| Some(value.clone())).collect())
         }
-        _ => tag.add_property(KEYS[0], text),
+        Attributes::Dynamic { keys, values } => {
+            let keys = with_text((keys.as_ptr().addr(), keys.len()), &|place| keys[place]);
+            (keys, std::mem::take(values).into_vec())
+        }
+        Attributes::IndexMap(_) => return tag.add_property(TEXT, text),
+    };
+    values.push(Some(AttributeOrProperty::Property(text)));
+    tag.attributes = Attributes::Dynamic { keys, values: values.into() };
+}
+
+type Keys = &'static [&'static str];
+
+/// The names in the static list with this address and length, and then [`TEXT`]. Yew compares attributes quickly only if
+/// their names have the same address, so they are kept: once for each element in the source code.
+fn with_text(list: (usize, usize), name: &dyn Fn(usize) -> &'static str) -> Keys {
+    thread_local! {
+        static KEPT: RefCell<Vec<((usize, usize), Keys)>> = const { RefCell::new(Vec::new()) };
     }
+    KEPT.with_borrow_mut(|kept| {
+        let place = kept.binary_search_by_key(&list, |(it, _)| *it).unwrap_or_else(|place| {
+            let mut keys: Vec<&str> = (0..list.1).map(name).collect();
+            keys.push(TEXT);
+            kept.insert(place, (list, keys.leak()));
+            place
+        });
+        kept[place].1
+    })
 }

@@ -253,16 +253,28 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
     };
     let has_own = !still && storage::load(&key).is_some();
+    let (play, class) =
+        if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
+    let is_unchanged = on_back == Act::Reset && !figure.is_changed();
     html! {
         <>
-            <button type="button" class={if is_playing { "fl-main fl-playing" } else { "fl-main" }} disabled={still} onclick={on_play}>{ if is_playing { words.pause } else { words.play } }</button>
-            <button type="button" disabled={still} onclick={act.reform(|_| Act::Step)}>{ words.step }</button>
-            <button type="button" disabled={on_back == Act::Reset && !figure.is_changed()} onclick={act.reform(move |_| on_back)}>{ back }</button>
-            <button type="button" disabled={still} class={if has_own { "" } else { "fl-hidden" }} onclick={open(None)}>{ words.own }</button>
-            <button type="button" disabled={still} class="fl-break" onclick={on_explore}>{ words.explore }</button>
-            <button type="button" disabled={still} class="fl-open" onclick={open(Some(figure.text().to_owned()))}>{ words.lab }</button>
+            { button(play, class, still, on_play) }
+            { button(words.step, "", still, act.reform(|_| Act::Step)) }
+            { button(back, "", is_unchanged, act.reform(move |_| on_back)) }
+            { button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None)) }
+            { button(words.explore, "fl-break", still, on_explore) }
+            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
         </>
     }
+}
+
+fn button(
+    label: &'static str,
+    class: &'static str,
+    disabled: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" {class} {disabled} {onclick}>{ label }</button> }
 }
 
 /// Tells the page about each change; about a drag, when it ends. A page in a frame passes it on.

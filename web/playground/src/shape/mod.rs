@@ -71,6 +71,10 @@ impl Shape {
 
     #[inline(never)]
     fn set(mut self, name: &'static str, value: Value) -> Self {
+        // Few elements have more, and growing would copy them.
+        if self.0.attributes.is_empty() {
+            self.0.attributes.reserve(6);
+        }
         self.0.attributes.push((name, value));
         self
     }
