@@ -24,7 +24,9 @@ impl Outcome {
         let unleased = || all(Property::NonHolderWriteAccepted).filter(|_| uses_lock);
         let late = || unleased().map(|(_, by)| by.id);
         // A write that repeats another overwrites it, too: the repetition says more.
-        let is_repeated = |lost: &Blamed<'_>| all(Property::EffectDoubled).any(|it| it == *lost);
+        let ids = |(first, last): Blamed<'_>| (first.id, last.id);
+        let is_repeated =
+            |lost: &Blamed<'_>| all(Property::EffectDoubled).any(|it| ids(it) == ids(*lost));
         let first_lost = first(Property::AcknowledgedWriteLost);
         first_lost
             .filter(is_repeated)

@@ -75,30 +75,32 @@ impl Easel {
     }
 }
 
+/// Makes the kind: the code that clones one has a case for each of a hundred kinds.
+type Kind = fn() -> ListenerKind;
 type Read = fn(&Event) -> Heard<'_>;
 
 /// They all bubble, so the wrapper listens for every shape.
-const EVENTS: [(ListenerKind, Read); 9] = [
-    (ListenerKind::onpointerdown, |event| Heard::Down(event.unchecked_ref())),
-    (ListenerKind::onpointermove, |event| Heard::Move(event.unchecked_ref())),
-    (ListenerKind::onpointerup, |_| Heard::Up),
-    (ListenerKind::onlostpointercapture, |_| Heard::Lost),
-    (ListenerKind::onpointercancel, |_| Heard::Cancel),
-    (ListenerKind::onfocusin, |_| Heard::Focus),
-    (ListenerKind::onfocusout, |_| Heard::Blur),
-    (ListenerKind::onkeydown, |event| Heard::Key(event.unchecked_ref())),
-    (ListenerKind::onclick, |event| Heard::Click(event.unchecked_ref())),
+const EVENTS: [(Kind, Read); 9] = [
+    (|| ListenerKind::onpointerdown, |event| Heard::Down(event.unchecked_ref())),
+    (|| ListenerKind::onpointermove, |event| Heard::Move(event.unchecked_ref())),
+    (|| ListenerKind::onpointerup, |_| Heard::Up),
+    (|| ListenerKind::onlostpointercapture, |_| Heard::Lost),
+    (|| ListenerKind::onpointercancel, |_| Heard::Cancel),
+    (|| ListenerKind::onfocusin, |_| Heard::Focus),
+    (|| ListenerKind::onfocusout, |_| Heard::Blur),
+    (|| ListenerKind::onkeydown, |event| Heard::Key(event.unchecked_ref())),
+    (|| ListenerKind::onclick, |event| Heard::Click(event.unchecked_ref())),
 ];
 
 struct Ear {
     easel: Easel,
-    kind: ListenerKind,
+    kind: Kind,
     read: Read,
 }
 
 impl Listener for Ear {
     fn kind(&self) -> ListenerKind {
-        self.kind.clone()
+        (self.kind)()
     }
 
     fn handle(&self, event: Event) {
