@@ -62,31 +62,40 @@ fn travel(action: &mut Action) -> Option<&mut Travel> {
 #[cfg(test)]
 mod tests {
     use crate::{edit::drag::handles, run, time::Ms, timeline::parse};
-    use std::path::Path;
+
+    /// Each number of a statement, written and not.
+    const TEXT: &str = r#"lock L  lease 10s
+store S  accepts token >= seen
+0s A acquire delay 100ms reply delay 200ms copy after 1s
+t1 A write "a"
++1s A write "b" delay 300ms copy after 2s
+A check then write "c" after 500ms
+A retry
+A work 2s
+8s A pause 9s
+11s B acquire
+B renew then write "d" after 1s delay 1s
+14s B crash 3s
+A write "late"
+"#;
 
     #[test]
     fn a_retimed_timeline_runs_as_the_edited_text_does() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/timelines/ok");
+        let original = parse(TEXT);
+        assert!(original.is_readable(), "{:?}", original.diagnostics);
         let mut kinds = Vec::new();
-        for file in std::fs::read_dir(folder).expect("there are fixtures") {
-            let path = file.expect("it can be listed").path();
-            if path.extension().is_none_or(|it| it != "tl") {
-                continue;
-            }
-            let text = std::fs::read_to_string(&path).expect("it is a text");
-            let original = parse(&text).timeline;
-            for handle in handles(&original, &run(&original)) {
-                let mut timeline = original.clone();
-                for to in [handle.max.min(Ms::MAX), handle.min, Ms(1_001), handle.value] {
-                    if handle.retime(&mut timeline, to).is_some() {
-                        let edited = parse(&handle.edit(&text, to).apply(&text)).timeline;
-                        let [one, other] = [&timeline, &edited].map(run::without_expectations);
-                        assert_eq!(one, other, "{}: {handle:?} to {to}", path.display());
-                        kinds.extend(Some(handle.kind).filter(|kind| !kinds.contains(kind)));
-                    }
+        for handle in handles(&original.timeline, &run(&original.timeline)) {
+            let mut timeline = original.timeline.clone();
+            for to in [handle.max, handle.min, Ms(1_001), handle.value] {
+                if handle.retime(&mut timeline, to).is_some() {
+                    let edited = parse(&handle.edit(TEXT, to).apply(TEXT)).timeline;
+                    let [one, other] = [&timeline, &edited].map(run::without_expectations);
+                    assert_eq!(one, other, "{handle:?} to {to}");
+                    kinds.extend(Some(handle.kind).filter(|kind| !kinds.contains(kind)));
                 }
             }
+            assert_eq!(handle.retime(&mut timeline, Ms(Ms::MAX.0 + 1)), None);
         }
-        assert_eq!(kinds.len(), 7, "each number of a statement is tried: {kinds:?}");
+        assert_eq!(kinds.len(), 7, "{kinds:?}");
     }
 }
