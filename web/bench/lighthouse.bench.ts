@@ -64,10 +64,10 @@ function reasons(result: Result): string[] {
 }
 
 for (const path of PAGES) {
-  test(`Lighthouse: ${path}`, async ({ baseURL = "" }, { project }) => {
+  test(`Lighthouse: ${path}`, async ({ baseURL }, { project }) => {
     const { executablePath = "", args = [] } = project.use.launchOptions ?? {};
     if (OTHER_URL !== undefined) test.setTimeout(2 * project.timeout);
-    const open = (site: string) => measure(`${site}${path}`, executablePath, args);
+    const open = (site: string | undefined) => measure(`${site}${path}`, executablePath, args);
     const results = await inTurns(baseURL, TRIES, open);
     const { own } = results;
     while (own.length < TRIES && own.every((result) => missed(result).length > 0)) own.push(await open(baseURL));

@@ -69,7 +69,7 @@ async function open(page: Page, text: string): Promise<Locator> {
 const ROUNDS = 3;
 
 // Each time in a page that knows nothing of the site, and has compiled none of its code.
-function onEachSite<T>(browser: Browser, ownUrl: string, measure: (page: Page) => Promise<T>): Promise<Both<T>> {
+function onEachSite<T>(browser: Browser, ownUrl: string | undefined, measure: (page: Page) => Promise<T>): Promise<Both<T>> {
   if (OTHER_URL !== undefined) test.setTimeout(test.info().timeout * ROUNDS);
   return inTurns(ownUrl, ROUNDS, async (baseURL) => {
     const page = await browser.newPage({ baseURL });
@@ -109,7 +109,7 @@ for (const [name, text, expected] of [
   ["a", SHORT, 25],
   ["b", turns(87), 2_003],
 ] as const) {
-  test(`${name}: the end of a pause is dragged among ${expected} events`, async ({ page, browser, baseURL = "" }) => {
+  test(`${name}: the end of a pause is dragged among ${expected} events`, async ({ page, browser, baseURL }) => {
     expect(await events(page, text)).toBe(expected);
     const drags = await onEachSite(browser, baseURL, (page) => drag(page, text));
     const moves = drags.own.flatMap((it) => it.acts).length;
@@ -156,7 +156,7 @@ async function press(page: Page, count: number): Promise<Typed> {
 }
 
 for (const count of [25, 2_000]) {
-  test(`c: a key is pressed in ${count} lines`, async ({ browser, baseURL = "" }) => {
+  test(`c: a key is pressed in ${count} lines`, async ({ browser, baseURL }) => {
     const typed = await onEachSite(browser, baseURL, (page) => press(page, count));
     const table = new Table(`(c) a key in a text of ${count} lines, ${KEYS * typed.own.length} keys`);
     table.compare("script of a key", typed, (it) => it.keys.map((key) => key.script));
