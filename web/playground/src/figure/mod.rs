@@ -20,6 +20,7 @@ use crate::{
     hooks::{WIDTH, use_said, use_still_page, use_view, wants_less_motion},
     layout::{Lane, Layout},
     list::each,
+    shape::use_easel,
     share::{set, tell},
     storage,
     translatable::translatable,
@@ -76,7 +77,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
     let figure: &Figure = &state;
-    let [root, place, svg] = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
     let outcome = words::sentence(figure.picture.sentence(lang));
@@ -102,11 +103,10 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         layout: &layout,
         lang,
         id: &id,
-        svg: &svg,
-        ground: Some(ground::view(figure, &layout, lang)),
         grip: grip(figure, (!still).then_some(&act), lang),
         frame: figure.playing.map(|it| it.frame),
     };
+    let drawing = picture::view(&scene, ground::view(figure, &layout, lang));
     let (say, ask) = instruction(figure, setup, lang);
     let impact = if figure.playing.is_some() { "nothing" } else { worst.impact().as_text() };
     translatable(html! {
@@ -119,7 +119,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <div class="fl-stage">
-                <div class="fl-figure" ref={place}>{ picture::view(&scene) }</div>
+                { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
                 <div class="fl-switch">{ switch(figure, &act, lang) }</div>
             </div>
             <p class="fl-before">{ before(figure, lang) }</p>
@@ -253,16 +253,28 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
     };
     let has_own = !still && storage::load(&key).is_some();
+    let (play, class) =
+        if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
+    let is_unchanged = on_back == Act::Reset && !figure.is_changed();
     html! {
         <>
-            <button type="button" class={if is_playing { "fl-main fl-playing" } else { "fl-main" }} disabled={still} onclick={on_play}>{ if is_playing { words.pause } else { words.play } }</button>
-            <button type="button" disabled={still} onclick={act.reform(|_| Act::Step)}>{ words.step }</button>
-            <button type="button" disabled={on_back == Act::Reset && !figure.is_changed()} onclick={act.reform(move |_| on_back)}>{ back }</button>
-            <button type="button" disabled={still} class={if has_own { "" } else { "fl-hidden" }} onclick={open(None)}>{ words.own }</button>
-            <button type="button" disabled={still} class="fl-break" onclick={on_explore}>{ words.explore }</button>
-            <button type="button" disabled={still} class="fl-open" onclick={open(Some(figure.text().to_owned()))}>{ words.lab }</button>
+            { button(play, class, still, on_play) }
+            { button(words.step, "", still, act.reform(|_| Act::Step)) }
+            { button(back, "", is_unchanged, act.reform(move |_| on_back)) }
+            { button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None)) }
+            { button(words.explore, "fl-break", still, on_explore) }
+            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
         </>
     }
+}
+
+fn button(
+    label: &'static str,
+    class: &'static str,
+    disabled: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" {class} {disabled} {onclick}>{ label }</button> }
 }
 
 /// Tells the page about each change; about a drag, when it ends. A page in a frame passes it on.
