@@ -58,12 +58,14 @@ pub(super) fn line(cursor: &mut Cursor, names: &mut Names) -> Result<Line, Unrea
 pub(super) fn opening(cursor: &Cursor, names: &Names) -> Option<&'static str> {
     let first = cursor.here().text;
     let opening = keyword(first, &FIRST_WORDS)?;
-    let mut rest = cursor.behind_name();
     // Otherwise `Client aquire` would silently declare a client.
-    let is_typo = nearest(rest.take().text, &ACTIONS).is_some() && rest.is_done();
+    let is_typo = || {
+        let mut rest = cursor.behind_name();
+        nearest(rest.take().text, &ACTIONS).is_some() && rest.is_done()
+    };
     let is_name =
-        names.thing(first).is_some() || is_subject(cursor) || opening == "client" && is_typo;
-    (opening == first || !is_name).then_some(opening)
+        || names.thing(first).is_some() || is_subject(cursor) || opening == "client" && is_typo();
+    (opening == first || !is_name()).then_some(opening)
 }
 
 /// Whether an action or a fault follows the next word.

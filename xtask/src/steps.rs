@@ -248,7 +248,7 @@ pub fn playwright(project: &str) -> Outcome<Command> {
     let mut playwright = npm_program(Tools::Tests, "playwright");
     playwright
         .current_dir(root().join(Tools::Tests.folder()))
-        .args(["test", "--project", project])
+        .args(["test", &format!("--project={project}")])
         .env("FENCELAB_URL", fencelab_server::start(&out, 0)?)
         .env("FENCELAB_CHROMIUM", CHROMIUM);
     Ok(playwright)
