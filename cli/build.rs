@@ -37,7 +37,9 @@ fn main() -> io::Result<()> {
             println!("cargo::rerun-if-changed={}", Path::new(&folder).display());
             Ok(folder.into())
         }
-        None if env::var("PROFILE").is_ok_and(|it| it == "release") => make(&out).inspect_err(warn),
+        None if env::var("PROFILE").is_ok_and(|it| it == "release") => {
+            make(&out).inspect_err(|why| warn(why))
+        }
         None => Err("debug build".to_owned()),
     };
     let mut list = String::new();
@@ -87,7 +89,7 @@ fn make(out: &Path) -> Result<PathBuf, String> {
 }
 
 /// The other commands need no pages, and whoever installs only for them needs no Node. So the build goes on.
-fn warn(why: &String) {
+fn warn(why: &str) {
     let en = "`fencelab learn`, `serve` and `build` won't work, because their pages couldn't be built. \
               Mend this, and install again with --force:";
     let zh = "页面没有编译成功，fencelab learn、serve和build都不能用。请解决下面的问题，再加上--force重新安装：";
