@@ -13,6 +13,7 @@ mod json;
 mod new;
 mod program_examples;
 mod report;
+mod served;
 mod site;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
@@ -41,7 +42,7 @@ enum Command {
     /// It's served on this machine only, and needs no network. Your browser keeps your progress for each port.
     #[command(after_help = "Example: fencelab learn")]
     Learn {
-        /// The port to start with, if others are taken
+        /// The port. If it's taken, the next free one is used
         // Not the one of `serve`: the course's offline copy would hide an author's lessons.
         #[arg(long, default_value_t = 8041)]
         port: u16,
@@ -172,7 +173,7 @@ enum Command {
         /// The folder of lessons
         #[arg(default_value = ".")]
         lessons: PathBuf,
-        /// The port to start with, if others are taken
+        /// The port. If it's taken, the next free one is used
         #[arg(long, default_value_t = 8080)]
         port: u16,
         #[command(flatten)]

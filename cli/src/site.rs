@@ -1,26 +1,13 @@
 //! `learn`, `serve` and `build`: lessons as a site.
 
-use crate::{Answer, UNMET, check::list, files};
+use crate::{Answer, UNMET, check::list, files, served::Served};
 use fencelab::{printable::visible, wording::Lang};
-use fencelab_server::{changes, start};
+use fencelab_server::changes;
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
-use std::{
-    convert::Infallible,
-    io::Write,
-    path::{Path, PathBuf},
-    thread,
-    time::Duration,
-};
-use tempfile::TempDir;
+use std::{convert::Infallible, io::Write, path::Path, thread, time::Duration};
 
 /// The files that pages load, by name. `build.rs` says when there are none.
 static BUNDLE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
-
-/// A port that hardly anything else uses, and that needs no rights.
-const OTHER_PORT: u16 = 8474;
-
-/// The exit status that shells give a program that Ctrl+C has stopped.
-const INTERRUPTED: i32 = 130;
 
 /// Checks lessons and writes the site. Without `output`, it goes to a folder beside them.
 pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> Answer {
@@ -49,29 +36,33 @@ pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> A
 pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
     let failure = |problem| Answer::failure(list(&[problem], lang));
     let plan = plan(Author::Project, "/", false).map_err(failure)?;
-    let Served { folder, out, address } = Served::start(port, lang)?;
-    tell(match lang {
-        Lang::Zh => "正在生成课程……\n",
-        Lang::En => "Making the course…\n",
-    });
-    let lessons = fencelab_site::unpack_course(&folder.path().join("course")).map_err(failure)?;
-    fencelab_site::build(&lessons, &out, &plan).map_err(failure)?;
-    // Browsers keep progress for each address.
-    let is_elsewhere = port != 0 && !address.ends_with(&format!(":{port}"));
-    match lang {
-        Lang::Zh if is_elsewhere => {
-            tell(&format!("端口{port}已被占用。在那里保存的进度，这个地址看不到。\n"))
-        }
-        Lang::En if is_elsewhere => {
-            tell(&format!(
-                "Port {port} is taken. Progress that you saved there won't show here.\n"
-            ));
-        }
-        Lang::Zh | Lang::En => {}
+    let served = Served::start(port, lang)?;
+    let other = served.address.rsplit(':').next().unwrap_or_default();
+    if port != 0 && other != port.to_string() {
+        tell(&match lang {
+            Lang::Zh => format!(
+                "端口{port}已被占用，改用{other}。学习进度按端口分开保存，这里看不到{port}上的进度。\n"
+            ),
+            Lang::En => format!(
+                "Port {port} is taken, so this is {other}. Progress is kept for each port: that of {port} won't show.\n"
+            ),
+        });
     }
+    tell(match lang {
+        Lang::Zh => "正在生成课程，需要几秒钟……\n",
+        Lang::En => "Making the course, which takes some seconds…\n",
+    });
+    fencelab_site::unpack_course(&served.folder.path().join("course"))
+        .and_then(|lessons| fencelab_site::build(&lessons, &served.out, &plan))
+        .map_err(failure)?;
+    let front = format!("{}/{}/", served.address, lang.as_tag());
     tell(&match lang {
-        Lang::Zh => format!("用浏览器打开 {address} （按Ctrl+C停止）\n"),
-        Lang::En => format!("Open {address} in a browser  (Ctrl+C stops)\n"),
+        Lang::Zh => format!(
+            "用浏览器打开 {front} （按Ctrl+C停止）\n从那里复制的链接和嵌入代码，只在这台电脑上有效。\n"
+        ),
+        Lang::En => format!(
+            "Open {front} in a browser  (Ctrl+C stops)\nLinks and snippets that you copy there work only on this machine.\n"
+        ),
     });
     loop {
         thread::park();
@@ -95,37 +86,6 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer
             tell(&again(lessons, &served.out, &plan, &served.address, lang));
         }
         thread::sleep(Duration::from_millis(100));
-    }
-}
-
-/// A temporary folder, whose site is served.
-struct Served {
-    folder: TempDir,
-    out: PathBuf,
-    address: String,
-}
-
-impl Served {
-    fn start(port: u16, lang: Lang) -> Result<Self, Answer> {
-        let folder = tempfile::Builder::new().prefix("fencelab-").tempdir().map_err(|error| {
-            Answer::failure(files::about(&std::env::temp_dir(), &files::reason(&error, lang), lang))
-        })?;
-        let out = folder.path().join("site");
-        let address = start(&out, port).map_err(|error| {
-            let why = files::reason(&error, lang);
-            let advice = match lang {
-                Lang::Zh => format!("换一个端口试试：--port {OTHER_PORT}"),
-                Lang::En => format!("try another port: --port {OTHER_PORT}"),
-            };
-            Answer::failure(format!("fencelab: 127.0.0.1:{port}: {why}\n{advice}\n"))
-        })?;
-        let path = folder.path().to_owned();
-        // This is refused where signals are ignored, as under `nohup`. Then the folder stays.
-        let _ = ctrlc::try_set_handler(move || {
-            let _ = std::fs::remove_dir_all(&path);
-            std::process::exit(INTERRUPTED);
-        });
-        Ok(Self { folder, out, address })
     }
 }
 

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
 import { expect, type Page, test } from "@playwright/test";
 import { LANGS, type Lang, WORDS } from "./lesson";
 
@@ -69,6 +70,16 @@ test("`learn` serves every file of the course, and a lesson works", async ({ pag
     await shortenPause(page, lang, "seed");
   }
   await stop();
+});
+
+test("`learn` can be stopped while it starts, without an error", async () => {
+  const child = spawn(command, ["learn", "--port", "0"], place());
+  server = child;
+  const errors = text(child.stderr);
+  await once(child.stdout, "data");
+  child.kill("SIGINT");
+  expect((await once(child, "exit"))[0]).toBe(130);
+  expect(await errors).toBe("");
 });
 
 test("`new` makes a lesson that `serve` shows as it changes, and that `build` writes", async ({ page }) => {
