@@ -7,7 +7,7 @@ const require = createRequire(import.meta.url);
 const slim = await import("fencelab/slim");
 await slim.init(readFile(require.resolve("fencelab/fencelab_bg.wasm")));
 const drawing = [await import("fencelab/draw"), require("fencelab/draw")];
-const text = "lock L\nstore S\nA acquire -> token=1\nA write -> accepted\n";
+const text = 'lock L\nstore S\nA acquire -> token=1\nA write "a" -> accepted\n';
 for (const { run } of [await import("fencelab"), require("fencelab"), slim, ...drawing]) {
   assert.deepEqual(
     run(text).expectations.map((it) => it.passed),
