@@ -45,8 +45,8 @@ pub fn measure(site: &Path) -> Outcome {
     for file in files(site)? {
         let name = file.strip_prefix(site).unwrap_or(&file).to_string_lossy().into_owned();
         let brotli = packed(&compressed.join(&name));
-        let size = Size { brotli: size(&brotli)?, gzip: size(&brotli.with_extension("gz"))? };
-        println!("{:>9} {:>9} {:>9}  {name}", self::size(&file)?, size.gzip, size.brotli);
+        let size = Size { brotli: bytes(&brotli)?, gzip: bytes(&brotli.with_extension("gz"))? };
+        println!("{:>9} {:>9} {:>9}  {name}", bytes(&file)?, size.gzip, size.brotli);
         sizes.insert(name, size);
     }
     let with = |ending: &'static str| {
@@ -83,7 +83,7 @@ pub fn pack(site: &Path, out: &Path) -> Outcome {
     run(program("node").arg("xtask/pack.mjs").args([site, out]))
 }
 
-fn size(file: &Path) -> Outcome<usize> {
+fn bytes(file: &Path) -> Outcome<usize> {
     let size = about(file, file.metadata())?.len();
     Ok(usize::try_from(size).unwrap_or(usize::MAX))
 }

@@ -7,6 +7,9 @@ use crate::{
 };
 use std::path::{Path, PathBuf};
 
+/// The one file of the package that has a dependency, so it's bundled instead of copied.
+const INFLATE: &str = "inflate.js";
+
 /// The folder of an npm package.
 pub fn folder(profile: Profile, name: &str) -> PathBuf {
     match profile {
@@ -15,10 +18,9 @@ pub fn folder(profile: Profile, name: &str) -> PathBuf {
     }
 }
 
-/// The package's modules, each with its folder. The site has the first one too.
-pub fn modules() -> [(Module, PathBuf); 2] {
-    [(wasm::BINDINGS, "fencelab"), (wasm::BINDINGS_THAT_DRAW, "fencelab-that-draws")]
-        .map(|(module, name)| (module, folder(Profile::Release, name)))
+/// The package's module that the site doesn't have, and its folder.
+pub fn module_that_draws() -> (Module, PathBuf) {
+    (wasm::BINDINGS_THAT_DRAW, folder(Profile::Release, "fencelab-that-draws"))
 }
 
 /// A variant for the tests.
@@ -28,7 +30,7 @@ pub fn module_that_panics() -> (Module, PathBuf) {
 
 /// Builds the package. Returns its folder.
 pub fn package() -> Outcome<PathBuf> {
-    let modules = modules();
+    let modules = [(wasm::BINDINGS, folder(Profile::Release, "fencelab")), module_that_draws()];
     build(&modules)?;
     let [(_, package), (_, drawing)] = modules;
     bundle(&package, &drawing)?;
@@ -46,7 +48,7 @@ pub fn complete(package: &Path) -> Outcome {
     let mut written = sorted(&root().join("web/bindings/package"))?;
     written.extend(["LICENSE-MIT", "LICENSE-APACHE"].map(|name| root().join(name)));
     for file in &written {
-        if let Some(name) = file.file_name() {
+        if let Some(name) = file.file_name().filter(|name| *name != INFLATE) {
             about(file, std::fs::copy(file, package.join(name)))?;
         }
     }
@@ -68,8 +70,8 @@ fn types(package: &Path) -> Outcome<String> {
 fn inline(package: &Path) -> Outcome {
     let files = ["fencelab_bg.wasm", "module.js"].map(|name| package.join(name));
     run(program("node").arg("xtask/inline.mjs").args(files))?;
-    let inflate = root().join("web/bindings/package/inflate.js");
-    esbuild(&inflate, &package.join("inflate.js"), &["--format=esm"])?;
+    let inflate = root().join("web/bindings/package").join(INFLATE);
+    esbuild(&inflate, &package.join(INFLATE), &["--format=esm"])?;
     let licence = root().join(Tools::Site.folder()).join("node_modules/fflate/LICENSE");
     about(&licence, std::fs::copy(&licence, package.join("LICENSE-fflate"))).map(drop)
 }

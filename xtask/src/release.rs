@@ -18,6 +18,13 @@ struct System {
     target: &'static str,
 }
 
+impl System {
+    /// The name of the zip with its command.
+    fn zip(&self) -> String {
+        format!("fencelab-{VERSION}-{}.zip", self.name)
+    }
+}
+
 const LINUX: System = System { name: "linux-x86_64", target: "x86_64-unknown-linux-gnu" };
 const WINDOWS: System = System { name: "windows-x86_64", target: "x86_64-pc-windows-gnu" };
 /// Only a Mac can build for it, so the workflow does.
@@ -41,7 +48,7 @@ pub fn folder() -> PathBuf {
 
 /// The zip with the command for Linux.
 pub fn linux_zip() -> PathBuf {
-    folder().join(format!("fencelab-{VERSION}-{}.zip", LINUX.name))
+    folder().join(LINUX.zip())
 }
 
 /// Builds the site, the npm package, the crate, and the command for Linux and Windows. Then tries them.
@@ -51,7 +58,7 @@ pub fn all() -> Outcome {
     clear(&out)?;
     let site = Site::default();
     site.build()?;
-    zip(&site.out, &format!("fencelab-site-{VERSION}"))?;
+    zip(&site.out, &format!("fencelab-site-{VERSION}.zip"))?;
     run(program("npm")
         .current_dir(npm::package()?)
         .args(["pack", "--silent", "--pack-destination"])
@@ -75,14 +82,14 @@ pub fn macos() -> Outcome {
 
 /// Builds the command with all that it needs, and packs it. Returns the program.
 fn command(system: &System) -> Outcome<PathBuf> {
-    let System { name, target: triple } = system;
+    let triple = system.target;
     let flags = format!("CARGO_TARGET_{}_RUSTFLAGS", triple.to_uppercase().replace('-', "_"));
     run(cargo()
         .args(["build", "--release", "--package", "fencelab-cli", "--target", triple])
         .env("FENCELAB_BUNDLE", site::bundled(Profile::Release))
         // It runs on any Linux, whatever its C library is.
         .env(flags, "-C target-feature=+crt-static"))?;
-    let program = if *triple == WINDOWS.target { "fencelab.exe" } else { "fencelab" };
+    let program = if triple == WINDOWS.target { "fencelab.exe" } else { "fencelab" };
     let built = target().join(triple).join("release").join(program);
     let files = target().join("release-command");
     clear(&files)?;
@@ -91,7 +98,7 @@ fn command(system: &System) -> Outcome<PathBuf> {
         let name = file.file_name().unwrap_or_default();
         about(file, std::fs::copy(file, files.join(name)))?;
     }
-    zip(&files, &format!("fencelab-{VERSION}-{name}"))?;
+    zip(&files, &system.zip())?;
     Ok(built)
 }
 
@@ -118,7 +125,7 @@ fn in_an_empty_root(command: &Path) -> Outcome {
 
 /// Packs the contents of a folder.
 fn zip(from: &Path, name: &str) -> Outcome {
-    let file = folder().join(format!("{name}.zip"));
+    let file = folder().join(name);
     run(program("zip").current_dir(from).args(["--quiet", "--recurse-paths"]).arg(file).arg("."))
 }
 

@@ -2,7 +2,9 @@
 
 use crate::{
     npm,
-    run::{Failure, Outcome, Tools, about, built, npm_program, own_program, root, run, target},
+    run::{
+        Failure, Outcome, Tools, about, built, clear, npm_program, own_program, root, run, target,
+    },
     source,
     wasm::{self, Module, Profile},
 };
@@ -93,7 +95,7 @@ pub fn bundle_for_readers() -> Outcome {
 /// Builds the modules of the site and of the npm package, for the steps that will need them.
 pub fn all_modules() -> Outcome {
     let mut all = modules(Profile::Release);
-    all.extend(npm::modules().into_iter().skip(1).chain([npm::module_that_panics()]));
+    all.extend([npm::module_that_draws(), npm::module_that_panics()]);
     wasm::build(&all, Profile::Release)
 }
 
@@ -125,9 +127,7 @@ fn bundle(profile: Profile) -> Outcome {
     let package = npm::folder(profile, "fencelab");
     npm::complete(&package)?;
     let (out, meta) = (bundled(profile), made(profile, "bundle.json"));
-    if out.exists() {
-        about(&out, std::fs::remove_dir_all(&out))?;
-    }
+    clear(&out)?;
     let mut esbuild = npm_program(Tools::Site, "esbuild");
     esbuild
         .args(["web/loader/main.ts", "web/styles/site.css"])

@@ -4,7 +4,7 @@ use crate::{
     background::Background,
     lint, measure, mysql, npm,
     run::{
-        Failure, Outcome, Tools, about, built, cargo, npm_program, own_program, program, root, run,
+        Failure, Outcome, Tools, built, cargo, clear, npm_program, own_program, program, root, run,
         target,
     },
     setup,
@@ -265,9 +265,7 @@ fn command_with_bundle() -> Outcome<Command> {
 /// Has the command turn its first lesson, a copy of one of ours and those in `web/e2e/own` into a site, as an author does.
 fn own_lessons() -> Outcome<PathBuf> {
     let folder = target().join("own");
-    if folder.exists() {
-        about(&folder, std::fs::remove_dir_all(&folder))?;
-    }
+    clear(&folder)?;
     let (lessons, site) = (folder.join("lessons"), folder.join("site"));
     run(command_with_bundle()?.args(["new", "--lang", "en"]).arg(&lessons))?;
     run(built("fencelab").args(["new", "--from", "02-timeline"]).arg(&lessons))?;

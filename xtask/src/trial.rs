@@ -2,7 +2,7 @@
 
 use crate::{
     release::{self, VERSION},
-    run::{Failure, Outcome, cargo, clear, program, root, run},
+    run::{Failure, Outcome, cargo, clear, program, root, run, show},
     steps::playwright,
 };
 use std::{path::Path, process::Command};
@@ -20,7 +20,12 @@ const WAYS: [(&str, Try); 5] = [
         let tarball = release::folder().join(format!("fencelab-{VERSION}.tgz"));
         package(folder, &tarball.to_string_lossy())
     }),
-    ("path", |folder| cargo_install(folder, &["--path", &root().join("cli").to_string_lossy()])),
+    ("path", |folder| {
+        let cli = root().join("cli");
+        let source = ["--path", &cli.to_string_lossy(), "--force"];
+        without_node(folder, &source)?;
+        cargo_install(folder, &source)
+    }),
     ("git", |folder| cargo_install(folder, &["--git", &git_url(), "fencelab-cli"])),
     ("npm-git", |folder| package(folder, &format!("git+{}", git_url()))),
 ];
@@ -48,8 +53,36 @@ fn git_url() -> String {
 }
 
 fn cargo_install(folder: &Path, source: &[&str]) -> Outcome {
-    run(inside(folder, cargo()).args(["install", "--locked", "--root", "."]).args(source))?;
+    run(&mut installer(folder, source))?;
     command(&folder.join("bin/fencelab"))
+}
+
+fn installer(folder: &Path, source: &[&str]) -> Command {
+    let mut install = inside(folder, cargo());
+    install.args(["install", "--locked", "--root", "."]).args(source);
+    install
+}
+
+/// Without Node, the command has to install all the same. Both cargo and `learn` have to say what's missing.
+fn without_node(folder: &Path, source: &[&str]) -> Outcome {
+    // Otherwise cargo would keep the pages of an earlier build.
+    run(cargo().args(["clean", "--release", "--package", "fencelab-cli"]))?;
+    // Node may share its folder with the linker, so it's hidden behind one that fails.
+    run(inside(folder, program("ln")).args(["-s", "/bin/false", "node"]))?;
+    let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap_or_default());
+    let mut install = installer(folder, source);
+    install.env("PATH", path);
+    let mut learn = program(folder.join("bin/fencelab"));
+    learn.args(["learn", "--port", "0"]);
+    for (mut command, status) in [(install, 0), (learn, 2)] {
+        let output = command.output()?;
+        let said = String::from_utf8_lossy(&output.stderr);
+        if output.status.code() != Some(status) || !said.contains("Node is missing") {
+            let what = format!("{} should name Node, and exit with {status}", show(&command));
+            return Err(Failure(format!("{what} ({})\n{said}", output.status)));
+        }
+    }
+    Ok(())
 }
 
 /// Opens the course and an author's lesson in a browser.
