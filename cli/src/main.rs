@@ -53,7 +53,7 @@ enum Command {
     ///
     /// A program's workers run one after the other. Exit status: 0 if all expectations and goals are met, 1
     /// if one isn't, 2 if the text has an error.
-    #[command(after_help = "Example: fencelab run tests/timelines/ok/seed.tl --lang zh")]
+    #[command(after_help = "Example: fencelab run late.tl --lang zh")]
     Run {
         /// The timeline or program
         file: PathBuf,
@@ -82,9 +82,7 @@ enum Command {
     /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
     /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read, 3 when the
     /// search stopped early, 4 when nothing goes wrong in a timeline that proves nothing.
-    #[command(
-        after_help = "Example: fencelab explore tests/timelines/truths/02-lost-update.bites.tl"
-    )]
+    #[command(after_help = "Example: fencelab explore late.tl --policies")]
     Explore {
         /// The timeline or program
         file: PathBuf,
@@ -118,9 +116,7 @@ enum Command {
     /// Draw a timeline as an SVG picture, for slides and print
     ///
     /// Exit status: 0, or 2 if the timeline can't be read or the picture can't be written.
-    #[command(
-        after_help = "Example: fencelab draw tests/timelines/ok/seed.tl -o seed.svg --theme dark"
-    )]
+    #[command(after_help = "Example: fencelab draw late.tl -o late.svg --theme dark")]
     Draw {
         /// The timeline or program
         file: PathBuf,

@@ -37,14 +37,13 @@ pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
     let failure = |problem| Answer::failure(list(&[problem], lang));
     let plan = plan(Author::Project, "/", false).map_err(failure)?;
     let served = Served::start(port, lang)?;
-    let other = served.address.rsplit(':').next().unwrap_or_default();
-    if port != 0 && other != port.to_string() {
+    if port != 0 && !served.address.ends_with(&format!(":{port}")) {
         tell(&match lang {
             Lang::Zh => format!(
-                "端口{port}已被占用，改用{other}。学习进度按端口分开保存，这里看不到{port}上的进度。\n"
+                "端口{port}已被占用，改用后面空闲的端口。学习进度按端口分开保存，这里看不到{port}上的进度。\n"
             ),
             Lang::En => format!(
-                "Port {port} is taken, so this is {other}. Progress is kept for each port: that of {port} won't show.\n"
+                "Port {port} is taken, so the next free one is used. Progress is kept for each port: that of {port} won't show.\n"
             ),
         });
     }
@@ -118,15 +117,14 @@ fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> 
 
 fn plan(author: Author, base: &str, live: bool) -> Result<Plan, Problem> {
     if let Some(why) = option_env!("FENCELAB_WHY_NO_BUNDLE") {
-        let install = "cargo install --locked --force --path cli";
         return Err(Problem::new(
             format!(
                 "this `fencelab` can't make pages, because it was built without their scripts ({why}). Take one from \
-                 a release, or install it again with rustup and Node 20 or newer: {install}"
+                 a release. Or, with rustup and Node 20 or newer, repeat your `cargo install` with --force"
             ),
             format!(
                 "这个fencelab编译时没有带上页面的脚本（{why}），不能生成网页。请用发布的版本，\
-                 或者装好rustup和Node 20以上版本，再重新安装：{install}"
+                 或者装好rustup和Node 20以上版本，再给原来的cargo install命令加上--force重新安装"
             ),
         ));
     }

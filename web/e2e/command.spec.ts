@@ -2,6 +2,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -80,6 +81,17 @@ test("`learn` can be stopped while it starts, without an error", async () => {
   child.kill("SIGINT");
   expect((await once(child, "exit"))[0]).toBe(130);
   expect(await errors).toBe("");
+});
+
+test("`learn` warns that another port has other progress", async () => {
+  const taken = createServer().listen(0, "127.0.0.1");
+  await once(taken, "listening");
+  const { port } = taken.address() as AddressInfo;
+  const child = spawn(command, ["learn", "--port", `${port}`], place());
+  server = child;
+  const [said] = await once(child.stdout, "data");
+  taken.close();
+  expect(`${said}`).toMatch(new RegExp(`^Port ${port} is taken.* that of ${port} won't show`));
 });
 
 test("`new` makes a lesson that `serve` shows as it changes, and that `build` writes", async ({ page }) => {
