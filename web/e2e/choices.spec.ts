@@ -85,11 +85,15 @@ async function* everyQuestion(page: Page, lang: Lang): AsyncGenerator<[string, L
 function measure(asked: Element): { screens: number; pictures: number; faults: string[] } {
   const box = (part: string): DOMRect => asked.querySelector(part)?.getBoundingClientRect() ?? new DOMRect(Number.NaN, Number.NaN);
   const pictures = [...asked.querySelectorAll(".fl-sketch")];
+  const boxes = (picture: Element, part: string): DOMRect[] => [...picture.querySelectorAll(`${part} text`)].map((it) => it.getBoundingClientRect());
+  // A text's box is higher than its letters.
+  const meet = (one: DOMRect, other: DOMRect): boolean => one.left < other.right && other.left < one.right && Math.abs(one.y - other.y) < one.height * 0.6;
   const faults = pictures.flatMap((it) =>
     Object.entries({
       "leaves nothing open": !it.querySelector(".fl-sketch-future")?.getBoundingClientRect().width,
       "shows harm": it.querySelector("[data-reply=harm]"),
       "has a step without a label": it.querySelector(".fl-sketch-labels > g:empty"),
+      "has a label on a lane's name": boxes(it, ".fl-sketch-labels").some((label) => boxes(it, ".fl-sketch-lanes").some((name) => meet(label, name))),
       "is cut off": [...it.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),
     }).flatMap(([fault, isSo]) => (isSo ? [fault] : [])),
   );

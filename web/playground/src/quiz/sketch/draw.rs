@@ -33,6 +33,7 @@ pub fn view(story: &Story, pitch: f64) -> Html {
     });
     let mut lines: Vec<_> = lines.collect();
     // Earlier parts get the space. A grant shows without its label, so that comes last.
+    let lanes = each(grid.lanes.iter().map(|lane| pen.lane(story, *lane)));
     let arrows = each(lines.iter().map(|(step, line)| pen.arrow(step, *line)));
     let captions = each(bars.iter().filter_map(|bar| pen.caption(bar)));
     // One label is enough for a row of renewals.
@@ -46,7 +47,7 @@ pub fn view(story: &Story, pitch: f64) -> Html {
         <svg class="fl-sketch" viewBox={["0 0 ", &px(WIDTH), " ", &px(grid.bottom() + LINE)].concat()}
             role="img" aria-label={in_words(story, &steps, &bars)}>
             <rect class="fl-sketch-future" x={px(open)} width={px(WIDTH - open)} height={px(grid.bottom())} rx="4" />
-            <g class="fl-sketch-lanes">{ each(grid.lanes.iter().map(|lane| pen.lane(story, *lane))) }</g>
+            <g class="fl-sketch-lanes">{ lanes }</g>
             <g class="fl-sketch-times">{ pen.times() }</g>
             <g>{ each(bars.iter().map(|bar| pen.bar(bar))) }</g>
             <g>{ arrows }</g>
@@ -137,7 +138,11 @@ impl Pen {
     fn lane(&self, story: &Story, lane: Lane) -> Html {
         let (y, lines) = (self.grid.y(lane), name(story, lane));
         let places = [if lines.len() > 1 { y - 6.0 } else { y }, y + 6.0];
-        let lines = lines.iter().zip(places).map(|(name, y)| text(name, 0.0, y));
+        let lines = lines.iter().zip(places).map(|(name, y)| {
+            let half = width(name) / 2.0;
+            self.room.take(Area::new(half, y, half, 5.0));
+            text(name, 0.0, y)
+        });
         html! { <g>{ line([self.grid.left, y, WIDTH, y]) }{ each(lines) }</g> }
     }
 
