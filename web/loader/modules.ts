@@ -1,9 +1,9 @@
 // Loads the parts of the playground: the figures of a page need one module, its questions and the workbench
 // another, and its levels a third.
 
-import startFigureEn, { mount_figure as mountFigureEn } from "fencelab-figure-en/playground.js";
+import startFigureEn, { mount_figure as mountFigureEn, warm_up as warmUpEn } from "fencelab-figure-en/playground.js";
 import figureEn from "fencelab-figure-en/playground_bg.wasm";
-import startFigureZh, { mount_figure as mountFigureZh } from "fencelab-figure-zh/playground.js";
+import startFigureZh, { mount_figure as mountFigureZh, warm_up as warmUpZh } from "fencelab-figure-zh/playground.js";
 import figureZh from "fencelab-figure-zh/playground_bg.wasm";
 import workbenchEn from "fencelab-workbench-en/playground_bg.wasm";
 import workbenchZh from "fencelab-workbench-zh/playground_bg.wasm";
@@ -22,8 +22,8 @@ export type Part = keyof Parts;
 // is in a file of its own: one more round trip before anything can be dragged.
 const SOURCES = {
   figure: {
-    en: [figureEn, () => ({ default: startFigureEn, mount_figure: mountFigureEn })],
-    zh: [figureZh, () => ({ default: startFigureZh, mount_figure: mountFigureZh })],
+    en: [figureEn, () => ({ default: startFigureEn, mount_figure: mountFigureEn, warmUp: warmUpEn })],
+    zh: [figureZh, () => ({ default: startFigureZh, mount_figure: mountFigureZh, warmUp: warmUpZh })],
   },
   workbench: {
     en: [workbenchEn, () => import("fencelab-workbench-en/playground.js")],
@@ -54,9 +54,18 @@ async function start(part: Part, lang: Lang): Promise<unknown> {
   const [address, script] = SOURCES[part][lang];
   const [playground, wasm] = await Promise.all([script(), fetch(new URL(address, import.meta.url))]);
   await playground.default({ module_or_path: wasm });
-  // The page answers to taps in between.
-  await new Promise((resolve) => setTimeout(resolve));
+  await nextTask();
+  if ("warmUp" in playground) for (let step = 0; playground.warmUp(step); step += 1) await nextTask();
   return playground;
+}
+
+// Lets the page answer to taps. Unlike a timer, a message isn't held back in a hidden tab.
+function nextTask(): Promise<unknown> {
+  const { port1, port2 } = new MessageChannel();
+  port2.postMessage(undefined);
+  return new Promise((resolve) => {
+    port1.onmessage = resolve;
+  });
 }
 
 // Resolves when everything requested so far has loaded or failed.

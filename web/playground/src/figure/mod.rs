@@ -12,6 +12,8 @@ mod state;
 pub mod sweep;
 #[cfg(test)]
 mod tests;
+#[cfg(all(feature = "csr", feature = "figure"))]
+mod warm_up;
 pub mod words;
 
 pub use plan::{Fix, NOTHING, Setup, planned};

@@ -1,0 +1,63 @@
+//! Runs a figure's code on a sample, in short steps, before the first figure is mounted.
+//!
+//! Chromium compiles each function at its first call, on the page's own thread. For a figure that's a thousand functions,
+//! and the page wouldn't answer meanwhile.
+
+use super::picture::{self, Scene};
+use crate::{
+    diagram::{Canvas, lanes, marks},
+    layout::{Lane, Layout},
+    picture::{Choice, Picture},
+    shape::{Easel, group},
+};
+use fencelab::{
+    run::without_expectations,
+    sim::simulate,
+    timeline::{Parsed, parse},
+    wording::Lang,
+};
+use std::{hint::black_box, rc::Rc};
+use wasm_bindgen::prelude::wasm_bindgen;
+use yew::html;
+
+const SHORT: &str = "lock L lease 2s\n0s A acquire";
+const SAMPLE: &str = "lock L lease 2s tokens from 1\nstore S accepts any\n0s A acquire\n1s A pause 3s\n\
+    2s A write \"A\"\n3s B acquire\n3s B write \"B\"";
+
+/// Does the step with this number, from 0 on. Returns whether there was one.
+#[wasm_bindgen]
+pub fn warm_up(step: u32) -> bool {
+    let parsed = parse(if matches!(step, 0 | 2) { SHORT } else { SAMPLE });
+    match step {
+        0 | 1 => discard(&parsed),
+        2 | 3 => discard(&simulate(&parsed.timeline)),
+        4 => discard(&without_expectations(&parsed.timeline)),
+        5..=9 => draw(parsed, step),
+        _ => return false,
+    }
+    true
+}
+
+fn draw(parsed: Parsed, step: u32) {
+    let (picture, lang, id) = (&Picture::of(Rc::new(parsed)), Lang::En, "");
+    match step {
+        5 => return discard(&picture.sentence(lang)),
+        6 => return discard(&Choice::of(picture, None)),
+        _ => {}
+    }
+    let name = |lane: Lane| picture::name(picture.cast(), false, lane, lang);
+    let layout = &Layout::of_figure(picture.timeline(), &picture.run, picture.run.end, 400.0, name);
+    let choice = Choice::default();
+    let canvas = Canvas::new(picture, &choice, layout, lang, id);
+    let scene = Scene { picture, is_renamed: false, layout, lang, id, grip: None, frame: None };
+    match step {
+        7 => discard(&marks::view(&canvas)),
+        8 => discard(&lanes::view(&canvas, id)),
+        _ => discard(&Easel::default().show(html! { <div /> }, picture::view(&scene, group()))),
+    }
+}
+
+/// Keeps the compiler from leaving out the work.
+fn discard<T>(result: &T) {
+    black_box(result);
+}
