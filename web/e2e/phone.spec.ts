@@ -1,6 +1,6 @@
 // Phones: nothing overflows, and you can drag with a finger what you can drag with a mouse.
 import { expect, test } from "@playwright/test";
-import { LANGS, Timeline } from "./lesson";
+import { LANGS, Timeline, wake } from "./lesson";
 
 for (const width of [320, 390]) {
   test.describe(`${width} pixels wide`, () => {
@@ -27,6 +27,19 @@ test("a lesson's level is laid out when the reader comes near, and a reader who 
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect(level).toHaveAttribute("data-awake");
   await expect(page.locator("footer.site")).toBeInViewport();
+});
+
+test("a reload, or going back, keeps the reader among a lesson's last questions", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 780 });
+  await page.goto("/zh/02-timeline/");
+  await wake(page, "main > fencelab-quiz, fencelab-level");
+  const asked = page.locator("[data-item=right-at-every-moment]");
+  await asked.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 200));
+  for (const comeBack of [() => page.reload(), () => page.goto("/zh/glossary/").then(() => page.goBack())]) {
+    await comeBack();
+    await expect(page.locator("fencelab-quiz", { has: asked })).toHaveAttribute("data-awake");
+    await expect(asked.locator(".fl-stem")).toBeInViewport();
+  }
 });
 
 test.describe("touch", () => {

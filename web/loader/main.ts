@@ -7,7 +7,9 @@ import { keepFocus } from "./focus";
 import { keepPlace, openBeside } from "./links";
 import { langOf, note, tools } from "./notes";
 import { shuffled, shuffleStatic } from "./shuffle";
-import { printAll, showResults } from "./view";
+import { markReturn, printAll, showResults } from "./view";
+
+markReturn();
 
 // Scripts run here, so remove the notes that say they don't.
 for (const note of document.querySelectorAll(".fl-note-scripts")) note.remove();
