@@ -26,7 +26,10 @@ const WAYS: [(&str, Try); 5] = [
         without_node(folder, &source)?;
         cargo_install(folder, &source)
     }),
-    ("git", |folder| cargo_install(folder, &["--git", &git_url(), "fencelab-cli"])),
+    // In the checkout's target folder, cargo would take the program that `path` has built.
+    ("git", |folder| {
+        cargo_install(folder, &["--git", &git_url(), "fencelab-cli", "--target-dir", "target"])
+    }),
     ("npm-git", |folder| package(folder, &format!("git+{}", git_url()))),
 ];
 
