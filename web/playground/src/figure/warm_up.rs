@@ -25,6 +25,8 @@ const SAMPLE: &str = "lock L lease 2s tokens from 1\nstore S accepts any\n0s A a
     2s A write \"A\"\n3s B acquire\n3s B write \"B\"";
 
 /// Does the step with this number, from 0 on. Returns whether there was one.
+///
+/// Steps keep no state: each repeats the work before it, which is quick once compiled, and goes one stage further.
 #[wasm_bindgen]
 pub fn warm_up(step: u32) -> bool {
     let parsed = parse(if matches!(step, 0 | 2) { SHORT } else { SAMPLE });
