@@ -208,7 +208,7 @@ fn components_never_write_markup_and_never_render_nothing() {
 #[test]
 fn the_diagram_knows_no_editor() {
     let playground = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/playground/src");
-    let below = ["diagram", "picture"].map(|folder| playground.join(folder));
+    let below = ["draw/diagram", "draw/picture"].map(|folder| playground.join(folder));
     let is_below = |path: &Path| below.iter().any(|folder| path.starts_with(folder));
     let all: Vec<_> = sources(&["rs"]).into_iter().filter(|(path, _)| is_below(path)).collect();
     assert!(all.len() > 10, "{} files: are they still found?", all.len());

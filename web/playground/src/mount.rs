@@ -3,7 +3,7 @@
 #[cfg(feature = "figure")]
 use crate::{FigureIsland, figure};
 #[cfg(feature = "workbench")]
-use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, props};
+use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, lab::props};
 #[cfg(feature = "level")]
 use crate::{LevelIsland, level};
 use std::sync::Once;

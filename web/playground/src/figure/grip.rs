@@ -1,6 +1,6 @@
 //! The one thing in a figure that can be dragged: a slider for mouse, finger and keyboard.
 
-use crate::{
+use crate::draw::{
     diagram::controls::{capture, is_captured, time},
     layout::{Layout, text_width},
     room::{Area, Room},

@@ -1,7 +1,7 @@
 //! The ground behind each position of the handle shows the outcome that it has there.
 
 use super::state::Figure;
-use crate::{
+use crate::draw::{
     layout::{Layout, text_width},
     room::{Area, Room},
     shape::{Shape, group, text},

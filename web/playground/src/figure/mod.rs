@@ -19,14 +19,18 @@ pub mod words;
 pub use plan::{Fix, NOTHING, Setup, planned};
 
 use crate::{
-    hooks::{WIDTH, use_said, use_still_page, use_view, wants_less_motion},
-    layout::{Lane, Layout},
-    list::each,
-    shape::use_easel,
-    share::{set, tell},
-    storage,
-    translatable::translatable,
-    words::{colon, handle_name},
+    draw::{
+        layout::{Lane, Layout},
+        shape::use_easel,
+    },
+    ui::{
+        hooks::{WIDTH, use_said, use_still_page, use_view, wants_less_motion},
+        list::each,
+        share::{set, tell},
+        storage,
+        translatable::translatable,
+        words::{colon, handle_name},
+    },
 };
 use fencelab::{
     ids::RowId,
@@ -305,7 +309,7 @@ fn use_playing(is_playing: bool, act: &Callback<Act>) {
             let (mut last, steps) = (js_sys::Date::now(), wants_less_motion());
             Interval::new(FRAME, move || {
                 let now = js_sys::Date::now();
-                let elapsed = crate::layout::rounded(now - std::mem::replace(&mut last, now));
+                let elapsed = crate::draw::layout::rounded(now - std::mem::replace(&mut last, now));
                 act.emit(Act::Play(u32::try_from(elapsed).unwrap_or(0), steps));
             })
         });

@@ -1,7 +1,7 @@
 //! Draws the picture of a figure or an exercise: the lanes, on a ground, with a grip.
 
 use super::{grip::Grip, play::Frame};
-use crate::{
+use crate::draw::{
     diagram::{Canvas, lanes, marks, messages, pattern, svg},
     layout::{Lane, Layout, text_width},
     picture::{Choice, HandleId, Picture, StopId},

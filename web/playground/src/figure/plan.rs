@@ -1,6 +1,6 @@
 //! What a figure lets its readers change: one number, and one switch.
 
-use crate::picture::{Choice, HandleId, Picture, StopId};
+use crate::draw::picture::{Choice, HandleId, Picture, StopId};
 use fencelab::{
     Run,
     edit::drag::HandleKind,

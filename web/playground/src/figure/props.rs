@@ -2,10 +2,11 @@
 
 use super::{FigureProps, Fix, Setup};
 use crate::{
-    fields::{Read, field, lang, list, text, wrong},
-    hooks::WIDTH,
-    layout::rounded,
-    picture::HandleId,
+    draw::{layout::rounded, picture::HandleId},
+    ui::{
+        fields::{Read, field, lang, list, text, wrong},
+        hooks::WIDTH,
+    },
 };
 use fencelab::ids::StoreId;
 use std::{rc::Rc, str::FromStr};

@@ -5,7 +5,7 @@ use super::{
     plan::{self, NOTHING, Setting, Setup, Switch},
     play::Playback,
 };
-use crate::picture::{Choice, Picture};
+use crate::draw::picture::{Choice, Picture};
 use fencelab::{
     Headline,
     edit::drag::Handle,

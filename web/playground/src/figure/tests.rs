@@ -6,7 +6,7 @@ use super::{
     play::frame,
     state::{Act, Figure},
 };
-use crate::picture::HandleId;
+use crate::draw::picture::HandleId;
 use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms};
 use std::rc::Rc;
 use yew::Reducible;

@@ -4,7 +4,7 @@
 //! and the page wouldn't answer meanwhile.
 
 use super::picture::{self, Scene};
-use crate::{
+use crate::draw::{
     diagram::{Canvas, lanes, marks},
     layout::{Lane, Layout},
     picture::{Choice, Picture},

@@ -5,7 +5,7 @@ use super::{
     state::{Act, Notice},
     words,
 };
-use crate::list::each;
+use crate::ui::list::each;
 use fencelab::{
     explore::game::{Action, Position, WorkerState},
     ids::{ClientId, RowId},

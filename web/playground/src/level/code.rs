@@ -1,7 +1,7 @@
 //! One listing, with a marker at each worker's line.
 
 use super::{Parts, state::Act};
-use crate::{list::each, storage};
+use crate::ui::{list::each, storage};
 use fencelab::say;
 use fencelab_lesson::{comment_start, level::Language};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! What a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
 
 use super::{Parts, progress, state::Act};
-use crate::share::tell;
+use crate::ui::share::tell;
 use fencelab::say;
 use yew::prelude::*;
 

@@ -14,20 +14,24 @@ mod tests;
 mod words;
 
 use crate::{
+    draw::{
+        layout::Layout,
+        picture::Picture,
+        shape::{Shape, group, use_easel},
+    },
     figure::{
         picture::{self, Scene},
         play::Frame,
     },
-    hooks::{WIDTH, use_view},
-    layout::Layout,
-    list::each,
-    picture::Picture,
+    lab::note,
     quiz::announce_answer,
-    shape::{Shape, group, use_easel},
-    share::tell,
-    storage,
-    timeline::note,
-    translatable::translatable,
+    ui::{
+        hooks::{WIDTH, use_view},
+        list::each,
+        share::tell,
+        storage,
+        translatable::translatable,
+    },
 };
 use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
 use fencelab_lesson::level::Level;
@@ -127,7 +131,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
             <div class="fl-fig">{ figure }</div>
             <div class="fl-level-copied" role="status"></div>
             <div class="fl-level-foot">{ stages::foot(&parts) }</div>
-            { note(if is_saved { "" } else { crate::words::words(lang).not_saved }) }
+            { note(if is_saved { "" } else { crate::ui::words::words(lang).not_saved }) }
         </section>
     })
 }

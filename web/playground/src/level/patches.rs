@@ -1,7 +1,7 @@
 //! The patches to choose from, as diffs.
 
 use super::{Parts, code, state::Act};
-use crate::list::each;
+use crate::ui::list::each;
 use yew::prelude::*;
 
 pub fn view(Parts { state, data, lang, act, .. }: &Parts) -> Html {

@@ -2,8 +2,8 @@
 
 use super::{LevelData, LevelProps};
 use crate::{
-    fields::{Read, field, lang, list, text, wrong},
-    layout::rounded,
+    draw::layout::rounded,
+    ui::fields::{Read, field, lang, list, text, wrong},
 };
 use fencelab_lesson::{
     Words,

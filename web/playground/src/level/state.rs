@@ -5,7 +5,7 @@ use super::{
     code::LANGUAGE_KEY,
     progress::{self, Progress, Stage},
 };
-use crate::storage;
+use crate::ui::storage;
 use fencelab::{
     explore::game::{Action, Game, Position, schedule_from_text},
     time::Ms,

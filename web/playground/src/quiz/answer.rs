@@ -1,7 +1,7 @@
 //! An answer, how it is saved (by ids, so that questions can be reordered and reworded), and what the page hears of it.
 
 use super::question::QuestionProps;
-use crate::{share::set, storage};
+use crate::ui::{share::set, storage};
 use fencelab_lesson::{ItemView, Kind, Sure};
 use js_sys::Object;
 use web_sys::{CustomEvent, CustomEventInit};

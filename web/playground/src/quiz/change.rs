@@ -14,7 +14,9 @@ use super::{
     words::Word,
 };
 use crate::{
-    figure, list::each, storage, timeline::note, translatable::translatable, words::words,
+    figure,
+    lab::note,
+    ui::{list::each, storage, translatable::translatable, words::words},
 };
 use fencelab_lesson::{Grade, Sure};
 use gloo_timers::callback::Timeout;

@@ -8,7 +8,7 @@ use super::{
     shown::timeline,
     words::Word,
 };
-use crate::list::each;
+use crate::ui::list::each;
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Inline code in the texts of a question.
 
-use crate::list::each;
+use crate::ui::list::each;
 use fencelab_lesson::code_spans;
 use yew::prelude::*;
 

@@ -17,7 +17,7 @@ mod sketch;
 mod sure;
 mod words;
 
-use crate::{list::each, translatable::translatable};
+use crate::ui::{list::each, translatable::translatable};
 use fencelab::wording::Lang;
 use fencelab_lesson::ItemView;
 use std::rc::Rc;

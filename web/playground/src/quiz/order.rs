@@ -7,7 +7,10 @@ use super::{
     question::{QuestionProps, feedback},
     words::Word,
 };
-use crate::{list::each, picture::Picture, translatable::translatable};
+use crate::{
+    draw::picture::Picture,
+    ui::{list::each, translatable::translatable},
+};
 use fencelab::timeline::parse;
 use std::rc::Rc;
 use yew::prelude::*;

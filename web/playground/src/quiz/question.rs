@@ -9,7 +9,7 @@ use super::{
     order, review, setting, sure,
     words::Word,
 };
-use crate::{timeline::note, words::words};
+use crate::{lab::note, ui::words::words};
 use fencelab_lesson::{ItemView, Kind};
 use std::rc::Rc;
 use yew::prelude::*;

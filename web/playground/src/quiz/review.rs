@@ -1,7 +1,7 @@
 //! Spaced repetition: one card per misconception, which asks a different question each time.
 
 use super::question::QuestionProps;
-use crate::storage;
+use crate::ui::storage;
 use fencelab_lesson::{Card, ItemView, Sure, in_turn, review};
 
 /// The saved card of a misconception, with the id of its last question.
@@ -72,5 +72,9 @@ fn next<'a>(items: &'a [ItemView], belief: &str, last: &str) -> Option<&'a ItemV
 fn now() -> u32 {
     let minutes = js_sys::Date::now() / 60_000.0;
     // If the clock is set to before 1970, everything is due.
-    if minutes < 0.0 { 0 } else { crate::layout::rounded(minutes).try_into().unwrap_or(u32::MAX) }
+    if minutes < 0.0 {
+        0
+    } else {
+        crate::draw::layout::rounded(minutes).try_into().unwrap_or(u32::MAX)
+    }
 }

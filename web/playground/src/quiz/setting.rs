@@ -1,7 +1,7 @@
 //! What a question with choices is about: its facts in words, its picture and, folded, its text.
 
 use super::{answer::Answer, question::QuestionProps, sketch::Sketch, words::Word};
-use crate::list::each;
+use crate::ui::list::each;
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 

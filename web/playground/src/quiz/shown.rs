@@ -1,7 +1,7 @@
 //! A timeline that a question shows beside an answer.
 
 use super::question::QuestionProps;
-use crate::drawing;
+use crate::draw::drawing;
 use js_sys::{JSON, Object, Reflect};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Asks how sure you are of an answer.
 
 use super::{answer::Answer, question::QuestionProps, words::Word};
-use crate::list::each;
+use crate::ui::list::each;
 use yew::prelude::*;
 
 /// The three levels of confidence. They can be chosen once there is an answer.

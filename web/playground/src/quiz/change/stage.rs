@@ -2,17 +2,21 @@
 
 use super::state::{Act, Exercise};
 use crate::{
+    draw::{
+        layout::Layout,
+        picture::{HandleId, Picture},
+        shape::{group, use_easel},
+    },
     figure::{
         grip::Grip,
         picture::{self, Scene},
         words,
     },
-    hooks::{WIDTH, use_still_page, use_view},
-    layout::Layout,
-    picture::{HandleId, Picture},
     quiz::question::QuestionProps,
-    shape::{group, use_easel},
-    words::colon,
+    ui::{
+        hooks::{WIDTH, use_still_page, use_view},
+        words::colon,
+    },
 };
 use fencelab::{edit::drag::HandleKind, time::Ms, wording::Lang};
 use fencelab_lesson::axis_end;

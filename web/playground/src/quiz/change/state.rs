@@ -1,8 +1,8 @@
 //! The state of an exercise, and what readers do with it. The text is what it all comes from.
 
 use crate::{
+    draw::picture::{HandleId, Picture},
     figure::grip::Gesture,
-    picture::{HandleId, Picture},
 };
 use fencelab::{
     edit::drag::Handle,

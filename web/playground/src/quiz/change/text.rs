@@ -3,8 +3,7 @@
 use super::state::{Act, Exercise};
 use crate::{
     quiz::{question::QuestionProps, words::Word},
-    share,
-    words::words,
+    ui::{share, words::words},
 };
 use fencelab_lesson::Hint;
 use web_sys::HtmlTextAreaElement;

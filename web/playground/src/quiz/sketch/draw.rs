@@ -6,10 +6,12 @@ use super::{
     words,
 };
 use crate::{
-    diagram::px,
-    layout::{Lane, lanes_of},
-    list::each,
-    room::{Area, Room},
+    draw::{
+        diagram::px,
+        layout::{Lane, lanes_of},
+        room::{Area, Room},
+    },
+    ui::list::each,
 };
 use fencelab::{order, wording};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //! apart stay apart after a pause of a minute.
 
 use super::story::{Bar, Step};
-use crate::layout::Lane;
+use crate::draw::layout::Lane;
 use fencelab::{order, time::Ms};
 
 /// The width of every sketch, which fits a phone. The style sheet scales it.

@@ -8,7 +8,7 @@ mod story;
 mod tests;
 mod words;
 
-use crate::list::each;
+use crate::ui::list::each;
 use fencelab::{
     Run,
     sim::EventId,

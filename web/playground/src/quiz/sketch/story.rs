@@ -2,7 +2,7 @@
 //! the clients try and what breaks: no answer, no new token, no new lease.
 
 use super::words::{self, Deed};
-use crate::layout::{Lane, lane_of, lane_of_place};
+use crate::draw::layout::{Lane, lane_of, lane_of_place};
 use fencelab::{
     Run, order,
     sim::{Event, EventId, EventKind, MessageSpan, Place, Spans},

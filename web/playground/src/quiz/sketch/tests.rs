@@ -1,7 +1,7 @@
 //! Runs that differ only in their outcome have the same sketch.
 
 use super::{Sketch, story::Reply};
-use crate::markup;
+use crate::ui::markup;
 use fencelab::wording::Lang;
 
 const LATE: &str = "lock L lease 10s tokens from 41\nstore S accepts token > seen\n0s A acquire\n\

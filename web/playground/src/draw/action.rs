@@ -1,0 +1,112 @@
+//! Actions: everything a reader can do in an editor.
+
+use super::{
+    layout::Lane,
+    picture::{HandleId, StopId, Way},
+};
+use fencelab::{ids::StoreId, store::Policy, time::Ms, timeline::Edit, verdict::Property};
+
+/// One action.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Action {
+    /// Replaces the text with what was typed.
+    Type(String),
+    /// Applies a diagnostic's fix, or another edit of the current text.
+    Apply(Edit),
+    /// Sets the policy of a store.
+    SetPolicy(StoreId, Policy),
+    /// Starts dragging a handle by pointer, at this time on the axis.
+    Grab(HandleId, i64),
+    /// Drags it.
+    Pull(Pull),
+    /// Starts moving the selected handle by keyboard.
+    PickUp,
+    /// Moves it by this many milliseconds.
+    Nudge(i64),
+    /// Moves it to an end of the axis.
+    ToLimit(Limit),
+    /// Ends the drag and keeps the new number.
+    Drop,
+    /// Ends the drag and restores the old number.
+    Cancel,
+    /// The pointer dragging this stop is gone: `true` keeps the new number, `false` restores the old one.
+    LetGo(StopId, bool),
+    /// A key press: the action during a drag, and the action otherwise. Only the model knows which applies: on
+    /// a slow device the next key arrives before the view is redrawn.
+    Key(Option<Box<Action>>, Option<Box<Action>>),
+    /// Sets a number from its field.
+    Set(HandleId, Ms),
+    /// Selects a stop.
+    Select(StopId),
+    /// Selects the next stop in this direction.
+    Walk(Way),
+    /// Selects a free spot in a lane, where a statement can be added.
+    Spot(Option<Spot>),
+    /// Adds a statement at that spot.
+    Add(String),
+    /// Deletes the line of the selected stop.
+    Delete,
+    /// Duplicates the line of the selected stop, one second later.
+    Duplicate,
+    /// Moves the playhead to this time; `None` is the end.
+    Stand(Option<Ms>),
+    /// Steps to the next or previous event.
+    Step(Direction),
+    /// Starts or stops playback.
+    Play(bool),
+    /// Advances playback by this much simulated time.
+    Tick(Ms),
+    /// Highlights the events blamed for this property, and the causes that led to them; `None` highlights
+    /// those of the first violation.
+    Light(Option<Property>),
+    /// Pins the current run for comparison, or unpins it.
+    Pin(bool),
+    /// Undoes the last change.
+    Undo,
+    /// Redoes it.
+    Redo,
+    /// Restores the lesson's text.
+    Reset,
+    /// Replaces the text with another one.
+    Open(String),
+    /// Takes over the text from another tab.
+    Follow(String),
+}
+
+/// A direction to step in.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Direction {
+    /// To the previous event.
+    Back,
+    /// To the next event.
+    On,
+}
+
+/// The limit of a drag.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Limit {
+    /// The smallest valid number.
+    Least,
+    /// The end of the time axis or, for a number that can't get higher, of time.
+    Greatest,
+}
+
+/// Where a drag moves its handle.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Pull {
+    /// The time under the pointer, in milliseconds; it may lie outside the axis.
+    pub to: i64,
+    /// The end of that axis. A drag can make it longer.
+    pub end: Ms,
+    /// How close an edge must be to snap to it; `None` turns snapping off.
+    pub reach: Option<Ms>,
+}
+
+/// A free spot in a lane, where a statement can be added.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Spot {
+    /// The lane.
+    pub lane: Lane,
+    /// The time.
+    pub at: Ms,
+}

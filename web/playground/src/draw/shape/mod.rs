@@ -1,0 +1,217 @@
+//! Describes the elements of a drawing or a long list: what has hundreds of elements, and changes with each step of
+//! a drag.
+//!
+//! `html!` costs a dozen allocations and several hundred bytes of download for each element, and prints every number
+//! before it can be compared. A [`Shape`] keeps its numbers, and an [`Easel`] touches only what has changed.
+
+mod easel;
+mod patch;
+
+pub use easel::{Easel, Heard, use_easel};
+
+use super::diagram::px;
+use std::{borrow::Cow, rc::Rc};
+use yew::{
+    prelude::*,
+    virtual_dom::{VTag, VText},
+};
+
+/// An element, with all that's in it. It is one pointer, so that a chain of calls moves little.
+#[must_use]
+pub struct Shape(Box<Parts>);
+
+struct Parts {
+    tag: &'static str,
+    key: Option<u64>,
+    attributes: Vec<(&'static str, Value)>,
+    /// A shape has a text or children, never both: browsers that translate a page replace its text nodes.
+    text: Cow<'static, str>,
+    children: Vec<Shape>,
+    hear: Option<easel::Hear>,
+    /// The element on the page, once it's drawn.
+    element: Option<patch::Drawn>,
+}
+
+#[derive(PartialEq)]
+enum Value {
+    Text(Cow<'static, str>),
+    /// A length in pixels, or a whole number.
+    Number(f64),
+    /// A path: where it starts, and how it goes on from there.
+    Path(f64, f64, &'static str),
+}
+
+impl Value {
+    fn text(&self) -> Cow<'_, str> {
+        match *self {
+            Self::Text(ref text) => Cow::Borrowed(text),
+            Self::Number(number) => px(number).into(),
+            Self::Path(x, y, way) => ["M", &px(x), " ", &px(y), way].concat().into(),
+        }
+    }
+}
+
+// Each of these is called from hundreds of places, and inlined it would be downloaded as often.
+impl Shape {
+    /// An empty element.
+    #[inline(never)]
+    pub fn new(tag: &'static str) -> Self {
+        let (attributes, text, children) = (Vec::new(), Cow::Borrowed(""), Vec::new());
+        let (key, hear, element) = (None, None, None);
+        Self(Box::new(Parts { tag, key, attributes, text, children, hear, element }))
+    }
+
+    /// Tells it from its siblings. It keeps its element, and with that the focus and the pointer, as long as it keeps
+    /// its order among them.
+    #[inline(never)]
+    pub fn key(mut self, key: u64) -> Self {
+        self.0.key = Some(key);
+        self
+    }
+
+    #[inline(never)]
+    fn set(mut self, name: &'static str, value: Value) -> Self {
+        // Few elements have more, and growing would copy them.
+        if self.0.attributes.is_empty() {
+            self.0.attributes.reserve(6);
+        }
+        self.0.attributes.push((name, value));
+        self
+    }
+
+    /// Adds an attribute with a fixed text.
+    #[inline(never)]
+    pub fn word(self, name: &'static str, word: &'static str) -> Self {
+        self.set(name, Value::Text(word.into()))
+    }
+
+    /// Adds an attribute.
+    #[inline(never)]
+    pub fn attribute(self, name: &'static str, text: String) -> Self {
+        self.set(name, Value::Text(text.into()))
+    }
+
+    /// Adds a length, which is shown to a tenth of a pixel.
+    #[inline(never)]
+    pub fn px(self, name: &'static str, length: f64) -> Self {
+        self.set(name, Value::Number(length))
+    }
+
+    /// Adds a whole number.
+    pub fn number(self, name: &'static str, number: u32) -> Self {
+        self.px(name, number.into())
+    }
+
+    /// Adds `true` or `false`.
+    pub fn whether(self, name: &'static str, is_so: bool) -> Self {
+        self.word(name, if is_so { "true" } else { "false" })
+    }
+
+    /// Sets its classes, unless there are none.
+    #[inline(never)]
+    pub fn class(self, class: &'static str) -> Self {
+        if class.is_empty() { self } else { self.word("class", class) }
+    }
+
+    /// Hides it with a class, which keeps its element.
+    pub fn shown_if(self, is_shown: bool) -> Self {
+        self.class(if is_shown { "" } else { "fl-hidden" })
+    }
+
+    /// Sets its text.
+    #[inline(never)]
+    pub fn says(mut self, text: impl Into<Cow<'static, str>>) -> Self {
+        self.0.text = text.into();
+        self
+    }
+
+    /// Adds a child.
+    #[inline(never)]
+    pub fn with(mut self, child: Self) -> Self {
+        self.0.children.push(child);
+        self
+    }
+
+    /// Adds children.
+    pub fn with_all(mut self, children: impl IntoIterator<Item = Self>) -> Self {
+        for child in children {
+            self = self.with(child);
+        }
+        self
+    }
+
+    /// Listens to what a reader does with it, or with anything in it.
+    pub fn hears(mut self, hear: impl Fn(Heard) + 'static) -> Self {
+        self.0.hear = Some(Rc::new(hear));
+        self
+    }
+
+    /// The same as a view that hears nothing: for static pages, and for what never changes.
+    pub fn html(&self) -> Html {
+        let Parts { tag, attributes, text, children, .. } = &*self.0;
+        let mut tag = VTag::new(*tag);
+        for (name, value) in attributes {
+            tag.add_attribute(name, value.text().into_owned());
+        }
+        for child in children {
+            tag.add_child(child.html());
+        }
+        if let Some(content) = tag.children_mut().filter(|_| !text.is_empty()) {
+            *content = VText::new(text.to_string()).into();
+        }
+        tag.into()
+    }
+}
+
+/// An empty `g`.
+#[inline(never)]
+pub fn group() -> Shape {
+    Shape::new("g")
+}
+
+/// A line from one point to another.
+#[inline(never)]
+pub fn line(x1: f64, y1: f64, x2: f64, y2: f64) -> Shape {
+    Shape::new("line").px("x1", x1).px("y1", y1).px("x2", x2).px("y2", y2)
+}
+
+/// A rectangle, from its upper left corner.
+#[inline(never)]
+pub fn rect(x: f64, y: f64, width: f64, height: f64) -> Shape {
+    Shape::new("rect").px("x", x).px("y", y).px("width", width).px("height", height)
+}
+
+/// A circle around a point.
+#[inline(never)]
+pub fn circle(x: f64, y: f64, radius: f64) -> Shape {
+    Shape::new("circle").px("cx", x).px("cy", y).px("r", radius)
+}
+
+/// The place for a text in a drawing.
+#[inline(never)]
+pub fn text(x: f64, y: f64) -> Shape {
+    Shape::new("text").px("x", x).px("y", y)
+}
+
+/// A path that starts at a point, and goes on by relative commands.
+#[inline(never)]
+pub fn path(x: f64, y: f64, way: &'static str) -> Shape {
+    Shape::new("path").set("d", Value::Path(x, y, way))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_static_view_has_everything_in_order() {
+        let label = text(1.04, -2.0).shown_if(true).says("a < b");
+        let shape = group().key(1).class("fl-mark").with(path(0.25, 3.0, "h4")).with(label);
+        let mut markup = String::new();
+        crate::ui::markup::write(&mut markup, &shape.html());
+        assert_eq!(
+            markup,
+            r#"<g class="fl-mark"><path d="M0.3 3h4"></path><text x="1" y="-2">a &lt; b</text></g>"#
+        );
+    }
+}

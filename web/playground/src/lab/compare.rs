@@ -1,0 +1,74 @@
+//! Compares the run with a pinned one and names the first event that differs.
+
+use super::model::Model;
+use crate::draw::{
+    action::Action,
+    context::Context,
+    diagram::{self, Canvas},
+    layout::Layout,
+    picture::{Picture, Still},
+    shape::Easel,
+};
+use fencelab::{
+    sim::EventId,
+    wording::{self, Lang},
+};
+use yew::prelude::*;
+
+/// The pin button.
+pub fn view(model: &Model, context: &Context) -> Html {
+    let words = context.words();
+    let is_pinned = model.pinned.is_some();
+    let context_now = context.clone();
+    let onclick = Callback::from(move |_: MouseEvent| context_now.tell(Action::Pin(!is_pinned)));
+    let label = if is_pinned { words.unpin } else { words.pin };
+    html! { <button type="button" aria-pressed={is_pinned.to_string()} {onclick}>{ label }</button> }
+}
+
+/// The title above each diagram while two are shown.
+pub fn title(which: &str, picture: &Picture, lang: Lang) -> Html {
+    let outcome = picture.sentence(lang);
+    html! { <><b>{ which }</b>{ " " }{ outcome }</> }
+}
+
+/// Describes the first difference between the two runs.
+pub fn difference(model: &Model, context: &Context) -> Html {
+    let (Some(pinned), words) = (&model.pinned, context.words()) else { return html! { <span /> } };
+    let Some(found) = model.difference else {
+        return html! { <p>{ words.same }</p> };
+    };
+    let told =
+        |picture: &Picture, id: Option<EventId>| match id.and_then(|id| picture.run.event(id)) {
+            Some(event) => {
+                [&event.at.to_string(), " ", &wording::event(event, picture.cast(), context.lang)]
+                    .concat()
+            }
+            None => words.over.to_owned(),
+        };
+    html! {
+        <dl aria-label={words.first_difference}>
+            <dt>{ words.first_difference }</dt>
+            <dd><b>{ words.pinned }</b>{ " " }{ told(&pinned.picture, found.one) }</dd>
+            <dd><b>{ words.now }</b>{ " " }{ told(&model.picture, found.other) }</dd>
+        </dl>
+    }
+}
+
+/// The pinned run, on the same time axis.
+pub fn pinned(model: &Model, layout: &Layout, context: &Context, easel: &Easel) -> Html {
+    let Some(pinned) = &model.pinned else {
+        return html! { <div class="fl-pinned-part"><span /></div> };
+    };
+    let Still { picture, choice } = &**pinned;
+    let (lang, id) = (context.lang, &[context.id.as_str(), "-pinned"].concat());
+    let mut own = Layout::new(picture.timeline(), &picture.run, layout.view, layout.end);
+    own.width = layout.width;
+    let mut canvas = Canvas::new(picture, choice, &own, lang, id);
+    canvas.differs = model.difference.and_then(|it| it.one);
+    let part = html! {
+        <div class="fl-pinned-part">
+            <p class="fl-which">{ title(context.words().pinned, picture, lang) }</p>
+        </div>
+    };
+    easel.show(part, diagram::view(canvas))
+}

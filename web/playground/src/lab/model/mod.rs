@@ -1,0 +1,385 @@
+//! The state of one timeline editor and the actions that change it. You can test it without a browser.
+//!
+//! Only the text is edited. Everything else is computed from it, or is view state such as selection and playhead.
+
+mod drag;
+mod history;
+mod reduce;
+#[cfg(test)]
+mod tests;
+
+pub use drag::Drag;
+
+use crate::draw::{
+    action::{Limit, Spot},
+    layout::{Layout, View, lanes_of},
+    picture::{Choice, HandleId, Picture, Still, StopId},
+};
+#[cfg(all(feature = "csr", feature = "workbench"))]
+pub(crate) use drag::whole;
+use fencelab::{
+    edit::{
+        compare::{Difference, compare},
+        delete,
+        drag::HandleKind,
+        duplicate, insert,
+    },
+    program::Document,
+    time::Ms,
+    timeline::{Edit, is_newline},
+    verdict::Property,
+};
+use history::{History, Streak};
+use std::rc::Rc;
+
+/// The position of the playhead.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Stand {
+    /// The time.
+    pub at: Ms,
+    /// The number of events so far; several may happen at the same time.
+    pub seen: usize,
+}
+
+/// Feedback on the reader's last action.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Notice {
+    /// This number has reached its limit.
+    Stopped(HandleKind, Limit),
+    /// The event follows from other events and can't be moved by itself.
+    Follows,
+    /// The event has no line of its own to delete or duplicate.
+    NoLine,
+}
+
+/// The state of one editor.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Model {
+    /// The current text, valid or not.
+    pub text: String,
+    /// The lesson's text.
+    pub original: Rc<str>,
+    /// The parsed text, with its diagnostics.
+    pub document: Rc<Document>,
+    /// The last valid text, with its run.
+    pub picture: Rc<Picture>,
+    /// The drag in progress.
+    pub drag: Option<Drag>,
+    /// The selected stop, with the values at which the outcome changes.
+    pub choice: Choice,
+    /// The selected free spot in a lane.
+    pub spot: Option<Spot>,
+    /// The position of the playhead; `None` is the end.
+    pub stand: Option<Stand>,
+    /// Whether the playhead moves by itself.
+    pub playing: bool,
+    /// The property whose blamed events are highlighted.
+    pub lit: Option<Property>,
+    /// The pinned run to compare with.
+    pub pinned: Option<Rc<Still>>,
+    /// The first events that differ: in the pinned run, and in this one.
+    pub difference: Option<Difference>,
+    /// Feedback on the last action.
+    pub notice: Option<Notice>,
+    /// Whether the editor opened with the reader's saved version and hasn't been used since.
+    pub restored: bool,
+    /// What the reader wrote before the page replaced it. Undoing brings it back, after a reload, too.
+    pub replaced: Option<Rc<str>>,
+    /// Whether the reader has typed since.
+    has_typed: bool,
+    history: History,
+}
+
+impl Model {
+    /// An editor for a lesson's text, opened with `text`: the original or the reader's own version.
+    #[must_use]
+    pub fn new(original: &str, text: &str) -> Self {
+        let document = Rc::new(Document::parse(text));
+        // If the saved text has errors, show the lesson's run until they are fixed.
+        let shown = if document.is_readable() { &*document } else { &Document::parse(original) };
+        let picture = Rc::new(Picture::of_document(shown));
+        let mut model = Self {
+            text: text.to_owned(),
+            original: original.into(),
+            document,
+            picture,
+            drag: None,
+            choice: Choice::default(),
+            spot: None,
+            stand: None,
+            playing: false,
+            lit: None,
+            pinned: None,
+            difference: None,
+            notice: None,
+            restored: text != original,
+            replaced: None,
+            has_typed: false,
+            history: History::default(),
+        };
+        model.look_again();
+        model
+    }
+
+    /// Whether the text is valid, so that the diagram matches it.
+    #[must_use]
+    pub fn is_current(&self) -> bool {
+        self.document.is_readable()
+    }
+
+    /// Whether a statement can be added in the diagram: only to a timeline without errors.
+    fn takes_statements(&self) -> bool {
+        self.is_current() && !self.document.is_program
+    }
+
+    /// Whether there is something to undo.
+    #[must_use]
+    pub fn can_undo(&self) -> bool {
+        self.history.can_undo()
+    }
+
+    /// Whether there is something to redo.
+    #[must_use]
+    pub fn can_redo(&self) -> bool {
+        self.history.can_redo()
+    }
+
+    /// The end of the time axis. Compared runs share one axis.
+    #[must_use]
+    pub fn axis_end(&self) -> Ms {
+        let own = self.drag.as_ref().map_or_else(|| self.picture.axis_end(), |drag| drag.axis_end);
+        let pinned = self.pinned.as_ref().map_or(Ms::ZERO, |pinned| pinned.picture.axis_end());
+        own.max(pinned)
+    }
+
+    /// The layout of the diagram. Its width is fixed during a drag, even if the number of events changes, so that the
+    /// handle stays under the pointer.
+    #[must_use]
+    pub fn layout(&self, view: View) -> Layout {
+        let Picture { parsed, run, .. } = &*self.picture;
+        let layout = Layout::new(&parsed.timeline, run, view, self.axis_end());
+        match &self.drag {
+            Some(drag) => layout.as_wide_as(&drag.picture.run),
+            None => layout,
+        }
+    }
+
+    /// The selected line of the text.
+    #[must_use]
+    pub fn selected_line(&self) -> Option<u32> {
+        match self.choice.stop? {
+            StopId::Handle(id) => Some(id.line),
+            StopId::Event(event) => self.picture.line_of(event),
+        }
+    }
+
+    /// The run for views that are slow to draw: in a long timeline, they don't change during a drag.
+    #[must_use]
+    pub fn calm_picture(&self) -> &Rc<Picture> {
+        match &self.drag {
+            Some(drag) if drag.picture.is_long() => &drag.picture,
+            _ => &self.picture,
+        }
+    }
+
+    /// The text that belongs to [`Self::calm_picture`].
+    #[must_use]
+    pub fn calm_document(&self) -> &Rc<Document> {
+        match &self.drag {
+            Some(drag) if drag.picture.is_long() => &drag.document,
+            _ => &self.document,
+        }
+    }
+
+    /// The line to highlight in the text: the selected one, if the diagram matches the text.
+    #[must_use]
+    pub fn lit_line(&self) -> Option<u32> {
+        self.selected_line().filter(|_| self.is_current())
+    }
+
+    fn show(&mut self, text: String) {
+        self.restored = false;
+        let document = Rc::new(Document::parse(&text));
+        self.text = text;
+        if document.is_readable() {
+            self.picture = Rc::new(Picture::of_document(&document));
+        }
+        self.document = document;
+        // The lane may be gone.
+        let Picture { parsed, run, .. } = &*self.picture;
+        let is_there = |spot: &Spot| lanes_of(&parsed.timeline, run).0.contains(&spot.lane);
+        self.spot = self.spot.filter(|spot| self.takes_statements() && is_there(spot));
+        if let Some(stand) = &mut self.stand {
+            stand.seen = self.picture.seen_at(stand.at);
+        }
+        self.compare();
+    }
+
+    fn compare(&mut self) {
+        self.difference = self.pinned.as_ref().and_then(|pinned| {
+            let [one, other] = [&pinned.picture, &self.picture];
+            compare((&one.run, one.cast()), (&other.run, other.cast()))
+        });
+    }
+
+    /// Changes the text as an undo step. Changes of one streak are one step.
+    fn change(&mut self, text: String, streak: Option<Streak>) {
+        // A drag ends where it is, as a change of its own.
+        self.end_drag(true);
+        if text == self.text {
+            return;
+        }
+        self.history.change(&self.text, streak);
+        self.show(text);
+        self.look_again();
+    }
+
+    /// Updates the selection, which may be gone, and the values at which the outcome changes.
+    fn look_again(&mut self) {
+        self.choice = Choice::of(&self.picture, self.choice.stop);
+    }
+
+    fn select(&mut self, id: StopId) {
+        if self.drag.is_none() && self.choice.stop != Some(id) {
+            self.choice.stop = Some(id);
+            self.look_again();
+        }
+    }
+
+    fn set(&mut self, id: HandleId, value: Ms) {
+        // The spans belong to the last valid text.
+        if !self.is_current() {
+            return;
+        }
+        let Some(handle) = self.picture.handle(id) else { return };
+        let value = value.clamp(handle.min, Ms::MAX);
+        self.choice.stop = Some(StopId::Handle(id));
+        let text = handle.edit(&self.text, value).apply(&self.text);
+        self.change(text, Some(Streak::OptionGroup(id)));
+    }
+
+    /// Starts dragging a handle: by pointer at a time of the axis, or by keyboard.
+    fn grab(&mut self, id: HandleId, at: Option<i64>) {
+        if !self.is_current() || self.drag.is_some() {
+            return;
+        }
+        let Some(handle) = self.picture.handle(id).copied() else { return };
+        self.select(StopId::Handle(id));
+        self.spot = None;
+        let end = self.axis_end();
+        self.drag =
+            Some(Drag::new(&self.picture, &handle, &self.choice.flips, &self.document, at, end));
+    }
+
+    /// Moves the dragged handle to the number that `to` computes.
+    fn pull(&mut self, to: impl FnOnce(&mut Drag, &fencelab::edit::drag::Handle) -> Ms) {
+        let Some(drag) = &mut self.drag else { return };
+        let Some(handle) = self.picture.handle(drag.id) else { return };
+        let value = to(drag, handle);
+        let kind = drag.id.kind;
+        self.notice = drag.limit.map(|limit| Notice::Stopped(kind, limit));
+        if value != handle.value {
+            self.show(handle.edit(&self.text, value).apply(&self.text));
+        }
+    }
+
+    fn end_drag(&mut self, keep: bool) {
+        let Some(drag) = self.drag.take() else { return };
+        let before = drag.document.parsed.text();
+        if !keep {
+            self.show(before.to_owned());
+        } else if self.text != before {
+            self.history.remember(before);
+        }
+        self.history.end_streak();
+        self.look_again();
+    }
+
+    /// Replaces the text as an undo step, and cancels any drag.
+    fn open(&mut self, text: String, streak: Option<Streak>) {
+        self.end_drag(false);
+        self.spot = None;
+        let is_own = *self.text != *self.original && (self.has_typed || self.replaced.is_none());
+        if streak.is_some() && is_own && !self.history.goes_on(streak) {
+            self.replaced = Some(self.text.as_str().into());
+        }
+        self.has_typed = false;
+        self.change(text, streak);
+    }
+
+    /// The same editor, with what the page had replaced before a reload.
+    pub(crate) fn after(mut self, replaced: Option<String>) -> Self {
+        if let Some(text) = replaced {
+            self.history.remember(&text);
+            self.replaced = Some(text.into());
+        }
+        self
+    }
+
+    /// Applies the rest of a permalink: the pinned text and the position of the playhead.
+    pub(crate) fn at(mut self, pinned: Option<&str>, stand: Option<Ms>) -> Self {
+        self.restored = false;
+        self.pinned = pinned.map(|text| Rc::new(Still::read(text)));
+        self.compare();
+        self.stand(stand);
+        self
+    }
+
+    fn restore(&mut self, text: Option<Rc<str>>) {
+        if let Some(text) = text {
+            self.show(text.to_string());
+            self.look_again();
+        }
+    }
+
+    fn pick_up(&mut self) {
+        match self.choice.handle() {
+            Some(id) => self.grab(id, None),
+            None => self.notice = Some(Notice::Follows),
+        }
+    }
+
+    /// Adds a statement at the selected spot, and selects it.
+    fn add(&mut self, statement: &str) {
+        let Some(spot) = self.spot.take().filter(|_| self.takes_statements()) else { return };
+        let Picture { parsed, run, .. } = &*self.picture;
+        let edit = insert(parsed, run, statement, spot.at);
+        self.add_line(&edit);
+    }
+
+    fn add_line(&mut self, edit: &Edit) {
+        let line = self.document.parsed.line_of(edit.span.start)
+            + u32::from(edit.text.starts_with(is_newline));
+        self.change(edit.apply(&self.text), None);
+        let mut stops = self.picture.stops.iter();
+        let added = stops.find(|stop| match stop.id {
+            StopId::Handle(id) => id.line == line && id.kind == HandleKind::Start,
+            StopId::Event(_) => false,
+        });
+        if let Some(id) = added.map(|stop| stop.id) {
+            self.select(id);
+        }
+    }
+
+    fn delete(&mut self) {
+        let line = self.selected_line();
+        let edit = line.and_then(|line| delete(&self.picture.parsed, line));
+        match edit.filter(|_| self.is_current()) {
+            Some(edit) => self.change(edit.apply(&self.text), None),
+            None => self.notice = self.is_current().then_some(Notice::NoLine),
+        }
+    }
+
+    fn duplicate(&mut self) {
+        let line = self.selected_line();
+        let Picture { parsed, run, .. } = &*self.picture;
+        let edit = line.and_then(|line| duplicate(parsed, run, line, LATER));
+        match edit.filter(|_| self.is_current()) {
+            Some(edit) => self.add_line(&edit),
+            None => self.notice = self.is_current().then_some(Notice::NoLine),
+        }
+    }
+}
+
+/// How much later the duplicate of a line happens.
+const LATER: Ms = Ms(1_000);

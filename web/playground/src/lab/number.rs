@@ -1,0 +1,94 @@
+//! A number field for a duration in seconds. Re-rendering (playback, a spoken outcome, a new run) keeps what is
+//! being typed.
+
+use crate::ui::translatable::translatable;
+use fencelab::time::Ms;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The properties of the field.
+#[derive(Clone, PartialEq, Properties)]
+pub struct NumberProps {
+    /// The name of the duration.
+    pub name: AttrValue,
+    /// The duration.
+    pub value: Ms,
+    /// The minimum that the field offers.
+    #[prop_or(Ms::ZERO)]
+    pub min: Ms,
+    /// The word for seconds.
+    pub unit: &'static str,
+    /// Whether this is the number of the selected stop.
+    #[prop_or_default]
+    pub is_chosen: bool,
+    /// Whether the field is disabled.
+    #[prop_or_default]
+    pub disabled: bool,
+    /// Receives the new duration once it is committed.
+    pub give: Callback<Ms>,
+}
+
+/// The number field, with its label.
+#[component]
+pub fn Number(props: &NumberProps) -> Html {
+    let typed = use_state(|| None::<String>);
+    let oninput = {
+        let typed = typed.setter();
+        Callback::from(move |event: InputEvent| typed.set(written(&event)))
+    };
+    let onchange = {
+        let (typed, give) = (typed.setter(), props.give.clone());
+        Callback::from(move |event: Event| {
+            if let Some(value) = written(&event).and_then(|text| milliseconds(&text)) {
+                give.emit(value);
+            }
+            typed.set(None);
+        })
+    };
+    // If the number is unchanged, restore its original format.
+    let onblur = {
+        let typed = typed.setter();
+        Callback::from(move |_: FocusEvent| typed.set(None))
+    };
+    let value = (*typed).clone().unwrap_or_else(|| seconds(props.value));
+    translatable(html! {
+        <label class={classes!("fl-number", props.is_chosen.then_some("fl-on"))}>
+            <span>{ &props.name }</span>
+            <input type="number" inputmode="decimal" step="0.1" {value} min={seconds(props.min)}
+                disabled={props.disabled} {oninput} {onchange} {onblur} />
+            <span>{ props.unit }</span>
+        </label>
+    })
+}
+
+fn written(event: &Event) -> Option<String> {
+    event.target_dyn_into::<HtmlInputElement>().map(|field| field.value())
+}
+
+/// Formats seconds without trailing zeros.
+fn seconds(value: Ms) -> String {
+    let text = format!("{}.{:03}", value.0 / 1_000, value.0 % 1_000);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// Parses a number of seconds; `None` if it isn't a valid duration.
+fn milliseconds(text: &str) -> Option<Ms> {
+    format!("{}s", text.trim()).parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seconds_are_read_and_written_exactly() {
+        for ms in [0, 1, 100, 1_500, 30_000, 86_400_000] {
+            assert_eq!(milliseconds(&seconds(Ms(ms))), Some(Ms(ms)));
+        }
+        assert_eq!(seconds(Ms(1_500)), "1.5");
+        assert_eq!(milliseconds(" 5 "), Some(Ms(5_000)));
+        assert_eq!(milliseconds("-1"), None);
+        assert_eq!(milliseconds(""), None);
+        assert_eq!(milliseconds("1e3"), None);
+    }
+}

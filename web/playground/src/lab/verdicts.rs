@@ -1,0 +1,96 @@
+//! The verdicts: goals, violated properties, each with a button that highlights the events blamed for it, and a
+//! collapsible list of the others.
+
+use super::model::Model;
+use crate::{
+    draw::{
+        action::Action,
+        context::Context,
+        shape::{Heard, Shape},
+    },
+    ui::words::colon,
+};
+use fencelab::{Headline, printable::Printable, timeline::ast::Goal, verdict::Verdict, wording};
+
+pub fn view(model: &Model, context: &Context) -> Shape {
+    let words = context.words();
+    let all = &model.picture.run.verdicts;
+    let items = |holds: bool| {
+        let some = all.iter().filter(move |verdict| verdict.holds() == holds);
+        Shape::new("ul").with_all(some.map(|verdict| item(model, context, verdict)))
+    };
+    let kept = all.iter().filter(|verdict| verdict.holds()).count();
+    let goals = model.picture.parsed.goals().iter().map(|it| goal(model, context, it));
+    let title = if model.picture.is_of_program() { "fl-title" } else { "fl-hidden" };
+    let passed = [words.passed, colon(context.lang), &kept.to_string()].concat();
+    Shape::new("div")
+        .class("fl-verdicts")
+        .with(Shape::new("p").class(title).says(words.in_turn))
+        .with(Shape::new("ul").with_all(goals))
+        .with(items(false))
+        .with(Shape::new("details").with(Shape::new("summary").says(passed)).with(items(true)))
+}
+
+/// An item of a list: a sign, and what's said beside it.
+fn signed(class: &'static str, said: Shape) -> Shape {
+    let sign = Shape::new("span").whether("aria-hidden", true).class("fl-sign");
+    Shape::new("li").class(class).with(sign).with(said)
+}
+
+fn goal(model: &Model, context: &Context, goal: &Goal) -> Shape {
+    let (picture, words) = (&model.picture, context.words());
+    let missed = Headline::of_goal(&picture.parsed, &picture.run, goal);
+    let (class, judged) = match missed {
+        Some(_) => ("fl-verdict fl-broken", words.goal_missed),
+        None if picture.run.cut => ("fl-verdict fl-seen", words.goal_open),
+        None => ("fl-verdict fl-kept", words.goal_met),
+    };
+    let why = missed.map(|it| wording::headline(&it, picture.cast(), context.lang));
+    let text = Printable(goal.span.of(picture.parsed.text())).to_string();
+    let said = Shape::new("div")
+        .with(Shape::new("strong").word("translate", "no").says(text))
+        .with(Shape::new("em").says(judged))
+        .with(Shape::new("p").says(why.unwrap_or_default()));
+    signed(class, said).word("data-goal", "")
+}
+
+fn item(model: &Model, context: &Context, verdict: &Verdict) -> Shape {
+    let (property, lang) = (verdict.property, context.lang);
+    let cast = &model.picture.parsed.timeline.cast;
+    let class = match (verdict.holds(), property.is_harm()) {
+        (true, _) => "fl-verdict fl-kept",
+        (false, true) => "fl-verdict fl-broken",
+        (false, false) => "fl-verdict fl-seen",
+    };
+    let said = Shape::new("div")
+        .with(Shape::new("strong").says(wording::property(property, lang)))
+        .with(Shape::new("em").says(wording::judged(verdict, lang)))
+        .with(Shape::new("p").says(wording::verdict(verdict, &model.picture.run, cast, lang)))
+        .with(Shape::new("span").with(light(model, context, verdict)));
+    signed(class, said)
+        .key(property as u64)
+        .word("data-property", property.as_text())
+        .whether("data-holds", verdict.holds())
+}
+
+fn light(model: &Model, context: &Context, verdict: &Verdict) -> Shape {
+    if verdict.holds() || context.act.is_none() {
+        return Shape::new("span");
+    }
+    let (context_now, property) = (context.clone(), verdict.property);
+    let lit = model.lit.or_else(|| model.picture.first_harm()) == Some(property);
+    let words = context.words();
+    let label = if lit { words.events_shown } else { words.show_events };
+    let name = [label, colon(context.lang), wording::property(property, context.lang)].concat();
+    let next = if model.lit == Some(property) { None } else { Some(property) };
+    Shape::new("button")
+        .word("type", "button")
+        .whether("aria-pressed", lit)
+        .attribute("aria-label", name)
+        .says(label)
+        .hears(move |heard| {
+            if matches!(heard, Heard::Click(_)) {
+                context_now.tell(Action::Light(next));
+            }
+        })
+}

@@ -1,0 +1,11 @@
+//! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
+
+#[cfg(feature = "csr")]
+pub mod fields;
+pub mod hooks;
+pub mod list;
+pub mod markup;
+pub mod share;
+pub mod storage;
+pub mod translatable;
+pub mod words;
