@@ -5,7 +5,7 @@ use crate::{
     draw::{
         action::{Action, Spot},
         context::{Context, Want},
-        diagram::px,
+        shape::px,
     },
     ui::list::each,
 };

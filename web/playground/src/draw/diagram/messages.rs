@@ -1,11 +1,11 @@
 //! Draws messages as arrows: requests up to the lock service, writes down to a store, slanted by their delay.
 
-use super::{Canvas, px};
+use super::Canvas;
 use crate::draw::{
     layout::{Lane, Layout, text_width},
     picture::Picture,
     room::Area,
-    shape::{self, Shape, group, rect, text},
+    shape::{self, Shape, group, px, rect, text},
 };
 use fencelab::{
     lease::Denied,

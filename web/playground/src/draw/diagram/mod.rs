@@ -22,7 +22,7 @@ use super::{
     layout::Layout,
     picture::{Choice, Picture},
     room::Room,
-    shape::{Shape, group},
+    shape::{Shape, group, px},
 };
 use crate::ui::words::words;
 use drawn::Drawn;
@@ -137,39 +137,4 @@ pub(crate) fn pattern(id: &str) -> Shape {
         .word("patternTransform", "rotate(45)")
         .with(tile("rect", 6.0).class("fl-hatch-ground"))
         .with(tile("rect", 2.0).class("fl-hatch-line"))
-}
-
-/// Formats a length for an attribute, to a tenth of a pixel. The digits are written here: the general code for
-/// fractions would add a lot to the download, and `format!` is slow.
-pub(crate) fn px(value: f64) -> String {
-    fn digits(text: &mut String, number: u64) {
-        if number >= 10 {
-            digits(text, number / 10);
-        }
-        text.push(char::from(b'0' + (number % 10) as u8));
-    }
-    let tenths = crate::draw::layout::rounded(value * 10.0);
-    let mut text = String::with_capacity(8);
-    if tenths < 0 {
-        text.push('-');
-    }
-    digits(&mut text, tenths.unsigned_abs() / 10);
-    if tenths % 10 != 0 {
-        text.push('.');
-        digits(&mut text, tenths.unsigned_abs() % 10);
-    }
-    text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::px;
-
-    #[test]
-    fn lengths_are_printed_to_a_tenth() {
-        assert_eq!(
-            [0.0, 12.0, 12.34, -0.06, -3.96, 719.96].map(px),
-            ["0", "12", "12.3", "-0.1", "-4", "720"]
-        );
-    }
 }

@@ -9,7 +9,6 @@ mod patch;
 
 pub use easel::{Easel, Heard, use_easel};
 
-use super::diagram::px;
 use std::{borrow::Cow, rc::Rc};
 use yew::{
     prelude::*,
@@ -199,6 +198,28 @@ pub fn path(x: f64, y: f64, way: &'static str) -> Shape {
     Shape::new("path").set("d", Value::Path(x, y, way))
 }
 
+/// Formats a length for an attribute, to a tenth of a pixel. The digits are written here: the general code for
+/// fractions would add a lot to the download, and `format!` is slow.
+pub(crate) fn px(value: f64) -> String {
+    fn digits(text: &mut String, number: u64) {
+        if number >= 10 {
+            digits(text, number / 10);
+        }
+        text.push(char::from(b'0' + (number % 10) as u8));
+    }
+    let tenths = crate::draw::layout::rounded(value * 10.0);
+    let mut text = String::with_capacity(8);
+    if tenths < 0 {
+        text.push('-');
+    }
+    digits(&mut text, tenths.unsigned_abs() / 10);
+    if tenths % 10 != 0 {
+        text.push('.');
+        digits(&mut text, tenths.unsigned_abs() % 10);
+    }
+    text
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -212,6 +233,14 @@ mod tests {
         assert_eq!(
             markup,
             r#"<g class="fl-mark"><path d="M0.3 3h4"></path><text x="1" y="-2">a &lt; b</text></g>"#
+        );
+    }
+
+    #[test]
+    fn lengths_are_printed_to_a_tenth() {
+        assert_eq!(
+            [0.0, 12.0, 12.34, -0.06, -3.96, 719.96].map(px),
+            ["0", "12", "12.3", "-0.1", "-4", "720"]
         );
     }
 }

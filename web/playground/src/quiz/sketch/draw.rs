@@ -7,9 +7,9 @@ use super::{
 };
 use crate::{
     draw::{
-        diagram::px,
         layout::{Lane, lanes_of},
         room::{Area, Room},
+        shape::px,
     },
     ui::list::each,
 };
