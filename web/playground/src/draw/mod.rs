@@ -8,3 +8,4 @@ pub mod layout;
 pub mod picture;
 pub mod room;
 pub mod shape;
+pub mod viewport;

@@ -22,9 +22,10 @@ use crate::{
     draw::{
         layout::{Lane, Layout},
         shape::use_easel,
+        viewport::{WIDTH, use_view},
     },
     ui::{
-        hooks::{WIDTH, use_said, use_still_page, use_view, wants_less_motion},
+        hooks::{use_said, use_still_page, wants_less_motion},
         list::each,
         share::{set, tell},
         storage,

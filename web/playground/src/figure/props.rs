@@ -2,11 +2,8 @@
 
 use super::{FigureProps, Fix, Setup};
 use crate::{
-    draw::{layout::rounded, picture::HandleId},
-    ui::{
-        fields::{Read, field, lang, list, text, wrong},
-        hooks::WIDTH,
-    },
+    draw::{layout::rounded, picture::HandleId, viewport::WIDTH},
+    ui::fields::{Read, field, lang, list, text, wrong},
 };
 use fencelab::ids::StoreId;
 use std::{rc::Rc, str::FromStr};

@@ -2,9 +2,10 @@
 
 mod compare;
 mod editor;
+mod hooks;
 mod inspector;
 mod keys_list;
-pub mod menu;
+mod menu;
 pub mod model;
 mod moment;
 mod number;
@@ -25,18 +26,17 @@ use crate::{
         layout::{Layout, View},
         picture::Picture,
         shape::{Shape, use_easel},
+        viewport::{WIDTH, use_view},
     },
     ui::{
-        hooks::{
-            WIDTH, replaced_key, use_autosave, use_play, use_said, use_steady_middle,
-            use_still_page, use_view, use_wanted_focus,
-        },
+        hooks::{use_said, use_still_page},
         share::{self, Given, Opened},
-        storage,
+        storage::{self, replaced_key},
         translatable::translatable,
     },
 };
 use fencelab::{verdict::Impact, wording::Lang};
+use hooks::{use_autosave, use_play, use_steady_middle, use_wanted_focus};
 use model::Model;
 use tabs::{Tab, Tabs};
 use toolbar::Zoom;

@@ -18,6 +18,7 @@ use crate::{
         layout::Layout,
         picture::Picture,
         shape::{Shape, group, use_easel},
+        viewport::{WIDTH, use_view},
     },
     figure::{
         picture::{self, Scene},
@@ -25,13 +26,7 @@ use crate::{
     },
     lab::note,
     quiz::announce_answer,
-    ui::{
-        hooks::{WIDTH, use_view},
-        list::each,
-        share::tell,
-        storage,
-        translatable::translatable,
-    },
+    ui::{list::each, share::tell, storage, translatable::translatable},
 };
 use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
 use fencelab_lesson::level::Level;

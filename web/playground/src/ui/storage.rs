@@ -22,3 +22,8 @@ pub fn save(key: &str, text: &str) -> bool {
 pub fn forget(key: &str) -> bool {
     storage().is_some_and(|storage| storage.remove_item(key).is_ok())
 }
+
+/// Where the text is saved that the page replaced.
+pub fn replaced_key(key: &str) -> String {
+    [key, ":before"].concat()
+}

@@ -1,7 +1,7 @@
 //! Saves the text of an exercise, under the same keys as a timeline of the lab.
 
 use super::state::{Act, Exercise};
-use crate::ui::{hooks::replaced_key, storage};
+use crate::ui::storage::{self, replaced_key};
 use fencelab_lesson::ItemView;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, closure::Closure};

@@ -6,6 +6,7 @@ use crate::{
         layout::Layout,
         picture::{HandleId, Picture},
         shape::{group, use_easel},
+        viewport::{WIDTH, use_view},
     },
     figure::{
         grip::Grip,
@@ -13,10 +14,7 @@ use crate::{
         words,
     },
     quiz::question::QuestionProps,
-    ui::{
-        hooks::{WIDTH, use_still_page, use_view},
-        words::colon,
-    },
+    ui::{hooks::use_still_page, words::colon},
 };
 use fencelab::{edit::drag::HandleKind, time::Ms, wording::Lang};
 use fencelab_lesson::axis_end;
