@@ -20,7 +20,7 @@ pub use draw::{diagram, drawing::svg, layout, picture};
 #[cfg(feature = "ssr")]
 pub use figure::sweep::sweep;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
-pub use lab::{TimelineIsland, TimelineProps, model};
+pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
 pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;
@@ -29,7 +29,4 @@ pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
 pub use still::{still_figure, still_level, still_quiz, still_timeline};
-pub use ui::{
-    share::{Given, Opened},
-    words,
-};
+pub use ui::words;

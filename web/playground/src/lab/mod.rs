@@ -13,10 +13,13 @@ mod options;
 mod policy;
 #[cfg(all(feature = "csr", feature = "workbench"))]
 pub mod props;
+mod share;
 mod tabs;
 mod toolbar;
 mod trace;
 mod verdicts;
+
+pub use share::{Given, Opened};
 
 use crate::{
     draw::{
@@ -30,7 +33,7 @@ use crate::{
     },
     ui::{
         hooks::{use_said, use_still_page},
-        share::{self, Given, Opened},
+        share::tell,
         storage::{self, replaced_key},
         translatable::translatable,
     },
@@ -221,7 +224,7 @@ fn headline(model: &Model, outcome: &str, impact: Impact) -> Html {
 fn explore(root: &NodeRef, model: &Model, context: &Context) -> Html {
     let (root, text) = (root.clone(), model.text.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        share::tell(&root, "fencelab-explore", &text.as_str().into());
+        tell(&root, "fencelab-explore", &text.as_str().into());
     });
     html! {
         <button type="button" class="fl-break" disabled={!model.is_current()} {onclick}>{ context.words().explore }</button>

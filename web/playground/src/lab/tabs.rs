@@ -1,9 +1,9 @@
 //! The tabs of the editor: what readers need now and then, one part at a time.
 
-use super::{keys_list, model::Model, moment, options, trace::Trace, verdicts};
+use super::{keys_list, model::Model, moment, options, share, trace::Trace, verdicts};
 use crate::{
     draw::{context::Context, diagram, shape::Easel},
-    ui::{list::each, share},
+    ui::list::each,
 };
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

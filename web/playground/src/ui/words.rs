@@ -86,7 +86,7 @@ pub struct Words {
     pub tabs: [&'static str; 6],
     pub link: &'static str,
     pub explore: &'static str,
-    /// In the order of `crate::ui::share`.
+    /// In the order of `crate::lab::share`.
     pub files: [&'static str; 5],
 }
 

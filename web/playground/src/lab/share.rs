@@ -1,0 +1,124 @@
+//! Permalinks, imports and exports of the editor. The page's loader creates the links and files on request.
+
+use super::model::Model;
+use crate::{
+    draw::{action::Action, context::Context},
+    ui::share::{buttons, named, set, tell},
+};
+use fencelab::{time::Ms, wording};
+use js_sys::Object;
+use yew::prelude::*;
+
+/// What a permalink contains.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Opened {
+    /// The text of the timeline.
+    pub text: String,
+    /// The text of the pinned run.
+    pub pinned: Option<String>,
+    /// The position of the playhead.
+    pub at: Option<Ms>,
+}
+
+impl Opened {
+    /// The editor of a lesson's text, in the state of the permalink.
+    pub(crate) fn model(&self, original: &str) -> Model {
+        Model::new(original, &self.text).at(self.pinned.as_deref(), self.at)
+    }
+}
+
+/// A text from the page. The count tells apart two imports of the same text.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Given {
+    text: String,
+    count: u32,
+}
+
+impl Given {
+    /// A new import of `text`, after `last`.
+    #[must_use]
+    pub fn after(last: Option<&Self>, text: String) -> Self {
+        Self { text, count: last.map_or(0, |last| last.count) + 1 }
+    }
+}
+
+/// Opens each text that the page passes in.
+#[hook]
+pub fn use_given(given: &Option<Given>, model: &UseReducerHandle<Model>) {
+    let dispatcher = model.dispatcher();
+    use_effect_with(given.clone(), move |given| {
+        if let Some(given) = given {
+            dispatcher.dispatch(Action::Open(given.text.clone()));
+        }
+    });
+}
+
+/// Notifies the page of each change; of a drag, when it ends.
+#[hook]
+pub fn use_changes(root: &NodeRef, name: &str, model: &UseReducerHandle<Model>) {
+    let (root, name, now) = (root.clone(), name.to_owned(), model.clone());
+    let pinned = model.pinned.as_ref().map(|pinned| pinned.picture.source().text().to_owned());
+    let stand = model.stand.filter(|_| !model.playing);
+    let state = (model.text.clone(), pinned, stand, model.drag.is_none());
+    use_effect_with(state, move |(.., settled)| {
+        if *settled {
+            tell(&root, "fencelab-change", &detail(&name, &now));
+        }
+    });
+}
+
+/// The files that can be saved, in the order of their labels.
+const FILES: [&str; 5] = ["tl", "svg", "png", "trace", "json"];
+
+/// The button that copies a link.
+pub fn link(name: &str, model: &UseReducerHandle<Model>, context: &Context) -> Html {
+    exports(&["link"], &[context.words().link], name, model, context)
+}
+
+/// The buttons that save a file.
+pub fn files(name: &str, model: &UseReducerHandle<Model>, context: &Context) -> Html {
+    exports(&FILES, &context.words().files, name, model, context)
+}
+
+/// A button for each format. The page shows the result beside them.
+fn exports(
+    formats: &[&'static str],
+    labels: &[&'static str],
+    name: &str,
+    model: &UseReducerHandle<Model>,
+    context: &Context,
+) -> Html {
+    let (name, now, lang) = (name.to_owned(), model.clone(), context.lang);
+    let detail_of = move |format: &str| {
+        let detail = detail(&name, &now);
+        // The trace is long, and no other format needs it.
+        if format == "trace" && now.is_current() {
+            set(&detail, "trace", lines(&now, lang).into());
+        }
+        detail
+    };
+    buttons(formats, labels, Box::new(detail_of))
+}
+
+/// The events, one per line.
+fn lines(model: &Model, lang: wording::Lang) -> String {
+    let cast = model.picture.cast();
+    let mut lines = String::new();
+    for event in &model.picture.run.events {
+        let (at, place) = (event.at.to_string(), wording::place(event.kind.place(), cast, lang));
+        let sentence = wording::event(event, cast, lang);
+        lines += &[at.as_str(), "\t", place.as_str(), "\t", sentence.as_str(), "\n"].concat();
+    }
+    lines
+}
+
+fn detail(name: &str, model: &Model) -> Object {
+    let detail = named(name, &model.text);
+    if let Some(pinned) = &model.pinned {
+        set(&detail, "pinned", pinned.picture.source().text().into());
+    }
+    if let Some(stand) = model.stand {
+        set(&detail, "at", stand.at.0.into());
+    }
+    detail
+}
