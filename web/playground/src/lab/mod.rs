@@ -33,6 +33,7 @@ use crate::{
     },
     ui::{
         hooks::{use_said, use_still_page},
+        note::note,
         share::tell,
         storage::{self, replaced_key},
         translatable::translatable,
@@ -245,11 +246,6 @@ fn notes(model: &Model, saved: bool, context: &Context) -> Html {
     };
     let is_lost = !saved && *model.text != *model.original;
     html! { <>{ note(about_text) }{ note(if is_lost { words.not_saved } else { "" }) }</> }
-}
-
-/// A note, hidden if it is empty.
-pub fn note(words: &'static str) -> Html {
-    html! { <p class={if words.is_empty() { "fl-note fl-hidden" } else { "fl-note" }}>{ words }</p> }
 }
 
 /// Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y for the whole island, including the textarea: text and diagram share one undo

@@ -24,9 +24,13 @@ use crate::{
         picture::{self, Scene},
         play::Frame,
     },
-    lab::note,
-    quiz::announce_answer,
-    ui::{list::each, share::tell, storage, translatable::translatable},
+    ui::{
+        list::each,
+        note::note,
+        share::{announce_answer, tell},
+        storage,
+        translatable::translatable,
+    },
 };
 use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
 use fencelab_lesson::level::Level;

@@ -1,10 +1,8 @@
 //! An answer, how it is saved (by ids, so that questions can be reordered and reworded), and what the page hears of it.
 
 use super::question::QuestionProps;
-use crate::ui::{share::set, storage};
+use crate::ui::{share::announce_answer, storage};
 use fencelab_lesson::{ItemView, Kind, Sure};
-use js_sys::Object;
-use web_sys::{CustomEvent, CustomEventInit};
 
 /// An answer, and whether it was checked.
 #[derive(Clone, PartialEq, Default)]
@@ -71,23 +69,6 @@ pub fn announce(props: &QuestionProps, is_right: bool, sure: Option<usize>) {
     let (item, confidence) = (props.item(), sure.and_then(|sure| CONFIDENCE.get(sure)));
     let confidence = confidence.map_or("", |it| *it);
     announce_answer(&props.data.lesson, &item.id, item.kind.as_text(), is_right, confidence);
-}
-
-/// The same for anything that counts as a question.
-pub fn announce_answer(lesson: &str, question: &str, kind: &str, is_right: bool, confidence: &str) {
-    let detail = Object::new();
-    set(&detail, "lesson", lesson.into());
-    set(&detail, "question", question.into());
-    set(&detail, "kind", kind.into());
-    set(&detail, "correct", is_right.into());
-    set(&detail, "confidence", confidence.into());
-    let init = CustomEventInit::new();
-    init.set_detail(&detail);
-    let event = CustomEvent::new_with_event_init_dict("fencelab-answer", &init);
-    if let (Some(window), Ok(event)) = (web_sys::window(), event) {
-        // If a listener failed, the answer is still saved and shown.
-        let _ = window.dispatch_event(&event);
-    }
 }
 
 /// The names of `SURE` for other programs.

@@ -15,8 +15,7 @@ use super::{
 };
 use crate::{
     figure,
-    lab::note,
-    ui::{list::each, storage, translatable::translatable, words::words},
+    ui::{list::each, note::note, storage, translatable::translatable, words::words},
 };
 use fencelab_lesson::{Grade, Sure};
 use gloo_timers::callback::Timeout;

@@ -24,7 +24,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use answer::Answer;
-pub use answer::announce_answer;
 use question::{QuestionProps, question};
 #[cfg(all(feature = "csr", feature = "workbench"))]
 pub use review::due;

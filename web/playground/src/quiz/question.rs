@@ -9,7 +9,7 @@ use super::{
     order, review, setting, sure,
     words::Word,
 };
-use crate::{lab::note, ui::words::words};
+use crate::ui::{note::note, words::words};
 use fencelab_lesson::{ItemView, Kind};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -5,6 +5,7 @@ pub mod fields;
 pub mod hooks;
 pub mod list;
 pub mod markup;
+pub mod note;
 pub mod share;
 pub mod storage;
 pub mod translatable;

@@ -63,3 +63,20 @@ pub fn tell(root: &NodeRef, event: &str, detail: &JsValue) {
         let _ = root.dispatch_event(&event);
     }
 }
+
+/// Tells the page about a checked answer to anything that counts as a question.
+pub fn announce_answer(lesson: &str, question: &str, kind: &str, is_right: bool, confidence: &str) {
+    let detail = Object::new();
+    set(&detail, "lesson", lesson.into());
+    set(&detail, "question", question.into());
+    set(&detail, "kind", kind.into());
+    set(&detail, "correct", is_right.into());
+    set(&detail, "confidence", confidence.into());
+    let init = CustomEventInit::new();
+    init.set_detail(&detail);
+    let event = CustomEvent::new_with_event_init_dict("fencelab-answer", &init);
+    if let (Some(window), Ok(event)) = (web_sys::window(), event) {
+        // If a listener failed, the answer is still saved and shown.
+        let _ = window.dispatch_event(&event);
+    }
+}
