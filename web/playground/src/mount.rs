@@ -3,7 +3,7 @@
 #[cfg(feature = "figure")]
 use crate::{FigureIsland, figure};
 #[cfg(feature = "workbench")]
-use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, lab::props};
+use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, lab, quiz};
 #[cfg(feature = "level")]
 use crate::{LevelIsland, level};
 use std::sync::Once;
@@ -72,7 +72,7 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
 #[cfg(feature = "workbench")]
 #[wasm_bindgen]
 pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = props::timeline(props)?;
+    let props = lab::props::read(props)?;
     announce_panics();
     let app = Renderer::<TimelineIsland>::with_root_and_props(element, props.clone()).render();
     Ok(Island(Handle::Timeline(app, props)))
@@ -85,7 +85,7 @@ pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsErr
 #[cfg(feature = "workbench")]
 #[wasm_bindgen]
 pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = props::quiz(props)?;
+    let props = quiz::props::read(props)?;
     announce_panics();
     let app = Renderer::<QuizIsland>::with_root_and_props(element, props).render();
     Ok(Island(Handle::Quiz(app)))

@@ -304,6 +304,11 @@ pub(crate) fn rounded(value: f64) -> i64 {
     within(value, -1e12, 1e12).round() as i64
 }
 
+/// Converts to the nearest valid time.
+pub(crate) fn whole(ms: i64) -> Ms {
+    Ms(u32::try_from(ms.clamp(0, i64::from(Ms::MAX.0))).unwrap_or(0))
+}
+
 /// Like `f64::clamp`, whose panic message would add the formatting of floats to each module: 7 KB after brotli.
 pub fn within(value: f64, least: f64, most: f64) -> f64 {
     if value < least {

@@ -5,6 +5,8 @@ mod change;
 mod choose;
 mod code;
 mod order;
+#[cfg(all(feature = "csr", feature = "workbench"))]
+pub mod props;
 mod question;
 #[cfg_attr(
     not(all(feature = "csr", feature = "workbench")),
@@ -25,8 +27,6 @@ use yew::prelude::*;
 
 use answer::Answer;
 use question::{QuestionProps, question};
-#[cfg(all(feature = "csr", feature = "workbench"))]
-pub use review::due;
 #[cfg(feature = "ssr")]
 pub use words::quiz_words;
 

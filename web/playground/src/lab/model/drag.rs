@@ -5,7 +5,7 @@
 
 use crate::draw::{
     action::{Limit, Pull},
-    layout::rounded,
+    layout::{rounded, whole},
     picture::{HandleId, Picture},
 };
 use fencelab::{edit::drag::Handle, edit::flip::Flip, order, program::Document, time::Ms};
@@ -147,9 +147,4 @@ impl Drag {
 
 fn on_grid(value: Ms) -> Ms {
     Ms((value.0 + GRID / 2) / GRID * GRID)
-}
-
-/// Converts to the nearest valid time.
-pub(crate) fn whole(ms: i64) -> Ms {
-    Ms(u32::try_from(ms.clamp(0, i64::from(Ms::MAX.0))).unwrap_or(0))
 }

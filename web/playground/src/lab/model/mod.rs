@@ -15,8 +15,6 @@ use crate::draw::{
     layout::{Layout, View, lanes_of},
     picture::{Choice, HandleId, Picture, Still, StopId},
 };
-#[cfg(all(feature = "csr", feature = "workbench"))]
-pub(crate) use drag::whole;
 use fencelab::{
     edit::{
         compare::{Difference, compare},
