@@ -129,23 +129,50 @@ fn dependencies_point_down() {
 /// The stages of the site generator, and what they all share. Each may use only those before it.
 const STAGES: [&str; 5] = ["problem", "content", "check", "render", "output"];
 
-/// Every path that starts at `crate::` in some code, with groups such as `a::{b, c}` expanded.
+fn is_in_name(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_'
+}
+
+/// Every path that starts at `start` in some code, with groups such as `a::{b, c}` expanded.
+fn paths_from<'a>(start: &str, code: &'a str) -> Vec<Vec<&'a str>> {
+    let mut paths = Vec::new();
+    let mut rest = code;
+    while let Some(at) = rest.find(&format!("{start}::")) {
+        rest = read_paths(&rest[at..], Vec::new(), &mut paths);
+    }
+    paths
+}
+
+/// Reads the path or group at the start of `code` into `paths`, and returns the code after it.
+fn read_paths<'a>(code: &'a str, mut path: Vec<&'a str>, paths: &mut Vec<Vec<&'a str>>) -> &'a str {
+    if let Some(mut rest) = code.strip_prefix('{') {
+        loop {
+            rest = rest.trim_start_matches([',', ' ', '\n']);
+            if let Some(after) = rest.strip_prefix('}') {
+                return after;
+            }
+            rest = read_paths(rest, path.clone(), paths);
+            // Skips a `*` or an `as name`.
+            rest = &rest[rest.find([',', '}']).expect("a group is closed")..];
+        }
+    }
+    let rest = code.trim_start_matches(is_in_name);
+    let name = &code[..code.len() - rest.len()];
+    if !["", "self"].contains(&name) {
+        path.push(name);
+    }
+    if let Some(rest) = rest.strip_prefix("::") {
+        return read_paths(rest, path, paths);
+    }
+    paths.push(path);
+    rest
+}
+
+/// Every path that starts at `crate::` in some code, and every module on its way.
 fn crate_paths(code: &str) -> Vec<Vec<&str>> {
     let mut paths = Vec::new();
-    for rest in code.split("crate::").skip(1) {
-        let (mut path, mut groups) = (Vec::new(), Vec::new());
-        for piece in rest.split_inclusive(|it: char| !it.is_alphanumeric() && it != '_') {
-            let name = piece.trim_end_matches(|it: char| !it.is_alphanumeric() && it != '_');
-            path.extend(Some(name).filter(|it| !it.is_empty()));
-            paths.push(path.clone());
-            match piece.chars().last() {
-                Some(':' | ' ' | '\n') => {}
-                Some('{') => groups.push(path.len()),
-                Some(',') if !groups.is_empty() => path.truncate(groups[groups.len() - 1]),
-                Some('}') if !groups.is_empty() => drop(groups.pop()),
-                _ => break,
-            }
-        }
+    for path in paths_from("crate", code) {
+        paths.extend((2..=path.len()).map(|end| path[1..end].to_vec()));
     }
     paths
 }
@@ -204,16 +231,123 @@ fn components_never_write_markup_and_never_render_nothing() {
     }
 }
 
-/// Static diagrams, quizzes and `fencelab draw` work without an editor.
+/// The parts of the playground that its islands share, from bottom to top. Each may use only those
+/// before it.
+const SHARED_PARTS: [&str; 18] = [
+    "ui/words",
+    "ui/list",
+    "ui/note",
+    "ui/markup",
+    "ui/translatable",
+    "ui/fields",
+    "ui/storage",
+    "ui/hooks",
+    "ui/share",
+    "draw/layout",
+    "draw/viewport",
+    "draw/room",
+    "draw/shape",
+    "draw/picture",
+    "draw/action",
+    "draw/context",
+    "draw/diagram",
+    "draw/drawing",
+];
+
+/// The playground's islands. Each may use all shared parts.
+const ISLANDS: [&str; 4] = ["figure", "lab", "quiz", "level"];
+
+/// The only imports between islands: the first shows the picture of the second.
+const SHOWS: [(&str, &str); 2] = [("quiz", "figure"), ("level", "figure")];
+
+/// The shared part or the island that a path such as `draw/shape/easel` is in, and its height.
+fn playground_part(path: &str) -> Option<(usize, &'static str)> {
+    let mut parts = SHARED_PARTS.into_iter().chain(ISLANDS).enumerate();
+    parts.find(|(_, part)| Path::new(path).starts_with(part))
+}
+
+/// What the file of `module` names with `crate::` or `super::`, as paths from the crate's root.
+fn used_paths(module: &str, text: &str) -> BTreeSet<String> {
+    let lines: Vec<_> = text.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+    let text = lines.join("\n");
+    let (code, tests) = text.split_once("\nmod tests {").unwrap_or((&text, ""));
+    let mut used = BTreeSet::new();
+    for (module, code) in [(module, code), (&format!("{module}/tests"), tests)] {
+        for path in [paths_from("crate", code), paths_from("super", code)].concat() {
+            let mut resolved: Vec<_> = module.split('/').collect();
+            for name in path {
+                match name {
+                    "crate" => resolved.clear(),
+                    "super" => resolved.truncate(resolved.len().saturating_sub(1)),
+                    _ => resolved.push(name),
+                }
+            }
+            used.insert(resolved.join("/"));
+        }
+    }
+    used
+}
+
+/// Whether a module of the playground may use this path. A path outside of all parts is refused,
+/// since a re-export of `lib.rs` or a glob such as `draw::*` would hide what is used.
+fn may_use(module: &str, path: &str) -> bool {
+    let Some((own_height, own)) = playground_part(module) else { return false };
+    let Some((height, part)) = playground_part(path) else { return false };
+    if ISLANDS.contains(&part) {
+        part == own || SHOWS.contains(&(own, part))
+    } else {
+        height <= own_height
+    }
+}
+
 #[test]
-fn the_diagram_knows_no_editor() {
+fn the_playgrounds_imports_point_down() {
     let playground = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/playground/src");
-    let below = ["draw/diagram", "draw/picture"].map(|folder| playground.join(folder));
-    let is_below = |path: &Path| below.iter().any(|folder| path.starts_with(folder));
-    let all: Vec<_> = sources(&["rs"]).into_iter().filter(|(path, _)| is_below(path)).collect();
-    assert!(all.len() > 10, "{} files: are they still found?", all.len());
-    for (path, text) in all {
-        assert!(!text.contains("model::"), "{} needs the editor's state", path.display());
+    let mut count = 0;
+    for (path, text) in sources(&["rs"]) {
+        let Ok(file) = path.strip_prefix(&playground) else { continue };
+        let file = file.with_extension("").to_string_lossy().replace('\\', "/");
+        let module = file.trim_end_matches("/mod");
+        // These tie the parts together, and no part may use what they define.
+        if ["lib", "mount", "still", "draw", "ui"].contains(&module) {
+            continue;
+        }
+        assert!(playground_part(module).is_some(), "{module} is in no island or shared part");
+        for used in used_paths(module, &text) {
+            assert!(may_use(module, &used), "{module} uses `{used}`, which is in no part below it");
+            count += 1;
+        }
+    }
+    assert!(count > 500, "{count} imports: are they still found?");
+}
+
+#[test]
+fn an_import_that_does_not_point_down_is_found() {
+    let is_allowed = |module: &str, code: &str| {
+        let used = used_paths(module, code);
+        assert!(!used.is_empty(), "no import is found in {code}");
+        used.iter().all(|path| may_use(module, path))
+    };
+    assert!(is_allowed("quiz/order", "use crate::{figure::{self, grip}, ui::list::each as all};"));
+    assert!(is_allowed("draw/shape/easel", "use super::super::layout::*;"));
+    assert!(is_allowed("draw/room", "\nmod tests { use super::*; }"));
+    for (module, code) in [
+        ("quiz/order", "use crate::lab::model::Model;"),
+        ("quiz/order", "use crate::{\n    ui::{list::each as all, note},\n    lab,\n};"),
+        ("quiz/order", "use crate::TimelineProps;"),
+        ("quiz/order", "let model = crate::model::Model::new(text, text);"),
+        ("quiz/order", "use super::super::lab;"),
+        ("quiz/order", "use super::{answer, super::lab};"),
+        ("quiz/order", "use crate::*;"),
+        ("level", "#[cfg(test)]\nmod tests;\nuse super::quiz;"),
+        ("figure/grip", "use crate::quiz::QuizData;"),
+        ("draw/diagram/keys", "use crate::lab::model::Model;"),
+        ("draw/shape", "use super::diagram::Canvas;"),
+        ("draw/shape", "use super::*;"),
+        ("draw/shape", "\nmod tests { use super::super::diagram; }"),
+        ("ui/hooks", "use crate::draw::layout::View;"),
+    ] {
+        assert!(!is_allowed(module, code), "{module} gets away with {code}");
     }
 }
 
