@@ -9,6 +9,7 @@ use std::{
     io::{BufReader, Error, ErrorKind, Write},
     net::{TcpListener, TcpStream},
     path::{Path, PathBuf},
+    sync::Arc,
     thread,
     time::Duration,
 };
@@ -23,19 +24,39 @@ const PORTS: u16 = 20;
 /// # Errors
 /// When no port is free, or the system lets nobody listen.
 pub fn start(site: &Path, port: u16) -> std::io::Result<String> {
+    start_with(in_folder(site), port)
+}
+
+/// As [`start`], with files from a function instead of a folder. It gets a path below the site, such as
+/// `en/index.html`.
+///
+/// # Errors
+/// As [`start`].
+pub fn start_with(
+    files: impl Fn(&str) -> Option<Vec<u8>> + Send + Sync + 'static,
+    port: u16,
+) -> std::io::Result<String> {
     let listener = listen(port)?;
     let address = format!("http://{}", listener.local_addr()?);
-    let site = site.to_path_buf();
+    let files = Arc::new(files);
     thread::spawn(move || {
         for stream in listener.incoming().flatten() {
-            let site = site.clone();
+            let files = Arc::clone(&files);
             thread::spawn(move || {
                 // A client that hangs up early gets no reply. Other connections continue.
-                let _ = answer_all(stream, &site);
+                let _ = answer_all(stream, &*files);
             });
         }
     });
     Ok(address)
+}
+
+/// Gives the content of a file by its path below the site.
+type Files<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
+
+fn in_folder(site: &Path) -> impl Fn(&str) -> Option<Vec<u8>> + use<> {
+    let site = site.to_path_buf();
+    move |name| std::fs::read(site.join(name)).ok()
 }
 
 fn listen(port: u16) -> std::io::Result<TcpListener> {
@@ -50,7 +71,7 @@ fn listen(port: u16) -> std::io::Result<TcpListener> {
 }
 
 /// Replies to requests on a connection until the browser has no more.
-fn answer_all(mut stream: TcpStream, site: &Path) -> std::io::Result<()> {
+fn answer_all(mut stream: TcpStream, site: Files<'_>) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(10)))?;
     let mut reader = BufReader::new(stream.try_clone()?);
     loop {
@@ -72,7 +93,7 @@ fn answer_all(mut stream: TcpStream, site: &Path) -> std::io::Result<()> {
 const BAD_REQUEST: &[u8] =
     b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
-fn answer(stream: &mut impl Write, site: &Path, request: &Request) -> std::io::Result<()> {
+fn answer(stream: &mut impl Write, site: Files<'_>, request: &Request) -> std::io::Result<()> {
     let Request { method, url, takes_brotli, .. } = request;
     let reply = match method.as_str() {
         _ if !is_own(&request.host) => Reply {
@@ -122,62 +143,69 @@ struct Reply {
     body: Vec<u8>,
 }
 
-fn reply(site: &Path, url: &str, takes_brotli: bool) -> Reply {
+fn reply(site: Files<'_>, url: &str, takes_brotli: bool) -> Reply {
     let path = url.split(['?', '#']).next().unwrap_or_default();
-    let Some(file) = file_for(site, path) else { return not_found(site) };
-    if !file.is_dir() {
-        return content(&file, takes_brotli).unwrap_or_else(|| not_found(site));
+    let Some(name) = file_for(path) else { return not_found(site) };
+    if let Some(file) = content(site, &name, takes_brotli) {
+        return file;
     }
-    if !path.ends_with('/') {
-        // Add the slash, because relative links start at the page's folder.
-        let location = Some(format!("/{}/", path.trim_matches('/')));
-        let (status, kind) = ("301 Moved Permanently", "text/plain");
-        return Reply { status, kind, location, ..Reply::default() };
+    let index = format!("{name}/index.html");
+    let Some(page) = content(site, index.trim_start_matches('/'), takes_brotli) else {
+        return not_found(site);
+    };
+    if path.ends_with('/') {
+        return page;
     }
-    content(&file.join("index.html"), takes_brotli).unwrap_or_else(|| not_found(site))
+    // Add the slash, because relative links start at the page's folder.
+    let location = Some(format!("/{}/", path.trim_matches('/')));
+    let (status, kind) = ("301 Moved Permanently", "text/plain");
+    Reply { status, kind, location, ..Reply::default() }
 }
 
 /// The content of a file, compressed if there is a compressed copy and the browser accepts it.
-fn content(file: &Path, takes_brotli: bool) -> Option<Reply> {
-    let packed = takes_brotli.then(|| std::fs::read(packed(file)).ok()).flatten();
+fn content(site: Files<'_>, name: &str, takes_brotli: bool) -> Option<Reply> {
+    let packed = takes_brotli.then(|| site(&format!("{name}{PACKED}"))).flatten();
     let is_packed = packed.is_some();
-    let body = packed.or_else(|| std::fs::read(file).ok())?;
-    Some(Reply { status: "200 OK", kind: kind(file), location: None, is_packed, body })
+    let body = packed.or_else(|| site(name))?;
+    Some(Reply { status: "200 OK", kind: kind(Path::new(name)), location: None, is_packed, body })
 }
+
+/// What the name of a compressed copy ends with.
+const PACKED: &str = ".br";
 
 /// The path of a file's compressed copy, as on static hosts.
 #[must_use]
 pub fn packed(file: &Path) -> PathBuf {
     let mut name = file.as_os_str().to_owned();
-    name.push(".br");
+    name.push(PACKED);
     name.into()
 }
 
-fn not_found(site: &Path) -> Reply {
-    let body = std::fs::read(site.join("404.html")).unwrap_or_default();
+fn not_found(site: Files<'_>) -> Reply {
+    let body = site("404.html").unwrap_or_default();
     let (status, kind) = ("404 Not Found", "text/html; charset=utf-8");
     Reply { status, kind, body, ..Reply::default() }
 }
 
 /// The file or folder for the path of a URL, if it's inside the site.
-fn file_for(site: &Path, path: &str) -> Option<PathBuf> {
+fn file_for(path: &str) -> Option<String> {
     // The decoder would let a `%` without its two digits stand.
     let is_escape = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
     if !path.split('%').skip(1).all(is_escape) {
         return None;
     }
     let path = percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?;
-    let mut file = site.to_path_buf();
+    let mut parts = Vec::new();
     for part in path.split('/') {
         match part {
             "" | "." => {}
             ".." => return None,
             // On Windows, `C:` would replace the whole path.
             _ if part.contains(['\\', '\0', ':']) => return None,
-            _ => file.push(part),
+            _ => parts.push(part),
         }
     }
-    Some(file)
+    Some(parts.join("/"))
 }
 
 fn kind(file: &Path) -> &'static str {
@@ -212,10 +240,10 @@ mod tests {
 
     #[test]
     fn a_path_never_leaves_the_site() {
-        let site = Path::new("/site");
-        let file = |path| file_for(site, path);
-        assert_eq!(file("/zh/a.html"), Some(PathBuf::from("/site/zh/a.html")));
-        assert_eq!(file("/%7Ax//./b"), Some(PathBuf::from("/site/zx/b")));
+        let file = file_for;
+        assert_eq!(file("/zh/a.html").as_deref(), Some("zh/a.html"));
+        assert_eq!(file("/%7Ax//./b").as_deref(), Some("zx/b"));
+        assert_eq!(file("//etc").as_deref(), Some("etc"));
         assert_eq!(file("/../etc"), None);
         assert_eq!(file("/%2e%2e/etc"), None);
         assert_eq!(file("/a%2f..%2f..%2fetc"), None);
@@ -235,7 +263,7 @@ mod tests {
         let mut request = &b"GET / HTTP/1.1\r\nHost: evil.example:8080\r\n\r\n"[..];
         let request = read(&mut request).expect("nothing fails in memory").expect("there is one");
         let mut answered = Vec::new();
-        answer(&mut answered, Path::new("/site"), &request).expect("nothing fails in memory");
+        answer(&mut answered, &|_| None, &request).expect("nothing fails in memory");
         assert!(answered.starts_with(b"HTTP/1.1 421 "));
     }
 
@@ -264,6 +292,14 @@ mod tests {
     }
 
     #[test]
+    fn a_folder_is_its_page_and_needs_a_slash() {
+        let site = |name: &str| (name == "en/index.html").then(|| b"page".to_vec());
+        assert_eq!(reply(&site, "/en/?a", false).body, b"page");
+        assert_eq!(reply(&site, "/en", false).location.as_deref(), Some("/en/"));
+        assert_eq!(reply(&site, "/zh/", false).status, "404 Not Found");
+    }
+
+    #[test]
     fn attachments_have_their_types() {
         let kinds = ["a.JPG", "a.pdf", "a.mp4", "a.exe", "a"].map(|it| kind(Path::new(it)));
         let unknown = "application/octet-stream";
@@ -276,7 +312,8 @@ mod tests {
         std::fs::create_dir_all(&site).expect("a temporary folder");
         std::fs::write(site.join("index.html"), "whole").expect("written");
         std::fs::write(packed(&site.join("index.html")), "packed").expect("written");
-        let [plain, small] = [false, true].map(|takes_brotli| reply(&site, "/", takes_brotli));
+        let [plain, small] =
+            [false, true].map(|takes_brotli| reply(&in_folder(&site), "/", takes_brotli));
         std::fs::remove_dir_all(&site).expect("removed");
         assert_eq!((plain.is_packed, plain.body.as_slice()), (false, &b"whole"[..]));
         assert_eq!((small.is_packed, small.body.as_slice()), (true, &b"packed"[..]));

@@ -18,16 +18,17 @@ pub fn changes(paths: &[PathBuf]) -> BTreeMap<PathBuf, SystemTime> {
 }
 
 fn collect(path: &Path, all: &mut BTreeMap<PathBuf, SystemTime>) {
-    if path.is_dir() {
-        for entry in std::fs::read_dir(path).into_iter().flatten().flatten() {
-            let (name, inner) = (entry.file_name(), entry.path());
-            // A linked folder may contain itself, and a hidden one is no source (`.git`).
-            let is_linked = inner.is_dir() && inner.is_symlink();
-            if !is_linked && !name.to_string_lossy().starts_with('.') {
-                collect(&inner, all);
-            }
+    let Ok(data) = path.metadata() else { return };
+    if !data.is_dir() {
+        all.extend(data.modified().map(|time| (path.to_path_buf(), time)));
+        return;
+    }
+    for entry in std::fs::read_dir(path).into_iter().flatten().flatten() {
+        let (name, inner) = (entry.file_name(), entry.path());
+        // A linked folder may contain itself, and a hidden one is no source (`.git`).
+        let is_linked = entry.file_type().is_ok_and(|kind| kind.is_symlink()) && inner.is_dir();
+        if !is_linked && !name.to_string_lossy().starts_with('.') {
+            collect(&inner, all);
         }
-    } else if let Ok(time) = path.metadata().and_then(|data| data.modified()) {
-        all.insert(path.to_path_buf(), time);
     }
 }
