@@ -10,6 +10,7 @@ const PAGES = ["zh", "en"].flatMap((lang) => ["", "02-timeline/", "04-checking/"
 // The goals of the design; scores are of 100.
 const LEAST: Record<string, number> = { performance: 98, accessibility: 100, "best-practices": 100, seo: 100 };
 const LCP_MAX_MS = 1_000;
+const BLOCKED_MAX_MS = 50;
 // By then the first figure can be dragged: nothing is loading any more, and the page answers.
 const LIVE_MAX_MS = 2_200;
 
@@ -47,6 +48,7 @@ function missed(result: Result): string[] {
   const scores = Object.entries(LEAST).filter(([category, least]) => !(scoreOf(result, category) >= least));
   const said = scores.map(([category, least]) => `${category} ${scoreOf(result, category)} of ${least}`);
   if (!(lcpOf(result) <= LCP_MAX_MS)) said.push(`LCP ${lcpOf(result).toFixed(0)} of ${LCP_MAX_MS} ms`);
+  if (!(blockedOf(result) <= BLOCKED_MAX_MS)) said.push(`TBT ${blockedOf(result).toFixed(0)} of ${BLOCKED_MAX_MS} ms`);
   if (!(liveOf(result) <= LIVE_MAX_MS)) said.push(`live after ${liveOf(result).toFixed(0)} of ${LIVE_MAX_MS} ms`);
   return said;
 }
