@@ -12,13 +12,14 @@ use std::{
 };
 
 /// What the bundle is made from.
-const SOURCES: [&str; 12] = [
+const SOURCES: [&str; 13] = [
     "Cargo.lock",
     "Cargo.toml",
     "src",
     "web/bindings",
     "web/lesson",
     "web/loader",
+    "web/modules",
     "web/package-lock.json",
     "web/picture",
     "web/playground",

@@ -1,14 +1,16 @@
-// How long "Try to break it" takes to answer for every figure and every case of the lab, on a slow device.
-import { test, type Page } from "@playwright/test";
-import type { ExploreOptions } from "fencelab/index.js";
+// How long "Try to break it" takes to answer for every figure and every case of the lab, in the site's own worker.
+import { type Browser, test, type Page } from "@playwright/test";
+import type { ExploreOptions } from "fencelab-lab/lab.js";
 import { readdirSync, readFileSync } from "node:fs";
 import { filled } from "../loader/case-text";
+import type { Reply } from "../loader/explore-worker";
 import { Table } from "./figures";
-import { openPackage } from "./package";
+import { inTurns } from "./sites";
 
 const PAGES = new URL("../../target/site/en/", import.meta.url);
-const SLOWDOWN = 4;
-const GOAL_MS = 200;
+// 200 ms on a phone that is four times slower. Throttling doesn't reach workers.
+const GOAL_MS = 50;
+const ROUNDS = 5;
 const SLOWEST_LISTED = 5;
 
 interface Subject {
@@ -46,34 +48,57 @@ async function cases(page: Page): Promise<Subject[]> {
   });
 }
 
-// Throttling doesn't reach workers, so the page makes the worker's call itself, with the same module.
-function timeToAnswer(page: Page, subject: Subject): Promise<number> {
-  return page.evaluate(async ({ text, options }) => {
-    const { explore, init } = (await import("/package/slim.js" as string)) as typeof import("fencelab/slim.js");
-    await init(await fetch("/package/fencelab_bg.wasm"));
-    const from = performance.now();
-    const { answer } = explore(text, { ...options, fix: true, statesMax: 500_000 });
-    return answer === "stopped" ? Number.POSITIVE_INFINITY : performance.now() - from;
-  }, subject);
+interface Round {
+  // The first answer, for which the worker also starts, and loads and compiles its module.
+  first: number;
+  // One for each subject.
+  times: number[];
+}
+
+async function answerAll(browser: Browser, site: string, subjects: Subject[]): Promise<Round> {
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  await page.goto(`${site}/en/glossary/`);
+  const listed = await (await page.request.get(`${site}/sw.js`)).text();
+  const script = /assets\/explore-worker-\w+\.js/.exec(listed)?.[0];
+  if (script === undefined) throw new Error(`${site} has no explorer`);
+  const [first = Number.NaN, ...times] = await page.evaluate(
+    async ({ script, subjects }) => {
+      const worker = new Worker(`/${script}`, { type: "module" });
+      const times: number[] = [];
+      for (const { text, options } of subjects) {
+        const from = performance.now();
+        await new Promise<void>((resolve, reject) => {
+          worker.onmessage = ({ data }: MessageEvent<Reply>) => {
+            if ("states" in data) return;
+            if ("explored" in data && data.explored.answer !== "stopped") resolve();
+            else reject(new Error(`no answer for ${text}`));
+          };
+          worker.postMessage({ text, options: { ...options, fix: true, statesMax: 500_000 } });
+        });
+        times.push(performance.now() - from);
+      }
+      return times;
+    },
+    { script, subjects: [...subjects.slice(0, 1), ...subjects] },
+  );
+  await page.close();
+  return { first, times };
 }
 
 for (const [kind, find] of Object.entries({ figures, cases })) {
-  test(`g: the explorer answers for all ${kind}`, async ({ page }) => {
+  test(`g: the explorer answers for all ${kind}`, async ({ page, browser, baseURL }) => {
     const subjects = await find(page);
-    const [first] = subjects;
-    if (!first) throw new Error(`no ${kind} were found`);
-    await openPackage(page);
-    const browser = await page.context().newCDPSession(page);
-    await browser.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
-    const table = new Table(`(g) ${subjects.length} ${kind}, slowed down ${SLOWDOWN} times`);
-    table.figure("the first call, which also compiles", await timeToAnswer(page, first));
-    const times: { name: string; ms: number }[] = [];
-    for (const subject of subjects) times.push({ name: subject.name, ms: await timeToAnswer(page, subject) });
-    times.sort((one, other) => other.ms - one.ms);
-    const late = times.filter(({ ms }) => ms > GOAL_MS).length;
-    table.spread("the answer, with a fix", times.map(({ ms }) => ms));
+    if (subjects.length === 0) throw new Error(`no ${kind} were found`);
+    const rounds = await inTurns(baseURL, ROUNDS, (site) => answerAll(browser, site, subjects));
+    const table = new Table(`(g) ${subjects.length} ${kind}`);
+    table.compare("the first answer, with the worker's start", rounds, ({ first }) => first);
+    table.compare("an answer, with a fix", rounds, ({ times }) => times);
+    table.compare("all answers together", rounds, ({ times }) => times.reduce((sum, ms) => sum + ms));
+    const best = subjects.map(({ name }, place) => ({ name, ms: Math.min(...rounds.own.map(({ times }) => times[place] ?? Number.NaN)) }));
+    best.sort((one, other) => other.ms - one.ms);
+    const late = best.filter(({ ms }) => ms > GOAL_MS).length;
     table.figure(`over the goal of ${GOAL_MS} ms`, late, kind);
-    for (const { name, ms } of times.slice(0, Math.max(late, SLOWEST_LISTED))) table.figure(name, ms);
+    for (const { name, ms } of best.slice(0, Math.max(late, SLOWEST_LISTED))) table.figure(name, ms);
     table.print();
   });
 }

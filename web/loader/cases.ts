@@ -1,7 +1,7 @@
 // The lab's question "What happened to you?": puts a case or one of its fixes into the editor, with the reader's numbers,
 // and has every order of it tried.
 
-import type { ExploreOptions } from "fencelab/index.js";
+import type { ExploreOptions } from "fencelab-lab/lab.js";
 import { filled, UNCHECKED, valuesIn, type Values } from "./case-text";
 import { answerBelow } from "./explore";
 import type { Island } from "./island";

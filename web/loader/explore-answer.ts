@@ -1,6 +1,6 @@
 // What stands below the sentence of an answer: its picture, what to do next and, folded away, the rest.
 
-import type { Example, Explored, Words } from "fencelab/index.js";
+import type { Example, Explored, Words } from "fencelab-lab/lab.js";
 import { type Content, folded, make, marked } from "./explore-dom";
 import { WORDS } from "./explore-words";
 import type { Lang, Tools } from "./notes";

@@ -1,6 +1,6 @@
 // What an answer of "Try to break it" relies on. Each assumption is a switch: without it, a safe design may fail.
 
-import type { ExploreOptions, Explored } from "fencelab/index.js";
+import type { ExploreOptions, Explored } from "fencelab-lab/lab.js";
 import { make, marked } from "./explore-dom";
 import { WORDS } from "./explore-words";
 import type { Lang } from "./notes";

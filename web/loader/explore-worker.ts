@@ -1,9 +1,7 @@
 // Tries every order of events away from the page, which stays responsive. The page loads this file to start the worker,
 // and the worker loads it to do the work.
 
-import wasm from "fencelab/fencelab_bg.wasm";
-import type { Diagnostic, ExploreOptions, Explored, FencelabError, Words } from "fencelab/index.js";
-import { explore, init } from "fencelab/slim.js";
+import type { Diagnostic, ExploreOptions, Explored, FencelabError, Words } from "fencelab-lab/lab.js";
 
 export interface Question {
   text: string;
@@ -21,11 +19,11 @@ export const start = (): Worker => new Worker(import.meta.url, { type: "module" 
 
 if (typeof document === "undefined") {
   const reply = postMessage as (reply: Reply) => void;
-  const ready = init(fetch(new URL(wasm, import.meta.url)));
+  const ready = import("./lab-module").then(({ startLab }) => startLab());
   addEventListener("message", ({ data }: MessageEvent<Question>) => {
     const onProgress = (states: number): void => reply({ states });
     ready
-      .then(() => reply({ explored: explore(data.text, { ...data.options, onProgress }) }))
+      .then(({ explore }) => reply({ explored: explore(data.text, { ...data.options, onProgress }) }))
       .catch((error: FencelabError) => {
         if (error.code === "unreadable-timeline") reply({ lines: error.diagnostics.map(told) });
         else reply({ error: String(error) });

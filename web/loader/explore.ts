@@ -1,7 +1,7 @@
 // "Try to break it": beside a timeline or a program, shows whether something can go wrong in any order of its events, and
 // how. Follows each change of the text.
 
-import type { ExploreOptions, Explored, Words } from "fencelab/index.js";
+import type { ExploreOptions, Explored, Words } from "fencelab-lab/lab.js";
 import type { State } from "./codec";
 import { Answer } from "./explore-answer";
 import { Assumptions } from "./explore-assumptions";

@@ -4,7 +4,7 @@ import type { State } from "./codec";
 import type { Write } from "./copy";
 import { copyLink } from "./copy-link";
 import type { Lang, Tools } from "./notes";
-import { NoFile, drawn, loaded, standAlone } from "./picture";
+import { NoFile, drawn, loadLab, standAlone } from "./picture";
 
 export interface ExportRequest extends State {
   format: "link" | "tl" | "svg" | "png" | "trace" | "json";
@@ -94,10 +94,9 @@ async function whole<T>(root: HTMLElement, tools: Tools, use: () => Promise<T>):
 
 // The run as the npm package returns it, made by the same code, with tokens as decimal strings.
 async function run(text: string): Promise<string> {
-  const files = Promise.all([import("fencelab/slim.js"), import("fencelab/fencelab_bg.wasm")]);
-  const [fencelab, wasm] = await loaded(files);
-  await loaded(fencelab.init(fetch(new URL(wasm.default, import.meta.url))));
-  return `${fencelab.toJSON(fencelab.run(text), 2)}\n`;
+  const lab = await loadLab();
+  const withDecimalTokens = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
+  return `${JSON.stringify(lab.run(text), withDecimalTokens, 2)}\n`;
 }
 
 function save(file: Blob, name: string): void {

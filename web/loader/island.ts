@@ -214,7 +214,7 @@ export class Island extends HTMLElement {
     const turn = (this.#turn += 1);
     this.ariaBusy = "true";
     try {
-      await load(part, langOf(this));
+      await load(part);
       await this.#waking;
     } catch (error) {
       // What's there goes on. Without anything there, `wake` says what is wrong.
@@ -282,7 +282,7 @@ export class Island extends HTMLElement {
   }
 
   async #load<P extends Part>(part: P): Promise<(element: Element, props: object) => App> {
-    const playground = await load(part, langOf(this));
+    const playground = await load(part);
     const mount = (this.constructor as typeof Island).mounts[part];
     if (!mount) throw new Error(`${this.localName} is no ${part}`);
     return (element, props) => mount(playground, element, props);

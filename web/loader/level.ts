@@ -1,22 +1,17 @@
-// Loads the module of the levels, and does what they ask of the page: copying, links, and bringing a new screen into view.
+// Mounts levels, and does what they ask of the page: copying, links, and bringing a new screen into view.
 
-import levelEn from "fencelab-level-en/playground_bg.wasm";
-import levelZh from "fencelab-level-zh/playground_bg.wasm";
 import { encode } from "./codec";
 import { copy, type CopyWords, lab } from "./copy-link";
 import type { Island } from "./island";
+import type { Lab } from "./lab-module";
 import type { Lang, Tools } from "./notes";
 
 export type Mount = (element: Element, props: object, tools: Tools) => { destroy: () => void };
 
 interface Props {
+  lang: Lang;
   level: { short_pauses: boolean };
 }
-
-const SOURCES = {
-  en: [levelEn, () => import("fencelab-level-en/playground.js")],
-  zh: [levelZh, () => import("fencelab-level-zh/playground.js")],
-} as const;
 
 const WORDS: Record<Lang, CopyWords & { noLab: string }> = {
   zh: { copied: "已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "要复制的文本", noLab: "本课没有公开网址，已复制程序的文本。粘贴到演练场就能打开。" },
@@ -33,17 +28,15 @@ const PICTURE_PX = 240;
 
 const hasSchedule = (): boolean => location.hash.startsWith("#order=");
 
-export async function start(lang: Lang): Promise<Mount> {
-  const [address, script] = SOURCES[lang];
-  const [playground, wasm] = await Promise.all([script(), fetch(new URL(address, import.meta.url))]);
-  await playground.default({ module_or_path: wasm });
+export function start({ mount_level }: Lab): Mount {
   addEventListener("hashchange", () => {
     if (hasSchedule()) void document.querySelector<Island>("fencelab-level")?.show(undefined);
   });
   return (element, props, tools) => {
-    if (element instanceof HTMLElement) listen(element, (props as Props).level.short_pauses, lang, tools);
+    const { lang, level } = props as Props;
+    if (element instanceof HTMLElement) listen(element, level.short_pauses, lang, tools);
     const home = lab();
-    return playground.mount_level(element, { ...props, hash: location.hash, home: home && new URL("../", home.page).href });
+    return mount_level(element, { ...props, hash: location.hash, home: home && new URL("../", home.page).href });
   };
 }
 

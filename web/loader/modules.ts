@@ -1,62 +1,52 @@
-// Loads the parts of the playground: the figures of a page need one module, its questions and the workbench
-// another, and its levels a third.
+// Loads the parts of the playground. Figures have a module of their own, and the other parts share the second one.
 
-import startFigureEn, { mount_figure as mountFigureEn, warm_up as warmUpEn } from "fencelab-figure-en/playground.js";
-import figureEn from "fencelab-figure-en/playground_bg.wasm";
-import startFigureZh, { mount_figure as mountFigureZh, warm_up as warmUpZh } from "fencelab-figure-zh/playground.js";
-import figureZh from "fencelab-figure-zh/playground_bg.wasm";
-import workbenchEn from "fencelab-workbench-en/playground_bg.wasm";
-import workbenchZh from "fencelab-workbench-zh/playground_bg.wasm";
-import type { Lang } from "./notes";
+// The figure's script is small and comes with this one, so its module is compiled while it arrives. Importing all of
+// a script (`* as`) would take a helper in a file of its own: one more round trip before anything can be dragged.
+import startFigure, { mount_figure, warm_up } from "fencelab-figure/figure.js";
+import figureAddress from "fencelab-figure/figure_bg.wasm";
+import type { Lab } from "./lab-module";
+import type { Mount } from "./level";
 
-// What the modules of both languages have in common; their internals differ.
 export interface Parts {
-  figure: Pick<typeof import("fencelab-figure-en/playground.js"), "mount_figure">;
-  workbench: Pick<typeof import("fencelab-workbench-en/playground.js"), "mount_timeline" | "mount_quiz">;
-  level: import("./level").Mount;
+  figure: { mount_figure: typeof mount_figure };
+  workbench: Lab;
+  level: Mount;
 }
 export type Part = keyof Parts;
 
-// The scripts of the figures are small and come with this one: their modules are then compiled while they
-// arrive, and share the connection with nothing. Importing all of a script (`* as`) would take a helper, which
-// is in a file of its own: one more round trip before anything can be dragged.
-const SOURCES = {
-  figure: {
-    en: [figureEn, () => ({ default: startFigureEn, mount_figure: mountFigureEn, warmUp: warmUpEn })],
-    zh: [figureZh, () => ({ default: startFigureZh, mount_figure: mountFigureZh, warmUp: warmUpZh })],
+const STARTS: { [P in Part]: () => Promise<Parts[P]> } = {
+  async figure() {
+    await startFigure({ module_or_path: fetch(new URL(figureAddress, import.meta.url)) });
+    await nextTask();
+    for (let step = 0; warm_up(step); step += 1) await nextTask();
+    return { mount_figure };
   },
-  workbench: {
-    en: [workbenchEn, () => import("fencelab-workbench-en/playground.js")],
-    zh: [workbenchZh, () => import("fencelab-workbench-zh/playground.js")],
+  async workbench() {
+    const { startLab } = await import("./lab-module");
+    // What can be dragged at once comes first.
+    await loading.get("figure")?.catch(() => {});
+    const lab = await startLab();
+    await nextTask();
+    return lab;
   },
-} as const;
+  async level() {
+    const [{ start }, lab] = await Promise.all([import("./level"), load("workbench")]);
+    return start(lab);
+  },
+};
 
-const loading = new Map<string, Promise<unknown>>();
+const loading = new Map<Part, Promise<unknown>>();
 
-// Loads a part in a language, once for the whole page. A failure isn't remembered, so that loading can be
-// retried.
-export function load<P extends Part>(part: P, lang: Lang): Promise<Parts[P]> {
-  const name = `${part} ${lang}`;
-  const there = loading.get(name);
+// Loads a part, once for the whole page. A failure isn't remembered, so that loading can be retried.
+export function load<P extends Part>(part: P): Promise<Parts[P]> {
+  const there = loading.get(part);
   if (there) return there as Promise<Parts[P]>;
-  const coming = start(part, lang).catch((error: unknown) => {
-    loading.delete(name);
+  const coming = STARTS[part]().catch((error: unknown) => {
+    loading.delete(part);
     throw error;
   });
-  loading.set(name, coming);
-  return coming as Promise<Parts[P]>;
-}
-
-async function start(part: Part, lang: Lang): Promise<unknown> {
-  // What can be dragged at once comes first.
-  if (part !== "figure") await loading.get(`figure ${lang}`)?.catch(() => {});
-  if (part === "level") return (await import("./level")).start(lang);
-  const [address, script] = SOURCES[part][lang];
-  const [playground, wasm] = await Promise.all([script(), fetch(new URL(address, import.meta.url))]);
-  await playground.default({ module_or_path: wasm });
-  await nextTask();
-  if ("warmUp" in playground) for (let step = 0; playground.warmUp(step); step += 1) await nextTask();
-  return playground;
+  loading.set(part, coming);
+  return coming;
 }
 
 // Lets the page answer to taps. Unlike a timer, a message isn't held back in a hidden tab.

@@ -1,7 +1,6 @@
-// Exports the picture of an island as a file. `fencelab draw` uses the same code (web/picture),
-// which is only loaded for an export.
+// Exports the picture of an island as a file. `fencelab draw` uses the same code (web/picture).
 
-import wasm from "fencelab-picture/picture_bg.wasm";
+import type { Lab } from "./lab-module";
 
 const SCALE = 2;
 
@@ -15,10 +14,11 @@ export class NoFile extends Error {
   }
 }
 
-// Waits for code that only exports need. Throws `NoFile` if it can't be loaded.
-export async function loaded<T>(coming: Promise<T>): Promise<T> {
+// The module that makes files. Throws `NoFile` if it can't be loaded.
+export async function loadLab(): Promise<Lab> {
   try {
-    return await coming;
+    const { startLab } = await import("./lab-module");
+    return await startLab();
   } catch (cause) {
     throw new NoFile("unloaded", { cause });
   }
@@ -26,9 +26,8 @@ export async function loaded<T>(coming: Promise<T>): Promise<T> {
 
 // The picture as a standalone SVG with its own colours, even if the page's style sheet is missing.
 export async function standAlone(svg: SVGSVGElement, title: string): Promise<string> {
-  const picture = await loaded(import("fencelab-picture/picture.js"));
-  await loaded(picture.default({ module_or_path: fetch(new URL(wasm, import.meta.url)) }));
-  return picture.standAlone(new XMLSerializer().serializeToString(svg), title);
+  const lab = await loadLab();
+  return lab.stand_alone(new XMLSerializer().serializeToString(svg), title);
 }
 
 // The same as a bitmap, at twice the resolution.

@@ -3,7 +3,7 @@
 import { scrollTo } from "./view";
 
 // The time between two checks.
-const PAUSE_MS = 300;
+const PAUSE_MS = 100;
 // How long timelines may take to wake up and grow.
 const SETTLED_MS = 3_000;
 const KEY = "fencelab:reloaded-at";

@@ -167,9 +167,9 @@ async function templates(address: string): Promise<Templates> {
 }
 
 async function simulator(): Promise<Run> {
-  const [fencelab, wasm] = await Promise.all([import("fencelab/slim.js"), import("fencelab/fencelab_bg.wasm")]);
-  await fencelab.init(fetch(new URL(wasm.default, import.meta.url)));
-  return fencelab.run;
+  const { startLab } = await import("./lab-module");
+  const { run } = await startLab();
+  return run;
 }
 
 const TITLE = document.title;

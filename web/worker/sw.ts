@@ -11,10 +11,7 @@ declare const self: ServiceWorkerGlobalScope;
 interface Site {
   // Each path below the site's root (a folder stands for its page), with the start of its SHA-256 in hex.
   files: Record<string, string>;
-  // The scripts, modules and styles that a reader of each language may need.
-  assets: Record<string, string[]>;
-  // The files of each language's levels. They're cached when a reader first opens one.
-  later: Record<string, string[]>;
+  langs: string[];
 }
 
 // `cargo xtask build` puts this in front of the file.
@@ -26,7 +23,7 @@ const { scope } = self.registration;
 const NAME = `fencelab ${scope}`;
 
 // Cached for everybody: the entry pages, and the pages shown if something is missing or offline.
-const DOORS = ["", ...Object.keys(SITE.assets).map((lang) => `${lang}/`), "404.html", "offline/"];
+const DOORS = ["", ...SITE.langs.map((lang) => `${lang}/`), "404.html", "offline/"];
 
 // The number of parallel downloads. It leaves bandwidth for whatever the reader does meanwhile.
 const LANES = 4;
@@ -42,19 +39,13 @@ function pathOf(url: string): string | undefined {
 }
 
 function langOf(path: string | undefined): string | undefined {
-  return Object.keys(SITE.assets).find((lang) => path?.startsWith(`${lang}/`));
+  return SITE.langs.find((lang) => path?.startsWith(`${lang}/`));
 }
 
 // Everything to cache in advance for a language: all its pages, with their assets.
 function ahead(lang: string): string[] {
-  const pages = [...files.keys()].filter((path) => langOf(path) === lang && !SITE.later[lang]?.includes(path));
-  return [...(SITE.assets[lang] ?? []), ...DOORS, ...pages].filter((path) => files.has(path));
-}
-
-// All files of the levels in a language, if this is one of them and of no other language.
-function levelsWith(path: string): string[] {
-  const [all = [], other] = Object.values(SITE.later).filter((paths) => paths.includes(path));
-  return other ? [] : all;
+  const isNeeded = (path: string): boolean => path.startsWith("assets/") || DOORS.includes(path) || langOf(path) === lang;
+  return [...files.keys()].filter(isNeeded);
 }
 
 async function keep(path: string, response: Response): Promise<void> {
@@ -100,7 +91,7 @@ async function install(): Promise<void> {
   if (isSparing()) return keepAll([...DOORS, ...open].filter((path) => files.has(path)));
   const langs = new Set(open.map(langOf).filter((lang) => lang !== undefined));
   if (langs.size === 0) langs.add(navigator.language.startsWith("zh") ? "zh" : "en");
-  return keepAll([...[...langs].flatMap(ahead), ...open.flatMap(levelsWith)]);
+  return keepAll([...new Set([...langs].flatMap(ahead))]);
 }
 
 async function activate(): Promise<void> {
@@ -128,8 +119,6 @@ async function answer(event: FetchEvent, path: string): Promise<Response> {
   if (there) return there;
   try {
     const response = await fetch(event.request);
-    const levels = isSparing() ? [] : levelsWith(path);
-    if (levels.length > 0 && (await caches.has(NAME).catch(() => false))) event.waitUntil(keepAll(levels).catch(() => undefined));
     event.waitUntil(keep(path, response.clone()).catch(() => undefined));
     return response;
   } catch (error) {
@@ -185,5 +174,5 @@ self.addEventListener("message", (event) => {
   // The reader wants the new version.
   if (event.data === "take-over") event.waitUntil(self.skipWaiting());
   const lang = String(event.data?.keep);
-  if (lang in SITE.assets) event.waitUntil(keepLang(lang));
+  if (SITE.langs.includes(lang)) event.waitUntil(keepLang(lang));
 });

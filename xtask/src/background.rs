@@ -1,4 +1,4 @@
-//! Runs one of our commands with whatever processor time the foreground leaves.
+//! Runs one of our commands beside the foreground. Its output is kept and shown in one piece, so that the two don't mix.
 
 use crate::run::{Failure, Outcome, about, program, target};
 use std::{
@@ -7,31 +7,50 @@ use std::{
     process::Child,
 };
 
+/// Who gets the processor when both want it.
+#[derive(Clone, Copy)]
+pub enum Priority {
+    /// It gets what the foreground leaves.
+    Low,
+    /// For a command that mostly waits, and has to be on time when it doesn't.
+    Normal,
+}
+
 /// A command that's running. It's ended when this is dropped.
 pub struct Background {
+    name: &'static str,
     child: Child,
     log: PathBuf,
 }
 
 impl Background {
-    /// Starts `cargo xtask COMMAND`. Its output is kept, so that it doesn't mix with the foreground's.
-    pub fn start(command: &str) -> Outcome<Self> {
-        let log = target().join(format!("{command}.log"));
+    /// Starts `cargo xtask` with these arguments.
+    pub fn start(name: &'static str, arguments: &[&str], priority: Priority) -> Outcome<Self> {
+        let log = target().join(format!("{name}.log"));
         let file = about(&log, File::create(&log))?;
+        let niceness = match priority {
+            Priority::Low => "19",
+            Priority::Normal => "0",
+        };
         let mut nice = program("nice");
-        nice.args(["-n", "19"]).arg(std::env::current_exe()?).arg(command);
-        Ok(Self { child: nice.stdout(file.try_clone()?).stderr(file).spawn()?, log })
+        nice.args(["-n", niceness]).arg(std::env::current_exe()?).args(arguments);
+        let child = nice.stdout(file.try_clone()?).stderr(file).spawn()?;
+        println!("\n`{name}` runs in the background, and writes to {}", log.display());
+        Ok(Self { name, child, log })
+    }
+
+    /// Whether [`Self::wait`] would return at once.
+    pub fn has_ended(&mut self) -> bool {
+        !matches!(self.child.try_wait(), Ok(None))
     }
 
     /// Waits for its end, and shows its output.
     pub fn wait(mut self) -> Outcome {
-        println!("\nWaiting for what runs in the background: {}", self.log.display());
+        let name = self.name;
+        println!("\nThe output of `{name}`, once it has ended:");
         let status = self.child.wait()?;
-        print!("{}", about(&self.log, fs::read_to_string(&self.log))?);
-        match status.success() {
-            true => Ok(()),
-            false => Err(Failure(format!("what ran in the background failed ({status})"))),
-        }
+        print!("{}", String::from_utf8_lossy(&about(&self.log, fs::read(&self.log))?));
+        if status.success() { Ok(()) } else { Err(Failure(format!("`{name}` failed ({status})"))) }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The project's own commands: `cargo xtask serve | test | build | measure`.
 
 mod background;
+mod bundle;
 mod deny;
 mod lighthouse;
 mod lint;
@@ -11,7 +12,6 @@ mod release;
 mod run;
 mod semver;
 mod setup;
-mod shorten;
 mod site;
 mod source;
 mod speed;
@@ -31,6 +31,7 @@ Usage: cargo xtask COMMAND
   serve [--port N]   installs what is missing, builds the site, serves it at
                      http://127.0.0.1:8080 and builds it again when a file changes; open pages follow
   test [--only STEP] installs what is missing and runs every check; --list names the steps
+  step STEP          runs one step of the tests, and doesn't install browsers or servers first
   build [OPTIONS]    writes the site, ready for any static host
     --out DIR        to DIR instead of target/site
     --base BASE      where it will be: /folder/, which only its 404 page needs to know, or
@@ -39,7 +40,7 @@ Usage: cargo xtask COMMAND
     --dev            quickly, as `serve` does it; not for readers
   bundle             builds only what pages load, which the `fencelab` command contains, in target/web/bundle
   package            builds the npm package, in target/npm/fencelab
-  modules            builds only the WebAssembly modules of both
+  modules            builds the WebAssembly modules of both, as the tests need them
   measure [OPTIONS]  prints the size of each file on the wire, what a drag, a key and a long run
                      cost in a browser, and what Lighthouse says; exit status 1 when a size is over
                      its budget or a page misses a goal
@@ -78,10 +79,13 @@ fn command(arguments: &[String]) -> Outcome {
             Ok(())
         }
         ["test", "--only", step] => steps::only(step),
+        ["step", step] => steps::without_setup(step),
         ["build", options @ ..] => build(options),
-        ["bundle"] => setup::for_the_site().and_then(|()| site::bundle_for_readers()),
+        ["bundle"] => {
+            setup::for_the_site().and_then(|()| site::build_bundle(wasm::Profile::Release))
+        }
         ["package"] => setup::for_the_site().and_then(|()| npm::package().map(drop)),
-        ["modules"] => setup::for_the_site().and_then(|()| site::all_modules()),
+        ["modules"] => setup::for_the_site().and_then(|()| modules()),
         ["measure", options @ ..] => benchmarks(options),
         ["release"] => release::all(),
         ["release", "try", way] => setup::for_tests().and_then(|()| trial::only(way)),
@@ -91,6 +95,11 @@ fn command(arguments: &[String]) -> Outcome {
         ["setup"] => setup::for_tests(),
         _ => Err(Failure(HELP.to_owned())),
     }
+}
+
+fn modules() -> Outcome {
+    wasm::build_for_site(wasm::Profile::Release)?;
+    npm::package_for_tests()
 }
 
 fn benchmarks(mut options: &[&str]) -> Outcome {

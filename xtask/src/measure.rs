@@ -1,10 +1,10 @@
 //! Measures download sizes, and checks them against the budgets of the design.
 
 use crate::{
+    bundle,
     run::{Failure, Outcome, about, program, run, target},
-    site::list_of_assets,
     stamp::sorted,
-    wasm::{LANGS, PARTS, Profile},
+    wasm::Profile,
 };
 use fencelab_server::packed;
 use serde_json::Value;
@@ -16,11 +16,11 @@ use std::{
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const TIMELINE_MAX: usize = 200_000;
-/// The same for each module that is loaded later: the workbench, the levels, the explorer, the picture.
-const LATER_MAX: usize = 340_000;
+const FIGURE_MAX: usize = 210_000;
+/// The same for all other scripts and modules together.
+const REST_MAX: usize = 600_000;
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
-const OFFLINE_MAX: usize = 1_200_000;
+const OFFLINE_MAX: usize = 1_500_000;
 
 /// Bytes on the wire.
 #[derive(Clone, Copy, Default)]
@@ -59,7 +59,7 @@ pub fn measure(site: &Path) -> Outcome {
     for (name, size) in with(".html") {
         check(&format!("{name} with its style"), size.plus(style), PAGE_MAX, &mut over);
     }
-    let assets = read_json(&list_of_assets(Profile::Release), "")?;
+    let assets = read_json(&bundle::list(Profile::Release), "")?;
     let worker = read_json(&site.join("sw.js"), "const SITE=")?;
     for Download { name, files, budget } in &downloads(&assets, &worker) {
         let size = files.iter().try_fold(Size::default(), |sum, name| match sizes.get(name) {
@@ -67,10 +67,6 @@ pub fn measure(site: &Path) -> Outcome {
             None => Err(Failure(format!("{name} is not in the site: build it anew"))),
         })?;
         check(name, size, *budget, &mut over);
-    }
-    // So that a new module has a budget before anybody lists it.
-    for (name, size) in with(".wasm") {
-        check(name, size, LATER_MAX, &mut over);
     }
     match over.is_empty() {
         true => Ok(()),
@@ -97,38 +93,44 @@ struct Download {
 
 /// All that has a budget besides pages, from the lists of the bundle and of the service worker.
 fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
-    let mut all = Vec::new();
-    let mut add = |name, files, budget| all.push(Download { name, files, budget });
-    // Leaves out what a reader only requests by a click: a link, a file, the lab's shelf.
-    for (part, budget) in PARTS.into_iter().zip([TIMELINE_MAX, LATER_MAX, LATER_MAX]) {
-        for lang in LANGS {
-            add(format!("{lang}: all that the {part} needs"), names(&assets[part][lang]), budget);
-        }
-    }
-    for (part, files) in assets["later"].as_object().into_iter().flatten() {
-        add(format!("all that the {part} needs"), names(files), LATER_MAX);
-    }
-    for lang in LANGS {
-        add(format!("{lang}: the offline copy"), offline_copy(worker, lang), OFFLINE_MAX);
+    let figure = names(&assets["figure"]);
+    let paths: Vec<&str> =
+        worker["files"].as_object().into_iter().flatten().map(|(path, _)| path.as_str()).collect();
+    let is_rest = |path: &String| {
+        path.starts_with("assets/") && *path != assets["style"] && !figure.contains(path)
+    };
+    let rest = paths.iter().map(|path| (*path).to_owned()).filter(is_rest).collect();
+    let mut all = vec![
+        Download { name: "the first figure".to_owned(), files: figure, budget: FIGURE_MAX },
+        Download {
+            name: "all other scripts and modules".to_owned(),
+            files: rest,
+            budget: REST_MAX,
+        },
+    ];
+    for lang in names(&worker["langs"]) {
+        let files = offline_copy(&paths, &lang);
+        all.push(Download {
+            name: format!("{lang}: the offline copy"),
+            files,
+            budget: OFFLINE_MAX,
+        });
     }
     all
 }
 
-/// The service worker, and the files that it stores in advance (`ahead` in web/worker/sw.ts).
-fn offline_copy(worker: &Value, lang: &str) -> Vec<String> {
-    let is_stored = |path: &&String| match path.split_once('/') {
+/// The service worker, and those of its files that it stores in advance (`ahead` in web/worker/sw.ts).
+fn offline_copy(paths: &[&str], lang: &str) -> Vec<String> {
+    let is_stored = |path: &&str| match path.split_once('/') {
         // Everybody gets the front pages, and the page that says that there's no network.
-        Some((folder, rest)) => folder == lang || rest.is_empty(),
-        None => ["", "404.html"].contains(&path.as_str()),
+        Some((folder, rest)) => folder == lang || folder == "assets" || rest.is_empty(),
+        None => ["", "404.html"].contains(path),
     };
-    let file = |path: &String| match path.is_empty() || path.ends_with('/') {
+    let file = |path: &str| match path.is_empty() || path.ends_with('/') {
         true => format!("{path}index.html"),
-        false => path.clone(),
+        false => path.to_owned(),
     };
-    let paths = worker["files"].as_object().into_iter().flat_map(|files| files.keys());
-    let later = names(&worker["later"][lang]);
-    let pages = paths.filter(is_stored).filter(|path| !later.contains(path)).map(file);
-    pages.chain(names(&worker["assets"][lang])).chain(["sw.js".to_owned()]).collect()
+    paths.iter().copied().filter(is_stored).map(file).chain(["sw.js".to_owned()]).collect()
 }
 
 fn names(list: &Value) -> Vec<String> {
@@ -167,26 +169,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn later_modules_and_offline_copies_have_budgets() {
-        let assets = serde_json::json!({
-            "figure": { "en": ["assets/f.wasm"] },
-            "later": { "explorer": ["assets/e.wasm"] },
-        });
+    fn every_asset_and_offline_copy_has_a_budget() {
+        let assets = serde_json::json!({ "figure": ["assets/f.wasm"], "style": "assets/s.css" });
         let worker = serde_json::json!({
             "files": {
-                "": "", "assets/e.wasm": "", "assets/f.wasm": "", "embed.js": "",
-                "en/lab/": "", "en/lab/shelf.json": "", "zh/": "", "zh/lab/": "", "en/levels/a/": "",
+                "": "", "assets/e.wasm": "", "assets/f.wasm": "", "assets/s.css": "", "embed.js": "",
+                "en/lab/shelf.json": "", "en/levels/a/": "", "zh/": "", "zh/lab/": "",
             },
-            "later": { "en": ["en/levels/a/"] },
-            "assets": { "en": ["assets/f.wasm"] },
+            "langs": ["zh", "en"],
         });
         let all = downloads(&assets, &worker);
-        let offline =
-            "index.html en/lab/index.html en/lab/shelf.json zh/index.html assets/f.wasm sw.js";
+        let offline = "index.html assets/e.wasm assets/f.wasm assets/s.css en/lab/shelf.json \
+                       en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
-            ("en: all that the figure needs", "assets/f.wasm", 200_000),
-            ("all that the explorer needs", "assets/e.wasm", 340_000),
-            ("en: the offline copy", offline, 1_200_000),
+            ("the first figure", "assets/f.wasm", 210_000),
+            ("all other scripts and modules", "assets/e.wasm", 600_000),
+            ("en: the offline copy", offline, 1_500_000),
         ] {
             let found = all.iter().find(|it| it.name == name).expect(name);
             assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));

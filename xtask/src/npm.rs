@@ -3,48 +3,43 @@
 use crate::{
     run::{Failure, Outcome, Tools, about, npm_program, program, root, run, target},
     stamp::sorted,
-    wasm::{self, Module, Profile},
+    wasm,
 };
 use std::path::{Path, PathBuf};
 
 /// The one file of the package that has a dependency, so it's bundled instead of copied.
 const INFLATE: &str = "inflate.js";
 
-/// The folder of an npm package.
-pub fn folder(profile: Profile, name: &str) -> PathBuf {
-    match profile {
-        Profile::Dev => profile.folder().join("npm").join(name),
-        Profile::Release => target().join("npm").join(name),
-    }
-}
-
-/// The package's module that the site doesn't have, and its folder.
-pub fn module_that_draws() -> (Module, PathBuf) {
-    (wasm::BINDINGS_THAT_DRAW, folder(Profile::Release, "fencelab-that-draws"))
-}
-
-/// A variant for the tests.
-pub fn module_that_panics() -> (Module, PathBuf) {
-    (wasm::BINDINGS_THAT_PANIC, folder(Profile::Release, "fencelab-that-panics"))
+/// The folder of the package, or of a variant of it.
+fn folder(name: &str) -> PathBuf {
+    target().join("npm").join(name)
 }
 
 /// Builds the package. Returns its folder.
 pub fn package() -> Outcome<PathBuf> {
-    let modules = [(wasm::BINDINGS, folder(Profile::Release, "fencelab")), module_that_draws()];
-    build(&modules)?;
-    let [(_, package), (_, drawing)] = modules;
+    package_with(Vec::new())
+}
+
+/// Builds the package, and a variant with exports that panic.
+pub fn package_for_tests() -> Outcome {
+    package_with(vec![("panic-test", folder("fencelab-that-panics"))]).map(drop)
+}
+
+/// Builds the package and more variants, each a feature of the bindings and a folder that can then be imported.
+fn package_with(more: Vec<(&str, PathBuf)>) -> Outcome<PathBuf> {
+    let (package, drawing) = (folder("fencelab"), folder("fencelab-that-draws"));
+    let variants = [vec![("package", package.clone()), ("draw", drawing.clone())], more].concat();
+    wasm::build_for_package(&variants)?;
+    for (_, folder) in &variants {
+        complete(folder)?;
+        inline(folder)?;
+    }
     bundle(&package, &drawing)?;
     Ok(package)
 }
 
-/// Builds each module into a folder that can be imported.
-pub fn build(modules: &[(Module, PathBuf)]) -> Outcome {
-    wasm::build(modules, Profile::Release)?;
-    modules.iter().try_for_each(|(_, folder)| complete(folder).and_then(|()| inline(folder)))
-}
-
 /// Adds the hand-written files and the types to a folder that has a module and its JavaScript.
-pub fn complete(package: &Path) -> Outcome {
+fn complete(package: &Path) -> Outcome {
     let mut written = sorted(&root().join("web/bindings/package"))?;
     written.extend(["LICENSE-MIT", "LICENSE-APACHE"].map(|name| root().join(name)));
     for file in &written {

@@ -4,7 +4,7 @@ use crate::{
     npm,
     run::{Failure, Outcome, about, cargo, clear, program, root, run, target},
     setup,
-    site::{self, Site},
+    site::Site,
     trial,
     wasm::Profile,
 };
@@ -86,7 +86,7 @@ fn command(system: &System) -> Outcome<PathBuf> {
     let flags = format!("CARGO_TARGET_{}_RUSTFLAGS", triple.to_uppercase().replace('-', "_"));
     run(cargo()
         .args(["build", "--release", "--package", "fencelab-cli", "--target", triple])
-        .env("FENCELAB_BUNDLE", site::bundled(Profile::Release))
+        .env("FENCELAB_BUNDLE", crate::bundle::folder(Profile::Release))
         // It runs on any Linux, whatever its C library is.
         .env(flags, "-C target-feature=+crt-static"))?;
     let program = if triple == WINDOWS.target { "fencelab.exe" } else { "fencelab" };

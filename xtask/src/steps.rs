@@ -1,14 +1,14 @@
 //! `test`: runs all checks, step by step. Each step can also run alone.
 
 use crate::{
-    background::Background,
-    lint, measure, mysql, npm,
+    background::{Background, Priority},
+    bundle, lint, measure, mysql, npm,
     run::{
         Failure, Outcome, Tools, built, cargo, clear, npm_program, own_program, program, root, run,
         target,
     },
     setup,
-    site::{self, Site},
+    site::Site,
     stamp::sorted,
     wasm, watch,
 };
@@ -26,13 +26,13 @@ struct Step {
     run: fn() -> Outcome,
 }
 
-const STEPS: [Step; 16] = [
+static STEPS: [Step; 16] = [
     Step { name: "fmt", about: "the code is formatted", run: fmt },
     Step { name: "lint", about: "new TypeScript, JavaScript, Python and shell", run: lint::check },
     Step { name: "clippy", about: "no warnings, natively and for browsers", run: clippy },
     Step { name: "doc", about: "rustdoc has no warnings", run: doc },
     Step { name: "native", about: "machines, language, simulation, pages", run: native },
-    Step { name: "real", about: "databases and lock services agree with the model", run: real },
+    Step { name: REAL, about: "databases and lock services agree with the model", run: real },
     Step { name: "lessons", about: "everything in the lessons is executed", run: lessons },
     Step { name: "site", about: "the optimised site is built", run: build_site },
     Step { name: "types", about: "TypeScript agrees", run: types },
@@ -42,7 +42,7 @@ const STEPS: [Step; 16] = [
         about: "components and bindings in a headless browser",
         run: browser_units,
     },
-    Step { name: "serve", about: "the site that `serve` builds", run: || watch::site().build() },
+    Step { name: "serve", about: "the site that `serve` builds", run: watch::build },
     Step { name: "compat", about: "programs and data of releases still work", run: compat },
     Step { name: "browser", about: "the pages in a headless browser", run: browser },
     Step { name: "engines", about: "the main journeys in Firefox and WebKit", run: engines },
@@ -51,46 +51,69 @@ const STEPS: [Step; 16] = [
 
 /// Lists the steps.
 pub fn list() {
-    for step in STEPS {
+    for step in &STEPS {
         println!("{:<8} {}", step.name, step.about);
     }
 }
 
-/// Runs one step.
+/// Installs what a step needs, and runs it.
 pub fn only(name: &str) -> Outcome {
-    let Some(step) = STEPS.iter().find(|step| step.name == name) else {
-        list();
-        return Err(Failure(format!("there is no step `{name}`")));
-    };
+    let step = named(name)?;
     match name {
-        "real" => setup::servers()?,
+        REAL => setup::servers()?,
         _ => setup::for_tests()?,
     }
     perform(step)
 }
 
+/// Runs a step with what is installed.
+pub fn without_setup(name: &str) -> Outcome {
+    perform(named(name)?)
+}
+
+fn named(name: &str) -> Outcome<&'static Step> {
+    STEPS.iter().find(|step| step.name == name).ok_or_else(|| {
+        list();
+        Failure(format!("there is no step `{name}`"))
+    })
+}
+
+/// The step that mostly waits for leases, and so runs beside the others.
+const REAL: &str = "real";
+
 /// Runs all steps, and stops at the first that fails.
 pub fn all() -> Outcome {
+    let start = Instant::now();
+    setup::for_the_site()?;
+    let mut modules = Some(Background::start("modules", &["modules"], Priority::Low)?);
     setup::for_tests()?;
     if env::var_os("CI").is_some() {
         setup::servers()?;
     }
-    let start = Instant::now();
-    let mut modules = Some(Background::start("modules")?);
-    let mut passed: Vec<(&str, Duration)> = Vec::new();
-    for step in &STEPS {
+    let mut real = Some(Background::start(REAL, &["step", REAL], Priority::Normal)?);
+    let mut times: Vec<(&str, Duration)> = vec![("(installing)", start.elapsed())];
+    for step in STEPS.iter().filter(|step| step.name != REAL) {
         let step_start = Instant::now();
         if let Some(modules) = modules.take_if(|_| step.name == "site") {
             modules.wait()?;
         }
         perform(step)?;
-        passed.push((step.name, step_start.elapsed()));
+        times.push((step.name, step_start.elapsed()));
+        if let Some(real) = real.take_if(Background::has_ended) {
+            real.wait()?;
+        }
     }
-    println!("\nAll steps passed in {:.0} s:", start.elapsed().as_secs_f32());
-    for (name, time) in &passed {
+    if let Some(real) = real {
+        real.wait()?;
+    }
+    println!(
+        "\nAll steps passed in {:.0} s, `{REAL}` beside these:",
+        start.elapsed().as_secs_f32()
+    );
+    for (name, time) in &times {
         println!("{:>7.1} s  {name}", time.as_secs_f32());
     }
-    println!("\n{} passed, 0 failed", passed.len());
+    println!("\n{} passed, 0 failed", STEPS.len());
     Ok(())
 }
 
@@ -111,7 +134,11 @@ fn clippy() -> Outcome {
     run(cargo().args(["clippy", "--workspace", "--all-targets"]).args(features).args(deny))?;
     // `--all-targets` leaves out a test that doesn't run by default.
     run(cargo().args(["clippy", "--workspace", "--test", "servers"]).args(features).args(deny))?;
-    run(cargo().args(["clippy", "--all-targets"]).args(wasm::ALL).args(deny))
+    run(cargo()
+        .args(["clippy", "--all-targets"])
+        .args(wasm::TESTED)
+        .args(wasm::packages())
+        .args(deny))
 }
 
 fn doc() -> Outcome {
@@ -160,7 +187,7 @@ fn build_site() -> Outcome {
 
 fn build_package() -> Outcome {
     static IS_BUILT: AtomicBool = AtomicBool::new(false);
-    once(&IS_BUILT, || npm::package().and_then(|_| npm::build(&[npm::module_that_panics()])))
+    once(&IS_BUILT, npm::package_for_tests)
 }
 
 /// Several steps need the same site and package.
@@ -169,6 +196,7 @@ fn once(is_built: &AtomicBool, build: fn() -> Outcome) -> Outcome {
 }
 
 fn types() -> Outcome {
+    build_site()?;
     build_package()?;
     let tsc =
         |project: &str| run(npm_program(Tools::Tests, "tsc").args(["--noEmit", "-p", project]));
@@ -209,7 +237,7 @@ fn browser_units() -> Outcome {
     let runner = own_program("wasm-test-runner")?;
     run(cargo()
         .args(["test", "--tests"])
-        .args(wasm::ALL)
+        .args(wasm::TESTED)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner.get_program())
         .env("CHROMEDRIVER", CHROMEDRIVER)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("webdriver.json")))
@@ -258,7 +286,7 @@ pub fn playwright(project: &str) -> Outcome<Command> {
 fn command_with_bundle() -> Outcome<Command> {
     run(cargo()
         .args(["build", "--workspace", "--bin", "fencelab"])
-        .env("FENCELAB_BUNDLE", site::bundled(wasm::Profile::Release)))?;
+        .env("FENCELAB_BUNDLE", bundle::folder(wasm::Profile::Release)))?;
     Ok(built("fencelab"))
 }
 

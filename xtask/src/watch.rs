@@ -1,77 +1,169 @@
-//! `serve`: builds and serves the site, and builds it again when a source changes.
+//! `serve`: builds and serves the site. After a change it does only what that change needs.
 
 use crate::{
-    run::{Failure, Outcome, root, target},
-    setup,
-    site::Site,
-    wasm::Profile,
+    bundle,
+    run::{Failure, Outcome, own_program, root, target},
+    setup, site,
+    wasm::{self, Profile},
 };
-use fencelab_server::{changes, start};
+use fencelab_server::changes;
 use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+    process::{Child, Stdio},
     thread::sleep,
-    time::{Duration, Instant},
+    time::{Duration, Instant, SystemTime},
 };
 
-/// Sources that cargo compiles.
-const COMPILED: [&str; 10] = [
-    "Cargo.toml",
-    "src",
-    "tests/timelines",
-    "web/bindings",
-    "web/lesson",
-    "web/picture",
-    "web/playground",
-    "web/site",
-    "web/styles/dark.css",
-    "web/styles/light.css",
-];
-/// All other sources of the site. A change there doesn't need cargo, so it shows up sooner.
-const ASSEMBLED: [&str; 4] = ["lessons", "web/loader", "web/styles", "web/worker"];
+/// The time between two looks at the files.
+const PAUSE: Duration = Duration::from_millis(100);
 
-/// The site that is served. It has a folder of its own: the tests expect the release build in theirs.
-pub fn site() -> Site {
-    Site { out: target().join("watched"), profile: Profile::Dev, ..Site::default() }
+/// What a change makes necessary. Each kind includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Work {
+    Style,
+    Scripts,
+    Compile,
 }
+
+/// The sources of the site, except for lessons: the server watches those itself.
+const SOURCES: [(&str, Work); 14] = [
+    ("web/styles", Work::Style),
+    ("web/loader", Work::Scripts),
+    ("web/worker", Work::Scripts),
+    ("Cargo.toml", Work::Compile),
+    ("src", Work::Compile),
+    ("web/bindings", Work::Compile),
+    ("web/lesson", Work::Compile),
+    ("web/modules", Work::Compile),
+    ("web/picture", Work::Compile),
+    ("web/playground", Work::Compile),
+    ("web/site", Work::Compile),
+    // Exported pictures have these styles compiled in.
+    ("web/styles/dark.css", Work::Compile),
+    ("web/styles/diagram.css", Work::Compile),
+    ("web/styles/light.css", Work::Compile),
+];
+
+type Times = BTreeMap<PathBuf, SystemTime>;
 
 /// Serves the site until it's stopped. If a build fails, the last good site stays.
 pub fn serve(port: u16) -> Outcome {
     setup::for_the_site()?;
-    let site = site();
-    let out = site.out.clone();
-    let [compiled, assembled] = [&COMPILED[..], &ASSEMBLED[..]]
-        .map(|all| all.iter().map(|it| root().join(it)).collect::<Vec<_>>());
-    let mut seen = (changes(&compiled), changes(&assembled));
-    let mut is_compiled = tell(|| site.build());
-    if !out.join("index.html").exists() {
-        return Err(Failure("the site could not be built".to_owned()));
-    }
-    let address = start(&out, port)?;
-    println!("\nServing the site at {address}  (Ctrl+C stops)");
+    let root = root();
+    let watched = SOURCES.map(|(path, _)| root.join(path));
+    let mut seen = changes(&watched);
+    let start = Instant::now();
+    build()?;
+    println!("Built in {:.0} s.", start.elapsed().as_secs_f32());
+    let mut server = Server::start(port)?;
+    // What a failed build has left undone.
+    let mut owed = None;
     loop {
-        sleep(Duration::from_millis(100));
-        let now = (changes(&compiled), changes(&assembled));
-        if now == seen {
-            continue;
-        }
-        println!("\nA file changed; building again.");
-        is_compiled &= now.0 == seen.0;
+        sleep(PAUSE);
+        server.check()?;
+        let now = changes(&watched);
+        let needed: Vec<Work> =
+            changed(&seen, &now).flat_map(|file| work_for(&root, file)).collect();
         seen = now;
-        if !is_compiled {
-            is_compiled = tell(|| site.build());
-        } else {
-            tell(|| site.assemble());
+        let Some(most) = needed.iter().copied().max() else { continue };
+        let work = owed.take().map_or(most, |owed| most.max(owed));
+        // A style shows at once, even if something has to be compiled as well.
+        let style_first = work == Work::Compile && needed.contains(&Work::Style);
+        if let Err(Failure(why)) = update(work, style_first, &mut server) {
+            eprintln!("The build failed, and the last good site stays.\n{why}");
+            owed = Some(work);
         }
-        println!("Serving the site at {address}");
     }
 }
 
-/// Runs a build, and prints the result.
-fn tell(build: impl Fn() -> Outcome) -> bool {
-    let start = Instant::now();
-    let result = build();
-    match &result {
-        Ok(()) => println!("Built the site in {:.1} s.", start.elapsed().as_secs_f32()),
-        Err(Failure(why)) => eprintln!("The build failed, and the last good site stays.\n{why}"),
+/// Builds what `serve` needs, and says what it's doing.
+pub fn build() -> Outcome {
+    let is_first = !target().join("debug").join(site::WRITER).exists();
+    let say = |what: &str, time: &str| match is_first {
+        true => println!("\n{what} The first time, this takes {time} on two cores."),
+        false => println!("\n{what}"),
+    };
+    say("1 of 2: compiling the core and Yew for the browser.", "about a minute");
+    wasm::build_for_site(Profile::Dev)?;
+    say(
+        "2 of 2: compiling them, and SQLite, for the program that makes the pages.",
+        "about a minute",
+    );
+    own_program(site::WRITER)?;
+    bundle::all(Profile::Dev)
+}
+
+fn update(work: Work, style_first: bool, server: &mut Server) -> Outcome {
+    if style_first {
+        bundle::style_only(Profile::Dev)?;
     }
-    result.is_ok()
+    match work {
+        Work::Style => bundle::style_only(Profile::Dev),
+        Work::Scripts => bundle::all(Profile::Dev),
+        Work::Compile => build().and_then(|()| server.restart()),
+    }
+}
+
+/// The files that are new, changed or gone.
+fn changed<'a>(before: &'a Times, now: &'a Times) -> impl Iterator<Item = &'a Path> {
+    let all = before.keys().chain(now.keys());
+    all.filter(|file| before.get(*file) != now.get(*file)).map(PathBuf::as_path)
+}
+
+fn work_for(root: &Path, file: &Path) -> Vec<Work> {
+    let sources = SOURCES.into_iter().filter(|(path, _)| file.starts_with(root.join(path)));
+    sources.map(|(_, work)| work).collect()
+}
+
+/// The program that makes pages as browsers ask for them. It ends with its input, and so with this program.
+struct Server {
+    process: Child,
+    port: u16,
+}
+
+impl Server {
+    fn start(port: u16) -> Outcome<Self> {
+        let mut command = site::writer(Profile::Dev, None);
+        let process = command.args(["--serve", &port.to_string()]).stdin(Stdio::piped()).spawn()?;
+        Ok(Self { process, port })
+    }
+
+    fn restart(&mut self) -> Outcome {
+        self.process.kill()?;
+        self.process.wait()?;
+        *self = Self::start(self.port)?;
+        Ok(())
+    }
+
+    /// Fails if it has ended.
+    fn check(&mut self) -> Outcome {
+        match self.process.try_wait()? {
+            Some(status) => Err(Failure(format!("the server has stopped ({status})"))),
+            None => Ok(()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_needs_only_its_own_work() {
+        let work = |file: &str| work_for(Path::new("/a"), &Path::new("/a").join(file));
+        assert_eq!(work("web/styles/site.css"), [Work::Style]);
+        assert_eq!(work("web/styles/diagram.css"), [Work::Style, Work::Compile]);
+        assert_eq!(work("web/loader/main.ts"), [Work::Scripts]);
+        assert_eq!(work("src/lib.rs"), [Work::Compile]);
+        assert_eq!(work("lessons/02-timeline/en.md"), []);
+    }
+
+    #[test]
+    fn new_and_deleted_files_are_changes() {
+        let times =
+            |names: [&str; 2]| names.map(|name| (name.into(), SystemTime::UNIX_EPOCH)).into();
+        let (before, now) = (times(["gone", "same"]), times(["new", "same"]));
+        assert_eq!(changed(&before, &now).collect::<Vec<_>>(), ["gone", "new"].map(Path::new));
+    }
 }

@@ -3,7 +3,7 @@
 use crate::{
     argument::{self, Properties},
     error::{Outcome, bad_argument, panicked},
-    run::readable,
+    source::readable,
 };
 use fencelab::{
     verdict::Headline,

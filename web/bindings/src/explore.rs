@@ -5,7 +5,7 @@ mod view;
 use crate::{
     argument::{self, Properties},
     error::{Outcome, bad_argument, thrown_by_caller},
-    run::readable,
+    source::readable,
 };
 use fencelab::{
     explore::{self, Options},

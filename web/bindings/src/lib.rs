@@ -6,6 +6,9 @@
 //! units, and tokens are `bigint`s. The types are declared in `types/`; a test compares them
 //! with real results. `README.md` explains how the npm package is built.
 
+// The site's module leaves most exports out, and so uses only some of what they share.
+#![cfg_attr(not(feature = "package"), allow(dead_code))]
+
 mod answer;
 mod argument;
 mod compat;
@@ -13,13 +16,21 @@ mod compat;
 mod draw;
 mod error;
 mod explore;
+#[cfg(feature = "package")]
+mod handles;
+#[cfg(feature = "package")]
 mod leases;
 mod names;
+#[cfg(feature = "package")]
 mod panic;
 mod run;
 mod shape;
+mod source;
+#[cfg(feature = "package")]
 mod store;
+#[cfg(feature = "package")]
 mod text;
+#[cfg(feature = "package")]
 mod tokens;
 mod types;
 mod utf16;
@@ -28,16 +39,19 @@ mod view;
 #[cfg(feature = "draw")]
 pub use draw::draw;
 pub use explore::explore;
-pub use leases::LeaseManager;
-pub use run::{flips, handles, run};
-pub use store::FencedStore;
-pub use text::{edit, format, parse, set_policy, set_time};
-pub use tokens::TokenGenerator;
-
-use wasm_bindgen::prelude::*;
+pub use run::run;
+#[cfg(feature = "package")]
+pub use {
+    handles::{flips, handles},
+    leases::LeaseManager,
+    store::FencedStore,
+    text::{edit, format, parse, set_policy, set_time},
+    tokens::TokenGenerator,
+};
 
 /// Runs when the module is loaded, and again after a panic.
-#[wasm_bindgen(start, skip_typescript)]
+#[cfg(feature = "package")]
+#[wasm_bindgen::prelude::wasm_bindgen(start, skip_typescript)]
 fn start() {
     panic::tell_the_caller();
 }

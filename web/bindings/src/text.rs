@@ -6,52 +6,17 @@ use crate::{
     answer::plain,
     argument::{self, Properties},
     error::{Outcome, bad_argument},
-    shape::Naming,
-    utf16::Offsets,
+    source::{Source, units_read},
     view::ParsedView,
 };
 use fencelab::{
     ids::{Cast, StoreId},
     program::Document,
-    timeline::{self, ast::Span, limits::TEXT_BYTES_MAX},
+    timeline::{self, ast::Span},
 };
 use js_sys::JsString;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
-
-/// A text from JavaScript, parsed.
-pub struct Source {
-    /// The parsed timeline or program.
-    pub document: Document,
-    offsets: Offsets,
-}
-
-impl Source {
-    /// Parses a text. If it's too long, copies only as much as it takes to find that out.
-    pub fn read(text: &JsValue) -> Outcome<Self> {
-        let text = argument::string(text, "text")?;
-        Ok(Self::of(&String::from(text.slice(0, units_read()))))
-    }
-
-    fn of(text: &str) -> Self {
-        Self { document: Document::parse(text), offsets: Offsets::of(text) }
-    }
-
-    /// For a program: the timeline in which its workers run one after the other.
-    pub fn in_turn(&self) -> Option<Self> {
-        self.document.program.as_ref().map(|it| Self::of(&it.in_turn()))
-    }
-
-    /// The names and offsets needed to convert this text's data to JavaScript values.
-    pub fn naming(&self) -> Naming<'_> {
-        Naming { cast: &self.document.parsed.timeline.cast, offsets: &self.offsets }
-    }
-}
-
-/// One more than the core reads, because a code unit takes at least one byte.
-fn units_read() -> u32 {
-    u32::try_from(TEXT_BYTES_MAX + 1).unwrap_or(u32::MAX)
-}
 
 /// Parses a timeline or a program. It never fails on a string: the result has everything that could be parsed,
 /// and diagnostics for the rest. A lone surrogate is read as U+FFFD.

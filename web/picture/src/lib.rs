@@ -96,17 +96,6 @@ fn escape(out: &mut String, text: &str) {
     }
 }
 
-/// The export for pages. It always uses the light theme, whatever the reader's own, since files go into slides
-/// and on paper.
-///
-/// # Errors
-/// As [`stand_alone`].
-#[cfg(all(feature = "page", target_arch = "wasm32"))]
-#[wasm_bindgen::prelude::wasm_bindgen(js_name = standAlone)]
-pub fn light(drawing: &str, title: &str) -> Result<String, wasm_bindgen::JsError> {
-    Ok(stand_alone(drawing, title, Theme::Light)?)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -19,6 +19,8 @@ pub use draw::picture::HandleId;
 pub use draw::{diagram, drawing::svg, layout, picture};
 #[cfg(feature = "ssr")]
 pub use figure::sweep::sweep;
+#[cfg(feature = "csr")]
+pub use figure::warm_up::warm_up;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
 pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
 pub use level::{LevelData, LevelIsland, LevelProps};

@@ -1,54 +1,57 @@
-//! The JavaScript API for the page's loader: mounts and destroys islands.
+//! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
-#[cfg(feature = "figure")]
-use crate::{FigureIsland, figure};
-#[cfg(feature = "workbench")]
-use crate::{Given, QuizIsland, TimelineIsland, TimelineProps, lab, quiz};
-#[cfg(feature = "level")]
-use crate::{LevelIsland, level};
+use crate::{
+    FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps, figure, lab,
+    level, quiz,
+};
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
-use yew::{AppHandle, Renderer};
+use yew::{AppHandle, BaseComponent, Renderer};
 
 /// A mounted island. It runs until it is destroyed.
 #[wasm_bindgen]
-pub struct Island(Handle);
-
-enum Handle {
-    #[cfg(feature = "figure")]
-    Figure(AppHandle<FigureIsland>),
-    #[cfg(feature = "workbench")]
-    Timeline(AppHandle<TimelineIsland>, TimelineProps),
-    #[cfg(feature = "workbench")]
-    Quiz(AppHandle<QuizIsland>),
-    #[cfg(feature = "level")]
-    Level(AppHandle<LevelIsland>),
-}
+pub struct Island(Box<dyn Mounted>);
 
 #[wasm_bindgen]
 impl Island {
     /// Unmounts the island and removes its elements from the page.
     pub fn destroy(self) {
-        match self.0 {
-            #[cfg(feature = "figure")]
-            Handle::Figure(app) => app.destroy(),
-            #[cfg(feature = "workbench")]
-            Handle::Timeline(app, _) => app.destroy(),
-            #[cfg(feature = "workbench")]
-            Handle::Quiz(app) => app.destroy(),
-            #[cfg(feature = "level")]
-            Handle::Level(app) => app.destroy(),
-        }
+        self.0.destroy();
     }
 
     /// Replaces the text in a workbench, as one undo step. Does nothing elsewhere.
-    #[cfg(feature = "workbench")]
     pub fn open(&mut self, text: String) {
-        if let Handle::Timeline(app, props) = &mut self.0 {
-            props.given = Some(Given::after(props.given.as_ref(), text));
-            app.update(props.clone());
-        }
+        self.0.open(text);
+    }
+}
+
+/// Not an enum: that would bring the code of every kind of island into the figure's module.
+trait Mounted {
+    fn destroy(self: Box<Self>);
+
+    fn open(&mut self, _text: String) {}
+}
+
+impl<C: BaseComponent> Mounted for AppHandle<C> {
+    fn destroy(self: Box<Self>) {
+        AppHandle::destroy(*self);
+    }
+}
+
+struct Workbench {
+    app: AppHandle<TimelineIsland>,
+    props: TimelineProps,
+}
+
+impl Mounted for Workbench {
+    fn destroy(self: Box<Self>) {
+        self.app.destroy();
+    }
+
+    fn open(&mut self, text: String) {
+        self.props.given = Some(Given::after(self.props.given.as_ref(), text));
+        self.app.update(self.props.clone());
     }
 }
 
@@ -56,52 +59,44 @@ impl Island {
 ///
 /// # Errors
 /// If `props` lacks a field: says which.
-#[cfg(feature = "figure")]
-#[wasm_bindgen]
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = figure::props::read(props)?;
     announce_panics();
     let app = Renderer::<FigureIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Handle::Figure(app)))
+    Ok(Island(Box::new(app)))
 }
 
 /// Mounts a workbench in `element` and replaces its content.
 ///
 /// # Errors
 /// If `props` lacks a field: says which.
-#[cfg(feature = "workbench")]
-#[wasm_bindgen]
 pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = lab::props::read(props)?;
     announce_panics();
     let app = Renderer::<TimelineIsland>::with_root_and_props(element, props.clone()).render();
-    Ok(Island(Handle::Timeline(app, props)))
+    Ok(Island(Box::new(Workbench { app, props })))
 }
 
 /// Mounts a quiz in `element` and replaces its content.
 ///
 /// # Errors
 /// If `props` lacks a field: says which.
-#[cfg(feature = "workbench")]
-#[wasm_bindgen]
 pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = quiz::props::read(props)?;
     announce_panics();
     let app = Renderer::<QuizIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Handle::Quiz(app)))
+    Ok(Island(Box::new(app)))
 }
 
 /// Mounts a level in `element` and replaces its content.
 ///
 /// # Errors
 /// If `props` lacks a field: says which.
-#[cfg(feature = "level")]
-#[wasm_bindgen]
 pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = level::props::read(props)?;
     announce_panics();
     let app = Renderer::<LevelIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Handle::Level(app)))
+    Ok(Island(Box::new(app)))
 }
 
 /// Tells the page about a panic, so that it can say so. A panic stops all islands of the page, since they share

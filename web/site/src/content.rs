@@ -21,6 +21,7 @@ pub mod layout;
 pub mod lesson;
 pub mod level;
 pub mod link;
+pub mod memo;
 pub mod practice;
 pub mod prose;
 pub mod questions;

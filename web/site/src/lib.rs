@@ -19,7 +19,9 @@ pub use content::{
 };
 pub use output::{
     bundle::Bundle,
-    write::{Plan, build, unpack_course},
+    catalog::Plan,
+    preview::Preview,
+    write::{build, unpack_course},
 };
 pub use problem::Problem;
 pub use render::place::Place;

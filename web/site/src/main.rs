@@ -1,4 +1,6 @@
-//! Writes this project's lessons as static pages, or checks them.
+//! Writes this project's lessons as static pages, serves them, or checks them.
+
+mod serve;
 
 use fencelab_site::{Author, Bundle, Place, Plan, Problem, build, check};
 use std::{
@@ -9,6 +11,8 @@ use std::{
 const HELP: &str = "\
 Usage: fencelab-site --lessons DIR --bundle DIR --out DIR [--base BASE] [--source URL] [--live]
                                               writes the pages
+       fencelab-site --lessons DIR --bundle DIR --serve PORT [--source URL]
+                                              serves them as they change, until its input ends
        fencelab-site --lessons DIR --check    executes the lessons
 
 BASE is where the site will be: /folder/ (otherwise /), or https://host/folder/. The page for addresses
@@ -24,6 +28,7 @@ struct Arguments {
     out: Option<PathBuf>,
     base: Option<String>,
     source: Option<String>,
+    port: Option<u16>,
     check: bool,
     live: bool,
 }
@@ -33,12 +38,17 @@ fn main() -> ExitCode {
         eprint!("{HELP}");
         return ExitCode::from(2);
     };
-    let Arguments { lessons, bundle, out, base, source, check: only_checks, live } = arguments;
-    let result = match (lessons, bundle, out) {
+    let Arguments { lessons, bundle, out, base, source, port, check: only_checks, live } =
+        arguments;
+    let result = match (lessons, bundle, out, port) {
         (Some(lessons), ..) if only_checks => {
             check(&lessons, Author::Project).map(|counts| println!("Checked: {counts}"))
         }
-        (Some(lessons), Some(bundle), Some(out)) => {
+        (Some(lessons), Some(bundle), None, Some(port)) => {
+            let plan = || plan(&bundle, "/", source.clone(), true);
+            serve::until_input_ends(&lessons, &bundle, plan, port).map_err(|problem| vec![problem])
+        }
+        (Some(lessons), Some(bundle), Some(out), None) => {
             plan(&bundle, base.as_deref().unwrap_or("/"), source, live)
                 .and_then(|plan| build(&lessons, &out, &plan))
                 .map_err(|problem| vec![problem])
@@ -69,6 +79,7 @@ fn arguments(mut words: impl Iterator<Item = String>) -> Option<Arguments> {
             "--out" => arguments.out = Some(words.next()?.into()),
             "--base" => arguments.base = Some(words.next()?),
             "--source" => arguments.source = Some(words.next()?),
+            "--serve" => arguments.port = Some(words.next()?.parse().ok()?),
             "--check" => arguments.check = true,
             "--live" => arguments.live = true,
             _ => return None,

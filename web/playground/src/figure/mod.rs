@@ -5,15 +5,15 @@ mod ground;
 pub mod picture;
 mod plan;
 pub mod play;
-#[cfg(all(feature = "csr", feature = "figure"))]
+#[cfg(feature = "csr")]
 pub mod props;
 mod state;
 #[cfg(feature = "ssr")]
 pub mod sweep;
 #[cfg(test)]
 mod tests;
-#[cfg(all(feature = "csr", feature = "figure"))]
-mod warm_up;
+#[cfg(feature = "csr")]
+pub mod warm_up;
 pub mod words;
 
 pub use plan::{Fix, NOTHING, Setup, planned};

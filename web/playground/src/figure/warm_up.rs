@@ -17,7 +17,6 @@ use fencelab::{
     wording::Lang,
 };
 use std::{hint::black_box, rc::Rc};
-use wasm_bindgen::prelude::wasm_bindgen;
 use yew::html;
 
 const SHORT: &str = "lock L lease 2s\n0s A acquire";
@@ -27,7 +26,7 @@ const SAMPLE: &str = "lock L lease 2s tokens from 1\nstore S accepts any\n0s A a
 /// Does the step with this number, from 0 on. Returns whether there was one.
 ///
 /// Steps keep no state: each repeats the work before it, which is quick once compiled, and goes one stage further.
-#[wasm_bindgen]
+#[must_use]
 pub fn warm_up(step: u32) -> bool {
     let parsed = parse(if matches!(step, 0 | 2) { SHORT } else { SAMPLE });
     match step {

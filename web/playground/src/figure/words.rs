@@ -57,7 +57,7 @@ const EN: Words = Words {
 
 /// The texts in a language.
 pub fn words(lang: Lang) -> &'static Words {
-    match lang.spoken() {
+    match lang {
         Lang::Zh => &ZH,
         Lang::En => &EN,
     }
@@ -141,7 +141,7 @@ pub fn value(handle: &Handle, lang: Lang) -> String {
 pub fn time(time: Ms, lang: Lang) -> String {
     let text = time.to_string();
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-    match lang.spoken() {
+    match lang {
         Lang::Zh => text,
         Lang::En => [number, "\u{a0}", &text[number.len()..]].concat(),
     }

@@ -121,7 +121,7 @@ fn changes(model: &Model, context: &Context) -> String {
     let mut text = words.changes_at.to_owned();
     for (place, flip) in flips.iter().enumerate() {
         let what = wording::outcome_in_short(flip.after, context.lang);
-        let [comma, open, close] = match context.lang.spoken() {
+        let [comma, open, close] = match context.lang {
             Lang::Zh => ["、", "（", "）"],
             Lang::En => [", ", " (", ")"],
         };

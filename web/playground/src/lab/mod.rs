@@ -11,7 +11,7 @@ mod moment;
 mod number;
 mod options;
 mod policy;
-#[cfg(all(feature = "csr", feature = "workbench"))]
+#[cfg(feature = "csr")]
 pub mod props;
 mod share;
 mod tabs;

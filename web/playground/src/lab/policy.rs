@@ -42,7 +42,7 @@ fn switch(model: &Model, context: &Context, store: StoreId, spec: &StoreSpec) ->
     let timeline = &model.picture.parsed.timeline;
     let name = timeline.cast.store(store);
     let words = context.words();
-    let legend = match context.lang.spoken() {
+    let legend = match context.lang {
         Lang::Zh => format!("{}{name}{}", words.store, words.checks),
         Lang::En => format!("{} {name} {}", words.store, words.checks),
     };

@@ -5,7 +5,7 @@ mod code;
 mod ending;
 mod patches;
 mod progress;
-#[cfg(all(feature = "csr", feature = "level"))]
+#[cfg(feature = "csr")]
 pub mod props;
 mod stages;
 mod state;

@@ -5,13 +5,10 @@ mod change;
 mod choose;
 mod code;
 mod order;
-#[cfg(all(feature = "csr", feature = "workbench"))]
+#[cfg(feature = "csr")]
 pub mod props;
 mod question;
-#[cfg_attr(
-    not(all(feature = "csr", feature = "workbench")),
-    expect(dead_code, reason = "only a browser reviews")
-)]
+#[cfg_attr(not(feature = "csr"), expect(dead_code, reason = "only a browser reviews"))]
 mod review;
 mod setting;
 mod shown;

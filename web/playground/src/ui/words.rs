@@ -93,7 +93,7 @@ pub struct Words {
 /// The interface texts of a language.
 #[must_use]
 pub fn words(lang: Lang) -> &'static Words {
-    match lang.spoken() {
+    match lang {
         Lang::Zh => &ZH,
         Lang::En => &EN,
     }
@@ -307,7 +307,7 @@ const EN: Words = Words {
 /// The separator between a name and a statement about it.
 #[must_use]
 pub fn colon(lang: Lang) -> &'static str {
-    match lang.spoken() {
+    match lang {
         Lang::Zh => "：",
         Lang::En => ": ",
     }
@@ -322,7 +322,7 @@ pub fn handle_name(kind: HandleKind, place: Place, line: u32, cast: &Cast, lang:
         Place::Store(store) => cast.store(store),
         Place::Lock(lock) => cast.lock(lock),
     };
-    match (kind, lang.spoken()) {
+    match (kind, lang) {
         (HandleKind::PauseEnd, Lang::Zh) if matches!(place, Place::Lock(_)) => {
             format!("第{line}行{who}的节点停机时长")
         }

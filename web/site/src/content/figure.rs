@@ -1,14 +1,11 @@
 //! What an author chooses for a figure: `[figures.NAME]` in `lesson.toml`, for the timeline with this name.
 
-use crate::problem::Problem;
+use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{ids::StoreId, store::Policy, timeline::parse, wording::Lang};
 use fencelab_lesson::{Words, handle};
 use fencelab_playground::{Fix, NOTHING, Setup, planned};
 use serde::Deserialize;
-use std::{
-    collections::BTreeMap,
-    sync::{Mutex, PoisonError},
-};
+use std::collections::BTreeMap;
 
 /// The choices, as written. What is left out is found from the timeline.
 #[derive(Clone, Default, Deserialize)]
@@ -134,17 +131,13 @@ impl Figure {
     }
 }
 
-/// What was found for the figures of a lesson, by name and text. Finding it runs a timeline hundreds of times, and each
-/// language, frame and package asks again.
-#[derive(Default)]
-pub struct Plans(Mutex<BTreeMap<(String, String), Setup>>);
-
-impl Plans {
-    /// Adds the handle and the switch that the author has left open.
-    pub fn complete(&self, name: &str, text: &str, chosen: Setup) -> Setup {
-        let mut plans = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let key = (name.to_owned(), text.to_owned());
-        let found = plans.entry(key).or_insert_with(|| planned(text, chosen.clone()));
-        Setup { handle: found.handle, store: found.store, accepts: found.accepts.clone(), ..chosen }
-    }
+/// Adds the handle and the switch that the author has left open.
+pub fn complete(text: &str, chosen: Setup) -> Setup {
+    // Finding them runs a timeline hundreds of times, and each language, frame and package asks again.
+    static PLANNED: Memo<Setup> = Memo::new();
+    let Setup { handle, store, accepts, fix, .. } = &chosen;
+    let inputs = (text, handle, store, accepts, fix.is_some());
+    let Setup { handle, store, accepts, .. } =
+        PLANNED.get(&inputs, || planned(text, chosen.clone()));
+    Setup { handle, store, accepts, ..chosen }
 }

@@ -3,7 +3,7 @@
 use crate::{
     content::{
         attachment::{Attachment, Attachments, attach},
-        figure::{Figure, Plans},
+        figure::{self, Figure},
         files::{Root, name_of},
         folder::Folder,
         layout,
@@ -58,7 +58,6 @@ pub struct Lesson {
     pub attachments: Attachments,
     /// In each language. It's empty in one that the site doesn't have.
     prose: [Prose; 2],
-    plans: Plans,
 }
 
 impl Lesson {
@@ -104,7 +103,7 @@ impl Lesson {
         let chosen = self.figures.get(name).cloned().unwrap_or_default();
         chosen
             .setup(text, &self.timelines, lang)
-            .map(|setup| self.plans.complete(name, text, setup))
+            .map(|setup| figure::complete(text, setup))
             .map_err(|why| why.at(spot::of(&self.file, &format!("figures.{name}"))))
     }
 
@@ -260,7 +259,6 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     }
     let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
     Ok(Lesson {
-        plans: Plans::default(),
         id,
         file: path,
         title,

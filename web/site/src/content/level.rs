@@ -4,6 +4,7 @@ use crate::{
     content::{
         files::Root,
         lesson::{Lesson, is_name, twice},
+        memo::Memo,
         spot,
     },
     problem::Problem,
@@ -11,6 +12,8 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_lesson::level::{Level, LevelFile};
 use std::path::{Path, PathBuf};
+
+static JUDGED: Memo<Result<Level, Problem>> = Memo::new();
 
 /// A level, and its file.
 pub struct Filed {
@@ -66,8 +69,11 @@ pub fn read(file: &Path, root: &Root) -> Result<Level, Problem> {
     let helper =
         |name: &String| Ok((name.clone(), root.text(&file.with_file_name("").join(name))?));
     let helpers = written.helpers().map(helper).collect::<Result<Vec<_>, Problem>>()?;
-    let level = written.judge(id, &helpers);
-    let level = level.map_err(|it| Problem::from(it.message).at(spot::of(file, &it.path)))?;
+    let judge = || {
+        let level = written.judge(id, &helpers);
+        level.map_err(|it| Problem::from(it.message).at(spot::of(file, &it.path)))
+    };
+    let level = JUDGED.get(&(file, root.text(file)?, &helpers), judge)?;
     level.versions[1..].iter().try_for_each(|patch| is_name(file, &patch.id))?;
     Ok(level)
 }

@@ -2,16 +2,18 @@
 //! that it needs.
 
 use crate::{
-    content::{facts::fill, folder::Folder, spot},
+    content::{facts::fill, folder::Folder, memo::Memo, spot},
     problem::Problem,
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    Change, ChangeKind, Choice, ChooseKind, Dragged, Item, Kind, MARKED_RIGHT, Offer, Order, Quiz,
-    Step, Task, Words, plan,
+    Change, ChangeKind, Choice, ChooseKind, Controls, Dragged, Item, Kind, MARKED_RIGHT, Offer,
+    Order, Quiz, Step, Task, Words, plan,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
+
+static PLANNED: Memo<Result<Controls<Words>, Words>> = Memo::new();
 
 /// `[[predict]]`: a question that is asked before a timeline is run.
 #[derive(Deserialize)]
@@ -189,7 +191,10 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         let (keep, smallest) = (file.keep.clone(), file.smallest.clone());
         let (keep, smallest) = (keep.unwrap_or_default(), smallest.unwrap_or_default());
         let change = Change { goal: goal.clone(), keep, solution, smallest, ..Change::default() };
-        let controls = plan(kind, &timeline, &change, file.drag, file.options.unwrap_or_default())
+        let options = file.options.unwrap_or_default();
+        let inputs = (kind, &timeline, &change, &file.drag, &options);
+        let controls = PLANNED
+            .get(&inputs, || plan(kind, &timeline, &change, file.drag.clone(), options.clone()))
             .map_err(|Words { zh, en }| Problem::new(en, zh).at(place()))?;
         Ok(Task::Change(kind, Change { controls, ..change }))
     };

@@ -2,11 +2,10 @@
 
 use crate::{
     content::files,
-    output::file::write,
     problem::Problem,
     render::page::{Assets, RELOAD},
 };
-use std::{borrow::Cow, collections::BTreeMap, path::Path};
+use std::{borrow::Cow, collections::BTreeMap, path::Path, sync::OnceLock};
 
 /// All files by their path below the site, and what each of them is for.
 pub struct Bundle {
@@ -14,13 +13,15 @@ pub struct Bundle {
     /// The service worker, without its list of files.
     pub(crate) worker: String,
     files: BTreeMap<String, Cow<'static, [u8]>>,
+    /// The assets, compressed once for all SCORM packages.
+    pub(crate) zipped: OnceLock<Result<Vec<u8>, String>>,
 }
 
 /// The list of the others.
 const LIST: &str = "assets.json";
 
 /// The service worker's program.
-const WORKER: &str = "sw.js";
+pub const WORKER: &str = "sw.js";
 
 impl Bundle {
     /// A bundle of these files.
@@ -36,7 +37,7 @@ impl Bundle {
             serde_json::from_slice(&list).map_err(|error| damaged(LIST, error.to_string()))?;
         let worker = String::from_utf8(worker.into_owned())
             .map_err(|error| damaged(WORKER, error.to_string()))?;
-        Ok(Self { assets, worker, files })
+        Ok(Self { assets, worker, files, zipped: OnceLock::new() })
     }
 
     /// Reads the bundle in a folder.
@@ -48,9 +49,14 @@ impl Bundle {
         Self::new(files.collect()).map_err(|why| why.at(folder.display()))
     }
 
-    /// Copies the files to a site. Only a `live` site reloads.
-    pub(crate) fn write(&self, site: &Path, live: bool) -> Result<(), String> {
-        let mut wanted = self.files.iter().filter(|(name, _)| live || *name != RELOAD);
-        wanted.try_for_each(|(name, bytes)| write(&site.join(name), bytes))
+    /// The files that a site gets. Only a `live` site reloads.
+    pub(crate) fn files(&self, live: bool) -> impl Iterator<Item = (&str, &[u8])> {
+        let all = self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_ref()));
+        all.filter(move |(name, _)| live || *name != RELOAD)
+    }
+
+    /// The scripts, modules and styles that a page may load.
+    pub(crate) fn page_files(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        self.files(false).filter(|(name, _)| name.starts_with("assets/"))
     }
 }

@@ -5,45 +5,31 @@ use crate::{
         attachment::DOWNLOADS,
         files::{self, hash},
     },
-    output::{bundle::Bundle, file::put},
+    output::{
+        bundle::{Bundle, WORKER},
+        file::put,
+    },
     problem::Problem,
     render::page::Site,
 };
-use fencelab::wording::Lang;
 use serde_json::{Map, Value, json};
-use std::{collections::BTreeMap, path::Path};
+use std::path::Path;
 
 /// Writes the service worker of an otherwise complete site.
 pub fn write(out: &Path, bundle: &Bundle, site: &Site) -> Result<(), Problem> {
-    // Authors want to see the latest version, so browsers store nothing of a live site.
-    let files = if site.live { Map::new() } else { list(out)? };
-    let kept = |lang: &Lang| {
-        let tag = lang.as_tag();
-        (tag.to_owned(), json!(site.assets.kept.get(tag)))
-    };
-    let assets: Map<String, Value> = site.langs.iter().map(kept).collect();
-    let later = |lang: &Lang| {
-        let tag = lang.as_tag();
-        let has = |lists: &BTreeMap<String, Vec<String>>, path: &String| {
-            lists.get(tag).is_some_and(|it| it.contains(path))
-        };
-        let is_later = |path: &&String| {
-            is_of_level(path, tag) || has(&site.assets.level, path) && !has(&site.assets.kept, path)
-        };
-        (tag.to_owned(), json!(files.keys().filter(is_later).collect::<Vec<_>>()))
-    };
-    let later: Map<String, Value> = site.langs.iter().map(later).collect();
-    let list = json!({ "files": files, "assets": assets, "later": later });
-    Ok(put(&out.join("sw.js"), &format!("const SITE={list};\n{}", bundle.worker))?)
+    let script =
+        if site.live { for_live_site(bundle, site) } else { script(list(out)?, bundle, site) };
+    Ok(put(&out.join(WORKER), &script)?)
 }
 
-/// Whether this is a level's page or its data, in this language. They're of no use without their module, which is too large to store in advance.
-fn is_of_level(path: &str, tag: &str) -> bool {
-    match path.split('/').collect::<Vec<_>>()[..] {
-        [lang, "levels", _, _] => lang == tag,
-        [lang, .., name] => lang == tag && name.starts_with("level-") && name.ends_with(".json"),
-        _ => false,
-    }
+/// Authors want to see the latest version, so browsers store nothing of a live site.
+pub fn for_live_site(bundle: &Bundle, site: &Site) -> String {
+    script(Map::new(), bundle, site)
+}
+
+fn script(files: Map<String, Value>, bundle: &Bundle, site: &Site) -> String {
+    let list = json!({ "files": files, "langs": site.langs });
+    format!("const SITE={list};\n{}", bundle.worker)
 }
 
 /// Folders and files that no page shows: they're downloads, or for other sites, link previews and crawlers.

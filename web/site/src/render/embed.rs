@@ -11,22 +11,24 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
-use std::collections::BTreeMap;
 
-/// The figures and questions of a lesson, by name. `path` is that of the lesson, below the root of the language.
+/// The figure or question of a lesson that has this name. `path` is that of the lesson, below the root of the language.
 ///
 /// # Errors
-/// When two of them have the same name, or as [`island::chosen`].
-pub fn parts(lesson: &Lesson, path: &str, lang: Lang) -> Result<BTreeMap<String, Markup>, Problem> {
-    let from = back(&format!("../../../{path}"), lesson.title.in_lang(lang));
-    let page = |(name, embed): (String, Embed<'_>)| {
-        let part = match embed {
-            Embed::Figure(text) => island::chosen(lesson, &name, text, lang)?,
-            Embed::Question(item) => island::question(lesson, item, lang)?,
-        };
-        Ok((name, html! { (part) (from) }))
+/// As [`island::chosen`].
+pub fn part(
+    lesson: &Lesson,
+    path: &str,
+    name: &str,
+    embed: &Embed<'_>,
+    lang: Lang,
+) -> Result<Markup, Problem> {
+    let part = match embed {
+        Embed::Figure(text) => island::chosen(lesson, name, text, lang)?,
+        Embed::Question(item) => island::question(lesson, item, lang)?,
     };
-    lesson.embeds()?.into_iter().map(page).collect()
+    let from = back(&format!("../../../{path}"), lesson.title.in_lang(lang));
+    Ok(html! { (part) (from) })
 }
 
 /// A level.

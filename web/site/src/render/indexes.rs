@@ -8,17 +8,17 @@ use fencelab::wording::Lang;
 use maud::{Markup, html};
 
 /// One of these pages.
-pub struct Index {
+pub struct Index<'a> {
     /// Its path below the root of a language.
     pub path: &'static str,
     pub class: &'static str,
     /// Its title and description.
     pub about: (&'static str, &'static str),
-    pub body: Markup,
+    pub body: Box<dyn Fn() -> Markup + 'a>,
 }
 
 /// Those that have something to list.
-pub fn all(book: &Book, lang: Lang) -> Vec<Index> {
+pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
     let field = (
         pick(lang, "各系统对照", "Field notes"),
         pick(
@@ -51,34 +51,41 @@ pub fn all(book: &Book, lang: Lang) -> Vec<Index> {
             "Lease, token, watermark and other terms, in English and Chinese.",
         ),
     );
-    let list = |path, about: (&'static str, &'static str), list: Markup| {
-        let body = html! {
-            h1 { (about.0) }
-            div.short { p { (about.1) } }
-            (list)
-        };
-        Index { path, class: "list", about, body }
-    };
     let mut all = Vec::new();
     if book.front().is_none() {
-        all.push(list("", lists::about(lang), lists::lessons(book, lang)));
+        all.push(list("", lists::about(lang), move || lists::lessons(book, lang)));
     }
     if !book.notes.is_empty() {
-        all.push(list("field/", field, lists::notes(book, "", lang)));
+        all.push(list("field/", field, move || lists::notes(book, "", lang)));
     }
     if !book.questions.is_empty() {
-        all.push(list("questions/", questions, lists::questions(book, "", lang)));
+        all.push(list("questions/", questions, move || lists::questions(book, "", lang)));
     }
     if !book.incidents.is_empty() {
-        all.push(list("incidents/", incidents, lists::incidents(book, "", lang)));
+        all.push(list("incidents/", incidents, move || lists::incidents(book, "", lang)));
     }
     if !book.syntax.is_empty() {
-        let page = list("syntax/", syntax::about(lang), syntax::body(&book.syntax, lang));
+        let page = list("syntax/", syntax::about(lang), move || syntax::body(&book.syntax, lang));
         all.push(Index { class: "syntax", ..page });
     }
     if !book.terms.is_empty() {
-        let body = glossary::body(&book.terms, &book.langs, lang);
+        let body = Box::new(move || glossary::body(&book.terms, &book.langs, lang));
         all.push(Index { path: "glossary/", class: "list", about: words, body });
     }
     all
+}
+
+fn list<'a>(
+    path: &'static str,
+    about: (&'static str, &'static str),
+    items: impl Fn() -> Markup + 'a,
+) -> Index<'a> {
+    let body = move || {
+        html! {
+            h1 { (about.0) }
+            div.short { p { (about.1) } }
+            (items())
+        }
+    };
+    Index { path, class: "list", about, body: Box::new(body) }
 }

@@ -121,7 +121,7 @@ pub fn prediction(lesson: &str, item: &Item, lang: Lang) -> Markup {
 /// One question alone. Its data is in the page: there's nothing else that it could delay.
 ///
 /// # Errors
-/// As [`files`].
+/// As [`DataFile::json`].
 pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Problem> {
     let data = match item.task {
         Task::Choose(ChooseKind::Predict, _) => prediction_data(lesson, item, lang)?,
@@ -191,21 +191,40 @@ fn prediction_file(id: &str) -> String {
     format!("predict-{id}.json")
 }
 
-/// The data files of a lesson's quizzes and levels, next to its page: names and contents.
-///
-/// # Errors
-/// When a timeline lacks what its author chose for its figure.
-pub fn files(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Vec<(String, Value)>, Problem> {
-    let quizzes = lesson.quizzes.values();
-    let mut files: Vec<_> =
-        quizzes.map(|quiz| (quiz_file(&quiz.id), quiz_data(&lesson.id, quiz, lang))).collect();
-    for item in lesson.predictions.values() {
-        files.push((prediction_file(&item.id), prediction_data(lesson, item, lang)?));
+/// A file with the data of an island, next to a lesson's page.
+pub enum DataFile<'a> {
+    Quiz(&'a Quiz),
+    Prediction(&'a Item),
+    Level(&'a Filed),
+}
+
+impl DataFile<'_> {
+    pub fn name(&self) -> String {
+        match self {
+            Self::Quiz(quiz) => quiz_file(&quiz.id),
+            Self::Prediction(item) => prediction_file(&item.id),
+            Self::Level(filed) => level_file(filed),
+        }
     }
-    for it in level::shown_in(lesson, &book.levels, lang) {
-        files.push((level_file(it), level_data(&lesson.id, it, book, lang)));
+
+    /// # Errors
+    /// When a timeline lacks what its author chose for its figure.
+    pub fn json(&self, lesson: &Lesson, book: &Book, lang: Lang) -> Result<String, Problem> {
+        let data = match self {
+            Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, lang),
+            Self::Prediction(item) => prediction_data(lesson, item, lang)?,
+            Self::Level(filed) => level_data(&lesson.id, filed, book, lang),
+        };
+        Ok(data.to_string())
     }
-    Ok(files)
+}
+
+/// The data files of a lesson's quizzes and levels.
+pub fn files<'a>(lesson: &'a Lesson, book: &'a Book, lang: Lang) -> Vec<DataFile<'a>> {
+    let quizzes = lesson.quizzes.values().map(DataFile::Quiz);
+    let predictions = lesson.predictions.values().map(DataFile::Prediction);
+    let levels = level::shown_in(lesson, &book.levels, lang).map(DataFile::Level);
+    quizzes.chain(predictions).chain(levels).collect()
 }
 
 fn prediction_data(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Value, Problem> {

@@ -32,11 +32,7 @@ impl Attempts {
 }
 
 /// What tells the system that this is one lesson with one page.
-pub fn manifest<'a>(
-    lesson: &Lesson,
-    names: impl Iterator<Item = &'a String>,
-    lang: Lang,
-) -> Markup {
+pub fn manifest<'a>(lesson: &Lesson, names: impl Iterator<Item = &'a str>, lang: Lang) -> Markup {
     let id = format!("fencelab-{}-{}", lesson.id, html_lang(lang));
     let title = lesson.title.in_lang(lang);
     html! {

@@ -10,25 +10,18 @@ use crate::{
 use fencelab::wording::Lang;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 /// What makes open pages reload.
 pub const RELOAD: &str = "reload.js";
+
+/// What that script polls: it reloads when this file changes.
+pub const VERSION: &str = "version.txt";
 
 /// The bundled files, relative to the root of the site.
 #[derive(Clone, Deserialize)]
 pub struct Assets {
     pub script: String,
     pub style: String,
-    /// What browsers store for reading offline, in each language.
-    #[serde(default)]
-    pub kept: BTreeMap<String, Vec<String>>,
-    /// All that a level needs, in each language.
-    #[serde(default)]
-    pub level: BTreeMap<String, Vec<String>>,
-    /// All that a page of each language may load, for packages.
-    #[serde(default)]
-    pub packaged: BTreeMap<String, Vec<String>>,
 }
 
 /// What all pages share.

@@ -18,7 +18,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     group().with_all(canvas.drawn.events.iter().filter_map(|event| {
         let [zh, en] = caption(&event.kind)?;
-        let text = if canvas.lang.spoken() == Lang::Zh { zh } else { en };
+        let text = if canvas.lang == Lang::Zh { zh } else { en };
         let (x, y) = (layout.x(event.at), layout.event_y(event));
         let half = text_width(text, 12.0) / 2.0 + 1.0;
         let mut places = [-18.0, -24.0, 18.0].into_iter().flat_map(|down| {

@@ -96,7 +96,7 @@ pub(super) fn names(canvas: &Canvas) -> Shape {
 
 fn name(canvas: &Canvas, lane: Lane) -> String {
     let (words, cast) = (words(canvas.lang), canvas.cast);
-    let gap = match canvas.lang.spoken() {
+    let gap = match canvas.lang {
         fencelab::wording::Lang::Zh => "",
         fencelab::wording::Lang::En => " ",
     };
@@ -240,7 +240,7 @@ fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
 /// The token as a phrase and as a bare number.
 fn token_texts(canvas: &Canvas, token: Option<Token>) -> Vec<String> {
     let Some(token) = token else { return Vec::new() };
-    let words = match canvas.lang.spoken() {
+    let words = match canvas.lang {
         fencelab::wording::Lang::Zh => format!("令牌{token}"),
         fencelab::wording::Lang::En => format!("token {token}"),
     };

@@ -206,7 +206,7 @@ fn name(canvas: &Canvas, stop: &Stop, handle: Option<&Handle>) -> String {
     } else {
         parts.push(stop.at.to_string());
     }
-    parts.join(match lang.spoken() {
+    parts.join(match lang {
         Lang::Zh => "。",
         Lang::En => ". ",
     })

@@ -30,7 +30,7 @@ pub fn Notes(props: &NotesProps) -> Html {
 /// `Line 5`
 pub fn at_line(line: u32, lang: Lang) -> String {
     let line = (line + 1).to_string();
-    match lang.spoken() {
+    match lang {
         Lang::Zh => ["第", &line, "行"].concat(),
         Lang::En => ["Line ", &line].concat(),
     }

@@ -1,6 +1,7 @@
 //! Tests of the written pages of small sites.
 
 use super::*;
+use crate::{Author, Bundle, Place};
 use std::{collections::BTreeMap, path::PathBuf};
 
 fn scratch(name: &str) -> PathBuf {

@@ -1,0 +1,35 @@
+//! The module with everything but figures. Pages load it when somebody needs it, and so does the explorer's worker.
+
+#![cfg(target_arch = "wasm32")]
+
+// These two bring their exports along.
+pub use fencelab_bindings::{explore, run};
+use fencelab_picture::Theme;
+use fencelab_playground::Island;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+
+/// See [`fencelab_playground::mount_timeline`].
+#[wasm_bindgen]
+pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_timeline(element, props)
+}
+
+/// See [`fencelab_playground::mount_quiz`].
+#[wasm_bindgen]
+pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_quiz(element, props)
+}
+
+/// See [`fencelab_playground::mount_level`].
+#[wasm_bindgen]
+pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_level(element, props)
+}
+
+/// Makes a drawing a file. It always has the light theme, whatever the reader's own, since files go into slides and on
+/// paper.
+#[wasm_bindgen]
+pub fn stand_alone(drawing: &str, title: &str) -> Result<String, JsError> {
+    Ok(fencelab_picture::stand_alone(drawing, title, Theme::Light)?)
+}

@@ -1,0 +1,54 @@
+//! A site that isn't written: each file is made when a browser asks for it, so a saved change costs only the pages that are
+//! open.
+
+use crate::{
+    content::{book::Book, borrow},
+    output::{
+        bundle::WORKER,
+        catalog::{Catalog, Plan},
+        worker,
+    },
+    problem::Problem,
+    render::page::VERSION,
+};
+use std::{path::Path, time::SystemTime};
+
+/// The lessons and the bundle as they were at one moment.
+pub struct Preview {
+    book: Book,
+    plan: Plan,
+    read_at: SystemTime,
+}
+
+impl Preview {
+    /// Reads the lessons. Open pages reload when they meet a newer preview, whatever `plan` says.
+    ///
+    /// # Errors
+    /// When the lessons can't be read.
+    pub fn read(lessons: &Path, plan: Plan) -> Result<Self, Problem> {
+        let mut book = Book::read(lessons, plan.author)?;
+        borrow::complete(&mut book)?;
+        Ok(Self { book, plan: Plan { live: true, ..plan }, read_at: SystemTime::now() })
+    }
+
+    /// The content of the file with this path below the site, or `None` if there's no such file.
+    ///
+    /// # Errors
+    /// When a lesson asks for something that can't be shown.
+    pub fn file(&self, name: &str) -> Result<Option<Vec<u8>>, Problem> {
+        if name == VERSION {
+            return Ok(Some(format!("{:?}", self.read_at).into_bytes()));
+        }
+        let catalog = Catalog::new(&self.book, &self.plan);
+        if name == WORKER {
+            return Ok(Some(worker::for_live_site(&self.plan.bundle, &catalog.site).into_bytes()));
+        }
+        let folder = name.split('/').next();
+        let files = match self.book.langs.iter().find(|lang| folder == Some(lang.as_tag())) {
+            Some(lang) => catalog.in_lang(*lang)?,
+            None => catalog.shared(),
+        };
+        let file = files.iter().rfind(|file| file.name == name);
+        file.map(|file| (file.make)()).transpose()
+    }
+}
