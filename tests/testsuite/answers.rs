@@ -116,7 +116,7 @@ fn a_node_that_stays_away_for_a_lease_does_no_harm() {
 
 #[test]
 fn an_example_has_no_pause_that_it_can_do_without() {
-    let cron = tried(include_str!("cases/programs/cron.broken.tl"));
+    let cron = tried(include_str!("../cases/programs/cron.broken.tl"));
     let lines = "0s  A acquire\n1s  A write +1\n2s  A release\n3s  B acquire\n4s  B write +1\nexpect Sent = \"2\"\n";
     assert!(cron.broken[0].text.ends_with(lines), "{}", cron.broken[0].text);
     let checked = tried(&program("lock L\nstore S", "acquire; check; if granted: write \"x\""));
@@ -181,9 +181,9 @@ fn clients_that_wait_in_vain_or_leave_are_named() {
     let both = "lock X\nlock Y\nA acquire X\nA acquire Y\nA release X\nA release Y\nB acquire Y\nB acquire X";
     for (text, reason) in [
         (both, Reason::Deadlock),
-        (include_str!("../lessons/questions/03-crashed/stuck.tl"), Reason::Starved),
-        (include_str!("../lessons/questions/08-pooler/stuck.tl"), Reason::Starved),
-        (include_str!("timelines/incidents/b18-stuck.without.tl"), Reason::Starved),
+        (include_str!("../../lessons/questions/03-crashed/stuck.tl"), Reason::Starved),
+        (include_str!("../../lessons/questions/08-pooler/stuck.tl"), Reason::Starved),
+        (include_str!("../timelines/incidents/b18-stuck.without.tl"), Reason::Starved),
         ("lock L\nA acquire\nA release lost\nB acquire", Reason::Starved),
         ("lock L\nA acquire\nA release lost\nB acquire\nA release", Reason::Open),
         ("lock L\nA acquire\n10s B acquire\nA release\nC acquire", Reason::Open),
@@ -212,7 +212,7 @@ fn short_pauses_are_not_assumed_of_a_timeline_that_a_long_one_breaks() {
 fn a_fix_of_a_program_does_more_than_reject_everything() {
     let fixed =
         |text: &str| fix(&parse(text), Options::default(), &mut |_| ControlFlow::Continue(()));
-    let text = include_str!("cases/programs/check-stock.broken.tl");
+    let text = include_str!("../cases/programs/check-stock.broken.tl");
     assert_eq!(fixed(text).map(|it| it.text), Some(text.replace("  read\n", "  raise\n  read\n")));
     assert_eq!(fixed(&program("store S\nalways S <= 1", "write +1")), None);
 }
@@ -253,8 +253,8 @@ fn harm_is_shown_even_at_the_limits_of_the_clock() {
 
 #[test]
 fn an_order_that_is_hard_to_time_needs_only_more_states() {
-    let unfit = include_str!("cases/timing/lockout-does-not-fit.tl");
-    let late = include_str!("cases/timing/only-a-late-order-fits.tl");
+    let unfit = include_str!("../cases/timing/lockout-does-not-fit.tl");
+    let late = include_str!("../cases/timing/only-a-late-order-fits.tl");
     for (text, right) in [(unfit, Safe), (late, Broken)] {
         let small = with(text, Options { states_max: 1_000, ..Options::default() });
         assert_eq!(small.answer, Answer::Stopped);
@@ -265,9 +265,12 @@ fn an_order_that_is_hard_to_time_needs_only_more_states() {
 
 #[test]
 fn a_fence_that_was_deleted_is_not_called_safe() {
-    let report = tried(include_str!("timelines/incidents/b04-collected-slot.without.tl"));
+    let report = tried(include_str!("../timelines/incidents/b04-collected-slot.without.tl"));
     assert_eq!((report.answer, report.reason), (NothingToBreak, Some(Reason::FenceLost)));
-    assert_eq!(tried(include_str!("timelines/incidents/b04-collected-slot.with.tl")).answer, Safe);
+    assert_eq!(
+        tried(include_str!("../timelines/incidents/b04-collected-slot.with.tl")).answer,
+        Safe
+    );
 }
 
 #[test]
@@ -281,10 +284,11 @@ fn a_worker_that_ignores_a_denial_does_its_job_in_turn_too() {
 
 #[test]
 fn a_lease_keeps_its_length_unless_something_touches_it() {
-    let watchdog = with(include_str!("cases/timing/another-workers-watchdog.tl"), short_pauses());
-    let clock = with(include_str!("cases/timing/one-nodes-clock.tl"), short_pauses());
-    let idle = tried(include_str!("cases/timing/watchdog-without-lock.tl"));
-    let failover = tried(include_str!("cases/timing/failover-loses-nothing.tl"));
+    let watchdog =
+        with(include_str!("../cases/timing/another-workers-watchdog.tl"), short_pauses());
+    let clock = with(include_str!("../cases/timing/one-nodes-clock.tl"), short_pauses());
+    let idle = tried(include_str!("../cases/timing/watchdog-without-lock.tl"));
+    let failover = tried(include_str!("../cases/timing/failover-loses-nothing.tl"));
     for report in [watchdog, clock, idle, failover] {
         assert!(report.complete && report.broken.is_empty(), "{report:?}");
         assert!(report.bounds.contains(&Bound::Lengths));

@@ -1,7 +1,7 @@
 //! Rust programs that were written for earlier releases still compile and run (docs/testing.md).
 
-#[path = "8885458/program.rs"]
+#[path = "../compat/8885458/program.rs"]
 #[expect(deprecated, reason = "the old names have to work, and to warn")]
 mod release_8885458;
-#[path = "b0b87db/program.rs"]
+#[path = "../compat/b0b87db/program.rs"]
 mod release_b0b87db;

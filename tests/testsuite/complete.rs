@@ -1,8 +1,6 @@
 //! Tests completions: the words offered at a position of a text.
 
-#[path = "support/random.rs"]
-mod random;
-
+use crate::random;
 use fencelab::timeline::{Code, Edit, WORDS_MAX, complete, parse};
 use proptest::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Runs the programs in `examples/` to the end. They check themselves.
 
-#[path = "../examples/compare_policies.rs"]
+#[path = "../../examples/compare_policies.rs"]
 mod compare_policies;
-#[path = "../examples/fenced_store.rs"]
+#[path = "../../examples/fenced_store.rs"]
 mod fenced_store;
-#[path = "../examples/run_timeline.rs"]
+#[path = "../../examples/run_timeline.rs"]
 mod run_timeline;
 
 #[test]

@@ -1,8 +1,7 @@
 //! The explorer agrees with the simulator: on every example it shows, and on the order in which each
 //! fixture runs by itself.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     explore::{
         Answer, Explored, Finding, Options, Problem, Report, explore, fix, from_read, own_order,
@@ -12,7 +11,6 @@ use fencelab::{
     timeline::{ast::Property, parse},
 };
 use std::ops::ControlFlow;
-use support::fixtures;
 
 const FOLDERS: [&str; 7] =
     ["crossed", "incidents", "misconceptions", "ok", "questions", "truths", "unmet"];
@@ -181,6 +179,6 @@ fn the_explorer_and_the_simulator_agree_on_every_fixture() {
 
 #[test]
 fn what_the_own_run_loses_is_never_safe() {
-    let text = include_str!("cases/timelines/own-run-loses.broken.tl");
+    let text = include_str!("../cases/timelines/own-run-loses.broken.tl");
     assert_eq!(tried(text, Options::default()).answer, Answer::Broken);
 }

@@ -124,7 +124,8 @@ fn a_missed_goal_supplies_the_headline() {
 
 #[test]
 fn a_deadlock_is_named_though_an_expiry_ends_it() {
-    let (headline, sentence, blamed) = told(include_str!("cases/timelines/deadlock.unproven.tl"));
+    let (headline, sentence, blamed) =
+        told(include_str!("../cases/timelines/deadlock.unproven.tl"));
     assert_eq!(sentence, "Deadlock: A waits for Y, which B holds; B waits for X, which A holds.");
     assert_eq!((headline.outcome.impact(), blamed), (Impact::Risk, vec![2, 3]));
     assert_kinds(

@@ -1,13 +1,11 @@
 //! Tests edits of whole lines: adding, deleting and duplicating one leaves everything else unchanged.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     edit::{delete, duplicate, insert},
     time::Ms,
     timeline::parse,
 };
-use support::fixtures;
 
 /// The text with `statement` added at this time.
 fn added(text: &str, statement: &str, at: u32) -> String {

@@ -1,21 +1,19 @@
 //! Tests the timeline language with every fixture in `tests/timelines/`.
 //!
-//! `ok/` and the folders of the library (`tests/library.rs`) hold valid timelines whose expectations are all
+//! `ok/` and the folders of the library (`tests/testsuite/library.rs`) hold valid timelines whose expectations are all
 //! met. `unmet/` holds timelines with unmet expectations: a comment `#! sentence` below a line is the message
 //! reported for it. `err/` holds lines with errors: a comment `#! FROM..TO CODE` below a line gives the columns
 //! and the code, and `=> TEXT` a line of the fixed text.
 //! To add a case, add a file. With `UPDATE=1` in the environment, the test rewrites the comments in `err/` and
 //! `unmet/`; review the diff.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     Run,
     timeline::{Code, Diagnostic, Parsed, ast::Span, complete, format, parse},
     wording::{self, Lang},
 };
 use std::{collections::BTreeSet, fs};
-use support::fixtures;
 
 /// The folders whose timelines meet all their expectations.
 const GOOD: [&str; 5] = ["ok", "truths", "misconceptions", "incidents", "questions"];

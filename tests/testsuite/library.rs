@@ -4,17 +4,15 @@
 //! one misconception. `incidents/bNN-slug.without.tl` replays an incident without the right fence, and `.with.tl`
 //! with it; both begin with what a fence changes there, and this test checks that against the verdicts.
 //! `questions/NN-slug.problem.tl` and `.fixed.tl` answer a question that people ask; both begin with it.
-//! `tests/language.rs` checks that every expectation is met.
+//! `tests/testsuite/language.rs` checks that every expectation is met.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     sim::EventKind,
     timeline::parse,
     verdict::{Impact, Property},
 };
 use std::collections::{BTreeMap, BTreeSet};
-use support::fixtures;
 
 /// The violated properties of a run, and whether a client was denied the lock and never got it.
 struct Harm {

@@ -1,7 +1,6 @@
 //! Tests the options of locks and stores: each choice is one edit and can be reverted.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     Run,
     edit::{
@@ -13,7 +12,6 @@ use fencelab::{
     wording::{self, Lang},
 };
 use std::collections::BTreeSet;
-use support::fixtures;
 
 fn find(parsed: &Parsed, wanted: &OptionGroup) -> Option<OptionGroup> {
     let all = options(parsed).into_iter();

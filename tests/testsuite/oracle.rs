@@ -5,17 +5,11 @@
 //! stated length, and checks the number of calls compared, so that a skipped model is noticed. Jobs aren't a machine:
 //! random timelines are compared with their model.
 
-#[path = "oracle/ask.rs"]
 mod ask;
-#[path = "oracle/job.rs"]
 mod job;
-#[path = "oracle/lock.rs"]
 mod lock;
-#[path = "oracle/nodes.rs"]
 mod nodes;
-#[path = "oracle/renewing.rs"]
 mod renewing;
-#[path = "oracle/store.rs"]
 mod store;
 
 /// Calls every sequence of `depth` elements of `alphabet`, depth first, and counts the steps. Each step

@@ -1,11 +1,6 @@
 //! The explorer against the simulator, on seeded random texts. `ORDERS=100000` tries that many timelines.
 
-#[path = "support/random.rs"]
-#[expect(dead_code, reason = "long timelines can't be explored")]
-mod random;
-#[path = "support/short.rs"]
-mod short;
-
+use crate::short;
 use fencelab::{
     Run,
     explore::{Answer, Bound, Options, Problem, Reductions, Report, own_order, report_with},

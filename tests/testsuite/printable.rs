@@ -1,13 +1,11 @@
 //! Tests that names and values in a timeline can't reverse the text of messages or send control codes to a terminal.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     printable::sign,
     timeline::{Parsed, parse},
     wording::{self, Lang},
 };
-use support::fixtures;
 
 /// All messages about a text.
 fn sentences(parsed: &Parsed, lang: Lang) -> Vec<String> {

@@ -1,13 +1,10 @@
 //! Tests the program language: reading, formatting, completing, and running the workers one after the other.
 
-#[path = "program_language/mistakes.rs"]
 mod mistakes;
-#[path = "program_language/properties.rs"]
 mod properties;
-mod support;
-#[path = "program_language/turns.rs"]
 mod turns;
 
+use crate::support::fixtures;
 use fencelab::{
     ids::StoreId,
     program::{
@@ -16,7 +13,6 @@ use fencelab::{
     store::Policy,
     timeline,
 };
-use support::fixtures;
 
 fn program(text: &str) -> Program {
     let parsed = parse(text);
@@ -54,7 +50,7 @@ fn a_text_as_really_typed_reads_like_a_clean_one() {
 
 #[test]
 fn the_examples_of_the_reference_do_what_they_say() {
-    let blocks = include_str!("../docs/programs.md").split("```").skip(1).step_by(2);
+    let blocks = include_str!("../../docs/programs.md").split("```").skip(1).step_by(2);
     assert!(blocks.clone().count() > 2, "are the fences still found?");
     for (kind, text) in blocks.filter_map(|it| it.split_once('\n')) {
         if let Some(code) = kind.strip_prefix("program-error ") {

@@ -1,8 +1,6 @@
 //! Property tests that hold for every run.
 
-#[path = "support/random.rs"]
-mod random;
-
+use crate::random;
 use fencelab::{
     Run,
     ids::{LockId, RowId, StoreId},

@@ -1,7 +1,6 @@
 //! Tests suggestions: every statement offered for a lane at some time can be added there and makes sense.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     Run,
     edit::insert,
@@ -13,7 +12,6 @@ use fencelab::{
     wording::{self, Lang},
 };
 use std::collections::BTreeSet;
-use support::fixtures;
 
 fn lanes(parsed: &Parsed) -> Vec<Place> {
     let cast = &parsed.timeline.cast;

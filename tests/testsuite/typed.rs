@@ -1,9 +1,7 @@
 //! Timelines and programs as people type them: a spelling with one possible meaning is accepted, and any other gets a
 //! message that names the cause.
 
-#[path = "typed/retyped.rs"]
 mod retyped;
-mod support;
 
 use fencelab::{
     program::{Diagnostic, Document},

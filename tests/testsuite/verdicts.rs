@@ -4,8 +4,7 @@
 //! their runs when only the policy of store S changes. With `UPDATE=1` in the environment, the test rewrites the table;
 //! review the diff. Other tests here check rules that must hold in the table.
 
-mod support;
-
+use crate::support::fixtures;
 use fencelab::{
     Headline,
     ids::StoreId,
@@ -15,7 +14,6 @@ use fencelab::{
     wording::{self, Lang},
 };
 use std::{collections::BTreeSet, fs, path::Path};
-use support::fixtures;
 
 /// The verdicts in the order of the table's legend.
 const LETTERS: [(char, Property); 11] = [
@@ -115,7 +113,7 @@ fn printed() -> String {
     text
 }
 
-const BEGIN: &str = "<!-- table: written by tests/verdicts.rs -->\n";
+const BEGIN: &str = "<!-- table: written by tests/testsuite/verdicts.rs -->\n";
 const END: &str = "<!-- end of table -->";
 
 #[test]

@@ -1,8 +1,6 @@
 //! The `fencelab` command as its users meet it: what it prints, and its exit status.
 
-mod support;
-
-use support::{fencelab, folder};
+use crate::support::{fencelab, folder};
 
 const TIMELINES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/timelines");
 

@@ -1,8 +1,6 @@
 //! `fencelab explore` as its users meet it: the answer, its exit status, and the timeline that it prints.
 
-mod support;
-
-use support::fencelab;
+use crate::support::fencelab;
 
 const TIMELINES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/timelines");
 
@@ -75,7 +73,7 @@ fn every_case_gives_the_result_in_its_name() {
 
 #[test]
 fn every_command_takes_a_program() {
-    let text = include_str!("../../tests/cases/programs/check-stock.broken.tl");
+    let text = include_str!("../../../tests/cases/programs/check-stock.broken.tl");
     let (code, out, _) = fencelab(&["run", "-"], text);
     assert!(code == Some(0) && out.contains("just one order"), "{out}");
     let (code, out, _) = fencelab(&["check", "-"], text);

@@ -1,12 +1,10 @@
 //! The command reads texts whole or not at all, and leaves no file worse than it was.
 
-mod support;
-
+use crate::support::{fencelab, folder};
 use std::{
     fs,
     path::{Path, PathBuf},
 };
-use support::{fencelab, folder};
 
 const TEXT: &str = "lock L lease 10s\nA   acquire\n";
 const NEAT: &str = "lock L  lease 10s\nA acquire\n";
@@ -115,11 +113,11 @@ fn what_cannot_be_read_or_written_is_said_in_both_languages() {
 #[cfg(unix)]
 mod unix {
     use super::*;
+    use crate::support::finish;
     use std::{
         os::unix::fs::{PermissionsExt, symlink},
         process::Command,
     };
-    use support::finish;
 
     /// Runs a line of a shell in which `$0` is the command.
     fn shell(line: &str, arguments: &[&str]) -> (Option<i32>, String, String) {

@@ -1,9 +1,7 @@
 //! `fencelab grade`: right answers pass, cheats don't, and a bad submission fails alone.
 
-mod support;
-
+use crate::support::{fencelab, folder};
 use std::{fs, path::Path};
-use support::{fencelab, folder};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 

@@ -1,12 +1,10 @@
 //! Lessons by anybody: the first one is right, and each mistake is told with its file, its line and what to do.
 
-mod support;
-
+use crate::support::{fencelab, folder};
 use std::{
     fs,
     path::{Path, PathBuf},
 };
-use support::{fencelab, folder};
 
 fn path(path: &Path) -> &str {
     path.to_str().expect("it is UTF-8")
@@ -224,7 +222,7 @@ fn a_lesson_without_its_file_is_missed() {
 #[test]
 fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
     let file = folder("level").join("sync.toml");
-    fs::write(&file, include_str!("../../lessons/levels/02-sync.toml")).expect("written");
+    fs::write(&file, include_str!("../../../lessons/levels/02-sync.toml")).expect("written");
     let (code, out, _) = fencelab(&["check", path(&file)], "");
     let verdicts: Vec<_> =
         out.lines().filter_map(|it| Some(it.split_once("sync.toml: ")?.1)).collect();

@@ -30,7 +30,6 @@ pub fn finish(command: &mut Command, input: &str) -> (Option<i32>, String, Strin
 }
 
 /// An empty folder.
-#[allow(dead_code, reason = "Each test file compiles this one, and not all of them need a folder.")]
 pub fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = std::fs::remove_dir_all(&folder);

@@ -1,6 +1,6 @@
 //! A naive lock: finds the holder by reading a journal of all grants and releases.
 
-use crate::exhaust;
+use super::exhaust;
 use fencelab::{
     ids::{ClientId, LockId},
     lease::{AcquireRequest, Denied, LeaseManager, LockImage, LockSettings, Queue, Reentry},

@@ -1,6 +1,6 @@
 //! A naive lock on three nodes: a client asks each of them, counts the answers, and time passes ms by ms.
 
-use crate::exhaust;
+use super::exhaust;
 use fencelab::{
     ids::{ClientId, LockId},
     lease::{AcquireRequest, Denied, LeaseManager, LockSettings},

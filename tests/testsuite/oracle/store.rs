@@ -1,6 +1,6 @@
 //! A naive store: finds values, watermarks and rejections by reading a journal from the start.
 
-use crate::exhaust;
+use super::exhaust;
 use fencelab::{
     ids::{KeyId, LockId, RowId, Value},
     store::{

@@ -112,7 +112,7 @@ fn a_retyped_text_runs_and_is_edited_like_the_plain_one() {
 
 #[test]
 fn outcomes_change_at_the_same_times() {
-    let plain = parse(include_str!("../cases/typed/clean.tl"));
+    let plain = parse(include_str!("../../cases/typed/clean.tl"));
     let changes = |parsed: &Parsed| -> Vec<Ms> {
         let run = run(&parsed.timeline);
         let all = handles(&parsed.timeline, &run);
