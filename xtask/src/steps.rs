@@ -207,10 +207,13 @@ const CHROMEDRIVER: &str = "/usr/bin/chromedriver";
 
 fn browser_units() -> Outcome {
     let runner = own_program("wasm-test-runner")?;
+    run(cargo().args(["build", "--workspace", "--example", "digests"]))?;
+    let native_digests = crate::run::output(&mut built("examples/digests"))?;
     run(cargo()
         .args(["test", "--tests"])
         .args(wasm::ALL)
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner.get_program())
+        .env("FENCELAB_NATIVE_DIGESTS", native_digests)
         .env("CHROMEDRIVER", CHROMEDRIVER)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("webdriver.json")))
 }

@@ -1,8 +1,8 @@
-//! The WebAssembly module runs each fixture exactly as a native build does (`tests/targets.rs`).
+//! The WebAssembly module runs each fixture exactly as a native build does.
 
 #![cfg(target_arch = "wasm32")]
 
-#[path = "../../../tests/support/digest.rs"]
+#[path = "support/digest.rs"]
 mod digest;
 
 use include_dir::{Dir, include_dir};
@@ -12,14 +12,18 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 static TIMELINES: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../tests/timelines");
 
+/// The output of `web/bindings/examples/digests.rs`. A browser has no environment, so it's compiled in.
+const NATIVE_DIGESTS: Option<&str> = option_env!("FENCELAB_NATIVE_DIGESTS");
+
 fn text(path: &str) -> &'static str {
     TIMELINES.get_file(path).and_then(|file| file.contents_utf8()).expect("it is a text")
 }
 
 #[wasm_bindgen_test]
 fn runs_in_a_browser_have_the_fingerprints_of_native_ones() {
+    let digests = NATIVE_DIGESTS.expect("`cargo xtask test --only wasm` passes the native digests");
     let mut runs = 0;
-    for line in text("digests.txt").lines() {
+    for line in digests.lines() {
         let (path, native) = line.split_once(' ').expect("a path and a fingerprint");
         assert_eq!(digest::digest(text(path)), native, "{path}");
         runs += 1;

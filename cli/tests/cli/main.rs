@@ -1,0 +1,10 @@
+//! The command's tests: a module for each topic, in one program, so that they're linked once.
+
+mod support;
+
+mod command;
+mod drawing;
+mod explore;
+mod files;
+mod grade;
+mod lessons;

@@ -1,0 +1,34 @@
+//! The core's integration tests: a module for each topic, in one program, so that they're linked once.
+
+// What the topics share.
+mod random;
+mod short;
+mod support;
+
+mod answers;
+mod compat;
+mod complete;
+mod docs;
+mod edits;
+mod examples;
+mod explore;
+mod game;
+mod goal_lines;
+mod headlines;
+mod inserts;
+mod judgement;
+mod language;
+mod library;
+mod messages;
+mod options;
+mod oracle;
+mod orders;
+mod printable;
+mod program_language;
+mod properties;
+mod simulation;
+mod suggestions;
+#[path = "../tidy.rs"]
+mod tidy;
+mod typed;
+mod verdicts;
