@@ -1,4 +1,4 @@
-// What `npm install GIT_URL` runs: builds the package into dist/, where the package.json at the root points.
+// What `npm install --allow-git=root git+GIT_URL` runs: builds the package into dist/, where the package.json at the root points.
 import { spawnSync } from "node:child_process";
 import { cpSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
