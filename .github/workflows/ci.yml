@@ -19,7 +19,9 @@ jobs:
       - name: Install what a Debian machine is expected to have
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends build-essential ca-certificates curl git pkg-config
+          apt-get install -y --no-install-recommends build-essential ca-certificates curl git pkg-config procps
+          # The checkout belongs to the runner's user, and the steps run as root.
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:

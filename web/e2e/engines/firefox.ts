@@ -1,4 +1,7 @@
 // Debian's Firefox, through WebDriver BiDi. Debian has no geckodriver, and Puppeteer needs none.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { launch } from "puppeteer-core";
 import { type Browser, PATIENCE_MS, program, WINDOW } from "./browser";
 
@@ -23,13 +26,21 @@ const PREFERENCES = {
 };
 
 export async function startFirefox(): Promise<Browser> {
+  const executablePath = program("/usr/bin/firefox-esr", "firefox-esr");
+  const home = mkdtempSync(join(tmpdir(), "fencelab-firefox-"));
+  const removeHome = (): void => rmSync(home, { recursive: true, force: true, maxRetries: 5 });
   const firefox = await launch({
     browser: "firefox",
-    executablePath: program("/usr/bin/firefox-esr", "firefox-esr"),
+    executablePath,
+    // As root, Firefox refuses to start if HOME or a folder of the desktop is another user's, as in GitHub's containers.
+    env: { PATH: process.env["PATH"], HOME: home, LANG: "C.UTF-8" },
     extraPrefsFirefox: PREFERENCES,
     defaultViewport: WINDOW,
     networkEnabled: false,
     timeout: PATIENCE_MS,
+  }).catch((error: unknown) => {
+    removeHome();
+    throw error;
   });
   const page = await firefox.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
@@ -51,6 +62,6 @@ export async function startFirefox(): Promise<Browser> {
       await keyboard.press("v");
       await keyboard.up("Control");
     },
-    close: () => firefox.close(),
+    close: () => firefox.close().finally(removeHome),
   };
 }
