@@ -37,7 +37,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db"]) {
+for (const release of ["8885458", "b0b87db", "aae5069"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -62,8 +62,18 @@ for (const release of ["8885458", "b0b87db"]) {
   }
 }
 
-for (const { call, args, fields } of json("b0b87db/calls.json")) {
-  test(`b0b87db: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
+for (const release of ["b0b87db", "aae5069"]) {
+  for (const { call, args, fields } of json(`${release}/calls.json`)) {
+    test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
+  }
+
+  test(`${release}: every URL of the site`, () => hasUrls(join(target, "site"), `${release}/urls.txt`));
+
+  test(`${release}: a folder of lessons builds, with the same URLs`, () => {
+    const { status, stderr } = fencelab(release, "build lessons --output hosted --base https://example.org/course/");
+    assert.equal(status, 0, stderr);
+    hasUrls(join(place, release, "hosted"), `${release}/lesson-urls.txt`);
+  });
 }
 
 test("b0b87db: the fields of every kind of event, in the command and in the package", () => {
@@ -73,10 +83,13 @@ test("b0b87db: the fields of every kind of event, in the command and in the pack
   hasFields(texts.map((text) => api.run(text)), frozen.package);
 });
 
-test("b0b87db: every URL of the site", () => hasUrls(join(target, "site"), "b0b87db/urls.txt"));
-
-test("b0b87db: a folder of lessons builds, with the same URLs", () => {
-  const { status, stderr } = fencelab("b0b87db", "build lessons --output hosted --base https://example.org/course/");
-  assert.equal(status, 0, stderr);
-  hasUrls(join(place, "b0b87db/hosted"), "b0b87db/lesson-urls.txt");
-});
+// The table may gain columns at its end, and `why` is a sentence.
+for (const { line, status, header, rows } of json("aae5069/grades.json")) {
+  test(`aae5069: the table of fencelab ${line}`, () => {
+    const result = fencelab("aae5069", line);
+    assert.equal(result.status, status, result.stdout + result.stderr);
+    const [columns, ...graded] = result.stdout.trim().split("\n").map((row) => row.split(","));
+    assert.deepEqual(columns.slice(0, header.length), header);
+    assert.deepEqual(graded.map((cells) => cells.slice(0, 2)), rows);
+  });
+}

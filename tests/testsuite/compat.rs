@@ -3,5 +3,7 @@
 #[path = "../compat/8885458/program.rs"]
 #[expect(deprecated, reason = "the old names have to work, and to warn")]
 mod release_8885458;
+#[path = "../compat/aae5069/program.rs"]
+mod release_aae5069;
 #[path = "../compat/b0b87db/program.rs"]
 mod release_b0b87db;

@@ -8,8 +8,13 @@ import scorm from "../../tests/compat/b0b87db/scorm.json" with { type: "json" };
 import splice from "../../tests/compat/b0b87db/splice.json" with { type: "json" };
 import storage from "../../tests/compat/b0b87db/storage.json" with { type: "json" };
 import goneFigures from "../../tests/compat/8885458/storage.json" with { type: "json" };
+import levelLinks from "../../tests/compat/aae5069/links.json" with { type: "json" };
+import levelScorm from "../../tests/compat/aae5069/scorm.json" with { type: "json" };
+import levelSplice from "../../tests/compat/aae5069/splice.json" with { type: "json" };
+import levelStorage from "../../tests/compat/aae5069/storage.json" with { type: "json" };
 import { test } from "./course";
 import { LANGS, Timeline } from "./lesson";
+import { play, press } from "./level";
 
 type Lesson = keyof typeof answers;
 interface Answer {
@@ -23,7 +28,7 @@ interface Answer {
 
 const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm" };
 
-const frozen = (name: string): string => fileURLToPath(new URL(`../../tests/compat/b0b87db/${name}`, import.meta.url));
+const frozen = (name: string): string => fileURLToPath(new URL(`../../tests/compat/${name}`, import.meta.url));
 const stored = (page: Page): Promise<object> => page.evaluate(() => ({ ...localStorage }));
 
 async function store(page: Page, entries: Record<string, string>): Promise<void> {
@@ -50,6 +55,31 @@ async function expectAnswers(page: Page | FrameLocator, lesson: Lesson): Promise
   }
 }
 
+// Serves a lesson's package, and returns the page of an LMS that has this record of it.
+async function lmsPage(page: Page, lesson: string, record: Record<string, string>): Promise<string> {
+  const files = unzipSync(await (await page.request.get(`/en/scorm/${lesson}.zip`)).body());
+  await page.route("**/package/**", (route) => {
+    const name = new URL(route.request().url()).pathname.slice("/package/".length);
+    const [file, contentType = "text/plain"] = [files[name], TYPES[name.split(".").at(-1) ?? ""]];
+    return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
+  });
+  // Without the grade, so that it can only come from the state.
+  const cmi = { ...record, "cmi.core.score.raw": "", "cmi.core.lesson_status": "incomplete" };
+  return `<script>
+    cmi = ${JSON.stringify(cmi)};
+    ok = () => "true";
+    API = { LMSInitialize: ok, LMSCommit: ok, LMSFinish: ok, LMSGetLastError: () => "0",
+      LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
+  </script><iframe width="1000" height="850" src="/package/index.html"></iframe>`;
+}
+
+function spliceHost(address: string, state: object): string {
+  return `<script>
+    onmessage = ({ data: { subject, message_id }, source }) => subject === "SPLICE.getState" &&
+      source.postMessage({ subject: "SPLICE.getState.response", message_id, state: ${JSON.stringify(state)} }, "*");
+  </script><iframe width="1000" height="850" src="${address}"></iframe>`;
+}
+
 for (const lesson of Object.keys(answers) as Lesson[]) {
   test(`${lesson}: answers in the browser's storage`, async ({ page }) => {
     await store(page, storage);
@@ -59,21 +89,7 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
   });
 
   test(`${lesson}: answers and score in an LMS`, async ({ page, course }) => {
-    const files = unzipSync(await (await page.request.get(`/en/scorm/${lesson}.zip`)).body());
-    await page.route("**/package/**", (route) => {
-      const name = new URL(route.request().url()).pathname.slice("/package/".length);
-      const [file, contentType = "text/plain"] = [files[name], TYPES[name.split(".").at(-1) ?? ""]];
-      return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
-    });
-    // Without the grade, so that it can only come from the state.
-    const cmi = { ...scorm[lesson], "cmi.core.score.raw": "", "cmi.core.lesson_status": "incomplete" };
-    const lms = `<script>
-      cmi = ${JSON.stringify(cmi)};
-      ok = () => "true";
-      API = { LMSInitialize: ok, LMSCommit: ok, LMSFinish: ok, LMSGetLastError: () => "0",
-        LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
-    </script>`;
-    const frame = await course.open(`${lms}<iframe width="1000" height="850" src="/package/index.html"></iframe>`, "here");
+    const frame = await course.open(await lmsPage(page, lesson, scorm[lesson]), "here");
     await expectAnswers(frame, lesson);
 
     // The same answer again leads to the same grade.
@@ -88,10 +104,7 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
 }
 
 test("answers that a SPLICE host kept", async ({ course, baseURL }) => {
-  const frame = await course.open(`<script>
-    onmessage = ({ data: { subject, message_id }, source }) => subject === "SPLICE.getState" &&
-      source.postMessage({ subject: "SPLICE.getState.response", message_id, state: ${JSON.stringify(splice["02-timeline"])} }, "*");
-  </script><iframe width="1000" height="850" src="${baseURL}/en/02-timeline/"></iframe>`);
+  const frame = await course.open(spliceHost(`${baseURL}/en/02-timeline/`, splice["02-timeline"]));
   await expectAnswers(frame, "02-timeline");
 });
 
@@ -99,7 +112,7 @@ test("a progress file brings back edits, the lab's undo, and the cards to review
   // By then, every card is due.
   await page.clock.setFixedTime("2027-06-01");
   await page.goto("/en/review/");
-  await page.locator("[data-progress] input").setInputFiles(frozen("progress.json"));
+  await page.locator("[data-progress] input").setInputFiles(frozen("b0b87db/progress.json"));
   await expect.poll(() => stored(page)).toMatchObject(storage);
   await page.reload();
   const cards = Object.keys(storage).filter((key) => key.includes(":card:")).length;
@@ -140,7 +153,7 @@ for (const lang of LANGS) {
 }
 
 test("a page with embeds keeps its attributes and events", async ({ page, course, baseURL }) => {
-  await course.open(readFileSync(frozen("embed.html"), "utf8").replace("https://example.org", baseURL ?? ""));
+  await course.open(readFileSync(frozen("b0b87db/embed.html"), "utf8").replace("https://example.org", baseURL ?? ""));
   const embed = async (id: string): Promise<FrameLocator> => {
     const frame = page.frameLocator(`#${id} iframe`);
     // A frame above it may still grow, and push it out of view, where it doesn't wake up.
@@ -167,4 +180,86 @@ test("a page with embeds keeps its attributes and events", async ({ page, course
   });
 
   await expect((await embed("link")).locator("textarea")).toHaveValue(/A pause 30s/);
+});
+
+test.describe("aae5069", () => {
+  // `seat` was solved, and then started again.
+  const SOLVED = ["sync", "seat", "tickets"];
+
+  async function wakeLevel(page: Page | FrameLocator): Promise<Locator> {
+    await wake(page.locator("fencelab-level"));
+    return page.locator(".fl-level");
+  }
+
+  async function expectSolvedLevels(page: Page): Promise<void> {
+    await page.goto("/en/levels/");
+    await expect(page.locator("li:has(.mark-solved)")).toHaveCount(SOLVED.length);
+    for (const id of SOLVED) await expect(page.locator(`li[data-level=${id}] .mark-solved`)).toBeAttached();
+  }
+
+  // What the student did in both `scorm.json` and `splice.json`.
+  async function expectAttempt(frame: FrameLocator): Promise<void> {
+    await wake(frame.locator('fencelab-quiz:has([data-item="asked-first"])'));
+    await expect(frame.locator('[data-item="asked-first"] [data-right=true]')).toBeVisible();
+    await expect((await wakeLevel(frame)).locator("[data-right=true]")).toBeVisible();
+  }
+
+  test("levels go on at each stage, and an instructor's test is remembered", async ({ page }) => {
+    await store(page, levelStorage);
+    await expectSolvedLevels(page);
+    for (const [id, stage] of Object.entries({ sync: "done", tickets: "done", charge: "fix", ship: "break" })) {
+      await page.goto(`/en/levels/${id}/`);
+      await expect(await wakeLevel(page)).toHaveAttribute("data-stage", stage);
+    }
+    await expect(page.locator(".fl-values")).toContainText(["41", "42"]);
+    await expect(page.getByRole("button", { name: "Java" })).toHaveAttribute("aria-pressed", "true");
+
+    await page.goto("/en/teach/");
+    await expect(page.getByLabel("Secret word")).toHaveValue("autumn");
+    await expect(page.getByRole("spinbutton", { name: "Students" })).toHaveValue("12");
+  });
+
+  test("a progress file brings back levels", async ({ page }) => {
+    await page.goto("/en/review/");
+    await page.locator("[data-progress] input").setInputFiles(frozen("aae5069/progress.json"));
+    await expect.poll(() => stored(page)).toHaveProperty(["fencelab:1:level:sync"]);
+    await expectSolvedLevels(page);
+  });
+
+  test("links replay a level's break, and open a program", async ({ page }) => {
+    for (const link of levelLinks.levels) {
+      await page.goto(link);
+      const level = await wakeLevel(page);
+      const actions = Number(/#order=(\d+)/.exec(link)?.[1]);
+      for (let shown = 0; shown < actions; shown += 1) await press(level, "next");
+      await expect(level.locator(".fl-must")).toHaveAttribute("data-broken");
+    }
+    await page.goto(levelLinks.program.link);
+    await expect(page.locator(".fl-text")).toHaveValue(levelLinks.program.text);
+  });
+
+  test("a partly answered lesson keeps its level and its score in an LMS", async ({ page, course }) => {
+    const record = levelScorm["02-timeline"];
+    await expectAttempt(await course.open(await lmsPage(page, "02-timeline", record), "here"));
+    await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+    expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
+  });
+
+  test("a level that a SPLICE host kept", async ({ course, baseURL }) => {
+    await expectAttempt(await course.open(spliceHost(`${baseURL}/en/02-timeline/`, levelSplice["02-timeline"])));
+  });
+
+  test("an embedded level keeps its events, and counts the first attempt", async ({ page, course, baseURL }) => {
+    const html = readFileSync(frozen("aae5069/embed.html"), "utf8");
+    const level = await wakeLevel(await course.open(html.replace("https://example.org", baseURL ?? "")));
+    await press(level, "approve");
+    await play(level, "11x21");
+    await press(level, "fix");
+    await level.locator("[name=patch][value=script]").click();
+    const answer = { lesson: "levels", question: "level-sync", kind: "level" };
+    await expect.poll(() => page.evaluate("heard")).toMatchObject({
+      answer: [{ ...answer, correct: false }, { ...answer, correct: true }],
+      score: [{ score: 0 }, { score: 0 }],
+    });
+  });
 });

@@ -9,7 +9,7 @@ use crate::{
 const VERSION: &str = "0.51.0";
 
 /// The commit of the last release.
-const BASELINE: &str = "b0b87db5263b272b6c2084dbdbb767e3e3c1e137";
+const BASELINE: &str = "aae5069d63d97c35f41d03827549c8875ba99e2a";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {

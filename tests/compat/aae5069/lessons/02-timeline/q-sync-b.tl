@@ -1,0 +1,9 @@
+lock L  lease 10s
+store S  accepts any
+
+0s   A acquire
+1s   A pause 7s
+2s   A write "A"
+3s   L failover
+11s  B acquire
+12s  B write "B"
