@@ -29,7 +29,7 @@ use std::{
 /// A file is a timeline (docs/timeline-language.md) or a program (docs/programs.md). Use `-` for
 /// standard input.
 #[derive(Parser)]
-#[command(name = "fencelab", version)]
+#[command(name = "fencelab", version = fencelab_commit::VERSION)]
 struct Arguments {
     #[command(subcommand)]
     command: Command,

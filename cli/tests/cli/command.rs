@@ -1,6 +1,7 @@
 //! The `fencelab` command as its users meet it: what it prints, and its exit status.
 
 use crate::support::{fencelab, folder};
+use std::process::Command;
 
 const TIMELINES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/timelines");
 
@@ -192,4 +193,23 @@ fn completions_are_scripts_for_a_shell() {
     let (code, script, _) = fencelab(&["completions", "bash"], "");
     assert_eq!(code, Some(0));
     assert!(script.contains("complete") && script.contains("draw"), "{script}");
+}
+
+#[test]
+fn the_version_names_a_commit_if_git_knows_one() {
+    let is_commit = |name: &str| {
+        let git_folder = concat!("--git-dir=", env!("CARGO_MANIFEST_DIR"), "/../.git");
+        let kind = Command::new("git").args([git_folder, "cat-file", "-t", name]).output();
+        kind.is_ok_and(|kind| kind.stdout == b"commit\n")
+    };
+    let (status, version, _) = fencelab(&["--version"], "");
+    assert_eq!(status, Some(0));
+    let rest = version.strip_prefix(concat!("fencelab ", env!("CARGO_PKG_VERSION")));
+    let commit = rest.expect(&version).trim().trim_matches(['(', ')']);
+    // It isn't compared with HEAD, which may move while the tests run. The trials of a release compare them.
+    if is_commit("HEAD") {
+        assert!(is_commit(commit), "{version}");
+    } else {
+        assert_eq!(commit, "");
+    }
 }
