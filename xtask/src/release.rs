@@ -1,8 +1,10 @@
 //! `release`: builds what is published, and tries the command where nothing else is installed.
 
+mod docs;
+
 use crate::{
     npm,
-    run::{Failure, Outcome, about, cargo, clear, program, root, run, target},
+    run::{Failure, Outcome, about, cargo, clear, program, run, target},
     setup,
     site::{self, Site},
     trial,
@@ -31,15 +33,6 @@ const WINDOWS: System = System { name: "windows-x86_64", target: "x86_64-pc-wind
 const MACOS: System = System { name: "macos-arm64", target: "aarch64-apple-darwin" };
 
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
-
-/// What authors need besides the command.
-const BESIDE: [&str; 5] = [
-    "docs/authoring.md",
-    "docs/install.md",
-    "docs/timeline-language.md",
-    "LICENSE-MIT",
-    "LICENSE-APACHE",
-];
 
 /// The folder with all files.
 pub fn folder() -> PathBuf {
@@ -93,11 +86,8 @@ fn command(system: &System) -> Outcome<PathBuf> {
     let built = target().join(triple).join("release").join(program);
     let files = target().join("release-command");
     clear(&files)?;
-    let beside = BESIDE.map(|name| root().join(name));
-    for file in beside.iter().chain([&built]) {
-        let name = file.file_name().unwrap_or_default();
-        about(file, std::fs::copy(file, files.join(name)))?;
-    }
+    about(&built, std::fs::copy(&built, files.join(program)))?;
+    docs::write(&files)?;
     zip(&files, &system.zip())?;
     Ok(built)
 }
