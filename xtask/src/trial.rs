@@ -2,7 +2,7 @@
 
 use crate::{
     release::{self, VERSION},
-    run::{Failure, Outcome, cargo, clear, program, root, run, show},
+    run::{Failure, Outcome, cargo, clear, output, program, root, run, show},
     steps::playwright,
 };
 use std::{path::Path, process::Command};
@@ -18,7 +18,7 @@ const WAYS: [(&str, Try); 5] = [
     }),
     ("npm-tarball", |folder| {
         let tarball = release::folder().join(format!("fencelab-{VERSION}.tgz"));
-        package(folder, &tarball.to_string_lossy())
+        package(folder, &[&tarball.to_string_lossy()])
     }),
     ("path", |folder| {
         let cli = root().join("cli");
@@ -30,7 +30,7 @@ const WAYS: [(&str, Try); 5] = [
     ("git", |folder| {
         cargo_install(folder, &["--git", &git_url(), "fencelab-cli", "--target-dir", "target"])
     }),
-    ("npm-git", |folder| package(folder, &format!("git+{}", git_url()))),
+    ("npm-git", |folder| package(folder, &["--allow-git=root", &format!("git+{}", git_url())])),
 ];
 
 /// Tries all ways.
@@ -88,15 +88,28 @@ fn without_node(folder: &Path, source: &[&str]) -> Outcome {
     Ok(())
 }
 
+/// Checks that `--version` names the commit that is checked out.
+fn names_the_commit(command: &Path) -> Outcome {
+    let commit = output(program("git").args(["rev-parse", "HEAD"]))?;
+    let version = output(program(command).arg("--version"))?;
+    // A longer history may need more than seven digits.
+    let expected = format!("fencelab {VERSION} ({commit:.7}");
+    if !version.starts_with(&expected) {
+        return Err(Failure(format!("--version should start with `{expected}`: {version}")));
+    }
+    Ok(())
+}
+
 /// Opens the course and an author's lesson in a browser.
 fn command(program: &Path) -> Outcome {
+    names_the_commit(program)?;
     run(playwright("pages")?.arg("command.spec.ts").env("FENCELAB_CLI", program))
 }
 
-fn package(folder: &Path, source: &str) -> Outcome {
+fn package(folder: &Path, source: &[&str]) -> Outcome {
     std::fs::write(folder.join("package.json"), "{}")?;
     std::fs::copy(root().join("web/bindings/tests/installed.mjs"), folder.join("installed.mjs"))?;
-    run(inside(folder, program("npm")).args(["install", "--no-audit", "--no-fund", source]))?;
+    run(inside(folder, program("npm")).args(["install", "--no-audit", "--no-fund"]).args(source))?;
     run(inside(folder, program("node")).arg("installed.mjs"))
 }
 
