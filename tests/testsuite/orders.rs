@@ -115,9 +115,12 @@ fn harm_at_other_times_is_never_ruled_out_for_its_lengths() {
     check_all((short::timeline(), tries), (2, 50), |(text, tries)| {
         let own = run(&parse(&text).timeline);
         let harms = |it: &Run| it.outcome.impact() == Impact::Harm;
+        if harms(&own) {
+            return Ok(false);
+        }
         let is_worse = |other: &String| {
             let then = run(&parse(other).timeline);
-            !harms(&own) && harms(&then) && conduct(&own) == conduct(&then)
+            harms(&then) && conduct(&own) == conduct(&then)
         };
         let Some(other) = tries.iter().map(|it| retimed(&text, it)).find(is_worse) else {
             return Ok(false);
