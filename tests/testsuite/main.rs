@@ -28,7 +28,6 @@ mod program_language;
 mod properties;
 mod simulation;
 mod suggestions;
-#[path = "../tidy.rs"]
 mod tidy;
 mod typed;
 mod verdicts;

@@ -3,7 +3,7 @@
 mod docs;
 
 use crate::{
-    npm,
+    bundle, npm,
     run::{Failure, Outcome, about, cargo, clear, program, run, target},
     setup,
     site::Site,
@@ -79,7 +79,7 @@ fn command(system: &System) -> Outcome<PathBuf> {
     let flags = format!("CARGO_TARGET_{}_RUSTFLAGS", triple.to_uppercase().replace('-', "_"));
     run(cargo()
         .args(["build", "--release", "--package", "fencelab-cli", "--target", triple])
-        .env("FENCELAB_BUNDLE", crate::bundle::folder(Profile::Release))
+        .env("FENCELAB_BUNDLE", bundle::folder(Profile::Release))
         // It runs on any Linux, whatever its C library is.
         .env(flags, "-C target-feature=+crt-static"))?;
     let program = if triple == WINDOWS.target { "fencelab.exe" } else { "fencelab" };

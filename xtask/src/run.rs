@@ -70,8 +70,8 @@ pub fn cargo() -> Command {
     command
 }
 
-/// Builds a program of this workspace. With `--workspace`, dependencies get the same features as in
-/// tests, so that they are compiled once for both.
+/// Builds a program of this workspace. With `--workspace`, dependencies get the same features for all programs, so that
+/// they are compiled once.
 pub fn own_program(name: &str) -> Outcome<Command> {
     run(cargo().args(["build", "--workspace", "--bin", name]))?;
     Ok(built(name))

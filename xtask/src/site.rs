@@ -35,6 +35,11 @@ impl Site {
     pub fn build(&self) -> Outcome {
         build_bundle(self.profile)?;
         own_program(WRITER)?;
+        self.write()
+    }
+
+    /// Writes the pages, with the bundle and the program as last built.
+    pub fn write(&self) -> Outcome {
         let mut command = writer(self.profile, self.source.clone());
         command.arg("--out").arg(std::path::absolute(&self.out)?).args(["--base", &self.base]);
         if self.profile == Profile::Dev {

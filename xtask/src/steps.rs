@@ -4,13 +4,13 @@ use crate::{
     background::{Background, Priority},
     bundle, lint, measure, mysql, npm,
     run::{
-        Failure, Outcome, Tools, built, cargo, clear, npm_program, own_program, program, root, run,
+        Failure, Outcome, Tools, built, cargo, clear, npm_program, output, program, root, run,
         target,
     },
     setup,
-    site::Site,
+    site::{self, Site},
     stamp::sorted,
-    wasm, watch,
+    wasm,
 };
 use std::{
     env,
@@ -42,7 +42,11 @@ static STEPS: [Step; 16] = [
         about: "components and bindings in a headless browser",
         run: browser_units,
     },
-    Step { name: "serve", about: "the site that `serve` builds", run: watch::build },
+    Step {
+        name: "serve",
+        about: "the modules and scripts that `serve` builds",
+        run: || site::build_bundle(wasm::Profile::Dev),
+    },
     Step { name: "compat", about: "programs and data of releases still work", run: compat },
     Step { name: "browser", about: "the pages in a headless browser", run: browser },
     Step { name: "engines", about: "the main journeys in Firefox and WebKit", run: engines },
@@ -176,13 +180,32 @@ fn real() -> Outcome {
     run(&mut test)
 }
 
+/// The command that builds a program of this workspace, and the example that the `wasm` step runs.
+///
+/// With an example, cargo gives dependencies the features that they have in tests. Otherwise it would compile Yew and all our
+/// crates a second time.
+fn build_as_tested(name: &str) -> Command {
+    let mut command = cargo();
+    command.args(["build", "--workspace", "--example", "digests", "--bin", name]);
+    command
+}
+
+fn test_program(name: &str) -> Outcome<Command> {
+    run(&mut build_as_tested(name))?;
+    Ok(built(name))
+}
+
 fn lessons() -> Outcome {
-    run(own_program("fencelab-site")?.arg("--check").arg("--lessons").arg(root().join("lessons")))
+    run(test_program(site::WRITER)?.arg("--check").arg("--lessons").arg(root().join("lessons")))
 }
 
 fn build_site() -> Outcome {
     static IS_BUILT: AtomicBool = AtomicBool::new(false);
-    once(&IS_BUILT, || Site::default().build())
+    once(&IS_BUILT, || {
+        site::build_bundle(wasm::Profile::Release)?;
+        test_program(site::WRITER)?;
+        Site::default().write()
+    })
 }
 
 fn build_package() -> Outcome {
@@ -208,7 +231,7 @@ fn types() -> Outcome {
 fn node() -> Outcome {
     build_package()?;
     // Pictures of the package are compared with those of the command.
-    let command = own_program("fencelab")?;
+    let command = test_program("fencelab")?;
     let mut tests = sorted(&root().join("web/bindings/tests"))?;
     tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     tests.extend(loader_tests()?);
@@ -234,9 +257,8 @@ pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
 const CHROMEDRIVER: &str = "/usr/bin/chromedriver";
 
 fn browser_units() -> Outcome {
-    let runner = own_program("wasm-test-runner")?;
-    run(cargo().args(["build", "--workspace", "--example", "digests"]))?;
-    let native_digests = crate::run::output(&mut built("examples/digests"))?;
+    let runner = test_program("wasm-test-runner")?;
+    let native_digests = output(&mut built("examples/digests"))?;
     run(cargo()
         .args(["test", "--tests"])
         .args(wasm::TESTED)
@@ -248,7 +270,7 @@ fn browser_units() -> Outcome {
 
 /// Tries the frozen inputs in `tests/compat/`.
 fn compat() -> Outcome {
-    run(cargo().args(["test", "--workspace", "--test", "compat"]))?;
+    run(cargo().args(["test", "--workspace", "--test", "testsuite", "compat::"]))?;
     build_site()?;
     build_package()?;
     run(program("node")
@@ -287,9 +309,7 @@ pub fn playwright(project: &str) -> Outcome<Command> {
 
 /// Builds the command as a release has it: able to make pages.
 fn command_with_bundle() -> Outcome<Command> {
-    run(cargo()
-        .args(["build", "--workspace", "--bin", "fencelab"])
-        .env("FENCELAB_BUNDLE", bundle::folder(wasm::Profile::Release)))?;
+    run(build_as_tested("fencelab").env("FENCELAB_BUNDLE", bundle::folder(wasm::Profile::Release)))?;
     Ok(built("fencelab"))
 }
 

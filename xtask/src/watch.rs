@@ -78,7 +78,7 @@ pub fn serve(port: u16) -> Outcome {
 }
 
 /// Builds what `serve` needs, and says what it's doing.
-pub fn build() -> Outcome {
+fn build() -> Outcome {
     let is_first = !target().join("debug").join(site::WRITER).exists();
     let say = |what: &str, time: &str| match is_first {
         true => println!("\n{what} The first time, this takes {time} on two cores."),

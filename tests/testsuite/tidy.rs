@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 16] = [
+const FOLDERS: [&str; 17] = [
     "src",
     "tests",
     "examples",
@@ -17,6 +17,7 @@ const FOLDERS: [&str; 16] = [
     "lessons",
     "web/bindings",
     "web/lesson",
+    "web/modules",
     "web/picture",
     "web/playground",
     "web/server",
@@ -185,7 +186,9 @@ fn the_site_generator_flows_one_way() {
     for (path, text) in sources(&["rs"]) {
         let Ok(file) = path.strip_prefix(&site) else { continue };
         let module = file.with_extension("").to_string_lossy().replace('\\', "/");
-        if ["lib", "main"].contains(&&*module) || module.split('/').any(|it| it == "tests") {
+        // `serve` is part of the program, which uses only what the library exports.
+        if ["lib", "main", "serve"].contains(&&*module) || module.split('/').any(|it| it == "tests")
+        {
             continue;
         }
         assert!(stage(&module).is_some(), "{module} belongs to no stage");
