@@ -1,7 +1,12 @@
 // Declares what the bundler provides.
 
 // A module becomes a separate file, and this is its address.
-declare module "*.wasm" {
+declare module "fencelab-figure/figure_bg.wasm" {
+  const url: string;
+  export default url;
+}
+
+declare module "fencelab-lab/lab_bg.wasm" {
   const url: string;
   export default url;
 }
