@@ -3,7 +3,6 @@
 mod support;
 
 mod command;
-mod drawing;
 mod explore;
 mod files;
 mod grade;
