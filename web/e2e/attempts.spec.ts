@@ -40,7 +40,8 @@ test("the instructor page offers first attempts, and its package remembers them 
   await page.goto("/en/teach/");
   await page.getByRole("combobox").selectOption("02-timeline/asked-first");
   await expect(page.locator(".preview iframe")).toHaveAttribute("src", /\?attempts=first$/);
-  await page.getByText("Do you want scores in your LMS?").click();
+  // By keyboard, because the preview above it still changes its height.
+  await page.getByText("Do you want scores in your LMS?").press("Enter");
   const link = page.locator("a[href*='scorm/02-timeline']:visible");
   lms.files = await download(page, await link.evaluate((it: HTMLAnchorElement) => it.href));
   await page.getByRole("checkbox", { name: "First attempt counts" }).uncheck();

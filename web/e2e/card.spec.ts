@@ -1,7 +1,8 @@
 // Checks that the preview images of shared links match their sources: one for the site, drawn from `web/card/card.svg`,
 // and one for each question, with its title, its verdict and its picture. docs/testing.md says how to update them.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
 import { LANGS } from "./lesson";
 import { address, differs } from "./same";

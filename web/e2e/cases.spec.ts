@@ -1,5 +1,6 @@
 // "What happened to you?" in the lab: a case and a few numbers show the reader's own system.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline, type Lang } from "./lesson";
 
 const WORDS = {

@@ -1,9 +1,10 @@
 // Checks contrast with the colours that the browser paints. A list of colours in the style sheet wouldn't show
 // which ones meet, or include a new mark. Shapes and words carry the meaning, so marks must differ in shape;
 // that everybody can tell their colours apart is a bonus.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import * as culori from "culori";
 import { below, parsed, SHAPE, TEXT } from "./colour";
+import { test } from "./fixtures";
 import { Timeline, type Lang } from "./lesson";
 import { shapes, texts, type Painted } from "./paint";
 import { MARKS, openScene, SLIPS } from "./scene";

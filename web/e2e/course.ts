@@ -1,7 +1,8 @@
 // A page that embeds the site in a frame, as a course page does.
-import { test as base, type FrameLocator, type Page } from "@playwright/test";
+import type { FrameLocator, Page } from "@playwright/test";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { test as base } from "./fixtures";
 
 interface Course {
   // Opens a page with this body: on another site, or on the site of the lessons.
@@ -19,10 +20,11 @@ export const test = base.extend<{ course: Course }>({
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     // The lessons are at 127.0.0.1, so another host name makes it another site.
     const elsewhere = `http://localhost:${(server.address() as AddressInfo).port}/`;
-    await tab.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: page(body) }));
     await use({
       open: async (html, where = "elsewhere") => {
         body = html;
+        // Only then, because a route turns the browser's cache off.
+        if (where === "here") await tab.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: page(body) }));
         await tab.goto(where === "here" ? "/course.html" : elsewhere);
         return tab.frameLocator("iframe");
       },

@@ -1,5 +1,6 @@
 // The end of the course: what the reader got right, what's left, and practice with other numbers.
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { question } from "./lesson";
 
 async function choose(asked: Locator, choice: string): Promise<void> {

@@ -1,5 +1,6 @@
 // Questions that ask you to change a timeline notice what you do, and no answer moves the page.
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, question, WORDS } from "./lesson";
 
 const SAID = {

@@ -1,5 +1,6 @@
 // "Try to break it": every order of a timeline's events, in figures, in the workbench and in questions.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline, question, type Lang } from "./lesson";
 
 const WORDS = {

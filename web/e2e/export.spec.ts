@@ -1,6 +1,7 @@
 // Exports: each file contains what its name promises.
 import { readFile } from "node:fs/promises";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, paste, Timeline } from "./lesson";
 
 const WORDS = {

@@ -1,8 +1,9 @@
 // Forced colours: diagrams use the reader's colours, and whatever a background colour showed is shown in
 // another way.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import * as culori from "culori";
 import { below, SHAPE, TEXT } from "./colour";
+import { test } from "./fixtures";
 import type { Lang } from "./lesson";
 import { shapes, texts } from "./paint";
 import { MARKS, openScene } from "./scene";

@@ -118,7 +118,7 @@ test("without a student's id, the browser keeps nothing and asks before leaving"
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
   const [dialog] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
   expect(dialog.type()).toBe("beforeunload");
-  await dialog.accept();
+  await Promise.all([page.waitForEvent("close"), dialog.accept()]);
 });
 
 test("a stored grade stays when its state can't be read", async ({ page, lms }) => {

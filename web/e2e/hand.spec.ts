@@ -1,5 +1,6 @@
 // Editing the diagram by pointer: drag, add, select and compare.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { Timeline } from "./lesson";
 
 interface Point {

@@ -1,5 +1,6 @@
 // The reader's work survives a crash, blocked storage, and importing a file.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { Timeline } from "./lesson";
 
 // Types a text that makes the module panic when it draws the result.

@@ -1,5 +1,6 @@
 // Everything in the diagram works by keyboard alone, and Tab always gets out again.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { Timeline } from "./lesson";
 
 // The accessible name of the focused element.

@@ -1,5 +1,6 @@
 // Every kind of question: how you answer it, and that a run decides whether the answer is right.
-import { expect, type Locator, test } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import { test } from "./fixtures";
 import { question } from "./lesson";
 
 const check = (question: Locator): Promise<void> => question.getByRole("button", { name: "Check", exact: true }).click();

@@ -1,6 +1,7 @@
 // The lab: a list of starting points, each one click away from the editor.
 import { readdirSync } from "node:fs";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline, type Lang } from "./lesson";
 
 const WORDS = {

@@ -1,5 +1,6 @@
 // The diagram explains itself: labels of lines, and a legend of its shapes.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 
 for (const lang of LANGS) {

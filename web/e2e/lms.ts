@@ -3,7 +3,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { test as base, expect, type FrameLocator, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page } from "@playwright/test";
+import { test as base } from "./fixtures";
 import { type Files, typeOf } from "./scorm-package";
 
 export type Values = Record<string, string>;
@@ -107,7 +108,7 @@ export const test = base.extend<{ lms: TestLms }>({
     await new Promise<void>((resolve) => lms.server.listen(0, "127.0.0.1", resolve));
     await use(lms);
     // An open lesson would go on sending.
-    await Promise.all(context.pages().map((page) => page.close()));
+    await Promise.all(context.pages().map((page) => page.goto("about:blank")));
     lms.server.closeAllConnections();
     lms.server.close();
     expect(lms.missing, "files that aren't in the package").toEqual([]);

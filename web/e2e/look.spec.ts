@@ -1,6 +1,7 @@
 // Compares screenshots of the editor with approved ones in web/e2e/pictures. The tests use their own text, so that
 // editing a lesson changes no screenshot. docs/testing.md says how to update them.
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
 import { type Lang, paste, Timeline } from "./lesson";
 

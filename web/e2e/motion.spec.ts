@@ -1,5 +1,6 @@
 // Motion: nothing is animated, and with reduced motion, playback goes from event to event.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { kinds } from "./kinds";
 import { Timeline } from "./lesson";
 

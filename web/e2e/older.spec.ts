@@ -1,7 +1,8 @@
 // The oldest browsers of docs/browsers.md, and older ones. Chromium plays them, with features taken away.
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, question, Timeline, WORDS } from "./lesson";
 
 const MINIMUMS = "safari16,ios16,chrome105,firefox121";

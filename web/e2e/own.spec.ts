@@ -1,6 +1,7 @@
 // An author's site in one language: the first lesson of `fencelab new`, a copy of our second, and the lesson in `own/`.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { allFaults } from "./axe";
+import { test } from "./fixtures";
 
 const address = process.env["FENCELAB_OWN_URL"];
 test.skip(address === undefined, "cargo xtask test --only browser builds that site");

@@ -1,5 +1,6 @@
 // The page when files are missing or blocked, and things that it must never do.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline, WORDS } from "./lesson";
 
 for (const lang of LANGS) {
@@ -32,10 +33,12 @@ test.describe("with its worker", () => {
     });
     page.on("console", (message) => said.push(message.text()));
     page.on("pageerror", (error) => said.push(error.message));
-    for (const path of ["/", "/zh/", "/en/", "/zh/02-timeline/"]) await page.goto(path);
+    // A page that is left while its module loads reports that as an error.
+    for (const path of ["/", "/zh/", "/en/", "/zh/02-timeline/"]) await page.goto(path, { waitUntil: "networkidle" });
     const timeline = await Timeline.open(page, "en");
     await timeline.pause.focus();
     await page.keyboard.press("ArrowLeft");
+    await page.waitForLoadState("networkidle");
     await page.goto("/en/02-timeline/");
     await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
     await expect(page.locator("fencelab-quiz").last()).toHaveAttribute("data-awake");

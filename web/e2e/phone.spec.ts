@@ -1,5 +1,6 @@
 // Phones: nothing overflows, and you can drag with a finger what you can drag with a mouse.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline, wake } from "./lesson";
 
 for (const width of [320, 390]) {

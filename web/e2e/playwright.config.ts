@@ -1,6 +1,10 @@
 // Runs the browser tests in Debian's Chromium, against a server that `cargo xtask test` starts.
 import { defineConfig } from "@playwright/test";
 
+// Chromium builds a page's compositor anew for each navigation, unless `RenderDocument` is limited like this. The flag
+// replaces Playwright's own, so the other two repeat that.
+const FEATURES = "--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies";
+
 export default defineConfig({
   testDir: ".",
   projects: [
@@ -30,7 +34,7 @@ export default defineConfig({
     serviceWorkers: "block",
     launchOptions: {
       executablePath: process.env["FENCELAB_CHROMIUM"] ?? "/usr/bin/chromium-headless-shell",
-      args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-background-networking"],
+      args: ["--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-background-networking", FEATURES],
     },
   },
 });

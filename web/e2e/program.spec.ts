@@ -1,7 +1,8 @@
 // Programs in the workbench: writing them, keeping them, and passing them on.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { encode } from "../loader/codec";
+import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 
 const STOCK = readFileSync(new URL("../../tests/cases/programs/check-stock.broken.tl", import.meta.url), "utf8");

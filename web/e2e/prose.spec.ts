@@ -1,5 +1,6 @@
 // Tables, code and lists of links, as a phone shows them.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS } from "./lesson";
 
 test.use({ viewport: { width: 360, height: 640 } });

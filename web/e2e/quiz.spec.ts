@@ -1,5 +1,6 @@
 // A wrong answer gets a timeline that refutes it.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, WORDS } from "./lesson";
 
 for (const lang of LANGS) {

@@ -2,7 +2,8 @@
 // It has to begin with what the front page shows today. UPDATE=1 records it again; docs/testing.md says how.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { crc32 } from "node:zlib";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
 import { address, differs } from "./same";
 

@@ -1,6 +1,7 @@
 // The diagram, the trace and the verdicts change only what differs, so nothing of an earlier text may stay in them.
 import { readFileSync } from "node:fs";
-import { expect, test, type Locator } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import { test } from "./fixtures";
 
 const fixture = (name: string): string => readFileSync(new URL(`../../tests/timelines/ok/${name}.tl`, import.meta.url), "utf8");
 

@@ -1,6 +1,7 @@
 // Lessons in a learning management system: scorm-again stands for one.
-import { expect, test, type FrameLocator, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { test } from "./fixtures";
 import { answer, download, itemsOf, typeOf } from "./scorm-package";
 
 const API = readFileSync(new URL("node_modules/scorm-again/dist/scorm12.min.js", import.meta.url));

@@ -1,6 +1,7 @@
 // What people type who have never heard of fencing, and the page that has to come first.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { type Entry, Index } from "../loader/search-rank";
+import { test } from "./fixtures";
 import { LANGS } from "./lesson";
 
 const QUERIES = {

@@ -1,5 +1,6 @@
 // Without JavaScript, the diagrams must survive the browser's HTML parser.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS } from "./lesson";
 
 test.use({ javaScriptEnabled: false });

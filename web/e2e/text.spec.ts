@@ -1,5 +1,6 @@
 // The text editor: underlined diagnostics, completions, and input methods.
-import { expect, type Locator, test } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, paste, Timeline } from "./lesson";
 
 const SCENE = "lock L  lease 10s\nstore S  accepts token > seen\n";

@@ -1,6 +1,7 @@
 // The main use: drag the end of a pause, and watch the verdict and the text follow.
 import { readFileSync } from "node:fs";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 
 for (const lang of LANGS) {

@@ -1,6 +1,7 @@
 // A translated page shows the same as an untranslated one, whatever the reader does.
 import { readFileSync } from "node:fs";
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 
 const TRANSLATE = readFileSync(new URL("translate.js", import.meta.url), "utf8");
 

@@ -1,5 +1,6 @@
 // The layout of the editor: the picture stays in view, what can be added opens at the pointer, the rest is in tabs.
-import { expect, test, type Locator } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 
 const TABS = {

@@ -1,5 +1,6 @@
 // Narrow windows and long names: nothing is lost or pushed aside. `every-page` checks everything else.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { kinds } from "./kinds";
 import { LANGS, Timeline } from "./lesson";
 import { controls, covered, crowded, small } from "./room";
