@@ -1,6 +1,7 @@
 // Questions with choices: each reader has their own order, and each question has a picture and fits a screen.
-import { expect, type Locator, type Page, test } from "@playwright/test";
-import { LANGS, type Lang, question, wake } from "./lesson";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
+import { LANGS, type Lang, question, resize, wake } from "./lesson";
 import type { Item } from "./scorm-package";
 
 const LESSON = "/en/02-timeline/";
@@ -56,27 +57,40 @@ test("the facts are in words, and the text is one tap away", async ({ page }) =>
 // Each click draws the whole quiz again, so several short reviews are quicker than a long one.
 const ROUND = 3;
 
-// Opens each lesson, and then reviews with the questions that no lesson's page has.
-async function* everyQuestion(page: Page, lang: Lang): AsyncGenerator<[string, Locator]> {
+// Runs in the page. Gives a review other questions, as "Practice now" does.
+function replaceQuiz(old: HTMLElement, props: string): void {
+  const quiz = document.createElement("fencelab-quiz");
+  quiz.className = old.className;
+  quiz.lang = old.lang;
+  quiz.dataset["props"] = props;
+  old.replaceWith(quiz);
+}
+
+// Opens each lesson, and then reviews with the questions that no lesson's page has. Yields each page's questions by id.
+async function* everyPage(page: Page, lang: Lang): AsyncGenerator<Map<string, Locator>> {
   const seen = new Set<string>();
-  async function* open(path: string): AsyncGenerator<[string, Locator]> {
-    await page.goto(`/${lang}/${path}/`);
+  async function shownQuestions(): Promise<Map<string, Locator>> {
     await wakeAll(page);
-    for (const asked of await page.locator("[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])").all()) {
-      const id = (await asked.getAttribute("data-item")) ?? "";
-      seen.add(id);
-      yield [id, asked];
-    }
+    const questions = page.locator("[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])");
+    const ids = await questions.evaluateAll((all) => all.map((asked) => asked.dataset["item"] ?? ""));
+    for (const id of ids) seen.add(id);
+    return new Map(ids.map((id) => [id, page.locator(`[data-item="${id}"]`)]));
   }
   await page.goto(`/${lang}/`);
   const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"] ?? ""));
-  for (const lesson of lessons) yield* open(lesson);
+  for (const lesson of lessons) {
+    await page.goto(`/${lang}/${lesson}/`);
+    yield await shownQuestions();
+  }
 
   const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as { quiz: { items: Item[] } };
   const unseen = (): Item[] => review.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id));
-  // No sooner, because a route turns the browser's cache off.
-  await page.route("**/review.json", (route) => route.fulfill({ json: { ...review, round: 0, quiz: { items: unseen().slice(0, ROUND) } } }));
-  for (let rounds = Math.ceil(unseen().length / ROUND); rounds > 0; rounds -= 1) yield* open("review");
+  await page.goto(`/${lang}/review/`);
+  for (let rounds = Math.ceil(unseen().length / ROUND); rounds > 0; rounds -= 1) {
+    const props = { ...review, variants: undefined, round: 0, quiz: { items: unseen().slice(0, ROUND) } };
+    await page.locator("fencelab-quiz.review").evaluate(replaceQuiz, JSON.stringify(props));
+    yield await shownQuestions();
+  }
   expect(unseen().map((it) => it.id)).toEqual([]);
   expect(seen.size).toBeGreaterThan(40);
 }
@@ -125,7 +139,7 @@ async function hiddenResults(asked: Element): Promise<string[]> {
   return hidden;
 }
 
-// How many screens a question may take: with one picture, and with one for each choice.
+// How many screens a question may take: with one picture, and with one for each choice. The smallest comes last.
 const SCREENS = [
   { width: 1280, height: 800, one: 1, several: 1 },
   { width: 390, height: 844, one: 1, several: 1.2 },
@@ -133,17 +147,21 @@ const SCREENS = [
 ];
 
 for (const lang of LANGS) {
-  for (const { width, height, one, several } of SCREENS) {
-    test(`${lang}, ${width}×${height}: each question has a whole picture, and its result comes into view`, async ({ page }) => {
-      test.setTimeout(400_000);
-      await page.setViewportSize({ width, height });
-      for await (const [id, asked] of everyQuestion(page, lang)) {
-        const { screens, pictures, faults } = await asked.evaluate(measure);
-        expect.soft(pictures, id).toBeGreaterThan(0);
-        expect.soft(faults, id).toEqual([]);
-        expect.soft(screens, id).toBeLessThanOrEqual(pictures > 1 ? several : one);
-        expect.soft(await asked.evaluate(hiddenResults), id).toEqual([]);
+  test(`${lang}: each question has a whole picture on each screen, and its result comes into view`, async ({ page }) => {
+    test.setTimeout(600_000);
+    for await (const questions of everyPage(page, lang)) {
+      for (const { width, height, one, several } of SCREENS) {
+        await resize(page, width, height);
+        for (const [id, asked] of questions) {
+          const what = `${id}, ${width} pixels wide`;
+          const { screens, pictures, faults } = await asked.evaluate(measure);
+          expect.soft(pictures, what).toBeGreaterThan(0);
+          expect.soft(faults, what).toEqual([]);
+          expect.soft(screens, what).toBeLessThanOrEqual(pictures > 1 ? several : one);
+        }
       }
-    });
-  }
+      // A result that fits the smallest screen fits the others. On those, `exercises.spec.ts` tries each kind of question.
+      for (const [id, asked] of questions) expect.soft(await asked.evaluate(hiddenResults), `hidden results of ${id}`).toEqual([]);
+    }
+  });
 }

@@ -1,9 +1,10 @@
 // Opens every kind of page once and checks it in every way: axe, light and dark theme, landmarks, narrow windows,
 // wide text spacing, and touch targets.
-import { expect, test, type Page } from "@playwright/test";
-import { allFaults, colourFaults } from "./axe";
+import { expect, type Page } from "@playwright/test";
+import { allFaults, colourFaults, scrollFaults } from "./axe";
+import { test } from "./fixtures";
 import { kinds, speaksBoth } from "./kinds";
-import { LANGS } from "./lesson";
+import { LANGS, resize } from "./lesson";
 import { crowded, small } from "./room";
 
 // WCAG 2.2, 1.4.12: text spacing set by the reader.
@@ -48,47 +49,48 @@ function moreThanColours(): string[] {
   return [...document.styleSheets].flatMap((sheet) => settings(sheet, false));
 }
 
+// Axe takes most of the time, so the languages share it: each is checked by all rules, one in a wide window and the
+// other on a phone. At the other width, only the length of its texts can make a difference.
+const WIDE_LANG = "zh";
+
 for (const lang of LANGS) {
   for (const [kind, open] of Object.entries(kinds(lang))) {
-    // It's the same page for each language.
-    if (speaksBoth(kind) && lang !== LANGS[0]) continue;
-
-    test(`${lang}, ${kind}: axe finds nothing, and everything has room at any width`, async ({ page }) => {
+    test(`${lang}, ${kind}: axe finds nothing, everything has room at any width, and is large enough to be hit`, async ({ page, tab }) => {
       test.slow();
       await open(page);
       await expect(page.locator("html")).toHaveAttribute("lang", speaksBoth(kind) ? /./ : new RegExp(`^${lang}`));
       expect.soft(await page.evaluate(unmarked), "landmarks").toEqual([]);
-      expect.soft(await allFaults(page), "light").toEqual([]);
-      await page.emulateMedia({ colorScheme: "dark" });
       expect.soft(await page.evaluate(moreThanColours), "the dark theme only changes colours").toEqual([]);
-      expect.soft(await colourFaults(page), "dark").toEqual([]);
-      // The second is a window of 1,280 pixels at 200% zoom.
-      for (const [width, height] of [
-        [320, 640],
-        [640, 400],
-      ] as const) {
-        await page.setViewportSize({ width, height });
-        expect.soft(await page.evaluate(crowded, false), `${width} pixels wide`).toEqual([]);
+      if (lang === WIDE_LANG) {
+        expect.soft(await allFaults(page), "light").toEqual([]);
+      } else {
+        expect.soft(await scrollFaults(page), "wide").toEqual([]);
+        await page.emulateMedia({ colorScheme: "dark" });
+        expect.soft(await colourFaults(page), "dark").toEqual([]);
+        await page.emulateMedia({ colorScheme: "light" });
       }
-      await page.setViewportSize({ width: 390, height: 900 });
-      await space(page);
-      expect.soft(await page.evaluate(crowded, true), "with wide text spacing").toEqual([]);
-    });
 
-    test.describe("on a phone", () => {
-      test.use({ viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true });
-      test(`${lang}, ${kind}: everything is large enough to be hit`, async ({ page }) => {
-        test.slow();
-        await open(page);
-        expect.soft(await page.evaluate(small)).toEqual([]);
-        await page.setViewportSize({ width: 320, height: 640 });
-        expect.soft(await allFaults(page)).toEqual([]);
-      });
+      // A window of 1,280 pixels at 200% zoom.
+      await resize(page, 640, 400);
+      expect.soft(await page.evaluate(crowded, false), "640 pixels wide").toEqual([]);
+      await resize(page, 320, 640);
+      expect.soft(await page.evaluate(crowded, false), "320 pixels wide").toEqual([]);
+
+      await tab.setTouch(true);
+      await page.waitForFunction(() => matchMedia("(pointer: coarse)").matches);
+      expect.soft(await (lang === WIDE_LANG ? scrollFaults(page) : allFaults(page)), "on a phone").toEqual([]);
+      await resize(page, 390, 780);
+      expect.soft(await page.evaluate(small), "too small for a finger").toEqual([]);
+
+      await tab.setTouch(false);
+      await space(page);
+      await resize(page, 390, 900);
+      expect.soft(await page.evaluate(crowded, true), "with wide text spacing").toEqual([]);
     });
   }
 }
 
-test("axe is asked in earnest: a button without a name and a pale text are found", async ({ page }) => {
+test("axe is asked in earnest: a button without a name, a pale text and a scroller that takes no focus are found", async ({ page }) => {
   await page.goto("/en/glossary/");
   await page.evaluate(() => {
     const text = document.createElement("p");
@@ -97,6 +99,8 @@ test("axe is asked in earnest: a button without a name and a pale text are found
     document.querySelector("main")?.append(document.createElement("button"), text);
   });
   expect((await allFaults(page)).map((it) => it.split(" ")[0]).sort()).toEqual(["button-name", "color-contrast"]);
+  await page.locator("h1").evaluate((heading) => Object.assign(heading.style, { width: "20px", overflow: "auto" }));
+  expect(await scrollFaults(page)).toEqual(["scrollable-region-focusable at h1"]);
 });
 
 test("a text that is too dark for the dark theme, and a theme that changes more than colours, are found", async ({ page }) => {

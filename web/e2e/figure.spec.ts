@@ -1,7 +1,8 @@
 // Figures: one thing to drag, one switch, play, and the way to the workbench. Each fits on one screen.
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, test, type Locator, type Page } from "@playwright/test";
-import { LANGS, Timeline, wake, type Lang } from "./lesson";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
+import { LANGS, resize, Timeline, wake, type Lang } from "./lesson";
 
 const WORDS = {
   zh: { handle: "进程A的暂停时长", older: "拒绝过时令牌", lost: "进程A覆盖了进程B在数据库中已确认的写入。", reset: "还原" },
@@ -140,17 +141,21 @@ function pages(): string[] {
   ];
 }
 
+const SCREENS = [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+];
+
 for (const lang of LANGS) {
-  for (const [width, height] of [
-    [1280, 800],
-    [390, 844],
-  ] as const) {
-    test(`${lang}, ${width} pixels wide: every figure on every page fits on one screen`, async ({ page }) => {
-      test.setTimeout(240_000);
-      await page.setViewportSize({ width, height });
-      for (const path of pages()) {
-        await page.goto(`/${lang}/${path}`);
-        await wake(page, "fencelab-timeline");
+  test(`${lang}: every figure on every page fits on one screen`, async ({ page }) => {
+    test.setTimeout(400_000);
+    const screens = [...SCREENS];
+    for (const path of pages()) {
+      await page.goto(`/${lang}/${path}`);
+      await wake(page, "fencelab-timeline");
+      // Each page starts at the size that the last one ended with.
+      for (const { width, height } of screens.reverse()) {
+        await resize(page, width, height);
         const figures = await page.evaluate(() =>
           [...document.querySelectorAll("fencelab-timeline")].map((it) => ({
             name: it.getAttribute("name"),
@@ -160,11 +165,12 @@ for (const lang of LANGS) {
         );
         expect(figures.length, path).toBeGreaterThan(0);
         for (const { name, high, isInside } of figures) {
-          expect.soft(high, `${path} ${name}`).toBeGreaterThan(0);
-          expect.soft(high, `${path} ${name}`).toBeLessThanOrEqual(height);
-          expect.soft(isInside, `${path} ${name} isn't wider than its place`).toBe(true);
+          const what = `${path} ${name}, ${width} pixels wide`;
+          expect.soft(high, what).toBeGreaterThan(0);
+          expect.soft(high, what).toBeLessThanOrEqual(height);
+          expect.soft(isInside, `${what}, isn't wider than its place`).toBe(true);
         }
       }
-    });
-  }
+    }
+  });
 }

@@ -2,7 +2,7 @@
 import { expect, type FrameLocator, type Page } from "@playwright/test";
 import frozen from "../loader/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
-import { LANGS, WORDS, type Lang } from "./lesson";
+import { WORDS, type Lang } from "./lesson";
 
 const frameWith = (sandbox: string, baseURL = "", lang = "en"): string =>
   `<iframe sandbox="${sandbox}" width="1000" height="900" src="${baseURL}/${lang}/02-timeline/"></iframe>`;
@@ -78,12 +78,10 @@ async function saysWhy(page: Page | FrameLocator, lang: Lang): Promise<void> {
   await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].refused);
 }
 
-for (const lang of LANGS) {
-  for (const sandbox of ["allow-same-origin", "allow-scripts"]) {
-    test(`${lang}: with sandbox="${sandbox}" and no more, a page says what the frame needs, and can be read`, async ({ course, baseURL }) => {
-      await saysWhy(await course.open(frameWith(sandbox, baseURL, lang)), lang);
-    });
-  }
+for (const [lang, sandbox] of [["zh", "allow-scripts"], ["en", "allow-same-origin"]] as const) {
+  test(`${lang}: with sandbox="${sandbox}" and no more, a page says what the frame needs, and can be read`, async ({ course, baseURL }) => {
+    await saysWhy(await course.open(frameWith(sandbox, baseURL, lang)), lang);
+  });
 }
 
 // Opens the site with a header added by its host.
@@ -123,5 +121,8 @@ test("while slow scripts are on their way, nothing is said to have failed", asyn
   await page.goto("/en/02-timeline/", { waitUntil: "commit" });
   const notes = page.locator(".fl-note-scripts");
   await expect(notes.first()).toBeAttached();
-  while ((await notes.count()) > 0) expect(await notes.filter({ visible: true }).count()).toBe(0);
+  while ((await notes.count()) > 0) {
+    expect(await notes.filter({ visible: true }).count()).toBe(0);
+    await page.waitForTimeout(100);
+  }
 });

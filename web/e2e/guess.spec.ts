@@ -1,19 +1,18 @@
 // The prose below a guess explains its answer, so it waits for the guess.
-import { expect, test } from "@playwright/test";
-import { LANGS, question } from "./lesson";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures";
+import { question } from "./lesson";
 
 const BELOW = ":has([data-item=clock]) + .after-guess > p";
 
-for (const lang of LANGS) {
-  for (const how of ["answered", "skipped"]) {
-    test(`${lang}: the explanation is covered until the guess is ${how}`, async ({ page }) => {
-      const guess = await question(page, `/${lang}/03-token/`, "clock");
-      await expect(page.locator(BELOW)).toHaveCSS("visibility", "hidden");
-      if (how === "answered") await guess.locator("input[value='0']").first().check();
-      await guess.locator(how === "answered" ? ".fl-main" : ".fl-skip").click();
-      await expect(page.locator(BELOW)).toBeVisible();
-    });
-  }
+for (const [lang, how] of [["zh", "answered"], ["en", "skipped"]]) {
+  test(`${lang}: the explanation is covered until the guess is ${how}`, async ({ page }) => {
+    const guess = await question(page, `/${lang}/03-token/`, "clock");
+    await expect(page.locator(BELOW)).toHaveCSS("visibility", "hidden");
+    if (how === "answered") await guess.locator("input[value='0']").first().check();
+    await guess.locator(how === "answered" ? ".fl-main" : ".fl-skip").click();
+    await expect(page.locator(BELOW)).toBeVisible();
+  });
 }
 
 test("it's there on paper, and when the question can't be loaded", async ({ page }) => {

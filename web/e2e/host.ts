@@ -3,6 +3,16 @@ import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 
+type Answer = { status: number; type: string; body: Buffer };
+
+// What the site's own server has answered, by address. Every test's worker asks for the same hundreds of files.
+const fetched = new Map<string, Promise<Answer>>();
+
+async function download(address: string): Promise<Answer> {
+  const answer = await fetch(address);
+  return { status: answer.status, type: answer.headers.get("content-type") ?? "", body: Buffer.from(await answer.arrayBuffer()) };
+}
+
 export class Host {
   // The requested paths below the site's root, since the list was last cleared.
   readonly asked: string[] = [];
@@ -56,11 +66,12 @@ export class Host {
     response.writeHead(status, { "content-type": type, "cache-control": "no-cache" }).end(body);
   }
 
-  async #file(path: string): Promise<{ status: number; type: string; body: Buffer }> {
-    const answer = await fetch(`${this.source}/${path}`);
-    const type = answer.headers.get("content-type") ?? "";
-    const body: Buffer = Buffer.from(await answer.arrayBuffer());
-    return { status: answer.status, type, body: await this.#newer(path, body) };
+  async #file(path: string): Promise<Answer> {
+    const address = `${this.source}/${path}`;
+    const coming = fetched.get(address) ?? download(address);
+    fetched.set(address, coming);
+    const answer = await coming;
+    return { ...answer, body: await this.#newer(path, answer.body) };
   }
 
   // A new version differs in the page, and in the hash that the worker lists for it.

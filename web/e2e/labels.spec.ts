@@ -1,9 +1,10 @@
 // Labels never overlap: draws every timeline of the lessons and the lab, narrow and wide, in both languages (Chinese
 // in two sets of fonts), and compares the boxes of all text.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { readdirSync, readFileSync } from "node:fs";
+import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
-import { LANGS, replaceText, Timeline, type Lang } from "./lesson";
+import { LANGS, resize, Timeline, type Lang } from "./lesson";
 
 // Page widths: the narrowest phones, common phones, a desktop.
 const WIDTHS = [320, 360, 1100];
@@ -53,21 +54,46 @@ function texts(): [string, string][] {
   });
 }
 
-// Returns a function that draws a timeline, and describes its overlaps.
-async function openLab(page: Page, lang: Lang, width: number): Promise<(text: string) => Promise<string[]>> {
+type Batch = { timelines: [string, string][]; fontSets: boolean[]; findFaults: typeof faults };
+
+// Runs in the page. Draws each timeline, and describes its overlaps. It waits for no frame, since nothing has to be painted.
+async function drawAll(root: Element, { timelines, fontSets, findFaults }: Batch): Promise<string[]> {
+  const field = root.querySelector("textarea");
+  if (!field) throw new Error("there is no editor");
+  const shown = (): string | undefined => root.querySelector(".fl-backdrop")?.textContent.replaceAll(/\s/g, "");
+  const found: string[] = [];
+  for (const [name, text] of timelines) {
+    field.value = text;
+    field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
+    // Yew draws text and diagram together: in a microtask, or in a timer if it was busy.
+    await Promise.resolve();
+    const end = Date.now() + 20_000;
+    while (shown() !== text.replaceAll(/\s/g, "")) {
+      if (Date.now() > end) throw new Error(`the editor doesn't show ${name}`);
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    for (const isInOwnFonts of fontSets) {
+      const prefix = isInOwnFonts ? `${name}, in the project's fonts` : name;
+      found.push(...findFaults(root, isInOwnFonts).map((fault) => `${prefix}: ${fault}`));
+    }
+  }
+  return found;
+}
+
+// Returns a function that draws timelines, and describes their overlaps.
+async function openLab(page: Page, lang: Lang, width: number): Promise<(timelines: [string, string][]) => Promise<string[]>> {
   await page.setViewportSize({ width, height: 800 });
   const lab = await Timeline.open(page, lang);
   await expect(lab.root).toHaveAttribute("data-awake");
   await setInOwnFonts(page, "[data-own-fonts] .fl-svg");
-  // Looking them up for each timeline would take as long as drawing it.
-  const [root, field] = [await lab.root.evaluateHandle((it) => it), await lab.text.evaluateHandle((it: HTMLTextAreaElement) => it)];
-  return async (text) => {
-    await field.evaluate(replaceText, text);
-    const found = await root.evaluate(faults, false);
-    // Chinese fonts draw punctuation like “ and · wide.
-    if (lang === "zh") found.push(...(await root.evaluate(faults, true)).map((it) => `in the project's fonts, ${it}`));
-    return found;
-  };
+  // Laying out the rest of the page for each timeline would take longer than the diagram does.
+  await page.evaluate(() => document.styleSheets[0]?.insertRule(".fl-bench, .shelf { content-visibility: hidden }"));
+  // The diagram learns its exact width from its first layout.
+  await resize(page, width, 800);
+  const findFaults = await page.evaluateHandle<typeof faults>(`(${faults})`);
+  // Chinese fonts draw punctuation like “ and · wide.
+  const fontSets = lang === "zh" ? [false, true] : [false];
+  return (timelines) => lab.root.evaluate(drawAll, { timelines, fontSets, findFaults });
 }
 
 for (const lang of LANGS) {
@@ -78,9 +104,7 @@ for (const lang of LANGS) {
       const faultsOf = await openLab(page, lang, width);
       const all = texts();
       expect(all.length).toBeGreaterThan(100);
-      const found: string[] = [];
-      for (const [name, text] of all) found.push(...(await faultsOf(text)).map((it) => `${name}: ${it}`));
-      expect(found).toEqual([]);
+      expect(await faultsOf(all)).toEqual([]);
     });
   }
 }
@@ -88,9 +112,9 @@ for (const lang of LANGS) {
 test("labels that are too large are found, in the timeline that was put in last and in each set of fonts", async ({ page }) => {
   const faultsOf = await openLab(page, "zh", 320);
   const text = (worker: string): string => `lock L\nstore S\n0s ${worker} acquire\n1s ${worker} write "a"\n`;
-  expect(await faultsOf(text("A"))).toEqual([]);
+  expect(await faultsOf([["a", text("A")]])).toEqual([]);
   await page.evaluate(() => document.styleSheets[0]?.insertRule(".fl-svg text { font-size: 200px !important }"));
-  const found = await faultsOf(text("Q"));
-  expect(found).toContainEqual(expect.stringMatching(/^“[^”]*Q[^”]*” is cut off/));
-  expect(found).toContainEqual(expect.stringMatching(/^in the project's fonts, .* meets /));
+  const found = await faultsOf([["q", text("Q")]]);
+  expect(found).toContainEqual(expect.stringMatching(/^q: “[^”]*Q[^”]*” is cut off/));
+  expect(found).toContainEqual(expect.stringMatching(/^q, in the project's fonts: .* meets /));
 });

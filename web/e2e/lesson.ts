@@ -62,8 +62,18 @@ export const wake = (page: Page, islands: string): Promise<void> =>
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   }, islands);
 
+// Changes the window's size, and waits until the diagrams are drawn for it.
+export async function resize(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await page.evaluate(async (width) => {
+    const nextFrame = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    while (innerWidth !== width) await nextFrame();
+    await nextFrame();
+  }, width);
+}
+
 // Runs in the page. Replaces the text of an editor in one edit, as pasting does, and waits until it's drawn.
-export async function replaceText(field: HTMLTextAreaElement, text: string): Promise<void> {
+async function replaceText(field: HTMLTextAreaElement, text: string): Promise<void> {
   field.focus();
   field.value = text;
   field.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));

@@ -17,21 +17,39 @@ export interface Level {
 
 export const LEVELS = readdirSync(new URL("../../lessons/levels/", import.meta.url)).flatMap((name) => /^\d+-(.+)\.toml$/.exec(name)?.[1] ?? []);
 
-export async function openLevel(page: Page, lang: string, id: string, hash = ""): Promise<{ root: Locator; level: Level }> {
-  const address = `/${lang}/levels/${id}/`;
-  await page.goto(address + hash);
+export async function readLevel(page: Page, lang: string, id: string): Promise<Level> {
+  const html = await (await page.request.get(`/${lang}/levels/${id}/`)).text();
+  const data = /<script type="application\/json">(.*?)<\/script>/.exec(html)?.[1];
+  return (JSON.parse(data ?? "") as { level: Level }).level;
+}
+
+export async function openLevel(page: Page, lang: string, id: string): Promise<{ root: Locator; level: Level }> {
+  await page.goto(`/${lang}/levels/${id}/`);
   await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
-  const data = /<script type="application\/json">(.*?)<\/script>/.exec(await (await page.request.get(address)).text())?.[1];
-  return { root: page.locator(".fl-level"), level: (JSON.parse(data ?? "") as { level: Level }).level };
+  return { root: page.locator(".fl-level"), level: await readLevel(page, lang, id) };
 }
 
 export const actions = (schedule: string): string[] => schedule.match(/[rq]?./g) ?? [];
 
 export const press = (root: Locator, name: string): Promise<void> => root.locator(`button[name=${name}]`).click();
 
-export async function play(root: Locator, schedule: string): Promise<void> {
-  for (const action of actions(schedule)) await root.locator(`button[value="${action}"]`).click();
-}
+// Clicks these controls in turn. It's for long runs of steps: Playwright's `click` waits for several frames.
+export const clickAll = (root: Locator, selectors: string[]): Promise<void> =>
+  root.evaluate(async (level, selectors) => {
+    for (const selector of selectors) {
+      const control = level.querySelector<HTMLElement>(selector);
+      if (!control?.checkVisibility() || control.matches(":disabled")) throw new Error(`${selector} can't be clicked`);
+      control.click();
+      // Yew draws in a microtask, or in a timer if it was busy.
+      await new Promise((resolve) => setTimeout(() => setTimeout(resolve)));
+    }
+  }, selectors);
+
+export const play = (root: Locator, schedule: string): Promise<void> =>
+  clickAll(root, actions(schedule).map((action) => `button[value="${action}"]`));
+
+// Goes through the replay of a schedule.
+export const replay = (root: Locator, schedule: string): Promise<void> => clickAll(root, actions(schedule).map(() => "button[name=next]"));
 
 // Without a wrong answer.
 export async function solve(root: Locator, { versions }: Level): Promise<void> {

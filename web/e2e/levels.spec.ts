@@ -2,19 +2,18 @@
 import { expect, type Locator } from "@playwright/test";
 import { test } from "./course";
 import { LANGS } from "./lesson";
-import { actions, LEVELS, openLevel, play, press, solve } from "./level";
+import { actions, clickAll, LEVELS, openLevel, play, press, readLevel, replay, solve } from "./level";
 
 const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
 const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
 
-// Follows the hints, and returns how many there were.
-async function followHints(root: Locator): Promise<number> {
-  let count = 0;
-  for (; (await broken(root).count()) === 0; count += 1) {
-    await press(root, "hint");
-    await root.locator("[data-hinted]").click();
-  }
-  return count;
+// Follows the hints, which have to break the code in exactly this many steps.
+async function followHints(root: Locator, steps: number): Promise<void> {
+  await clickAll(root, Array.from({ length: steps - 1 }, () => ["button[name=hint]", "[data-hinted]"]).flat());
+  await expect(broken(root)).toHaveCount(0);
+  await press(root, "hint");
+  await root.locator("[data-hinted]").click();
+  await expect(broken(root)).toHaveCount(1);
 }
 
 // From the code to the last button and the last row.
@@ -41,14 +40,14 @@ test.describe("on a phone", () => {
           await press(root, "hint");
           await press(root, "approve");
         } else {
-          expect(await followHints(root)).toBe(actions(code.schedule).length);
+          await followHints(root, actions(code.schedule).length);
           await expectOneScreen(root);
           await expect(root.locator(".fl-svg")).toBeAttached();
           await press(root, "fix");
           for (const patch of patches.filter((it) => it.verdict !== "safe")) {
             await root.locator(`[name=patch][value=${patch.id}]`).click();
             await expect(root.locator("[data-right=false]")).toBeInViewport();
-            for (const _ of actions(patch.schedule)) await press(root, "next");
+            await replay(root, patch.schedule);
             await expect(said(root)).toHaveAttribute("data-mood", "bad");
             await expect(broken(root)).toHaveCount(patch.verdict === "broken" ? 1 : 0);
             await expectOneScreen(root);
@@ -66,7 +65,7 @@ test.describe("on a phone", () => {
 
 test("there are twelve levels, and approving wins two", async ({ page }) => {
   const approved = [];
-  for (const id of LEVELS) if ((await openLevel(page, "en", id)).level.versions[0].verdict === "safe") approved.push(id);
+  for (const id of LEVELS) if ((await readLevel(page, "en", id)).versions[0].verdict === "safe") approved.push(id);
   expect([LEVELS.length, approved]).toEqual([12, ["tickets", "report"]]);
 });
 
@@ -161,7 +160,7 @@ test("a lost reply leads to a second charge", async ({ page }) => {
 
 for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {
   test(`an embedded level with ${option || "no option"} reports answers and a score`, async ({ page, course, baseURL }) => {
-    const { level } = await openLevel(page, "en", "seat");
+    const level = await readLevel(page, "en", "seat");
     const heard: unknown[] = [];
     await page.exposeFunction("hear", (detail: unknown) => heard.push(detail));
     const frame = await course.open(`<script src="${new URL("embed.js", baseURL)}"></script>

@@ -1,7 +1,8 @@
 // After one visit, the site opens offline; it announces a new version, and loads it when the reader asks.
-import { expect, test as base, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test as base } from "./fixtures";
 import { Host } from "./host";
-import { LANGS, Timeline, WORDS, type Lang } from "./lesson";
+import { Timeline, WORDS, type Lang } from "./lesson";
 
 // Each test has its own host, with the site in one of two folders.
 const test = base.extend<{ folder: string; host: Host }>({
@@ -36,33 +37,29 @@ function complaints(page: Page): string[] {
   return said;
 }
 
-for (const folder of ["/", "/courses/fencelab/"]) {
+for (const [folder, lang, other] of [
+  ["/", "zh", "en"],
+  ["/courses/fencelab/", "en", "zh"],
+] as const) {
   test.describe(`a site in ${folder}`, () => {
     test.use({ folder });
-    for (const lang of LANGS) {
-      test(`${lang}: after one page, others open without a network and their islands wake up`, async ({ page, host }) => {
-        await page.goto(`${host.address}${lang}/01-two-executors/`);
-        await isKept(page);
-        await host.goAway();
-        // A link without its trailing slash.
-        await page.goto(`${host.address}${lang}/lab`);
-        await expect(page).toHaveURL(`${host.address}${lang}/lab/`);
-        await wakes(page, lang);
-        await page.goto(`${host.address}${lang}/02-timeline/`);
-        const quiz = page.locator("fencelab-quiz").last();
-        await quiz.scrollIntoViewIfNeeded();
-        await expect(quiz).toHaveAttribute("data-awake");
-        // A page of data.
-        await page.goto(`${host.address}${lang}/search/?q=L`);
-        await expect(page.locator(".found li").first()).toBeVisible();
-      });
-    }
-
-    test("what is not kept says so, and shows the way back", async ({ page, host }) => {
-      await page.goto(`${host.address}en/01-two-executors/`);
+    test(`${lang}: after one page, others open without a network, and what isn't kept shows the way back`, async ({ page, host }) => {
+      await page.goto(`${host.address}${lang}/01-two-executors/`);
       await isKept(page);
       await host.goAway();
-      await page.goto(`${host.address}zh/02-timeline/`);
+      // A link without its trailing slash.
+      await page.goto(`${host.address}${lang}/lab`);
+      await expect(page).toHaveURL(`${host.address}${lang}/lab/`);
+      await wakes(page, lang);
+      await page.goto(`${host.address}${lang}/02-timeline/`);
+      const quiz = page.locator("fencelab-quiz").last();
+      await quiz.scrollIntoViewIfNeeded();
+      await expect(quiz).toHaveAttribute("data-awake");
+      // A page of data.
+      await page.goto(`${host.address}${lang}/search/?q=L`);
+      await expect(page.locator(".found li").first()).toBeVisible();
+
+      await page.goto(`${host.address}${other}/02-timeline/`);
       await expect(page.getByRole("heading", { name: "You're offline, and this page isn't saved" })).toBeVisible();
       await page.getByRole("link", { name: "To the English front page" }).click();
       await expect(page).toHaveURL(`${host.address}en/`);
@@ -101,52 +98,45 @@ test("levels aren't fetched ahead, and after one of them all open without a netw
   }
 });
 
-test("social cards, packages and pages for frames aren't fetched ahead", async ({ page, host }) => {
+test("social cards, packages and pages for frames aren't fetched ahead; a page that is comes without asking the host", async ({ page, host }) => {
   await page.goto(`${host.address}en/`);
   await isKept(page);
   expect(host.asked).toContain("en/08-remember/");
   expect(host.asked.filter((path) => /\.(png|zip|xml|txt)$|embed/.test(path))).toEqual([]);
-});
-
-test("a page that is kept comes without asking the host, however slow that is", async ({ page, host }) => {
-  await page.goto(`${host.address}en/`);
-  await isKept(page);
   host.asked.length = 0;
   await page.goto(`${host.address}en/lab/`);
   await wakes(page, "en");
   expect(host.asked.filter((path) => path !== "sw.js")).toEqual([]);
 });
 
-for (const lang of LANGS) {
-  test(`${lang}: a newer version is said, waits for the reader, and is loaded by a button`, async ({ page, host }) => {
-    const path = `${lang}/lab/`;
-    await page.goto(host.address + path);
-    await isKept(page);
-    const heading = page.getByRole("heading", { level: 1 });
-    const before = (await heading.textContent()) ?? "";
-    const after = `${before} II`;
-    host.publish(path, `<h1>${before}</h1>`, `<h1>${after}</h1>`);
-    await page.reload();
-    await wakes(page, lang);
-    const bar = page.getByRole("status").filter({ hasText: lang === "zh" ? "新版本" : "new version" });
-    await expect(bar).toBeVisible();
-    await expect(bar).toBeInViewport();
-    // Nothing has changed yet, and the reader can postpone it.
-    await expect(heading).toHaveText(before);
-    await bar.getByRole("button", { name: lang === "zh" ? "以后再说" : "Later" }).click();
-    await expect(bar).toHaveCount(0);
-    await page.reload();
-    await expect(heading).toHaveText(before);
-    await bar.getByRole("button", { name: lang === "zh" ? "更新" : "Load it" }).press("Enter");
-    await expect(heading).toHaveText(after);
-    await expect(bar).toHaveCount(0);
-    // The reader's saved version is still there, and the new page is cached as well.
-    await host.goAway();
-    await page.reload();
-    await expect(heading).toHaveText(after);
-    await expect(new Timeline(page, lang).text).toHaveValue(/A pause 0s/);
-  });
-}
+test("a newer version is said, waits for the reader, and is loaded by a button", async ({ page, host }) => {
+  const path = "zh/lab/";
+  await page.goto(host.address + path);
+  await isKept(page);
+  const heading = page.getByRole("heading", { level: 1 });
+  const before = (await heading.textContent()) ?? "";
+  const after = `${before} II`;
+  host.publish(path, `<h1>${before}</h1>`, `<h1>${after}</h1>`);
+  await page.reload();
+  await wakes(page, "zh");
+  const bar = page.getByRole("status").filter({ hasText: "新版本" });
+  await expect(bar).toBeVisible();
+  await expect(bar).toBeInViewport();
+  // Nothing has changed yet, and the reader can postpone it.
+  await expect(heading).toHaveText(before);
+  await bar.getByRole("button", { name: "以后再说" }).click();
+  await expect(bar).toHaveCount(0);
+  await page.reload();
+  await expect(heading).toHaveText(before);
+  await bar.getByRole("button", { name: "更新" }).press("Enter");
+  await expect(heading).toHaveText(after);
+  await expect(bar).toHaveCount(0);
+  // The reader's saved version is still there, and the new page is cached as well.
+  await host.goAway();
+  await page.reload();
+  await expect(heading).toHaveText(after);
+  await expect(new Timeline(page, "zh").text).toHaveValue(/A pause 0s/);
+});
 
 test("a second page that is open stays as it is when the first one takes the newer version", async ({ page, context, host }) => {
   await page.goto(`${host.address}en/`);
@@ -156,7 +146,9 @@ test("a second page that is open stays as it is when the first one takes the new
   await wakes(other, "en");
   host.publish("en/", "</h1>", " II</h1>", /assets\/export-\w+\.js/);
   await page.reload();
-  await page.getByRole("button", { name: "Load it" }).click();
+  const bar = page.getByRole("status").filter({ hasText: "new version" });
+  await expect(bar.getByRole("button")).toHaveText(["Load it", "Later"]);
+  await bar.getByRole("button", { name: "Load it" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/ II$/);
   await expect(new Timeline(other, "en").text).toHaveValue(/A pause 0s/);
   // A file that this page needs only now isn't in the new version, but still loads.

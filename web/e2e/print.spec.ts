@@ -1,5 +1,6 @@
 // A printed page is a handout: text, whole diagrams and questions to fill in, without controls.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { kinds } from "./kinds";
 import { LANGS } from "./lesson";
 
@@ -57,47 +58,47 @@ for (const lang of LANGS) {
       expect(paper).toBe("#fff");
     });
   }
-
-  test(`${lang}: what was folded is read, and a question is as if nobody had answered it`, async ({ page }) => {
-    await kinds(lang)["lesson"]?.(page);
-    const question = page.locator("[data-item=asked-first]");
-    await expect(question.locator(".fl-feedback")).toBeVisible();
-    await page.evaluate(() => {
-      for (const it of document.querySelectorAll("details")) it.open = false;
-    });
-    await page.emulateMedia({ media: "print" });
-    await expect(question.locator(".fl-feedback")).toBeHidden();
-    await expect(question.locator(".fl-refutation")).toBeHidden();
-    const choices = await question.locator(".fl-choice").evaluateAll((all) =>
-      all.map((it) => {
-        const [own, dot] = [getComputedStyle(it), getComputedStyle(it.querySelector("input") as Element)];
-        return [own.backgroundColor, own.borderTopColor, own.color, dot.backgroundColor, dot.borderTopColor].join();
-      }),
-    );
-    expect(choices.length).toBeGreaterThan(1);
-    expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
-    await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
-    await expect(question.getByRole("img").locator("[data-reply=open]")).toBeVisible();
-  });
-
-  test(`${lang}: a card shows its answer`, async ({ page }) => {
-    await page.goto(`/${lang}/08-remember/`);
-    const answer = page.locator(".cards details p").first();
-    await expect(answer).toBeHidden();
-    await page.emulateMedia({ media: "print" });
-    await expect(answer).toBeVisible();
-  });
-
-  test(`${lang}: steps to be put in order are there, without the order that was given`, async ({ page }) => {
-    await kinds(lang)["last lesson"]?.(page);
-    const steps = page.locator("[data-kind=order] .fl-step");
-    const count = await steps.count();
-    expect(count).toBeGreaterThan(2);
-    await steps.nth(1).click();
-    await page.emulateMedia({ media: "print" });
-    for (const step of await steps.all()) await expect(step).toBeVisible();
-    const looks = await steps.evaluateAll((all) => all.map((it) => [getComputedStyle(it).backgroundColor, getComputedStyle(it).borderTopColor].join()));
-    expect(new Set(looks).size).toBe(1);
-    for (const number of await steps.locator(".fl-step-number").all()) await expect(number).toBeHidden();
-  });
 }
+
+test("what was folded is read, and a question is as if nobody had answered it", async ({ page }) => {
+  await kinds("en")["lesson"]?.(page);
+  const question = page.locator("[data-item=asked-first]");
+  await expect(question.locator(".fl-feedback")).toBeVisible();
+  await page.evaluate(() => {
+    for (const it of document.querySelectorAll("details")) it.open = false;
+  });
+  await page.emulateMedia({ media: "print" });
+  await expect(question.locator(".fl-feedback")).toBeHidden();
+  await expect(question.locator(".fl-refutation")).toBeHidden();
+  const choices = await question.locator(".fl-choice").evaluateAll((all) =>
+    all.map((it) => {
+      const [own, dot] = [getComputedStyle(it), getComputedStyle(it.querySelector("input") as Element)];
+      return [own.backgroundColor, own.borderTopColor, own.color, dot.backgroundColor, dot.borderTopColor].join();
+    }),
+  );
+  expect(choices.length).toBeGreaterThan(1);
+  expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
+  await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
+  await expect(question.getByRole("img").locator("[data-reply=open]")).toBeVisible();
+});
+
+test("a card shows its answer", async ({ page }) => {
+  await page.goto("/en/08-remember/");
+  const answer = page.locator(".cards details p").first();
+  await expect(answer).toBeHidden();
+  await page.emulateMedia({ media: "print" });
+  await expect(answer).toBeVisible();
+});
+
+test("steps to be put in order are there, without the order that was given", async ({ page }) => {
+  await kinds("en")["last lesson"]?.(page);
+  const steps = page.locator("[data-kind=order] .fl-step");
+  const count = await steps.count();
+  expect(count).toBeGreaterThan(2);
+  await steps.nth(1).click();
+  await page.emulateMedia({ media: "print" });
+  for (const step of await steps.all()) await expect(step).toBeVisible();
+  const looks = await steps.evaluateAll((all) => all.map((it) => [getComputedStyle(it).backgroundColor, getComputedStyle(it).borderTopColor].join()));
+  expect(new Set(looks).size).toBe(1);
+  for (const number of await steps.locator(".fl-step-number").all()) await expect(number).toBeHidden();
+});

@@ -1,5 +1,6 @@
 // Screen readers: accessible names, announcements, and where the focus goes.
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { kinds } from "./kinds";
 import { LANGS, Timeline } from "./lesson";
 
@@ -73,31 +74,33 @@ for (const lang of LANGS) {
   });
 }
 
+// Runs in the page. Returns a function that says what became of the focus since its last call.
+function followFocus(goal: Element): () => "stuck" | "moved" | "there" {
+  let before = document.activeElement;
+  return () => {
+    if (document.activeElement === before) return "stuck";
+    before = document.activeElement;
+    return before === goal ? "there" : "moved";
+  };
+}
+
 for (const kind of ["lesson", "lab", "editor"]) {
   test(`${kind}: Tab goes through all of it, and back again`, async ({ page }) => {
     // Several hundred key presses.
     test.slow();
     await kinds("en")[kind]?.(page);
-    const here = (): Promise<string> =>
-      page.evaluate(() => {
-        const at = document.activeElement as HTMLElement;
-        at.dataset["walked"] ??= String(document.querySelectorAll("[data-walked]").length);
-        return at === document.body ? "" : at.dataset["walked"];
-      });
+    await page.locator(".skip").focus();
     for (const [key, end] of [
-      ["Tab", "footer.site a"],
-      ["Shift+Tab", ".skip"],
+      ["Tab", page.locator("footer.site a").last()],
+      ["Shift+Tab", page.locator(".skip").first()],
     ] as const) {
-      const goal = page.locator(end)[key === "Tab" ? "last" : "first"]();
-      if (key === "Tab") await page.locator(".skip").focus();
-      let before = await here();
+      const progress = await end.evaluateHandle(followFocus);
       let isThere = false;
       for (let press = 0; press < 900 && !isThere; press += 1) {
         await page.keyboard.press(key);
-        const now = await here();
-        expect(now, `${key} ${press}: the focus moves on`).not.toBe(before);
-        before = now;
-        isThere = await goal.evaluate((it) => it === document.activeElement);
+        const state = await progress.evaluate((check) => check());
+        if (state === "stuck") throw new Error(`${key} ${press}: the focus doesn't move on`);
+        isThere = state === "there";
       }
       expect(isThere, `${key} comes to an end`).toBe(true);
     }

@@ -19,6 +19,9 @@ export const differs = (page: Page, addresses: string[]): Promise<number> =>
       }),
     );
     if (!kept || !drawn || kept.length !== drawn.length) return 1;
-    const changed = kept.filter((value, place) => Math.abs(value - (drawn[place] ?? 0)) > 40);
-    return changed.length / kept.length;
+    let changed = 0;
+    for (let place = 0; place < kept.length; place += 1) {
+      if (Math.abs((kept[place] ?? 0) - (drawn[place] ?? 0)) > 40) changed += 1;
+    }
+    return changed / kept.length;
   }, addresses);

@@ -1,7 +1,8 @@
 // Every exercise is solved with its controls alone, and shows its result on the same screen.
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, type Locator, test } from "@playwright/test";
-import { LANGS, question } from "./lesson";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
+import { LANGS, type Lang, wake } from "./lesson";
 
 const LESSONS = new URL("../../lessons/", import.meta.url);
 const EXERCISES = readdirSync(LESSONS)
@@ -29,7 +30,6 @@ const SCREENS = [
 ];
 
 const WHOLE = { ratio: 0.99 };
-const box = (element: Locator): Promise<DOMRect> => element.evaluate((it) => it.getBoundingClientRect().toJSON());
 const isRight = async (asked: Locator): Promise<boolean> => (await asked.locator("[data-right=true]").count()) > 0;
 
 // The writes and answers that reach beyond the picture or the window.
@@ -40,18 +40,34 @@ const cutOff = (asked: Locator): Promise<string[]> =>
     return all.filter((it) => it.getBoundingClientRect().right > edge + 1).map((it) => it.outerHTML);
   });
 
-// Drags from right to left, in steps that a finger can make, until it's right.
+// Runs in the page, while the mouse holds the handle. Moves it from right to left, in steps that a finger can make, and
+// returns where it's right. Playwright's mouse would wait for a frame at each step.
+async function findRightPlace(asked: Element, y: number): Promise<number> {
+  const MOUSE = 1;
+  const held = [...asked.querySelectorAll(".fl-handle *")].find((shape) => shape.hasPointerCapture(MOUSE));
+  const picture = asked.querySelector(".fl-svg")?.getBoundingClientRect();
+  if (!held || !picture) throw new Error("the mouse holds no handle");
+  let x = picture.right;
+  while (x > picture.left && !asked.querySelector("[data-right=true]")) {
+    x -= picture.width / 36;
+    held.dispatchEvent(new PointerEvent("pointermove", { bubbles: true, pointerId: MOUSE, buttons: 1, clientX: x, clientY: y }));
+    // Yew draws in a microtask, or in a timer if it was busy.
+    await new Promise((resolve) => setTimeout(() => setTimeout(resolve)));
+  }
+  return x;
+}
+
+// Drags to the right edge, and then to where it's right.
 async function sweep(asked: Locator): Promise<void> {
   const [{ mouse }, reach] = [asked.page(), asked.locator(".fl-reach")];
   await reach.hover();
-  const [grip, picture] = [await box(reach), await box(asked.locator(".fl-svg"))];
+  const [grip, picture] = [await reach.boundingBox(), await asked.locator(".fl-svg").boundingBox()];
+  if (!grip || !picture) throw new Error("the picture isn't drawn");
   expect(Math.round(Math.min(grip.width, grip.height))).toBeGreaterThanOrEqual(44);
   await mouse.down();
-  await mouse.move(picture.right, grip.y);
+  await mouse.move(picture.x + picture.width, grip.y);
   expect(await cutOff(asked)).toEqual([]);
-  for (let x = picture.right; x > picture.left && !(await isRight(asked)); x -= picture.width / 36) {
-    await mouse.move(x, grip.y);
-  }
+  await mouse.move(await asked.evaluate(findRightPlace, grip.y), grip.y);
   await mouse.up();
 }
 
@@ -80,25 +96,53 @@ test("there are exercises of each kind", () => {
   expect(new Set(EXERCISES.map(({ kind }) => kind)).size).toBe(4);
 });
 
+// Runs in the page. The parts of an exercise that aren't all in the window.
+function outOfView(asked: Element): string[] {
+  const parts = [...asked.querySelectorAll(".fl-stem, .fl-goals, .fl-svg, .fl-offers button, .fl-step")];
+  const isWhole = (part: Element): boolean => {
+    const { left, top, right, bottom, width, height } = part.getBoundingClientRect();
+    const shownWidth = Math.max(0, Math.min(right, innerWidth) - Math.max(left, 0));
+    const shownHeight = Math.max(0, Math.min(bottom, innerHeight) - Math.max(top, 0));
+    return (shownWidth * shownHeight) / (width * height) >= 0.99;
+  };
+  return parts.filter((part) => !isWhole(part)).map((part) => part.outerHTML.slice(0, 80));
+}
+
+type Exercise = (typeof EXERCISES)[number];
+
+// The exercises of a lesson by the page that has them. Some are only asked in reviews and embeds.
+async function byPage(page: Page, lang: Lang, lesson: string): Promise<Map<string, Exercise[]>> {
+  const html = await (await page.request.get(`/${lang}/${lesson}/`)).text();
+  const pages = new Map<string, Exercise[]>();
+  for (const exercise of EXERCISES.filter((exercise) => exercise.lesson === lesson)) {
+    const isInLesson = html.includes(`data-item="${exercise.id}"`);
+    const path = isInLesson ? `/${lang}/${lesson}/` : `/${lang}/embed/${lesson}/${exercise.id}/`;
+    pages.set(path, [...(pages.get(path) ?? []), exercise]);
+  }
+  return pages;
+}
+
+async function solve(page: Page, { id, kind }: Exercise, showsAll: boolean): Promise<void> {
+  await wake(page, `fencelab-quiz:has([data-item=${id}])`);
+  const asked = page.locator(`[data-item=${id}]`);
+  await asked.locator(".fl-stem").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 2));
+  await (kind === "order" ? order(asked, id) : change(asked));
+  await expect(asked.locator("[data-right=true]")).toBeInViewport(WHOLE);
+  expect(await cutOff(asked)).toEqual([]);
+  if (showsAll) await expect.poll(() => asked.evaluate(outOfView)).toEqual([]);
+}
+
 for (const lang of LANGS) {
-  for (const { lesson, id, kind } of EXERCISES) {
-    test(`${lang}: ${id} is solved without typing, on one screen`, async ({ page }) => {
-      // It's solved three times.
-      test.slow();
-      await page.addInitScript(() => localStorage.clear());
-      // Some are only asked in reviews and embeds.
-      const isInLesson = (await (await page.request.get(`/${lang}/${lesson}/`)).text()).includes(`data-item="${id}"`);
-      const path = isInLesson ? `/${lang}/${lesson}/` : `/${lang}/embed/${lesson}/${id}/`;
-      for (const { showsAll, ...size } of SCREENS) {
-        await page.setViewportSize(size);
-        const asked = await question(page, path, id);
-        await asked.locator(".fl-stem").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 2));
-        await (kind === "order" ? order(asked, id) : change(asked));
-        await expect(asked.locator("[data-right=true]"), `at ${size.width} px`).toBeInViewport(WHOLE);
-        expect(await cutOff(asked)).toEqual([]);
-        const parts = showsAll ? await asked.locator(".fl-stem, .fl-goals, .fl-svg, .fl-offers button, .fl-step").all() : [];
-        // Together, because each waits for a frame.
-        await Promise.all(parts.map((part) => expect(part, `at ${size.width} px`).toBeInViewport(WHOLE)));
+  for (const lesson of new Set(EXERCISES.map(({ lesson }) => lesson))) {
+    test(`${lang}: each exercise of ${lesson} is solved without typing, on one screen`, async ({ page }) => {
+      test.setTimeout(400_000);
+      for (const [path, exercises] of await byPage(page, lang, lesson)) {
+        for (const { showsAll, ...size } of SCREENS) {
+          await page.setViewportSize(size);
+          await page.goto(path);
+          for (const exercise of exercises) await test.step(`${exercise.id} at ${size.width} px`, () => solve(page, exercise, showsAll));
+          await page.evaluate(() => localStorage.clear());
+        }
       }
     });
   }

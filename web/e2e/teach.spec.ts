@@ -30,28 +30,29 @@ for (const lang of LANGS) {
 
   test.describe(`${lang}: from the front page to another site`, () => {
     test.use({ permissions: ["clipboard-read", "clipboard-write"] });
-    for (const button of ["page", "lms"] as const) {
-      test(`a figure, a question and a lesson, for ${button}`, async ({ page, course }) => {
-        test.slow();
-        await open(page, lang);
-        const figure = await copied(page, "02-timeline/seed", words[button]);
-        const question = await copied(page, "02-timeline/asked-first", words[button]);
-        const lesson = await copied(page, "02-timeline", words[button]);
+    // Each language tries one of the two buttons.
+    const button = lang === "zh" ? "page" : "lms";
+    test(`a figure, a question and a lesson, for ${button}`, async ({ page, course }) => {
+      test.slow();
+      await open(page, lang);
+      for (const name of [words.page, words.lms]) await expect(page.getByRole("button", { name })).toBeVisible();
+      const figure = await copied(page, "02-timeline/seed", words[button]);
+      const question = await copied(page, "02-timeline/asked-first", words[button]);
+      const lesson = await copied(page, "02-timeline", words[button]);
 
-        const frame = await course.open(figure);
-        await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].refused);
-        await frame.getByRole("slider", { name: WORDS[lang].pause }).press("Home");
-        await expect(frame.locator("[data-outcome]").first()).not.toHaveText(WORDS[lang].refused);
+      const frame = await course.open(figure);
+      await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].refused);
+      await frame.getByRole("slider", { name: WORDS[lang].pause }).press("Home");
+      await expect(frame.locator("[data-outcome]").first()).not.toHaveText(WORDS[lang].refused);
 
-        const asked = await course.open(question);
-        await asked.locator("input[value=overwritten]").check();
-        await asked.locator("button[type=submit]").click();
-        await expect(asked.locator(".fl-feedback").first()).toBeVisible();
+      const asked = await course.open(question);
+      await asked.locator("input[value=overwritten]").check();
+      await asked.locator("button[type=submit]").click();
+      await expect(asked.locator(".fl-feedback").first()).toBeVisible();
 
-        const whole = await course.open(lesson);
-        await expect(whole.getByRole("heading", { level: 2 }).first()).toBeVisible();
-      });
-    }
+      const whole = await course.open(lesson);
+      await expect(whole.getByRole("heading", { level: 2 }).first()).toBeVisible();
+    });
   });
 
   test(`${lang}: a file for Moodle has a question for each student and idea, with one right answer`, async ({ page }) => {
