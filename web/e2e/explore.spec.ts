@@ -68,7 +68,7 @@ test("the front page offers it at once, and nothing is loaded before", async ({ 
   await first.getByRole("switch", { name: WORDS.en.fence }).click();
   await page.waitForLoadState("networkidle");
   const before = loaded.length;
-  expect(loaded.filter((path) => /explore/.test(path))).toEqual([]);
+  expect(loaded.filter((path) => /explore|lab_bg|lab-module/.test(path))).toEqual([]);
   await button.click();
   const { all, said } = panel(page, "en");
   await expect(said).toHaveAttribute("data-answer", "safe");

@@ -99,14 +99,21 @@ test("a picture has its colours where the page's own style sheet did not come", 
   for (const colour of ["#f5f3ec", "#d8e4f3", "#143a6d"]) expect(svg).toContain(colour);
 });
 
-test("when what makes pictures does not come, no file is promised, and it says why", async ({ page }) => {
-  await page.route("**/picture_bg*.wasm", (route) => route.abort());
+test("when what makes files does not come, no file is promised, and it says why", async ({ page }) => {
+  await page.route("**/assets/export-*.js", (route) => route.abort());
   const timeline = await Timeline.open(page, "en");
   await timeline.show("share");
   await timeline.button(WORDS.en.svg).click();
-  await expect(timeline.root.locator(".fl-panel .fl-share-said")).toContainText("Nothing was saved");
-  await page.unroute("**/picture_bg*.wasm");
+  const said = timeline.root.locator(".fl-panel .fl-share-said");
+  await expect(said.locator(".fl-note-missing")).toBeVisible();
+  await expect(said).not.toContainText("Handed to the browser");
+});
+
+test("pictures and runs are made by the lab's own module", async ({ page }) => {
+  const timeline = await Timeline.open(page, "en");
+  await page.route("**/*.wasm", (route) => route.abort());
   expect((await saved(timeline, "svg")).name).toBe("lab.svg");
+  expect((await saved(timeline, "json")).name).toBe("lab.json");
 });
 
 test("a text that has an error has no picture and no trace, and says so; the text can be saved", async ({ page }) => {
@@ -137,7 +144,7 @@ test("the buttons work by keyboard, and sharing costs nothing before it is asked
   const timeline = await Timeline.open(page, "en");
   await timeline.root.locator("[role=tab][tabindex='0']").focus();
   await page.keyboard.press("End");
-  expect(asked.filter((path) => /export|permalink|slim|fencelab_bg/.test(path))).toEqual([]);
+  expect(asked.filter((path) => /export|permalink/.test(path))).toEqual([]);
   await page.keyboard.press("Tab");
   await expect(timeline.button("Timeline (.tl)")).toBeFocused();
   const download = page.waitForEvent("download");
@@ -177,13 +184,20 @@ test("what no file of XML may hold is not in it", async ({ page }) => {
 
 test("closing the workbench during an export stops nothing", async ({ page }) => {
   const timeline = await Timeline.inLesson(page, "en");
-  let load = (): void => {};
-  const held = new Promise<void>((resolve) => (load = resolve));
-  await page.route("**/picture*.wasm", (route) => held.then(() => route.continue()));
+  // The export waits here, in its middle.
+  await page.evaluate(() => {
+    const decode = HTMLImageElement.prototype.decode;
+    HTMLImageElement.prototype.decode = async function () {
+      document.body.dataset["decoding"] = "";
+      await new Promise((resolve) => addEventListener("go-on", resolve));
+      return decode.call(this);
+    };
+  });
   await timeline.show("share");
-  await Promise.all([page.waitForRequest("**/picture*.wasm"), timeline.button(WORDS.en.svg).click()]);
+  await timeline.button(WORDS.en.png).click();
+  await expect(page.locator("body")).toHaveAttribute("data-decoding");
   await timeline.root.locator(".fl-close").click();
   await expect(timeline.root).toHaveAttribute("data-part", "figure");
-  await Promise.all([page.waitForEvent("download"), load()]);
+  await Promise.all([page.waitForEvent("download"), page.evaluate(() => dispatchEvent(new Event("go-on")))]);
   await expect(page.locator(".fl-note-panic")).toHaveCount(0);
 });

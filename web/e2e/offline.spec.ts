@@ -3,6 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import { test as base } from "./fixtures";
 import { Host } from "./host";
 import { Timeline, WORDS, type Lang } from "./lesson";
+import { readLevel, solve } from "./level";
 
 // Each test has its own host, with the site in one of two folders.
 const test = base.extend<{ folder: string; host: Host }>({
@@ -80,22 +81,22 @@ test("nothing of the other language is fetched ahead, and nothing outside the si
   await expect.poll(() => host.asked.includes("en/08-remember/"), { timeout: 30_000 }).toBe(true);
 });
 
-test("levels aren't fetched ahead, and after one of them all open without a network", async ({ page, host }) => {
+test("after one page, a level can be played and the lab's cases are explored without a network", async ({ page, host }) => {
+  const level = await readLevel(page, "en", "coupon");
   await page.goto(`${host.address}en/`);
   await isKept(page);
-  expect(host.asked.filter((path) => /levels\/.|level-.*json/.test(path))).toEqual([]);
-  await page.goto(`${host.address}en/levels/invoices/`);
-  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
-  const list = (await (await page.request.get(`${host.address}sw.js`)).text()).split(";\n")[0]?.replace("const SITE=", "");
-  const later = (JSON.parse(list ?? "") as { later: { en: string[] } }).later.en;
-  const isThere = async (path: string): Promise<boolean> => (await caches.match(new URL(`../../../${path}`, location.href), { ignoreSearch: true })) !== undefined;
-  for (const path of later) await expect.poll(() => page.evaluate(isThere, path), path).toBe(true);
   await host.goAway();
-  for (const path of ["levels/coupon/", "03-token/"]) {
-    await page.goto(`${host.address}en/${path}`);
-    await page.locator("fencelab-level").scrollIntoViewIfNeeded();
-    await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
-  }
+  await page.goto(`${host.address}en/levels/coupon/`);
+  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+  await solve(page.locator(".fl-level"), level);
+
+  await page.goto(`${host.address}en/03-token/`);
+  await page.locator("fencelab-level").scrollIntoViewIfNeeded();
+  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+
+  await page.goto(`${host.address}en/lab/`);
+  await page.getByRole("link", { name: "My scheduled job ran twice", exact: true }).click();
+  await expect(page.locator(".fl-tried:not([aria-busy])")).toHaveAttribute("data-answer", "broken");
 });
 
 test("social cards, packages and pages for frames aren't fetched ahead; a page that is comes without asking the host", async ({ page, host }) => {

@@ -50,11 +50,11 @@ for (const [whose, address] of Object.entries(PACKAGES)) {
 }
 
 for (const lang of LANGS) {
-  test(`${lang}: each package has all scripts and modules but the other language's, and its page's data`, async ({ page }) => {
+  test(`${lang}: each package has all scripts and modules, and its page's data`, async ({ page }) => {
     const worker = await (await page.request.get("/sw.js")).text();
-    const site = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as Record<"files" | "assets" | "later", Record<string, string[]>>;
-    const isForeign = (name: string): boolean => [site.assets, site.later].some((lists) => Object.values(lists).flat().includes(name) && !lists[lang]?.includes(name));
-    const assets = Object.keys(site.files).filter((name) => name.startsWith("assets/") && !isForeign(name));
+    const site = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as { files: Record<string, string> };
+    const assets = Object.keys(site.files).filter((name) => name.startsWith("assets/"));
+    expect(assets.filter((name) => name.endsWith(".wasm"))).toHaveLength(2);
     const packages = (await (await page.request.get(`/${lang}/teach/`)).text()).match(/scorm\/[\w-]+\.zip/g) ?? [];
     expect(packages.length).toBeGreaterThanOrEqual(8);
     for (const path of packages) {

@@ -91,7 +91,7 @@ test("when the module does not load, the prose stays, with a note and another tr
 
 test("when the host has new files, another try is followed by a reload", async ({ page }) => {
   let broken = true;
-  await page.route("**/assets/playground*", (route) => (broken ? route.fulfill({ status: 404 }) : route.continue()));
+  await page.route("**/assets/figure_bg*", (route) => (broken ? route.fulfill({ status: 404 }) : route.continue()));
   await page.goto("/en/02-timeline/");
   const seed = page.locator("fencelab-timeline[name=seed]");
   await seed.scrollIntoViewIfNeeded();

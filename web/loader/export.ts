@@ -4,7 +4,7 @@ import type { State } from "./codec";
 import type { Write } from "./copy";
 import { copyLink } from "./copy-link";
 import type { Lang, Tools } from "./notes";
-import { NoFile, drawn, loadLab, standAlone } from "./picture";
+import { TooLarge, drawn, runningLab, standAlone } from "./picture";
 
 export interface ExportRequest extends State {
   format: "link" | "tl" | "svg" | "png" | "trace" | "json";
@@ -13,14 +13,13 @@ export interface ExportRequest extends State {
   trace?: string;
 }
 
-type Said = "working" | "saved" | "failed" | "unreadable" | NoFile["why"];
+type Said = "working" | "saved" | "failed" | "unreadable" | "huge";
 const WORDS: Record<Lang, Record<Said, string>> = {
   zh: {
     working: "正在准备……",
     saved: "已交给浏览器保存：",
     failed: "没有成功，请再试一次。",
     unreadable: "文本有语法错误，改正后才能导出图和事件。",
-    unloaded: "没有存成：生成文件要用的部分没能加载。请检查网络，再试一次。",
     huge: "没有存成：图太大，浏览器画不出PNG。可以存成SVG。",
   },
   en: {
@@ -28,7 +27,6 @@ const WORDS: Record<Lang, Record<Said, string>> = {
     saved: "Handed to the browser to save:",
     failed: "That did not work. Please try again.",
     unreadable: "The text has an error. Fix it first, then you can save the picture and the trace.",
-    unloaded: "Nothing was saved: the part that makes files couldn't be loaded. Check your connection and try again.",
     huge: "Nothing was saved: the picture is too large for a PNG. Save it as SVG instead.",
   },
 };
@@ -53,7 +51,7 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
     say(`${words.saved} ${name}`);
   } catch (error) {
     console.error(error);
-    say(error instanceof NoFile ? words[error.why] : words.failed);
+    say(error instanceof TooLarge ? words.huge : words.failed);
   }
 }
 
@@ -94,7 +92,7 @@ async function whole<T>(root: HTMLElement, tools: Tools, use: () => Promise<T>):
 
 // The run as the npm package returns it, made by the same code, with tokens as decimal strings.
 async function run(text: string): Promise<string> {
-  const lab = await loadLab();
+  const lab = await runningLab();
   const withDecimalTokens = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
   return `${JSON.stringify(lab.run(text), withDecimalTokens, 2)}\n`;
 }

@@ -4,29 +4,18 @@ import type { Lab } from "./lab-module";
 
 const SCALE = 2;
 
-// Why there is no file, if the reason is known.
-export class NoFile extends Error {
-  constructor(
-    readonly why: "unloaded" | "huge",
-    options?: ErrorOptions,
-  ) {
-    super(why, options);
-  }
-}
+// The browser can't draw a bitmap of this size.
+export class TooLarge extends Error {}
 
-// The module that makes files. Throws `NoFile` if it can't be loaded.
-export async function loadLab(): Promise<Lab> {
-  try {
-    const { startLab } = await import("./lab-module");
-    return await startLab();
-  } catch (cause) {
-    throw new NoFile("unloaded", { cause });
-  }
+// Exports are in the lab, so its module is running already.
+export async function runningLab(): Promise<Lab> {
+  const { startLab } = await import("./lab-module");
+  return startLab();
 }
 
 // The picture as a standalone SVG with its own colours, even if the page's style sheet is missing.
 export async function standAlone(svg: SVGSVGElement, title: string): Promise<string> {
-  const lab = await loadLab();
+  const lab = await runningLab();
   return lab.stand_alone(new XMLSerializer().serializeToString(svg), title);
 }
 
@@ -40,6 +29,6 @@ export async function drawn(svg: SVGSVGElement, title: string): Promise<Blob> {
   canvas.height = Math.ceil(svg.height.baseVal.value * SCALE);
   canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new NoFile("huge"))), "image/png");
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new TooLarge())), "image/png");
   });
 }
