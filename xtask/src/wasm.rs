@@ -31,6 +31,9 @@ impl Profile {
     }
 }
 
+/// Cargo's argument for `serve`. Tests run the core so often that optimising it pays, and a single page doesn't.
+pub const UNOPTIMISED_CORE: &str = "--config=profile.dev.package.fencelab.opt-level=0";
+
 /// The site's modules: each is the crate `fencelab-NAME`, in `web/modules/NAME`.
 pub const OF_SITE: [&str; 2] = ["figure", "lab"];
 
@@ -59,7 +62,9 @@ pub fn build_for_site(profile: Profile) -> Outcome {
         command
     };
     if profile == Profile::Dev {
-        run(compile().args(packages()))?;
+        // wasm-bindgen would drop the line tables.
+        let no_lines = "--config=profile.dev.debug=false";
+        run(compile().args(packages()).args([UNOPTIMISED_CORE, no_lines]))?;
         return together(&OF_SITE, |name| finish_for_site(name, profile));
     }
     // One profile for both, so that their dependencies are compiled once.

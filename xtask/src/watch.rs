@@ -2,17 +2,16 @@
 
 use crate::{
     bundle,
-    run::{Failure, Outcome, own_program, root, target},
+    run::{Failure, Outcome, cargo, root, run, target},
     setup, site,
     wasm::{self, Profile},
 };
-use fencelab_server::changes;
+use fencelab_server::{changed, changes};
 use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
+    path::Path,
     process::{Child, Stdio},
     thread::sleep,
-    time::{Duration, Instant, SystemTime},
+    time::{Duration, Instant},
 };
 
 /// The time between two looks at the files.
@@ -45,8 +44,6 @@ const SOURCES: [(&str, Work); 14] = [
     ("web/styles/light.css", Work::Compile),
 ];
 
-type Times = BTreeMap<PathBuf, SystemTime>;
-
 /// Serves the site until it's stopped. If a build fails, the last good site stays.
 pub fn serve(port: u16) -> Outcome {
     setup::for_the_site()?;
@@ -64,7 +61,7 @@ pub fn serve(port: u16) -> Outcome {
         server.check()?;
         let now = changes(&watched);
         let needed: Vec<Work> =
-            changed(&seen, &now).flat_map(|file| work_for(&root, file)).collect();
+            changed(&seen, &now).into_iter().flat_map(|file| work_for(&root, file)).collect();
         seen = now;
         let Some(most) = needed.iter().copied().max() else { continue };
         let work = owed.take().map_or(most, |owed| most.max(owed));
@@ -90,7 +87,7 @@ fn build() -> Outcome {
         "2 of 2: compiling them, and SQLite, for the program that makes the pages.",
         "about a minute",
     );
-    own_program(site::WRITER)?;
+    run(cargo().args(["build", "--package", site::WRITER, wasm::UNOPTIMISED_CORE]))?;
     bundle::all(Profile::Dev)
 }
 
@@ -103,12 +100,6 @@ fn update(work: Work, style_first: bool, server: &mut Server) -> Outcome {
         Work::Scripts => bundle::all(Profile::Dev),
         Work::Compile => build().and_then(|()| server.restart()),
     }
-}
-
-/// The files that are new, changed or gone.
-fn changed<'a>(before: &'a Times, now: &'a Times) -> impl Iterator<Item = &'a Path> {
-    let all = before.keys().chain(now.keys());
-    all.filter(|file| before.get(*file) != now.get(*file)).map(PathBuf::as_path)
 }
 
 fn work_for(root: &Path, file: &Path) -> Vec<Work> {
@@ -157,13 +148,5 @@ mod tests {
         assert_eq!(work("web/loader/main.ts"), [Work::Scripts]);
         assert_eq!(work("src/lib.rs"), [Work::Compile]);
         assert_eq!(work("lessons/02-timeline/en.md"), []);
-    }
-
-    #[test]
-    fn new_and_deleted_files_are_changes() {
-        let times =
-            |names: [&str; 2]| names.map(|name| (name.into(), SystemTime::UNIX_EPOCH)).into();
-        let (before, now) = (times(["gone", "same"]), times(["new", "same"]));
-        assert_eq!(changed(&before, &now).collect::<Vec<_>>(), ["gone", "new"].map(Path::new));
     }
 }

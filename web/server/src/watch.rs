@@ -1,7 +1,7 @@
 //! Notices when files change.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
     time::SystemTime,
 };
@@ -17,6 +17,16 @@ pub fn changes(paths: &[PathBuf]) -> BTreeMap<PathBuf, SystemTime> {
     all
 }
 
+/// The files that are new, changed or gone between two results of [`changes`].
+#[must_use]
+pub fn changed<'a>(
+    before: &'a BTreeMap<PathBuf, SystemTime>,
+    now: &'a BTreeMap<PathBuf, SystemTime>,
+) -> BTreeSet<&'a Path> {
+    let all = before.keys().chain(now.keys());
+    all.filter(|file| before.get(*file) != now.get(*file)).map(PathBuf::as_path).collect()
+}
+
 fn collect(path: &Path, all: &mut BTreeMap<PathBuf, SystemTime>) {
     let Ok(data) = path.metadata() else { return };
     if !data.is_dir() {
@@ -30,5 +40,18 @@ fn collect(path: &Path, all: &mut BTreeMap<PathBuf, SystemTime>) {
         if !is_linked && !name.to_string_lossy().starts_with('.') {
             collect(&inner, all);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn new_and_deleted_files_are_changes() {
+        let times =
+            |names: [&str; 2]| names.map(|name| (name.into(), SystemTime::UNIX_EPOCH)).into();
+        let (before, now) = (times(["gone", "same"]), times(["new", "same"]));
+        assert_eq!(changed(&before, &now), ["gone", "new"].map(Path::new).into());
     }
 }

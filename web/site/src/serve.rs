@@ -1,9 +1,10 @@
 //! The server of `cargo xtask serve`: shows a preview, and reads it again when a lesson or the bundle changes.
 
-use fencelab_server::{changes, start_with};
+use fencelab_server::{changed, changes, start_with};
 use fencelab_site::{Plan, Preview, Problem};
 use maud::{DOCTYPE, html};
 use std::{
+    collections::BTreeMap,
     io,
     path::Path,
     sync::{Arc, PoisonError, RwLock},
@@ -21,29 +22,44 @@ pub fn until_input_ends(
     plan: impl Fn() -> Result<Plan, Problem>,
     port: u16,
 ) -> Result<(), Problem> {
-    // Lessons show recipes and the tests' timelines. The list of a bundle's files is written last.
+    // It's the last file of a bundle to be written.
+    let assets = bundle.join("assets.json");
+    // Lessons show recipes and the tests' timelines.
     let watched = [
         lessons.to_owned(),
         lessons.with_file_name("recipes"),
         lessons.with_file_name("tests").join("timelines"),
-        bundle.join("assets.json"),
+        assets.clone(),
     ];
     let input = thread::spawn(|| io::copy(&mut io::stdin(), &mut io::sink()));
-    let mut seen = None;
     let mut server: Option<Server> = None;
+    // The files as they were at the last look, and at the last look that could be shown.
+    let mut seen = None;
+    let mut shown = BTreeMap::new();
     while !input.is_finished() {
-        let now = Some(changes(&watched));
-        if now == seen {
+        let now = changes(&watched);
+        if seen.as_ref() == Some(&now) {
             thread::sleep(PAUSE);
             continue;
         }
-        seen = now;
-        match (plan().and_then(|plan| Preview::read(lessons, plan)), &server) {
-            (Ok(preview), Some(server)) => server.show(preview),
-            (Ok(preview), None) => server = Some(Server::start(preview, port)?),
-            (Err(problem), Some(_)) => eprintln!("{problem}\nThe last good site stays."),
-            (Err(problem), None) => eprintln!("{problem}\nMend this and save: then it's served."),
+        let result = match &server {
+            Some(server) => {
+                let sources = changed(&shown, &now).into_iter().filter(|file| *file != assets);
+                plan().and_then(|plan| server.update(sources, plan))
+            }
+            None => match plan().and_then(|plan| Preview::read(lessons, plan)) {
+                Ok(preview) => {
+                    server = Some(Server::start(preview, port)?);
+                    Ok(())
+                }
+                Err(problem) => Err(problem),
+            },
+        };
+        match result {
+            Ok(()) => shown.clone_from(&now),
+            Err(problem) => eprintln!("{problem}\nThe site will be updated when this is mended."),
         }
+        seen = Some(now);
     }
     Ok(())
 }
@@ -66,9 +82,14 @@ impl Server {
         Ok(Self { address, preview })
     }
 
-    fn show(&self, preview: Preview) {
-        *self.preview.write().unwrap_or_else(PoisonError::into_inner) = preview;
+    fn update<'a>(
+        &self,
+        changed: impl Iterator<Item = &'a Path>,
+        plan: Plan,
+    ) -> Result<(), Problem> {
+        self.preview.write().unwrap_or_else(PoisonError::into_inner).update(changed, plan)?;
         println!("Updated the site at {}", self.address);
+        Ok(())
     }
 }
 

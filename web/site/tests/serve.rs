@@ -143,6 +143,9 @@ fn a_mistake_is_named_and_the_server_goes_on() {
     save(server.course.path(), SETTINGS, "title = ");
     server.wait_for("lesson.toml:1");
     assert!(server.text(PAGE).contains("Mended."), "the last good site stays");
+
+    save(server.course.path(), PROSE, "Later.\n");
+    server.wait_for("lesson.toml:1");
 }
 
 #[test]

@@ -206,6 +206,22 @@ impl Book {
         })
     }
 
+    /// Reads one file of prose again. Returns whether that was all that its change needs.
+    pub fn reread_prose(&mut self, file: &Path) -> bool {
+        // What other authors borrow depends on their links.
+        if self.author != Author::Project {
+            return false;
+        }
+        let root = self.root.clone();
+        for lesson in self.prose_mut() {
+            if let Some(lang) = Lang::ALL.into_iter().find(|lang| lesson.prose(*lang).file == file)
+            {
+                return lesson.reread_prose(lang, &root);
+            }
+        }
+        false
+    }
+
     /// The front page, if it's a lesson.
     pub fn front(&self) -> Option<&Lesson> {
         self.lessons.iter().find(|lesson| lesson.is_front())

@@ -15,6 +15,13 @@ use crate::{
 use pulldown_cmark::{Event, Tag};
 use std::path::Path;
 
+/// Reads a book, and completes it.
+pub fn read_complete(lessons: &Path, author: Author) -> Result<Book, Problem> {
+    let mut book = Book::read(lessons, author)?;
+    complete(&mut book)?;
+    Ok(book)
+}
+
 /// Adds what the book lacks. What it has stays.
 pub fn complete(book: &mut Book) -> Result<(), Problem> {
     if book.author == Author::Anybody {

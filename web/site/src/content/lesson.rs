@@ -74,6 +74,22 @@ impl Lesson {
         &mut self.prose[lang as usize]
     }
 
+    /// Reads the prose in one language again. Returns `false`, and keeps the old prose, if it can't be read or has other
+    /// `{{…}}` than before: the order of answers and the class depend on those.
+    pub fn reread_prose(&mut self, lang: Lang, root: &Root) -> bool {
+        let file = self.prose(lang).file.clone();
+        let Ok(new) = read_prose(file, self.title.in_lang(lang), root, &mut self.attachments)
+        else {
+            return false;
+        };
+        let old_marks = self.prose(lang).marks().iter().map(|mark| &mark.asked);
+        if !old_marks.eq(new.marks().iter().map(|mark| &mark.asked)) {
+            return false;
+        }
+        *self.prose_mut(lang) = new;
+        true
+    }
+
     /// The attachments of the prose in one language, by their paths.
     pub fn attachments_in(&self, lang: Lang) -> impl Iterator<Item = (&String, &Attachment)> {
         self.attachments.iter().filter(move |(path, _)| {
@@ -253,9 +269,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         if !path.exists() {
             return Err(layout::no_prose(&folder.path, Some(lang), root));
         }
-        let mut read = Prose::parse(path.clone(), &root.text(&path)?, file.title.in_lang(lang));
-        attach(&mut read, &folder.path, &mut attachments)?;
-        prose[lang as usize] = read;
+        prose[lang as usize] = read_prose(path, file.title.in_lang(lang), root, &mut attachments)?;
     }
     let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
     Ok(Lesson {
@@ -276,6 +290,17 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         attachments,
         prose,
     })
+}
+
+fn read_prose(
+    file: PathBuf,
+    title: &str,
+    root: &Root,
+    attachments: &mut Attachments,
+) -> Result<Prose, Problem> {
+    let mut prose = Prose::parse(file.clone(), &root.text(&file)?, title);
+    attach(&mut prose, file.parent().unwrap_or(&file), attachments)?;
+    Ok(prose)
 }
 
 /// Longer names aren't possible everywhere.

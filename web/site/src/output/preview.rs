@@ -11,24 +11,45 @@ use crate::{
     problem::Problem,
     render::page::VERSION,
 };
-use std::{path::Path, time::SystemTime};
+use std::{
+    path::{Path, PathBuf},
+    time::SystemTime,
+};
 
-/// The lessons and the bundle as they were at one moment.
+/// The lessons and the bundle as they were last read.
 pub struct Preview {
+    lessons: PathBuf,
     book: Book,
     plan: Plan,
     read_at: SystemTime,
 }
 
 impl Preview {
-    /// Reads the lessons. Open pages reload when they meet a newer preview, whatever `plan` says.
+    /// Reads the lessons. `plan` has to be `live` for open pages to reload.
     ///
     /// # Errors
     /// When the lessons can't be read.
     pub fn read(lessons: &Path, plan: Plan) -> Result<Self, Problem> {
-        let mut book = Book::read(lessons, plan.author)?;
-        borrow::complete(&mut book)?;
-        Ok(Self { book, plan: Plan { live: true, ..plan }, read_at: SystemTime::now() })
+        let book = borrow::read_complete(lessons, plan.author)?;
+        Ok(Self { lessons: lessons.to_owned(), book, plan, read_at: SystemTime::now() })
+    }
+
+    /// Takes a new plan, and follows the changes of these source files. If they're only prose, nothing else is read.
+    ///
+    /// # Errors
+    /// When the lessons can't be read. The preview still works then.
+    pub fn update<'a>(
+        &mut self,
+        changed: impl IntoIterator<Item = &'a Path>,
+        plan: Plan,
+    ) -> Result<(), Problem> {
+        let is_current = changed.into_iter().all(|file| self.book.reread_prose(file));
+        if !is_current {
+            self.book = borrow::read_complete(&self.lessons, plan.author)?;
+        }
+        self.plan = plan;
+        self.read_at = SystemTime::now();
+        Ok(())
     }
 
     /// The content of the file with this path below the site, or `None` if there's no such file.

@@ -1,7 +1,7 @@
 //! Builds a site: writes all its files to a folder.
 
 use crate::{
-    content::{book::Book, borrow, course},
+    content::{borrow, course},
     output::{
         catalog::{Catalog, File, Plan},
         file::{put, write},
@@ -22,8 +22,7 @@ use std::{
 /// When the lessons can't be read or shown, a file can't be written, or `out` contains the lessons or a file
 /// that's in the way.
 pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
-    let mut book = Book::read(lessons, plan.author)?;
-    borrow::complete(&mut book)?;
+    let book = borrow::read_complete(lessons, plan.author)?;
     folder::check_apart(lessons, out)?;
     folder::replace(out, |new| {
         let catalog = Catalog::new(&book, plan);
