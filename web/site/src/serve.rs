@@ -44,8 +44,9 @@ pub fn until_input_ends(
         }
         let result = match &server {
             Some(server) => {
-                let sources = changed(&shown, &now).into_iter().filter(|file| *file != assets);
-                plan().and_then(|plan| server.update(sources, plan))
+                let sources: Vec<_> =
+                    changed(&shown, &now).into_iter().filter(|file| *file != assets).collect();
+                plan().and_then(|plan| server.update(&sources, plan))
             }
             None => match plan().and_then(|plan| Preview::read(lessons, plan)) {
                 Ok(preview) => {
@@ -82,11 +83,7 @@ impl Server {
         Ok(Self { address, preview })
     }
 
-    fn update<'a>(
-        &self,
-        changed: impl Iterator<Item = &'a Path>,
-        plan: Plan,
-    ) -> Result<(), Problem> {
+    fn update(&self, changed: &[&Path], plan: Plan) -> Result<(), Problem> {
         self.preview.write().unwrap_or_else(PoisonError::into_inner).update(changed, plan)?;
         println!("Updated the site at {}", self.address);
         Ok(())

@@ -76,7 +76,8 @@ impl Server {
 
     fn wait_for(&mut self, words: &str) -> String {
         let mut lines = self.output.by_ref().map_while(Result::ok);
-        lines.find(|line| line.contains(words)).expect(words)
+        let line = lines.find(|line| line.contains(words) || line.starts_with("Updated"));
+        line.filter(|line| line.contains(words)).expect(words)
     }
 
     fn change(&mut self, name: &str, text: &str) {
@@ -135,7 +136,11 @@ fn a_saved_change_shows_and_reloads_open_pages() {
 #[test]
 fn a_mistake_is_named_and_the_server_goes_on() {
     let mut server = Server::start();
-    server.change(PROSE, "Words.\n\n{{timeline nope}}\n");
+    let version = server.text("version.txt");
+    save(server.course.path(), PROSE, "Words.\n\n{{timeline nope}}\n");
+    server.wait_for("en.md:3");
+    server.wait_for("when this is mended");
+    assert_eq!(server.text("version.txt"), version, "open pages stay");
     let page = server.text(PAGE);
     assert!(page.contains("en.md:3") && page.contains("reload.js"), "{page}");
 

@@ -9,7 +9,7 @@ use crate::{
         worker,
     },
     problem::Problem,
-    render::page::VERSION,
+    render::{body::body, page::VERSION},
 };
 use std::{
     path::{Path, PathBuf},
@@ -37,17 +37,21 @@ impl Preview {
     /// Takes a new plan, and follows the changes of these source files. If they're only prose, nothing else is read.
     ///
     /// # Errors
-    /// When the lessons can't be read. The preview still works then.
-    pub fn update<'a>(
-        &mut self,
-        changed: impl IntoIterator<Item = &'a Path>,
-        plan: Plan,
-    ) -> Result<(), Problem> {
-        let is_current = changed.into_iter().all(|file| self.book.reread_prose(file));
+    /// When the lessons can't be read, or one with a changed file can't be shown. Open pages don't reload then.
+    pub fn update(&mut self, changed: &[&Path], plan: Plan) -> Result<(), Problem> {
+        let is_current = changed.iter().all(|file| self.book.reread_prose(file));
         if !is_current {
             self.book = borrow::read_complete(&self.lessons, plan.author)?;
         }
         self.plan = plan;
+        // Its page may not be open, and then nothing else would find the mistake.
+        for (_, lesson) in self.book.prose() {
+            if changed.iter().any(|file| file.parent() == lesson.file.parent()) {
+                for lang in &self.book.langs {
+                    body(lesson, &self.book, *lang)?;
+                }
+            }
+        }
         self.read_at = SystemTime::now();
         Ok(())
     }
