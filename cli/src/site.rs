@@ -54,6 +54,7 @@ pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
     fencelab_site::unpack_course(&served.folder.path().join("course"))
         .and_then(|lessons| fencelab_site::build(&lessons, &served.out, &plan))
         .map_err(failure)?;
+    served.open();
     let front = format!("{}/{}/", served.address, lang.as_tag());
     tell(&match lang {
         Lang::Zh => format!(
@@ -82,7 +83,9 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer
         let now = changes(&[lessons.to_owned()]);
         if seen.as_ref() != Some(&now) {
             seen = Some(now);
-            tell(&again(lessons, &served.out, &plan, &served.address, lang));
+            let report = again(lessons, &served.out, &plan, &served.address, lang);
+            served.open();
+            tell(&report);
         }
         thread::sleep(Duration::from_millis(100));
     }
