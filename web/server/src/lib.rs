@@ -13,7 +13,7 @@ use std::{
     thread,
     time::Duration,
 };
-pub use watch::{changed, changes};
+pub use watch::{Snapshot, changed, changes};
 
 /// How many ports are tried.
 const PORTS: u16 = 20;

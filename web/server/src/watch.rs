@@ -6,10 +6,13 @@ use std::{
     time::SystemTime,
 };
 
-/// When each file below these paths was last changed. A file that vanishes during the scan is missing, which is a
+/// When each file was last changed, and its length. Two saves within milliseconds can get the same time.
+pub type Snapshot = BTreeMap<PathBuf, (SystemTime, u64)>;
+
+/// The state of each file below these paths. A file that vanishes during the scan is missing, which is a
 /// change as well.
 #[must_use]
-pub fn changes(paths: &[PathBuf]) -> BTreeMap<PathBuf, SystemTime> {
+pub fn changes(paths: &[PathBuf]) -> Snapshot {
     let mut all = BTreeMap::new();
     for path in paths {
         collect(path, &mut all);
@@ -19,18 +22,15 @@ pub fn changes(paths: &[PathBuf]) -> BTreeMap<PathBuf, SystemTime> {
 
 /// The files that are new, changed or gone between two results of [`changes`].
 #[must_use]
-pub fn changed<'a>(
-    before: &'a BTreeMap<PathBuf, SystemTime>,
-    now: &'a BTreeMap<PathBuf, SystemTime>,
-) -> BTreeSet<&'a Path> {
+pub fn changed<'a>(before: &'a Snapshot, now: &'a Snapshot) -> BTreeSet<&'a Path> {
     let all = before.keys().chain(now.keys());
     all.filter(|file| before.get(*file) != now.get(*file)).map(PathBuf::as_path).collect()
 }
 
-fn collect(path: &Path, all: &mut BTreeMap<PathBuf, SystemTime>) {
+fn collect(path: &Path, all: &mut Snapshot) {
     let Ok(data) = path.metadata() else { return };
     if !data.is_dir() {
-        all.extend(data.modified().map(|time| (path.to_path_buf(), time)));
+        all.extend(data.modified().map(|time| (path.to_path_buf(), (time, data.len()))));
         return;
     }
     for entry in std::fs::read_dir(path).into_iter().flatten().flatten() {
@@ -48,9 +48,22 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_second_save_with_the_same_time_is_a_change() {
+        let file = std::env::temp_dir().join(format!("fencelab-watch-{}", std::process::id()));
+        let [first, second] = ["a", "ab"].map(|text| {
+            std::fs::write(&file, text).expect("written");
+            let open = std::fs::File::options().write(true).open(&file).expect("opened");
+            open.set_modified(SystemTime::UNIX_EPOCH).expect("dated");
+            changes(std::slice::from_ref(&file))
+        });
+        std::fs::remove_file(&file).expect("removed");
+        assert_eq!(changed(&first, &second), [file.as_path()].into());
+    }
+
+    #[test]
     fn new_and_deleted_files_are_changes() {
         let times =
-            |names: [&str; 2]| names.map(|name| (name.into(), SystemTime::UNIX_EPOCH)).into();
+            |names: [&str; 2]| names.map(|name| (name.into(), (SystemTime::UNIX_EPOCH, 0))).into();
         let (before, now) = (times(["gone", "same"]), times(["new", "same"]));
         assert_eq!(changed(&before, &now), ["gone", "new"].map(Path::new).into());
     }

@@ -1,10 +1,9 @@
 //! The server of `cargo xtask serve`: shows a preview, and reads it again when a lesson or the bundle changes.
 
-use fencelab_server::{changed, changes, start_with};
+use fencelab_server::{Snapshot, changed, changes, start_with};
 use fencelab_site::{Plan, Preview, Problem};
 use maud::{DOCTYPE, html};
 use std::{
-    collections::BTreeMap,
     io,
     path::Path,
     sync::{Arc, PoisonError, RwLock},
@@ -35,7 +34,7 @@ pub fn until_input_ends(
     let mut server: Option<Server> = None;
     // The files as they were at the last look, and at the last look that could be shown.
     let mut seen = None;
-    let mut shown = BTreeMap::new();
+    let mut shown = Snapshot::new();
     while !input.is_finished() {
         let now = changes(&watched);
         if seen.as_ref() == Some(&now) {

@@ -4,16 +4,22 @@
 
 use std::{
     fs,
-    io::{BufRead, BufReader, Lines, PipeReader, Read, Write},
+    io::{BufRead, BufReader, Read, Write},
     net::TcpStream,
     path::Path,
     process::{Child, Command, Stdio},
+    sync::mpsc::{self, Receiver},
+    thread,
+    time::Duration,
 };
 use tempfile::TempDir;
 
 const PROSE: &str = "lessons/01-a/en.md";
 const SETTINGS: &str = "lessons/01-a/lesson.toml";
 const PAGE: &str = "en/01-a/index.html";
+
+/// How long to wait for a line, so that a server that says nothing fails a test instead of holding it.
+const PATIENCE: Duration = Duration::from_secs(60);
 
 /// Saves in one step, so that the server sees one change.
 fn save(course: &Path, name: &str, text: &str) {
@@ -51,7 +57,7 @@ fn writer(course: &Path) -> Command {
 struct Server {
     course: TempDir,
     process: Child,
-    output: Lines<BufReader<PipeReader>>,
+    output: Receiver<String>,
     host: String,
 }
 
@@ -66,7 +72,9 @@ impl Server {
             .stderr(output)
             .spawn()
             .expect("it starts");
-        let output = BufReader::new(reader).lines();
+        let (sender, output) = mpsc::channel();
+        let mut lines = BufReader::new(reader).lines().map_while(Result::ok);
+        thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
         let mut server = Self { course, process, output, host: String::new() };
         let line = server.wait_for("Serving");
         let host = line.split(' ').find_map(|word| word.strip_prefix("http://"));
@@ -75,7 +83,7 @@ impl Server {
     }
 
     fn wait_for(&mut self, words: &str) -> String {
-        let mut lines = self.output.by_ref().map_while(Result::ok);
+        let mut lines = std::iter::from_fn(|| self.output.recv_timeout(PATIENCE).ok());
         let line = lines.find(|line| line.contains(words) || line.starts_with("Updated"));
         line.filter(|line| line.contains(words)).expect(words)
     }
