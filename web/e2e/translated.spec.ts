@@ -15,7 +15,8 @@ test("no sentence of a translated page is out of date", async ({ browser }) => {
   };
   const compare = async (where: (page: Page) => Locator): Promise<void> => {
     const said = (page: Page) => where(page).evaluate((it) => it.textContent?.replaceAll(/[«»]/g, ""));
-    await expect.poll(() => said(translated)).toBe(await said(plain));
+    // Either page may be the later one to announce its verdict, so both are read again.
+    await expect(async () => expect(await said(translated)).toBe(await said(plain))).toPass({ timeout: 10_000 });
     await translate();
   };
   // The same order of options on both.
