@@ -12,6 +12,12 @@ use std::{fs::File, io::Read, path::Path};
 /// How much of a file is read to find out whether it's an SVG.
 const SVG_BYTES_MAX: u64 = 64 << 20;
 
+/// Extensions that promise something other than SVG. Any other name is fine, because scripts get theirs from `mktemp`.
+const OTHER_FORMATS: [&str; 22] = [
+    "apng", "avif", "bmp", "doc", "docx", "emf", "eps", "gif", "heic", "ico", "jpeg", "jpg", "jxl",
+    "pdf", "png", "ppt", "pptx", "ps", "svgz", "tif", "tiff", "webp",
+];
+
 /// Draws a timeline to a file or to standard output.
 pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: Lang) -> Answer {
     let output = output.filter(|path| !files::is_standard_output(path));
@@ -33,6 +39,15 @@ pub fn file(file: &Path, output: Option<&Path>, theme: Theme, width: u32, lang: 
             Lang::Zh => "这个文件已经存在，而且不是SVG，所以没有覆盖。请换一个文件名",
             Lang::En => {
                 "this file exists and isn't an SVG, so it stays as it is; choose another name"
+            }
+        };
+        return Answer::failure(files::about(path, what, lang));
+    }
+    if let Some(path) = output.filter(|path| OTHER_FORMATS.contains(&&*files::extension(path))) {
+        let what = match lang {
+            Lang::Zh => "draw只能写SVG，请用.svg结尾的文件名。要PNG，可以在演练场的“导出”里保存",
+            Lang::En => {
+                "draw writes only SVG; choose a name that ends in .svg. For a PNG, use “Export” in the lab"
             }
         };
         return Answer::failure(files::about(path, what, lang));

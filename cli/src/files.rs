@@ -135,6 +135,11 @@ pub fn name(file: &Path) -> String {
     visible(&file.display().to_string()).replace('\n', "␊")
 }
 
+/// A file's extension, in small letters.
+pub fn extension(file: &Path) -> String {
+    file.extension().unwrap_or_default().to_string_lossy().to_lowercase()
+}
+
 /// A message about a file.
 pub fn about(file: &Path, what: &str, lang: Lang) -> String {
     let file = name(file);

@@ -140,12 +140,24 @@ pub fn all(arguments: &Arguments, lang: Lang) -> Answer {
             en: "this file exists and isn't a table of grades, so it stays as it is; choose another name");
         return Answer::failure(files::about(path, &why, lang));
     }
+    if let Some(path) =
+        output.filter(|path| table::OTHER_FORMATS.contains(&&*files::extension(path)))
+    {
+        let why = say!(lang,
+            zh: "grade只能写CSV，请用.csv结尾的文件名。Excel可以打开",
+            en: "grade writes only CSV; choose a name that ends in .csv, which Excel opens");
+        return Answer::failure(files::about(path, &why, lang));
+    }
     let exercise = match Exercise::read(arguments, lang) {
         Ok(exercise) => exercise,
         Err(error) => return Answer::failure(error),
     };
     let own: Vec<&Path> = [&*arguments.exercise].into_iter().chain(output).collect();
-    let submissions = submissions::collect(&arguments.submissions, &own, exercise.start(), lang);
+    let submissions =
+        match submissions::collect(&arguments.submissions, &own, exercise.start(), lang) {
+            Ok(submissions) => submissions,
+            Err(error) => return Answer::failure(error),
+        };
     let texts = submissions.iter().filter_map(|it| it.text.as_deref().ok());
     let grades = in_parallel(texts, |text| exercise.grade(text, lang));
     let rows: Vec<(&str, Grade)> = (submissions.iter())

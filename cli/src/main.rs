@@ -120,7 +120,7 @@ enum Command {
     Draw {
         /// The timeline or program
         file: PathBuf,
-        /// The picture's file; only an SVG is replaced. Default: standard output
+        /// The picture's file, such as late.svg; only an SVG is replaced. Default: standard output
         #[arg(short, long)]
         output: Option<PathBuf>,
         /// Light or dark colours

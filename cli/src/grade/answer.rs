@@ -13,7 +13,7 @@ const LINKS_MAX: usize = 50;
 
 /// The text of a file with `\n` at the ends of its lines, or why there's none.
 pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
-    let extension = extension(file);
+    let extension = files::extension(file);
     let text = files::bytes(file, lang).and_then(|bytes| {
         // A link is the same in GBK and other code pages, whatever words stand around it.
         let lossy = String::from_utf8_lossy(&bytes);
@@ -43,11 +43,6 @@ pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
             Err(say!(lang, zh: "文件读不了：{why}。", en: "The file can't be read: {why}."))
         }
     }
-}
-
-/// A file's extension, in small letters.
-pub fn extension(file: &Path) -> String {
-    file.extension().unwrap_or_default().to_string_lossy().to_lowercase()
 }
 
 /// All that may be an answer in a text: the text itself, or else its links.

@@ -1,6 +1,7 @@
 //! Reads a list with one link on each line, and perhaps a name in front of it.
 
 use super::{answer, link, submissions::Submission};
+use crate::files;
 use fencelab::{say, wording::Lang};
 use std::path::Path;
 
@@ -8,7 +9,7 @@ use std::path::Path;
 pub fn is_list(file: &Path, text: &str) -> bool {
     let lines = text.lines().filter(|it| !it.trim().is_empty());
     let links = lines.clone().filter(|it| link::find(it).next().is_some()).count();
-    match &*answer::extension(file) {
+    match &*files::extension(file) {
         "csv" | "tsv" => true,
         // These repeat their link, or cite one.
         "html" | "htm" | "url" | "tl" => false,

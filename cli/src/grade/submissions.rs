@@ -19,7 +19,15 @@ pub struct Submission {
 }
 
 /// All submissions. `own` are the instructor's files, which may lie among them, and `start` is the exercise's text.
-pub fn collect(arguments: &[PathBuf], own: &[&Path], start: &str, lang: Lang) -> Vec<Submission> {
+///
+/// # Errors
+/// For a path that isn't there, or a class without students. That's the instructor's slip, and no student's failure.
+pub fn collect(
+    arguments: &[PathBuf],
+    own: &[&Path],
+    start: &str,
+    lang: Lang,
+) -> Result<Vec<Submission>, String> {
     let mut all = Vec::new();
     for (number, path) in (1..).zip(arguments) {
         let name = path.to_string_lossy();
@@ -32,6 +40,11 @@ pub fn collect(arguments: &[PathBuf], own: &[&Path], start: &str, lang: Lang) ->
             let who = say!(lang, zh: "链接{number}", en: "link {number}");
             all.push(one(who, Ok(name.into_owned())));
             continue;
+        }
+        if !files::is_standard_input(path)
+            && let Err(error) = path.symlink_metadata()
+        {
+            return Err(files::about(path, &files::reason(&error, lang), lang));
         }
         let (several, separator) = match path.is_dir() {
             true => (class(path, own, start, lang), "/"),
@@ -56,10 +69,18 @@ pub fn collect(arguments: &[PathBuf], own: &[&Path], start: &str, lang: Lang) ->
                 all.extend(several.into_iter().map(named));
             }
             Ok(several) if !several.is_empty() => all.extend(several),
-            other => all.push(one(name.into_owned(), other.map(|_| String::new()))),
+            // Among several arguments, it's a student's empty folder.
+            other if arguments.len() > 1 => {
+                all.push(one(name.into_owned(), other.map(|_| String::new())));
+            }
+            Ok(_) => {
+                let why = say!(lang, zh: "这里没有作业", en: "there are no submissions here");
+                return Err(files::about(path, &why, lang));
+            }
+            Err(why) => return Err(files::about(path, &why, lang)),
         }
     }
-    all
+    Ok(all)
 }
 
 /// A submission for each file and each folder in this one.
@@ -69,7 +90,7 @@ fn class(folder: &Path, own: &[&Path], start: &str, lang: Lang) -> Result<Vec<Su
     let output = same_file::Handle::stdout().ok();
     let is_own = |path: &Path| {
         let is_output = || output.is_some() && same_file::Handle::from_path(path).ok() == output;
-        let is_grades = || answer::extension(path) == "csv" && table::is_table(path);
+        let is_grades = || files::extension(path) == "csv" && table::is_table(path);
         let is_named = || own.iter().any(|it| files::is_the_same(it, path));
         !path.is_symlink() && path.is_file() && (is_named() || is_output() || is_grades())
     };

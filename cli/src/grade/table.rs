@@ -6,6 +6,9 @@ use std::{fs::File, io::Read, path::Path};
 
 const HEADER: [&str; 3] = ["who", "result", "why"];
 
+/// Extensions under which no program would open a CSV file.
+pub const OTHER_FORMATS: [&str; 5] = ["numbers", "ods", "pdf", "xlsm", "xlsx"];
+
 /// The header, and a row for each submission.
 pub fn csv(rows: &[(&str, Grade)]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());

@@ -239,3 +239,20 @@ mod unix {
         }
     }
 }
+
+#[test]
+fn a_picture_gets_no_name_that_promises_another_format() {
+    let folder = folder("other-formats");
+    let draw = |name: &str, lang: &str| {
+        let file = folder.join(name);
+        let arguments = ["draw", "-", "-o", &file.to_string_lossy(), "--lang", lang];
+        let (status, _, err) = fencelab(&arguments, "lock L\nA acquire\n");
+        (status, file.exists(), err.contains(".svg"))
+    };
+    for (name, lang) in [("x.png", "en"), ("x.PDF", "zh"), ("x.jpeg", "en")] {
+        assert_eq!(draw(name, lang), (Some(2), false, true), "{name}");
+    }
+    for name in ["x.SVG", "x.png.svg", "tmp.8EcjN27bvp", "x"] {
+        assert_eq!(draw(name, "en"), (Some(0), true, false), "{name}");
+    }
+}

@@ -393,14 +393,10 @@ fn a_list_has_one_row_for_each_line() {
             ("Fay", "fail", "Copy link"),
         ],
     );
-    let (_, rows) = grade(&[&exercise, FENCED, "missing.tl", &list, "--lang", "zh"]);
+    let (_, rows) = grade(&[&exercise, FENCED, &list, "--lang", "zh"]);
     assert_rows(
-        &rows[..3],
-        &[
-            ("链接1", "pass", "达到目标"),
-            ("missing.tl", "fail", "没有这个文件"),
-            (&format!("{list}: Li, Wei"), "pass", ""),
-        ],
+        &rows[..2],
+        &[("链接1", "pass", "达到目标"), (&format!("{list}: Li, Wei"), "pass", "")],
     );
 }
 
@@ -431,4 +427,30 @@ fn an_exercise_that_would_pass_anybody_is_refused() {
         let (status, out, err) = fencelab(&["grade", &put(&folder, "a.tl", text), FENCED], "");
         assert!(status == Some(2) && out.is_empty() && err.contains(why), "{err}");
     }
+}
+
+#[test]
+fn a_slip_in_a_path_writes_nothing() {
+    let folder = folder("grade-slips");
+    let exercise = put(&folder, "seed.tl", SEED);
+    let old = "who,result,why\nAna,pass,Goals met\n";
+    let table = put(&folder, "grades.csv", old);
+    let no_lines = put(&folder, "links.csv", "Name,Link\n");
+    put(&folder, "empty/.DS_Store", "");
+    let [empty, sheet] =
+        ["empty", "grades.XLSX"].map(|name| folder.join(name).display().to_string());
+    for (arguments, why) in [
+        (vec!["mistyped", "-o", &table], "mistyped: there is no such file"),
+        (vec![FENCED, "mistyped", "-o", &table, "--lang", "zh"], "mistyped：没有这个文件"),
+        (vec!["class/*.tl"], "there is no such file"),
+        (vec![&empty, "-o", &table], "no submissions"),
+        (vec![&no_lines, "-o", &table], "no submissions"),
+        (vec![FENCED, "-o", &sheet], "only CSV"),
+    ] {
+        let (status, out, err) = fencelab(&[&["grade", &exercise], &arguments[..]].concat(), "");
+        assert!(status == Some(2) && out.is_empty() && err.contains(why), "{arguments:?}: {err}");
+        assert_eq!(fs::read_to_string(&table).expect("it's there"), old);
+    }
+    assert!(!folder.join("grades.XLSX").exists());
+    assert_rows(&grade(&[&exercise, FENCED, &empty]).1[1..], &[(&empty, "fail", "empty")]);
 }
