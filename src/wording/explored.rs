@@ -22,7 +22,7 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
             };
             say!(lang, zh: "可能出错：{names}。{more}", en: "It can go wrong: {names}.{more}")
         }
-        Answer::Safe => safe(explored.states, lang),
+        Answer::Safe => safe(explored, lang),
         Answer::Stopped => {
             let states = grouped(explored.states.into());
             say!(
@@ -39,13 +39,27 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
     }
 }
 
-fn safe(states: u32, lang: Lang) -> String {
-    let states = checked(states, lang);
+fn safe(explored: &Explored, lang: Lang) -> String {
+    let safe = in_every_order(&explored.options, explored.states, lang);
     say!(
         lang,
-        zh: "任何顺序都安全（{states}）：不会丢写入，不会重复执行，也没有别的损害。",
-        en: "Safe in every order ({states}): nothing is lost or done twice, and no other harm is done."
+        zh: "{safe}：不会丢写入，不会重复执行，也没有别的损害。",
+        en: "{safe}: nothing is lost or done twice, and no other harm is done."
     )
+}
+
+/// How a safe answer begins. Readers take it to cover any pause, so it says when it doesn't.
+pub(super) fn in_every_order(options: &Options, states: u32, lang: Lang) -> String {
+    let states = checked(states, lang);
+    if options.short_pauses {
+        say!(
+            lang,
+            zh: "只要暂停不超过租约，任何顺序都安全（{states}）",
+            en: "Safe in every order as long as no pause outlasts a lease ({states})"
+        )
+    } else {
+        say!(lang, zh: "任何顺序都安全（{states}）", en: "Safe in every order ({states})")
+    }
 }
 
 /// What the answer relies on.
@@ -217,7 +231,7 @@ pub fn unsupported(unsupported: &Unsupported, lang: Lang) -> String {
     )
 }
 
-pub(super) fn checked(states: u32, lang: Lang) -> String {
+fn checked(states: u32, lang: Lang) -> String {
     let (plural, states) = (if states == 1 { "" } else { "s" }, grouped(states.into()));
     say!(lang, zh: "检查了{states}个状态", en: "{states} state{plural} checked")
 }

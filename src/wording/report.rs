@@ -2,7 +2,7 @@
 
 use super::{
     Lang,
-    explored::{assumed, checked, explored},
+    explored::{assumed, explored, in_every_order},
     headline, pick, property, say, verdict,
 };
 use crate::{
@@ -65,9 +65,9 @@ pub fn answer(report: &Report, lang: Lang) -> String {
 fn goals_hold(report: &Report, lang: Lang) -> String {
     let goals: Vec<_> = report.goals.iter().map(|it| format!("`{}`", Printable(it))).collect();
     let hold = if goals.len() == 1 { "holds" } else { "hold" };
-    let (goals, states) =
-        (goals.join(pick!(lang, zh: "、", en: " and ")), checked(report.states, lang));
-    say!(lang, zh: "任何顺序都安全（{states}）：{goals}成立。", en: "Safe in every order ({states}): {goals} {hold}.")
+    let goals = goals.join(pick!(lang, zh: "、", en: " and "));
+    let safe = in_every_order(&report.options, report.states, lang);
+    say!(lang, zh: "{safe}：{goals}成立。", en: "{safe}: {goals} {hold}.")
 }
 
 fn open(open: &OpenLine, report: &Report, lang: Lang) -> String {

@@ -115,3 +115,18 @@ fn every_policy_is_tried() {
     assert_eq!(json["policies"].as_array().map(Vec::len), Some(10));
     assert!(json["orders"].is_u64(), "a number of orders is no token");
 }
+
+#[test]
+fn a_safe_answer_that_assumes_short_pauses_says_so_in_its_sentence() {
+    let program = "lock L\nstore S = \"1\"\nworker A, B:\n  acquire\n  read\n  if value > 0: write -1\n  release\n";
+    for text in [program.to_owned(), format!("{program}always S >= 0\n")] {
+        for (lang, start) in [
+            ("en", "# Safe in every order as long as no pause outlasts a lease ("),
+            ("zh", "# 只要暂停不超过租约，任何顺序都安全（"),
+        ] {
+            let (status, out, _) =
+                fencelab(&["explore", "-", "--short-pauses", "--lang", lang], &text);
+            assert!(status == Some(0) && out.starts_with(start), "{out}");
+        }
+    }
+}
