@@ -1,3 +1,4 @@
+import re
 import time
 import uuid
 
@@ -13,7 +14,9 @@ end"""
 def acquire_token(lock: Lock) -> int:
     """Like lock.acquire(), but returns a fencing token."""
     owner = uuid.uuid4().hex.encode()
-    args = (lock.name, f"{lock.name}:token", owner, int(lock.timeout * 1000))
+    # A cluster needs both keys in one slot. It hashes only what's in braces, if a key has them.
+    slot = lock.name if re.search(r"\{.+\}", lock.name) else "{" + lock.name + "}"
+    args = (lock.name, f"{slot}:token", owner, int(lock.timeout * 1000))
     while (token := lock.redis.eval(ACQUIRE, 2, *args)) is None:
         time.sleep(lock.sleep)
     lock.local.token = owner

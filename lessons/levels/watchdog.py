@@ -1,8 +1,9 @@
+import logging
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from threading import Event, Thread
 
-from redis.exceptions import LockError
+from redis.exceptions import LockError, RedisError
 from redis.lock import Lock
 
 
@@ -13,9 +14,16 @@ def watchdog(lock: Lock, every: float) -> Iterator[None]:
 
     def renew() -> None:
         lock.local.token = owner  # redis-py keeps it per thread
-        with suppress(LockError):
-            while not done.wait(every):
+        log = logging.getLogger(__name__)
+        while not done.wait(every):
+            try:
                 lock.reacquire()
+            except LockError:
+                log.warning("%s has expired, and the work goes on", lock.name)
+                return
+            except RedisError as error:
+                # The lease may last until the next try.
+                log.warning("%s wasn't renewed: %s", lock.name, error)
 
     thread = Thread(target=renew, daemon=True)
     thread.start()

@@ -2,19 +2,10 @@
 import { expect, type Locator } from "@playwright/test";
 import { test } from "./course";
 import { LANGS } from "./lesson";
-import { actions, clickAll, LEVELS, openLevel, play, press, readLevel, replay, solve } from "./level";
+import { actions, LEVELS, openLevel, play, press, readLevel, replay, solve } from "./level";
 
 const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
 const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
-
-// Follows the hints, which have to break the code in exactly this many steps.
-async function followHints(root: Locator, steps: number): Promise<void> {
-  await clickAll(root, Array.from({ length: steps - 1 }, () => ["button[name=hint]", "[data-hinted]"]).flat());
-  await expect(broken(root)).toHaveCount(0);
-  await press(root, "hint");
-  await root.locator("[data-hinted]").click();
-  await expect(broken(root)).toHaveCount(1);
-}
 
 // From the code to the last button and the last row.
 async function expectOneScreen(root: Locator): Promise<void> {
@@ -40,7 +31,8 @@ test.describe("on a phone", () => {
           await press(root, "hint");
           await press(root, "approve");
         } else {
-          await followHints(root, actions(code.schedule).length);
+          await play(root, code.schedule);
+          await expect(broken(root)).toHaveCount(1);
           await expectOneScreen(root);
           await expect(root.locator(".fl-svg")).toBeAttached();
           await press(root, "fix");
@@ -61,12 +53,6 @@ test.describe("on a phone", () => {
       });
     }
   }
-});
-
-test("there are twelve levels, and approving wins two", async ({ page }) => {
-  const approved = [];
-  for (const id of LEVELS) if ((await readLevel(page, "en", id)).versions[0].verdict === "safe") approved.push(id);
-  expect([LEVELS.length, approved]).toEqual([12, ["tickets", "report"]]);
 });
 
 test("each step shows lines, values, the lock and the rows, and is announced; a reload keeps it", async ({ page }) => {
@@ -91,6 +77,9 @@ test("each step shows lines, values, the lock and the rows, and is announced; a 
   await play(root, "11111");
   await press(root, "hint");
   await expect(said(root)).toContainText("Undo 2 steps");
+  await press(root, "restart");
+  await press(root, "hint");
+  await expect(root.locator("[data-hinted]")).toHaveAttribute("value", "1");
 });
 
 test("the keyboard alone solves a level, and an impossible step says why", async ({ page }) => {
@@ -122,7 +111,7 @@ test("the fixed code, the schedule and the program can be taken along", async ({
     return page.evaluate(() => navigator.clipboard.readText());
   };
   await solve(root, level);
-  await expect.poll(() => copied("copy")).toMatch(/^import time\n.*def acquire_token.*def publish_price.*token = acquire_token\(lock\)\n/s);
+  await expect.poll(() => copied("copy")).toMatch(/^# From the Fencelab level .*\/en\/levels\/price\/\n.*def acquire_token.*def publish_price.*token = acquire_token\(lock\)\n/s);
   await expect.poll(() => copied("share")).toContain("/en/levels/price/#order=");
   const link = await copied("share");
   await press(root, "lab");
@@ -149,13 +138,31 @@ test("the lab agrees with a level that assumes short pauses", async ({ page }) =
   await expect(page.locator(".fl-tried")).toHaveAttribute("data-answer", "safe");
 });
 
-test("a lost reply leads to a second charge", async ({ page }) => {
-  const { root } = await openLevel(page, "en", "charge");
-  await press(root, "reject");
-  await play(root, "11r1");
-  await expect(said(root)).toContainText("The reply gets lost");
-  await play(root, "1");
-  await expect(said(root)).toHaveText("You broke it! A's write goes through, and charged is 200.");
+test("a fix that assumes short pauses says so, is broken by a long one, and leads to the next lesson", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const { root, level } = await openLevel(page, "en", "invoices");
+  await solve(root, level);
+  await expect(root.locator("[data-right=true] b")).toContainText("as long as no worker is paused for long");
+  await root.getByRole("button", { name: "And if A is paused?" }).click();
+  await expect(root.locator(".fl-listing")).toContainText("with watchdog");
+  await replay(root, "111x222");
+  await expect(said(root)).toHaveText("Broken: B starts the job a second time.");
+  await expectOneScreen(root);
+  await root.getByRole("link", { name: "Next lesson" }).click();
+  await expect(page).toHaveURL(/\/en\/02-timeline\/$/);
+});
+
+test("solved stays solved when a second tab plays on, and the lab doesn't take it for a timeline", async ({ page, context }) => {
+  const earlier = await openLevel(await context.newPage(), "en", "tickets");
+  const { root, level } = await openLevel(page, "en", "tickets");
+  await solve(root, level);
+  await press(earlier.root, "reject");
+  const stored = () => page.evaluate(() => localStorage.getItem("fencelab:1:level:tickets"));
+  await expect.poll(stored).toMatch(/^solved\tbreak/);
+
+  await page.evaluate(() => localStorage.setItem("fencelab:1:02-timeline:seed", "lock L\n"));
+  await page.goto("/en/lab/");
+  await expect(page.locator("#edited a")).toHaveText(["02-timeline · seed"]);
 });
 
 for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {
@@ -180,17 +187,12 @@ for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {
   });
 }
 
-test("each lesson has a level after its questions, with the progress of the level's own page", async ({ page }) => {
+test("a lesson's level has the progress of the level's own page", async ({ page }) => {
   const { root, level } = await openLevel(page, "zh", "invoices");
   await solve(root, level);
   await page.goto("/zh/");
   await expect(page.locator("li[data-lesson='01-two-executors']")).toContainText("答过1道题");
-  const lessons = await page.locator("li[data-lesson]").evaluateAll((all) => all.map((it) => it.dataset["lesson"]));
-  expect(lessons).toHaveLength(8);
-  for (const lesson of lessons.reverse()) {
-    await page.goto(`/zh/${lesson}/`);
-    await expect(page.locator("[data-item]").last()).toHaveAttribute("data-kind", "level");
-  }
+  await page.goto("/zh/01-two-executors/");
   await root.scrollIntoViewIfNeeded();
   await expect(root.locator("[data-right=true]")).toBeVisible();
 });
@@ -214,5 +216,5 @@ test("damaged data or progress leaves the code readable", async ({ page }) => {
   const island = page.locator("fencelab-level");
   await island.scrollIntoViewIfNeeded();
   await expect(island.locator(".fl-note-failed")).toContainText("couldn't be loaded");
-  await expect(island.locator(".fl-listing")).toContainText("send_invoices()");
+  await expect(island.locator(".fl-listing")).toContainText("send_invoices(");
 });

@@ -3,7 +3,7 @@
 use std::{env, fmt::Write, fs, io, path::Path};
 
 const FOLDERS: [&str; 3] = ["lessons", "recipes", "tests/timelines"];
-const ENDINGS: [&str; 8] = ["toml", "md", "tl", "py", "sql", "lua", "sh", "txt"];
+const ENDINGS: [&str; 9] = ["toml", "md", "tl", "py", "java", "sql", "lua", "sh", "txt"];
 
 fn main() -> io::Result<()> {
     let mut list = String::new();

@@ -16,6 +16,7 @@ mod postgresql;
 mod programs;
 mod prose;
 mod redis;
+mod redis_helpers;
 mod redis_mariadb;
 mod redis_pages;
 mod redis_postgresql;

@@ -60,3 +60,14 @@ pub fn shell(folder: &str, commands: &str) -> String {
     assert!(output.status.success(), "{commands}: {output:?}");
     String::from_utf8_lossy(&output.stdout).trim().to_owned()
 }
+
+/// Runs a script of `tests/servers/levels/`, which can import the levels' helpers. Returns what it prints. It has to succeed.
+pub fn python(script: &str, arguments: &[&str]) -> String {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/servers/levels").join(script);
+    // The libraries are Debian's, which another Python wouldn't find.
+    let mut python = Command::new("/usr/bin/python3");
+    python.arg("-B").arg(script).args(arguments).env("PYTHONPATH", lessons().join("levels"));
+    let output = python.output().expect("it's installed");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).trim().to_owned()
+}

@@ -2,7 +2,7 @@
 
 use crate::{POSTGRESQL, pages};
 use fencelab::{
-    explore::game::{Action, Game, Position, Stake, schedule_to_text},
+    explore::game::{Action, Game, Position, Stake, schedule_from_text, schedule_to_text},
     ids::Value,
     program,
     timeline::ast::{self, Goal, Property, Statement},
@@ -45,10 +45,14 @@ type Stores = BTreeMap<String, Option<i64>>;
 #[derive(Deserialize, Debug)]
 struct Seen {
     lines: Vec<Option<usize>>,
+    /// What each worker's function has returned. `None` before its end, and after an exception.
+    returned: Vec<Option<bool>>,
     holder: Option<usize>,
     /// After a grant: its length in milliseconds, at least and at most.
     lease: Option<[i64; 2]>,
     stores: Stores,
+    /// Whether the rows that the workers weren't asked about are unchanged at the end of the schedule.
+    keeps_other_rows: bool,
 }
 
 fn play<T: DeserializeOwned>(listing: &Listing, mut plan: serde_json::Value) -> T {
@@ -108,11 +112,32 @@ fn agrees(game: &Game, listing: &Listing, position: &Position, seen: &Seen) -> b
     let lines: Vec<_> = position.workers.iter().map(|it| listing.line_of(it.line?)).collect();
     let lease = i64::from(scene.locks[0].lease.value.0);
     lines == seen.lines
+        && seen.keeps_other_rows
         && position.grant.map(|it| it.holder.index()) == seen.holder
         && seen.lease.is_none_or(|[least, most]| (least..=most).contains(&lease))
         && position.rows.iter().all(|(store, _, row)| {
             seen.stores[scene.cast.store(*store).raw()] == row.value.map(Value::number)
         })
+}
+
+/// Whether each worker has returned true if it changed a row, and false if not. Only a lost message excuses an exception.
+fn results_are_honest(schedule: &[Action], seen: &[Seen]) -> bool {
+    let rows = |seen: &Seen| {
+        let mut stores = seen.stores.clone();
+        stores.remove("jobs");
+        stores
+    };
+    (0..2).all(|worker| {
+        let has_fault = |action: &Action| matches!(action, Action::Fail(own, _) if *own == worker);
+        let is_own = |action: &Action| *action == Action::Step(worker) || has_fault(action);
+        // The first action only takes the lock.
+        let has_changed = (1..seen.len())
+            .any(|at| is_own(&schedule[at]) && rows(&seen[at]) != rows(&seen[at - 1]));
+        match seen[seen.len() - 1].returned[worker] {
+            Some(returned) => returned == has_changed,
+            None => schedule.iter().any(has_fault),
+        }
+    })
 }
 
 /// The shortest break, and schedules that make every action in every position. Both workers run the same listing, so A starts.
@@ -135,7 +160,7 @@ fn schedules(game: &Game) -> Vec<Vec<Action>> {
     all
 }
 
-/// Returns how many schedules did damage, and the first that the model doesn't predict.
+/// Returns how many schedules did damage, and the first that the model doesn't predict or whose results are wrong.
 fn compare(level: &Level, version: &Version, listing: &Listing) -> (usize, Option<String>) {
     let game = level.game(version).expect("it was explored");
     let schedules = schedules(&game);
@@ -154,6 +179,10 @@ fn compare(level: &Level, version: &Version, listing: &Listing) -> (usize, Optio
                 let (text, seen) = (schedule_to_text(schedule), &seen[count - 1]);
                 differs.get_or_insert(format!("after {text}: {seen:?}\nthe model: {position:?}"));
             }
+        }
+        if version.verdict == Verdict::Safe && !results_are_honest(schedule, seen) {
+            let text = schedule_to_text(schedule);
+            differs.get_or_insert(format!("wrong results after {text}: {:?}", seen.last()));
         }
     }
     (damaged, differs)
@@ -176,25 +205,71 @@ fn each_listing_does_what_its_program_does() {
     }
 }
 
+fn fix(level: &Level) -> &Version {
+    level.versions.iter().find(|version| version.verdict == Verdict::Safe).expect("it can be won")
+}
+
+fn fenced_levels() -> Vec<Level> {
+    let mut levels = levels();
+    levels.retain(|level| python(fix(level)).code.contains("AND fence"));
+    assert_eq!(levels.len(), 5, "the fixes that have a fence");
+    levels
+}
+
 #[test]
 fn a_fixed_listing_without_its_fence_does_damage() {
+    for level in fenced_levels() {
+        let mut listing = python(fix(&level)).clone();
+        for check in ["AND fence = %s", "AND fence <= %s"] {
+            listing.code = listing.code.replace(check, "AND 0 < %s");
+        }
+        let (damaged, differs) = compare(&level, fix(&level), &listing);
+        assert!(damaged > 0 && differs.is_some(), "{}", level.id);
+    }
+}
+
+#[test]
+fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
+    let level =
+        levels().into_iter().find(|level| level.id.contains("gift-card")).expect("it's there");
+    for (right, wrong, noticed) in [
+        ("%s) WHERE id = %s", "%s) WHERE 0 < %s", "keeps_other_rows: false"),
+        ("card WHERE id = %s", "card WHERE 0 < %s", "the model"),
+        ("50 WHERE id = %s", "50 WHERE 0 < %s", "keeps_other_rows: false"),
+        ("cur.rowcount == 1", "True", "wrong results"),
+        ("release_quietly(lock)", "lock.release()", "wrong results"),
+    ] {
+        let mut listing = python(fix(&level)).clone();
+        listing.code = listing.code.replace(right, wrong);
+        let (_, differs) = compare(&level, fix(&level), &listing);
+        assert!(differs.as_ref().is_some_and(|why| why.contains(noticed)), "{wrong}: {differs:?}");
+    }
+}
+
+#[test]
+fn after_redis_has_lost_its_counter_a_fix_returns_false() {
+    for level in fenced_levels() {
+        let plan = json!({ "schedules": ["11111111"], "fence": 100 });
+        let all: Vec<Vec<Seen>> = play(python(fix(&level)), plan);
+        let end = all[0].last().expect("it has steps");
+        assert!(end.returned[0] == Some(false), "{}: {end:?}", level.id);
+        let mut stores = end.stores.iter().filter(|(name, _)| *name != "jobs");
+        assert!(stores.all(|(name, value)| all[0][0].stores[name] == *value), "{}", level.id);
+    }
+}
+
+#[test]
+fn a_long_pause_breaks_the_fixes_whose_page_replays_that() {
     let mut count = 0;
     for level in levels() {
-        for version in level.versions.iter().filter(|it| it.verdict == Verdict::Safe) {
-            let listing = python(version);
-            let code = listing
-                .code
-                .replace("WHERE fence = %s", "WHERE 0 < %s")
-                .replace("WHERE fence <= %s", "WHERE 0 < %s");
-            if code != listing.code {
-                let (damaged, differs) =
-                    compare(&level, version, &Listing { code, ..listing.clone() });
-                assert!(damaged > 0 && differs.is_some(), "{} {}", level.id, version.id);
-                count += 1;
-            }
-        }
+        let version = fix(&level);
+        let Some(pause) = &version.pause else { continue };
+        let all: Vec<Vec<Seen>> = play(python(version), json!({ "schedules": [pause.schedule] }));
+        let schedule = schedule_from_text(&pause.schedule).expect("it's a schedule");
+        assert!(is_damaged(&level, version, &schedule, &all[0]), "{}", level.id);
+        count += 1;
     }
-    assert_eq!(count, 5, "the fixes that have a fence");
+    assert_eq!(count, 2);
 }
 
 /// A forced schedule takes no time, so it can't show that a watchdog renews a lease.

@@ -23,7 +23,7 @@ pub use figure::sweep::sweep;
 pub use figure::warm_up::warm_up;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
 pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
-pub use level::{LevelData, LevelIsland, LevelProps};
+pub use level::{LessonLink, LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;
 #[cfg(feature = "ssr")]

@@ -2,10 +2,13 @@
 
 Standard input, as JSON: `code` and `helpers` as readers get them, the `held` lines (from 0), the ports `redis` and
 `postgresql`, and `schedules`. With `job_seconds` in their place, nobody is held, and jobs and leases take their real time.
+With `fence`, the workers' row has seen that token already.
 """
 
+import inspect
 import itertools
 import json
+import logging
 import os
 import queue
 import re
@@ -21,6 +24,8 @@ import redis
 
 LISTING = "<listing>"
 PATIENCE_S = 30
+# The row of schema.sql that the workers are asked about.
+ROW = 7
 
 
 class Over(BaseException):
@@ -54,30 +59,29 @@ class Worker(threading.Thread):
         super().__init__(name="AB"[place], daemon=True)
         self.plan, self.db, self.line, self.is_over = plan, db, None, False
         self.orders, self.stops = queue.Queue(), queue.Queue()
-        charge = "INSERT INTO charges VALUES (%s, %s) ON CONFLICT DO NOTHING"
+        self.returned = None
+        charge = "INSERT INTO charges VALUES (%s, %s, %s) ON CONFLICT DO NOTHING"
         # What a listing takes from the application around it.
         names = {
             "r": r,
             "db": db,
-            "user": "customer-7",
-            "day": "monday",
-            "order_id": "order-7",
-            "bank": SimpleNamespace(charge=lambda amount, key: db.execute(charge, [key, amount])),
-            "latest_price": lambda: [90, 95][place],
-            "copy_orders": lambda: None,
+            "bank": SimpleNamespace(charge=lambda order, amount, key: db.execute(charge, [key, order, amount])),
+            "copy_orders": lambda _: None,
             **dict.fromkeys(["send_invoices", "fraud_review", "mail_report"], self.job),
         }
         exec(plan["helpers"], names)  # noqa: S102
         exec(compile(plan["code"], LISTING, "exec"), names)  # noqa: S102
         names["uuid"] = SimpleNamespace(uuid4=uuid4)
-        self.function = names[re.match(r"def (\w+)", plan["code"])[1]]
+        self.function = names[re.search(r"def (\w+)", plan["code"])[1]]
+        parameters = inspect.signature(self.function).parameters
+        self.arguments = [[90, 95][place] if name == "price" else ROW for name in parameters]
 
     def run(self):
         error = None
         if "schedules" in self.plan:
             sys.settrace(self.trace)
         try:
-            self.function()
+            self.returned = self.function(*self.arguments)
         except (Over, Lost, redis.exceptions.LockNotOwnedError):
             pass
         except Exception as unexpected:  # noqa: BLE001
@@ -100,7 +104,7 @@ class Worker(threading.Thread):
         if self.is_over:
             raise Over
 
-    def job(self):
+    def job(self, _):
         self.db.execute("INSERT INTO jobs VALUES (%s)", [self.name])
         if "schedules" in self.plan:
             self.hold()
@@ -132,10 +136,12 @@ class Stage:
         self.db, *self.connections = (connect(plan) for _ in range(3))
         self.db.execute(f"CREATE SCHEMA level_{os.getpid()}")
         self.db.execute(Path(__file__).with_name("schema.sql").read_text())
+        self.db.execute("CALL start_over(0)")
+        self.first_other_rows = self.other_rows()
 
     def start_over(self):
         self.r.flushdb()
-        self.db.execute("CALL start_over()")
+        self.db.execute("CALL start_over(%s)", [self.plan.get("fence", 0)])
         self.owners = {}
         # Chance is part of the schedule: as in the model, the first UUID is higher than the second.
         numbers = itertools.count(2**127, -1)
@@ -155,6 +161,9 @@ class Stage:
         cursor = self.db.execute("SELECT * FROM stores")
         return dict(zip((column.name for column in cursor.description), cursor.fetchone(), strict=True))
 
+    def other_rows(self):
+        return sorted(self.db.execute("SELECT * FROM other_rows"))
+
     def act(self, fault, who):
         before, lease = self.now(), None
         if who == "x":
@@ -171,8 +180,13 @@ class Stage:
             lease = [expires - self.now(), expires - before]
             # From here on, only the schedule ends this lease.
             self.r.persist(key)
-        lines = [worker.line for worker in self.workers]
-        return {"lines": lines, "holder": self.owners.get(owner), "lease": lease, "stores": self.stores()}
+        return {
+            "lines": [worker.line for worker in self.workers],
+            "returned": [worker.returned for worker in self.workers],
+            "holder": self.owners.get(owner),
+            "lease": lease,
+            "stores": self.stores(),
+        }
 
     def force(self, schedule):
         self.start_over()
@@ -182,7 +196,8 @@ class Stage:
         seen = [self.act(fault or None, who) for fault, who in re.findall("([rq]?)(.)", schedule)]
         for worker in self.workers:
             worker.end()
-        return seen
+        keeps_other_rows = self.other_rows() == self.first_other_rows
+        return [{**after, "keeps_other_rows": keeps_other_rows} for after in seen]
 
     def run_freely(self):
         self.start_over()
@@ -193,6 +208,8 @@ class Stage:
         return self.stores()
 
 
+# The helpers warn of each expired lease.
+logging.disable()
 stage = Stage(json.load(sys.stdin))
 schedules = stage.plan.get("schedules")
 json.dump(stage.run_freely() if schedules is None else [stage.force(it) for it in schedules], sys.stdout)

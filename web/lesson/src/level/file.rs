@@ -1,8 +1,8 @@
 //! Reads a level as its author writes it, and applies its patches.
 
 use super::{
-    Language, Level, Listing, Version,
-    judge::{can_be_won, deserves_approval, judge},
+    Language, Level, Listing, Verdict, Version,
+    judge::{break_by_pause, can_be_won, deserves_approval, judge},
     listing,
 };
 use crate::Words;
@@ -23,6 +23,8 @@ pub struct LevelFile {
     story: Words,
     must: Words,
     explain: Words,
+    #[serde(default)]
+    notes: Vec<Words>,
     #[serde(default)]
     questions: Vec<String>,
     property: Option<String>,
@@ -129,7 +131,7 @@ impl LevelFile {
         }
         can_be_won(&versions)?;
         deserves_approval(&versions[0], &terms)?;
-        let Self { title, story, must, explain, questions, short_pauses, faults, .. } = self;
+        let Self { title, story, must, explain, notes, questions, short_pauses, faults, .. } = self;
         let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
         Ok(Level {
             id,
@@ -137,6 +139,7 @@ impl LevelFile {
             story,
             must,
             explain,
+            notes,
             property,
             short_pauses,
             faults,
@@ -204,8 +207,10 @@ impl LevelFile {
             listings.push(Listing { language, code, steps, diff, helpers, source });
         }
         let (verdict, schedule, unmet) = judge(&text, terms, &self.result)?;
+        let is_assumed_safe = verdict == Verdict::Safe && terms.short_pauses;
+        let pause = if is_assumed_safe { break_by_pause(&text, terms) } else { None };
         let (id, title, why) = (patch.id.clone(), patch.title.clone(), patch.why.clone());
-        Ok(Version { id, title, why, program: text, listings, verdict, schedule, unmet })
+        Ok(Version { id, title, why, program: text, listings, verdict, schedule, unmet, pause })
     }
 }
 

@@ -1,11 +1,11 @@
 //! Asks the explorer about the versions of a level, and checks that its answers make a level.
 
-use super::{Verdict, Version, file::Mistake};
+use super::{Pause, Verdict, Version, file::Mistake};
 use crate::{Words, grade::checked};
 use fencelab::{
     explore::{
         Answer, Options,
-        game::{Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
+        game::{Action, Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
         report,
     },
     say,
@@ -60,6 +60,16 @@ pub(super) fn judge(
     })
 }
 
+/// The shortest break of a program if pauses may outlast a lease.
+pub(super) fn break_by_pause(program: &str, terms: &Terms) -> Option<Pause> {
+    let game = Game::new(program, Terms::new(terms.stake, false, terms.faults.clone()))?;
+    let schedule = game.shortest_break(&[])?;
+    let expiry = schedule.iter().position(|action| *action == Action::Expire)?;
+    let holder = game.position(&schedule[..expiry])?.grant?.holder;
+    let worker = game.scene().cast.client(holder).to_string();
+    Some(Pause { worker, schedule: schedule_to_text(&schedule) })
+}
+
 pub(super) fn can_be_won(versions: &[Version]) -> Result<(), Mistake> {
     let patches = &versions[1..];
     match versions[0].verdict {
@@ -74,7 +84,7 @@ pub(super) fn can_be_won(versions: &[Version]) -> Result<(), Mistake> {
         }
         Verdict::Safe if !patches.is_empty() => Err(Mistake::new("patches", |lang| {
             say!(lang,
-                zh: "没有哪种次序能弄坏这段代码，读者看不到补丁：删掉补丁，或者检查程序",
+                zh: "没有哪种顺序能弄坏这段代码，读者看不到补丁：删掉补丁，或者检查程序",
                 en: "no order breaks this code, so nobody sees its patches: remove them, or check the program")
         })),
         Verdict::Idle => {

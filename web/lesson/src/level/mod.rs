@@ -1,5 +1,6 @@
 //! Levels: code to review, break and fix. A level is a program, listings whose lines point to its steps, and patches.
 
+mod assumptions;
 #[cfg(feature = "serde")]
 mod file;
 #[cfg(feature = "serde")]
@@ -33,6 +34,8 @@ pub struct Level {
     pub must: Words,
     /// What to learn from it. Shown at the end.
     pub explain: Words,
+    /// What else someone who copies the right code has to know.
+    pub notes: Vec<Words>,
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
@@ -66,6 +69,18 @@ pub struct Version {
     pub schedule: String,
     /// For [`Verdict::Idle`]: what is missing at the end.
     pub unmet: Words,
+    /// If it's safe only because the level assumes short pauses: how a long one breaks it.
+    pub pause: Option<Pause>,
+}
+
+/// A break that needs a long pause.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Pause {
+    /// The name of the worker that is paused.
+    pub worker: String,
+    /// As text.
+    pub schedule: String,
 }
 
 fencelab::words! {
@@ -121,14 +136,13 @@ impl Listing {
 }
 
 impl Version {
-    /// Its verdict in a line, for authors.
-    #[must_use]
-    pub fn summary(&self, lang: Lang) -> String {
+    /// Its verdict in a line, without the level's assumptions.
+    fn summary(&self, lang: Lang) -> String {
         let Self { id, schedule, .. } = self;
         let (steps, unmet) =
             (schedule_from_text(schedule).map_or(0, |it| it.len()), self.unmet.in_lang(lang));
         let verdict = match self.verdict {
-            Verdict::Safe => say!(lang, zh: "任何次序都安全", en: "safe in every order"),
+            Verdict::Safe => say!(lang, zh: "任何顺序都安全", en: "safe in every order"),
             Verdict::Broken => {
                 say!(lang, zh: "最少{steps}步就能弄坏（{schedule}）", en: "breaks in {steps} steps ({schedule})")
             }
@@ -156,6 +170,28 @@ impl Level {
     #[must_use]
     pub fn game(&self, version: &Version) -> Option<Game> {
         Game::new(&version.program, self.terms()?)
+    }
+
+    /// The same, with pauses of any length.
+    #[must_use]
+    pub fn game_with_long_pauses(&self, version: &Version) -> Option<Game> {
+        let mut terms = self.terms()?;
+        terms.short_pauses = false;
+        Game::new(&version.program, terms)
+    }
+
+    /// The verdict on each version in a line, for authors.
+    #[must_use]
+    pub fn summaries(&self, lang: Lang) -> Vec<String> {
+        let line = |version: &Version| {
+            let summary = version.summary(lang);
+            if version.verdict != Verdict::Safe {
+                return summary;
+            }
+            let condition = self.condition(lang);
+            say!(lang, zh: "{summary}，前提是{condition}", en: "{summary}, as long as {condition}")
+        };
+        self.versions.iter().map(line).collect()
     }
 
     /// What it's called among the questions of a page, in scores and events.

@@ -1,6 +1,7 @@
 //! Tests reading and judging levels.
 
 use super::{Level, LevelFile, Mistake, Verdict};
+use fencelab::wording::Lang;
 
 const LEVEL: &str = r#"
 title = "t"
@@ -118,6 +119,18 @@ fn the_level_in_the_docs_can_be_broken_and_fixed() {
         level.versions.iter().map(|it| it.verdict).collect::<Vec<_>>(),
         [Verdict::Broken, Verdict::Safe]
     );
+}
+
+#[test]
+fn a_safe_verdict_has_its_assumptions_in_its_sentence() {
+    let level =
+        judged(include_str!("../../../../lessons/levels/12-charge.toml")).expect("it's ours");
+    assert_eq!(
+        level.summaries(Lang::En)[3],
+        "patch order-key: safe in every order, as long as no worker is paused for long, \
+         at most one write or its reply gets lost, and nothing else fails"
+    );
+    assert_eq!(level.versions[3].pause, None, "its key holds under any pause");
 }
 
 #[test]

@@ -87,9 +87,7 @@ pub fn checked(Parts { state, data, lang, .. }: &Parts) -> Html {
             </a>
         }
     } else if data.is_run && listing.language == Language::Python {
-        html! { <span>{ say!(lang,
-        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
-        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.") }</span> }
+        html! { <span>{ super::words::is_run(*lang) }</span> }
     } else {
         html! { <span /> }
     }

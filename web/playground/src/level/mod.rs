@@ -2,6 +2,7 @@
 
 mod board;
 mod code;
+mod copied;
 mod ending;
 mod patches;
 mod progress;
@@ -50,6 +51,8 @@ pub struct LevelData {
     pub level: Level,
     /// The id of the level after it. Empty for the last.
     pub next: String,
+    /// The lesson after the one that shows the level.
+    pub next_lesson: Option<LessonLink>,
     /// Whether this project's tests run its Python code.
     pub is_run: bool,
     /// The address of the site's pages in this language. A package may not know it.
@@ -58,6 +61,14 @@ pub struct LevelData {
     pub hash: String,
     /// Whether to render static HTML: the review, without working controls.
     pub still: bool,
+}
+
+/// A lesson that a level leads to.
+pub struct LessonLink {
+    /// The name of its page.
+    pub id: String,
+    /// Its title.
+    pub title: String,
 }
 
 /// The properties of a level. They never change, so comparing pointers is enough.
@@ -146,7 +157,9 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
         }
         let LevelData { lesson, level, .. } = &*state.data;
         if state.shared.is_none() && state.progress != Progress::default() {
-            set_saved.set(storage::save(&progress::key(level), &state.progress.to_text(level)));
+            let key = progress::key(level);
+            let text = state.progress.to_text_over(storage::load(&key).as_deref(), level);
+            set_saved.set(storage::save(&key, &text));
         }
         if let Some(is_right) = state.answer {
             announce_answer(lesson, &level.question_id(), "level", is_right, "");

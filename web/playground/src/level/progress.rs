@@ -33,8 +33,10 @@ pub fn key(level: &Level) -> String {
 
 impl Progress {
     /// `solved` or `started`, the stage, the schedule and the patch's id, with tabs between them.
-    pub fn to_text(&self, level: &Level) -> String {
-        let solved = if self.is_solved { "solved" } else { "started" };
+    /// `stored` is the text that it replaces: another tab may have solved the level since this one opened it.
+    pub fn to_text_over(&self, stored: Option<&str>, level: &Level) -> String {
+        let is_solved = self.is_solved || stored.is_some_and(says_solved);
+        let solved = if is_solved { "solved" } else { "started" };
         let (schedule, patch) =
             (schedule_to_text(&self.schedule), &level.versions[self.version].id);
         [solved, self.stage.as_text(), &schedule, patch].join("\t")
@@ -42,8 +44,8 @@ impl Progress {
 
     /// If the level has changed since, it starts over. What was solved stays solved.
     pub fn from_text(text: &str, level: &Level) -> Self {
-        let mut fields = text.split('\t');
-        let is_solved = fields.next() == Some("solved");
+        let mut fields = text.split('\t').skip(1);
+        let is_solved = says_solved(text);
         let mut rest = || {
             let (stage, schedule) =
                 (fields.next()?.parse().ok()?, schedule_from_text(fields.next()?)?);
@@ -60,6 +62,10 @@ impl Progress {
         };
         rest().unwrap_or(Self { is_solved, ..Self::default() })
     }
+}
+
+fn says_solved(text: &str) -> bool {
+    text.split('\t').next() == Some("solved")
 }
 
 const LINK: &str = "#order=";

@@ -1,30 +1,35 @@
 //! Reads a level from a plain JavaScript object.
 
-use super::{LevelData, LevelProps};
+use super::{LessonLink, LevelData, LevelProps};
 use crate::{
     draw::layout::rounded,
     ui::fields::{Read, field, lang, list, text, wrong},
 };
 use fencelab_lesson::{
     Words,
-    level::{Level, Listing, Version},
+    level::{Level, Listing, Pause, Version},
 };
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, level, next, isRun, hash, home?}`, with a serialised [`Level`].
+/// `{lang, lesson, level, next, nextLesson?, isRun, hash, home?}`, with a serialised [`Level`].
 pub fn read(object: &JsValue) -> Read<LevelProps> {
     let data = LevelData {
         lang: lang(object)?,
         lesson: text(object, "lesson")?,
         level: level(&field(object, "level")?)?,
         next: text(object, "next")?,
+        next_lesson: lesson_link(&field(object, "nextLesson")?).ok(),
         is_run: field(object, "isRun")?.is_truthy(),
         home: text(object, "home").ok(),
         hash: text(object, "hash")?,
         still: false,
     };
     Ok(LevelProps { data: Rc::new(data) })
+}
+
+fn lesson_link(object: &JsValue) -> Read<LessonLink> {
+    Ok(LessonLink { id: text(object, "id")?, title: text(object, "title")? })
 }
 
 fn level(object: &JsValue) -> Read<Level> {
@@ -34,6 +39,7 @@ fn level(object: &JsValue) -> Read<Level> {
         story: words(object, "story")?,
         must: words(object, "must")?,
         explain: words(object, "explain")?,
+        notes: list(object, "notes", both_languages)?,
         property: text(object, "property")?,
         short_pauses: field(object, "short_pauses")?.is_truthy(),
         faults: list(object, "faults", |it| it.as_string().ok_or_else(|| wrong("faults")))?,
@@ -57,7 +63,12 @@ fn version(object: &JsValue) -> Read<Version> {
         verdict: text(object, "verdict")?.parse().map_err(|_| wrong("verdict"))?,
         schedule: text(object, "schedule")?,
         unmet: words(object, "unmet")?,
+        pause: pause(&field(object, "pause")?).ok(),
     })
+}
+
+fn pause(object: &JsValue) -> Read<Pause> {
+    Ok(Pause { worker: text(object, "worker")?, schedule: text(object, "schedule")? })
 }
 
 fn listing(object: &JsValue) -> Read<Listing> {
@@ -81,6 +92,9 @@ fn line(pair: &JsValue, key: &str) -> Read<u32> {
 }
 
 fn words(object: &JsValue, key: &str) -> Read<Words> {
-    let both = field(object, key)?;
-    Ok(Words { zh: text(&both, "zh")?, en: text(&both, "en")? })
+    both_languages(&field(object, key)?)
+}
+
+fn both_languages(object: &JsValue) -> Read<Words> {
+    Ok(Words { zh: text(object, "zh")?, en: text(object, "en")? })
 }

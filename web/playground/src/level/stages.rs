@@ -19,15 +19,22 @@ pub fn lead(Parts { state, data, lang, .. }: &Parts) -> Html {
     if state.progress.stage == Stage::Review {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
     }
+    if let Some(pause) = version.pause.as_ref().filter(|_| state.is_paused) {
+        let same = say!(lang,
+            zh: "还是刚才那段代码，只是这次暂停比租约长。",
+            en: " It's the same code, but now a pause outlasts the lease.");
+        return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
+    }
+    let condition = level.condition(*lang);
     let verdict = match version.verdict {
         Verdict::Safe if state.progress.stage != Stage::Done => return html! { <span /> },
         Verdict::Broken if version.id.is_empty() => return html! { <span /> },
-        Verdict::Safe if version.id.is_empty() => {
-            say!(lang, zh: "这段代码是对的，任何次序都弄不坏它。", en: "This code is right: no order breaks it. ")
-        }
-        Verdict::Safe => {
-            say!(lang, zh: "修好了，任何次序都弄不坏它。", en: "Fixed: no order breaks it. ")
-        }
+        Verdict::Safe if version.id.is_empty() => say!(lang,
+            zh: "这段代码是对的，前提是{condition}：任何顺序都弄不坏它。",
+            en: "This code is right as long as {condition}: no order breaks it. "),
+        Verdict::Safe => say!(lang,
+            zh: "修好了，前提是{condition}：任何顺序都弄不坏它。",
+            en: "Fixed as long as {condition}: no order breaks it. "),
         Verdict::Broken => say!(lang, zh: "这个补丁还是会出错。", en: "This patch still breaks. "),
         Verdict::Idle => {
             say!(lang, zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. ")
@@ -83,13 +90,18 @@ fn breaking(parts: &Parts, position: &Position) -> Html {
 
 fn replaying(parts: &Parts, position: &Position, all: usize) -> Html {
     let (lang, shown) = (parts.lang, parts.state.replayed);
-    let leave = match parts.state.shared {
-        Some(_) => {
-            parts.button("leave", say!(lang, zh: "回到我的进度", en: "Back to my own"), Act::Leave)
-        }
-        None => {
-            parts.button("leave", say!(lang, zh: "换个补丁", en: "Other patches"), Act::Patch(0))
-        }
+    let leave = if parts.state.shared.is_some() {
+        parts.button("leave", say!(lang, zh: "回到我的进度", en: "Back to my own"), Act::Leave)
+    } else if parts.state.is_paused {
+        parts.button("leave", say!(lang, zh: "回到代码", en: "Back to the code"), Act::Leave)
+    } else {
+        parts.button("leave", say!(lang, zh: "换个补丁", en: "Other patches"), Act::Patch(0))
+    };
+    let is_over = parts.state.is_paused && position.is_broken;
+    let onward = if is_over {
+        ending::after_pause(parts)
+    } else {
+        html! { <span /> }
     };
     html! {
         <>
@@ -98,6 +110,7 @@ fn replaying(parts: &Parts, position: &Position, all: usize) -> Html {
                 { parts.button("next", say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}"), Act::Replay(shown + 1)) }
                 { leave }
             </div>
+            <div class={if is_over { "fl-level-buttons" } else { "fl-hidden" }}>{ onward }</div>
             { board::view(parts, position, false) }
         </>
     }
@@ -116,10 +129,13 @@ pub fn foot(parts: &Parts) -> Html {
         ),
         (false, _) => html! { <span /> },
     };
+    // From then on, the assumptions are in the verdict.
+    let is_done = state.shared.is_none() && state.progress.stage == Stage::Done;
+    let assumed = if is_done { String::new() } else { words::assumed(&parts.data.level, lang) };
     html! {
         <>
             <div class="fl-level-buttons">{ more }</div>
-            <p>{ words::assumed(&parts.data.level, lang) }{ code::checked(parts) }</p>
+            <p>{ assumed }{ code::checked(parts) }</p>
         </>
     }
 }

@@ -29,7 +29,9 @@ pub enum Act {
     /// Shows so many actions of a replay.
     Replay(usize),
     Speak(Language),
-    /// Leaves a schedule from a link.
+    /// Replays how a long pause breaks the right code.
+    Pause,
+    /// Leaves that replay, or a schedule from a link.
     Leave,
     /// Starts the level over.
     Again,
@@ -54,11 +56,13 @@ pub struct State {
     pub language: Language,
     /// A schedule from a link. While it's shown, the reader's own progress stays as it is.
     pub shared: Option<Vec<Action>>,
+    /// Whether the replay of a long pause is shown. That isn't stored.
+    pub is_paused: bool,
     /// How many actions of a replay are shown.
     pub replayed: usize,
     pub notice: Option<Notice>,
-    /// The game of the version that's on the board, and its place.
-    game: Option<(usize, Rc<Game>)>,
+    /// The game that's on the board, after the place of its version and `is_paused`.
+    game: Option<((usize, bool), Rc<Game>)>,
     /// `None` on screens without a board.
     pub position: Option<Position>,
     pub timeline: Option<(String, Ms)>,
@@ -84,6 +88,7 @@ impl State {
             progress: kept.map(|it| Progress::from_text(it, &data.level)).unwrap_or_default(),
             language: language.and_then(|it| it.parse().ok()).unwrap_or(usual),
             shared,
+            is_paused: false,
             replayed: 0,
             notice: is_damaged.then_some(Notice::DamagedLink),
             game: None,
@@ -117,8 +122,16 @@ impl State {
         self.game.as_ref().map(|it| &*it.1)
     }
 
-    /// The whole schedule of a link or a failed patch, if that's what is shown.
+    /// Whether the game on the board rules out long pauses.
+    pub fn has_short_pauses(&self) -> bool {
+        self.data.level.short_pauses && !self.is_paused
+    }
+
+    /// The whole schedule of a link, a failed patch or a long pause, if that's what is shown.
     pub fn replay(&self) -> Option<Vec<Action>> {
+        if self.is_paused {
+            return schedule_from_text(&self.version().pause.as_ref()?.schedule);
+        }
         let has_failed = self.progress.stage == Stage::Fix && self.progress.version > 0;
         let attack = || schedule_from_text(&self.version().schedule).filter(|_| has_failed);
         self.shared.clone().or_else(attack)
@@ -141,9 +154,16 @@ impl State {
     }
 
     fn look(&mut self) {
-        let (schedule, place) = (self.schedule(), self.place());
-        if schedule.is_some() && self.game.as_ref().is_none_or(|it| it.0 != place) {
-            self.game = self.data.level.game(self.version()).map(|game| (place, Rc::new(game)));
+        let schedule = self.schedule();
+        let wanted = (self.place(), self.is_paused);
+        if schedule.is_some() && self.game.as_ref().is_none_or(|(has, _)| *has != wanted) {
+            let level = &self.data.level;
+            let game = if self.is_paused {
+                level.game_with_long_pauses(self.version())
+            } else {
+                level.game(self.version())
+            };
+            self.game = game.map(|game| (wanted, Rc::new(game)));
         }
         let board = self.game().zip(schedule);
         let position = board.as_ref().and_then(|(game, schedule)| game.position(schedule));
@@ -198,7 +218,15 @@ impl State {
             }
             Act::Replay(count) => self.replayed = count.min(self.replay().map_or(0, |it| it.len())),
             Act::Speak(language) => self.language = language,
-            Act::Leave => (self.shared, self.replayed) = (None, 0),
+            Act::Pause => {
+                self.is_paused = true;
+                self.replayed = 0;
+            }
+            Act::Leave => {
+                self.shared = None;
+                self.is_paused = false;
+                self.replayed = 0;
+            }
             Act::Again => {
                 self.progress =
                     Progress { is_solved: self.progress.is_solved, ..Progress::default() }

@@ -1,5 +1,7 @@
 //! Plays this project's levels without a browser.
 
+mod copied;
+
 use super::{
     LevelData,
     board::variable,
@@ -8,15 +10,38 @@ use super::{
     words,
 };
 use fencelab::{
-    explore::game::{Action, Fault, schedule_to_text},
+    explore::game::{Action, Fault, schedule_from_text, schedule_to_text},
     wording::Lang,
 };
-use fencelab_lesson::level::{Language, Level, LevelFile};
-use std::rc::Rc;
+use fencelab_lesson::level::{Language, Level, LevelFile, Verdict};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    rc::Rc,
+};
 use yew::Reducible;
 
+fn course_folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/levels")
+}
+
+fn read(name: &str) -> String {
+    fs::read_to_string(course_folder().join(name)).expect(name)
+}
+
 fn level(text: &str) -> Level {
-    toml::from_str::<LevelFile>(text).expect("it's TOML").judge("id", &[]).expect("it's a level")
+    let file: LevelFile = toml::from_str(text).expect("it's TOML");
+    let helpers: Vec<_> = file.helpers().map(|name| (name.clone(), read(name))).collect();
+    file.judge("id", &helpers).expect("it's a level")
+}
+
+/// The name of each level's file, and the level as it opens.
+fn course() -> Vec<(String, Rc<State>)> {
+    let files = fs::read_dir(course_folder()).expect("it's there").flatten();
+    let mut names: Vec<_> = files.map(|file| file.file_name().display().to_string()).collect();
+    names.retain(|name| name.ends_with(".toml"));
+    names.sort();
+    names.into_iter().map(|name| (name.clone(), open(&read(&name), "", None))).collect()
 }
 
 fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
@@ -25,8 +50,9 @@ fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
         lesson: String::new(),
         level: level(text),
         next: String::new(),
+        next_lesson: None,
         is_run: true,
-        home: None,
+        home: Some("https://host/zh/".to_owned()),
         hash: hash.to_owned(),
         still: false,
     };
@@ -81,7 +107,7 @@ fn stored_progress_opens_and_a_changed_level_starts_over() {
     let state =
         after(open(SYNC, "", None), &[&BREAK[..], &[Act::Patch(0), Act::Patch(3)]].concat());
     let kept = "solved\tdone\t11x21\tscript";
-    assert_eq!(state.progress.to_text(&state.data.level), kept);
+    assert_eq!(state.progress.to_text_over(None, &state.data.level), kept);
     assert_eq!(open(SYNC, "", Some(kept)).progress, state.progress);
     for kept in
         ["solved\tdone\t11x21\tget-first", "solved\tfix\t1\t", "solved\tbreak\tx\t", "solved"]
@@ -105,24 +131,15 @@ fn a_link_is_replayed_and_leaves_the_readers_progress_alone() {
 
 #[test]
 fn every_position_of_every_level_has_a_picture_and_a_sentence() {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/levels");
-    let files = std::fs::read_dir(folder).expect("it's there").flatten().map(|it| it.path());
     let mut count = 0;
-    for file in files.filter(|it| it.extension().is_some_and(|it| it == "toml")) {
-        let start = after(
-            open(&std::fs::read_to_string(&file).expect("it's text"), "", None),
-            &[Act::Reject],
-        );
+    for (name, state) in course() {
+        let start = after(state, &[Act::Reject]);
         for schedule in start.game().and_then(|it| it.schedules()).expect("it was explored") {
             schedule.iter().fold(start.clone(), |state, action| {
                 let state = state.reduce(Act::Play(*action));
                 let (said, place) =
                     (words::said(&state).0, schedule_to_text(&state.progress.schedule));
-                assert!(
-                    state.timeline.is_some() && !said.is_empty(),
-                    "{}: {place}",
-                    file.display()
-                );
+                assert!(state.timeline.is_some() && !said.is_empty(), "{name}: {place}");
                 count += 1;
                 state
             });
@@ -144,4 +161,67 @@ fn a_goal_that_is_missed_at_the_end_is_not_blamed_on_the_last_step() {
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
     let state = after(open(&text, "", None), &[Act::Reject, A, A, lose, A, A, A, B, B, B]);
     assert_eq!(words::said(&state).0, "两个都跑完了，结果不对：charged最后是200，本应等于100。");
+}
+
+#[test]
+fn a_lost_reply_leads_to_a_second_charge() {
+    let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
+    let lost = after(open(&read("12-charge.toml"), "", None), &[Act::Reject, A, A, lose]);
+    assert!(words::said(&lost).0.contains("响应丢了"));
+    assert_eq!(words::said(&after(lost, &[A])).0, "弄坏了！A写入成功，charged现在是200。");
+}
+
+#[test]
+fn approving_wins_two_levels_and_the_hints_break_the_others_in_the_fewest_steps() {
+    let mut approved = Vec::new();
+    let course = course();
+    assert_eq!(course.len(), 12);
+    for (name, state) in course {
+        let mut state = after(state, &[Act::Reject]);
+        if state.version().verdict == Verdict::Safe {
+            approved.push(name);
+            continue;
+        }
+        for _ in schedule_from_text(&state.version().schedule).expect("it's a schedule") {
+            assert!(!state.is_broken(), "{name}");
+            state = after(state, &[Act::Hint]);
+            let Some(Notice::Hint(action)) = state.notice else {
+                unreachable!("{name} has no hint")
+            };
+            state = after(state, &[Act::Play(action)]);
+        }
+        assert!(state.is_broken(), "{name}");
+    }
+    assert_eq!(approved, ["05-tickets.toml", "10-report.toml"]);
+}
+
+#[test]
+fn a_tab_that_was_opened_earlier_leaves_a_solved_level_solved() {
+    let earlier = after(open(SYNC, "", None), &[Act::Reject, A]);
+    let saved = |stored| earlier.progress.to_text_over(Some(stored), &earlier.data.level);
+    assert_eq!(saved("solved\tdone\t11x21\tscript"), "solved\tbreak\t1\t");
+    assert_eq!(saved("started\tbreak\t\t"), "started\tbreak\t1\t");
+}
+
+#[test]
+fn a_long_pause_breaks_the_fixes_that_assume_short_ones_and_changes_no_progress() {
+    let mut broken = Vec::new();
+    for (name, state) in course() {
+        let versions = &state.data.level.versions;
+        let Some(place) = versions.iter().position(|version| version.pause.is_some()) else {
+            continue;
+        };
+        let fixed = after(state, &[Act::Patch(place)]);
+        let paused = after(fixed.clone(), &[Act::Pause]);
+        let replay = paused.replay().expect("it has one");
+        let expiry = replay.iter().position(|action| *action == Action::Expire).expect(&name);
+        let expired = after(paused, &[Act::Replay(expiry + 1)]);
+        assert!(words::said(&expired).0.starts_with("A的所有线程都暂停了"), "{name}");
+        let end = after(expired, &[Act::Replay(replay.len())]);
+        assert!(end.is_broken() && end.timeline.is_some() && end.answer.is_none(), "{name}");
+        let back = after(end, &[Act::Leave]);
+        assert_eq!((back.stage_name(), &back.progress), ("done", &fixed.progress));
+        broken.push(name);
+    }
+    assert_eq!(broken, ["01-invoices.toml", "11-coupon.toml"]);
 }

@@ -6,7 +6,7 @@ use super::{
 };
 use fencelab::{
     Headline,
-    explore::game::{Action, Doing, Fault, Position, WorkerState},
+    explore::game::{Action, Doing, Fault, Game, Position, WorkerState},
     program::Reply,
     say,
     sim::{Event, EventKind},
@@ -14,7 +14,7 @@ use fencelab::{
     timeline::parse,
     wording::{self, Lang},
 };
-use fencelab_lesson::level::{Level, Verdict};
+use fencelab_lesson::level::{Level, Pause, Verdict};
 
 pub fn name(state: &State, worker: usize) -> String {
     state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()
@@ -22,7 +22,11 @@ pub fn name(state: &State, worker: usize) -> String {
 
 /// Whether tokens matter: some store looks at them.
 pub fn has_tokens(state: &State) -> bool {
-    state.game().is_some_and(|it| it.scene().stores.iter().any(|it| it.policy.value.keeps_token()))
+    state.game().is_some_and(compares_tokens)
+}
+
+pub fn compares_tokens(game: &Game) -> bool {
+    game.scene().stores.iter().any(|store| store.policy.value.keeps_token())
 }
 
 /// The status line, and whether it's good or bad news.
@@ -38,7 +42,7 @@ pub fn said(state: &State) -> (String, &'static str) {
         return match state.progress.stage {
             Stage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
             Stage::Fix => (
-                say!(lang, zh: "选一个补丁，我们会用所有次序来试它。", en: "Choose a patch. Every order of steps is tried against it."),
+                say!(lang, zh: "选一个补丁，我们会用所有顺序来试它。", en: "Choose a patch. Every order of steps is tried against it."),
                 "ask",
             ),
             Stage::Review | Stage::Break => (
@@ -74,7 +78,7 @@ pub fn said(state: &State) -> (String, &'static str) {
             (state.version().unmet.in_lang(lang).to_owned(), "bad")
         }
         (false, false) if is_over => (
-            say!(lang, zh: "两个都跑完了，没有出错。撤销几步，换个次序试试。", en: "Both are done, and nothing went wrong. Undo, and try another order."),
+            say!(lang, zh: "两个都跑完了，没有出错。撤销几步，换个顺序试试。", en: "Both are done, and nothing went wrong. Undo, and try another order."),
             "notice",
         ),
         (false, _) => (step, ""),
@@ -136,7 +140,7 @@ fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
         EventKind::ReleaseDenied { .. } => {
             say!(lang, zh: "{name}想释放锁，可是早已不持有。", en: "{name} tries to release a lock that it no longer holds.")
         }
-        EventKind::LeaseExpired { .. } if state.data.level.short_pauses => {
+        EventKind::LeaseExpired { .. } if state.has_short_pauses() => {
             say!(lang, zh: "{name}的租约过期了，任务还在继续。", en: "{name}'s lease expires. Nothing stops its job.")
         }
         EventKind::LeaseExpired { .. } => {
@@ -196,7 +200,7 @@ fn noticed(state: &State, notice: Notice) -> String {
     let (lang, position) = (state.data.lang, state.position.as_ref());
     match notice {
         Notice::WronglyApproved => {
-            say!(lang, zh: "先别合并：有一种次序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
+            say!(lang, zh: "先别合并：有一种顺序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
         }
         Notice::Hint(next) => {
             let next = action(state, next);
@@ -209,7 +213,8 @@ fn noticed(state: &State, notice: Notice) -> String {
             say!(lang, zh: "从这里已经弄不坏了，撤销{count}步。", en: "You can't break it from here. Undo {count} steps.")
         }
         Notice::Unbreakable => {
-            say!(lang, zh: "任何次序都弄不坏它，从头再来也一样。", en: "No order breaks it, not even from the start.")
+            let condition = state.data.level.condition(lang);
+            say!(lang, zh: "只要{condition}，任何顺序都弄不坏它。", en: "No order breaks it, as long as {condition}.")
         }
         Notice::DamagedLink => say!(lang,
             zh: "这个链接不完整，或者关卡改过了，无法重放。请让对方重新复制一次。你自己的进度没有变。",
@@ -275,26 +280,25 @@ pub fn worker(
     (if is_played { action(state, Action::Step(place)) } else { name(state, place) }, doing)
 }
 
+/// The question that a fix under short pauses leaves open.
+pub fn if_paused(Pause { worker, .. }: &Pause, lang: Lang) -> String {
+    say!(lang, zh: "如果{worker}暂停了呢？", en: "And if {worker} is paused?")
+}
+
+/// How this project's Python listings are run.
+pub fn is_run(lang: Lang) -> String {
+    say!(lang,
+        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
+        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.")
+}
+
 /// What the level assumes.
 pub fn assumed(level: &Level, lang: Lang) -> String {
-    let pauses = match level.short_pauses {
-        true => {
-            say!(lang, zh: "假设：进程不会长时间暂停。", en: "Assumed: no worker is paused for long. ")
-        }
-        false => {
-            say!(lang, zh: "假设：进程可以在任何一行暂停任意久。", en: "Assumed: a worker can be paused at any line, for any time. ")
-        }
-    };
-    let allows = |fault: Fault| level.faults.iter().any(|it| it == fault.as_text());
-    let faults = match (allows(Fault::ReplyLost), allows(Fault::RequestLost)) {
-        (true, true) => {
-            say!(lang, zh: "最多丢失一次写请求或它的响应。", en: "One write or its reply may get lost. ")
-        }
-        (true, false) => {
-            say!(lang, zh: "最多丢失一次写入的响应。", en: "The reply to one write may get lost. ")
-        }
-        (false, true) => say!(lang, zh: "最多丢失一次写请求。", en: "One write may get lost. "),
-        (false, false) => String::new(),
-    };
-    pauses + &faults + &say!(lang, zh: "没有别的故障。", en: "Nothing else fails. ")
+    if level.short_pauses || !level.faults.is_empty() {
+        let condition = level.condition(lang);
+        return say!(lang, zh: "假设：{condition}。", en: "Assumed: {condition}. ");
+    }
+    say!(lang,
+        zh: "假设：进程可以在任何一行暂停任意久。没有别的故障。",
+        en: "Assumed: a worker can be paused at any line, for any time. Nothing else fails. ")
 }
