@@ -133,3 +133,14 @@ pub fn restore_works_when_pasted_without_its_call(mut client: Client) {
     assert_eq!(client.ask(&recipe_text("mariadb/restore.sql")), "");
     assert_eq!(client.read(RowId(1)), (0, Token(1_000_000_000)));
 }
+
+pub fn only_insert_ignore_tells_a_duplicate(server: &Server) {
+    let level = pages::text("levels/10-report.toml");
+    let java = level.split('"').find(|text| text.starts_with("INSERT IGNORE")).expect("it has one");
+    let counts = |insert: &str| pages::python("duplicates.py", &[&server.port(), insert]);
+    assert_eq!(counts(java), "1 0");
+    assert_eq!(
+        counts(&(java.replace(" IGNORE", "") + " ON DUPLICATE KEY UPDATE day = day")),
+        "1 1"
+    );
+}

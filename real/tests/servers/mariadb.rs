@@ -1,8 +1,9 @@
 //! MariaDB as a store and as a lock service.
 
 use crate::{MARIADB, innodb, model, prose, restore, sql};
+use fencelab::ids::RowId;
 use fencelab_real::system::{
-    lock,
+    Store, lock,
     mariadb::{ROOT, SETUP, SQL},
     sql::Client,
     store,
@@ -45,6 +46,23 @@ fn a_fence_is_added_while_old_programs_write() {
     sql::a_fence_is_added_while_old_programs_write(apart("migrates"));
 }
 
+/// Debian's version has the setting, and it's off.
+#[test]
+fn with_snapshot_isolation_a_fenced_write_after_a_read_is_error_1020() {
+    let [mut old, mut new] = [(); 2].map(|()| apart("snapshots"));
+    new.run("schema", &[]);
+    new.create(RowId(7));
+    let write = |client: &Client, token: u32| {
+        let variables = [("id", 7), ("token", token), ("balance", token)];
+        client.script("write", &variables.map(|(name, value)| (name, value.to_string())))
+    };
+    old.ask("SET innodb_snapshot_isolation = ON; BEGIN; SELECT * FROM account;");
+    new.ask(&write(&new, 42));
+    let answer = old.ask(&write(&old, 41));
+    assert!(answer.contains("ERROR 1020"), "{answer}");
+    assert_eq!(old.ask("SELECT @@in_transaction;"), "0");
+}
+
 #[test]
 fn enforce_waits_for_two_seconds() {
     sql::enforce_waits_for_two_seconds(apart("waits"), apart("waits"));
@@ -58,6 +76,11 @@ fn why_sees_what_the_write_saw() {
 #[test]
 fn a_lock_can_be_taken_in_a_transaction() {
     innodb::a_lock_can_be_taken_in_a_transaction(&SQL, &MARIADB);
+}
+
+#[test]
+fn only_insert_ignore_tells_a_duplicate() {
+    innodb::only_insert_ignore_tells_a_duplicate(&MARIADB);
 }
 
 #[test]

@@ -64,6 +64,11 @@ fn a_lock_can_be_taken_in_a_transaction() {
 }
 
 #[test]
+fn only_insert_ignore_tells_a_duplicate() {
+    innodb::only_insert_ignore_tells_a_duplicate(&MYSQL);
+}
+
+#[test]
 fn names_are_compared_exactly() {
     innodb::names_are_compared_exactly(&MYSQL);
 }
