@@ -3,6 +3,7 @@ import { expect, type FrameLocator, type Page } from "@playwright/test";
 import frozen from "../loader/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
 import { LANGS, WORDS } from "./lesson";
+import { ownSite } from "./scorm-package";
 
 interface Heard {
   type: string;
@@ -73,6 +74,23 @@ test("a question tells the page of answers and of the score", async ({ page, cou
   await answer("still-holder");
   await expect.poll(() => page.evaluate(() => heard.length)).toBe(6);
   expect(await page.evaluate(() => heard.at(-1)?.detail), "a later mistake takes nothing away").toEqual({ score: 1 });
+});
+
+test("an exercise tells the page of changes, and shows its text if asked to", async ({ page, course, baseURL }) => {
+  const exercise = '<fencelab-figure lesson="01-two-executors" name="during-the-report" lang="en" workbench></fencelab-figure>';
+  const frame = await course.open(host(baseURL, exercise));
+  const text = frame.getByRole("textbox");
+  await expect(text).toBeVisible();
+  const before = await text.inputValue();
+  await frame.getByRole("slider").press("ArrowRight");
+  await expect(text).not.toHaveValue(before);
+  const detail = { text: await text.inputValue(), outcome: expect.stringMatching(/^[a-z-]+$/) };
+  await expect.poll(() => page.evaluate(() => heard.filter(({ type }) => type === "change"))).toEqual([{ type: "change", detail }]);
+});
+
+test("on a site with one language, every embed gets that one", async ({ course }) => {
+  const frame = await course.open(host(ownSite(), '<fencelab-figure lesson="01-first" name="late" lang="zh"></fencelab-figure>'));
+  await expect(frame.locator("fencelab-timeline")).toHaveAttribute("lang", "en");
 });
 
 test("a page can have ten figures, the script twice, and elements from before and after it", async ({ page, course, baseURL }) => {

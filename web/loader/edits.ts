@@ -17,13 +17,16 @@ const WORDS: Record<Lang, { title: string; note: string }> = {
 
 const SECTION = "edited";
 
+// Keys that look like an edit's: review cards, levels' progress, and the text that the lab shows anyway.
+const NOT_LESSONS = ["card", "level", "lab"];
+
 // The text of each edit, by its id on the shelf: `edited/01-two-executors/delay`.
 export function storedEdits(): Map<string, string> {
   const edits = new Map<string, string>();
   for (const [key, text] of all().sort()) {
-    // Answers and undo copies have a third part, and the lab shows its own text anyway.
-    const [lesson, name, ...rest] = key.slice(PREFIX.length).split(":");
-    if (name && rest.length === 0 && lesson !== "card" && lesson !== "lab") edits.set(`${SECTION}/${lesson}/${name}`, text);
+    // Answers and undo copies have a third part.
+    const [lesson = "", name, ...rest] = key.slice(PREFIX.length).split(":");
+    if (name && rest.length === 0 && !NOT_LESSONS.includes(lesson)) edits.set(`${SECTION}/${lesson}/${name}`, text);
   }
   return edits;
 }

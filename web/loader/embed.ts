@@ -1,6 +1,9 @@
 // Loaded by other sites: <fencelab-figure lesson="02-timeline" name="seed" lang="en"> shows that figure or question in a
 // frame, fits its height, and dispatches the events "answer", "score" and "change".
 
+// The site's languages. Its generator puts them in front of this script.
+declare const SITE_LANGS: string[];
+
 // The folder of this script is the root of the site.
 const root = new URL(".", (document.currentScript as HTMLScriptElement).src);
 
@@ -10,7 +13,8 @@ function address(it: HTMLElement): URL {
   const part = link ? "embed/" : name ? `embed/${lesson}/${name}/` : `${lesson}/`;
   // Only the first part of a language tag counts, in any case: zh-CN, zh-Hans, ZH and zh_TW are Chinese.
   const isChinese = /^\s*zh(?![a-z])/i.test(lang ?? "");
-  const url = new URL(`${isChinese ? "zh" : "en"}/${part}`, root);
+  const wanted = isChinese ? "zh" : "en";
+  const url = new URL(`${SITE_LANGS.includes(wanted) ? wanted : SITE_LANGS[0]}/${part}`, root);
   for (const option of ["workbench", "verdict", "theme", "attempts"]) {
     const value = it.getAttribute(option);
     if (value !== null) url.searchParams.set(option, value);

@@ -90,6 +90,8 @@ export class Island extends HTMLElement {
   #turn = 0;
   // The text that the figure had when the workbench was opened from it: so it comes back.
   left: string | undefined;
+  // How it gets the data of `data-src`. A quiz that an attempt has put together gets it from several files.
+  fetchProps = fetchProps;
   // The first picture and everything next to it, shown while no component runs here.
   #first: ChildNode[] | undefined;
 
@@ -293,7 +295,7 @@ export class Island extends HTMLElement {
     const slow = setTimeout(() => note(this, langOf(this), "slow"), SLOW_MS);
     try {
       const { src } = this.dataset;
-      const props = src === undefined ? undefined : (this.#props ?? fetchProps(src));
+      const props = src === undefined ? undefined : (this.#props ?? this.fetchProps(src));
       const [mount, fetched] = await Promise.all([this.#load(at), props]);
       this.#props ??= fetched;
       if (!this.isConnected || hasStopped()) return;
@@ -302,7 +304,7 @@ export class Island extends HTMLElement {
       // What the author chose for the timeline of a prediction comes with the question.
       const question = this.parentElement?.closest<Island>("fencelab-quiz");
       const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
-      const app = mount(part, { ...question?.figure, ...this.#props, ...here });
+      const app = mount(part, { ...question?.figure, ...this.#props, ...here, showsText: "workbench" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));

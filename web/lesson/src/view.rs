@@ -168,6 +168,13 @@ impl Item {
 }
 
 impl ItemView {
+    /// Whether it's answered by choosing alone. Where the first attempt counts, only these have a single try.
+    #[must_use]
+    pub fn is_chosen(&self) -> bool {
+        matches!(self.kind, Kind::Choice | Kind::Happened | Kind::Schedule)
+            || self.controls.is_choice()
+    }
+
     /// Whether it's a question in words alone, whose author has marked the right answer.
     #[must_use]
     pub fn is_concept(&self) -> bool {

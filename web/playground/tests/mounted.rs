@@ -342,6 +342,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         items: vec![Rc::new(item)],
         words: Vec::new(),
         review: false,
+        shows_text: false,
         still: false,
     };
     let props = QuizProps { data: Rc::new(data) };

@@ -27,7 +27,7 @@ use crate::{
     ui::{
         hooks::{use_said, use_still_page, wants_less_motion},
         list::each,
-        share::{set, tell},
+        share::{tell, use_changes},
         storage,
         translatable::translatable,
         words::{colon, handle_name},
@@ -40,7 +40,6 @@ use fencelab::{
 };
 use gloo_timers::callback::Interval;
 use grip::Grip;
-use js_sys::Object;
 use picture::Scene;
 use plan::Setting;
 use state::{Act, Figure};
@@ -94,7 +93,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         use_said(if figure.playing.is_some_and(|it| it.is_paused) { &shown } else { &outcome });
     use_still_page(&place);
     use_playing(figure.playing.is_some_and(|it| !it.is_paused), &act);
-    use_changes(&root, figure);
+    use_changes(&root, figure.text(), worst.as_text(), figure.is_held());
 
     let layout = Layout::of_figure(
         figure.picture.timeline(),
@@ -282,20 +281,6 @@ fn button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! { <button type="button" {class} {disabled} {onclick}>{ label }</button> }
-}
-
-/// Tells the page about each change; about a drag, when it ends. A page in a frame passes it on.
-#[hook]
-fn use_changes(root: &NodeRef, figure: &Figure) {
-    let (root, text) = (root.clone(), figure.text().to_owned());
-    let is_first = use_mut_ref(|| true);
-    use_effect_with((text, figure.is_held()), move |(text, is_held)| {
-        if !*is_held && !is_first.replace(false) {
-            let detail = Object::new();
-            set(&detail, "text", text.as_str().into());
-            tell(&root, "fencelab-change", &detail);
-        }
-    });
 }
 
 /// The time between two frames, in milliseconds.

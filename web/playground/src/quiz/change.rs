@@ -15,7 +15,10 @@ use super::{
 };
 use crate::{
     figure,
-    ui::{list::each, note::note, storage, translatable::translatable, words::words},
+    ui::{
+        list::each, note::note, share::use_changes, storage, translatable::translatable,
+        words::words,
+    },
 };
 use fencelab_lesson::{Grade, Sure};
 use gloo_timers::callback::Timeout;
@@ -56,6 +59,8 @@ pub fn Change(props: &QuestionProps) -> Html {
         })
     };
     let stage = stage::use_stage(props, &exercise.picture, stage::grip(&exercise, &act, lang));
+    let root = use_node_ref();
+    use_changes(&root, text, exercise.picture.headline.as_text(), exercise.grab.is_some());
 
     let praise = if *gave_up && text == item.solution { Word::Solution } else { Word::Right };
     let [verdict, reason] = match is_right {
@@ -65,13 +70,13 @@ pub fn Change(props: &QuestionProps) -> Html {
     let smaller = if grade.is_smallest { "" } else { props.say(Word::Smaller) };
     let buttons = figure::words::words(lang);
     translatable(html! {
-        <div class="fl-change" data-key={key}>
+        <div class="fl-change" ref={root} data-key={key}>
             <div class="fl-aim"><strong>{ props.say(Word::Goal) }</strong>{ goals(&grade) }</div>
             { stage }
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
-            <p class={if item.controls.is_choice() { "fl-first-counts" } else { "fl-hidden" }}>{ props.say(Word::FirstCounts) }</p>
+            <p class={if item.is_chosen() { "fl-first-counts" } else { "fl-hidden" }}>{ props.say(Word::FirstCounts) }</p>
             { options(props, &exercise, &act) }
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&item.smallest) }{ " " }{ with_code(&item.explain) }</p>
             <div class="fl-foot">

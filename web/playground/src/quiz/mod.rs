@@ -39,6 +39,8 @@ pub struct QuizData {
     pub words: Vec<String>,
     /// Whether this is a review: the questions are due and start without an answer.
     pub review: bool,
+    /// Whether exercises start with their timeline's text unfolded.
+    pub shows_text: bool,
     /// Whether to render static HTML: questions and answers, without controls.
     pub still: bool,
 }

@@ -10,7 +10,7 @@ use fencelab_lesson::{ChoiceView, Controls, Drag, ItemView, StepView, Version};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, quiz, words, review?, round?}`, with the quiz as a serialised [`QuizView`]. A review keeps only the
+/// `{lang, lesson, quiz, words, review?, round?, showsText?}`, with the quiz as a serialised [`QuizView`]. A review keeps only the
 /// questions that are due, unless it's a round of practice.
 pub fn read(object: &JsValue) -> Read<QuizProps> {
     let mut items = list(&field(object, "quiz")?, "items", item)?;
@@ -21,7 +21,9 @@ pub fn read(object: &JsValue) -> Read<QuizProps> {
     let items = items.into_iter().map(Rc::new).collect();
     let words = list(object, "words", |word| word.as_string().ok_or_else(|| wrong("words")))?;
     let (lang, lesson) = (lang(object)?, text(object, "lesson")?);
-    Ok(QuizProps { data: Rc::new(QuizData { lang, lesson, items, words, review, still: false }) })
+    let shows_text = field(object, "showsText")?.is_truthy();
+    let data = QuizData { lang, lesson, items, words, review, shows_text, still: false };
+    Ok(QuizProps { data: Rc::new(data) })
 }
 
 fn item(object: &JsValue) -> Read<ItemView> {

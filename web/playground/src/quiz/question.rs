@@ -139,11 +139,10 @@ fn facts(props: &QuestionProps, answer: &Answer) -> Html {
 
 /// The style sheet shows this where an instructor has chosen it.
 fn first_counts(props: &QuestionProps) -> Html {
-    match props.item().kind {
-        Kind::Choice | Kind::Happened | Kind::Schedule => {
-            html! { <p class="fl-first-counts">{ props.say(Word::FirstCounts) }</p> }
-        }
-        _ => html! { <span /> },
+    if props.item().is_chosen() {
+        html! { <p class="fl-first-counts">{ props.say(Word::FirstCounts) }</p> }
+    } else {
+        html! { <span /> }
     }
 }
 

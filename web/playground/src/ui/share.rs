@@ -64,6 +64,21 @@ pub fn tell(root: &NodeRef, event: &str, detail: &JsValue) {
     }
 }
 
+/// Tells the page about each change of a timeline; about a drag, when it ends. A page in a frame passes it on.
+#[hook]
+pub fn use_changes(root: &NodeRef, text: &str, outcome: &'static str, is_held: bool) {
+    let root = root.clone();
+    let is_first = use_mut_ref(|| true);
+    use_effect_with((text.to_owned(), is_held), move |(text, is_held)| {
+        if !*is_held && !is_first.replace(false) {
+            let detail = Object::new();
+            set(&detail, "text", text.as_str().into());
+            set(&detail, "outcome", outcome.into());
+            tell(&root, "fencelab-change", &detail);
+        }
+    });
+}
+
 /// Tells the page about a checked answer to anything that counts as a question.
 pub fn announce_answer(lesson: &str, question: &str, kind: &str, is_right: bool, confidence: &str) {
     let detail = Object::new();

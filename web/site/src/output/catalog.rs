@@ -90,7 +90,11 @@ impl<'a> Catalog<'a> {
             File::new("404.html", || Ok(page::not_found(site))),
         ];
         for (name, bytes) in bundle.files(site.live) {
-            files.push(File::new(name, move || Ok(bytes)));
+            if name == EMBED_SCRIPT {
+                files.push(File::new(name, move || Ok(with_languages(bytes, &site.langs))));
+            } else {
+                files.push(File::new(name, move || Ok(bytes)));
+            }
         }
         let sitemap = site.place.sitemap(&book.paths(), &site.langs);
         if let (Some(sitemap), Some(robots)) = (sitemap, site.place.robots()) {
@@ -117,6 +121,15 @@ impl<'a> Catalog<'a> {
         list.lab();
         Ok(list.files)
     }
+}
+
+/// What other sites load to show our figures.
+const EMBED_SCRIPT: &str = "embed.js";
+
+/// Tells that script which languages the site has. The block keeps the name out of the other site's scope.
+fn with_languages(script: &[u8], langs: &[Lang]) -> Vec<u8> {
+    let start = format!("{{const SITE_LANGS={};\n", serde_json::json!(langs));
+    [start.as_bytes(), script, b"}\n"].concat()
 }
 
 /// Lists the files of one language. Paths are below the root of that language.

@@ -9,7 +9,7 @@ use fencelab_lesson::Hint;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Folded, unless there's no other way to solve the exercise.
+/// Folded, unless the page asks for it or there's no other way to solve the exercise.
 pub fn view(
     props: &QuestionProps,
     exercise: &Exercise,
@@ -22,7 +22,7 @@ pub fn view(
     });
     let rows = (item.timeline.lines().count() + 2).to_string();
     html! {
-        <details class="fl-typed" open={item.controls.is_empty()}>
+        <details class="fl-typed" open={props.data.shows_text || item.controls.is_empty()}>
             <summary>{ props.say(Word::AsText) }</summary>
             <pre translate="no">{ item.timeline.trim_end() }</pre>
             if !props.data.still {
