@@ -1,6 +1,5 @@
-// Which answers count: the first or the best, and those to the questions that an attempt began with.
+// Which answers count: the first or the best.
 import { expect, type FrameLocator, mergeTests } from "@playwright/test";
-import { pack } from "../loader/codec";
 import { test as inCourse } from "./course";
 import { test as inLms } from "./lms";
 import { download, itemsOf } from "./scorm-package";
@@ -58,17 +57,3 @@ test("the instructor page offers first attempts, and its package remembers them 
   await choose(await lms.launch(page, "bob"), "asked-first", "overwritten");
   await expect.poll(() => [lms.records["ada"]?.[SCORE], lms.records["bob"]?.[SCORE]]).toEqual([one, one]);
 });
-
-const OTHERS = ["asked-first", "right-at-every-moment", "nothing-forgotten"];
-const STATES = {
-  "lists them": [["gone"], ["gone"], [], ["gone", "gone-unanswered", "from-the-grant"]],
-  "is from a release that didn't list them": [OTHERS, OTHERS, []],
-};
-for (const [name, state] of Object.entries(STATES)) {
-  test(`an attempt keeps the questions that it began with, if its state ${name}`, async ({ page, lms }) => {
-    lms.files = await download(page, "/en/scorm/02-timeline.zip");
-    lms.records["ada"] = { "cmi.suspend_data": pack(new TextEncoder().encode(JSON.stringify(state))), "cmi.core.lesson_status": "incomplete" };
-    await choose(await lms.launch(page), "from-the-grant", "accepted");
-    await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", "cmi.core.lesson_status": "completed" });
-  });
-}

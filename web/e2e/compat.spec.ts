@@ -37,8 +37,11 @@ async function store(page: Page, entries: Record<string, string>): Promise<void>
 }
 
 async function wake(island: Locator): Promise<void> {
-  await island.scrollIntoViewIfNeeded();
-  await expect(island).toHaveAttribute("data-awake");
+  // A started attempt may replace the island with one that has its own questions.
+  await expect(async () => {
+    await island.scrollIntoViewIfNeeded();
+    await expect(island).toHaveAttribute("data-awake", { timeout: 1_000 });
+  }).toPass({ timeout: 20_000 });
 }
 
 async function expectAnswers(page: Page | FrameLocator, lesson: Lesson): Promise<void> {

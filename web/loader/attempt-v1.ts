@@ -1,6 +1,7 @@
-// The questions of each lesson in the releases whose states didn't list them. This never changes.
+// Finds the questions of an attempt from b0b87db, whose states didn't list them.
 
-export const V1_QUESTIONS = new Map([
+// Those of this project's lessons in that release. This never changes.
+const V1_QUESTIONS = new Map([
   ["01-two-executors", ["asleep-overwrites", "during-the-report", "which-renewals", "outlast-the-delay"]],
   ["02-timeline", ["asked-first", "from-the-grant", "right-at-every-moment", "nothing-forgotten"]],
   ["03-token", ["unordered", "nobody-told", "upside-down", "price-of-before"]],
@@ -10,3 +11,12 @@ export const V1_QUESTIONS = new Map([
   ["07-misconceptions", ["told-its-turn", "numbers-from-a-table", "report-with-nobody"]],
   ["08-remember", ["remember-order", "remember-gap", "remember-read", "remember-which-holds", "remember-around", "remember-which-goes-back"]],
 ]);
+
+export function unlistedQuestions(lesson: string, answered: string[], { current, spare }: { current: string[]; spare: string[] }): string[] {
+  const ours = V1_QUESTIONS.get(lesson);
+  // The others are predictions, or gone.
+  const known = answered.filter((id) => current.includes(id) || spare.includes(id));
+  // An author's lesson may have the name of one of ours.
+  if (ours && known.every((id) => ours.includes(id))) return ours;
+  return [...new Set([...current, ...known])];
+}

@@ -1,9 +1,9 @@
 // A student's work on the questions of a page: its score, and the state that an LMS or a SPLICE host keeps of it.
 
-import { V1_QUESTIONS } from "./attempt-v1";
+import { unlistedQuestions } from "./attempt-v1";
 import { pack, unpack } from "./codec";
 import { firstAnswer, keepFirstAnswer } from "./first-answers";
-import { all, type Entry, keepAll, LEVEL, PREFIX } from "./kept";
+import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "./kept";
 
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
 const STATE_MAX = 4_095;
@@ -11,7 +11,17 @@ const STATE_MAX = 4_095;
 // The islands whose answers count.
 export const SCORED = "fencelab-quiz, fencelab-level";
 
-type State = [answered: string[], right: string[], kept: Entry[], counted?: string[]];
+type State = [answered: string[], right: string[], kept: Entry[], began?: string[]];
+
+// The ids of a lesson's questions and levels.
+export interface Questions {
+  // Those that the page shows to a new attempt.
+  current: string[];
+  // Those that it can show as well.
+  spare: string[];
+  // Those of which only the first answer counts.
+  once: string[];
+}
 
 export class Attempt {
   readonly #answered = new Set<string>();
@@ -21,21 +31,39 @@ export class Attempt {
   readonly #newKeys = new Set<string>();
   readonly #prefix: string;
   #isApart = false;
-  // The questions that the attempt began with. Those that a lesson gets later would lower the score.
-  #counted: string[];
+  // The questions that the attempt began with. It keeps them, however the lesson changes.
+  #began: string[];
 
-  // `questions` are those on the page that can count for the score. Of those in `once`, only the first answer does.
   constructor(
     readonly lesson: string,
-    readonly questions: string[],
-    readonly once: string[],
+    readonly questions: Questions,
   ) {
     this.#prefix = `${PREFIX}${lesson}:`;
-    this.#counted = questions;
+    this.#began = questions.current;
+  }
+
+  // The questions that the page has to show.
+  get asked(): string[] {
+    return this.#began.filter((id) => this.#canShow(id));
+  }
+
+  // A question that the author has deleted can't be put right, so it counts only if its answer is final.
+  get #counted(): string[] {
+    const final = this.questions.once.length > 0 ? this.#answered : this.#right;
+    return this.#began.filter((id) => this.#canShow(id) || final.has(id));
+  }
+
+  #canShow(id: string): boolean {
+    return this.questions.current.includes(id) || this.questions.spare.includes(id);
+  }
+
+  // Grows with each answer that can change the score or the status.
+  get progress(): number {
+    return this.#answered.size + this.#right.size;
   }
 
   record(question: string, isRight: boolean): void {
-    const isOnce = this.once.includes(question);
+    const isOnce = this.questions.once.includes(question);
     if (isOnce && !this.#isApart) keepFirstAnswer(this.lesson, question, isRight);
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
@@ -51,7 +79,7 @@ export class Attempt {
 
   // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
   #isRight(id: string): boolean {
-    const first = this.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
+    const first = this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
     return first ?? this.#right.has(id);
   }
 
@@ -71,7 +99,7 @@ export class Attempt {
     const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") || key.startsWith(LEVEL) ? 0 : value.length);
     kept.sort((one, other) => rank(one) - rank(other));
     for (;;) {
-      const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#counted] satisfies State)));
+      const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#began] satisfies State)));
       if (state.length <= STATE_MAX || kept.length === 0) return state;
       kept.pop();
     }
@@ -84,15 +112,16 @@ export class Attempt {
       const [codec, data = ""] = state.split(".");
       const bytes = unpack(codec, data);
       if (typeof bytes === "string") return;
-      const [answered, right, kept, counted] = JSON.parse(new TextDecoder().decode(bytes)) as State;
+      const [answered, right, kept, listed] = JSON.parse(new TextDecoder().decode(bytes)) as State;
       for (const id of answered) this.#answered.add(id);
       // The state's answers came first.
-      for (const id of answered) if (this.once.includes(id)) this.#right.delete(id);
+      for (const id of answered) if (this.questions.once.includes(id)) this.#right.delete(id);
       for (const id of right) this.#right.add(id);
-      const began = counted ?? V1_QUESTIONS.get(this.lesson) ?? [];
-      if (began.some((id) => answered.includes(id))) this.#counted = began.filter((id) => this.questions.includes(id) || this.#answered.has(id));
+      const began = listed ?? unlistedQuestions(this.lesson, answered, this.questions);
+      // If none of them is left, the lesson is a new one.
+      if (answered.length > 0 && began.some((id) => this.#canShow(id))) this.#began = began;
       const entries = kept.map(([key, value]): Entry => [(key.startsWith(LEVEL) ? PREFIX : this.#prefix) + key, value]);
-      keepAll(entries.filter(([key]) => !this.#newKeys.has(key)));
+      keepAll(entries.filter(([key, value = ""]) => !this.#newKeys.has(key) || (isOfLevel(key) && saysSolved(value))));
     } catch {
       // Another version has written it, or something else did.
     }

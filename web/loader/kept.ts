@@ -7,8 +7,10 @@ export const LEVEL = "level:";
 // How far the reader is in a level. web/playground/src/level/progress.rs writes it.
 export function levelProgress(id: string): "solved" | "started" | undefined {
   const kept = new Map(all()).get(PREFIX + LEVEL + id);
-  return kept === undefined ? undefined : kept.startsWith("solved\t") ? "solved" : "started";
+  return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";
 }
+
+export const saysSolved = (progress: string): boolean => progress.startsWith("solved\t");
 
 // All stored entries. Empty if storage is blocked.
 export function all(): [string, string][] {

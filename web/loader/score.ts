@@ -2,6 +2,7 @@
 // SCORM 1.2, or else with SPLICE messages (https://cssplice.org).
 
 import { Attempt, SCORED } from "./attempt";
+import { pageQuestions, showQuestions } from "./attempt-page";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
 import { connectScorm } from "./scorm";
@@ -19,15 +20,12 @@ interface Answer {
 
 // Returns the student's id, if there's an LMS.
 export function reportScore(tools: Tools): string | undefined {
-  // A prediction is right or wrong by luck.
-  const questions = asked((it) => it.dataset["kind"] !== "predict");
-  // Only where the question says so: what has to be dragged or ordered is solved by trying.
-  const once = document.querySelector("[data-attempts=first]") ? asked((it) => it.querySelector(".fl-first-counts") !== null) : [];
+  const questions = pageQuestions();
   const lesson = document.querySelector<HTMLElement>(SCORED)?.dataset["lesson"];
   if (lesson === undefined) return undefined;
-  const attempt = new Attempt(lesson, questions, once);
-  const lms = questions.length > 0 ? findLms() : undefined;
-  const report = questions.length > 0 ? connect(lms, attempt, tools) : undefined;
+  const attempt = new Attempt(lesson, questions);
+  const lms = questions.current.length > 0 ? findLms() : undefined;
+  const report = questions.current.length > 0 ? connect(lms, attempt, tools) : undefined;
   addEventListener("fencelab-answer", (event) => {
     const answer = (event as CustomEvent<Answer>).detail;
     tell("answer", answer);
@@ -37,14 +35,10 @@ export function reportScore(tools: Tools): string | undefined {
   return lms?.get("cmi.core.student_id");
 }
 
-// Not by `:has()`: a browser without it may still show questions, and their grade would get lost.
-function asked(counts: (question: HTMLElement) => boolean): string[] {
-  return [...document.querySelectorAll<HTMLElement>(`:is(${SCORED}) [data-item]`)].filter(counts).map((it) => it.dataset["item"] ?? "");
-}
-
 function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {
-  if (!lms) return connectSplice(attempt);
+  if (!lms) return connectSplice(attempt, tools);
   const report = connectScorm(lms, attempt, tools);
+  showQuestions(attempt.asked, tools);
   // A package has no offline copy, and the network may be gone by the time the student scrolls to the questions.
   for (const quiz of document.querySelectorAll<Island>(SCORED)) void quiz.wake();
   return report;

@@ -166,6 +166,8 @@ function standIn(name: string, value: string): string {
   }
 }
 
+export const isStandIn = (state: string): boolean => state.endsWith(".");
+
 // HH:MM:SS, with as many hours as it takes.
 function timespan(ms: number): string {
   const seconds = Math.ceil(ms / 1_000);

@@ -2,7 +2,7 @@
 
 import type { Attempt } from "./attempt";
 import type { Tools } from "./notes";
-import { EXIT, hasGoneOffline, isReachable, type Lms, SCORE, STATE, STATUS, type Values } from "./scorm-api";
+import { EXIT, hasGoneOffline, isReachable, isStandIn, type Lms, SCORE, STATE, STATUS, type Values } from "./scorm-api";
 import { Backup } from "./scorm-backup";
 import { gradeNote, type Message } from "./scorm-note";
 
@@ -35,6 +35,8 @@ export function connectScorm(lms: Lms, attempt: Attempt, tools: Tools): () => vo
 class GradedSession {
   // What the LMS had at the launch. The grade never falls below it, even if the state is damaged or the questions changed.
   readonly #launch: { score: string; status: string };
+  // The attempt's progress that this grade stands for. None if the LMS has no grade, or only its stand-in.
+  readonly #gradedProgress: number | undefined;
   // The last status that is known to have arrived.
   #status: string;
   // Counts answers and failures. Everything is saved once a commit has arrived with none of them in between.
@@ -50,6 +52,8 @@ class GradedSession {
   ) {
     this.#status = lms.get(STATUS);
     this.#launch = { score: lms.get(SCORE), status: this.#status };
+    const hasGrade = this.#launch.score !== "" && isStarted(this.#status) && !isStandIn(lms.get(STATE));
+    this.#gradedProgress = hasGrade ? attempt.progress : undefined;
   }
 
   start(): void {
@@ -116,13 +120,16 @@ class GradedSession {
   }
 
   #values(): Values & { [STATUS]: string } {
-    const { score, isComplete } = this.attempt;
+    const { score, isComplete, progress } = this.attempt;
+    // Only an answer changes a grade, even if the lesson has lost questions since.
+    const isAsGraded = progress === this.#gradedProgress;
     // Without a status, the LMS takes the lesson for completed as soon as it's closed.
     const reached = isComplete ? "completed" : "incomplete";
-    const status = isFinished(this.#launch.status) ? this.#launch.status : reached;
+    const status = isAsGraded || isFinished(this.#launch.status) ? this.#launch.status : reached;
     const values = { [STATE]: this.attempt.state(), [EXIT]: "suspend", [STATUS]: status };
     if (score === undefined) return values;
-    const best = Math.max(Math.round(100 * score), Number(this.#launch.score) || 0);
+    const earned = isAsGraded ? 0 : Math.round(100 * score);
+    const best = Math.max(earned, Number(this.#launch.score) || 0);
     return { "cmi.core.score.min": "0", "cmi.core.score.max": "100", [SCORE]: String(best), ...values };
   }
 }

@@ -1,7 +1,9 @@
 // Talks to the site around a frame with SPLICE messages (https://cssplice.org): events, the score and the state.
 
 import { type Attempt, SCORED } from "./attempt";
+import { showQuestions } from "./attempt-page";
 import type { Island } from "./island";
+import type { Tools } from "./notes";
 
 // What a site may send. Some of them give the state back as JSON.
 interface Message {
@@ -18,7 +20,7 @@ export function tell(name: string, data: object): void {
 
 // Maybe nobody answers. So the page goes on without the kept state, and takes it over when it comes. Returns what to
 // call after each answer.
-export function connectSplice(attempt: Attempt): (question: string) => void {
+export function connectSplice(attempt: Attempt, tools: Tools): (question: string) => void {
   const message_id = `fencelab-${Math.random()}`;
   const report = (): void => {
     const { score } = attempt;
@@ -30,6 +32,7 @@ export function connectSplice(attempt: Attempt): (question: string) => void {
     removeEventListener("message", take);
     if (data.error !== undefined) return;
     attempt.restore(kept(data.state));
+    showQuestions(attempt.asked, tools);
     // The reports so far lacked the earlier answers, and have lowered the score.
     if (attempt.hasNewAnswers) report();
     else for (const quiz of document.querySelectorAll<Island>(`:is(${SCORED})[data-awake]`)) void quiz.show(undefined);
@@ -37,7 +40,7 @@ export function connectSplice(attempt: Attempt): (question: string) => void {
   addEventListener("message", take);
   parent.postMessage({ subject: "SPLICE.getState", message_id }, "*");
   return (question) => {
-    if (attempt.questions.includes(question)) report();
+    if (attempt.asked.includes(question)) report();
   };
 }
 

@@ -25,7 +25,10 @@ fn scratch(name: &str) -> PathBuf {
 fn built(folder: &Path) -> BTreeMap<String, String> {
     let list =
         br#"{ "script": "assets/m.js", "style": "assets/s.css", "kept": { "zh": [], "en": [] } }"#;
-    let files = BTreeMap::from([("assets.json".to_owned(), list.as_slice().into())]);
+    let files = BTreeMap::from([
+        ("assets.json".to_owned(), list.as_slice().into()),
+        ("embed.js".to_owned(), b"start();".as_slice().into()),
+    ]);
     let plan = Plan {
         bundle: Bundle::new(files).expect("it is complete"),
         place: Place::parse("https://host/").expect("it is an address"),
@@ -111,6 +114,7 @@ fn a_site_in_one_language_knows_no_other() {
             );
         }
         assert!(!site["sitemap.xml"].contains(&format!("/{other}/")));
+        assert_eq!(site["embed.js"], format!("{{const SITE_LANGS=[\"{lang}\"];\nstart();}}\n"));
         assert!(!site["sw.js"].contains(&format!("\"{other}\"")));
         assert!(site[&format!("{lang}/index.html")].contains("href=\"01-first/\""), "it's listed");
         assert!(site[&format!("{lang}/01-first/index.html")].contains("/lab/"), "it has a lab");
@@ -181,7 +185,7 @@ fn an_author_adds_a_level_with_one_file() {
     fs::create_dir_all(lessons.join("levels")).expect("a temporary folder");
     let level = include_str!("../../../lessons/levels/02-sync.toml")
         .replace("questions = [\"unlock\"]", "")
-        .replace("copy_orders()", "</script><img src=x>");
+        .replace("copy_orders(shop_id)", "</script><img src=x>");
     for (name, text) in [
         ("01-first/lesson.toml", "title = \"t\"\ndescription = \"d\"\n"),
         ("01-first/en.md", "{{level mine}}\n"),
@@ -203,5 +207,44 @@ fn an_author_adds_a_level_with_one_file() {
         let page = &site[&format!("{page}index.html")];
         assert!(page.contains("&lt;/script&gt;&lt;img") && !page.contains("<img"), "{page}");
         assert!(!page.contains("Our tests run"), "nobody has run an author's code");
+    }
+}
+
+#[test]
+fn a_lesson_keeps_what_left_its_page_for_attempts_that_began_with_it() {
+    let folder = starter("former", "en");
+    let settings = folder.join("lessons/01-first/lesson.toml");
+    let text = fs::read_to_string(&settings).expect("it is there");
+    let text = text.replace("id = \"check\"", "id = \"again\"");
+    put(&folder.join("lessons/01-first/en.md"), "No quiz any more.\n");
+    put(&settings, format!("former_levels = [\"nope\"]\n{text}"));
+    assert!(
+        told(&folder).contains("(former_levels): there is no level `nope`"),
+        "{}",
+        told(&folder)
+    );
+
+    put(&settings, format!("former_levels = [\"sync\"]\n{text}"));
+    assert_eq!(told(&folder), "");
+    let site = built(&folder);
+    let page = site["en/01-first/index.html"].replace("&quot;", "'");
+    for file in ["quiz-again.json", "level-sync.json"] {
+        assert!(page.contains(&format!("'once':true,'src':'{file}'")), "{page}");
+        assert!(site.contains_key(&format!("en/01-first/{file}")));
+    }
+    assert!(!page.contains("data-item"), "new attempts see neither");
+}
+
+#[test]
+fn each_lesson_of_our_course_ends_with_a_level() {
+    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let ids = crate::content::course::lessons();
+    assert_eq!(ids.len(), 8);
+    for (id, file) in ids.iter().flat_map(|id| [(id, "zh.md"), (id, "en.md")]) {
+        let prose = fs::read_to_string(lessons.join(id).join(file)).expect("it is there");
+        let asks =
+            |mark: &&str| ["quiz ", "predict ", "level "].iter().any(|name| mark.starts_with(name));
+        let last = prose.rsplit("{{").find(asks);
+        assert!(last.is_some_and(|mark| mark.starts_with("level ")), "{id}/{file}");
     }
 }

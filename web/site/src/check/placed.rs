@@ -6,6 +6,9 @@ use crate::{
 };
 use fencelab_lesson::Quiz;
 
+/// The quiz for questions that aren't on the page: for reviews, and for attempts that began with them.
+const SPARE_QUIZ: &str = "again";
+
 /// Checks the prose in each language.
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     for lang in book.langs.iter().copied() {
@@ -14,8 +17,9 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         let is_for_reviews = |quiz: &Quiz| {
             !book.beliefs.is_empty() || quiz.items.iter().all(|it| it.misconception != it.id)
         };
-        let quizzes =
-            lesson.quizzes.values().filter(|it| !is_for_reviews(it)).map(|it| ("quiz", &it.id));
+        let is_spare = |quiz: &Quiz| quiz.id == SPARE_QUIZ || is_for_reviews(quiz);
+        let quizzes = lesson.quizzes.values().filter(|quiz| !is_spare(quiz));
+        let quizzes = quizzes.map(|quiz| ("quiz", &quiz.id));
         let predictions = lesson.predictions.keys().map(|name| ("predict", name));
         for (kind, id) in quizzes.chain(predictions) {
             if !prose.shown(kind).any(|it| it == id) {
@@ -23,8 +27,8 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                 let asked = format!("{{{{{kind} {id}}}}}");
                 report.warning(
                     spot::of(&lesson.file, id),
-                    &format!("this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml"),
-                    &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉"),
+                    &format!("this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml. If students have begun with it, move it to the quiz `{SPARE_QUIZ}`"),
+                    &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉。已经有学生在答，就移到叫{SPARE_QUIZ}的quiz里"),
                 );
             }
         }

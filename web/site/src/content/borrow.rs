@@ -74,6 +74,7 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
     let mut shown = Vec::new();
     for (path, lesson) in book.prose() {
         let ids = book.langs.iter().flat_map(|lang| lesson.prose(*lang).shown("level"));
+        let ids = ids.chain(lesson.former_levels.iter().map(String::as_str));
         shown.extend(ids.filter_map(level::in_course).map(|file| (path.clone(), file)));
     }
     for (path, file) in shown {

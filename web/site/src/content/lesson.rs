@@ -48,6 +48,8 @@ pub struct Lesson {
     pub predictions: BTreeMap<String, Item>,
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
+    /// The ids of levels that it no longer shows, for attempts that began with them.
+    pub former_levels: Vec<String>,
     /// Cards with what to remember.
     pub cards: Vec<Card>,
     /// SQL statements that a database executes, by name.
@@ -194,6 +196,8 @@ struct File {
     #[serde(default)]
     quiz: Vec<QuizFile>,
     #[serde(default)]
+    former_levels: Vec<String>,
+    #[serde(default)]
     cards: Vec<Card>,
     #[serde(default)]
     sql: Vec<SqlFile>,
@@ -284,6 +288,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         figures,
         predictions,
         quizzes,
+        former_levels: file.former_levels,
         cards,
         statements,
         sources,

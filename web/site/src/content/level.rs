@@ -87,15 +87,23 @@ pub fn shown_in<'l>(
     lesson.prose(lang).shown("level").filter_map(|id| all.iter().find(|it| it.level.id == id))
 }
 
+/// The levels that only an earlier version of a lesson showed.
+pub fn former_of<'l>(
+    lesson: &'l Lesson,
+    all: &'l [Filed],
+    lang: Lang,
+) -> impl Iterator<Item = &'l Filed> {
+    all.iter().filter(move |Filed { level, .. }| {
+        let is_shown = lesson.prose(lang).shown("level").any(|id| id == level.id);
+        lesson.former_levels.contains(&level.id) && !is_shown
+    })
+}
+
 /// Explores the level in a file. Returns a line about its code, and one about each patch.
 ///
 /// # Errors
 /// The first mistake in it.
 pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     let folder = file.parent().filter(|it| it != &Path::new("")).unwrap_or(Path::new("."));
-    Ok(read(file, &Root::new(folder.to_owned())?)?
-        .versions
-        .iter()
-        .map(|it| it.summary(lang))
-        .collect())
+    Ok(read(file, &Root::new(folder.to_owned())?)?.summaries(lang))
 }

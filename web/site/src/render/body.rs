@@ -37,6 +37,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             p.minutes { (pick(lang, "约", "about ")) (lesson.minutes) (pick(lang, "分钟", " minutes")) }
         }
         @for part in &parts { (part) }
+        (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         @if !lesson.sources.is_empty() {
             h2 { (pick(lang, "出处", "Sources")) }

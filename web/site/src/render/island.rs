@@ -141,6 +141,7 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
         lesson: lesson.to_owned(),
         level: filed.level.clone(),
         next: String::new(),
+        next_lesson: None,
         is_run: book.author == Author::Project,
         home: None,
         hash: String::new(),
@@ -164,7 +165,15 @@ fn level_file(filed: &Filed) -> String {
 fn level_data(lesson: &str, Filed { level, .. }: &Filed, book: &Book, lang: Lang) -> Value {
     let next = book.levels.iter().skip_while(|it| it.level.id != level.id).nth(1);
     let (next, is_run) = (next.map_or("", |it| &it.level.id), book.author == Author::Project);
-    json!({ "lang": lang, "lesson": lesson, "level": level, "next": next, "isRun": is_run })
+    let shows_it = |lesson: &&Lesson| {
+        !lesson.is_front() && lesson.prose(lang).shown("level").any(|id| id == level.id)
+    };
+    let next_lesson = book.lessons.iter().skip_while(|lesson| !shows_it(lesson)).nth(1);
+    let next_lesson =
+        next_lesson.map(|next| json!({ "id": next.id, "title": next.title.in_lang(lang) }));
+    json!({
+        "lang": lang, "lesson": lesson, "level": level, "next": next, "nextLesson": next_lesson, "isRun": is_run,
+    })
 }
 
 fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {
@@ -180,7 +189,15 @@ fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {
 fn still(lesson: &str, quiz: &Quiz, lang: Lang) -> String {
     let (lesson, quiz, words) = (lesson.to_owned(), quiz.in_lang(lang), quiz_words(lang));
     let items = quiz.items.into_iter().map(Rc::new).collect();
-    rendered(still_quiz(QuizData { lang, lesson, items, words, review: false, still: true }))
+    rendered(still_quiz(QuizData {
+        lang,
+        lesson,
+        items,
+        words,
+        review: false,
+        shows_text: false,
+        still: true,
+    }))
 }
 
 fn quiz_file(id: &str) -> String {
@@ -223,8 +240,29 @@ impl DataFile<'_> {
 pub fn files<'a>(lesson: &'a Lesson, book: &'a Book, lang: Lang) -> Vec<DataFile<'a>> {
     let quizzes = lesson.quizzes.values().map(DataFile::Quiz);
     let predictions = lesson.predictions.values().map(DataFile::Prediction);
-    let levels = level::shown_in(lesson, &book.levels, lang).map(DataFile::Level);
+    let levels = level::shown_in(lesson, &book.levels, lang);
+    let levels = levels.chain(level::former_of(lesson, &book.levels, lang)).map(DataFile::Level);
     quizzes.chain(predictions).chain(levels).collect()
+}
+
+/// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
+/// need them (web/loader/attempt-page.ts).
+pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+    let is_shown = |quiz: &Quiz| lesson.prose(lang).shown("quiz").any(|id| id == quiz.id);
+    let mut spare = Vec::new();
+    for quiz in lesson.quizzes.values().filter(|quiz| !is_shown(quiz)) {
+        for item in quiz.in_lang(lang).items {
+            spare.push(
+                json!({ "id": item.id, "src": quiz_file(&quiz.id), "once": item.is_chosen() }),
+            );
+        }
+    }
+    for filed in level::former_of(lesson, &book.levels, lang) {
+        spare.push(
+            json!({ "id": filed.level.question_id(), "src": level_file(filed), "once": true }),
+        );
+    }
+    html! { @if !spare.is_empty() { div hidden data-spare=(Value::from(spare)) {} } }
 }
 
 fn prediction_data(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Value, Problem> {
