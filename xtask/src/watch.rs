@@ -77,16 +77,18 @@ pub fn serve(port: u16) -> Outcome {
 /// Builds what `serve` needs, and says what it's doing.
 fn build() -> Outcome {
     let is_first = !target().join("debug").join(site::WRITER).exists();
-    let say = |what: &str, time: &str| match is_first {
-        true => println!("\n{what} The first time, this takes {time} on two cores."),
-        false => println!("\n{what}"),
+    let say = |step: &str, at_first: &str| {
+        if is_first {
+            println!(
+                "\n{step}, with {at_first}. The first time, this takes about a minute on two cores."
+            );
+        } else {
+            println!("\n{step}.");
+        }
     };
-    say("1 of 2: compiling the core and Yew for the browser.", "about a minute");
+    say("1 of 2: compiling for the browser", "the core and Yew");
     wasm::build_for_site(Profile::Dev)?;
-    say(
-        "2 of 2: compiling them, and SQLite, for the program that makes the pages.",
-        "about a minute",
-    );
+    say("2 of 2: compiling the program that makes the pages", "the core, Yew and SQLite");
     run(cargo().args(["build", "--package", site::WRITER, wasm::UNOPTIMISED_CORE]))?;
     bundle::all(Profile::Dev)
 }

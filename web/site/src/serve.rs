@@ -6,7 +6,7 @@ use maud::{DOCTYPE, html};
 use std::{
     io,
     path::Path,
-    sync::{Arc, PoisonError, RwLock},
+    sync::{Arc, OnceLock, PoisonError, RwLock},
     thread,
     time::Duration,
 };
@@ -31,30 +31,20 @@ pub fn until_input_ends(
         assets.clone(),
     ];
     let input = thread::spawn(|| io::copy(&mut io::stdin(), &mut io::sink()));
-    let mut server: Option<Server> = None;
+    let server = Server::start(port)?;
     // The files as they were at the last look, and at the last look that could be shown.
     let mut seen = None;
     let mut shown = Snapshot::new();
     while !input.is_finished() {
         let now = changes(&watched);
-        if seen.as_ref() == Some(&now) {
+        let is_being_bundled = seen.is_some() && !assets.exists();
+        if is_being_bundled || seen.as_ref() == Some(&now) {
             thread::sleep(PAUSE);
             continue;
         }
-        let result = match &server {
-            Some(server) => {
-                let sources: Vec<_> =
-                    changed(&shown, &now).into_iter().filter(|file| *file != assets).collect();
-                plan().and_then(|plan| server.update(&sources, plan))
-            }
-            None => match plan().and_then(|plan| Preview::read(lessons, plan)) {
-                Ok(preview) => {
-                    server = Some(Server::start(preview, port)?);
-                    Ok(())
-                }
-                Err(problem) => Err(problem),
-            },
-        };
+        let sources: Vec<_> =
+            changed(&shown, &now).into_iter().filter(|file| *file != assets).collect();
+        let result = plan().and_then(|plan| server.show(lessons, &sources, plan));
         match result {
             Ok(()) => shown.clone_from(&now),
             Err(problem) => eprintln!("{problem}\nThe site will be updated when this is mended."),
@@ -66,25 +56,31 @@ pub fn until_input_ends(
 
 struct Server {
     address: String,
-    preview: Arc<RwLock<Preview>>,
+    preview: Arc<OnceLock<RwLock<Preview>>>,
 }
 
 impl Server {
-    fn start(preview: Preview, port: u16) -> Result<Self, Problem> {
-        let preview = Arc::new(RwLock::new(preview));
+    /// Listens at once, and holds requests until the lessons are read. So a restart refuses none.
+    fn start(port: u16) -> Result<Self, Problem> {
+        let preview: Arc<OnceLock<RwLock<Preview>>> = Arc::default();
         let shown = Arc::clone(&preview);
         let files = move |name: &str| {
-            let shown = shown.read().unwrap_or_else(PoisonError::into_inner);
+            let shown = shown.wait().read().unwrap_or_else(PoisonError::into_inner);
             shown.file(name).unwrap_or_else(|problem| Some(report(&problem).into_bytes()))
         };
         let address = start_with(files, port).map_err(|error| error.to_string())?;
-        println!("\nServing the site at {address}  (Ctrl+C stops)");
         Ok(Self { address, preview })
     }
 
-    fn update(&self, changed: &[&Path], plan: Plan) -> Result<(), Problem> {
-        self.preview.write().unwrap_or_else(PoisonError::into_inner).update(changed, plan)?;
-        println!("Updated the site at {}", self.address);
+    fn show(&self, lessons: &Path, changed: &[&Path], plan: Plan) -> Result<(), Problem> {
+        if let Some(preview) = self.preview.get() {
+            preview.write().unwrap_or_else(PoisonError::into_inner).update(changed, plan)?;
+            println!("Updated the site at {}", self.address);
+        } else {
+            let preview = Preview::read(lessons, plan)?;
+            self.preview.get_or_init(|| RwLock::new(preview));
+            println!("\nServing the site at {}  (Ctrl+C stops)", self.address);
+        }
         Ok(())
     }
 }

@@ -162,6 +162,15 @@ fn a_mistake_is_named_and_the_server_goes_on() {
 }
 
 #[test]
+fn a_bundle_that_is_being_made_again_is_no_mistake() {
+    let mut server = Server::start();
+    fs::remove_file(server.course.path().join("bundle/assets.json")).expect("removed");
+    // Time for a few looks at the files. On a slow machine, this only checks less.
+    thread::sleep(Duration::from_millis(500));
+    server.change("bundle/assets.json", r#"{ "script": "assets/m.js", "style": "assets/t.css" }"#);
+}
+
+#[test]
 fn it_ends_with_its_input() {
     let mut server = Server::start();
     drop(server.process.stdin.take());
