@@ -95,6 +95,24 @@ test("deleted questions change no grade until the next answer, and then don't st
   await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
 });
 
+test("if the only open question was deleted, a repeated answer completes the lesson", async ({ page, lms }) => {
+  lms.files = await download(page, "/en/scorm/02-timeline.zip");
+  lms.records["ada"] = record(state(["asked-first"], ["asked-first"], ["asked-first", "gone"]), 50);
+  await answerRight(await lms.launch(page), lms.files, "asked-first");
+  await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
+});
+
+test("a lesson that shows no question any more still has those of an attempt", async ({ page, lms }) => {
+  const files = await download(page, "/en/scorm/02-timeline.zip");
+  const html = Buffer.from(files["index.html"] ?? []).toString();
+  files["index.html"] = Buffer.from(html.replaceAll(/<fencelab-(quiz|level)\b.*?<\/fencelab-\1>/gs, ""));
+  lms.files = files;
+  const began = ["three-machines", "unlocked-by-hand"];
+  lms.records["ada"] = record(state(["three-machines"], ["three-machines"], began), 50);
+  await answerRight(await lms.launch(page), files, "unlocked-by-hand");
+  await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
+});
+
 test("a level that has left its lesson is still played and scored", async ({ page, lms }) => {
   // A package in which `sync` is among the lesson's former levels.
   const files = await download(page, "/en/scorm/02-timeline.zip");

@@ -20,10 +20,12 @@ interface QuizFile {
   quiz: { items: { id: string }[] };
 }
 
-// What the lesson has but doesn't show. web/site/src/render/island.rs writes the list.
-function spareSources(): (Source & { once: boolean })[] {
-  return JSON.parse(document.querySelector<HTMLElement>("[data-spare]")?.dataset["spare"] ?? "[]");
-}
+// It lists what the lesson has but doesn't show. web/site/src/render/island.rs writes it.
+const spareList = (): HTMLElement | null => document.querySelector("[data-spare]");
+const spareSources = (): (Source & { once: boolean })[] => JSON.parse(spareList()?.dataset["spare"] ?? "[]");
+
+// The id of the lesson whose questions the page has, if it has any.
+export const pageLesson = (): string | undefined => (document.querySelector<HTMLElement>(SCORED) ?? spareList())?.dataset["lesson"];
 
 // A prediction is right or wrong by luck, so it doesn't count.
 const scoredIn = (island: Element): HTMLElement[] => [...island.querySelectorAll<HTMLElement>("[data-item]:not([data-kind=predict])")];
@@ -44,7 +46,7 @@ export function pageQuestions(): Questions {
 // Has the page show these questions and no others. Spare ones join its last quiz.
 export function showQuestions(asked: string[], tools: Tools): void {
   const islands = [...document.querySelectorAll<Island>(SCORED)].filter((island) => scoredIn(island).length > 0);
-  const last = islands.at(-1);
+  const last = islands.at(-1) ?? spareList();
   if (!last) return;
   const spare = spareSources().filter((source) => asked.includes(source.id));
   const spareItems = spare.filter((source) => !isLevel(source));
@@ -65,9 +67,8 @@ export function showQuestions(asked: string[], tools: Tools): void {
 }
 
 // A new island of the same lesson, with the same options.
-function islandLike(model: Island, tag: string, src: string): Island {
+function islandLike(model: HTMLElement, tag: string, src: string): Island {
   const island = document.createElement(tag) as Island;
-  island.lang = model.lang;
   island.dataset["lesson"] = model.dataset["lesson"];
   island.dataset["src"] = src;
   if ("workbench" in model.dataset) island.dataset["workbench"] = "";
@@ -75,7 +76,7 @@ function islandLike(model: Island, tag: string, src: string): Island {
 }
 
 // A quiz of these questions, in the order of `asked`.
-function quizOf(sources: Source[], asked: string[], model: Island): Island {
+function quizOf(sources: Source[], asked: string[], model: HTMLElement): Island {
   const files = [...new Set(sources.map((source) => source.src))];
   const ids = asked.filter((id) => sources.some((source) => source.id === id));
   const island = islandLike(model, "fencelab-quiz", files.join(" "));

@@ -57,7 +57,7 @@ export class Attempt {
     return this.questions.current.includes(id) || this.questions.spare.includes(id);
   }
 
-  // Grows with each answer that can change the score or the status.
+  // Grows when a state brings answers that the attempt didn't have.
   get progress(): number {
     return this.#answered.size + this.#right.size;
   }

@@ -2,7 +2,7 @@
 // SCORM 1.2, or else with SPLICE messages (https://cssplice.org).
 
 import { Attempt, SCORED } from "./attempt";
-import { pageQuestions, showQuestions } from "./attempt-page";
+import { pageLesson, pageQuestions, showQuestions } from "./attempt-page";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
 import { connectScorm } from "./scorm";
@@ -21,11 +21,12 @@ interface Answer {
 // Returns the student's id, if there's an LMS.
 export function reportScore(tools: Tools): string | undefined {
   const questions = pageQuestions();
-  const lesson = document.querySelector<HTMLElement>(SCORED)?.dataset["lesson"];
+  const lesson = pageLesson();
   if (lesson === undefined) return undefined;
   const attempt = new Attempt(lesson, questions);
-  const lms = questions.current.length > 0 ? findLms() : undefined;
-  const report = questions.current.length > 0 ? connect(lms, attempt, tools) : undefined;
+  const isScored = questions.current.length + questions.spare.length > 0;
+  const lms = isScored ? findLms() : undefined;
+  const report = isScored ? connect(lms, attempt, tools) : undefined;
   addEventListener("fencelab-answer", (event) => {
     const answer = (event as CustomEvent<Answer>).detail;
     tell("answer", answer);

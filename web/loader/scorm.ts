@@ -120,9 +120,9 @@ class GradedSession {
   }
 
   #values(): Values & { [STATUS]: string } {
-    const { score, isComplete, progress } = this.attempt;
+    const { score, isComplete, progress, hasNewAnswers } = this.attempt;
     // Only an answer changes a grade, even if the lesson has lost questions since.
-    const isAsGraded = progress === this.#gradedProgress;
+    const isAsGraded = !hasNewAnswers && progress === this.#gradedProgress;
     // Without a status, the LMS takes the lesson for completed as soon as it's closed.
     const reached = isComplete ? "completed" : "incomplete";
     const status = isAsGraded || isFinished(this.#launch.status) ? this.#launch.status : reached;

@@ -2,7 +2,11 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, directive::resolve, facts, layout, toml_file},
+    content::{
+        book::Book,
+        directive::{self, resolve},
+        facts, layout, spot, toml_file,
+    },
 };
 use pulldown_cmark::{Event, Tag, TagEnd};
 
@@ -14,6 +18,12 @@ pub fn check(book: &Book, report: &mut Report) {
         let data = book.root.text(&lesson.file).unwrap_or_default();
         report.problems.extend(toml_file::escapes(&lesson.file, &data));
         report.problems.extend(lesson.embeds().err());
+        for id in &lesson.former_levels {
+            let problem = directive::level(id, book).err();
+            report
+                .problems
+                .extend(problem.map(|why| why.at(spot::of(&lesson.file, "former_levels"))));
+        }
         for lang in book.langs.iter().copied() {
             let prose = lesson.prose(lang);
             report.problems.extend(prose.problems.iter().cloned());

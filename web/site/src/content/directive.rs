@@ -85,7 +85,11 @@ fn recipes(book: &Book) -> Root {
     if book.root.join("recipes").is_dir() { book.root.alone() } else { Root::course() }
 }
 
-fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
+/// The level with this id.
+///
+/// # Errors
+/// When there's none.
+pub fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
     book.levels.iter().find(|it| it.level.id == id).ok_or_else(|| {
         Problem::new(
             format!("there is no level `{id}`: add levels/{id}.toml, or correct the name"),

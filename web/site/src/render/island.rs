@@ -262,7 +262,7 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
             json!({ "id": filed.level.question_id(), "src": level_file(filed), "once": true }),
         );
     }
-    html! { @if !spare.is_empty() { div hidden data-spare=(Value::from(spare)) {} } }
+    html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(Value::from(spare)) {} } }
 }
 
 fn prediction_data(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Value, Problem> {
