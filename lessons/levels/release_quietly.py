@@ -1,6 +1,6 @@
 import logging
 
-from redis.exceptions import RedisError
+import redis
 from redis.lock import Lock
 
 
@@ -8,6 +8,6 @@ def release_quietly(lock: Lock) -> None:
     """Doesn't raise: the caller would take finished work for failed, and repeat it."""
     try:
         lock.release()
-    except RedisError as error:
+    except redis.RedisError as error:
         # The lease has expired, or it will.
         logging.getLogger(__name__).warning("%s wasn't released: %s", lock.name, error)

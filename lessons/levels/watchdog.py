@@ -3,7 +3,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from threading import Event, Thread
 
-from redis.exceptions import LockError, RedisError
+import redis
 from redis.lock import Lock
 
 
@@ -18,10 +18,10 @@ def watchdog(lock: Lock, every: float) -> Iterator[None]:
         while not done.wait(every):
             try:
                 lock.reacquire()
-            except LockError:
+            except redis.exceptions.LockError:
                 log.warning("%s has expired, and the work goes on", lock.name)
                 return
-            except RedisError as error:
+            except redis.RedisError as error:
                 # The lease may last until the next try.
                 log.warning("%s wasn't renewed: %s", lock.name, error)
 

@@ -229,7 +229,7 @@ fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
     let patches = [
         "get-first: breaks in 6 steps (111x21)",
         "longer-lease: breaks in 5 steps (11x21)",
-        "script: safe in every order",
+        "script: safe in every order, as long as pauses are the only fault",
     ];
     assert_eq!((code, verdicts[0]), (Some(0), "breaks in 5 steps (11x21)"));
     assert_eq!(verdicts[1..], patches.map(|it| format!("patch {it}")));

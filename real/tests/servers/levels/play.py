@@ -66,6 +66,8 @@ class Worker(threading.Thread):
             "r": r,
             "db": db,
             "bank": SimpleNamespace(charge=lambda order, amount, key: db.execute(charge, [key, order, amount])),
+            "mailer": SimpleNamespace(send_ticket=lambda *ids: db.execute("INSERT INTO issued VALUES (%s, %s)", ids)),
+            "warehouse": SimpleNamespace(ship=lambda *ids: db.execute("INSERT INTO shipped VALUES (%s, %s)", ids)),
             "copy_orders": lambda _: None,
             **dict.fromkeys(["send_invoices", "fraud_review", "mail_report"], self.job),
         }

@@ -4,17 +4,17 @@ CREATE TABLE shop (id int, syncs int);
 CREATE TABLE wallet (id int, balance int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE flight (id int, seats int);
 CREATE TABLE sale (id int, tickets int);
-CREATE TABLE issued (sale_id int, user_id int);
 CREATE TABLE product (id int, price int, fence numeric NOT NULL DEFAULT 0);
 CREATE TABLE account (id int, credits int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE item (id int, stock int, fence bigint NOT NULL DEFAULT 0);
-CREATE TABLE shipped (item_id int, order_id int);
 CREATE TABLE card (id int, amount int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE runs (day int PRIMARY KEY);
 -- A sequence ignores transactions, so it shows inserts that aren't committed yet.
 CREATE TABLE coupon (user_id int, id serial);
 CREATE TABLE orders (id int, paid int);
--- The payment provider's.
+-- What the mailer, the warehouse and the payment provider have done.
+CREATE TABLE issued (sale_id int, user_id int);
+CREATE TABLE shipped (item_id int, order_id int);
 CREATE TABLE charges (key text PRIMARY KEY, order_id int, amount int);
 CREATE TABLE jobs (worker text);
 

@@ -47,6 +47,8 @@ struct ListingFile {
     #[serde(default)]
     helpers: Vec<String>,
     #[serde(default)]
+    notes: Vec<Words>,
+    #[serde(default)]
     source: String,
 }
 
@@ -131,7 +133,7 @@ impl LevelFile {
         }
         can_be_won(&versions)?;
         deserves_approval(&versions[0], &terms)?;
-        let Self { title, story, must, explain, notes, questions, short_pauses, faults, .. } = self;
+        let Self { title, story, must, explain, questions, short_pauses, faults, .. } = self;
         let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
         Ok(Level {
             id,
@@ -139,7 +141,6 @@ impl LevelFile {
             story,
             must,
             explain,
-            notes,
             property,
             short_pauses,
             faults,
@@ -203,8 +204,10 @@ impl LevelFile {
             let called: Vec<_> =
                 helpers.iter().filter(|it| is_called(&it.0)).map(|it| &*it.1).collect();
             let steps = listing::steps(&pointed, &program, language)?;
-            let (helpers, source) = (called.join("\n\n"), file.source.clone());
-            listings.push(Listing { language, code, steps, diff, helpers, source });
+            let helpers = listing::joined(&called, language);
+            let notes = [self.notes.as_slice(), &file.notes].concat();
+            let source = file.source.clone();
+            listings.push(Listing { language, code, steps, diff, helpers, notes, source });
         }
         let (verdict, schedule, unmet) = judge(&text, terms, &self.result)?;
         let is_assumed_safe = verdict == Verdict::Safe && terms.short_pauses;

@@ -19,6 +19,32 @@ pub(super) fn code(pointed: &str) -> String {
     pointed.trim_end().lines().flat_map(|line| [split(line).0, "\n"]).collect()
 }
 
+/// Helper files as one file. The imports that Python files begin with move to its top, once each.
+pub(super) fn joined(files: &[&str], language: Language) -> String {
+    let is_import = |line: &str| {
+        let is_whole = !line.contains(['(', '\\']);
+        language == Language::Python
+            && is_whole
+            && (line.starts_with("import ") || line.starts_with("from "))
+    };
+    let mut imports = Vec::new();
+    let mut parts = Vec::new();
+    for file in files {
+        let mut lines = file.split_inclusive('\n').peekable();
+        while let Some(line) = lines.next_if(|line| is_import(line) || line.trim().is_empty()) {
+            imports.extend(Some(line.trim_end()).filter(|line| !line.is_empty()));
+        }
+        parts.push(lines.collect::<String>());
+    }
+    // `from __future__` has to be first.
+    imports.sort_by_key(|line| (!line.contains("__future__"), line.starts_with("from "), *line));
+    imports.dedup();
+    if !imports.is_empty() {
+        parts.insert(0, imports.join("\n") + "\n");
+    }
+    parts.join("\n\n")
+}
+
 /// The changed lines. Where lines are only added or only removed, the next line shows the place.
 pub(super) fn diff(old: &str, new: &str) -> String {
     let (lines, mut shown, mut needs_place) =

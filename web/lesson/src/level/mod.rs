@@ -34,8 +34,6 @@ pub struct Level {
     pub must: Words,
     /// What to learn from it. Shown at the end.
     pub explain: Words,
-    /// What else someone who copies the right code has to know.
-    pub notes: Vec<Words>,
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
@@ -121,8 +119,10 @@ pub struct Listing {
     pub steps: Vec<[u32; 2]>,
     /// The lines that the patch changes, each behind its `+` or `-`, and a few others behind a space.
     pub diff: String,
-    /// The helper files that it calls, one after the other.
+    /// The helper files that it calls, one after the other, below their imports.
     pub helpers: String,
+    /// What else someone who copies the right code has to know.
+    pub notes: Vec<Words>,
     /// What it was checked against, if it wasn't run. Otherwise empty.
     pub source: String,
 }

@@ -75,6 +75,18 @@ fn a_line_that_only_moves_is_shown_with_its_places() {
 }
 
 #[test]
+fn python_helpers_share_their_imports() {
+    let files = [
+        "import time\n\nfrom a import b\n\n\none()\nimport late\n",
+        "import re\nfrom a import b\nfrom c import (\n  d)\n",
+    ];
+    assert_eq!(
+        super::listing::joined(&files, super::Language::Python),
+        "import re\nimport time\nfrom a import b\n\n\none()\nimport late\n\n\nfrom c import (\n  d)\n"
+    );
+}
+
+#[test]
 fn equal_pointers_take_turns() {
     let text = LEVEL
         .replace("  read\n", "  read\n  read\n")

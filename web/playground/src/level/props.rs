@@ -39,7 +39,6 @@ fn level(object: &JsValue) -> Read<Level> {
         story: words(object, "story")?,
         must: words(object, "must")?,
         explain: words(object, "explain")?,
-        notes: list(object, "notes", both_languages)?,
         property: text(object, "property")?,
         short_pauses: field(object, "short_pauses")?.is_truthy(),
         faults: list(object, "faults", |it| it.as_string().ok_or_else(|| wrong("faults")))?,
@@ -82,6 +81,7 @@ fn listing(object: &JsValue) -> Read<Listing> {
         steps: list(object, "steps", |pair| Ok([line(pair, "0")?, line(pair, "1")?]))?,
         diff,
         helpers: text(object, "helpers")?,
+        notes: list(object, "notes", both_languages)?,
         source: text(object, "source")?,
     })
 }

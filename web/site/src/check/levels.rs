@@ -7,16 +7,6 @@ use crate::{
 
 pub fn check(book: &Book, report: &mut Report) {
     report.counts.add("levels", book.levels.len());
-    for lesson in &book.lessons {
-        let is_known = |id: &String| book.levels.iter().any(|filed| filed.level.id == *id);
-        for id in lesson.former_levels.iter().filter(|id| !is_known(id)) {
-            report.problem(
-                spot::of(&lesson.file, "former_levels"),
-                &format!("there is no level `{id}`: add levels/{id}.toml, or correct the name"),
-                &format!("没有叫{id}的关卡：加上levels/{id}.toml，或者改名字"),
-            );
-        }
-    }
     for Filed { level, file } in &book.levels {
         report.counts.add("patches", level.versions.len() - 1);
         let own = [
@@ -25,7 +15,8 @@ pub fn check(book: &Book, report: &mut Report) {
             ("must", &level.must),
             ("explain", &level.explain),
         ];
-        let notes = level.notes.iter().map(|note| ("notes".to_owned(), note));
+        let notes = level.versions[0].listings.iter().flat_map(|listing| &listing.notes);
+        let notes = notes.map(|note| ("notes".to_owned(), note));
         let patches = level.versions[1..].iter().flat_map(|it| {
             [(format!("{}/title", it.id), &it.title), (format!("{}/why", it.id), &it.why)]
         });

@@ -60,11 +60,17 @@ fn the_copy_starts_with_what_was_checked_and_what_it_assumes() {
         let copied = copy(&payout, language);
         let (comment, code) = copied.split_once("\n\n").expect("it has both");
         assert!(comment.lines().all(|line| line.starts_with(sign)), "{comment}");
-        for part in
-            ["https://host/zh/levels/id/", "余额不能是负数", checked, "自动提交", "计数器", "重入"]
-        {
+        for part in [
+            "https://host/zh/levels/id/",
+            "余额不能是负数",
+            checked,
+            "自动提交",
+            "计数器",
+            "幂等键",
+        ] {
             assert!(comment.contains(part), "{part} in {comment}");
         }
+        assert_eq!(comment.contains("重入"), language == Language::Java);
         assert!(code.contains(helper) && code.contains(" withdraw("), "{code}");
     }
     let invoices = copy(&open(&read("01-invoices.toml"), "", None), Language::Python);
