@@ -222,7 +222,8 @@ fn a_lesson_without_its_file_is_missed() {
 #[test]
 fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
     let file = folder("level").join("sync.toml");
-    fs::write(&file, include_str!("../../../lessons/levels/02-sync.toml")).expect("written");
+    let level = include_str!("../../../lessons/levels/02-sync.toml");
+    fs::write(&file, level).expect("written");
     let (code, out, _) = fencelab(&["check", path(&file)], "");
     let verdicts: Vec<_> =
         out.lines().filter_map(|it| Some(it.split_once("sync.toml: ")?.1)).collect();
@@ -242,7 +243,8 @@ fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
             "{out}"
         );
     }
+    let above = level.lines().take_while(|line| *line != "[python]").count();
     replace(&file, "[python]", "[python");
     let (code, out, _) = fencelab(&["check", path(&file)], "");
-    assert!(code == Some(2) && out.contains("sync.toml:20: "), "{out}");
+    assert!(code == Some(2) && out.contains(&format!("sync.toml:{}: ", above + 1)), "{out}");
 }
