@@ -6,7 +6,7 @@
 //! rejects any token lower than the highest it has seen can't be overwritten by a late holder.
 //!
 //! ```
-//! let parsed = fencelab::timeline::parse(
+//! let check = fencelab::check(
 //!     "lock L  lease 10s  tokens from 41
 //!      store S  accepts token > seen
 //!      A acquire     -> token=41
@@ -14,10 +14,14 @@
 //!      lease expires
 //!      B acquire     -> token=42 -> storage accepts
 //!      A resumes     -> token=41 -> storage rejects",
-//! );
-//! let run = fencelab::run(&parsed.timeline);
-//! assert!(run.expectations.iter().all(|expectation| expectation.passed));
+//!     Default::default(),
+//! )?;
+//! assert!(check.passed);
+//! # Ok::<(), fencelab::Unreadable>(())
 //! ```
+//!
+//! [`check`] takes any text. For a program, it tries every order. [`run()`] runs whatever
+//! [`timeline::parse`] has understood, even of a text with errors, as an editor needs it.
 //!
 //! The guarantee is that accepted tokens never go backward on a row, and nothing more. Until the
 //! store has *seen* 42, it accepts 41, so raise its watermark first:
@@ -55,6 +59,7 @@
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 
+mod check;
 mod compat;
 pub mod edit;
 pub mod explore;
@@ -71,6 +76,7 @@ pub mod verdict;
 mod word;
 pub mod wording;
 
+pub use check::{Check, Unreadable, check};
 pub use compat::{differ, flip, handle, offer, say, setting};
 pub(crate) use machine::rows;
 pub use machine::{client, clock, ids, lease, store, time, token};

@@ -74,7 +74,9 @@ enum Command {
         /// The timelines, programs, levels, or folders of lessons
         #[arg(required = true)]
         files: Vec<PathBuf>,
-        #[command(flatten)]
+        #[command(flatten, next_help_heading = "For programs")]
+        assumptions: explore::Assumptions,
+        #[command(flatten, next_help_heading = None)]
         language: Language,
     },
     /// Try every order of a program or a timeline, and print one in which something goes wrong
@@ -268,7 +270,9 @@ fn main() -> ExitCode {
             answer
         }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
-        Command::Check { files, language } => check::files(&files, language.chosen()),
+        Command::Check { files, assumptions, language } => {
+            check::files(&files, assumptions.options(), language.chosen())
+        }
         Command::Explore { file, assumptions, policies, language, json } => {
             explore::file(&file, &assumptions, (policies, json), language.chosen())
         }

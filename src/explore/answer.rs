@@ -127,7 +127,7 @@ pub struct Report {
     pub answer: Answer,
     /// Why the answer is [`Answer::NothingToBreak`].
     pub reason: Option<Reason>,
-    /// What makes it broken, the worst first: a violated goal or, without goals, harm.
+    /// What makes it broken, the worst first: a violated goal or, without goals, harm. A program's deadlock is harm.
     pub broken: Vec<Finding>,
     /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
     pub harm: Vec<Finding>,
@@ -148,6 +148,12 @@ pub struct Report {
     pub complete: bool,
     /// What was assumed: what was asked for, unless the timeline itself does otherwise.
     pub options: Options,
+    /// Short pauses were asked for, but the text's own run does harm with a long one.
+    pub drops_short_pauses: bool,
+    /// For a safe program: the lines with requests or jobs that no order has reached, from 0.
+    pub unreached: Vec<u32>,
+    /// For a safe answer: the text has writes, and none was accepted in any order.
+    pub accepts_no_write: bool,
     /// The goals, as the text has them.
     pub goals: Vec<String>,
     /// The text is a program.

@@ -43,7 +43,7 @@ pub struct Explored {
     pub options: Options,
 }
 
-/// A line that the explorer can't handle. Only a program with errors has one.
+/// A line that the explorer can't handle. Only a text with errors has one.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Unsupported {
@@ -71,7 +71,7 @@ pub enum What {
 /// Like [`report`], with the nearest property for each problem.
 ///
 /// # Errors
-/// If the text is a program with errors. [`crate::program::parse`] says what they are.
+/// If the text has errors. [`crate::check`] says what they are.
 pub fn explore(
     parsed: &Parsed,
     options: Options,

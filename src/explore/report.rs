@@ -42,6 +42,9 @@ pub(super) struct Subject {
 impl Subject {
     pub(super) fn new(parsed: &Parsed) -> Option<Self> {
         if !program::is_program(parsed.text()) {
+            if !parsed.is_readable() {
+                return None;
+            }
             let text = parsed.plain_text();
             let own = if text == parsed.text() { parsed.clone() } else { parse(&text) };
             let run = run(&own.timeline);
@@ -63,8 +66,8 @@ impl Subject {
     }
 }
 
-/// Tries every order of a timeline without errors, or of a program: only the text of `parsed` counts then. `None` if
-/// it's a program with errors.
+/// Tries every order of a timeline, or of a program: only the text of `parsed` counts then. `None` if the text has
+/// errors. [`crate::check`] says what they are.
 ///
 /// `progress` is called with the number of states so far, and can stop the search.
 pub fn report(
@@ -108,7 +111,9 @@ fn answer(
 ) -> Report {
     let Subject { scenario, own, run, .. } = subject;
     let mut world = subject.world(options, reductions);
-    let decisive = if scenario.goals.is_empty() { marks::HARM } else { marks::GOAL };
+    // A timeline's clients may back off in another order, but a program says that its workers wait.
+    let harmful = marks::HARM | when(scenario.is_program, marks::DEADLOCK);
+    let decisive = if scenario.goals.is_empty() { harmful } else { marks::GOAL };
     // A run that was cut short has no end at which a task could be half done, or a goal missed.
     let own_marks =
         marks::of_run(own, run) & !when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
@@ -152,6 +157,7 @@ fn answer(
         () if !is_tested => (Answer::NothingToBreak, Some(Reason::NoLateWrite)),
         () => (Answer::Safe, None),
     };
+    let is_safe = answer == Answer::Safe;
     let worst = each(all & decisive).next().and_then(way).filter(|_| !scenario.is_program);
     Report {
         answer,
@@ -166,6 +172,9 @@ fn answer(
         states: found.searched.states,
         complete,
         options: world.rules.options,
+        drops_short_pauses: options.short_pauses && !world.rules.options.short_pauses,
+        unreached: if is_safe { world.coverage.unreached(scenario) } else { Vec::new() },
+        accepts_no_write: is_safe && world.coverage.accepts_no_write(scenario),
         goals: own.goals().iter().map(|it| it.span.of(own.text()).to_owned()).collect(),
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),

@@ -150,6 +150,9 @@ impl Client {
         let from = if from_request { asked } else { now };
         let until = from.plus(self.clock.true_length(settings.lease));
         let Grant { token, number, .. } = *grant;
+        // A token that was minted later isn't part of the grant, and a renewal keeps it.
+        let minted = self.belief(lock).filter(|known| known.grant == number);
+        let token = token.or(minted.and_then(|known| known.token));
         let belief = Belief { token, grant: number, until, holds: now < until };
         self.beliefs.insert(lock, belief);
         belief

@@ -14,13 +14,7 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
         Answer::Broken => {
             let names = explored.broken.iter().map(|it| property(it.property, lang));
             let names = names.collect::<Vec<_>>().join(pick!(lang, zh: "、", en: ", "));
-            let more = match explored.complete {
-                true => "",
-                false => {
-                    pick!(lang, zh: "没有试完，可能还有别的。", en: " Not all orders were tried, so there may be more.")
-                }
-            };
-            say!(lang, zh: "可能出错：{names}。{more}", en: "It can go wrong: {names}.{more}")
+            can_go_wrong(&names, explored.complete, lang)
         }
         Answer::Safe => safe(explored, lang),
         Answer::Stopped => {
@@ -37,6 +31,15 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
             en: "Nothing to break: no order goes wrong, but this timeline doesn't prove the design safe."
         ),
     }
+}
+
+pub(super) fn can_go_wrong(problems: &str, is_complete: bool, lang: Lang) -> String {
+    let more = if is_complete {
+        ""
+    } else {
+        pick!(lang, zh: "没有试完，可能还有别的。", en: " Not all orders were tried, so there may be more.")
+    };
+    say!(lang, zh: "可能出错：{problems}。{more}", en: "It can go wrong: {problems}.{more}")
 }
 
 fn safe(explored: &Explored, lang: Lang) -> String {
@@ -131,18 +134,18 @@ pub fn faults(options: &Options, lang: Lang) -> String {
         ),
         (_, true) => say!(
             lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、响应丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复。没有试：其他请求的响应丢失、锁服务和存储的故障、网络分区、\
                 时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, or a \
-                 write arrives twice. Not tried: faults of the lock service and the stores, partitions and clock changes."
+            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, or a \
+                 write arrives twice. Not tried: lost answers to other requests, faults of the lock service and the stores, partitions and clock changes."
         ),
         (_, false) => say!(
             lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、响应丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
-                存储重启。没有试：恢复备份、网络分区和时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a reply gets lost, a \
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
+                存储重启。没有试：其他请求的响应丢失、恢复备份、网络分区和时钟跳变。",
+            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, a \
                  write arrives twice, a failover loses the latest grant, or the lock service or a store restarts. Not \
-                 tried: restored backups, partitions and clock changes."
+                 tried: lost answers to other requests, restored backups, partitions and clock changes."
         ),
     }
 }
@@ -226,8 +229,8 @@ pub fn unsupported(unsupported: &Unsupported, lang: Lang) -> String {
     let line = unsupported.line + 1;
     say!(
         lang,
-        zh: "从第{line}行起：这个程序有错误，改正后才能试遍所有顺序。",
-        en: "Line {line} and below: this program has errors. Fix them to try every order."
+        zh: "从第{line}行起：文本有错误，改正后才能试遍所有顺序。",
+        en: "Line {line} and below: this text has errors. Fix them to try every order."
     )
 }
 

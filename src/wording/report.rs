@@ -2,7 +2,7 @@
 
 use super::{
     Lang,
-    explored::{assumed, explored, in_every_order},
+    explored::{assumed, can_go_wrong, explored, in_every_order},
     headline, pick, property, say, verdict,
 };
 use crate::{
@@ -13,14 +13,37 @@ use crate::{
     verdict::{Headline, deadlock, starved},
 };
 
-/// The answer in one sentence, and a second one if it has a catch.
+/// The answer in one sentence, and another for each catch.
 #[must_use]
 pub fn answer(report: &Report, lang: Lang) -> String {
+    let mut sentences = vec![verdict_on(report, lang)];
+    if report.drops_short_pauses {
+        sentences.push(say!(lang,
+            zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",
+            en: "Short pauses weren't assumed: the text's own run does harm with a pause or a delay that outlasts a lease."));
+    }
+    if report.accepts_no_write {
+        sentences.push(
+            say!(lang, zh: "但没有任何写入被接受过。", en: "But no write was ever accepted."),
+        );
+    }
+    if !report.unreached.is_empty() {
+        let lines: Vec<_> = report.unreached.iter().map(|line| (line + 1).to_string()).collect();
+        let plural = if lines.len() == 1 { "" } else { "s" };
+        let lines = lines.join(pick!(lang, zh: "、", en: ", "));
+        sentences.push(say!(lang, zh: "没有哪种顺序执行到第{lines}行。", en: "No order reached line{plural} {lines}."));
+    }
+    sentences.join(pick!(lang, zh: "", en: " "))
+}
+
+fn verdict_on(report: &Report, lang: Lang) -> String {
     let waiting =
         report.harm.iter().find(|it| matches!(it.problem, Problem::Deadlock | Problem::Starved));
     let plain = || explored(&report.clone().into(), lang);
     match (report.answer, report.broken.first()) {
-        (_, Some(Finding { problem: Problem::Property(_), .. })) => plain(),
+        (_, Some(Finding { problem: Problem::Property(_), .. })) => {
+            can_go_wrong(&names(&report.broken, lang), report.complete, lang)
+        }
         (_, Some(first)) => {
             let what = finding(first, lang);
             say!(lang, zh: "可能出错：{what}", en: "It can go wrong: {what}")

@@ -78,6 +78,11 @@ fn a_watchdog_helps_only_while_pauses_are_short() {
         (job("work 40s renewing every 10s"), Safe),
         (job("work 40s renewing every 35s"), Broken),
         (job("work 40s while held"), Safe),
+        (job("repeat 7: work 5s renewing every 10s"), Broken),
+        (job("work 25s; work 20s renewing every 10s"), Broken),
+        (job("work 15s; work 20s renewing every 10s"), Safe),
+        (job("work 40s renewing every 10s; work 25s"), Broken),
+        (job("work 32s renewing every 10s; work 25s"), Safe),
     ];
     assert_answers(short_pauses(), &cases);
     assert_answers(Options::default(), &cases.map(|it| (it.0, Broken)));
@@ -196,7 +201,8 @@ fn clients_that_wait_in_vain_or_leave_are_named() {
     let workers = tried(
         "lock X\nlock Y\nworker A:\n  acquire X\n  acquire Y\nworker B:\n  acquire Y\n  acquire X",
     );
-    assert!(words::answer(&workers, Lang::En).ends_with("deadlock."));
+    assert_eq!((workers.answer, workers.broken[0].problem), (Broken, Problem::Deadlock));
+    assert!(words::answer(&workers, Lang::En).starts_with("It can go wrong: Deadlock: A waits"));
 }
 
 #[test]
@@ -292,5 +298,55 @@ fn a_lease_keeps_its_length_unless_something_touches_it() {
     for report in [watchdog, clock, idle, failover] {
         assert!(report.complete && report.broken.is_empty(), "{report:?}");
         assert!(report.bounds.contains(&Bound::Lengths));
+    }
+}
+
+#[test]
+fn a_safe_answer_says_what_no_order_has_exercised() {
+    let scene = "lock L\nstore S accepts token > seen\nstore T";
+    let locked_out =
+        "read S; if value > 0: write +1 to T; write \"x\" to S; if accepted: write +2 to T";
+    let report = tried(&program(&format!("{scene}\nalways T = 0"), locked_out));
+    assert_eq!((report.answer, &*report.unreached), (Safe, [6, 8].as_slice()));
+    let [en, zh] = [Lang::En, Lang::Zh].map(|lang| words::answer(&report, lang));
+    assert!(en.ends_with("But no write was ever accepted. No order reached lines 7, 9."), "{en}");
+    assert!(zh.ends_with("但没有任何写入被接受过。没有哪种顺序执行到第7、9行。"), "{zh}");
+
+    // Only B gets there, and only in the second round.
+    let second = "repeat 2:\n    read\n    if value = 3: write +0\n    write +1";
+    let report = tried(&program("store S\nalways S >= 0", second));
+    assert!(report.answer == Safe && report.unreached.is_empty() && !report.accepts_no_write);
+}
+
+#[test]
+fn the_answer_says_when_short_pauses_are_not_assumed() {
+    let text =
+        "lock L\nstore S\nA acquire\nA pause 30s\nA write \"a\"\n10s B acquire\nB write \"b\"";
+    let is_told =
+        |report| words::answer(&report, Lang::En).contains("Short pauses weren't assumed");
+    assert!(is_told(with(text, short_pauses())));
+    assert!(!is_told(tried(text)));
+    assert!(!is_told(with(&text.replace("30s", "1s"), short_pauses())));
+}
+
+#[test]
+fn a_text_with_errors_is_never_safe_and_never_passes() {
+    let timeline = "lock L\nstore S accepts token > seen\nA acquire\nA write \"a\"\n10s B acquire\nB write \"b\"\n";
+    let workers = program("store S\nalways S >= 0", "write +1");
+    for (text, typo) in [(timeline, "B wirte \"c\"\n"), (&workers, "  wirte -5\n")] {
+        assert!(fencelab::check(text, Options::default()).is_ok_and(|check| check.passed));
+        let text = format!("{text}{typo}");
+        assert_eq!(
+            report(&parse(&text), Options::default(), &mut |_| ControlFlow::Continue(())),
+            None
+        );
+        let error = fencelab::check(&text, Options::default()).expect_err("it has a typo");
+        assert!(
+            error.to_string().starts_with(&format!("line {}: ", text.lines().count())),
+            "{error}"
+        );
+    }
+    for failing in ["lock L\nA acquire -> denied", "store S\nA write -1\nalways S >= 0"] {
+        assert!(fencelab::check(failing, Options::default()).is_ok_and(|check| !check.passed));
     }
 }

@@ -29,5 +29,6 @@ mod properties;
 mod simulation;
 mod suggestions;
 mod tidy;
+mod timed_runs;
 mod typed;
 mod verdicts;

@@ -96,8 +96,10 @@ fn the_core_and_quizzes_have_no_clock_no_randomness_and_no_browser() {
 }
 
 /// The modules of the core, from bottom to top. Each may use only those before it.
-const LAYERS: [&str; 9] =
-    ["machine", "timeline", "sim", "verdict", "run", "program", "edit", "explore", "wording"];
+const LAYERS: [&str; 10] = [
+    "machine", "timeline", "sim", "verdict", "run", "program", "edit", "explore", "wording",
+    "check",
+];
 
 #[test]
 fn dependencies_point_down() {

@@ -130,3 +130,23 @@ fn a_safe_answer_that_assumes_short_pauses_says_so_in_its_sentence() {
         }
     }
 }
+
+#[test]
+fn each_design_gets_its_label_from_explore_and_from_check() {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases/designs");
+    let files: Vec<_> = std::fs::read_dir(folder).expect("it's there").flatten().collect();
+    assert!(files.len() >= 4);
+    for file in files {
+        let text = std::fs::read_to_string(file.path()).expect("it's text");
+        let flags = text.lines().next().and_then(|line| line.strip_prefix("# flags:"));
+        let flags: Vec<_> = flags.unwrap_or_default().split_whitespace().collect();
+        let name = file.file_name().display().to_string();
+        for command in ["explore", "check"] {
+            let (status, out, _) = fencelab(&[&[command, "-"], &flags[..]].concat(), &text);
+            assert_eq!(status, Some(name.ends_with(".broken.tl").into()), "{name}: {out}");
+        }
+    }
+    let job = "lock L\nworker A, B:\n  acquire\n  work 5s\n  release\n";
+    assert_eq!(fencelab(&["check", "-"], job).0, Some(1));
+    assert_eq!(fencelab(&["check", "-", "--short-pauses"], job).0, Some(0));
+}

@@ -3,6 +3,7 @@
 use crate::{
     explore::{
         model::{Kind, World},
+        scenario::since_last_renewal,
         timers::{Beat, Rank, Timer, timers},
     },
     ids::LockId,
@@ -87,7 +88,8 @@ impl Order<'_> {
     pub(super) fn watchdog(&self, state: &[u32], lock: LockId) -> Option<usize> {
         let holder = self.world.service(state).part.leases.holder(Ms::ZERO, lock)?.holder;
         let actor = Some(self.world.actor(state, holder.index()))
-            .filter(|it| !it.client.is_cut_off(Peer::Lock(lock)))?;
+            .filter(|it| !it.client.is_cut_off(Peer::Lock(lock)))
+            .filter(|actor| !actor.overruns(self.world.rules.scenario, lock))?;
         let mut jobs = actor
             .pending
             .iter()
@@ -134,7 +136,7 @@ impl Order<'_> {
                             started.push((
                                 timer,
                                 to,
-                                Ms((job.length.value.0 - 1) % every.value.0.max(1) + 1),
+                                since_last_renewal(job.length.value, every.value),
                             ));
                         }
                     }

@@ -384,11 +384,11 @@ impl Making<'_, '_> {
             EventKind::LockFault { lock, .. } => {
                 self.parts.service.as_mut()?.leased_at.remove(&lock);
             }
-            EventKind::JobStarted { client, until, .. } if options.lasts() => {
-                let kept = scenario.keeps_alive(event.line? as usize);
-                for lock in scenario.locks().filter(|it| Some(*it) != kept) {
-                    let worked = self.actor(client)?.worked.entry(lock).or_default();
-                    *worked = worked.plus(until);
+            EventKind::JobStarted { client, .. } if options.lasts() => {
+                let job = scenario.steps[event.line? as usize].job()?;
+                for lock in scenario.locks() {
+                    let used = self.actor(client)?.worked.entry(lock).or_default();
+                    *used = scenario.lease_used_after(job, lock, *used);
                 }
             }
             _ => {}
@@ -421,6 +421,6 @@ fn is_busy(Rules { scenario, .. }: Rules, actor: &Actor, service: &Service, lock
         actor.pending.iter().any(|it| matches!(it, Task::Arrive { .. } | Task::Apply { .. }));
     let is_blocked =
         actor.wants(scenario).is_some_and(|it| !service.part.leases.deadlines(it).is_empty());
-    let overruns = actor.worked.get(&lock).is_some_and(|it| *it >= scenario.lease(lock));
-    !overruns && (sends || !(actor.is_over(scenario) || is_away(actor, lock) || is_blocked))
+    !actor.overruns(scenario, lock)
+        && (sends || !(actor.is_over(scenario) || is_away(actor, lock) || is_blocked))
 }

@@ -1,8 +1,9 @@
 //! What can happen next in a scenario. The simulator runs each move, and its judges watch.
 //!
-//! Each file uses only those before it: `parts`, `replicas`, `clocks`, `moves`, `notes`, `effect`, `judges`, `world`.
+//! Each file uses only those before it: `parts`, `replicas`, `clocks`, `moves`, `coverage`, `notes`, `effect`, `judges`, `world`.
 
 mod clocks;
+mod coverage;
 mod effect;
 mod judges;
 mod moves;

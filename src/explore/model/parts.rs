@@ -44,7 +44,7 @@ pub(crate) struct Actor {
     /// It numbers its own requests, so that the numbers don't depend on what others did before.
     pub(super) writes: u32,
     pub(super) asks: u32,
-    /// With short pauses: how much of each lease its jobs have used.
+    /// With short pauses: how much of each lease its jobs have used since the last renewal, the running one included.
     pub(super) worked: LiteMap<LockId, Ms>,
 }
 
@@ -95,6 +95,11 @@ impl Actor {
 
     pub(crate) fn believes(&self, lock: LockId) -> bool {
         self.client.machine.belief(lock).is_some_and(|belief| belief.holds)
+    }
+
+    /// With short pauses: whether its jobs use up its lease of this lock.
+    pub(crate) fn overruns(&self, scenario: &Scenario, lock: LockId) -> bool {
+        self.worked.get(&lock).is_some_and(|used| *used >= scenario.lease(lock))
     }
 
     /// Whether it waits for an answer or a job before it goes on. A fault only waits for the lock.

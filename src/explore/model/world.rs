@@ -2,6 +2,7 @@
 
 use super::{
     clocks,
+    coverage::Coverage,
     effect::{Making, Touched},
     judges::{Judges, NONE, Numbers},
     moves::{Kind, Mishap, Move},
@@ -64,6 +65,7 @@ struct ServiceFacts {
 
 pub(crate) struct World<'s> {
     pub(crate) rules: Rules<'s>,
+    pub(crate) coverage: Coverage,
     runner: TaskRunner<'s, Notes>,
     start: Vec<u32>,
     actors: Interned<Actor>,
@@ -87,6 +89,7 @@ impl<'s> World<'s> {
         let (scenario, timeline) = (rules.scenario, &rules.scenario.timeline);
         let mut world = Self {
             rules,
+            coverage: Coverage::default(),
             runner: TaskRunner::new(timeline, Notes::default(), scenario.slow_listeners.clone()),
             start: Vec::new(),
             actors: Interned::default(),
@@ -223,6 +226,7 @@ impl<'s> World<'s> {
     #[cold]
     fn new_effect(&mut self, state: &mut [u32], choice: Choice) -> Option<Effect> {
         let Touched { actors, service, stores, marks, events, .. } = self.make(state, choice)?;
+        self.coverage.note(self.rules.scenario, self.move_of(choice), &events);
         for actor in actors {
             let word = ACTORS + actor.index;
             state[word] = self.number_actor(actor);

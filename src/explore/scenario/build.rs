@@ -10,7 +10,8 @@ use crate::{
     timeline::{
         Parsed,
         ast::{
-            Action, ClientFault, Goal, Line, LockFault, Span, Statement, StoreFault, Timeline, When,
+            Action, ClientFault, Goal, Job, Line, LockFault, Span, Statement, StoreFault, Timeline,
+            When,
         },
     },
     token::TokenSource,
@@ -151,7 +152,19 @@ impl Scenario {
         spec.clock.true_length(spec.lease.value)
     }
 
-    /// The lock whose lease this step's job renews in time, as long as its client runs.
+    /// How much of a lease is used at the end of a job without pauses, if `used` was at its start. A whole lease or more
+    /// means that it has expired.
+    pub(crate) fn lease_used_after(&self, job: &Job, lock: LockId, used: Ms) -> Ms {
+        let length = job.length.value;
+        let every = job.renewing.filter(|_| job.lock == Some(lock)).map(|every| every.value);
+        // A renewal comes too late at the very end of the job, or of the lease.
+        match every.filter(|every| *every < length && used.plus(*every) < self.lease(lock)) {
+            Some(every) => since_last_renewal(length, every),
+            None => used.plus(length),
+        }
+    }
+
+    /// The lock whose lease this step's job renews often enough, as long as its client runs.
     pub(crate) fn keeps_alive(&self, step: usize) -> Option<LockId> {
         let job = self.steps[step].job()?;
         job.lock.filter(|lock| job.renewing.is_some_and(|it| it.value < self.lease(*lock)))
@@ -177,6 +190,11 @@ impl Scenario {
             .filter(move |it| it.0 == of)
             .map(|it| it.1)
     }
+}
+
+/// How long before the end of a job its watchdog renews for the last time.
+pub(crate) fn since_last_renewal(length: Ms, every: Ms) -> Ms {
+    Ms((length.0 - 1) % every.0.max(1) + 1)
 }
 
 /// Any time but zero.

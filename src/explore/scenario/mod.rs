@@ -6,7 +6,7 @@ mod of_program;
 mod of_timeline;
 mod step;
 
-pub(super) use build::Scenario;
+pub(super) use build::{Scenario, since_last_renewal};
 pub(super) use needs::Need;
 pub(super) use of_program::of_program;
 pub(super) use of_timeline::of_timeline;

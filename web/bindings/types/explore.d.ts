@@ -59,7 +59,7 @@ export interface Explored {
   states: number;
   /** Every order was tried. If not, more may go wrong than was found. */
   complete: boolean;
-  /** What makes it broken, the worst first: a violated goal or, without goals, each kind of harm. */
+  /** What makes it broken, the worst first: a violated goal or, without goals, each kind of harm. A program's deadlock is harm. */
   broken: Example[];
   /** What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain. */
   harm: Example[];

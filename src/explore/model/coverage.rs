@@ -1,0 +1,39 @@
+//! Notes what a search has exercised. A design can be safe only because its writes never happen.
+
+use super::moves::{Kind, Move};
+use crate::{
+    explore::scenario::Scenario,
+    sim::{Event, EventKind},
+};
+use std::collections::BTreeSet;
+
+#[derive(Default)]
+pub(crate) struct Coverage {
+    /// The lines of the text that some order has run.
+    reached: BTreeSet<u32>,
+    has_accepted_write: bool,
+}
+
+impl Coverage {
+    pub(super) fn note(&mut self, scenario: &Scenario, made: Move, events: &[Event]) {
+        if let (Kind::Step, Some(step)) = (made.kind, made.step) {
+            self.reached.insert(scenario.steps[step].line);
+        }
+        let is_accepted = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
+        self.has_accepted_write |= events.iter().any(is_accepted);
+    }
+
+    /// The lines of a program's requests and jobs that no order has run, in order.
+    pub(crate) fn unreached(&self, scenario: &Scenario) -> Vec<u32> {
+        if !scenario.is_program {
+            return Vec::new();
+        }
+        let steps = &scenario.steps[..scenario.own_steps];
+        let all: BTreeSet<u32> = steps.iter().map(|step| step.line).collect();
+        all.difference(&self.reached).copied().collect()
+    }
+
+    pub(crate) fn accepts_no_write(&self, scenario: &Scenario) -> bool {
+        !self.has_accepted_write && scenario.steps.iter().any(|step| step.write().is_some())
+    }
+}
