@@ -12,7 +12,7 @@ pub struct Options {
     /// What a client sends to a store arrives in the order in which it was sent.
     pub in_order: bool,
     /// At most this many faults besides those in the text: a client crashes and doesn't come back, the
-    /// answer to a write or a program's write gets lost, a write is delivered twice, a failover loses the latest grant, or a lock service or
+    /// answer to a write gets lost (in a program also the write, or another answer), a write is delivered twice, a failover loses the latest grant, or a lock service or
     /// store restarts.
     pub faults: u8,
     /// The lock service and the stores have none of these, only clients and messages do.

@@ -60,6 +60,21 @@ impl Subject {
         })
     }
 
+    /// The same, ready for a search with these options.
+    fn for_search(parsed: &Parsed, options: Options) -> Option<Self> {
+        let mut subject = Self::new(parsed)?;
+        let scenario = &mut subject.scenario;
+        // A timeline's client couldn't react to a missing answer.
+        if scenario.is_program && options.faults > 0 {
+            scenario.let_answers_get_lost();
+        }
+        // A retry only repeats a change if an answer gets lost.
+        if scenario.is_program && (options.faults > 0 || scenario.loses_an_answer()) {
+            scenario.give_retries_keys();
+        }
+        Some(subject)
+    }
+
     fn world(&self, options: Options, reductions: Reductions) -> World<'_> {
         let options = relax(options, &self.run, &self.own.timeline);
         World::new(Rules { scenario: &self.scenario, options, reductions })
@@ -86,13 +101,14 @@ pub fn report_with(
     reductions: Reductions,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Report> {
-    let subject = Subject::new(parsed)?;
+    let subject = Subject::for_search(parsed, options)?;
     let report = answer(&subject, options, reductions, progress);
     if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
         let others = scaled(&subject.text, &subject.own).into_iter();
         let broken = others
             .filter_map(|text| {
-                Some(answer(&Subject::new(&parse(&text))?, options, reductions, progress))
+                let subject = Subject::for_search(&parse(&text), options)?;
+                Some(answer(&subject, options, reductions, progress))
             })
             .find(|it| it.answer == Answer::Broken);
         if let Some(mut broken) = broken {

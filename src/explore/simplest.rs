@@ -33,6 +33,7 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
     let is_behind =
         (0..next.actor.unwrap_or(0)).flat_map(pending).any(|it| is_plain_job(it.line()));
     let own = match next.kind {
+        Kind::Step if next.loses_answer => 30,
         // Such a job hardly ever ends within its lease.
         Kind::Pending(..) if next.step.is_some_and(is_too_soon) => 100,
         // A job only ends before an earlier client's if that one is paused.

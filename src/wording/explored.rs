@@ -134,18 +134,18 @@ pub fn faults(options: &Options, lang: Lang) -> String {
         ),
         (_, true) => say!(
             lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复。没有试：其他请求的响应丢失、锁服务和存储的故障、网络分区、\
+            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
                 时钟跳变。",
             en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, or a \
-                 write arrives twice. Not tried: lost answers to other requests, faults of the lock service and the stores, partitions and clock changes."
+                 write arrives twice. Not tried: faults of the lock service and the stores, partitions and clock changes."
         ),
         (_, false) => say!(
             lang,
             zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
-                存储重启。没有试：其他请求的响应丢失、恢复备份、网络分区和时钟跳变。",
+                存储重启。没有试：恢复备份、网络分区和时钟跳变。",
             en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, a \
                  write arrives twice, a failover loses the latest grant, or the lock service or a store restarts. Not \
-                 tried: lost answers to other requests, restored backups, partitions and clock changes."
+                 tried: restored backups, partitions and clock changes."
         ),
     }
 }

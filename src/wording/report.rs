@@ -171,8 +171,8 @@ pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
     if report.is_program && report.options.faults > 0 {
         all.push(pick!(
             lang,
-            zh: "写入也可能丢失，崩溃的worker算作已结束",
-            en: "A write can get lost, too, and a worker that has crashed counts as done."
+            zh: "写入和其他请求的响应也可能丢失，崩溃的worker算作已结束",
+            en: "A write can get lost, too, and so can the reply to any request. A worker that has crashed counts as done."
         ));
     }
     all.extend(report.bounds.iter().map(|it| bound(*it, lang)));

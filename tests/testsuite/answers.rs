@@ -350,3 +350,74 @@ fn a_text_with_errors_is_never_safe_and_never_passes() {
         assert!(fencelab::check(failing, Options::default()).is_ok_and(|check| !check.passed));
     }
 }
+
+#[test]
+fn a_retry_that_adds_again_after_a_lost_answer_doubles_the_effect() {
+    let alone = |statements: &str| {
+        let block = statements.replace("; ", "\n  ");
+        format!("store S = \"0\" accepts version = read\nworker A:\n  {block}\n")
+    };
+    let add = "read; write +1 from read";
+    let add_in_block = "  read;   write +1 from read";
+    let retries = alone(&format!("repeat 2:; {add_in_block};   if accepted: break"));
+    let one_fault = Options { faults: 1, ..Options::default() };
+    assert_answers(
+        one_fault,
+        &[
+            (retries.clone(), Broken),
+            (alone(&format!("{add}; if unanswered:; {add_in_block}")), Broken),
+            (alone(&format!("{add}; work 1s; if accepted: stop; {add}")), Broken),
+            // These mean to add twice.
+            (alone(&format!("repeat 2:; {add_in_block}")), Safe),
+            (alone(&format!("{add}; if rejected: stop; {add}")), Safe),
+            // These add again only if the first attempt has failed.
+            (alone(&format!("{add}; if rejected:; {add_in_block}")), Safe),
+            (
+                alone(&format!("{add}; if accepted: stop; read; if value = 0: write +1 from read")),
+                Safe,
+            ),
+        ],
+    );
+    let own_loss = retries.replace("from read", "from read reply lost");
+    assert_answers(Options::default(), &[(retries.clone(), Safe), (own_loss, Broken)]);
+
+    let example = &with(&retries, one_fault).broken[0];
+    assert_eq!(example.problem, Problem::Property(Property::EffectDoubled));
+    assert_eq!(example.text.matches("key \"retry-1\"").count(), 2, "{}", example.text);
+}
+
+#[test]
+fn a_fault_can_lose_the_answer_to_any_request_of_a_program() {
+    let one_fault = Options { faults: 1, only_clients_fail: true, ..Options::default() };
+    let scene = "lock L\nstore S accepts token >= seen\nstore GaveUp\nalways GaveUp = 0";
+    let after =
+        |request: &str| program(scene, &format!("{request}; if unanswered: write +1 to GaveUp"));
+    for (request, shown) in [
+        ("try acquire", "A acquire reply lost"),
+        ("acquire; renew", "A renew reply lost"),
+        ("acquire; release", "A release reply lost"),
+        ("acquire; check", "# reply lost"),
+        ("acquire; raise S", "# reply lost"),
+        ("read S", "A partition from S"),
+        ("acquire; read S fenced", "A raise"),
+    ] {
+        assert_eq!(tried(&after(request)).answer, Safe, "{request}");
+        let report = with(&after(request), one_fault);
+        assert_eq!(report.answer, Broken, "{request}");
+        assert!(report.broken[0].text.contains(shown), "{request}: {}", report.broken[0].text);
+    }
+    // It asks until it hears of a grant, and the lost one has used up a token.
+    assert_eq!(with(&after("acquire"), one_fault).answer, Safe);
+    let one_token = "lock L tokens from 255 bits 8 refuse\nworker A:\n  acquire\n";
+    assert_eq!([tried(one_token).answer, with(one_token, one_fault).answer], [Safe, Broken]);
+}
+
+#[test]
+fn a_fenced_worker_still_has_to_notice_a_read_without_an_answer() {
+    let one_fault = Options { faults: 1, only_clients_fail: true, ..Options::default() };
+    let adds = |guard: &str| {
+        let scene = "lock L\nstore S = \"5\" accepts token > seen\nalways S >= 5";
+        program(scene, &format!("acquire; read; {guard}write +1 from read; release"))
+    };
+    assert_answers(one_fault, &[(adds(""), Broken), (adds("if unanswered: stop; "), Safe)]);
+}

@@ -12,7 +12,7 @@ use crate::{
     sim::{EventKind, Task},
     time::Ms,
     timeline::{
-        ast::{Action, ClientFault, LockFault, Span, Statement, StoreFault},
+        ast::{Action, ClientFault, LockFault, Peer, Span, Statement, StoreFault},
         parse,
     },
 };
@@ -54,10 +54,12 @@ impl Writer<'_> {
                         && it.beat >= pause.until
                         && matches!(it.statement, Statement::Do(who, _) if who == client)
                 };
-                if always_paused || self.times[pause.until - 1] < ends {
+                // A partition wouldn't wait with its read.
+                let may_wait = self.unanswered_read(pause.until).is_none();
+                if may_wait && (always_paused || self.times[pause.until - 1] < ends) {
                     lines.iter_mut().filter(is_next).for_each(|it| it.at = waits);
                 }
-                since = Some((at, ends));
+                since = may_wait.then_some((at, ends));
                 let statement = Statement::Do(client, Action::Pause(given(pause.paused)));
                 lines.push(Line { at, beat: pause.after, statement });
             }
@@ -66,9 +68,13 @@ impl Writer<'_> {
         order::by_key(&mut lines, |it| u64::from(it.at.0) << 32 | it.beat as u64);
         let width = lines.iter().map(|it| it.at.to_string().len()).max().unwrap_or(0);
         let mut text = self.scene() + "\n";
-        for Line { at, statement, .. } in lines {
+        for Line { at, beat, statement } in lines {
+            let note = match &statement {
+                Statement::Do(_, action) if is_raise(action) => self.note(beat),
+                _ => "",
+            };
             text += &format!(
-                "{:width$}  {}\n",
+                "{:width$}  {}{note}\n",
                 at.to_string(),
                 Printer(&scenario.timeline).statement(&statement)
             );
@@ -108,7 +114,12 @@ impl Writer<'_> {
                 lines.push(line(Statement::LockFault(lock, fault, Span::default())));
             }
             (Kind::Step, Some(step)) if self.check(index).is_none() => {
-                lines.push(line(self.statement(index, step)))
+                let read = self.unanswered_read(index);
+                // A fenced read has a raise in its place.
+                if read.is_none() || scenario.steps[step].action().is_some_and(is_raise) {
+                    lines.push(line(self.statement(index, step)));
+                }
+                lines.extend(read.into_iter().flatten().map(line));
             }
             (Kind::Fault(step), _) => {
                 lines.push(line(self.statement(index, step)));
@@ -124,6 +135,22 @@ impl Writer<'_> {
         }
         lines.extend(after);
         lines
+    }
+
+    /// If this move is a read whose answer gets lost: the lines that say so. A timeline needs a partition for that.
+    fn unanswered_read(&self, index: usize) -> Option<[Statement; 3]> {
+        let world = self.order.world;
+        let beat = self.order.beats.get(index).filter(|beat| beat.made.loses_answer)?;
+        let step = world.actor(&beat.before, beat.made.actor?).next_step(world.rules.scenario)?;
+        let Statement::Do(client, Action::Read { store, .. }) = step.statement else { return None };
+        let cut = ClientFault::Partition { from: vec![Peer::Store(store)], keeps_messages: false };
+        let heal = Statement::ClientFault(client, ClientFault::Heal);
+        Some([Statement::ClientFault(client, cut), step.statement.clone(), heal])
+    }
+
+    /// A comment for a lost answer that changes nothing in a timeline, only what the worker does next.
+    fn note(&self, index: usize) -> &'static str {
+        if self.order.beats[index].made.loses_answer { "  # reply lost" } else { "" }
     }
 
     /// The statement of a step that begins with this move, with the times of the order.
@@ -232,7 +259,8 @@ impl Writer<'_> {
         let holder = world.service(&beat.before).part.leases.holder(Ms::ZERO, lock);
         let holder = holder
             .map_or("free".to_owned(), |it| ["holder = ", cast.client(it.holder).raw()].concat());
-        Some(format!("expect {} {holder} at {}\n", cast.lock(lock).raw(), self.times[index]))
+        let (at, note) = (self.times[index], self.note(index));
+        Some(format!("expect {} {holder} at {at}{note}\n", cast.lock(lock).raw()))
     }
 
     /// A request that is denied is no move. Clients in a deadlock make theirs at the end.
@@ -249,6 +277,10 @@ impl Writer<'_> {
         };
         (0..scenario.scripts.len()).filter_map(asks).collect()
     }
+}
+
+fn is_raise(action: &Action) -> bool {
+    matches!(action, Action::Raise { .. })
 }
 
 /// For a client's request: whether it's the copy.

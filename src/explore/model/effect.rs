@@ -53,6 +53,7 @@ impl Making<'_, '_> {
         let client = next.actor.and_then(|actor| scenario.client(actor));
         let mut is_copy = false;
         match next.kind {
+            Kind::Step if next.loses_answer => self.step_unanswered(client?)?,
             Kind::Step => self.step(client)?,
             Kind::Pending(place, mishap) => {
                 is_copy = matches!(self.parts.actors[0].pending[place], Task::Ask(it) if it.copy);
@@ -78,6 +79,9 @@ impl Making<'_, '_> {
                 self.hear(event)?;
             }
             self.keep_time(event);
+        }
+        if next.loses_answer {
+            self.parts.actors[0].reply = Some(Reply::Unanswered);
         }
         if let (Some(service), Some(lengths)) = (&mut self.parts.service, lengths) {
             self.parts.changed = service.replicate(&lengths, &events, self.rules);
@@ -189,6 +193,38 @@ impl Making<'_, '_> {
         Some(())
     }
 
+    /// The request has its effect, and the worker learns nothing.
+    fn step_unanswered(&mut self, client: ClientId) -> Option<()> {
+        let (scenario, actor) = (self.rules.scenario, &mut self.parts.actors[0]);
+        let Op::Do(index) = actor.next_op(scenario)? else { return self.step(Some(client)) };
+        let step = &scenario.steps[index];
+        // A worker that insists on the lock asks again.
+        actor.at += usize::from(!step.insists);
+        let knowledge = actor.client.clone();
+        let instead = step.unanswered.unwrap_or(index);
+        match *step.action()? {
+            Action::Ask(_) if self.is_turned_away(Some(client), step) => return Some(()),
+            Action::Ask(_) => {
+                self.run(Task::Line(instead));
+                return Some(());
+            }
+            Action::Read { store, row, .. } => {
+                step.unanswered.into_iter().for_each(|raise| self.run(Task::Line(raise)));
+                self.record(index, EventKind::StoreUnreachable { client, store, row });
+            }
+            _ => self.run(Task::Line(instead)),
+        }
+        self.parts.actors[0].client = knowledge;
+        Some(())
+    }
+
+    /// Adds an event that the simulator has no part in.
+    fn record(&mut self, step: usize, kind: EventKind) {
+        let notes = self.runner.recorder();
+        notes.record(Ms::ZERO, Some(step), None, kind, &[], Vec::new());
+        self.parts.events.append(&mut notes.0);
+    }
+
     /// Whether a `try acquire` is denied without the simulator, which would queue the worker or skip its jobs.
     fn is_turned_away(&self, client: Option<ClientId>, step: &Step) -> bool {
         let tried = step.acquires().filter(|_| self.rules.scenario.is_program && !step.insists);
@@ -219,10 +255,7 @@ impl Making<'_, '_> {
                     pending.insert(place, Task::Arrive { request, sent: *sent, line: *line });
                 }
                 Mishap::Lost => {
-                    let (notes, kind) =
-                        (self.runner.recorder(), EventKind::WriteLost { request: *request });
-                    notes.record(Ms::ZERO, Some(*line), None, kind, &[], Vec::new());
-                    self.parts.events.append(&mut notes.0);
+                    self.record(*line, EventKind::WriteLost { request: *request });
                     return Some(());
                 }
             }

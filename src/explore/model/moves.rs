@@ -46,6 +46,8 @@ pub(crate) struct Move {
     pub(crate) kind: Kind,
     /// The step that it belongs to.
     pub(crate) step: Option<usize>,
+    /// A fault loses the answer to this instruction. For a write, that's a [`Mishap`].
+    pub(crate) loses_answer: bool,
     pub(super) touches_service: bool,
     pub(super) touches_stores: bool,
     /// It comes in variants: what a replica lacks, or what a clock shows.
@@ -58,6 +60,7 @@ impl Move {
             actor,
             kind,
             step: None,
+            loses_answer: false,
             touches_service: true,
             touches_stores: false,
             has_variants: false,
@@ -65,7 +68,7 @@ impl Move {
     }
 
     pub(super) fn is_fault(self) -> bool {
-        matches!(self.kind, Kind::Fault(_) | Kind::Pending(_, Some(_)))
+        self.loses_answer || matches!(self.kind, Kind::Fault(_) | Kind::Pending(_, Some(_)))
     }
 }
 
@@ -84,7 +87,14 @@ impl Rules<'_> {
         let next = actor.next_op(scenario);
         match next.as_ref().filter(|_| !actor.waits(scenario)) {
             Some(Op::Do(step)) if self.would_overtake(actor, &scenario.steps[*step]) => {}
-            Some(Op::Do(step)) => all.push(self.of_step(own, Kind::Step, *step)),
+            Some(Op::Do(step)) => {
+                all.push(self.of_step(own, Kind::Step, *step));
+                all.extend(self.unanswered(actor, *step));
+            }
+            Some(Op::Check(_)) if scenario.may_lose_answers => {
+                let check = Move::of_service(own, Kind::Step);
+                all.extend([check, Move { loses_answer: true, ..check }]);
+            }
             Some(_) => all.push(Move::of_service(own, Kind::Step)),
             None => {}
         }
@@ -137,6 +147,7 @@ impl Rules<'_> {
         }
         if self.options.services_fail() {
             let faults = scenario.own_steps + scenario.timeline.clients.len()..scenario.steps.len();
+            let faults = faults.filter(|step| scenario.steps[*step].action().is_none());
             all.extend(faults.map(|step| self.of_step(None, Kind::Fault(step), step)));
         }
         all
@@ -163,7 +174,29 @@ impl Rules<'_> {
             matches!(statement, Statement::Do(_, Action::Ask(ask)) if ask.travel.delay.is_some());
         let has_variants = !is_slow && reads_clock(self.scenario, step)
             || step.failover().is_some_and(|it| it.1 > Ms::ZERO);
-        Move { actor, kind, step: Some(index), touches_service, touches_stores, has_variants }
+        Move {
+            actor,
+            kind,
+            step: Some(index),
+            loses_answer: false,
+            touches_service,
+            touches_stores,
+            has_variants,
+        }
+    }
+
+    /// The same step, but a fault loses its answer.
+    fn unanswered(self, actor: &Actor, index: usize) -> Option<Move> {
+        let step = &self.scenario.steps[index];
+        let asks = match step.action()? {
+            Action::Read { store, row, how: ReadHow::Cache, .. } => {
+                actor.client.machine.memory(*store, *row).is_none()
+            }
+            Action::Ask(_) | Action::Raise { .. } | Action::Read { .. } => true,
+            _ => false,
+        };
+        let instead = self.of_step(Some(actor.index), Kind::Step, step.unanswered.unwrap_or(index));
+        (asks && self.scenario.may_lose_answers).then_some(Move { loses_answer: true, ..instead })
     }
 
     fn of_pending(self, actor: usize, kind: Kind, task: &Pending) -> Move {
@@ -174,6 +207,7 @@ impl Rules<'_> {
             actor: Some(actor),
             kind,
             step: Some(task.line()),
+            loses_answer: false,
             touches_service: !touches_stores || self.keeps_lock(),
             touches_stores,
             has_variants: matches!(task, Task::Ask(_)) && reads_clock(self.scenario, step),

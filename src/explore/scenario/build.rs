@@ -32,10 +32,13 @@ pub(crate) struct Script {
 
 pub(crate) struct Scenario {
     pub(crate) is_program: bool,
+    /// A fault may lose the answer to any request, not only to a write.
+    pub(crate) may_lose_answers: bool,
     /// The lines of the text that aren't statements: how each example begins.
     pub(crate) scene: String,
     pub(crate) goals: Vec<Goal>,
-    /// The steps of the text, a crash for each client, and then the faults of locks and stores that may be added.
+    /// The steps of the text, a crash for each client, the faults of locks and stores that may be added, and then the
+    /// steps that stand in for unanswered ones.
     pub(crate) steps: Vec<Step>,
     /// How many steps are from the text.
     pub(crate) own_steps: usize,
@@ -78,6 +81,7 @@ impl Scenario {
         let (goals, scripts) = (parsed.goals().to_vec(), Vec::new());
         let mut scenario = Self {
             is_program: false,
+            may_lose_answers: false,
             slow_listeners: Vec::new(),
             scene,
             goals,

@@ -4,7 +4,9 @@ mod build;
 mod needs;
 mod of_program;
 mod of_timeline;
+mod retries;
 mod step;
+mod unanswered;
 
 pub(super) use build::{Scenario, since_last_renewal};
 pub(super) use needs::Need;

@@ -45,6 +45,8 @@ pub(crate) struct Step {
     pub(crate) open: Option<Open>,
     /// When the lock service handled it in the timeline's own run.
     pub(crate) handled_at: Vec<Ms>,
+    /// The step that runs in its place if a fault loses its answer.
+    pub(crate) unanswered: Option<usize>,
 }
 
 /// A time that stands nowhere in a text.
@@ -71,7 +73,16 @@ impl Step {
     /// A step whose client waits for it.
     pub(crate) fn new(statement: Statement, line: u32) -> Self {
         let (implied, handled_at) = (Vec::new(), Vec::new());
-        Self { statement, line, awaited_at: 0, insists: false, implied, open: None, handled_at }
+        Self {
+            statement,
+            line,
+            awaited_at: 0,
+            insists: false,
+            implied,
+            open: None,
+            handled_at,
+            unanswered: None,
+        }
     }
 
     pub(crate) fn action(&self) -> Option<&Action> {

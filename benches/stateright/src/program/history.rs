@@ -42,7 +42,8 @@ impl History {
         match answer {
             Answer::Applied => {
                 harm.lost = !write.adds && self.overwrites(request);
-                harm.doubled = earlier.is_some()
+                let attempt = |it: &Request| (it.worker, it.first);
+                harm.doubled = self.0.iter().any(|(it, _)| attempt(it) == attempt(&request))
                     || (write.key.is_some()
                         && self.0.iter().any(|(it, _)| it.write.key == write.key));
                 harm.oversold = write.adds

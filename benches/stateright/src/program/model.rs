@@ -25,6 +25,18 @@ struct Worker {
     rows: [Row; STORES],
     /// Its last write, if it may retry it.
     last: Option<Request>,
+    failed: Option<Failed>,
+}
+
+/// An addition that the worker doesn't know to be done.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Failed {
+    store: u8,
+    amount: Value,
+    /// The place of its first attempt.
+    first: usize,
+    /// Where the worker would have gone on after a yes. The same addition before that place is another attempt.
+    until: usize,
 }
 
 impl Worker {
@@ -40,6 +52,8 @@ pub struct State {
     workers: Vec<Worker>,
     /// The valid grant.
     held: Grant,
+    /// The worker that got the latest grant. It may never have heard of that.
+    holder: usize,
     latest: Grant,
     /// The last token that the lock service remembers.
     counter: u8,
@@ -55,9 +69,13 @@ impl State {
     fn is_held(&self, grant: Grant) -> bool {
         grant.number != 0 && grant == self.held
     }
+
+    fn is_holder(&self, worker: usize) -> bool {
+        self.held.number != 0 && self.holder == worker
+    }
 }
 
-/// What becomes of a write.
+/// What becomes of a request. Only a write can be lost or orphaned.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fate {
     Answered,
@@ -138,17 +156,21 @@ impl Program {
     }
 
     fn step(&self, state: &mut State, worker: usize, fate: Fate, twice: bool) -> Option<()> {
-        let mut me = state.workers[worker];
+        let before = state.workers[worker];
+        let mut me = before;
+        let next = self.next(state, worker)?;
         let holds = state.is_held(me.grant);
+        let is_holder = state.is_holder(worker);
         let of_lock = |yes| Some(if yes { Reply::Granted } else { Reply::Denied });
         let of_store = |yes| Some(if yes { Reply::Accepted } else { Reply::Rejected });
-        match self.next(state, worker)? {
+        match next {
             Instruction::Acquire | Instruction::TryAcquire => {
                 me.reply = of_lock(state.held.number == 0);
                 if state.held.number == 0 {
                     state.counter += 1;
                     state.latest = Grant { number: state.latest.number + 1, token: state.counter };
                     (state.held, me.grant) = (state.latest, state.latest);
+                    state.holder = worker;
                 }
             }
             Instruction::Check => me.reply = of_lock(holds),
@@ -160,13 +182,13 @@ impl Program {
             }
             Instruction::Raise(store) => {
                 let accepted = state.stores[store].raise(self.stores[store], me.grant.token);
-                (me.reply, state.harm.refused) = (of_store(accepted), holds && !accepted);
+                (me.reply, state.harm.refused) = (of_store(accepted), is_holder && !accepted);
             }
             Instruction::Read { store, fenced } => {
                 let it = &mut state.stores[store];
                 let accepted =
                     !fenced || it.fenced_read(self.stores[store], me.grant.token, state.held);
-                (me.reply, state.harm.refused) = (of_store(accepted), holds && !accepted);
+                (me.reply, state.harm.refused) = (of_store(accepted), is_holder && !accepted);
                 me.value = Value::Empty;
                 if accepted {
                     (me.value, me.rows[store]) = (it.row.value, it.row);
@@ -175,18 +197,38 @@ impl Program {
             Instruction::Write(write) => {
                 me.last = Some(request(worker, &me, write));
                 self.send(state, &mut me, fate, twice);
+                me.failed = self.failed(worker, me, write).or(me.failed);
             }
-            Instruction::Retry => self.send(state, &mut me, fate, twice),
+            Instruction::Retry => {
+                self.send(state, &mut me, fate, twice);
+                me.failed = None;
+            }
             Instruction::StartJob => {
                 let works = |it| matches!(self.next(state, it), Some(Instruction::EndJob));
                 state.harm.ran_twice = (0..self.workers.len()).any(works);
             }
             Instruction::EndJob | Instruction::Unless(..) | Instruction::Jump(_) => {}
         }
-        me.place += 1;
+        if fate == Fate::ReplyLost && !matches!(next, Instruction::Write(_) | Instruction::Retry) {
+            me = Worker { reply: Some(Reply::Unanswered), ..before };
+            if matches!(next, Instruction::Read { .. }) {
+                me.value = Value::Empty;
+            }
+        }
+        let asks_again = fate == Fate::ReplyLost && matches!(next, Instruction::Acquire);
+        me.place += usize::from(!asks_again);
         state.workers[worker] =
             if fate == Fate::Orphaned { Worker::done() } else { self.settle(worker, me) };
         Some(())
+    }
+
+    /// The write that the worker has just sent, if it's an addition that may be tried again.
+    fn failed(&self, worker: usize, me: Worker, write: Write) -> Option<Failed> {
+        let told_yes = Worker { place: me.place + 1, reply: Some(Reply::Accepted), ..me };
+        let until = self.settle(worker, told_yes).place;
+        let failed =
+            Failed { store: write.store, amount: write.value, first: me.last?.first, until };
+        (write.adds && write.key.is_none() && me.reply != told_yes.reply).then_some(failed)
     }
 
     /// Sends the worker's last write.
@@ -197,7 +239,12 @@ impl Program {
             return;
         }
         state.duplicates.extend(twice.then_some(request));
-        let answer = self.arrive(state, request, state.is_held(request.grant));
+        // A write that names no grant counts as the holder's, if its worker is that.
+        let by_holder = match request.grant.number {
+            0 => state.is_holder(request.worker),
+            _ => state.is_held(request.grant),
+        };
+        let answer = self.arrive(state, request, by_holder);
         if fate != Fate::Answered {
             return;
         }
@@ -228,17 +275,21 @@ impl Program {
 }
 
 fn request(worker: usize, me: &Worker, mut write: Write) -> Request {
+    let is_same = |failed: &Failed| (failed.store, failed.amount) == (write.store, write.value);
+    let failed = me.failed.filter(|_| write.adds && write.key.is_none()).filter(is_same);
+    let first = failed.map_or(me.place, |failed| failed.first);
     let read = write.from_read.then_some(me.rows[usize::from(write.store)]);
     if let Some(read) = read.filter(|_| write.adds) {
         (write.value, write.adds) =
             (Value::Number(read.value.number() + write.value.number()), false);
     }
-    Request { worker, place: me.place, write, grant: me.grant, read }
+    Request { worker, place: me.place, first, write, grant: me.grant, read }
 }
 
 /// Keeps only what the rest of its code can look at, as anybody would who models one program.
 fn still_needed(me: Worker, rest: &[Instruction]) -> Worker {
     let mut kept = Worker { place: me.place, grant: me.grant, ..Worker::default() };
+    kept.failed = me.failed.filter(|failed| me.place < failed.until);
     if let [Instruction::StartJob | Instruction::EndJob | Instruction::Retry, ..] = rest {
         kept.reply = me.reply;
     }
@@ -280,10 +331,11 @@ impl Model for Program {
             }
             let mut step = |fate, twice| offer(Action::Step { worker, fate, twice });
             step(Fate::Answered, false);
+            if !matches!(next, Instruction::StartJob | Instruction::EndJob) {
+                step(Fate::ReplyLost, false);
+            }
             if left > 0 && matches!(next, Instruction::Write(_) | Instruction::Retry) {
-                [Fate::Lost, Fate::ReplyLost, Fate::Orphaned]
-                    .into_iter()
-                    .for_each(|it| step(it, false));
+                [Fate::Lost, Fate::Orphaned].into_iter().for_each(|it| step(it, false));
                 [Fate::Answered, Fate::ReplyLost, Fate::Orphaned]
                     .into_iter()
                     .for_each(|it| step(it, true));

@@ -59,6 +59,8 @@ pub(super) struct Request {
     pub worker: usize,
     /// The place of its instruction. Jumps only go forward, so later writes have higher ones.
     pub place: usize,
+    /// The place of the first attempt at the same addition.
+    pub first: usize,
     pub write: Write,
     pub grant: Grant,
     /// What the value was made from.

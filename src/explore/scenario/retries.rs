@@ -1,0 +1,134 @@
+//! Finds the writes with which a worker tries the same addition again, and gives them one idempotency key.
+//!
+//! A timeline doesn't show why a client adds twice. The key tells the judges, and the reader, that both writes are one operation.
+
+use super::{build::Scenario, step::Op};
+use crate::{
+    ids::{KeyId, StoreId},
+    program::{Condition, Reply},
+    timeline::ast::{Action, Statement, Write},
+};
+
+impl Scenario {
+    /// Whether one of the text's own writes loses its answer.
+    pub(crate) fn loses_an_answer(&self) -> bool {
+        self.steps.iter().filter_map(|step| step.write()).any(|write| write.travel.reply_lost)
+    }
+
+    pub(crate) fn give_retries_keys(&mut self) {
+        for worker in 0..self.scripts.len() {
+            for attempts in self.attempts(&self.scripts[worker].code) {
+                let key = self.new_key();
+                for step in attempts {
+                    set_key(&mut self.steps[step].statement, key);
+                    set_key(&mut self.timeline.lines[step].statement, key);
+                }
+                // No other worker has this key.
+                self.scripts[worker].twin = None;
+            }
+        }
+    }
+
+    /// The groups of steps that add the same to one row, and of which none follows once another was accepted.
+    fn attempts(&self, code: &[Op]) -> Vec<Vec<usize>> {
+        let mut groups: Vec<Attempts> = Vec::new();
+        for (place, op) in code.iter().enumerate() {
+            let Op::Do(step) = *op else { continue };
+            if matches!(self.steps[step].action(), Some(Action::Retry(_))) {
+                let follows = self.follows_acceptance(code, place);
+                groups.iter_mut().for_each(|group| group.ends_before(&follows));
+            }
+            let Some(write) = self.steps[step].write().filter(|write| self.takes_key(write)) else {
+                continue;
+            };
+            let change = (write.store, write.row, write.value);
+            let follows = self.follows_acceptance(code, place);
+            let is_same = |group: &&mut Attempts| {
+                let first = self.steps[group.steps[0]].write();
+                !group.follows[place]
+                    && first.is_some_and(|first| (first.store, first.row, first.value) == change)
+            };
+            match groups.iter_mut().find(is_same) {
+                Some(group) => {
+                    group.steps.push(step);
+                    group.ends_before(&follows);
+                }
+                None => groups.push(Attempts { steps: vec![step], follows }),
+            }
+        }
+        groups.into_iter().map(|group| group.steps).filter(|steps| steps.len() > 1).collect()
+    }
+
+    /// Whether this is an addition that nothing identifies yet, and whose stores would ignore a key.
+    fn takes_key(&self, write: &Write) -> bool {
+        let stores = &self.timeline.stores;
+        let behind = |store: &StoreId| Some(stores[store.index()].forwards?.to);
+        let mut way = std::iter::successors(Some(write.store), behind).take(stores.len());
+        write.adds
+            && write.key.is_none()
+            && write.task.is_none()
+            && !way.any(|store| stores[store.index()].policy.value.keeps_keys())
+    }
+
+    /// For each instruction: whether the worker may get there after the write at `place` was accepted.
+    fn follows_acceptance(&self, code: &[Op], place: usize) -> Vec<bool> {
+        let mut follows = vec![false; code.len() + 1];
+        // Each with whether that answer is still the worker's last one.
+        let mut open = vec![(place + 1, true)];
+        let mut seen = vec![[false; 2]; code.len() + 1];
+        while let Some((next, is_last)) = open.pop() {
+            if seen[next][usize::from(is_last)] {
+                continue;
+            }
+            seen[next][usize::from(is_last)] = true;
+            follows[next] = true;
+            match code.get(next) {
+                None => {}
+                Some(Op::Jump(to)) => open.push((*to, is_last)),
+                Some(Op::Unless(Condition::Reply(reply), to)) if is_last => {
+                    open.push((if *reply == Reply::Accepted { next + 1 } else { *to }, true));
+                }
+                Some(Op::Unless(_, to)) => open.extend([(next + 1, is_last), (*to, is_last)]),
+                Some(Op::Do(step)) if self.steps[*step].job().is_some() => {
+                    open.push((next + 1, is_last));
+                }
+                Some(_) => open.push((next + 1, false)),
+            }
+        }
+        follows
+    }
+
+    fn new_key(&mut self) -> KeyId {
+        let keys = &mut self.timeline.cast.keys;
+        let mut names = (1..=keys.len() + 1).map(|number| format!("retry-{number}"));
+        let name = names.find(|name| !keys.contains(name)).unwrap_or_default();
+        keys.push(name);
+        KeyId(u32::try_from(keys.len() - 1).unwrap_or(u32::MAX))
+    }
+}
+
+/// Steps that try the same addition.
+struct Attempts {
+    steps: Vec<usize>,
+    /// By instruction: the worker may get there after one of them was accepted.
+    follows: Vec<bool>,
+}
+
+impl Attempts {
+    /// These instructions follow an accepted attempt, so none of them is another one.
+    fn ends_before(&mut self, follows: &[bool]) {
+        for (any, this) in self.follows.iter_mut().zip(follows) {
+            *any |= this;
+        }
+    }
+}
+
+fn set_key(statement: &mut Statement, key: KeyId) {
+    match statement {
+        Statement::Do(_, Action::Write(write)) => write.key = Some(key),
+        Statement::Do(_, Action::CheckThenWrite(guarded) | Action::RenewThenWrite(guarded)) => {
+            guarded.write.key = Some(key);
+        }
+        _ => {}
+    }
+}
