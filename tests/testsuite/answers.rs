@@ -316,6 +316,12 @@ fn a_safe_answer_says_what_no_order_has_exercised() {
     let second = "repeat 2:\n    read\n    if value = 3: write +0\n    write +1";
     let report = tried(&program("store S\nalways S >= 0", second));
     assert!(report.answer == Safe && report.unreached.is_empty() && !report.accepts_no_write);
+
+    // Any of them may be the one that comes late.
+    let block = |name| format!("worker {name}:\n  try acquire\n  if denied: write +1\n");
+    let alike = ["A", "B", "C"].map(block).concat();
+    let report = tried(&format!("lock L\nstore S\n{alike}always S >= 0"));
+    assert_eq!((report.answer, report.unreached), (Safe, Vec::new()));
 }
 
 #[test]

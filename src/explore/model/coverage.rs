@@ -30,7 +30,26 @@ impl Coverage {
         }
         let steps = &scenario.steps[..scenario.own_steps];
         let all: BTreeSet<u32> = steps.iter().map(|step| step.line).collect();
-        all.difference(&self.reached).copied().collect()
+        all.difference(&self.reached_by_any_twin(scenario)).copied().collect()
+    }
+
+    /// The search starts workers that do the same in one order only, so each could reach what another has.
+    fn reached_by_any_twin(&self, scenario: &Scenario) -> BTreeSet<u32> {
+        let mut pairs = Vec::new();
+        for script in &scenario.scripts {
+            let Some(twin) = script.twin else { continue };
+            let theirs = scenario.steps_of(&scenario.scripts[twin].code);
+            let both = scenario.steps_of(&script.code).zip(theirs);
+            pairs.extend(both.map(|(own, other)| [own.line, other.line]));
+        }
+        let mut reached = self.reached.clone();
+        // Forward to the last twin, and back to the first.
+        for lines in pairs.iter().chain(pairs.iter().rev()) {
+            if lines.iter().any(|line| reached.contains(line)) {
+                reached.extend(lines);
+            }
+        }
+        reached
     }
 
     pub(crate) fn accepts_no_write(&self, scenario: &Scenario) -> bool {
