@@ -65,11 +65,14 @@ impl Subject {
         let mut subject = Self::new(parsed)?;
         let scenario = &mut subject.scenario;
         // A timeline's client couldn't react to a missing answer.
-        if scenario.is_program && options.faults > 0 {
+        if !scenario.is_program {
+            return Some(subject);
+        }
+        if options.faults > 0 {
             scenario.let_answers_get_lost();
         }
         // A retry only repeats a change if an answer gets lost.
-        if scenario.is_program && (options.faults > 0 || scenario.loses_an_answer()) {
+        if options.faults > 0 || scenario.has_write_with_lost_reply() {
             scenario.give_retries_keys();
         }
         Some(subject)

@@ -200,22 +200,25 @@ impl Making<'_, '_> {
         let step = &scenario.steps[index];
         // A worker that insists on the lock asks again.
         actor.at += usize::from(!step.insists);
-        let knowledge = actor.client.clone();
-        let instead = step.unanswered.unwrap_or(index);
         match *step.action()? {
-            Action::Ask(_) if self.is_turned_away(Some(client), step) => return Some(()),
-            Action::Ask(_) => {
-                self.run(Task::Line(instead));
-                return Some(());
-            }
+            Action::Ask(_) if self.is_turned_away(Some(client), step) => {}
+            Action::Ask(_) => self.run(Task::Line(step.unanswered.unwrap_or(index))),
             Action::Read { store, row, .. } => {
-                step.unanswered.into_iter().for_each(|raise| self.run(Task::Line(raise)));
+                if let Some(raise) = step.unanswered {
+                    self.raise_unheard(raise);
+                }
                 self.record(index, EventKind::StoreUnreachable { client, store, row });
             }
-            _ => self.run(Task::Line(instead)),
+            _ => self.raise_unheard(index),
         }
-        self.parts.actors[0].client = knowledge;
         Some(())
+    }
+
+    /// The simulator can't lose the answer to a raise, so the client's memory is put back.
+    fn raise_unheard(&mut self, step: usize) {
+        let before = self.parts.actors[0].client.clone();
+        self.run(Task::Line(step));
+        self.parts.actors[0].client = before;
     }
 
     /// Adds an event that the simulator has no part in.

@@ -4,14 +4,14 @@
 
 use super::{build::Scenario, step::Op};
 use crate::{
-    ids::{KeyId, StoreId},
+    ids::{KeyId, RowId, StoreId, Value},
     program::{Condition, Reply},
     timeline::ast::{Action, Statement, Write},
 };
 
 impl Scenario {
-    /// Whether one of the text's own writes loses its answer.
-    pub(crate) fn loses_an_answer(&self) -> bool {
+    /// Whether one of the text's own writes says `reply lost`.
+    pub(crate) fn has_write_with_lost_reply(&self) -> bool {
         self.steps.iter().filter_map(|step| step.write()).any(|write| write.travel.reply_lost)
     }
 
@@ -43,17 +43,12 @@ impl Scenario {
             };
             let change = (write.store, write.row, write.value);
             let follows = self.follows_acceptance(code, place);
-            let is_same = |group: &&mut Attempts| {
-                let first = self.steps[group.steps[0]].write();
-                !group.follows[place]
-                    && first.is_some_and(|first| (first.store, first.row, first.value) == change)
-            };
-            match groups.iter_mut().find(is_same) {
+            match groups.iter_mut().find(|group| group.change == change && !group.follows[place]) {
                 Some(group) => {
                     group.steps.push(step);
                     group.ends_before(&follows);
                 }
-                None => groups.push(Attempts { steps: vec![step], follows }),
+                None => groups.push(Attempts { change, steps: vec![step], follows }),
             }
         }
         groups.into_iter().map(|group| group.steps).filter(|steps| steps.len() > 1).collect()
@@ -109,6 +104,8 @@ impl Scenario {
 
 /// Steps that try the same addition.
 struct Attempts {
+    /// Where they add, and how much.
+    change: (StoreId, RowId, Value),
     steps: Vec<usize>,
     /// By instruction: the worker may get there after one of them was accepted.
     follows: Vec<bool>,
