@@ -1,7 +1,7 @@
 //! Checks any text, as `fencelab check` does.
 
 use crate::{
-    explore::{Answer, Options, Report, report},
+    explore::{Answer, Explorer, Options, Report},
     program::{Diagnostic, Document},
     run::{Run, run},
     wording::Lang,
@@ -67,17 +67,27 @@ impl Error for Unreadable {}
 /// # Errors
 /// If the text has errors. Then nothing is run.
 pub fn check(text: &str, options: Options) -> Result<Check, Unreadable> {
-    let document = Document::parse(text);
-    if !document.is_readable() {
-        return Err(Unreadable { errors: document.errors().cloned().collect() });
+    Explorer::new(options).check(text)
+}
+
+impl Explorer {
+    /// As [`check`].
+    ///
+    /// # Errors
+    /// If the text has errors.
+    pub fn check(self, text: &str) -> Result<Check, Unreadable> {
+        let document = Document::parse(text);
+        if !document.is_readable() {
+            return Err(Unreadable { errors: document.errors().cloned().collect() });
+        }
+        let timeline = document.timeline();
+        let run = run(&timeline.timeline);
+        if !document.is_program {
+            let passed = !run.cut && Document::passes(&timeline, &run);
+            return Ok(Check { passed, report: None, run });
+        }
+        let report = self.report(&document.parsed, &mut |_| ControlFlow::Continue(()));
+        let passed = report.as_ref().is_some_and(|report| report.answer == Answer::Safe);
+        Ok(Check { passed, report, run })
     }
-    let timeline = document.timeline();
-    let run = run(&timeline.timeline);
-    if !document.is_program {
-        let passed = !run.cut && Document::passes(&timeline, &run);
-        return Ok(Check { passed, report: None, run });
-    }
-    let report = report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
-    let passed = report.as_ref().is_some_and(|report| report.answer == Answer::Safe);
-    Ok(Check { passed, report, run })
 }

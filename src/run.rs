@@ -41,7 +41,8 @@ pub struct Run {
 }
 
 impl Run {
-    /// Whether every expectation was met.
+    /// Whether every expectation was met. That says nothing about a text's goals, or about lines that couldn't be parsed:
+    /// [`check`](crate::check) does.
     #[must_use]
     pub fn all_passed(&self) -> bool {
         self.expectations.iter().all(|expectation| expectation.passed)

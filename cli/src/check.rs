@@ -2,7 +2,7 @@
 
 use crate::{Answer, UNMET, UNREADABLE, explore, files, report};
 use fencelab::{
-    explore::Options,
+    explore::Explorer,
     printable::visible,
     program::Document,
     verdict::Headline,
@@ -16,7 +16,7 @@ use std::{
 };
 
 /// Runs all files, and checks all folders.
-pub fn files(files: &[PathBuf], options: Options, lang: Lang) -> Answer {
+pub fn files(files: &[PathBuf], explorer: Explorer, lang: Lang) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
     for file in files {
         if file.is_dir() || fencelab_site::is_level_file(file) {
@@ -32,7 +32,7 @@ pub fn files(files: &[PathBuf], options: Options, lang: Lang) -> Answer {
                 if document.is_readable() {
                     answer.err += &report::warnings(&document, file, lang);
                 }
-                text_line(&document, options, lang)
+                text_line(&document, explorer, lang)
             }
             Err(error) => {
                 answer.err += &error;
@@ -75,7 +75,7 @@ pub fn list(problems: &[Problem], lang: Lang) -> String {
     problems.iter().map(|problem| visible(&problem.in_lang(lang)) + "\n").collect()
 }
 
-fn text_line(document: &Document, options: Options, lang: Lang) -> (u8, String) {
+fn text_line(document: &Document, explorer: Explorer, lang: Lang) -> (u8, String) {
     let (parsed, mut errors) = (&document.parsed, document.errors());
     if let Some(first) = errors.next() {
         let (line, message) = (first.line + 1, first.message(lang));
@@ -91,7 +91,7 @@ fn text_line(document: &Document, options: Options, lang: Lang) -> (u8, String) 
     // A program's goals are about every order.
     let go_on = &mut |_| ControlFlow::Continue(());
     if document.is_program
-        && let Some(report) = fencelab::explore::report(parsed, options, go_on)
+        && let Some(report) = explorer.report(parsed, go_on)
     {
         return (explore::status(report.answer), wording::report::answer(&report, lang));
     }

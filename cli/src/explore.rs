@@ -3,8 +3,9 @@
 mod json;
 
 use crate::{Answer, UNMET, report};
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use fencelab::{
-    explore::{self, Options, PolicyReport, Report},
+    explore::{self, Explorer, FaultKind, Options, PolicyReport, Report},
     ids::StoreId,
     printable::visible,
     say,
@@ -32,8 +33,11 @@ pub struct Assumptions {
     #[arg(long)]
     out_of_order: bool,
     /// Also try up to this many faults that the text doesn't have, such as a crash or a failover
-    #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u8).range(..=8))]
-    faults: u8,
+    #[arg(long, value_parser = clap::value_parser!(u8).range(..=8))]
+    faults: Option<u8>,
+    /// Only try faults of these kinds, with commas between them. Without --faults, that's one in each order
+    #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = fault_kind())]
+    fault_kinds: Vec<FaultKind>,
     /// Of these faults, only try those of clients and messages: the lock service and the stores never fail
     #[arg(long)]
     only_clients_fail: bool,
@@ -42,17 +46,23 @@ pub struct Assumptions {
     states: u32,
 }
 
+fn fault_kind() -> impl TypedValueParser<Value = FaultKind> {
+    PossibleValuesParser::new(FaultKind::ALL.map(FaultKind::as_text)).try_map(|name| name.parse())
+}
+
 impl Assumptions {
-    /// As the explorer takes them.
-    pub fn options(&self) -> Options {
-        Options {
+    /// The explorer that makes them.
+    pub fn explorer(&self) -> Explorer {
+        let names_kinds = !self.fault_kinds.is_empty();
+        let explorer = Explorer::new(Options {
             short_pauses: self.short_pauses,
             clocks_agree: !self.clocks_differ,
             in_order: !self.out_of_order,
-            faults: self.faults,
+            faults: self.faults.unwrap_or(names_kinds.into()),
             only_clients_fail: self.only_clients_fail,
             states_max: self.states,
-        }
+        });
+        if names_kinds { explorer.only(&self.fault_kinds) } else { explorer }
     }
 }
 
@@ -87,24 +97,24 @@ pub fn file(
     };
     let warnings = report::warnings(&document, file, lang);
     let parsed = document.parsed;
-    let options = assumptions.options();
+    let explorer = assumptions.explorer();
     let go_on = &mut |_: u32| ControlFlow::Continue(());
-    let Some(explored) = explore::report(&parsed, options, go_on) else {
+    let Some(explored) = explorer.report(&parsed, go_on) else {
         return Answer::failure(
             say!(lang, zh: "这个程序读不懂。\n", en: "This program can't be read.\n"),
         );
     };
-    let table = policies.then(|| explore::policy_reports(&parsed, StoreId(0), options, go_on));
+    let table = policies.then(|| explorer.policy_reports(&parsed, StoreId(0), go_on));
     let table = table.flatten().unwrap_or_default();
     let change = |says: &str, text| Change { says: says.to_owned(), text };
     let mut changes = Changes::default();
     match (explored.answer, &explored.open) {
         (explore::Answer::Broken, _) => {
-            let fix = explore::fix(&parsed, options, go_on);
+            let fix = explorer.fix(&parsed, go_on);
             changes.fix = fix.map(|it| change(&wording::fix(&it, &explored.cast, lang), it.text));
         }
         (explore::Answer::Safe | explore::Answer::NothingToBreak, open) => {
-            let from_read = explore::from_read(&parsed, options, go_on);
+            let from_read = explorer.with_from_read(&parsed, go_on);
             changes.from_read = from_read.map(|it| change(wording::from_read(lang), it));
             changes.program =
                 open.clone().map(|it| change(wording::report::to_complete(lang), it.program));
@@ -146,8 +156,8 @@ fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
         out += &["\n", &comment(&says)].concat();
     }
     out.push('\n');
-    let [harm, causes] =
-        [&explored.harm, &explored.possible].map(|it| wording::report::names(it, lang));
+    let harm = wording::report::other_harm(explored, lang);
+    let causes = wording::report::names(&explored.possible, lang);
     if !harm.is_empty() && explored.answer != explore::Answer::Safe && explored.reason.is_none() {
         out +=
             &comment(&say!(lang, zh: "还可能发生：{harm}。", en: "This can happen, too: {harm}."));
@@ -162,7 +172,7 @@ fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
         Lang::Zh => format!("规则：{}。", assumed.join("；")),
         Lang::En => format!("Rules: {}", assumed.join(" ")),
     });
-    out + &comment(&wording::faults(&explored.options, lang))
+    out + &comment(&wording::report::faults(explored, lang))
 }
 
 fn comment(text: &str) -> String {

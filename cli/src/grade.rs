@@ -66,12 +66,12 @@ enum Exercise {
 impl Exercise {
     fn read(arguments: &Arguments, lang: Lang) -> Result<Self, String> {
         let Arguments { exercise: path, keep, assumptions, .. } = arguments;
-        let options = assumptions.options();
+        let explorer = assumptions.explorer();
         let refuse = |why: String| files::about(path, &why, lang);
         let exercise = match fencelab_site::exercise(path) {
             Some(item) => {
                 let item = item.map_err(|problem| check::list(&[problem], lang))?;
-                let assumes = fencelab::explore::Options { states_max: 0, ..options }
+                let assumes = fencelab::explore::Options { states_max: 0, ..explorer.options() }
                     != fencelab::explore::Options { states_max: 0, ..Default::default() };
                 if assumes || !keep.is_empty() {
                     return Err(refuse(say!(lang,
@@ -87,7 +87,7 @@ impl Exercise {
             }
             None => {
                 let text = files::read(path, lang)?;
-                Self::File(Box::new(Assignment::new(&text, keep, options, lang).map_err(refuse)?))
+                Self::File(Box::new(Assignment::new(&text, keep, explorer, lang).map_err(refuse)?))
             }
         };
         match exercise.judge(exercise.start(), lang) {

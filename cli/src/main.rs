@@ -271,7 +271,7 @@ fn main() -> ExitCode {
         }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
         Command::Check { files, assumptions, language } => {
-            check::files(&files, assumptions.options(), language.chosen())
+            check::files(&files, assumptions.explorer(), language.chosen())
         }
         Command::Explore { file, assumptions, policies, language, json } => {
             explore::file(&file, &assumptions, (policies, json), language.chosen())

@@ -1,6 +1,6 @@
 //! What the explorer answers.
 
-use super::options::Options;
+use super::{fault_kind::FaultKind, options::Options};
 use crate::{
     ids::{Cast, ClientId},
     timeline::ast::Property,
@@ -117,6 +117,8 @@ pub enum Bound {
     Unconfirmed,
     /// The examples have all times of the text multiplied by one factor, to fit between a millisecond and a day.
     Scaled,
+    /// An example sets a lock's clock forward, since waiting for its lease to expire would take more than a day.
+    SkippedTime,
 }
 
 /// What came of trying every order of a program or a timeline.
@@ -127,7 +129,8 @@ pub struct Report {
     pub answer: Answer,
     /// Why the answer is [`Answer::NothingToBreak`].
     pub reason: Option<Reason>,
-    /// What makes it broken, the worst first: a violated goal or, without goals, harm. A program's deadlock is harm.
+    /// What makes it broken: a violated goal or, without goals, harm. Workers that wait in vain are harm. The first
+    /// example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
     pub broken: Vec<Finding>,
     /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
     pub harm: Vec<Finding>,
@@ -148,6 +151,10 @@ pub struct Report {
     pub complete: bool,
     /// What was assumed: what was asked for, unless the timeline itself does otherwise.
     pub options: Options,
+    /// The kinds of fault that were tried.
+    pub fault_kinds: Vec<FaultKind>,
+    /// It's broken, but only if a pause or a message outlasts a lease.
+    pub needs_long_pause: bool,
     /// Short pauses were asked for, but the text's own run does harm with a long one.
     pub drops_short_pauses: bool,
     /// For a safe program: the lines with requests or jobs that no order has reached, from 0.

@@ -23,7 +23,7 @@ pub(super) fn as_program(scenario: &Scenario) -> String {
 }
 
 fn lines(scenario: &Scenario, step: &Step) -> Vec<String> {
-    let printer = Printer(&scenario.timeline);
+    let printer = Printer(scenario);
     // A program has no faults of its own.
     let Some(mut action) = step.action().cloned() else {
         return vec![["# ", &printer.statement(&step.statement)].concat()];

@@ -2,7 +2,6 @@
 
 use super::{
     answer::{Answer, Finding, Near, Problem, Report},
-    marks,
     options::Options,
     report::report,
 };
@@ -97,19 +96,22 @@ impl From<Report> for Explored {
     }
 }
 
-/// With the nearest property, if the problem is none.
+/// The worst property that this timeline violates.
+fn violated(text: &str) -> Option<Property> {
+    let verdicts = run(&parse(text).timeline).verdicts;
+    verdicts.iter().find(|verdict| !verdict.holds()).map(|verdict| verdict.property)
+}
+
+/// If the problem is no property: with one that the example violates, or else with the nearest.
 impl From<Finding> for Example {
     fn from(Finding { problem, text }: Finding) -> Self {
         let property = match problem {
             Problem::Property(property) => property,
             // If no verdict explains a missed goal, the workers did what they were told too often or too seldom.
-            Problem::Goal(_) => {
-                let mut verdicts = run(&parse(&text).timeline).verdicts.into_iter();
-                let harm =
-                    verdicts.find(|it| !it.holds() && marks::of(it.property) & marks::HARM != 0);
-                harm.map_or(Property::EffectDoubled, |it| it.property)
+            Problem::Goal(_) => violated(&text).unwrap_or(Property::EffectDoubled),
+            Problem::Deadlock | Problem::Starved => {
+                violated(&text).unwrap_or(Property::RightfulHolderRefused)
             }
-            Problem::Deadlock | Problem::Starved => Property::RightfulHolderRefused,
         };
         Self { property, text }
     }

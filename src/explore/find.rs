@@ -1,9 +1,10 @@
 //! Searches a scenario, and finds an example for everything that it comes across.
 
 use super::{
-    example::example,
+    example::{Example, example},
     marks::{self, each},
     model::{Choice, World},
+    pace::Pace,
     search::{Marks, Searched, search},
     timed::Timed,
 };
@@ -16,11 +17,12 @@ const TRIES: [u32; 2] = [12, 300];
 const SPARE_STATES: u32 = 300;
 
 /// An order with a mark.
+#[derive(Clone)]
 pub(super) struct Way {
     pub(super) mark: Marks,
     pub(super) choices: Vec<Choice>,
-    /// As a timeline. Empty for [`marks::OPEN`], which needs none.
-    pub(super) text: String,
+    /// [`marks::OPEN`] needs none.
+    pub(super) example: Option<Example>,
 }
 
 pub(super) struct Found {
@@ -37,11 +39,16 @@ pub(super) struct Found {
 #[derive(Default)]
 struct Examples {
     ways: Vec<Way>,
+    wanted: Marks,
     confirmed: Marks,
     tries: [u32; Marks::BITS as usize],
 }
 
 impl Examples {
+    fn ignore_the_rest(&self, world: &mut World) {
+        world.ignore(marks::when(world.rules.reductions.forget, !self.wanted | self.confirmed));
+    }
+
     /// Returns the marks that need no more tries.
     fn try_way(
         &mut self,
@@ -52,17 +59,19 @@ impl Examples {
     ) -> Marks {
         let mut given_up = 0;
         for mark in each(marks) {
-            let text = if mark == marks::OPEN {
-                Some(String::new())
-            } else {
-                example(world, way, |it| it & mark != 0)
-            };
+            let needs_example = mark != marks::OPEN;
+            let shown =
+                needs_example.then(|| example(world, way, Pace::Any, |marks| marks & mark != 0));
+            let example = shown.flatten();
             let tries = &mut self.tries[mark.ilog2() as usize];
             *tries += 1;
             given_up |= marks::when(*tries >= tries_max, mark);
-            self.confirmed |= marks::when(text.is_some(), mark);
-            self.ways.extend(text.map(|text| Way { mark, choices: way.to_vec(), text }));
+            if example.is_some() || !needs_example {
+                self.confirmed |= mark;
+                self.ways.push(Way { mark, choices: way.to_vec(), example });
+            }
         }
+        self.ignore_the_rest(world);
         self.confirmed | given_up
     }
 }
@@ -73,7 +82,9 @@ pub(super) fn find(
     (wanted, decisive, known): (Marks, Marks, Marks),
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Found {
-    let (mut examples, states_max) = (Examples::default(), world.rules.options.states_max);
+    let mut examples = Examples { wanted, ..Examples::default() };
+    examples.ignore_the_rest(world);
+    let states_max = world.rules.options.states_max;
     let searched = search(world, (wanted, states_max), progress, |world, marks, way| {
         examples.try_way(world, marks, way, TRIES[0])
     });
@@ -85,12 +96,19 @@ pub(super) fn find(
         let limits =
             if decides { (doubtful & decisive, states_max / 10) } else { (doubtful, SPARE_STATES) };
         let progress = &mut |states: u32| progress(states.saturating_add(searched.states));
-        let timed = search(&mut Timed::new(world), limits, progress, |timed, marks, way| {
-            examples.try_way(timed.world, marks, way, if decides { TRIES[1] } else { 2 * TRIES[0] })
-        });
+        let timed =
+            search(&mut Timed::new(world, Pace::Any), limits, progress, |timed, marks, way| {
+                examples.try_way(
+                    timed.world,
+                    marks,
+                    way,
+                    if decides { TRIES[1] } else { 2 * TRIES[0] },
+                )
+            });
         ruled_out = marks::when(timed.complete, limits.0 & !timed.marks);
         tried_out = marks::when(timed.complete, limits.0);
     }
+    world.ignore(0);
     let undecided = doubtful & !examples.confirmed & !ruled_out;
     Found {
         searched,

@@ -3,8 +3,8 @@
 
 use super::{
     answer::Answer,
-    options::Options,
-    report::{Subject, report},
+    options::{Explorer, Options},
+    subject::Subject,
 };
 use crate::{
     ids::{ClientId, StoreId},
@@ -36,21 +36,33 @@ pub fn fix(
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Fix> {
-    // Without tokens, a fence would only be safe because it rejects everything.
-    Subject::new(parsed).filter(|it| it.scenario.has_tokens())?;
-    let (checked, stores) = check(parsed);
-    let changes = [
-        (raise(parsed), Vec::new()),
-        ((checked.clone(), Vec::new()), stores.clone()),
-        (raise(&parse(&checked)), stores),
-    ];
-    changes.into_iter().find_map(|((text, clients), stores)| {
-        let changed = parse(&text);
-        let is_safe = text != parsed.text()
-            && report(&changed, options, progress)
-                .is_some_and(|it| it.answer == Answer::Safe && it.harm.is_empty());
-        is_safe.then_some(Fix { text, clients, stores })
-    })
+    Explorer::new(options).fix(parsed, progress)
+}
+
+impl Explorer {
+    /// As [`fix`].
+    pub fn fix(
+        self,
+        parsed: &Parsed,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Option<Fix> {
+        // Without tokens, a fence would only be safe because it rejects everything.
+        Subject::new(parsed).filter(|it| it.scenario.has_tokens())?;
+        let (checked, stores) = check(parsed);
+        let changes = [
+            (raise(parsed), Vec::new()),
+            ((checked.clone(), Vec::new()), stores.clone()),
+            (raise(&parse(&checked)), stores),
+        ];
+        changes.into_iter().find_map(|((text, clients), stores)| {
+            let changed = parse(&text);
+            let is_safe = text != parsed.text()
+                && self
+                    .report(&changed, progress)
+                    .is_some_and(|it| it.answer == Answer::Safe && it.harm.is_empty());
+            is_safe.then_some(Fix { text, clients, stores })
+        })
+    }
 }
 
 /// Lets the stores that check nothing, or refuse equal tokens, refuse older ones only.

@@ -3,9 +3,9 @@
 
 use super::{
     answer::Answer,
-    options::Options,
-    report::{Subject, report},
+    options::{Explorer, Options},
     scenario::Step,
+    subject::Subject,
 };
 use crate::{
     order,
@@ -23,6 +23,23 @@ pub fn from_read(
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<String> {
+    Explorer::new(options).with_from_read(parsed, progress)
+}
+
+impl Explorer {
+    /// As [`from_read`].
+    pub fn with_from_read(
+        self,
+        parsed: &Parsed,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Option<String> {
+        let text = with_from_read(parsed)?;
+        (self.report(&parse(&text), progress)?.answer == Answer::Broken).then_some(text)
+    }
+}
+
+/// `None` if no write comes after a read without saying so.
+fn with_from_read(parsed: &Parsed) -> Option<String> {
     let (scenario, mut ends) = (Subject::new(parsed)?.scenario, Vec::new());
     let end = |line: u32| match scenario.is_program {
         true => Some(append(parsed, line, "").span.end),
@@ -55,7 +72,5 @@ pub fn from_read(
     let mut text = parsed.text().to_owned();
     // From the end, so that the places of the others stay the same.
     ends.iter().rev().for_each(|end| text.insert_str(*end as usize, " from read"));
-    let can_break =
-        !ends.is_empty() && report(&parse(&text), options, progress)?.answer == Answer::Broken;
-    can_break.then_some(text)
+    (!ends.is_empty()).then_some(text)
 }

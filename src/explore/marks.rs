@@ -5,8 +5,9 @@ use crate::{
     lease::Denied,
     run::Run,
     sim::{Event, EventKind},
+    time::Ms,
     timeline::{Parsed, ast::Property},
-    verdict::{deadlock, locks_out, missed_goal},
+    verdict::{Starved, deadlock, locks_out, missed_goal, starved},
 };
 
 /// A store's check locks out the holder.
@@ -23,6 +24,11 @@ pub(super) const LATE: Marks = 1 << 20;
 pub(super) const OPEN: Marks = 1 << 21;
 /// A client releases a lock that another one holds. Only a game asks for this.
 pub(super) const FOREIGN_RELEASE: Marks = 1 << 22;
+/// A client waits for ever for a lock that never expires.
+pub(super) const STUCK: Marks = 1 << 23;
+
+/// Clients wait in vain. That's harm in a program, which says that they wait. A timeline's clients may back off.
+pub(super) const WAITING: Marks = NO_TOKEN | DEADLOCK | STUCK;
 
 /// What somebody would have to repair.
 pub(super) const HARM: Marks = of(Property::AcknowledgedWriteLost)
@@ -31,8 +37,7 @@ pub(super) const HARM: Marks = of(Property::AcknowledgedWriteLost)
     | of(Property::PartialEffect)
     | of(Property::JobRanTwice)
     | of(Property::StaleReadServed)
-    | LOCKED_OUT
-    | NO_TOKEN;
+    | LOCKED_OUT;
 
 pub(super) const fn of(property: Property) -> Marks {
     1 << property as u32
@@ -59,10 +64,13 @@ pub(super) fn of_event(event: &Event) -> Marks {
 /// What the simulator finds in a timeline's own run.
 pub(super) fn of_run(parsed: &Parsed, run: &Run) -> Marks {
     let (timeline, events) = (&parsed.timeline, &run.events);
+    let is_for_ever =
+        |starved: Starved| timeline.locks[starved.wait.lock.index()].lease.value == Ms::FOREVER;
     let violated = run.verdicts.iter().filter(|it| !it.holds());
     violated.fold(0, |all, it| all | of(it.property))
         | when(locks_out(events), LOCKED_OUT)
         | events.iter().fold(0, |all, it| all | of_event(it))
         | when(parsed.goals().iter().any(|it| missed_goal(it, timeline, events).is_some()), GOAL)
         | when(deadlock(timeline, events).is_some(), DEADLOCK)
+        | when(starved(timeline, events).is_some_and(is_for_ever), STUCK)
 }

@@ -2,9 +2,10 @@
 
 use super::{
     answer::Near,
-    example::example,
+    example::{Example, example},
     marks,
     model::{Choice, Kind, Move, World},
+    pace::Pace,
     print::Printer,
     scenario::travel_of,
     search::{Marks, Model},
@@ -32,8 +33,8 @@ pub(super) fn near(world: &mut World, way: &[Choice]) -> Option<Near> {
             let mut moves = moves.clone();
             let moved = moves.remove(from);
             moves.insert(to, moved);
-            if let Some(text) =
-                works(world, &moves).and_then(|way| example(world, &way, |it| it & WRONG == 0))
+            if let Some(Example { text, .. }) = works(world, &moves)
+                .and_then(|way| example(world, &way, Pace::Any, |it| it & WRONG == 0))
             {
                 return Some(Near {
                     text,
@@ -67,5 +68,5 @@ fn without_times(world: &World, step: usize) -> String {
             it.gap = None;
         }
     }
-    Printer(&scenario.timeline).statement(&statement)
+    Printer(scenario).statement(&statement)
 }

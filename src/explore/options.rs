@@ -1,6 +1,8 @@
 //! What the explorer may assume, and how far it goes.
 
-/// How to explore.
+use super::fault_kind::{FaultKind, FaultKinds};
+
+/// How to explore. An [`Explorer`] can be told more.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
     /// No pause outlasts a lease, and no message does: a lease goes on while its holder has something to
@@ -11,9 +13,7 @@ pub struct Options {
     pub clocks_agree: bool,
     /// What a client sends to a store arrives in the order in which it was sent.
     pub in_order: bool,
-    /// At most this many faults besides those in the text: a client crashes and doesn't come back, the
-    /// answer to a write gets lost (in a program also the write, or another answer), a write is delivered twice, a failover loses the latest grant, or a lock service or
-    /// store restarts.
+    /// At most this many faults besides those in the text, of any [kind](FaultKind).
     pub faults: u8,
     /// The lock service and the stores have none of these, only clients and messages do.
     pub only_clients_fail: bool,
@@ -25,11 +25,6 @@ impl Options {
     /// Whether a lease lasts while its holder has something to do, or waits for an answer.
     pub(super) fn lasts(&self) -> bool {
         self.short_pauses && self.clocks_agree
-    }
-
-    /// Whether the explorer may add faults of locks and stores.
-    pub(super) fn services_fail(&self) -> bool {
-        self.faults > 0 && !self.only_clients_fail
     }
 }
 
@@ -46,9 +41,59 @@ impl Default for Options {
     }
 }
 
+/// The explorer with its settings. Its methods are the functions of this module, which take [`Options`] only.
+///
+/// ```
+/// use fencelab::explore::{Explorer, FaultKind, Options};
+///
+/// let text = "lock L  lease forever\nworker A, B:\n  acquire\n  release\n";
+/// let explorer = Explorer::new(Options { faults: 1, ..Options::default() });
+/// assert!(explorer.only(&[FaultKind::Duplicate]).check(text)?.passed);
+/// assert!(!explorer.only(&[FaultKind::Crash]).check(text)?.passed);
+/// # Ok::<(), fencelab::Unreadable>(())
+/// ```
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Explorer {
+    pub(super) options: Options,
+    fault_kinds: FaultKinds,
+    pub(super) reductions: Reductions,
+}
+
+impl Explorer {
+    /// With these options.
+    #[must_use]
+    pub fn new(options: Options) -> Self {
+        Self { options, fault_kinds: FaultKinds::ALL, reductions: Reductions::ALL }
+    }
+
+    /// Its options.
+    #[must_use]
+    pub fn options(self) -> Options {
+        self.options
+    }
+
+    /// Adds only faults of these kinds. [`Options::faults`] says how many.
+    #[must_use]
+    pub fn only(self, kinds: &[FaultKind]) -> Self {
+        Self { fault_kinds: kinds.iter().copied().collect(), ..self }
+    }
+
+    /// The kinds of fault to try in a program, or in a timeline.
+    pub(crate) fn fault_kinds(self, is_program: bool) -> FaultKinds {
+        let Options { faults, only_clients_fail, .. } = self.options;
+        let is_tried = |kind: &FaultKind| match kind {
+            _ if faults == 0 => false,
+            // A timeline's client couldn't react to a lost write.
+            FaultKind::RequestLost => is_program,
+            _ => !(only_clients_fail && kind.is_of_service()),
+        };
+        self.fault_kinds.iter().filter(is_tried).collect()
+    }
+}
+
 /// Ways to get the same answer with less work. Tests switch them off and compare.
 #[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub struct Reductions {
     /// Clients that do the same start in the order of the text.
@@ -59,11 +104,15 @@ pub struct Reductions {
     pub forget: bool,
     /// The simulator runs a move once for all states in which the parts that it touches are equal.
     pub remember: bool,
+    /// A client that has been replaced takes its futile steps at once: see `model/futile.rs`.
+    pub futile_first: bool,
 }
 
 impl Reductions {
     /// All of them.
-    pub const ALL: Self = Self { twins: true, at_once: true, forget: true, remember: true };
+    pub const ALL: Self =
+        Self { twins: true, at_once: true, forget: true, remember: true, futile_first: true };
     /// None of them.
-    pub const NONE: Self = Self { twins: false, at_once: false, forget: false, remember: false };
+    pub const NONE: Self =
+        Self { twins: false, at_once: false, forget: false, remember: false, futile_first: false };
 }

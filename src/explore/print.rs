@@ -1,7 +1,8 @@
 //! Writes statements as text.
 
+use super::scenario::Scenario;
 use crate::{
-    ids::{LockId, RowId, StoreId, TaskId, Value},
+    ids::{Cast, LockId, RowId, StoreId, TaskId, Value},
     time::Ms,
     timeline::ast::{
         Action, AskKind, ClientFault, Guarded, Job, LockFault, Peer, ReadHow, Spanned, Statement,
@@ -9,9 +10,9 @@ use crate::{
     },
 };
 
-/// Prints with the names of this timeline. Where it has one lock or store, that isn't named.
+/// Prints with the names and the units of this scenario's text. Where it has one lock or store, that isn't named.
 #[derive(Clone, Copy)]
-pub(super) struct Printer<'t>(pub(super) &'t Timeline);
+pub(super) struct Printer<'t>(pub(super) &'t Scenario);
 
 fn flag(is_set: bool, words: &str) -> String {
     if is_set { words.to_owned() } else { String::new() }
@@ -21,27 +22,32 @@ fn option(words: &str, value: Option<impl ToString>) -> String {
     value.map_or_else(String::new, |value| [words, " ", &value.to_string()].concat())
 }
 
-fn time(words: &str, time: Option<Spanned<Ms>>) -> String {
-    option(words, time.map(|it| it.value))
+pub(super) fn value(value: Value, cast: &Cast) -> String {
+    match value {
+        Value::Text(text) => format!("\"{}\"", cast.text(text).raw()),
+        Value::Number(number) => format!("\"{number}\""),
+    }
 }
 
-fn travel(travel: Travel) -> String {
-    let Travel { delay, lost, reply_lost, copy } = travel;
-    [
-        time(" delay", delay),
-        flag(lost, " lost"),
-        time(" copy after", copy),
-        flag(reply_lost, " reply lost"),
-    ]
-    .concat()
+/// With a space before it. The row without a name is left out.
+pub(super) fn row(row: RowId, cast: &Cast) -> String {
+    option(" row", (row != RowId(0)).then(|| cast.row(row).raw()))
 }
 
 impl Printer<'_> {
     pub(super) fn statement(self, statement: &Statement) -> String {
-        let cast = &self.0.cast;
+        let cast = &self.0.timeline.cast;
         let (subject, rest) = match statement {
             Statement::Do(client, action) => (cast.client(*client), self.action(action)),
             Statement::ClientFault(client, fault) => (cast.client(*client), self.fault(fault)),
+            // A clock that is set to end a lease.
+            Statement::LockFault(lock, LockFault::Clock { by_ms }, _)
+                if u32::try_from(*by_ms)
+                    == Ok(self.0.timeline.locks[lock.index()].lease.value.0) =>
+            {
+                let lease = self.0.timeline.locks[lock.index()].lease;
+                (cast.lock(*lock), format!("clock +{}", self.length(lease)))
+            }
             Statement::LockFault(lock, fault, _) => (cast.lock(*lock), fault.to_text()),
             Statement::StoreFault(store, fault) => (cast.store(*store), fault.to_text(cast)),
             Statement::Resumes(client) => (cast.client(*client), "resumes".to_owned()),
@@ -58,7 +64,7 @@ impl Printer<'_> {
 
     /// What follows the client's name.
     pub(super) fn action(self, action: &Action) -> String {
-        let guarded = |it: &Guarded| self.write(&it.write) + &time(" after", it.gap);
+        let guarded = |it: &Guarded| self.write(&it.write) + &self.time(" after", it.gap);
         let place =
             |store, row, lock| self.store("", store) + &self.row(row) + &self.lock(" under", lock);
         match action {
@@ -69,17 +75,17 @@ impl Printer<'_> {
                     AskKind::Release | AskKind::ReleaseUnchecked => "release",
                 };
                 let unchecked = flag(ask.kind == AskKind::ReleaseUnchecked, " unchecked");
-                let way = travel(ask.travel) + &time(" reply delay", ask.reply_delay);
+                let way = self.travel(ask.travel) + &self.time(" reply delay", ask.reply_delay);
                 [verb, &self.lock("", ask.lock), &unchecked, &way].concat()
             }
             Action::Mint(lock) => ["mint", &self.lock("", *lock)].concat(),
             Action::Raise { lock, store, row } => ["raise", &place(*store, *row, *lock)].concat(),
-            Action::Pause(length) => time("pause", Some(*length)),
+            Action::Pause(length) => self.time("pause", Some(*length)),
             Action::Work(job) => self.job(job),
             Action::Write(write) => self.write(write),
             Action::CheckThenWrite(it) => ["check then ", &guarded(it)].concat(),
             Action::RenewThenWrite(it) => ["renew then ", &guarded(it)].concat(),
-            Action::Retry(again) => ["retry", &travel(*again)].concat(),
+            Action::Retry(again) => ["retry", &self.travel(*again)].concat(),
             Action::Read { store, row, lock, how } => {
                 let how = match how {
                     ReadHow::Plain => "",
@@ -110,20 +116,23 @@ impl Printer<'_> {
             self.lock(" under", write.lock),
             token,
             option(" operation", write.operation),
-            option(" key", write.key.map(|key| format!("\"{}\"", self.0.cast.key(key).raw()))),
+            option(
+                " key",
+                write.key.map(|key| format!("\"{}\"", self.0.timeline.cast.key(key).raw())),
+            ),
             self.task(write.task),
             flag(write.undoing, " undoing"),
-            travel(write.travel),
+            self.travel(write.travel),
         ]
         .concat()
     }
 
     fn job(self, job: &Job) -> String {
         [
-            time("work", Some(job.length)),
+            self.time("work", Some(job.length)),
             self.task(job.task),
             job.lock.map_or_else(String::new, |lock| self.lock(" under", lock)),
-            time(" renewing every", job.renewing),
+            self.time(" renewing every", job.renewing),
             flag(job.while_held, " while held"),
             flag(job.release.is_some(), " then release"),
             flag(job.release == Some(true), " unchecked"),
@@ -132,10 +141,10 @@ impl Printer<'_> {
     }
 
     fn fault(self, fault: &ClientFault) -> String {
-        let Timeline { cast, locks, stores, .. } = self.0;
+        let Timeline { cast, locks, stores, .. } = &self.0.timeline;
         match fault {
             ClientFault::Crash { length, keeps_token } => {
-                time("crash", Some(*length)) + &flag(*keeps_token, " keeps token")
+                self.time("crash", Some(*length)) + &flag(*keeps_token, " keeps token")
             }
             ClientFault::Partition { from, keeps_messages } => {
                 let names = from.iter().map(|peer| match *peer {
@@ -151,26 +160,53 @@ impl Printer<'_> {
         }
     }
 
-    pub(super) fn value(self, value: Value) -> String {
-        match value {
-            Value::Text(text) => format!("\"{}\"", self.0.cast.text(text).raw()),
-            Value::Number(number) => format!("\"{number}\""),
+    /// As the text has it, such as `2h`, unless the value was changed.
+    pub(super) fn length(self, length: Spanned<Ms>) -> String {
+        let written = length.span.of(&self.0.text);
+        if written.parse() == Ok(length.value) {
+            written.to_owned()
+        } else {
+            length.value.to_string()
         }
     }
 
-    pub(super) fn lock(self, word: &str, lock: LockId) -> String {
-        option(word, (self.0.locks.len() > 1).then(|| self.0.cast.lock(lock).raw()))
+    fn time(self, words: &str, time: Option<Spanned<Ms>>) -> String {
+        option(words, time.map(|time| self.length(time)))
     }
 
-    pub(super) fn row(self, row: RowId) -> String {
-        option(" row", (row != RowId(0)).then(|| self.0.cast.row(row).raw()))
+    fn travel(self, Travel { delay, lost, reply_lost, copy }: Travel) -> String {
+        [
+            self.time(" delay", delay),
+            flag(lost, " lost"),
+            self.time(" copy after", copy),
+            flag(reply_lost, " reply lost"),
+        ]
+        .concat()
+    }
+
+    pub(super) fn value(self, written: Value) -> String {
+        value(written, &self.0.timeline.cast)
+    }
+
+    pub(super) fn lock(self, word: &str, lock: LockId) -> String {
+        option(
+            word,
+            (self.0.timeline.locks.len() > 1).then(|| self.0.timeline.cast.lock(lock).raw()),
+        )
+    }
+
+    fn row(self, id: RowId) -> String {
+        row(id, &self.0.timeline.cast)
     }
 
     fn store(self, word: &str, store: StoreId) -> String {
-        option(word, (self.0.stores.len() > 1).then(|| self.0.cast.store(store).raw()))
+        option(
+            word,
+            (self.0.timeline.stores.len() > 1).then(|| self.0.timeline.cast.store(store).raw()),
+        )
     }
 
     fn task(self, task: Option<TaskId>) -> String {
-        option(" task", task.map(|task| self.0.cast.task(task).raw()))
+        option(" task", task.map(|task| self.0.timeline.cast.task(task).raw()))
     }
 }

@@ -56,7 +56,7 @@ fn overtakes(run: &Run) -> bool {
 }
 
 /// Whether the run does harm, and a lease in it ends during its holder's pause or before its holder's write arrives.
-fn harms_by_being_slow(run: &Run) -> bool {
+pub(super) fn harms_by_being_slow(run: &Run) -> bool {
     let mut expired = Vec::new();
     run.outcome.impact() == Impact::Harm
         && run.events.iter().any(|event| match event.kind {

@@ -5,18 +5,16 @@ use super::{
     as_program::as_program,
     example::with_goal,
     find::{Found, find},
+    gentlest::{Gentlest, gentlest},
     marks::{self, each, when},
-    model::{Rules, World},
-    near::near,
-    options::{Options, Reductions},
-    relax::relax,
+    options::{Explorer, Options, Reductions},
+    relax::harms_by_being_slow,
     scaled::scaled,
-    scenario::{Scenario, Step, of_program, of_timeline},
+    scenario::{Scenario, Step},
     search::{Marks, search},
-    simplest::simplest,
+    subject::Subject,
 };
 use crate::{
-    program,
     run::{Run, run},
     sim::{Event, EventId, EventKind},
     store::Policy,
@@ -29,61 +27,6 @@ use crate::{
 };
 use std::ops::ControlFlow;
 
-/// A text that is to be explored.
-pub(super) struct Subject {
-    pub(super) scenario: Scenario,
-    /// Its own order: the timeline itself, or a program's workers one after the other.
-    own: Parsed,
-    run: Run,
-    /// The text in plain spelling, for the steps that work on its words.
-    pub(super) text: String,
-}
-
-impl Subject {
-    pub(super) fn new(parsed: &Parsed) -> Option<Self> {
-        if !program::is_program(parsed.text()) {
-            if !parsed.is_readable() {
-                return None;
-            }
-            let text = parsed.plain_text();
-            let own = if text == parsed.text() { parsed.clone() } else { parse(&text) };
-            let run = run(&own.timeline);
-            return Some(Self { scenario: of_timeline(&own, &run), own, run, text });
-        }
-        let parsed = program::parse(parsed.text());
-        let own = parse(&parsed.program()?.in_turn());
-        Some(Self {
-            scenario: of_program(parsed.program()?)?,
-            run: run(&own.timeline),
-            own,
-            text: parsed.scene().plain_text(),
-        })
-    }
-
-    /// The same, ready for a search with these options.
-    fn for_search(parsed: &Parsed, options: Options) -> Option<Self> {
-        let mut subject = Self::new(parsed)?;
-        let scenario = &mut subject.scenario;
-        // A timeline's client couldn't react to a missing answer.
-        if !scenario.is_program {
-            return Some(subject);
-        }
-        if options.faults > 0 {
-            scenario.let_answers_get_lost();
-        }
-        // A retry only repeats a change if an answer gets lost.
-        if options.faults > 0 || scenario.has_write_with_lost_reply() {
-            scenario.give_retries_keys();
-        }
-        Some(subject)
-    }
-
-    fn world(&self, options: Options, reductions: Reductions) -> World<'_> {
-        let options = relax(options, &self.run, &self.own.timeline);
-        World::new(Rules { scenario: &self.scenario, options, reductions })
-    }
-}
-
 /// Tries every order of a timeline, or of a program: only the text of `parsed` counts then. `None` if the text has
 /// errors. [`crate::check`] says what they are.
 ///
@@ -93,7 +36,7 @@ pub fn report(
     options: Options,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Report> {
-    report_with(parsed, options, Reductions::ALL, progress)
+    Explorer::new(options).report(parsed, progress)
 }
 
 /// [`report`] with only these reductions.
@@ -104,56 +47,70 @@ pub fn report_with(
     reductions: Reductions,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Report> {
-    let subject = Subject::for_search(parsed, options)?;
-    let report = answer(&subject, options, reductions, progress);
-    if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
-        let others = scaled(&subject.text, &subject.own).into_iter();
-        let broken = others
-            .filter_map(|text| {
-                let subject = Subject::for_search(&parse(&text), options)?;
-                Some(answer(&subject, options, reductions, progress))
-            })
-            .find(|it| it.answer == Answer::Broken);
-        if let Some(mut broken) = broken {
-            broken.bounds.push(Bound::Scaled);
-            return Some(Report { near: None, ..broken });
+    let mut explorer = Explorer::new(options);
+    explorer.reductions = reductions;
+    explorer.report(parsed, progress)
+}
+
+impl Explorer {
+    /// As [`report`].
+    pub fn report(
+        self,
+        parsed: &Parsed,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Option<Report> {
+        let subject = Subject::for_search(parsed, self)?;
+        let report = answer(&subject, self, progress);
+        if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
+            for text in scaled(&subject.text, &subject.own) {
+                let Some(subject) = Subject::for_search(&parse(&text), self) else { continue };
+                let mut other = answer(&subject, self, progress);
+                if other.answer == Answer::Broken {
+                    other.bounds.push(Bound::Scaled);
+                    return Some(Report { near: None, ..other });
+                }
+            }
         }
+        Some(report)
     }
-    Some(report)
 }
 
 fn answer(
     subject: &Subject,
-    options: Options,
-    reductions: Reductions,
+    explorer: Explorer,
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Report {
     let Subject { scenario, own, run, .. } = subject;
-    let mut world = subject.world(options, reductions);
-    // A timeline's clients may back off in another order, but a program says that its workers wait.
-    let harmful = marks::HARM | when(scenario.is_program, marks::DEADLOCK);
+    let mut world = subject.world(explorer);
+    let harmful = marks::HARM | when(scenario.is_program, marks::WAITING);
     let decisive = if scenario.goals.is_empty() { harmful } else { marks::GOAL };
-    // A run that was cut short has no end at which a task could be half done, or a goal missed.
-    let own_marks =
-        marks::of_run(own, run) & !when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
+    // A run that was cut short has no end at which a task could be half done, or a goal missed. And one run doesn't
+    // show whether a client that was denied would go on waiting.
+    let unsure = marks::STUCK | when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
+    let own_marks = marks::of_run(own, run) & !unsure;
     let wanted = !(marks::LATE | marks::FOREIGN_RELEASE);
-    let mut found = find(&mut world, (wanted, decisive, own_marks), progress);
-    if let Some(worst) =
-        found.ways.iter_mut().filter(|it| it.mark & decisive != 0).min_by_key(|it| it.mark)
-        && let Some(simpler) = simplest(&mut world, worst.mark)
-    {
-        *worst = simpler;
+    let found = find(&mut world, (wanted, decisive, own_marks), progress);
+    let shown = found.ways.iter().fold(own_marks & wanted, |all, way| all | way.mark);
+    let mut first = Gentlest::default();
+    // Under gentler assumptions, an order that is hard to time may be easy to find.
+    if (shown | found.undecided) & decisive != 0 {
+        let progress = &mut |states: u32| progress(states.saturating_add(found.searched.states));
+        first = gentlest(&mut world, &found.ways, decisive, progress);
     }
-    let way = |mark| found.ways.iter().find(|it| it.mark == mark);
-    let all = found.ways.iter().fold(own_marks & wanted, |all, it| all | it.mark) & !marks::OPEN;
+    let first_mark = first.way.as_ref().map_or(0, |way| way.mark);
+    let all = (shown | first_mark) & !marks::OPEN;
     let all = all & !when(all & marks::LOCKED_OUT != 0, marks::of(Property::RightfulHolderRefused));
+    let way = |mark| first.way.iter().chain(&found.ways).find(|way| way.mark == mark);
+    let example = |mark| way(mark)?.example.as_ref();
     let findings = |marks: Marks| -> Vec<Finding> {
-        let text = |mark| way(mark).map_or_else(|| with_goal(own, run), |it| it.text.clone());
-        each(all & marks).map(|mark| finding(mark, text(mark))).collect()
+        let text =
+            |mark| example(mark).map_or_else(|| with_goal(own, run), |shown| shown.text.clone());
+        let marks = each(marks & first_mark).chain(each(marks & all & !first_mark));
+        marks.map(|mark| finding(mark, text(mark))).collect()
     };
-    let needs_attention = marks::HARM | marks::DEADLOCK;
+    let needs_attention = marks::HARM | marks::WAITING;
     let mut harm = findings(needs_attention & !decisive);
-    if all & marks::NO_TOKEN == 0
+    if all & (marks::NO_TOKEN | marks::STUCK) == 0
         && starved(&own.timeline, &run.events).is_some()
         && !scenario.is_program
     {
@@ -164,7 +121,8 @@ fn answer(
     let has = |problem| harm.iter().any(|it| it.problem == problem);
     let is_tested =
         found.searched.marks & marks::LATE != 0 || !scenario.goals.is_empty() || collides(scenario);
-    let complete = found.searched.complete && found.undecided & decisive == 0 && !run.cut;
+    let complete =
+        found.searched.complete && found.undecided & decisive & !first_mark == 0 && !run.cut;
     let (answer, reason) = match () {
         () if all & decisive != 0 => (Answer::Broken, None),
         () if !complete => (Answer::Stopped, None),
@@ -177,21 +135,24 @@ fn answer(
         () => (Answer::Safe, None),
     };
     let is_safe = answer == Answer::Safe;
-    let worst = each(all & decisive).next().and_then(way).filter(|_| !scenario.is_program);
+    let skips_time = each(all).filter_map(example).any(|shown| shown.skips_time);
+    let is_own_harm_slow = own_marks & decisive == 0 || harms_by_being_slow(run);
     Report {
         answer,
         reason,
         broken: findings(decisive),
         harm,
         possible: findings(!(needs_attention | decisive)),
-        near: worst.and_then(|it| near(&mut world, &it.choices)),
+        near: first.near.clone(),
         open: open.filter(|_| reason.is_some()),
-        bounds: bounds(scenario, &found, decisive),
+        bounds: bounds(scenario, &found, decisive & !first_mark, skips_time),
         orders: found.searched.orders,
         states: found.searched.states,
         complete,
         options: world.rules.options,
-        drops_short_pauses: options.short_pauses && !world.rules.options.short_pauses,
+        fault_kinds: world.rules.fault_kinds.iter().collect(),
+        needs_long_pause: answer == Answer::Broken && first.needs_long_pause && is_own_harm_slow,
+        drops_short_pauses: explorer.options.short_pauses && !world.rules.options.short_pauses,
         unreached: if is_safe { world.coverage.unreached(scenario) } else { Vec::new() },
         accepts_no_write: is_safe && world.coverage.accepts_no_write(scenario),
         goals: own.goals().iter().map(|it| it.span.of(own.text()).to_owned()).collect(),
@@ -213,7 +174,7 @@ fn finding(mark: Marks, text: String) -> Finding {
             Problem::Goal(missed.unwrap_or_default())
         }
         marks::DEADLOCK => Problem::Deadlock,
-        marks::NO_TOKEN => Problem::Starved,
+        marks::NO_TOKEN | marks::STUCK => Problem::Starved,
         marks::LOCKED_OUT => Problem::Property(Property::RightfulHolderRefused),
         _ => Problem::Property(Property::ALL[mark.ilog2() as usize]),
     };
@@ -268,12 +229,13 @@ fn collides(scenario: &Scenario) -> bool {
     })
 }
 
-fn bounds(scenario: &Scenario, found: &Found, decisive: Marks) -> Vec<Bound> {
+fn bounds(scenario: &Scenario, found: &Found, decisive: Marks, skips_time: bool) -> Vec<Bound> {
     let all = [
         (Bound::ClockValues, scenario.has_clock_tokens()),
         (Bound::Gap, scenario.timeline.stores.iter().any(|it| it.gap.is_some())),
         (Bound::Lengths, found.ruled_out != 0),
         (Bound::Unconfirmed, found.unconfirmed & decisive != 0),
+        (Bound::SkippedTime, skips_time),
     ];
     all.into_iter().filter(|it| it.1).map(|it| it.0).collect()
 }
@@ -288,7 +250,7 @@ pub fn own_order(parsed: &Parsed, run: &Run) -> Result<Vec<Property>, Option<Eve
     let subject = Subject::new(parsed).ok_or(None)?;
     let violated = run.verdicts.iter().filter(|it| !it.holds()).map(|it| it.property);
     let wanted = violated.clone().fold(0, |all, it| all | marks::of(it));
-    let world = &mut subject.world(Options::default(), Reductions::ALL);
+    let world = &mut subject.world(Explorer::new(Options::default()));
     let searched =
         search(world, (wanted, 20_000), &mut |_| ControlFlow::Continue(()), |_, marks, _| marks);
     let found = violated.filter(|it| searched.marks & marks::of(*it) != 0);

@@ -19,7 +19,10 @@ pub(super) trait Model {
     /// Changes the state, and returns the marks of the action. `None` if it isn't possible after all.
     fn next(&mut self, state: &mut [u32], action: Self::Action) -> Option<Marks>;
 
-    /// The marks of a state. With `is_end`, nothing more is possible in it.
+    /// Whether the action is a fault. Those need not happen, so a run can end although one is possible.
+    fn is_fault(&self, action: Self::Action) -> bool;
+
+    /// The marks of a state. With `is_end`, nothing but faults is possible in it.
     fn marks(&self, state: &[u32], is_end: bool) -> Marks;
 
     /// About how many bytes it has remembered.
@@ -127,7 +130,8 @@ pub(super) fn search<M: Model>(
                 wanted &= !found(model, marks & wanted, &visited.way_to(index, last));
             }
         };
-        let (ways, mut is_end) = (visited.ways[index], true);
+        let ways = visited.ways[index];
+        let mut is_end = true;
         model.actions(visited.state(index), &mut actions);
         for action in actions.drain(..) {
             state.copy_from_slice(visited.state(index));
@@ -138,7 +142,8 @@ pub(super) fn search<M: Model>(
                 next if next >= next_layer => &mut visited.ways[next],
                 _ => &mut searched.orders,
             };
-            (*count, is_end) = (count.saturating_add(ways), false);
+            *count = count.saturating_add(ways);
+            is_end = is_end && model.is_fault(action);
         }
         let marks = model.marks(visited.state(index), is_end);
         note(model, &visited, marks, None);

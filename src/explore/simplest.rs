@@ -5,7 +5,10 @@ use super::{
     find::Way,
     intern::Interned,
     model::{Choice, Kind, Move, World},
+    pace::Pace,
+    scenario::Step,
     search::{Marks, Model},
+    timed::Timed,
 };
 use crate::{sim::Task, time::Ms};
 use std::{cmp::Reverse, collections::BinaryHeap};
@@ -33,7 +36,7 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
     let is_behind =
         (0..next.actor.unwrap_or(0)).flat_map(pending).any(|it| is_plain_job(it.line()));
     let own = match next.kind {
-        Kind::Step if next.loses_answer => 30,
+        Kind::Step if next.loses_answer => 38,
         // Such a job hardly ever ends within its lease.
         Kind::Pending(..) if next.step.is_some_and(is_too_soon) => 100,
         // A job only ends before an earlier client's if that one is paused.
@@ -61,37 +64,81 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
         + 2 * u32::from(delays && !matches!(next.kind, Kind::Pending(..)))
 }
 
-/// The cheapest order with this mark that makes an example.
-pub(super) fn simplest(world: &mut World, mark: Marks) -> Option<Way> {
-    // Each candidate: its state, who moved last, its marks, and the candidate and the choice that led to it.
-    let mut candidates = vec![(world.start(), None, 0, None::<(usize, Choice)>)];
-    let (mut cheapest, mut choices) = (BinaryHeap::from([Reverse((0, 0))]), Vec::new());
-    let (mut visited, mut count, mut tries) = (Interned::default(), 0, 0);
+/// The end of an order that may become an example.
+struct Candidate {
+    /// A zone's number, and then a state of the world.
+    state: Vec<u32>,
+    /// Who has moved last.
+    last: Option<usize>,
+    /// Of its last move.
+    marks: Marks,
+    /// The candidate before it, and the choice between them.
+    parent: Option<(usize, Choice)>,
+}
+
+/// The cheapest order with this mark that makes an example at this pace.
+pub(super) fn simplest(world: &mut World, mark: Marks, pace: Pace) -> Option<Way> {
+    world.ignore(!mark);
+    let way = cheapest(&mut Timed::new(world, pace), mark, pace);
+    world.ignore(0);
+    way
+}
+
+fn cheapest(timed: &mut Timed, mark: Marks, pace: Pace) -> Option<Way> {
+    // Timers make each move much slower. They're worth it where they rule out most orders.
+    let has_timers =
+        pace == Pace::Steady && timed.world.rules.scenario.steps.iter().any(Step::takes_time);
+    let mut candidates =
+        vec![Candidate { state: timed.start(), last: None, marks: 0, parent: None }];
+    let mut queue = BinaryHeap::from([Reverse((0, 0))]);
+    let mut visited = Interned::default();
+    let mut choices = Vec::new();
+    let (mut count, mut tries) = (0, 0);
     while count < STATES_MAX && tries < TRIES_MAX {
-        let Reverse((spent, index)) = cheapest.pop()?;
-        let (state, last, marks) =
-            (std::mem::take(&mut candidates[index].0), candidates[index].1, candidates[index].2);
+        let Reverse((spent, index)) = queue.pop()?;
+        let state = std::mem::take(&mut candidates[index].state);
+        let Candidate { last, marks, .. } = candidates[index];
         if visited.number((state.clone(), last, marks & mark)) < count {
             continue;
         }
         count += 1;
-        world.actions(&state, &mut choices);
-        if (marks | world.marks(&state, choices.is_empty())) & mark != 0 {
-            let back = std::iter::successors(candidates[index].3, |it| candidates[it.0].3);
-            let mut choices: Vec<_> = back.map(|it| it.1).collect();
-            choices.reverse();
-            if let Some(text) = example(world, &choices, |it| it & mark != 0) {
-                return Some(Way { mark, choices, text });
+        let mut is_end = true;
+        timed.actions(&state, &mut choices);
+        for choice in choices.drain(..) {
+            let mut after = state.clone();
+            let moved = timed.world.next(&mut after[1..], choice);
+            let Some(marks) = moved.filter(|_| after != state) else { continue };
+            is_end = is_end && timed.is_fault(choice);
+            if has_timers {
+                after.clone_from(&state);
+                if timed.next(&mut after, choice).is_none() {
+                    continue;
+                }
+            }
+            let next = timed.world.move_of(choice);
+            queue.push(Reverse((
+                spent + cost(timed.world, &state[1..], next, last),
+                candidates.len(),
+            )));
+            let parent = Some((index, choice));
+            candidates.push(Candidate { state: after, last: next.actor.or(last), marks, parent });
+        }
+        if (marks | timed.marks(&state, is_end)) & mark != 0 {
+            let choices = way_to(&candidates, index);
+            let example = example(timed.world, &choices, pace, |marks| marks & mark != 0);
+            if example.is_some() {
+                return Some(Way { mark, choices, example });
             }
             tries += 1;
         }
-        for choice in choices.drain(..) {
-            let (next, mut after) = (world.move_of(choice), state.clone());
-            if let Some(marks) = world.next(&mut after, choice).filter(|_| after != state) {
-                cheapest.push(Reverse((spent + cost(world, &state, next, last), candidates.len())));
-                candidates.push((after, next.actor.or(last), marks, Some((index, choice))));
-            }
-        }
     }
     None
+}
+
+fn way_to(candidates: &[Candidate], index: usize) -> Vec<Choice> {
+    let back =
+        std::iter::successors(candidates[index].parent, |(parent, _)| candidates[*parent].parent);
+    let mut choices: Vec<_> = back.map(|(_, choice)| choice).collect();
+    choices.reverse();
+    choices
 }

@@ -6,6 +6,7 @@
 use super::{
     intern::Interned,
     model::{Choice, World},
+    pace::{Pace, is_due},
     search::{Marks, Model},
     timers::{Beat, Timer, timers},
 };
@@ -38,31 +39,39 @@ impl Zone {
         }
         Some(())
     }
+
+    /// The timer that began at this point may have started over at any time since.
+    fn may_restart(&mut self, start: usize) {
+        self.most[start] = self.most[self.timers.len()].clone();
+        self.most[start][start] = 0;
+    }
 }
 
 /// Its states are those of the world, and one more word for the zone.
 pub(super) struct Timed<'w, 's> {
     pub(super) world: &'w mut World<'s>,
+    /// With [`Pace::Steady`], no time passes while a client is due.
+    pace: Pace,
     zones: Interned<Zone>,
 }
 
 impl<'w, 's> Timed<'w, 's> {
-    pub(super) fn new(world: &'w mut World<'s>) -> Self {
+    pub(super) fn new(world: &'w mut World<'s>, pace: Pace) -> Self {
         let mut zones = Interned::default();
         zones.number(Zone { timers: Vec::new(), most: vec![vec![0]] });
-        Self { world, zones }
+        Self { world, pace, zones }
     }
 
     /// Whether its start and its length are still certain after this move. Leaving out the others only allows more orders.
     fn is_certain(&self, timer: Timer, beat: &Beat) -> bool {
         match timer {
-            Timer::Lock(lock, deadline) => {
-                !self.shifts(beat, lock, deadline)
-                    && !self.is_watched(&beat.before, lock, deadline)
-                    && !self.is_watched(&beat.after, lock, deadline)
-            }
+            Timer::Lock(lock, deadline) => !self.shifts(beat, lock, deadline),
             Timer::Belief(..) | Timer::Renewal(_) => false,
-            Timer::Gap(_) | Timer::Forward(_) | Timer::Job(_) | Timer::Place(..) => true,
+            Timer::Gap(_)
+            | Timer::Forward(_)
+            | Timer::Job(_)
+            | Timer::Wait(_)
+            | Timer::Place(..) => true,
         }
     }
 
@@ -112,10 +121,21 @@ impl Model for Timed<'_, '_> {
         let beat = Beat::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
         let mut zone = self.zones[state[0]].clone();
         let (now, running) = (zone.timers.len(), timers(self.world, &beat.before));
-        zone.most[now][..now].fill(ANY);
+        let mut actors = 0..self.world.rules.scenario.scripts.len();
+        if self.pace != Pace::Steady || !actors.any(|actor| is_due(self.world, &beat.before, actor))
+        {
+            zone.most[now][..now].fill(ANY);
+        }
+        for start in 0..now {
+            if let Timer::Lock(lock, deadline) = zone.timers[start]
+                && self.is_watched(&beat.before, lock, deadline)
+            {
+                zone.may_restart(start);
+            }
+        }
         for (timer, length) in &running {
             if let Some(start) = zone.timers.iter().position(|it| it == timer) {
-                let (least, most) = beat.elapsed(*timer, *length);
+                let (least, most) = beat.elapsed(*timer, *length, self.pace);
                 zone.limit(start, now, -least)?;
                 most.map_or(Some(()), |most| zone.limit(now, start, most))?;
             }
@@ -136,6 +156,10 @@ impl Model for Timed<'_, '_> {
         state[0] = self.zones.number(Zone { timers, most });
         state[1..].copy_from_slice(&beat.after);
         Some(beat.marks)
+    }
+
+    fn is_fault(&self, choice: Choice) -> bool {
+        self.world.is_fault(choice)
     }
 
     fn marks(&self, state: &[u32], is_end: bool) -> Marks {

@@ -2,6 +2,7 @@
 
 use super::{
     model::{Choice, Kind, Move, Pending, World},
+    pace::Pace,
     search::{Marks, Model},
 };
 use crate::{
@@ -15,7 +16,7 @@ use crate::{
 /// A write at a store: its step, and whether it's the copy.
 type Delivery = (usize, bool, StoreId);
 
-/// Something that runs for a given time. Clients are given by their index, and jobs by their step.
+/// Something that runs for a given time. Clients are given by their index, and jobs and waits by their step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Timer {
     Lock(LockId, Deadline),
@@ -23,6 +24,7 @@ pub(super) enum Timer {
     Gap(Delivery),
     Forward(Delivery),
     Job(usize),
+    Wait(usize),
     Renewal(usize),
     Belief(usize, LockId),
     Place(usize, LockId),
@@ -50,6 +52,7 @@ impl Timer {
             Self::Gap(_) => Some(Rank::Message),
             Self::Forward(_)
             | Self::Job(_)
+            | Self::Wait(_)
             | Self::Renewal(_)
             | Self::Belief(..)
             | Self::Place(..) => None,
@@ -68,6 +71,7 @@ pub(super) enum Rank {
 }
 
 /// A move of an order, with all that its timing depends on.
+#[derive(Clone)]
 pub(super) struct Beat {
     pub(super) made: Move,
     pub(super) variant: usize,
@@ -94,6 +98,9 @@ impl Beat {
         let restarts =
             touched.events.first().is_some_and(|it| matches!(it.kind, EventKind::Restarted { .. }));
         let (ends, rank) = match made.kind {
+            Kind::Step if world.actor(before, made.actor?).sleeps => {
+                (Some(Timer::Wait(made.step?)), Rank::Client)
+            }
             Kind::Step | Kind::Fault(_) => (None, if restarts { Rank::Client } else { Rank::Line }),
             Kind::Pending(place, _) => {
                 let task = task.insert(world.actor(before, made.actor?).pending[place]);
@@ -108,10 +115,7 @@ impl Beat {
             Kind::Lapse(lock) => (Some(Timer::Place(made.actor?, lock)), Rank::Deadline),
             Kind::Pass(lock, deadline) => (Some(Timer::Lock(lock, deadline)), Rank::Deadline),
         };
-        let by_clock = options.short_pauses
-            && !options.clocks_agree
-            && matches!(made.kind, Kind::Pass(_, Deadline::Lease { node: None, .. }));
-        Some(Self {
+        let mut beat = Self {
             made,
             variant: choice.variant as usize,
             before: before.to_vec(),
@@ -120,10 +124,29 @@ impl Beat {
             task,
             events: touched.events,
             changed: touched.changed,
-            ends: ends.filter(|_| !by_clock),
-            by_clock,
-            rank: if by_clock { Rank::Line } else { rank },
-        })
+            ends,
+            by_clock: false,
+            rank,
+        };
+        if options.short_pauses && !options.clocks_agree && beat.expires().is_some() {
+            beat.expire_by_clock();
+        }
+        Some(beat)
+    }
+
+    /// The lock whose lease ends with this move, unless it's on several nodes.
+    pub(super) fn expires(&self) -> Option<LockId> {
+        match self.made.kind {
+            Kind::Pass(lock, Deadline::Lease { node: None, .. }) => Some(lock),
+            _ => None,
+        }
+    }
+
+    /// The lease ends because the lock service's clock is set, whenever that is.
+    pub(super) fn expire_by_clock(&mut self) {
+        self.by_clock = true;
+        self.ends = None;
+        self.rank = Rank::Line;
     }
 
     /// The moves of a way from the start.
@@ -140,9 +163,12 @@ impl Beat {
     }
 
     /// How long a timer of this length has run by now, in milliseconds: at least, and at most.
-    pub(super) fn elapsed(&self, timer: Timer, length: Ms) -> (i64, Option<i64>) {
+    pub(super) fn elapsed(&self, timer: Timer, length: Ms, pace: Pace) -> (i64, Option<i64>) {
         let (length, ends) = (i64::from(length.0), self.ends == Some(timer));
-        let most = timer.rank().map(|rank| length - i64::from(!ends && self.rank > rank));
+        let most = match timer {
+            Timer::Job(_) | Timer::Wait(_) if pace == Pace::Steady => Some(length),
+            _ => timer.rank().map(|rank| length - i64::from(!ends && self.rank > rank)),
+        };
         (if ends { length } else { 0 }, most)
     }
 
@@ -193,14 +219,15 @@ pub(super) fn timers(world: &World, state: &[u32]) -> Vec<(Timer, Ms)> {
             gateways.filter(|it| it.0.forwards.is_some_and(|it| it.to == to)).map(|it| *it.1).min()
         }
         Timer::Job(step) => Some(scenario.steps[step].job()?.length.value),
+        Timer::Wait(step) => scenario.steps[step].wait(),
         Timer::Renewal(step) => Some(scenario.steps[step].job()?.renewing?.value),
         Timer::Lock(..) | Timer::Belief(..) | Timer::Place(..) => None,
     };
     for (index, script) in scenario.scripts.iter().enumerate() {
         let actor = world.actor(state, index);
-        all.extend(
-            actor.pending.iter().filter_map(Timer::of).filter_map(|it| Some((it, length(it)?))),
-        );
+        let wait = actor.next_op(scenario).filter(|_| actor.sleeps).and_then(|op| op.statement());
+        let own = actor.pending.iter().filter_map(Timer::of).chain(wait.map(Timer::Wait));
+        all.extend(own.filter_map(|timer| Some((timer, length(timer)?))));
         let beliefs = actor
             .client
             .machine

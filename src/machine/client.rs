@@ -148,7 +148,7 @@ impl Client {
     ) -> Belief {
         let from_request = self.counts_from_request.unwrap_or(settings.nodes > 0);
         let from = if from_request { asked } else { now };
-        let until = from.plus(self.clock.true_length(settings.lease));
+        let until = from.end_of(self.clock.true_length(settings.lease));
         let Grant { token, number, .. } = *grant;
         // A token that was minted later isn't part of the grant, and a renewal keeps it.
         let minted = self.belief(lock).filter(|known| known.grant == number);

@@ -38,6 +38,7 @@ impl Clock {
     pub fn deadline_after_jump(self, now: Ms, deadline: Ms, by_ms: i32) -> Ms {
         let by = self.true_length(Ms(by_ms.unsigned_abs()));
         match by_ms {
+            _ if deadline == Ms::FOREVER => deadline,
             0.. => deadline.minus(by).max(now),
             _ => deadline.plus(by),
         }
@@ -47,6 +48,9 @@ impl Clock {
     /// lasts longer.
     #[must_use]
     pub fn true_length(self, length: Ms) -> Ms {
+        if length == Ms::FOREVER {
+            return length;
+        }
         let true_ms = (u64::from(length.0) * 100).div_ceil(u64::from(self.rate_percent.max(1)));
         Ms(u32::try_from(true_ms).unwrap_or(Ms::MAX.0)).min(Ms::MAX)
     }

@@ -51,7 +51,7 @@ pub enum Reentry {
 /// All settings of a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct LockSettings {
-    /// How long a lease lasts, by the lock service's clock.
+    /// How long a lease lasts, by the lock service's clock. With [`Ms::FOREVER`], it never expires.
     pub lease: Ms,
     /// Where tokens come from.
     pub tokens: TokenSource,
@@ -116,7 +116,7 @@ impl Lock {
 
     /// The true time at which a lease that starts at `now` expires.
     fn lease_end(&self, now: Ms) -> Ms {
-        now.plus(self.settings.clock.true_length(self.settings.lease))
+        now.end_of(self.settings.clock.true_length(self.settings.lease))
     }
 }
 

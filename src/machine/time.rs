@@ -16,11 +16,18 @@ impl Ms {
     pub const ZERO: Self = Self(0);
     /// The longest time a timeline can contain: one day.
     pub const MAX: Self = Self(24 * 60 * 60 * 1000);
+    /// The length of a lease that never expires, and its end. No run gets there.
+    pub const FOREVER: Self = Self(u32::MAX);
 
     /// Adds a duration, up to [`Ms::MAX`].
     #[must_use]
     pub fn plus(self, length: Self) -> Self {
         Self(self.0.saturating_add(length.0)).min(Self::MAX)
+    }
+
+    /// When something of this length ends if it starts now. Unlike a sum, that may be [`Ms::FOREVER`].
+    pub(crate) fn end_of(self, length: Self) -> Self {
+        if length == Self::FOREVER { length } else { self.plus(length) }
     }
 
     /// Subtracts a duration, down to zero.
@@ -107,11 +114,12 @@ impl fmt::Display for MsError {
 
 impl Error for MsError {}
 
-/// Prints the shortest form that parses back: `800ms`, `11s`, `1.5s`.
+/// Prints the shortest form that parses back: `800ms`, `11s`, `1.5s`. [`Ms::FOREVER`] is `forever`.
 impl fmt::Display for Ms {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (seconds, rest) = (self.0 / 1_000, self.0 % 1_000);
         match (seconds, rest) {
+            _ if *self == Self::FOREVER => f.write_str("forever"),
             (_, 0) => write!(f, "{seconds}s"),
             (0, _) => write!(f, "{rest}ms"),
             _ => {

@@ -9,9 +9,12 @@ use super::{
     outline::{Line, OUTER, Section},
     statement::{CONDITIONS, STATEMENTS, Simple, condition, simple},
 };
-use crate::timeline::{
-    PieceKind, Problem,
-    parts::{Cursor, Names, Word, keyword},
+use crate::{
+    ids::ClientId,
+    timeline::{
+        PieceKind, Problem,
+        parts::{Cursor, Names, Word, keyword},
+    },
 };
 use std::cmp::Ordering;
 
@@ -31,7 +34,7 @@ pub(super) enum Kind<'t> {
 /// Workers that run the same block.
 pub(super) struct Team<'t> {
     pub(super) keyword: Word<'t>,
-    pub(super) workers: Vec<&'t str>,
+    pub(super) workers: Vec<(&'t str, ClientId)>,
     pub(super) block: Vec<Node<'t>>,
 }
 
@@ -49,7 +52,7 @@ pub(super) struct Blocks<'r, 't> {
     /// By line: how many blocks are around it.
     pub(super) depths: &'r mut [usize],
     /// The workers so far.
-    pub(super) workers: Vec<&'t str>,
+    pub(super) workers: Vec<(&'t str, ClientId)>,
 }
 
 impl<'t> Blocks<'_, 't> {
@@ -63,15 +66,15 @@ impl<'t> Blocks<'_, 't> {
     fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Failure> {
         loop {
             let name = cursor.new_name("client")?;
-            if self.workers.contains(&name.text) {
+            if self.workers.iter().any(|(known, _)| *known == name.text) {
                 let twice = Problem::DeclaredTwice { name: name.text.into() };
                 return Err(Diagnostic::shared(twice, name).into());
             }
             if self.workers.len() == WORKERS_MAX {
                 return Err(Diagnostic::new(Mistake::TooManyWorkers, name).into());
             }
-            self.names.add_client(name, true)?;
-            self.workers.push(name.text);
+            let client = self.names.add_client(name, true)?;
+            self.workers.push((name.text, client));
             // As in the other lists of names, the comma is optional.
             let is_name =
                 cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&cursor.here().text);

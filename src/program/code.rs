@@ -1,20 +1,41 @@
 //! A program as drivers run it: for each worker a list of instructions, with its loops unrolled.
 
 use crate::{
-    ids::{Cast, LockId, Value},
+    ids::{Cast, ClientId, LockId, Value},
     sim::EventKind,
-    timeline::ast::Comparison,
+    time::Ms,
+    timeline::{self, ast::Comparison},
 };
 
-/// A program without errors.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// A program without errors. To run only some of its workers, remove the others. To change anything else, parse
+/// another text.
+#[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Program {
     /// Its `lock`, `store` and `client` lines and its goals, each with a line break: how each of its timelines begins.
     pub scene: String,
     /// The workers, in text order.
     pub workers: Vec<Worker>,
+    pub(super) statements: timeline::Parsed,
 }
+
+impl Program {
+    /// The scene, with a line for each request and job of each worker, whether or not a run gets there. A `wait` is a
+    /// `pause`. The text, the spans and the line numbers are the program's, and the lines have no times.
+    #[must_use]
+    pub fn statements(&self) -> &timeline::Parsed {
+        &self.statements
+    }
+}
+
+/// Programs that are only spelled differently are equal.
+impl PartialEq for Program {
+    fn eq(&self, other: &Self) -> bool {
+        self.scene == other.scene && self.workers == other.workers
+    }
+}
+
+impl Eq for Program {}
 
 /// One worker, and what it does.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,6 +45,32 @@ pub struct Worker {
     pub name: String,
     /// Its instructions. Jumps only go forward, and the worker is done behind the last one.
     pub code: Vec<Instruction>,
+    pub(crate) client: ClientId,
+    /// One for each instruction.
+    pub(crate) ops: Vec<Op>,
+}
+
+/// An instruction as drivers run it. Statements are given by their index among a timeline's lines.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Op {
+    Do(usize),
+    /// `try acquire`
+    Try(usize),
+    Check(LockId),
+    Unless(Condition, usize),
+    Jump(usize),
+    /// A crashed client comes back. Only a timeline's clients do.
+    Restart,
+}
+
+impl Op {
+    /// The index of its statement.
+    pub(crate) fn statement(&self) -> Option<usize> {
+        match *self {
+            Self::Do(index) | Self::Try(index) => Some(index),
+            Self::Check(_) | Self::Unless(..) | Self::Jump(_) | Self::Restart => None,
+        }
+    }
 }
 
 /// One instruction of a worker.
@@ -50,6 +97,15 @@ pub enum Instruction {
     Unless(Condition, usize),
     /// Jumps to this instruction.
     Jump(usize),
+    /// `wait`: time passes.
+    Wait {
+        /// Line number, from 0.
+        line: u32,
+        /// The statement.
+        text: String,
+        /// How much time.
+        length: Ms,
+    },
 }
 
 /// The answer to a worker's request.

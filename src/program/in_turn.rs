@@ -1,16 +1,17 @@
 //! The run of a program in which each worker starts when the one before it is done.
 
 use super::{
-    code::{Instruction, Program, Reply, Worker},
-    rehearsal::{Answer, Cue, Rehearsal},
+    code::{Instruction, Op, Program, Reply, Worker},
+    running::{LockView, RunningWorker, acquisition, action},
 };
 use crate::{
-    ids::{ClientId, LockId},
+    ids::LockId,
     lease::Denied,
+    sim::{EventKind, LineRunner},
     time::Ms,
     timeline::{
         self,
-        ast::{Action, AskKind, Statement, Timeline},
+        ast::{Action, Timeline},
     },
 };
 
@@ -23,183 +24,174 @@ impl Program {
     /// Its lines are up to a second apart: as far as possible without changing an answer, or who holds a lock.
     #[must_use]
     pub fn in_turn(&self) -> String {
-        let all = self.all_statements();
-        let tight = Turns::take(self, &all, Ms::ZERO);
-        let mut spaced = GAPS.into_iter().map(|gap| Turns::take(self, &all, gap));
-        let lines = spaced.find(|it| it.seen == tight.seen).unwrap_or(tight).lines;
+        let tight = Turns::take(self, Ms::ZERO);
+        let mut spaced = GAPS.into_iter().map(|gap| Turns::take(self, gap));
+        let lines = spaced.find(|turns| turns.seen == tight.seen).unwrap_or(tight).lines;
         let gap = if self.scene.is_empty() { "" } else { "\n" };
-        timeline::format(&[&self.scene, gap, &lines].concat())
-    }
-
-    /// A timeline with one line for each instruction. Those that ask nobody only name their worker.
-    fn all_statements(&self) -> Timeline {
-        let mut text = self.scene.clone();
-        for Worker { name, code } in &self.workers {
-            for instruction in code {
-                let statement = match instruction {
-                    Instruction::Do { text, .. } => text,
-                    Instruction::Check { .. } | Instruction::Unless(..) | Instruction::Jump(_) => {
-                        "retry"
-                    }
-                };
-                text.extend([name, " ", statement, "\n"]);
-            }
-        }
-        timeline::parse(&text).timeline
+        timeline::format(&format!("{}{gap}{lines}", self.scene))
     }
 }
 
 struct Turns<'p> {
-    all: &'p Timeline,
+    timeline: &'p Timeline,
+    runner: LineRunner<'p>,
     gap: Ms,
-    rehearsal: Rehearsal,
-    /// Of the latest statement.
-    cue: Cue,
-    /// When the next statement is due.
+    /// When the next statement starts.
     due: Ms,
     lines: String,
-    /// What the gap must not change.
-    seen: Vec<Seen>,
+    /// What the gap must not change: after each statement, the worker and the number of each lock's valid grant.
+    seen: Vec<(RunningWorker, Vec<Option<u32>>)>,
 }
 
-#[derive(PartialEq)]
-enum Seen {
-    Reply(Option<Reply>),
-    Condition(bool),
-    /// The grant with this number is valid when a statement ends.
-    Grant(u32),
+/// How a statement ended.
+#[derive(Clone, Copy, Default)]
+struct Ending {
+    /// When the worker can go on. `None` if it never can.
+    at: Option<Ms>,
+    denied: Option<Denied>,
 }
 
 impl<'p> Turns<'p> {
-    fn take(program: &Program, all: &'p Timeline, gap: Ms) -> Self {
-        let (rehearsal, cue) = Rehearsal::new(all, all.lines.len());
+    fn take(program: &'p Program, gap: Ms) -> Self {
+        let timeline = &program.statements.timeline;
         let mut turns = Self {
-            all,
+            timeline,
+            runner: LineRunner::new(timeline),
             gap,
-            rehearsal,
-            cue,
             due: Ms::ZERO,
             lines: String::new(),
             seen: Vec::new(),
         };
-        let mut first = 0;
         for worker in &program.workers {
-            if turns.work(worker, first).is_none() {
-                break;
+            let mut running = RunningWorker::default();
+            while turns.step(worker, &mut running) {
+                turns.seen.push((running.clone(), turns.grants()));
             }
-            first += worker.code.len();
         }
         turns
     }
 
-    /// Runs the worker whose statements begin at this line. `None` if the run is cut short.
-    fn work(&mut self, Worker { name, code }: &Worker, first: usize) -> Option<()> {
-        let (mut next, mut reply, mut value) = (0, None, None);
-        let mut own = self.all.lines.iter().skip(first).take(code.len());
-        let has_job = own.any(|it| matches!(it.statement, Statement::Do(_, Action::Work(_))));
-        let is_taken =
-            |it: &Answer| matches!(it.denied, Some(Denied::Held { .. } | Denied::LockDelay { .. }));
-        while let Some(instruction) = code.get(next) {
-            let Statement::Do(client, action) = &self.all.lines.get(first + next)?.statement else {
-                return None;
-            };
-            next += 1;
-            match instruction {
-                Instruction::Jump(target) => next = next.max(*target),
-                Instruction::Unless(condition, target) => {
-                    let holds = condition.holds(reply, value, &self.all.cast);
-                    self.seen.push(Seen::Condition(holds));
-                    next = if holds { next } else { next.max(*target) };
-                }
-                Instruction::Check { lock, .. } => reply = Some(self.check(*client, *lock)?),
-                Instruction::Do { text, tries, .. } => {
-                    let acquires = match action {
-                        Action::Ask(ask) if ask.kind == AskKind::Acquire => Some(ask.lock),
-                        _ => None,
-                    };
-                    let waits_for = acquires.filter(|_| !tries);
-                    let answer = self.ask(*client, action, waits_for)?;
-                    if let Some(lock) = acquires
-                        && *tries
-                        && answer
-                            .as_ref()
-                            .is_some_and(|it| it.was_queued || has_job && is_taken(it))
-                    {
-                        // A timeline's `acquire` would join the queue, or skip the jobs after a no.
-                        self.rehearsal.clear(&self.cue);
-                        self.expect_holder(lock);
-                        reply = Some(Reply::Denied);
-                        continue;
-                    }
-                    self.lines += &format!("{} {name} {text}\n", self.cue.at);
-                    let answer = answer?;
-                    self.finish(&answer);
-                    if waits_for.is_some() && answer.reply == Some(Reply::Denied) {
-                        // No wait would help: this worker never gets the lock.
-                        break;
-                    }
-                    reply = answer.reply.or(reply);
-                    if matches!(action, Action::Read { .. }) {
-                        value = answer.value;
-                    }
-                }
-            }
-        }
-        Some(())
+    fn locks(&self) -> LockView<'_> {
+        LockView { leases: self.runner.leases(), now: self.runner.now() }
     }
 
-    /// Starts a statement when it's due or, if it waits for a lock, as soon as that's granted. Returns its answer, if
-    /// the run gets that far.
-    fn ask(
-        &mut self,
-        client: ClientId,
-        action: &Action,
-        waits_for: Option<LockId>,
-    ) -> Option<Option<Answer>> {
-        loop {
-            let cue = self.rehearsal.next(&self.cue, self.due)?;
-            let answer = self.rehearsal.put(&cue, client, action);
-            let again = waits_for.zip(answer.as_ref()).and_then(|(lock, it)| match it.denied? {
-                Denied::LockDelay { until } => Some(until),
-                _ => it.moment.grant(lock).map(|grant| grant.expires_at),
-            });
-            match again.filter(|again| *again > self.due) {
-                Some(again) => self.due = again,
-                None => {
-                    self.cue = cue;
-                    return Some(answer);
-                }
-            }
-        }
+    fn grants(&self) -> Vec<Option<u32>> {
+        let LockView { leases, now } = self.locks();
+        let locks = (0..).map(LockId).take(self.timeline.locks.len());
+        locks.map(|lock| Some(leases.holder(now, lock)?.number)).collect()
     }
 
-    fn finish(&mut self, answer: &Answer) {
-        self.due = answer.at.plus(self.gap);
-        self.seen.push(Seen::Reply(answer.reply));
-        let locks = (0..).map(LockId).take(self.all.locks.len());
-        let grants = locks.filter_map(|lock| answer.moment.grant(lock));
-        self.seen.extend(grants.map(|grant| Seen::Grant(grant.number)));
-    }
-
-    fn check(&mut self, client: ClientId, lock: LockId) -> Option<Reply> {
-        self.cue = self.rehearsal.next(&self.cue, self.due)?;
-        self.expect_holder(lock);
-        let both = self.cue.moment.grant(lock).zip(self.cue.moment.belief(client, lock));
-        let is_valid = both.is_some_and(|(valid, own)| valid.number == own.grant);
-        Some(if is_valid { Reply::Granted } else { Reply::Denied })
-    }
-
-    fn expect_holder(&mut self, lock: LockId) {
-        let (cast, at, grant) = (&self.all.cast, self.cue.at, self.cue.moment.grant(lock));
-        let lock = cast.lock(lock).raw();
-        self.lines += &match grant {
-            Some(it) => {
-                format!("expect {lock} holder = {} at {at}\n", cast.client(it.holder).raw())
-            }
-            None => format!("expect {lock} free at {at}\n"),
+    /// Runs the worker's next statement. Returns false if it can't go on, or the run is cut short.
+    fn step(&mut self, worker: &Worker, running: &mut RunningWorker) -> bool {
+        running.branch(&worker.ops, &self.timeline.cast);
+        let Some((instruction, op)) = worker.code.get(running.at).zip(worker.ops.get(running.at))
+        else {
+            return false;
         };
-        self.seen.extend(grant.map(|grant| Seen::Grant(grant.number)));
-        // An `expect` looks at the end of its moment, so the next statement has to be later.
-        self.due = at.plus(self.gap.max(Ms(1)));
+        if self.runner.is_cut_short() {
+            return false;
+        }
+        self.runner.run_until(self.due);
+        let name = &worker.name;
+        match instruction {
+            Instruction::Check { lock, .. } => {
+                running.check(self.runner.client(worker.client), *lock, self.locks());
+                self.expect_holder(*lock, &format!("{name} check"));
+            }
+            Instruction::Wait { text, length, .. } => {
+                self.lines += &format!("# {} {name} {text}\n", self.due);
+                self.runner.run_until(self.due.plus(*length));
+                self.due = self.runner.now().plus(self.gap);
+                running.at += 1;
+            }
+            Instruction::Do { text, .. } => {
+                if let Some((_, lock)) = acquisition(op, self.timeline)
+                    && running.turn_away(&worker.ops, self.timeline, self.locks(), Reply::Denied)
+                {
+                    self.expect_holder(lock, &format!("{name} try acquire: denied"));
+                    return true;
+                }
+                return self.run_statement(op, &format!("{name} {text}"), running);
+            }
+            Instruction::Unless(..) | Instruction::Jump(_) => return false,
+        }
+        true
     }
+
+    fn expect_holder(&mut self, lock: LockId, comment: &str) {
+        let line = self.locks().expect_holder(lock, self.due, &self.timeline.cast);
+        self.lines += &format!("{line}  # {comment}\n");
+        // An `expect` looks at the end of its moment, so the next statement has to be later.
+        self.due = self.due.plus(self.gap.max(Ms(1)));
+    }
+
+    /// Returns whether the worker can go on.
+    fn run_statement(&mut self, op: &Op, text: &str, running: &mut RunningWorker) -> bool {
+        let awaited = acquisition(op, self.timeline).filter(|_| matches!(op, Op::Do(_)));
+        let ending = match awaited {
+            Some((_, lock)) => self.wait_for(lock, op, running),
+            None => self.run_to_end(op, running),
+        };
+        self.lines += &format!("{} {text}\n", self.due);
+        self.due = ending.at.unwrap_or(self.runner.now()).plus(self.gap);
+        running.at += 1;
+        ending.at.is_some() && (awaited.is_none() || running.reply != Some(Reply::Denied))
+    }
+
+    /// Puts an `acquire` off until it's granted, or no wait would help.
+    fn wait_for(&mut self, lock: LockId, op: &Op, running: &mut RunningWorker) -> Ending {
+        loop {
+            let before = self.runner.clone();
+            let ending = self.run_to_end(op, running);
+            let LockView { leases, now } = self.locks();
+            let free_from = match ending.denied {
+                Some(Denied::LockDelay { until }) => Some(until),
+                Some(_) => leases.holder(now, lock).map(|grant| grant.expires_at),
+                None => None,
+            };
+            let Some(later) = free_from.filter(|at| self.due < *at && *at != Ms::FOREVER) else {
+                return ending;
+            };
+            self.runner = before;
+            self.runner.run_until(later);
+            self.due = later;
+        }
+    }
+
+    /// Starts a statement now, and runs until it's answered, or its job is over.
+    fn run_to_end(&mut self, op: &Op, running: &mut RunningWorker) -> Ending {
+        let mut ending = Ending::default();
+        let Some((line, (_, action))) = op.statement().zip(action(op, self.timeline)) else {
+            return ending;
+        };
+        let mut way_back = match action {
+            Action::Ask(ask) => ask.reply_delay.map_or(Ms::ZERO, |delay| delay.value),
+            _ => Ms::ZERO,
+        };
+        self.runner.start(line);
+        loop {
+            for event in self.runner.take_events() {
+                // The queue tells a client at once when it's its turn.
+                if matches!(event, EventKind::Queued { .. }) {
+                    way_back = Ms::ZERO;
+                }
+                ending.denied = event.denied().or(ending.denied);
+                if running.hear(action, event).is_some() || ends_without_answer(event) {
+                    ending.at = Some(self.runner.now().plus(way_back));
+                }
+            }
+            if ending.at.is_some() || !self.runner.advance() {
+                return ending;
+            }
+        }
+    }
+}
+
+fn ends_without_answer(event: EventKind) -> bool {
+    matches!(
+        event,
+        EventKind::JobEnded { .. }
+            | EventKind::JobSkipped { .. }
+            | EventKind::NothingToRetry { .. }
+    )
 }

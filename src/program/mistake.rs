@@ -118,14 +118,14 @@ impl Mistake {
             Self::TimeInProgram => [
                 say!(lang, zh: "程序里不写时间", en: "a program's lines have no times"),
                 say!(lang,
-                    zh: "删掉“{word}”，搜索会尝试所有顺序。耗时的任务写work 5s",
-                    en: "remove `{word}`: the explorer tries every order; for a job that takes time, write `work 5s`"),
+                    zh: "删掉“{word}”，搜索会尝试所有顺序。耗时的任务写work 5s，只是等待写wait 5s",
+                    en: "remove `{word}`: the explorer tries every order; write `work 5s` for a job, or `wait 5s` to let time pass"),
             ],
             Self::FaultInProgram => [
                 say!(lang, zh: "程序里不能写“{word}”，暂停和故障由搜索安排", en: "a program can't have `{word}`: the explorer chooses pauses and faults"),
                 say!(lang,
-                    zh: "删掉这一行，worker在任何一步都可能暂停。要试崩溃，允许故障（--faults 1）。耗时的任务写work 30s",
-                    en: "remove the line: a worker can be paused anywhere; for crashes, allow faults (--faults 1); for a job that takes time, write `work 30s`"),
+                    zh: "删掉这一行，worker在任何一步都可能暂停。要试崩溃，允许故障（--faults 1）。耗时的任务写work 30s，只是等待写wait 30s",
+                    en: "remove the line: a worker can be paused anywhere; for crashes, allow faults (--faults 1); write `work 30s` for a job, or `wait 30s` to let time pass"),
             ],
             Self::ExpectationInProgram => [
                 say!(lang, zh: "程序里不写预期，每次运行得到的回复可能不同", en: "a program has no expectations: answers differ from run to run"),

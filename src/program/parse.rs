@@ -140,6 +140,7 @@ fn compile(
     findings: &mut Findings,
 ) -> Option<Program> {
     let (mut workers, mut writes, mut bytes) = (Vec::new(), Vec::new(), scene.len());
+    let mut statements = parsed.clone();
     for team in teams {
         let too_long = || Diagnostic::new(Mistake::TooManySteps, team.keyword).into();
         let steps = findings.note(unroll(&team.block).ok_or_else(too_long))?;
@@ -156,11 +157,14 @@ fn compile(
             return None;
         }
         let code: Vec<_> = steps.iter().map(Step::instruction).collect();
-        let worker = |name: &&str| Worker { name: (*name).to_owned(), code: code.clone() };
-        workers.extend(team.workers.iter().map(worker));
+        for &(name, client) in &team.workers {
+            let lines = &mut statements.timeline.lines;
+            let ops = steps.iter().map(|step| step.op(client, lines)).collect();
+            workers.push(Worker { name: name.to_owned(), code: code.clone(), client, ops });
+        }
     }
     check_goals(parsed, &writes, findings);
-    (findings.errors == 0).then_some(Program { scene, workers })
+    (findings.errors == 0).then_some(Program { scene, workers, statements })
 }
 
 /// Each run has to fit into a timeline, with room for times, names and faults.

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     ids::{ClientId, LockId},
+    time::Ms,
     timeline::{
         PieceKind,
         ast::{Action, Job, Span, Statement},
@@ -20,9 +21,9 @@ use crate::{
 };
 
 /// The words that start a line in a block.
-pub(super) const STATEMENTS: [&str; 16] = [
+pub(super) const STATEMENTS: [&str; 17] = [
     "acquire", "try", "read", "write", "release", "raise", "renew", "check", "work", "retry",
-    "mint", "if", "else", "repeat", "break", "stop",
+    "mint", "wait", "if", "else", "repeat", "break", "stop",
 ];
 
 pub(super) const CONDITIONS: [&str; 7] =
@@ -30,7 +31,13 @@ pub(super) const CONDITIONS: [&str; 7] =
 
 /// A statement without a block.
 pub(super) enum Simple {
-    Do { action: Action, text: String, tries: bool },
+    /// A `wait` has the action `pause`.
+    Do {
+        action: Action,
+        text: String,
+        span: Span,
+        tries: bool,
+    },
     Check(LockId),
     Stop,
     Break,
@@ -69,25 +76,29 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, F
 
 /// A request or a job, as timelines have it.
 fn request(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
+    let first = cursor.here().span;
     let tries = cursor.eat("try");
     if tries && !spells(cursor.here().text, "acquire") {
         return Err(cursor.unknown_setting(&["acquire"]).into());
     }
     let start = *cursor;
     let word = cursor.accept(cursor.among(&STATEMENTS));
-    let read = action_reader(word.text).map(|read| read(cursor, names, word, ClientId(0)));
+    let verb = if word.text == "wait" { "pause" } else { word.text };
+    let read = action_reader(verb).map(|read| read(cursor, names, word, ClientId(0)));
     // The other statements are those with a block.
     let Some(Statement::Do(_, action)) = read.transpose()? else {
         return Err(Diagnostic::new(Mistake::InlineBlock, word).into());
     };
     if let Action::Work(Job { renewing: Some(every), lock: Some(lock), .. }) = action
-        && every.value.0.saturating_mul(RENEWALS_MAX) < names.locks[lock.index()].lease.value.0
+        && let lease = names.locks[lock.index()].lease.value
+        && lease != Ms::FOREVER
+        && every.value.0.saturating_mul(RENEWALS_MAX) < lease.0
     {
         let at = Word { span: every.span, ..word };
         return Err(Diagnostic::new(Mistake::TooManyRenewals, at).into());
     }
     // Formatted, so that equal statements have equal texts.
-    Ok(Simple::Do { action, text: start.plain(), tries })
+    Ok(Simple::Do { action, text: start.plain(), span: first.to(cursor.end_of_last()), tries })
 }
 
 /// The mistake, if only a timeline's line can start with this word.

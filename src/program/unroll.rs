@@ -2,9 +2,13 @@
 
 use super::{
     block::{Kind, Node},
-    code::Instruction,
+    code::{Instruction, Op},
     limits::INSTRUCTIONS_MAX,
     statement::Simple,
+};
+use crate::{
+    ids::ClientId,
+    timeline::ast::{Action, Line, Span, Statement, When},
 };
 
 /// An instruction before its text is copied, which is only worth it within the limits.
@@ -21,6 +25,9 @@ impl Step<'_> {
     pub(super) fn instruction(&self) -> Instruction {
         let line = self.node.at.line;
         match &self.node.kind {
+            Kind::Simple(Simple::Do { action: Action::Pause(length), text, .. }) => {
+                Instruction::Wait { line, text: text.clone(), length: length.value }
+            }
             Kind::Simple(Simple::Do { text, tries, .. }) => {
                 Instruction::Do { line, text: text.clone(), tries: *tries }
             }
@@ -30,6 +37,30 @@ impl Step<'_> {
             }
             Kind::Simple(Simple::Stop | Simple::Break) | Kind::If { .. } | Kind::Repeat(..) => {
                 Instruction::Jump(self.target)
+            }
+        }
+    }
+
+    /// The instruction as this client runs it. Its statement is added to `lines`.
+    pub(super) fn op(&self, client: ClientId, lines: &mut Vec<Line>) -> Op {
+        match &self.node.kind {
+            Kind::Simple(Simple::Do { action, span, tries, .. }) => {
+                lines.push(Line {
+                    number: self.node.at.line,
+                    span: *span,
+                    when: When::Next(Span::default()),
+                    statement: Statement::Do(client, action.clone()),
+                    expected: Vec::new(),
+                });
+                let index = lines.len() - 1;
+                if *tries { Op::Try(index) } else { Op::Do(index) }
+            }
+            Kind::Simple(Simple::Check(lock)) => Op::Check(*lock),
+            Kind::If { condition, .. } if !self.skips_else => {
+                Op::Unless(condition.clone(), self.target)
+            }
+            Kind::Simple(Simple::Stop | Simple::Break) | Kind::If { .. } | Kind::Repeat(..) => {
+                Op::Jump(self.target)
             }
         }
     }

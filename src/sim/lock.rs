@@ -134,7 +134,10 @@ impl<R: Recorder> Simulation<'_, R> {
             self.set_told_no(line, false);
             if let Some(facts) = self.recorder.facts(line) {
                 facts.grant = Some(grant);
-                facts.lease = Some(grant.expires_at.minus(self.state.now));
+                facts.lease = Some(match grant.expires_at {
+                    Ms::FOREVER => Ms::FOREVER,
+                    end => end.minus(self.state.now),
+                });
             }
         }
         id

@@ -9,6 +9,7 @@ mod ask;
 mod carry;
 mod faults;
 mod job;
+mod line_runner;
 mod lock;
 mod moment;
 mod parts;
@@ -27,6 +28,7 @@ mod write;
 
 pub use crate::compat::in_sim::*;
 pub use ask::LockRequest;
+pub(crate) use line_runner::LineRunner;
 pub use moment::Moment;
 pub(crate) use parts::{ClientPart, LockPart, StorePart, TaskRunner};
 pub use pending::Task;

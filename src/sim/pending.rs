@@ -133,6 +133,9 @@ impl<I> Default for Pending<I> {
 
 impl<I: Copy> Pending<I> {
     pub(super) fn push(&mut self, at: Ms, task: Task<I>) {
+        if at == Ms::FOREVER {
+            return;
+        }
         self.pushed += 1;
         let place = (at, task.rank(), task.line(), self.pushed);
         let slot = match self.free.pop() {
@@ -150,6 +153,11 @@ impl<I: Copy> Pending<I> {
 
     pub(super) fn is_empty(&self) -> bool {
         self.order.is_empty()
+    }
+
+    /// When the next task is due.
+    pub(super) fn next_time(&self) -> Option<Ms> {
+        self.order.peek().map(|Reverse(((at, ..), _))| *at)
     }
 
     /// How many tasks were ever added.

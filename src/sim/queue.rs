@@ -64,7 +64,7 @@ impl<R: Recorder> Simulation<'_, R> {
         for &(_, lock) in places {
             let lease =
                 self.state.leases.settings(lock).map_or(Ms::ZERO, |settings| settings.lease);
-            self.state.pending.push(since.plus(lease), Task::LapsePlace { client, lock, since });
+            self.state.pending.push(since.end_of(lease), Task::LapsePlace { client, lock, since });
         }
     }
 

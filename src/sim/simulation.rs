@@ -22,6 +22,7 @@ pub const EVENTS_MAX: usize = 120_000;
 const WORK_MAX: usize = 400_000;
 
 /// A timeline that is being simulated.
+#[derive(Clone)]
 pub struct Simulation<'t, R: Recorder> {
     pub(super) timeline: &'t Timeline,
     pub(super) state: State<R::Id>,

@@ -27,6 +27,7 @@ pub struct LeaseSpan {
     /// When it was granted, or brought back by a fault of the lock service.
     pub from: Ms,
     /// When it really ended: by expiry, release or the holder's next grant. Renewals are included.
+    /// [`Ms::FOREVER`] if nothing ends it.
     pub until: Ms,
     /// Until when the holder believed that it held the lock.
     pub believed_until: Ms,

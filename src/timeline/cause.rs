@@ -82,8 +82,8 @@ fn of_time(word: &str, lang: Lang) -> Option<[String; 2]> {
     } else {
         keyword(word, &ENDLESS)?;
         [
-            say!(lang, zh: "不能写“{word}”：租约和其他时长都有终点", en: "`{word}` isn't supported: every lease and every length of time has an end"),
-            say!(lang, zh: "写一个比整条时间线更长的时长，最长24h", en: "write a time that outlasts the timeline, at most 24h"),
+            say!(lang, zh: "这里不能写“{word}”：只有租约可以没有终点", en: "`{word}` can't be here: only a lease can be without an end"),
+            say!(lang, zh: "永不到期的锁写lease forever。其他时长最长24h", en: "for a lock that never expires, write `lease forever`; other times are at most 24h"),
         ]
     })
 }

@@ -81,28 +81,44 @@ impl LostWrites {
         }
     }
 
-    /// Forgets the writes that no row shows any more, and which events these were.
-    pub(super) fn forget_replaced(&mut self, now: &Moment) {
-        let mut answers = Vec::new();
+    /// Forgets everything.
+    pub(super) fn reset(&mut self) {
+        *self = Self::new(self.whole.clone());
+    }
+
+    /// Forgets the writes that no row shows any more, and all writes to stores in which nothing is ever overwritten.
+    pub(super) fn forget_replaced(&mut self, now: &Moment, only_added_to: &[StoreId]) {
+        let answers = &self.answers;
         for (store, written) in self.written.iter_mut() {
             let all = std::mem::replace(written, vec![Written::FORGOTTEN; written.len()]);
-            for (_, _, row) in now.rows().filter(|(it, ..)| it == store) {
+            if only_added_to.contains(store) {
+                continue;
+            }
+            for (_, _, row) in now.rows().filter(|(of, ..)| of == store) {
                 let mut number = row.write;
-                while let Some(at) = number.checked_sub(1).map(|at| at as usize)
-                    && let Some(it) = all.get(at)
+                while let Some(place) = number.checked_sub(1).map(|place| place as usize)
+                    && let Some(shown) = all.get(place)
                 {
-                    written[at] = Written { accepted: EventId(0), ..*it };
-                    let answer = self.answers.get(it.write as usize).copied().unwrap_or_default();
-                    let acknowledged = answer.acknowledged.map(|_| EventId(0));
-                    if answers.len() <= it.write as usize {
-                        answers.resize(it.write as usize + 1, Answer::default());
-                    }
-                    answers[it.write as usize] = Answer { acknowledged, ..answer };
-                    number = if it.adds || acknowledged.is_none() { it.replaced } else { 0 };
+                    written[place] = Written { accepted: EventId(0), ..*shown };
+                    let answer = answers.get(shown.write as usize);
+                    let is_acknowledged =
+                        answer.is_some_and(|answer| answer.acknowledged.is_some());
+                    number = if shown.adds || !is_acknowledged { shown.replaced } else { 0 };
                 }
             }
         }
-        self.answers = answers;
+    }
+
+    /// Forgets what became of the writes that it has forgotten.
+    pub(super) fn forget_answers(&mut self) {
+        for (write, answer) in (0..).zip(&mut self.answers) {
+            if !self.written.values().flatten().any(|written| written.write == write) {
+                *answer = Answer::default();
+            }
+        }
+        while self.answers.last() == Some(&Answer::default()) {
+            self.answers.pop();
+        }
     }
 
     fn answer(&self, write: u32) -> Answer {

@@ -26,7 +26,7 @@ pub use headline::Headline;
 pub use outcome::{Impact, Outcome};
 pub use path::{Step, path};
 pub(crate) use waits::{Starved, Stuck, Wait, deadlock, starved};
-pub(crate) use watch::{Seen, Watch, locks_out};
+pub(crate) use watch::{Forgets, Seen, Watch, locks_out};
 pub(crate) use worst::job_twice;
 
 use crate::{

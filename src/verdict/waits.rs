@@ -5,7 +5,8 @@ use crate::{
     ids::{ClientId, LockId},
     lease::Denied,
     sim::{Change, Event, EventId, EventKind},
-    timeline::ast::{AskKind, Timeline},
+    time::Ms,
+    timeline::ast::{AskKind, LockSpec, Timeline},
 };
 
 /// A client waits for a lock.
@@ -137,8 +138,10 @@ impl Graph {
 }
 
 /// What [`starved`] knows about a lock.
-#[derive(Clone, Default)]
+#[derive(Default)]
 struct Contended {
+    /// Then its own holder can wait for it in vain, too.
+    never_expires: bool,
     holder: Option<ClientId>,
     /// Since the holder last got or renewed the lock.
     stuck: Option<Stuck>,
@@ -152,7 +155,11 @@ struct Contended {
 /// if the lock is stuck and nobody gets it afterward. Any other client that's denied
 /// once, or skips its job each time, has left the work to the holder.
 pub(crate) fn starved(timeline: &Timeline, events: &[Event]) -> Option<Starved> {
-    let mut locks = vec![Contended::default(); timeline.locks.len()];
+    let contended = |spec: &LockSpec| Contended {
+        never_expires: spec.lease.value == Ms::FOREVER,
+        ..Contended::default()
+    };
+    let mut locks: Vec<_> = timeline.locks.iter().map(contended).collect();
     for event in events {
         match event.kind {
             EventKind::Crashed { client, .. } => {
@@ -236,7 +243,7 @@ impl Contended {
         };
         self.meet(client);
         let stuck = self.stuck.filter(|_| holder.is_some() && holder == self.holder);
-        if holder == Some(client) && stuck != Some(Stuck::Crashed) {
+        if holder == Some(client) && stuck != Some(Stuck::Crashed) && !self.never_expires {
             return;
         }
         let wait = Wait { client, lock, holder: holder.unwrap_or(client), event: event.id };

@@ -11,7 +11,7 @@ use super::{
     writes::{NonHolders, RefusedHolders, Regressions},
 };
 use crate::{
-    ids::LockId,
+    ids::{LockId, StoreId},
     lease::Grant,
     sim::{Change, Event, EventKind, Moment},
     timeline::ast::{Property, Timeline},
@@ -24,6 +24,31 @@ pub(crate) enum Seen {
     /// The kind of [`Property::RightfulHolderRefused`] that is harm.
     LockedOut,
 }
+
+/// What judges may forget, because nothing that could still happen makes it matter.
+#[derive(Default)]
+pub(crate) struct Forgets {
+    /// The writes that no row shows any more.
+    pub(crate) replaced_writes: bool,
+    /// With `replaced_writes`: all writes to these stores, in which nothing is ever overwritten.
+    pub(crate) only_added_to: Vec<StoreId>,
+    /// What counts only if a write arrives twice, or after a later one of its client.
+    pub(crate) done_writes: bool,
+    /// What counts only if a token is minted after those of later grants.
+    pub(crate) grant_order: bool,
+}
+
+/// The properties of the watch over the stores.
+const OF_STORES: [Property; 8] = [
+    Property::AcknowledgedWriteLost,
+    Property::EffectDoubled,
+    Property::Oversold,
+    Property::PartialEffect,
+    Property::StaleReadServed,
+    Property::TokensRegressed,
+    Property::NonHolderWriteAccepted,
+    Property::RightfulHolderRefused,
+];
 
 /// The judges that look at one kind of event.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -129,19 +154,47 @@ impl Watch {
         }
     }
 
-    /// Forgets what counts only if writes arrive twice or in another order, or if something that was replaced comes back.
-    pub(crate) fn forget_replaced(&mut self) {
-        if let Judges::Stores(judges) = &mut self.0 {
-            judges.lost.forget_replaced(&judges.moment);
-            judges.doubled.forget();
-            judges.refused.forget();
+    /// Forgets what can't matter.
+    pub(crate) fn forget(&mut self, forgets: &Forgets) {
+        match &mut self.0 {
+            Judges::Stores(judges) => {
+                if forgets.replaced_writes {
+                    judges.lost.forget_replaced(&judges.moment, &forgets.only_added_to);
+                }
+                if forgets.done_writes {
+                    judges.lost.forget_answers();
+                    judges.doubled.forget();
+                    judges.refused.forget();
+                }
+            }
+            Judges::Grants(judge) if forgets.grant_order => judge.forget_order(),
+            Judges::Grants(_) | Judges::Beliefs(_) | Judges::Jobs(_) => {}
         }
     }
 
-    /// Forgets what counts only if a token is minted after those of later grants.
-    pub(crate) fn forget_grants(&mut self) {
-        if let Judges::Grants(judge) = &mut self.0 {
-            judge.forget_order();
+    /// The properties that it judges.
+    pub(crate) fn properties(&self) -> &'static [Property] {
+        match self.0 {
+            Judges::Stores(_) => &OF_STORES,
+            Judges::Grants(_) => &[Property::GrantOrderBroken],
+            Judges::Beliefs(_) => &[Property::TwoBelieveTheyHold],
+            Judges::Jobs(_) => &[Property::JobRanTwice],
+        }
+    }
+
+    /// Of the judges that share a watch, those whose verdict isn't wanted forget everything.
+    pub(crate) fn reset(&mut self, is_unwanted: impl Fn(Property) -> bool) {
+        let Judges::Stores(judges) = &mut self.0 else { return };
+        for property in OF_STORES.into_iter().filter(|property| is_unwanted(*property)) {
+            match property {
+                Property::AcknowledgedWriteLost => judges.lost.reset(),
+                Property::EffectDoubled => judges.doubled = Doubled::default(),
+                Property::PartialEffect => judges.partial = Partial::default(),
+                Property::TokensRegressed => judges.regressions.reset(),
+                Property::RightfulHolderRefused => judges.refused.forget(),
+                // The others remember nothing.
+                _ => {}
+            }
         }
     }
 

@@ -52,6 +52,11 @@ impl Regressions {
     pub(super) fn new(whole: Whole) -> Self {
         Self { whole, highest: Rows::default() }
     }
+
+    /// Forgets everything.
+    pub(super) fn reset(&mut self) {
+        self.highest.clear();
+    }
 }
 
 impl Judge for Regressions {

@@ -11,6 +11,7 @@ use crate::{
     ids::Cast,
     lease::Denied,
     sim::{Change, Event, EventKind},
+    time::Ms,
     timeline::ast::AskKind,
 };
 use parts::{Parts, granted, job, later, refusal};
@@ -22,9 +23,14 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
     match event.kind {
         EventKind::Granted { lock, grant, .. } => {
             let (lock, token, until) = (cast.lock(lock), granted(&grant, lang), grant.expires_at);
-            say!(lang,
-                zh: "{client}拿到{lock}：{token}，租约在{until}到期。",
-                en: "{client} gets {lock} with {token}. The lease expires at {until}.")
+            match until {
+                Ms::FOREVER => say!(lang,
+                    zh: "{client}拿到{lock}：{token}，永不到期。",
+                    en: "{client} gets {lock} with {token}. The lease never expires."),
+                _ => say!(lang,
+                    zh: "{client}拿到{lock}：{token}，租约在{until}到期。",
+                    en: "{client} gets {lock} with {token}. The lease expires at {until}."),
+            }
         }
         EventKind::ToldWrongly { lock, grant, .. } => {
             let (lock, token) = (cast.lock(lock), granted(&grant, lang));
@@ -71,9 +77,14 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         }
         EventKind::Renewed { lock, grant, .. } => {
             let (lock, token, until) = (cast.lock(lock), granted(&grant, lang), grant.expires_at);
-            say!(lang,
-                zh: "{client}把{lock}续期到{until}（{token}）。",
-                en: "{client} renews {lock} until {until} ({token}).")
+            match until {
+                Ms::FOREVER => say!(lang,
+                    zh: "{client}续期{lock}（{token}）。",
+                    en: "{client} renews {lock} ({token})."),
+                _ => say!(lang,
+                    zh: "{client}把{lock}续期到{until}（{token}）。",
+                    en: "{client} renews {lock} until {until} ({token})."),
+            }
         }
         EventKind::RenewDenied { lock, reason, .. } => {
             let (lock, why) = (cast.lock(lock), denied(reason, cast, lang));
@@ -129,6 +140,9 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
                 _ => None,
             });
             match until {
+                Some(Ms::FOREVER) => say!(lang,
+                    zh: "{client}这才得知自己持有{lock}。",
+                    en: "Only now does {client} hear that it has {lock}."),
                 Some(until) => say!(lang,
                     zh: "{client}这才得知自己持有{lock}；按它的时钟，租约在{until}到期。",
                     en: "Only now does {client} hear that it has {lock}. By its clock, the lease expires at {until}."),

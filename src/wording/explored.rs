@@ -1,10 +1,14 @@
 //! What came of trying every order of events, and what was assumed.
 
-use super::{Lang, pick, property, say};
+use super::{Lang, fault_kinds, pick, property, say};
 use crate::{
-    explore::{Answer, Explored, Fix, Near, Options, Unsupported},
+    explore::{Answer, Explored, Explorer, FaultKind, Fix, Near, Options, Unsupported},
     ids::Cast,
-    timeline::ast::Timeline,
+    run::run,
+    timeline::{
+        ast::{Property, Timeline},
+        parse,
+    },
 };
 
 /// The answer to "Can it still go wrong?"
@@ -12,11 +16,17 @@ use crate::{
 pub fn explored(explored: &Explored, lang: Lang) -> String {
     match explored.answer {
         Answer::Broken => {
-            let names = explored.broken.iter().map(|it| property(it.property, lang));
+            let (first, others) = (explored.broken.first(), explored.broken.iter().skip(1));
+            let shown = first.map_or_else(Vec::new, |example| violated(&example.text));
+            let others = others.filter(|example| shown.contains(&example.property));
+            let names =
+                first.into_iter().chain(others).map(|example| property(example.property, lang));
             let names = names.collect::<Vec<_>>().join(pick!(lang, zh: "、", en: ", "));
             can_go_wrong(&names, explored.complete, lang)
         }
-        Answer::Safe => safe(explored, lang),
+        Answer::Safe => {
+            does_no_harm(&in_every_order(&explored.options, explored.states, &[], lang), lang)
+        }
         Answer::Stopped => {
             let states = grouped(explored.states.into());
             say!(
@@ -33,6 +43,12 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
     }
 }
 
+/// The properties that this timeline violates.
+pub(super) fn violated(text: &str) -> Vec<Property> {
+    let verdicts = run(&parse(text).timeline).verdicts;
+    verdicts.iter().filter(|verdict| !verdict.holds()).map(|verdict| verdict.property).collect()
+}
+
 pub(super) fn can_go_wrong(problems: &str, is_complete: bool, lang: Lang) -> String {
     let more = if is_complete {
         ""
@@ -42,8 +58,7 @@ pub(super) fn can_go_wrong(problems: &str, is_complete: bool, lang: Lang) -> Str
     say!(lang, zh: "可能出错：{problems}。{more}", en: "It can go wrong: {problems}.{more}")
 }
 
-fn safe(explored: &Explored, lang: Lang) -> String {
-    let safe = in_every_order(&explored.options, explored.states, lang);
+pub(super) fn does_no_harm(safe: &str, lang: Lang) -> String {
     say!(
         lang,
         zh: "{safe}：不会丢写入，不会重复执行，也没有别的损害。",
@@ -51,9 +66,15 @@ fn safe(explored: &Explored, lang: Lang) -> String {
     )
 }
 
-/// How a safe answer begins. Readers take it to cover any pause, so it says when it doesn't.
-pub(super) fn in_every_order(options: &Options, states: u32, lang: Lang) -> String {
-    let states = checked(states, lang);
+/// How a safe answer begins. Readers take it to cover any pause, so it says when it doesn't. `only` are the kinds of
+/// fault that were tried, if some weren't.
+pub(super) fn in_every_order(
+    options: &Options,
+    states: u32,
+    only: &[FaultKind],
+    lang: Lang,
+) -> String {
+    let states = checked(states, lang) + &fault_kinds::limit(options.faults, only, lang);
     if options.short_pauses {
         say!(
             lang,
@@ -120,34 +141,11 @@ pub(super) fn assumed(
     all
 }
 
-/// Which faults were tried, besides those in the timeline, and what was not.
+/// Which faults were tried in a timeline, besides its own, and what was not.
 #[must_use]
 pub fn faults(options: &Options, lang: Lang) -> String {
-    let most = options.faults;
-    let plural = if most == 1 { "" } else { "s" };
-    match (most, options.only_clients_fail) {
-        (0, _) => say!(
-            lang,
-            zh: "没有试文本里没写的故障：崩溃、丢失的响应、重复的消息、故障转移、重启和恢复备份。",
-            en: "Not tried: faults that your text doesn't have, such as crashes, lost replies, duplicates, failovers, \
-                 restarts and restored backups."
-        ),
-        (_, true) => say!(
-            lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复。没有试：锁服务和存储的故障、网络分区、\
-                时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, or a \
-                 write arrives twice. Not tried: faults of the lock service and the stores, partitions and clock changes."
-        ),
-        (_, false) => say!(
-            lang,
-            zh: "还试了文本里没写的故障，每种顺序最多{most}个：客户端崩溃、写入的响应丢失、消息重复、故障转移丢了最近一次加锁，或者锁服务、\
-                存储重启。没有试：恢复备份、网络分区和时钟跳变。",
-            en: "Also tried: up to {most} fault{plural} that your text doesn't have. A client crashes, a write's reply gets lost, a \
-                 write arrives twice, a failover loses the latest grant, or the lock service or a store restarts. Not \
-                 tried: restored backups, partitions and clock changes."
-        ),
-    }
+    let kinds: Vec<_> = Explorer::new(*options).fault_kinds(false).iter().collect();
+    fault_kinds::tried(options.faults, &kinds, false, lang)
 }
 
 /// The change after which nothing can go wrong.

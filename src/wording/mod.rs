@@ -6,7 +6,8 @@
 mod event;
 mod expectation;
 mod explored;
-pub(crate) mod headline;
+pub(crate) mod fault_kinds;
+mod headline;
 mod judgement;
 pub mod limit;
 mod options;

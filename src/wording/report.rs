@@ -2,14 +2,16 @@
 
 use super::{
     Lang,
-    explored::{assumed, can_go_wrong, explored, in_every_order},
-    headline, pick, property, say, verdict,
+    explored::{assumed, can_go_wrong, does_no_harm, explored, in_every_order, violated},
+    fault_kinds, headline, pick, property, say, verdict,
 };
 use crate::{
-    explore::{Answer, Bound, Finding, OpenLine, Problem, Reason, Report},
+    explore::{
+        Answer, Bound, Explorer, FaultKind, Finding, OpenLine, Options, Problem, Reason, Report,
+    },
     printable::Printable,
     run::run,
-    timeline::parse,
+    timeline::{ast::Property, parse},
     verdict::{Headline, deadlock, starved},
 };
 
@@ -21,6 +23,19 @@ pub fn answer(report: &Report, lang: Lang) -> String {
         sentences.push(say!(lang,
             zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",
             en: "Short pauses weren't assumed: the text's own run does harm with a pause or a delay that outlasts a lease."));
+    }
+    if report.needs_long_pause {
+        sentences.push(say!(lang,
+            zh: "只有暂停或消息延迟超过租约时才会这样。",
+            en: "That takes a pause or a slow message that outlasts a lease."));
+    }
+    let refusal = Problem::Property(Property::RightfulHolderRefused);
+    if report.reason == Some(Reason::NoLateWrite)
+        && report.possible.iter().any(|cause| cause.problem == refusal)
+    {
+        sentences.push(say!(lang,
+            zh: "不过存储会拒绝持锁者：是冲突，或是重试了已生效的写入。这不算损害，但客户端得处理。",
+            en: "But a store can reject the lock holder, for a conflict or for the retry of a write that was applied. That's no harm if the client copes."));
     }
     if report.accepts_no_write {
         sentences.push(
@@ -42,14 +57,14 @@ fn verdict_on(report: &Report, lang: Lang) -> String {
     let plain = || explored(&report.clone().into(), lang);
     match (report.answer, report.broken.first()) {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => {
-            can_go_wrong(&names(&report.broken, lang), report.complete, lang)
+            can_go_wrong(&names(&in_headline(report), lang), report.complete, lang)
         }
         (_, Some(first)) => {
             let what = finding(first, lang);
             say!(lang, zh: "可能出错：{what}", en: "It can go wrong: {what}")
         }
         (Answer::Safe, _) => {
-            let safe = if report.goals.is_empty() { plain() } else { goals_hold(report, lang) };
+            let safe = safe(report, lang);
             match names(&report.harm, lang) {
                 harm if harm.is_empty() => safe,
                 harm => {
@@ -85,11 +100,38 @@ fn verdict_on(report: &Report, lang: Lang) -> String {
     }
 }
 
-fn goals_hold(report: &Report, lang: Lang) -> String {
+/// What makes it broken, as far as the first example shows it.
+fn in_headline(report: &Report) -> Vec<Finding> {
+    let Some((first, others)) = report.broken.split_first() else { return Vec::new() };
+    let violated = violated(&first.text);
+    let is_shown = |other: &&Finding| match (first.problem, other.problem) {
+        (Problem::Property(_), Problem::Property(property)) => violated.contains(&property),
+        _ => false,
+    };
+    [first].into_iter().chain(others.iter().filter(is_shown)).cloned().collect()
+}
+
+/// The harm of a broken text that [`answer`] doesn't name, as a list.
+#[must_use]
+pub fn other_harm(report: &Report, lang: Lang) -> String {
+    let named = in_headline(report);
+    let others = report.broken.iter().chain(&report.harm).filter(|other| !named.contains(other));
+    names(&others.cloned().collect::<Vec<_>>(), lang)
+}
+
+fn safe(report: &Report, lang: Lang) -> String {
+    let every_kind = Explorer::new(Options { only_clients_fail: false, ..report.options });
+    let has_every_kind =
+        every_kind.fault_kinds(report.is_program).iter().count() == report.fault_kinds.len();
+    let only = if has_every_kind { &[] } else { &report.fault_kinds[..] };
+    let faults = if report.fault_kinds.is_empty() { 0 } else { report.options.faults };
+    let safe = in_every_order(&Options { faults, ..report.options }, report.states, only, lang);
+    if report.goals.is_empty() {
+        return does_no_harm(&safe, lang);
+    }
     let goals: Vec<_> = report.goals.iter().map(|it| format!("`{}`", Printable(it))).collect();
     let hold = if goals.len() == 1 { "holds" } else { "hold" };
     let goals = goals.join(pick!(lang, zh: "、", en: " and "));
-    let safe = in_every_order(&report.options, report.states, lang);
     say!(lang, zh: "{safe}：{goals}成立。", en: "{safe}: {goals} {hold}.")
 }
 
@@ -165,18 +207,20 @@ pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
     let mut all = assumed(&report.options, report.is_program, report.has_expects, lang);
     if report.options.short_pauses {
         all.insert(1, pick!(lang,
-            zh: "算的是租约剩下的时间：有看门狗时，暂停要短于租约减去续期间隔",
-            en: "What counts is the rest of the lease: with a watchdog, a pause has to be shorter than the lease minus the renewal interval."));
+            zh: "算的是租约剩下的时间：有看门狗时，暂停要短于租约减去续期间隔。没有租约的客户端可以暂停任意久",
+            en: "What counts is the rest of the lease: with a watchdog, a pause has to be shorter than the lease minus the renewal interval. A client without a lease can be paused for any time."));
     }
-    if report.is_program && report.options.faults > 0 {
-        all.push(pick!(
-            lang,
-            zh: "写入和其他请求的响应也可能丢失，崩溃的worker算作已结束",
-            en: "A write can get lost, too, and so can the reply to any request. A worker that has crashed counts as done."
-        ));
+    if report.is_program && report.fault_kinds.contains(&FaultKind::Crash) {
+        all.push(pick!(lang, zh: "崩溃的worker算作已结束", en: "A worker that has crashed counts as done."));
     }
     all.extend(report.bounds.iter().map(|it| bound(*it, lang)));
     all
+}
+
+/// Which faults were tried besides those in the text, and what was not.
+#[must_use]
+pub fn faults(report: &Report, lang: Lang) -> String {
+    fault_kinds::tried(report.options.faults, &report.fault_kinds, report.is_program, lang)
 }
 
 /// Where less than everything was tried.
@@ -202,6 +246,11 @@ pub fn bound(bound: Bound, lang: Lang) -> &'static str {
             lang,
             zh: "时间线的时间只能在1ms到24h之间，所以例子里的时间都按同一比例缩放过",
             en: "A timeline's times run from 1 ms to 24 h, so the example has all your times scaled by one factor."
+        ),
+        Bound::SkippedTime => pick!(
+            lang,
+            zh: "时间线最长24h，所以例子不等租约到期，而是把锁的时钟拨快。真的等那么久，结果一样",
+            en: "A timeline ends after 24 h, so the example sets the lock's clock forward. Waiting that long does the same."
         ),
         Bound::Unconfirmed => pick!(
             lang,

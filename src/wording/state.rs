@@ -61,6 +61,11 @@ pub fn lock_state(lock: LockId, moment: &Moment, cast: &Cast, lang: Lang) -> Str
         Some(grant) => {
             let (by, token, until) =
                 (cast.client(grant.holder), token_text(grant.token), grant.expires_at);
+            if until == Ms::FOREVER {
+                return say!(lang,
+                    zh: "{by}持有{name}，永不到期，令牌{token}。",
+                    en: "{by} holds {name} without an expiry, with token {token}.");
+            }
             say!(lang,
                 zh: "{by}持有{name}到{until}，令牌{token}。",
                 en: "{by} holds {name} until {until}, with token {token}.")

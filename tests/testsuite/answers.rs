@@ -242,16 +242,16 @@ fn a_job_that_outlasts_its_lease_needs_no_pause() {
 #[test]
 fn harm_is_shown_even_at_the_limits_of_the_clock() {
     // A timeline ends after a day, and its shortest time is a millisecond.
-    for (lease, work, shown) in [
-        ("24h", "work 40s", ["lease 8640s", "lease 1s"]),
-        ("1ms", "check L; if denied: stop", ["lease 1s", "lease 10000s"]),
+    for (lease, work, (bound, shown)) in [
+        ("24h", "work 40s", (Bound::SkippedTime, ["lease 24h", "L clock +24h"])),
+        ("1ms", "check L; if denied: stop", (Bound::Scaled, ["lease 1s", "lease 10000s"])),
     ] {
         let scene = format!("lock L lease {lease}\nlock M # 10s\nstore S\nfinally S != 1");
         let work = work.replace("40s", "40s under L");
         let code =
             format!("acquire L; read S under L; {work}; write +1 from read under L; release L");
         let report = tried(&program(&scene, &code));
-        assert_eq!((report.answer, report.bounds), (Broken, vec![Bound::Scaled]));
+        assert_eq!((report.answer, report.bounds), (Broken, vec![bound]));
         let example = &report.broken[0].text;
         assert!(shown.iter().all(|it| example.contains(it)), "{example}");
     }
@@ -402,7 +402,8 @@ fn a_fault_can_lose_the_answer_to_any_request_of_a_program() {
         ("try acquire", "A acquire reply lost"),
         ("acquire; renew", "A renew reply lost"),
         ("acquire; release", "A release reply lost"),
-        ("acquire; check", "# reply lost"),
+        ("acquire; check", "# A check: reply lost"),
+        ("acquire; mint", "L skip 1  # A mint: reply lost"),
         ("acquire; raise S", "# reply lost"),
         ("read S", "A partition from S"),
         ("acquire; read S fenced", "A raise"),

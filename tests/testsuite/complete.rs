@@ -105,7 +105,7 @@ fn every_kind_of_place_has_its_words() {
         ("lock M on 5 |", "nodes"),
         ("lock M on 5 nodes |", "lease, clock, rate"),
         ("lock M half of |", "L, M"),
-        ("lock M lease |", "10s"),
+        ("lock M lease |", "forever, 10s"),
         ("lock M lease 5s le|", ""),
         ("lock M tokens |", "from, global, sequence, log, uuid, client-time"),
         ("lock M tokens sequence from 3 u|", "unlogged"),

@@ -2,6 +2,7 @@
 
 // What the topics share.
 mod random;
+mod real_time;
 mod short;
 mod support;
 
@@ -11,6 +12,7 @@ mod complete;
 mod docs;
 mod edits;
 mod examples;
+mod explained;
 mod explore;
 mod game;
 mod goal_lines;

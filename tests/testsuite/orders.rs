@@ -10,7 +10,7 @@ use fencelab::{
     verdict::{Headline, Impact},
 };
 use proptest::{prelude::*, strategy::ValueTree, test_runner::TestRunner};
-use std::ops::ControlFlow;
+use std::{collections::BTreeSet, ops::ControlFlow};
 
 /// Checks one in `rarity` of the usual number of cases, and lists the shortest that fail. `check` returns whether a case
 /// has tested anything: at least one in `useful` has to.
@@ -170,7 +170,10 @@ fn every_example_replays_and_only_size_stops_a_search() {
                 Problem::Goal(_) => headline.as_text() == "goal-missed",
                 _ => headline.impact() <= Impact::Risk,
             };
-            if !has_it || report.broken.contains(finding) && headline.impact() != Impact::Harm {
+            // One run can't show that its clients would go on waiting, so its headline calls that a risk.
+            let is_waiting = matches!(finding.problem, Problem::Deadlock | Problem::Starved);
+            let is_harm = report.broken.contains(finding) && !is_waiting;
+            if !has_it || is_harm && headline.impact() != Impact::Harm {
                 return Err(format!("no {:?} in\n{}", finding.problem, finding.text));
             }
         }
@@ -191,8 +194,10 @@ fn reductions_change_no_answer() {
     check_all((texts(), options()), (20, 2), |(text, options)| {
         let [with, without] =
             [Reductions::ALL, Reductions::NONE].map(|it| explored(&text, options, it));
-        let essence = |it: &Report| {
-            (it.answer, it.reason, it.broken.iter().map(|it| it.problem).collect::<Vec<_>>())
+        let essence = |report: &Report| {
+            let problems: BTreeSet<_> =
+                report.broken.iter().map(|finding| finding.problem.as_text()).collect();
+            (report.answer, report.reason, problems)
         };
         let is_complete = with.complete && without.complete;
         match is_complete && essence(&with) != essence(&without) {

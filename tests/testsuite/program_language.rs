@@ -113,7 +113,7 @@ fn every_kind_of_place_has_its_words() {
         ("", "worker, lock, store, client, always, finally"),
         (
             "  ",
-            "acquire, try, read, write, release, raise, renew, check, work, retry, mint, if, repeat, stop",
+            "acquire, try, read, write, release, raise, renew, check, work, retry, mint, wait, if, repeat, stop",
         ),
         ("  try ", "acquire"),
         ("  renew ", "L, delay, lost, reply, copy"),

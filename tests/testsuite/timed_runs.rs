@@ -1,8 +1,10 @@
 //! The explorer's assumptions against runs with real durations: what harms in one of those, the search has to find.
 
+use crate::real_time::RealTime;
 use fencelab::{
-    explore::{Answer, Options},
-    run,
+    Headline,
+    explore::{Answer, Explorer, FaultKind, Options},
+    program, run,
     sim::EventKind,
     timeline::parse,
     verdict::Impact,
@@ -87,4 +89,124 @@ fn with_short_pauses_jobs_are_safe_only_if_no_timed_run_does_harm() {
         }
     }
     assert!((CASES / 4..CASES * 3 / 4).contains(&harmful), "{harmful} of {CASES} cases do harm");
+}
+
+/// Two workers that guard a row with more or less care.
+fn program() -> impl Strategy<Value = String> {
+    let middle = select(vec![
+        "work 4s under L",
+        "work 7s under L",
+        "work 12s under L renewing every 3s",
+        "work 5s under L renewing every 7s",
+        "work 12s under L while held",
+        "wait 3s",
+        "wait 6s",
+        "renew L\n  if denied: stop",
+        "check L\n  if denied: stop",
+        "acquire M",
+        "acquire M\n  release M",
+    ]);
+    let start = select(vec!["acquire L", "acquire L", "try acquire L\n  if denied: stop"]);
+    let read =
+        select(vec!["read S under L", "raise S under L\n  if rejected: stop\n  read S under L"]);
+    let guard = select(vec!["", "if unanswered: stop\n  "]);
+    let write = select(vec![
+        "write +1 from read to S under L",
+        "write +1 from read to S under L\n  if unanswered: retry",
+        "if value = 0: write +1 to S under L",
+        "write \"1\" to S under L",
+    ]);
+    let block = (
+        start,
+        read,
+        guard,
+        prop::collection::vec(middle, 0..3),
+        write,
+        select(vec!["release L", "release L", ""]),
+    );
+    let block = block.prop_map(|(start, read, guard, middle, write, end)| {
+        let middle: String = middle.iter().map(|part| format!("{part}\n  ")).collect();
+        format!("  {start}\n  {read}\n  {guard}{middle}{write}\n  {end}\n")
+    });
+    let other = select(vec!["", "", "worker C:\n  acquire M\n  wait 3s\n"]);
+    let lease = select(vec!["10s", "10s", "10s", "forever"]);
+    let policy = select(vec![
+        "any",
+        "token >= seen",
+        "token >= seen watermark volatile",
+        "token > seen",
+        "version = read",
+    ]);
+    let goal = select(vec!["", "", "always S <= 1", "always S <= 2"]);
+    (block, other, lease, policy, goal).prop_map(|(block, other, lease, policy, goal)| {
+        format!("lock L lease {lease}\nlock M lease 4s\nstore S = \"0\" accepts {policy}\nworker A, B:\n{block}{other}{goal}\n")
+    })
+}
+
+fn settings() -> impl Strategy<Value = (Options, Option<FaultKind>)> {
+    let fault = prop::option::weighted(0.6, select(FaultKind::ALL.to_vec()));
+    let rarely = || prop::bool::weighted(0.15);
+    (prop::bool::weighted(0.7), rarely(), rarely(), fault).prop_map(
+        |(short_pauses, differ, overtake, fault)| {
+            let faults = fault.is_some().into();
+            (
+                Options {
+                    short_pauses,
+                    clocks_agree: !differ,
+                    in_order: !overtake,
+                    faults,
+                    ..Options::default()
+                },
+                fault,
+            )
+        },
+    )
+}
+
+/// The text of the first of some random runs that does what the explorer calls broken.
+fn harm_in_real_time(
+    text: &str,
+    (options, fault): (Options, Option<FaultKind>),
+    dice: &mut TestRunner,
+) -> Option<String> {
+    const RUNS: usize = 8;
+    let parsed = program::parse(text);
+    (0..RUNS).find_map(|_| {
+        let real = RealTime::run(parsed.program().expect("it has no errors"), options, fault, dice);
+        let headline = Headline::of(&parse(&real.text), &real.run);
+        let is_broken = if parsed.scene().goals().is_empty() {
+            headline.impact() == Impact::Harm || real.is_stuck
+        } else {
+            headline.as_text() == "goal-missed"
+        };
+        is_broken.then_some(real.text)
+    })
+}
+
+/// `TIMED=5000` tries that many programs.
+#[test]
+fn under_any_settings_the_search_finds_the_harm_of_a_run_in_real_time() {
+    let cases: usize = std::env::var("TIMED").map_or(120, |count| count.parse().expect("a number"));
+    let mut runner = TestRunner::deterministic();
+    let (mut safe, mut harmful) = (0, 0);
+    for _ in 0..cases {
+        let (text, (options, fault)) =
+            (program(), settings()).new_tree(&mut runner).expect("a case").current();
+        let check =
+            Explorer::new(options).only(fault.as_slice()).check(&text).expect("it has no errors");
+        let answer = check.report.expect("it's a program").answer;
+        safe += usize::from(answer == Answer::Safe);
+        if let Some(run) = harm_in_real_time(&text, (options, fault), &mut runner) {
+            assert_eq!(
+                answer,
+                Answer::Broken,
+                "{options:?} {fault:?}\n{text}\nThis run does harm:\n{run}"
+            );
+            harmful += 1;
+        }
+    }
+    assert!(
+        safe > cases / 5 && harmful > cases / 5,
+        "of {cases} cases, {safe} are safe and {harmful} do harm"
+    );
 }

@@ -41,7 +41,7 @@ for (const lang of LANGS) {
     // It depends on what is assumed.
     await expect(all.getByRole("combobox")).toBeHidden();
     await all.getByText(words.assumed).click();
-    await all.getByRole("combobox", { name: words.faults }).selectOption({ index: 2 });
+    await all.getByRole("combobox", { name: words.faults }).selectOption({ index: 1 });
     await expect(said).toHaveAttribute("data-answer", "broken");
   });
 }

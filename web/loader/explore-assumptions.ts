@@ -1,6 +1,6 @@
 // What an answer of "Try to break it" relies on. Each assumption is a switch: without it, a safe design may fail.
 
-import type { ExploreOptions, Explored } from "fencelab-lab/lab.js";
+import type { ExploreOptions, Explored, FaultKind } from "fencelab-lab/lab.js";
 import { make, marked } from "./explore-dom";
 import { WORDS } from "./explore-words";
 import type { Lang } from "./notes";
@@ -8,13 +8,8 @@ import type { Lang } from "./notes";
 const USUAL = { shortPauses: false, clocksAgree: true, inOrder: true };
 const SWITCHES = Object.keys(USUAL) as (keyof typeof USUAL)[];
 
-// What the list of faults offers.
-const FAULTS = [
-  { faults: 0, onlyClientsFail: false },
-  { faults: 1, onlyClientsFail: true },
-  { faults: 1, onlyClientsFail: false },
-  { faults: 2, onlyClientsFail: false },
-];
+const FAULT_KINDS = Object.keys(WORDS.en.faultKinds) as FaultKind[];
+const OF_SERVICES: FaultKind[] = ["failover", "restart"];
 
 export class Assumptions {
   readonly element: HTMLElement;
@@ -24,6 +19,8 @@ export class Assumptions {
   readonly #rules = make("p", "fl-assumed");
   readonly #switches = { shortPauses: make("input"), clocksAgree: make("input"), inOrder: make("input") };
   readonly #faults = make("select");
+  readonly #kinds = FAULT_KINDS.map((kind) => ({ kind, box: make("input") }));
+  readonly #kindGroup = make("fieldset", "fl-assumptions");
   #start: string | undefined;
 
   constructor(
@@ -38,18 +35,24 @@ export class Assumptions {
     }
     this.#faults.append(...words.faults.map((text) => new Option(text)));
     group.append(make("label", "", words.besides, this.#faults));
-    group.addEventListener("change", () => {
+    this.#kindGroup.append(make("legend", "", words.whichFaults));
+    for (const { kind, box } of this.#kinds) {
+      box.type = "checkbox";
+      this.#kindGroup.append(make("label", "", box, words.faultKinds[kind]));
+    }
+    this.element = make("details", "", this.#title, group, this.#kindGroup, this.#rules);
+    this.element.addEventListener("change", () => {
       this.notice.replaceChildren();
       this.#sumUp();
       onChange();
     });
-    this.element = make("details", "", this.#title, group, this.#rules);
     this.notice.ariaLive = "polite";
     this.#set({});
   }
 
   get options(): ExploreOptions {
-    const options: ExploreOptions = { ...FAULTS[this.#faults.selectedIndex] };
+    const faultKinds = this.#kinds.filter(({ box }) => box.checked).map(({ kind }) => kind);
+    const options: ExploreOptions = faultKinds.length > 0 ? { faults: this.#faults.selectedIndex, faultKinds } : {};
     for (const key of SWITCHES) options[key] = this.#switches[key].checked;
     return options;
   }
@@ -71,7 +74,8 @@ export class Assumptions {
   #set(options: ExploreOptions): void {
     const { faults = 0, onlyClientsFail = false } = options;
     for (const key of SWITCHES) this.#switches[key].checked = options[key] ?? USUAL[key];
-    this.#faults.selectedIndex = FAULTS.findIndex((it) => it.faults === faults && it.onlyClientsFail === onlyClientsFail);
+    this.#faults.selectedIndex = faults;
+    for (const { kind, box } of this.#kinds) box.checked = !(onlyClientsFail && OF_SERVICES.includes(kind));
     this.#sumUp();
   }
 
@@ -89,5 +93,6 @@ export class Assumptions {
     this.#title.textContent = words.assumptions(this.#summary);
     // Where pauses can be of any length, clocks make no difference.
     this.#switches.clocksAgree.parentElement?.toggleAttribute("hidden", !isShort);
+    this.#kindGroup.hidden = this.#faults.selectedIndex === 0;
   }
 }

@@ -3,13 +3,14 @@
 use super::Changes;
 use fencelab::{
     JSON_VERSION,
-    explore::{Answer, Finding, Near, PolicyReport, Reason, Report},
+    explore::{Answer, FaultKind, Finding, Near, PolicyReport, Reason, Report},
     store::Policy,
     wording::{Lang, report as words},
 };
 use serde::Serialize;
 
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct Explored<'a> {
     version: u32,
     answer: Answer,
@@ -25,6 +26,8 @@ struct Explored<'a> {
     #[serde(flatten)]
     changes: &'a Changes,
     possible: Vec<Example<'a>>,
+    needs_long_pause: bool,
+    fault_kinds: &'a [FaultKind],
     assumed: Vec<&'static str>,
     bounds: Vec<&'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -80,6 +83,8 @@ pub(super) fn explored<'a>(
         near: report.near.as_ref(),
         changes,
         possible: examples(&report.possible),
+        needs_long_pause: report.needs_long_pause,
+        fault_kinds: &report.fault_kinds,
         assumed: words::assumptions(report, lang),
         bounds: report.bounds.iter().map(|it| words::bound(*it, lang)).collect(),
         policies: table.iter().map(row).collect(),

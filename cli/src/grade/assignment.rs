@@ -7,7 +7,7 @@ use super::{
     work::has_to_stay,
 };
 use fencelab::{
-    explore::Options,
+    explore::Explorer,
     ids::{Cast, RowId},
     program::Document,
     say,
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 /// A program or a timeline that students change until it meets its goals.
 pub struct Assignment {
     pub document: Document,
-    pub options: Options,
+    pub explorer: Explorer,
     /// The stores that hold the results of the work. Students may replace the others.
     pub stores: Vec<String>,
     /// The words of each line that has to stay.
@@ -28,7 +28,12 @@ pub struct Assignment {
 
 impl Assignment {
     /// Reads the instructor's text, or says why it's no exercise.
-    pub fn new(text: &str, keep: &[String], options: Options, lang: Lang) -> Result<Self, String> {
+    pub fn new(
+        text: &str,
+        keep: &[String],
+        explorer: Explorer,
+        lang: Lang,
+    ) -> Result<Self, String> {
         let document = Document::parse(&unix(text));
         if let Some(error) = first_error(&document, lang) {
             return Err(error);
@@ -56,7 +61,7 @@ impl Assignment {
             let is_scene = |line: &&Vec<String>| ["lock", "store", "client"].contains(&&*line[0]);
             kept.extend(lines.iter().filter(is_scene).cloned());
         }
-        Ok(Self { document, options, stores, kept })
+        Ok(Self { document, explorer, stores, kept })
     }
 
     /// Grades a text without errors.

@@ -7,9 +7,9 @@ use super::{
 };
 use fencelab::{
     Headline, Run,
-    explore::{Answer, Options, Problem, Report, report},
+    explore::{Answer, Options, Problem, Report},
     ids::{RowId, StoreId, Value},
-    program::{Instruction, Program},
+    program::Program,
     say,
     sim::{Change, EventKind},
     store::Reason,
@@ -24,7 +24,7 @@ use std::{collections::BTreeMap, ops::ControlFlow};
 
 /// The stores whose contents count. The others only coordinate the workers: gateways, and markers that no goal names.
 pub fn result_stores(program: &Program) -> Vec<String> {
-    let all = statements(program);
+    let all = program.statements();
     let actions = all.timeline.lines.iter().filter_map(|line| match &line.statement {
         Statement::Do(_, action) => Some(action),
         _ => None,
@@ -43,17 +43,10 @@ pub fn result_stores(program: &Program) -> Vec<String> {
     stores.map(|(id, _)| all.timeline.cast.store(id).raw().to_owned()).collect()
 }
 
-/// A timeline with each statement of each worker, whether or not a run gets there.
-fn statements(program: &Program) -> Parsed {
-    let mut all = program.scene.clone();
-    for worker in &program.workers {
-        for instruction in &worker.code {
-            if let Instruction::Do { text, .. } = instruction {
-                all.extend([&worker.name, " ", text, "\n"]);
-            }
-        }
-    }
-    parse(&all)
+/// The steps of all workers, whether or not a run gets there.
+fn all_steps(program: &Program, stores: &[String]) -> Vec<Step> {
+    let with_worker = |step: Step| Step { text: format!("{} {}", step.client, step.text), ..step };
+    steps(program.statements(), stores).into_iter().map(with_worker).collect()
 }
 
 /// Grades a program that has the instructor's goals. An error is the reason why it fails.
@@ -66,7 +59,7 @@ pub fn grade(
     let [names, own_names] =
         [given, own].map(|it| it.workers.iter().map(|it| it.name.clone()).collect::<Vec<_>>());
     same_clients(&names, &own_names, lang)?;
-    let [before, after] = [given, own].map(|it| steps(&statements(it), &assignment.stores));
+    let [before, after] = [given, own].map(|program| all_steps(program, &assignment.stores));
     same_work(&before, &after, assignment, lang)?;
     let in_turn = (2..=names.len()).map(|count| &names[..count]);
     for group in names.chunks(1).chain(in_turn) {
@@ -81,7 +74,7 @@ pub fn grade(
             _ => say!(lang, zh: "{who}依次运行时，{what}。", en: "When {who} run in turn, {what}."),
         });
     }
-    let Some(report) = report(parsed, assignment.options, &mut |_| ControlFlow::Continue(()))
+    let Some(report) = assignment.explorer.report(parsed, &mut |_| ControlFlow::Continue(()))
     else {
         return Err(say!(lang, zh: "这个程序读不懂。", en: "This program can't be read."));
     };
@@ -106,7 +99,7 @@ pub fn grade(
         }
         (Answer::Safe, None) => Ok(Grade::Pass(answer)),
         (Answer::Stopped | Answer::NothingToBreak, None) => {
-            Ok(stopped(&report, assignment.options, lang))
+            Ok(stopped(&report, assignment.explorer.options(), lang))
         }
     }
 }

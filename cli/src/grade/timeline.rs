@@ -9,7 +9,7 @@ use super::{
 };
 use fencelab::{
     Headline, Run,
-    explore::{Problem, report},
+    explore::Problem,
     say,
     sim::EventKind,
     timeline::{
@@ -211,11 +211,11 @@ fn other_orders(assignment: &Assignment, own: &Parsed, lang: Lang) -> Option<Gra
     let lines =
         (0..).zip(text::lines(own)).filter(|it| own.goals().iter().all(|goal| goal.line != it.0));
     let text = lines.map(|it| it.1).collect::<Vec<_>>().join("\n");
-    let report = report(&parse(&text), assignment.options, &mut |_| ControlFlow::Continue(()))?;
+    let report = assignment.explorer.report(&parse(&text), &mut |_| ControlFlow::Continue(()))?;
     let found = report.broken.iter().chain(&report.harm).chain(&report.possible);
     match claims.find(|claim| found.clone().any(|it| it.problem == Problem::Property(*claim))) {
         Some(claim) => Some(Grade::Fail(in_another_order(wording::property(claim, lang), lang))),
-        None => (!report.complete).then(|| stopped(&report, assignment.options, lang)),
+        None => (!report.complete).then(|| stopped(&report, assignment.explorer.options(), lang)),
     }
 }
 

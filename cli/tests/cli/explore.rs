@@ -13,7 +13,10 @@ fn explore(file: &str, more: &[&str]) -> (Option<i32>, String, String) {
 fn what_goes_wrong_is_printed_as_a_timeline() {
     let (code, out, _) = explore("truths/02-lost-update.bites.tl", &[]);
     assert_eq!(code, Some(1));
-    assert!(out.starts_with("# It can go wrong: acknowledged write lost.\n"), "{out}");
+    assert!(
+        out.starts_with("# It can go wrong: acknowledged write lost. That takes a pause"),
+        "{out}"
+    );
     assert!(
         out.contains("\n2s   A write \"v0\"\n10s  B acquire\n11s  B read\n13s  B write"),
         "{out}"
@@ -22,7 +25,7 @@ fn what_goes_wrong_is_printed_as_a_timeline() {
     assert_eq!(code, Some(0), "{run}");
     assert!(run.contains("! acknowledged-write-lost: happened."), "{run}");
     let (_, out, _) = explore("truths/02-lost-update.bites.tl", &["--lang", "zh"]);
-    assert!(out.starts_with("# 可能出错：已确认的写入丢失。\n"), "{out}");
+    assert!(out.starts_with("# 可能出错：已确认的写入丢失。只有暂停"), "{out}");
 }
 
 #[test]
@@ -135,7 +138,7 @@ fn a_safe_answer_that_assumes_short_pauses_says_so_in_its_sentence() {
 fn each_design_gets_its_label_from_explore_and_from_check() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases/designs");
     let files: Vec<_> = std::fs::read_dir(folder).expect("it's there").flatten().collect();
-    assert!(files.len() >= 4);
+    assert!(files.len() >= 12);
     for file in files {
         let text = std::fs::read_to_string(file.path()).expect("it's text");
         let flags = text.lines().next().and_then(|line| line.strip_prefix("# flags:"));
@@ -149,4 +152,17 @@ fn each_design_gets_its_label_from_explore_and_from_check() {
     let job = "lock L\nworker A, B:\n  acquire\n  work 5s\n  release\n";
     assert_eq!(fencelab(&["check", "-"], job).0, Some(1));
     assert_eq!(fencelab(&["check", "-", "--short-pauses"], job).0, Some(0));
+}
+
+#[test]
+fn kinds_of_fault_can_be_chosen() {
+    let text = "lock L  lease forever\nworker A, B:\n  acquire\n  release\n";
+    for command in ["explore", "check"] {
+        let with = |kinds| fencelab(&[command, "-", "--fault-kinds", kinds], text);
+        assert_eq!(with("duplicate,crash").0, Some(1));
+        let (status, out, _) = with("duplicate,failover");
+        assert!(status == Some(0) && out.contains("1 fault, only duplicate, failover)"), "{out}");
+        let (status, _, error) = with("crashes");
+        assert!(status == Some(2) && error.contains("reply-lost"), "{error}");
+    }
 }

@@ -273,7 +273,9 @@ impl<'r> Finder<'r> {
             _ => None,
         });
         for ((spec, lease), expired) in timeline.locks.iter().zip(leases).zip(expired) {
-            let is_written = spec.lease.span != Span::default() && spec.half_of.is_none();
+            let is_written = spec.lease.span != Span::default()
+                && spec.lease.value != Ms::FOREVER
+                && spec.half_of.is_none();
             if let Some(lease) = lease.filter(|_| is_written) {
                 let place = Place::Client(lease.client);
                 let number = Number::written(spec.line, spec.lease);

@@ -5,10 +5,13 @@ use crate::{
     explore::{
         model::{Kind, Mishap, Pending},
         print::Printer,
-        scenario::{Op, given, travel_of},
+        scenario::{given, travel_of},
+        search::Model,
         timers::{Beat, Rank, Timer, timers},
     },
+    ids::ClientId,
     order,
+    program::{LockView, Op, Reply},
     sim::{EventKind, Task},
     time::Ms,
     timeline::{
@@ -21,7 +24,24 @@ use crate::{
 struct Line {
     at: Ms,
     beat: usize,
-    statement: Statement,
+    says: Says,
+}
+
+enum Says {
+    /// With a comment, unless that's empty.
+    Statement(Statement, String),
+    /// The whole line, for what a worker does that a timeline's client can't.
+    Text(String),
+}
+
+impl Line {
+    fn new(at: Ms, beat: usize, statement: Statement) -> Self {
+        Self { at, beat, says: Says::Statement(statement, String::new()) }
+    }
+
+    fn is_action_of(&self, client: ClientId) -> bool {
+        matches!(self.says, Says::Statement(Statement::Do(subject, _), _) if subject == client)
+    }
 }
 
 /// An order with its times.
@@ -50,9 +70,7 @@ impl Writer<'_> {
                     .map_or(pause.from, |(at, _)| at);
                 let waits = if always_paused { at } else { at.plus(self.timing.unit).min(ends) };
                 let is_next = |it: &&mut Line| {
-                    it.at == ends
-                        && it.beat >= pause.until
-                        && matches!(it.statement, Statement::Do(who, _) if who == client)
+                    it.at == ends && it.beat >= pause.until && it.is_action_of(client)
                 };
                 // A partition wouldn't wait with its read.
                 let may_wait = self.unanswered_read(pause.until).is_none();
@@ -61,25 +79,24 @@ impl Writer<'_> {
                 }
                 since = may_wait.then_some((at, ends));
                 let statement = Statement::Do(client, Action::Pause(given(pause.paused)));
-                lines.push(Line { at, beat: pause.after, statement });
+                lines.push(Line::new(at, pause.after, statement));
             }
         }
-        lines.extend(self.deadlocked());
+        lines.extend(self.waiting_in_vain());
         order::by_key(&mut lines, |it| u64::from(it.at.0) << 32 | it.beat as u64);
         let width = lines.iter().map(|it| it.at.to_string().len()).max().unwrap_or(0);
         let mut text = self.scene() + "\n";
-        for Line { at, beat, statement } in lines {
-            let note = match &statement {
-                Statement::Do(_, action) if is_raise(action) => self.note(beat),
-                _ => "",
+        for Line { at, says, .. } in lines {
+            text += &match says {
+                Says::Text(line) => line,
+                Says::Statement(statement, comment) => {
+                    let statement = Printer(scenario).statement(&statement);
+                    let sign = if comment.is_empty() { "" } else { "  # " };
+                    format!("{:width$}  {statement}{sign}{comment}", at.to_string())
+                }
             };
-            text += &format!(
-                "{:width$}  {}{note}\n",
-                at.to_string(),
-                Printer(&scenario.timeline).statement(&statement)
-            );
+            text.push('\n');
         }
-        text.extend((0..self.order.beats.len()).filter_map(|it| self.check(it)));
         text
     }
 
@@ -103,7 +120,8 @@ impl Writer<'_> {
 
     fn lines(&self, index: usize) -> Vec<Line> {
         let (scenario, beat) = (self.order.world.rules.scenario, &self.order.beats[index]);
-        let line = |statement| Line { at: self.times[index], beat: index, statement };
+        let at = self.times[index];
+        let line = |statement| Line::new(at, index, statement);
         let (mut lines, after) =
             self.slow(index).map_or((Vec::new(), None), |(on, off)| (vec![on], Some(off)));
         match (beat.made.kind, beat.made.step) {
@@ -113,11 +131,17 @@ impl Writer<'_> {
                 let fault = LockFault::Clock { by_ms: lease.0.cast_signed() };
                 lines.push(line(Statement::LockFault(lock, fault, Span::default())));
             }
-            (Kind::Step, Some(step)) if self.check(index).is_none() => {
+            (Kind::Step, _) if beat.events.is_empty() => {
+                let text = self.without_event(index);
+                lines.extend(text.map(|text| Line { at, beat: index, says: Says::Text(text) }));
+            }
+            (Kind::Step, Some(step)) => {
                 let read = self.unanswered_read(index);
                 // A fenced read has a raise in its place.
                 if read.is_none() || scenario.steps[step].action().is_some_and(is_raise) {
-                    lines.push(line(self.statement(index, step)));
+                    let says =
+                        Says::Statement(self.statement(index, step), self.comment(index, step));
+                    lines.push(Line { at, beat: index, says });
                 }
                 lines.extend(read.into_iter().flatten().map(line));
             }
@@ -148,9 +172,23 @@ impl Writer<'_> {
         Some([Statement::ClientFault(client, cut), step.statement.clone(), heal])
     }
 
-    /// A comment for a lost answer that changes nothing in a timeline, only what the worker does next.
-    fn note(&self, index: usize) -> &'static str {
-        if self.order.beats[index].made.loses_answer { "  # reply lost" } else { "" }
+    /// What a step means to its worker, if the timeline's line doesn't say that.
+    fn comment(&self, index: usize, step: usize) -> String {
+        let Order { world, beats } = self.order;
+        let (scenario, beat) = (world.rules.scenario, &beats[index]);
+        let step = &scenario.steps[step];
+        let is_denied = beat.has(|kind| Reply::of(kind) == Some(Reply::Denied));
+        let client = beat.made.actor.and_then(|actor| scenario.client(actor));
+        match (step.action(), client) {
+            (Some(Action::Raise { .. }), _) if beat.made.loses_answer => "reply lost".to_owned(),
+            (None, Some(client)) if beat.made.loses_answer => {
+                format!("{} mint: reply lost", scenario.timeline.cast.client(client).raw())
+            }
+            _ if scenario.is_program && step.acquires().is_some() && !step.insists && is_denied => {
+                "try acquire: denied".to_owned()
+            }
+            _ => String::new(),
+        }
     }
 
     /// The statement of a step that begins with this move, with the times of the order.
@@ -232,10 +270,8 @@ impl Writer<'_> {
         let (_, after) = timers(world, &beat.after).into_iter().find(|it| it.0 == timer)?;
         let arrives = self.times[index].plus(after);
         let by = self.times[self.find(index, |it| it.ends == Some(timer))].minus(arrives);
-        let line = |at, by| Line {
-            at,
-            beat: index,
-            statement: Statement::StoreFault(request.store, StoreFault::Slow { by }),
+        let line = |at, by| {
+            Line::new(at, index, Statement::StoreFault(request.store, StoreFault::Slow { by }))
         };
         // At one moment, messages come before lines.
         let lead = if after == Ms::ZERO && beat.rank == Rank::Line {
@@ -246,36 +282,62 @@ impl Writer<'_> {
         (by > Ms::ZERO).then(|| (line(arrives.minus(Ms(lead)), by), line(arrives, Ms::ZERO)))
     }
 
-    /// A `check`, or a `try acquire` that is turned away, as an expectation about the holder.
-    fn check(&self, index: usize) -> Option<String> {
+    /// The line for an instruction that the simulator doesn't run: a comment for a `wait`, and an expectation about the
+    /// holder for a `check`, or for a request that is turned away.
+    fn without_event(&self, index: usize) -> Option<String> {
         let (world, beat) = (self.order.world, &self.order.beats[index]);
-        let (scenario, cast) = (world.rules.scenario, &world.rules.scenario.timeline.cast);
-        let actor =
-            beat.made.actor.filter(|_| beat.made.kind == Kind::Step && beat.events.is_empty())?;
-        let lock = match world.actor(&beat.before, actor).next_op(scenario)? {
-            Op::Check(lock) => lock,
-            _ => scenario.steps[beat.made.step?].acquires()?,
+        let (scenario, at) = (world.rules.scenario, self.times[index]);
+        let (actor, cast) = (world.actor(&beat.before, beat.made.actor?), &scenario.timeline.cast);
+        let name = cast.client(scenario.client(actor.index)?).raw();
+        let op = actor.next_op(scenario)?;
+        let step = op.statement().map(|step| &scenario.steps[step]);
+        if let Some(Action::Pause(length)) = step.and_then(|step| step.action()) {
+            let length = Printer(scenario).length(*length);
+            return (!actor.sleeps).then(|| format!("# {at} {name} wait {length}"));
+        }
+        let (lock, request) = match op {
+            Op::Check(lock) => (lock, "check"),
+            Op::Try(_) => (step?.acquires()?, "try acquire"),
+            _ => (step?.acquires()?, "acquire"),
         };
-        let holder = world.service(&beat.before).part.leases.holder(Ms::ZERO, lock);
-        let holder = holder
-            .map_or("free".to_owned(), |it| ["holder = ", cast.client(it.holder).raw()].concat());
-        let (at, note) = (self.times[index], self.note(index));
-        Some(format!("expect {} {holder} at {at}{note}\n", cast.lock(lock).raw()))
+        let answer = match op {
+            _ if beat.made.loses_answer => ": reply lost",
+            Op::Check(_) => "",
+            _ => ": denied",
+        };
+        let locks = LockView { leases: &world.service(&beat.before).part.leases, now: Ms::ZERO };
+        Some(format!("{}  # {name} {request}{answer}", locks.expect_holder(lock, at, cast)))
     }
 
-    /// A request that is denied is no move. Clients in a deadlock make theirs at the end.
-    fn deadlocked(&self) -> Vec<Line> {
-        let (Order { world, beats }, scenario) = (self.order, self.order.world.rules.scenario);
-        let asks = |actor| {
-            let state = &beats.last().filter(|it| world.is_deadlocked(&it.after, actor))?.after;
-            let actor = Some(world.actor(state, actor)).filter(|it| it.queued.is_empty())?;
-            Some(Line {
-                at: self.times[beats.len() - 1],
-                beat: beats.len(),
-                statement: actor.next_step(scenario)?.statement.clone(),
-            })
-        };
-        (0..scenario.scripts.len()).filter_map(asks).collect()
+    /// A request that is denied is no move. Clients that wait in vain make theirs at the end.
+    fn waiting_in_vain(&self) -> Vec<Line> {
+        let Order { world, beats } = self.order;
+        let scenario = world.rules.scenario;
+        let state = beats.last().map_or_else(|| world.start(), |last| last.after.clone());
+        let end = self.times[beats.len().saturating_sub(1)];
+        let actors = 0..scenario.scripts.len();
+        let is_stuck = actors.clone().all(|index| {
+            world.waits_without_end(&state, index) || world.actor(&state, index).is_over(scenario)
+        });
+        let mut lines = Vec::new();
+        for index in actors {
+            let actor = world.actor(&state, index);
+            let Some(step) = actor.next_step(scenario).filter(|_| actor.queued.is_empty()) else {
+                continue;
+            };
+            let times = if world.is_deadlocked(&state, index) {
+                vec![end]
+            } else if is_stuck {
+                // A client that asks only once may have given up.
+                vec![end.plus(Ms(1_000)), end.plus(Ms(2_000))]
+            } else {
+                Vec::new()
+            };
+            lines.extend(
+                times.into_iter().map(|at| Line::new(at, beats.len(), step.statement.clone())),
+            );
+        }
+        lines
     }
 }
 

@@ -7,7 +7,8 @@ mod times;
 use super::{
     marks,
     model::{Choice, World},
-    print::Printer,
+    pace::Pace,
+    print::{row, value},
     search::Marks,
     timers::Beat,
 };
@@ -29,61 +30,103 @@ use times::{Order, Timing};
 /// How far apart moves are, in milliseconds, if there's room.
 const UNITS: [u32; 7] = [1_000, 500, 200, 100, 10, 1, 0];
 
-/// The order as a timeline whose run has marks that `is_right` accepts.
+/// A lease that is at least this long may not fit into the day that a timeline has.
+const LONG_LEASE: Ms = Ms(3_600_000);
+
+/// An order as a timeline.
+#[derive(Clone)]
+pub(super) struct Example {
+    pub(super) text: String,
+    /// The time of its last move.
+    pub(super) last: Ms,
+    pub(super) pace: Pace,
+    /// It sets a lock's clock forward, where waiting for the lease would take too long.
+    pub(super) skips_time: bool,
+}
+
+/// The order as a timeline whose run has marks that `is_right` accepts: at the strictest pace that fits, up to `slowest`.
 pub(super) fn example(
     world: &mut World,
     way: &[Choice],
+    slowest: Pace,
     is_right: impl Fn(Marks) -> bool,
-) -> Option<String> {
-    timed_example(world, way, is_right).map(|(text, _)| text)
+) -> Option<Example> {
+    let beats = Beat::all(world, way)?;
+    let skipping = with_skipped_time(world, &beats);
+    slowest.and_stricter(world).find_map(|pace| {
+        let waiting = confirmed(&Order { world, beats: &beats }, pace, &is_right);
+        if waiting.as_ref().is_some_and(|example| example.last < Ms::MAX) {
+            return waiting;
+        }
+        let skipping =
+            skipping.as_ref().and_then(|beats| confirmed(&Order { world, beats }, pace, &is_right));
+        skipping.map(|example| Example { skips_time: true, ..example }).or(waiting)
+    })
 }
 
-/// The same, with the time of its last move.
-pub(super) fn timed_example(
-    world: &mut World,
-    way: &[Choice],
-    is_right: impl Fn(Marks) -> bool,
-) -> Option<(String, Ms)> {
-    let beats = Beat::all(world, way)?;
-    let order = Order { world, beats: &beats };
-    let (scenario, options) = (world.rules.scenario, world.rules.options);
-    let fails_over = beats
-        .iter()
-        .any(|it| it.made.step.is_some_and(|it| scenario.steps[it].failover().is_some()));
-    let checks =
-        beats.iter().any(|it| it.has(|kind| matches!(kind, EventKind::WriteChecked { .. })));
-    // The text's own gap may not fit this order.
-    let lease = scenario.locks().map(|it| scenario.lease(it).0).max().unwrap_or_default();
-    let gaps = (0..3)
-        .flat_map(|leases| [1_000, 5_000].map(|more| Some(Ms(lease * leases).plus(Ms(more)))));
-    for gap in [None].into_iter().chain(gaps.filter(|_| checks && !options.lasts())) {
-        for keeps_lag in [true, false].into_iter().filter(|it| *it || fails_over) {
-            let timed = |unit| {
-                let timing = Timing { unit: Ms(unit), gap, keeps_lag };
-                let mut times = order.times(timing)?;
-                times.push(times.last().copied().unwrap_or_default().plus(Ms(1_000)));
-                Some(Writer { order: &order, times, timing })
-            };
-            let Some(tightest) = timed(0) else { continue };
-            for writer in UNITS.into_iter().find_map(timed).into_iter().chain([tightest]) {
-                for always_paused in
-                    [false, true].into_iter().filter(|it| !(*it && options.lasts()))
+/// The same moves, but long leases end because the lock's clock is set. `None` if there are none.
+fn with_skipped_time(world: &World, beats: &[Beat]) -> Option<Vec<Beat>> {
+    let is_long = |beat: &Beat| {
+        !beat.by_clock
+            && beat.expires().is_some_and(|lock| world.rules.scenario.lease(lock) >= LONG_LEASE)
+    };
+    let mut beats = beats.iter().any(is_long).then(|| beats.to_vec())?;
+    beats.iter_mut().filter(|beat| is_long(beat)).for_each(Beat::expire_by_clock);
+    Some(beats)
+}
+
+/// The first timing of this order with which the simulator agrees.
+fn confirmed(order: &Order, pace: Pace, is_right: &impl Fn(Marks) -> bool) -> Option<Example> {
+    let has_pauses = !order.world.rules.options.lasts();
+    for timing in timings(order, pace) {
+        let timed = |unit| {
+            let timing = Timing { unit: Ms(unit), ..timing };
+            let mut times = order.times(timing)?;
+            times.push(times.last().copied().unwrap_or_default().plus(Ms(1_000)));
+            Some(Writer { order, times, timing })
+        };
+        let Some(tightest) = timed(0) else { continue };
+        for writer in UNITS.into_iter().find_map(timed).into_iter().chain([tightest]) {
+            for always_paused in [false].into_iter().chain(has_pauses.then_some(true)) {
+                let parsed = parse(&writer.text(always_paused));
+                let run = run(&parsed.timeline);
+                if parsed.is_readable()
+                    && run.all_passed()
+                    && is_right(marks::of_run(&parsed, &run))
+                    && follows(order, &parsed, &run)
                 {
-                    let parsed = parse(&writer.text(always_paused));
-                    let run = run(&parsed.timeline);
-                    if parsed.is_readable()
-                        && run.all_passed()
-                        && is_right(marks::of_run(&parsed, &run))
-                        && follows(&order, &parsed, &run)
-                    {
-                        let last = writer.times[beats.len().saturating_sub(1)];
-                        return Some((with_goal(&parsed, &run), last));
-                    }
+                    let last = writer.times[order.beats.len().saturating_sub(1)];
+                    return Some(Example {
+                        text: with_goal(&parsed, &run),
+                        last,
+                        pace,
+                        skips_time: false,
+                    });
                 }
             }
         }
     }
     None
+}
+
+/// The timings to try. The text's own gap and lag come first, but they may not fit this order.
+fn timings(Order { world, beats }: &Order, pace: Pace) -> Vec<Timing> {
+    let scenario = world.rules.scenario;
+    let mut gaps = vec![None];
+    let checks = |beat: &Beat| beat.has(|kind| matches!(kind, EventKind::WriteChecked { .. }));
+    if beats.iter().any(checks) && !world.rules.options.lasts() {
+        let leases = scenario.locks().filter(|lock| !scenario.never_expires(*lock));
+        let lease = leases.map(|lock| scenario.lease(lock).0).max().unwrap_or_default();
+        for count in 0..3 {
+            gaps.extend([1_000, 5_000].map(|more| Some(Ms(lease * count).plus(Ms(more)))));
+        }
+    }
+    let mut steps = beats.iter().filter_map(|beat| beat.made.step);
+    let fails_over = steps.any(|step| scenario.steps[step].failover().is_some());
+    let lags: &[bool] = if fails_over { &[true, false] } else { &[true] };
+    let with_gap =
+        |gap| lags.iter().map(move |&keeps_lag| Timing { unit: Ms::ZERO, gap, keeps_lag, pace });
+    gaps.into_iter().flat_map(with_gap).collect()
 }
 
 /// Whether each worker gets the answers that it got in the order. With others, it would have done something else.
@@ -119,17 +162,22 @@ fn follows(order: &Order, parsed: &Parsed, run: &Run) -> bool {
 
 /// The text, with an expectation for the value that violates a goal.
 pub(super) fn with_goal(parsed: &Parsed, run: &Run) -> String {
-    let (timeline, printer) = (&parsed.timeline, Printer(&parsed.timeline));
+    let timeline = &parsed.timeline;
     let missed =
         parsed.goals().iter().find_map(|it| Some((it, missed_goal(it, timeline, &run.events)?)));
-    let Some((goal, (at, value))) = missed else { return parsed.text().to_owned() };
-    let has_it = |at| run.moment(at).row(goal.store, goal.row).value == value;
+    let Some((goal, (at, held))) = missed else { return parsed.text().to_owned() };
+    let has_it = |at| run.moment(at).row(goal.store, goal.row).value == held;
     let at = match (has_it(Ms::MAX), has_it(at)) {
         (true, _) => String::new(),
         (false, true) => format!(" at {at}"),
         (false, false) => return parsed.text().to_owned(),
     };
-    let value = value.map_or("empty".to_owned(), |it| ["= ", &printer.value(it)].concat());
+    let value =
+        held.map_or("empty".to_owned(), |held| format!("= {}", value(held, &timeline.cast)));
     let store = timeline.cast.store(goal.store).raw();
-    format!("{}\nexpect {store}{} {value}{at}\n", parsed.text().trim_end(), printer.row(goal.row))
+    format!(
+        "{}\nexpect {store}{} {value}{at}\n",
+        parsed.text().trim_end(),
+        row(goal.row, &timeline.cast)
+    )
 }

@@ -4,6 +4,7 @@ use super::times::Order;
 use crate::{
     explore::{
         model::Kind,
+        scenario::Step,
         timers::{Beat, Timer},
     },
     sim::{Change, EventKind, Task},
@@ -78,8 +79,10 @@ impl Order<'_> {
         let (scenario, actor) =
             (self.world.rules.scenario, self.world.actor(&self.beats[after].after, client));
         let jobs = actor.pending.iter().filter_map(|it| scenario.steps[it.line()].job());
-        let watches = jobs.clone().any(|it| it.while_held)
-            || actor.pending.iter().any(|it| scenario.keeps_alive(it.line()).is_some());
+        let watches = |lock| {
+            jobs.clone().any(|job| job.while_held && job.lock == Some(lock))
+                || actor.pending.iter().any(|task| scenario.keeps_alive(task.line()) == Some(lock))
+        };
         let could_go_on = !actor.waits(scenario)
             && actor.next_op(scenario).is_some()
             && actor.wants(scenario).is_none()
@@ -89,13 +92,20 @@ impl Order<'_> {
         let lapses = meanwhile
             .iter()
             .any(|it| matches!(it.ends, Some(Timer::Place(who, _)) if who == client));
-        let is_own = |kind| matches!(kind, EventKind::LeaseExpired { client: who, .. } if who.index() == client);
-        let expiry = meanwhile
-            .iter()
-            .position(|it| !it.by_clock && it.has(is_own))
-            .map(|it| times[after + 1 + it]);
-        let expiry =
-            expiry.filter(|_| !self.world.rules.options.lasts() && (watches || could_go_on));
+        let needs_pause = |kind| {
+            matches!(kind, EventKind::LeaseExpired { client: holder, lock, .. }
+                if holder.index() == client && (could_go_on || watches(lock)))
+        };
+        let expiry = meanwhile.iter().position(|beat| !beat.by_clock && beat.has(needs_pause));
+        let expiry = expiry.map(|place| times[after + 1 + place]);
+        let expiry = expiry.filter(|_| !self.world.rules.options.lasts());
+        if let Some(length) =
+            actor.next_step(scenario).and_then(Step::wait).filter(|_| actor.sleeps)
+        {
+            let from = times[after].plus(length);
+            let to = if expiry.is_some_and(|expiry| from < expiry) { times[until] } else { from };
+            return Wait { after, until, from, paused: to.minus(from) };
+        }
         let later = times[after].plus(unit);
         let is_in_time = expiry.is_some_and(|it| later < it)
             && jobs

@@ -3,6 +3,7 @@
 use crate::{
     explore::{
         model::{Kind, World},
+        pace::{Pace, is_due},
         scenario::since_last_renewal,
         timers::{Beat, Rank, Timer, timers},
     },
@@ -23,6 +24,7 @@ pub(super) struct Timing {
     pub(super) gap: Option<Ms>,
     /// Replicas lag as far behind as the text says.
     pub(super) keeps_lag: bool,
+    pub(super) pace: Pace,
 }
 
 /// Move `to` is at least `least` milliseconds later than move `from`. That may be negative.
@@ -47,7 +49,14 @@ impl Order<'_> {
             all.extend(most.map(|most| Distance { from: to, to: from, least: -most }));
         };
         for to in 1..self.beats.len() {
-            between(to - 1, to, self.spacing(to, timing.unit), None);
+            let least = self.spacing(to, timing.unit);
+            let mut actors = 0..self.world.rules.scenario.scripts.len();
+            let is_urgent = timing.pace == Pace::Steady
+                && actors.any(|actor| is_due(self.world, &self.beats[to].before, actor));
+            between(to - 1, to, least, is_urgent.then_some(least.max(timing.unit.0.into())));
+        }
+        if timing.pace == Pace::Brief {
+            self.brief_pauses(&mut between);
         }
         self.timers(timing, &mut between);
         self.failovers(timing, &mut between);
@@ -70,7 +79,12 @@ impl Order<'_> {
             };
         let expired = before.events.first().and_then(|it| it.kind.client()).map(|it| it.index());
         // An expectation is about the end of its moment.
-        let is_check = before.made.kind == Kind::Step && before.events.is_empty();
+        let is_check = before.made.kind == Kind::Step
+            && before.events.is_empty()
+            && before
+                .made
+                .step
+                .is_none_or(|step| self.world.rules.scenario.steps[step].wait().is_none());
         let is_in_turn =
             before.rank < beat.rank || before.rank == beat.rank && beat.rank != Rank::Client;
         let least = i64::from(
@@ -81,6 +95,27 @@ impl Order<'_> {
             (_, Rank::Deadline) => least,
             (Rank::Deadline, Rank::Line) if expired != beat.made.actor => 0,
             _ => least.max(unit.0.into()),
+        }
+    }
+
+    /// Between two of its moves, no client loses as much time as the shortest lease.
+    fn brief_pauses(&self, between: &mut impl FnMut(usize, usize, i64, Option<i64>)) {
+        let scenario = self.world.rules.scenario;
+        let Some(lease) = scenario.locks().map(|lock| scenario.lease(lock)).min() else { return };
+        for (from, beat) in self.beats.iter().enumerate() {
+            let Some(actor) = beat.made.actor else { continue };
+            let step = beat.made.step.map(|step| &scenario.steps[step]);
+            let begins = self.world.actor(&beat.after, actor).sleeps
+                || beat.has(|kind| matches!(kind, EventKind::JobStarted { .. }));
+            let needed = match step.filter(|_| begins) {
+                Some(step) => step.wait().or(step.job().map(|job| job.length.value)),
+                None => is_due(self.world, &beat.after, actor).then_some(Ms::ZERO),
+            };
+            let Some(needed) = needed else { continue };
+            let mut later = from + 1..self.beats.len();
+            let next = later.find(|next| self.beats[*next].made.actor == Some(actor));
+            let most = i64::from(needed.0) + i64::from(lease.0) - 1;
+            between(from, next.unwrap_or(self.beats.len() - 1), 0, Some(most));
         }
     }
 
@@ -120,7 +155,7 @@ impl Order<'_> {
                 let Some(&(_, from, head_start)) = own else { continue };
                 let length =
                     timing.gap.filter(|_| matches!(timer, Timer::Gap(_))).unwrap_or(length);
-                let (least, mut most) = beat.elapsed(timer, length.minus(head_start));
+                let (least, mut most) = beat.elapsed(timer, length.minus(head_start), timing.pace);
                 if let Timer::Lock(lock, Deadline::Lease { .. }) = timer
                     && let Some(step) = self.watchdog(&beat.before, lock)
                     && let Some(job) = scenario.steps[step].job()

@@ -7,6 +7,7 @@ use super::{
 use crate::{
     explore::{
         model::{Choice, Kind, Mishap, Pending, World},
+        pace::Pace,
         search::{Marks, Model},
         timed::Timed,
     },
@@ -27,7 +28,7 @@ const BROKEN: u32 = 1;
 
 impl<'w, 's> Board<'w, 's> {
     pub(super) fn new(world: &'w mut World<'s>, terms: &'w Terms) -> Self {
-        let timed = Timed::new(world);
+        let timed = Timed::new(world, Pace::Any);
         let mut board = Self { state: timed.start(), timed, terms, choices: Vec::new() };
         let is_broken = board.timed.marks(&board.state, false) & terms.stake.mark() != 0;
         board.state.push(is_broken.into());
@@ -146,6 +147,10 @@ impl Model for Board<'_, '_> {
 
     fn next(&mut self, state: &mut [u32], action: Action) -> Option<Marks> {
         self.make(state, action).map(|_| 0)
+    }
+
+    fn is_fault(&self, action: Action) -> bool {
+        matches!(action, Action::Fail(..))
     }
 
     fn marks(&self, state: &[u32], _: bool) -> Marks {

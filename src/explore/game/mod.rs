@@ -1,6 +1,6 @@
 //! A program in which a person picks each action: the model of a level.
 //!
-//! A step is one statement of a worker, with its answer. A job takes two: its start and its end.
+//! A step is one statement of a worker, with its answer. A job or a `wait` takes two: its start and its end.
 //!
 //! ```
 //! use fencelab::explore::game::{Action, Game, Stake, Terms};
@@ -22,11 +22,12 @@ pub use terms::{Stake, Terms};
 
 use super::{
     answer::Answer,
-    example::timed_example,
+    example::example,
     find::find,
     intern::Interned,
     model::{Choice, Rules, World},
     options::{Options, Reductions},
+    pace::Pace,
     scenario::{Scenario, of_program},
     search::{Model, search},
 };
@@ -53,7 +54,7 @@ impl Game {
     #[must_use]
     pub fn new(text: &str, terms: Terms) -> Option<Self> {
         let program = program::parse(text).program()?.clone();
-        Some(Self { scenario: of_program(&program)?, program, terms })
+        Some(Self { scenario: of_program(&program), program, terms })
     }
 
     /// The locks, stores and names of the program.
@@ -68,9 +69,8 @@ impl Game {
             faults: (!self.terms.faults.is_empty()).into(),
             ..Options::default()
         };
-        let mut world = World::new(Rules { scenario: &self.scenario, options, reductions });
-        world.allow_only(self.terms.faults.iter().map(|it| it.mishap()).collect());
-        world
+        let fault_kinds = self.terms.faults.iter().map(|fault| fault.mishap().kind()).collect();
+        World::new(Rules { scenario: &self.scenario, options, fault_kinds, reductions })
     }
 
     /// Makes these actions, and then looks at the board. `None` if one of them isn't possible.
@@ -101,7 +101,9 @@ impl Game {
                 (board.choices.concat(), board.is_broken());
             let stake = self.terms.stake.mark();
             choices.first()?;
-            timed_example(board.timed.world, &choices, |marks| !is_broken || marks & stake != 0)
+            let is_right = |marks| !is_broken || marks & stake != 0;
+            let example = example(board.timed.world, &choices, Pace::Any, is_right)?;
+            Some((example.text, example.last))
         })
     }
 

@@ -54,7 +54,7 @@ pub enum Doing {
     Ready,
     /// It needs a lock that it can't get now.
     Waiting,
-    /// It's in the middle of a job.
+    /// It's in the middle of a job, or of a `wait`.
     Working,
     /// It has nothing left to do.
     Done,
@@ -101,17 +101,22 @@ impl WorkerState {
         let code = program.workers.iter().find(|it| it.name == name).map(|it| &it.code);
         let job = actor.pending.iter().find(|it| matches!(it, Task::EndJob { .. }));
         let awaited = job.map(|it| it.line()).or(actor.queued.first().copied());
-        let line = match (awaited, code.and_then(|it| it.get(actor.at))) {
+        let line = match (awaited, code.and_then(|it| it.get(actor.worker.at))) {
             (Some(step), _) => Some(scenario.steps[step].line),
-            (_, Some(Instruction::Do { line, .. } | Instruction::Check { line, .. })) => {
-                Some(*line)
-            }
+            (
+                _,
+                Some(
+                    Instruction::Do { line, .. }
+                    | Instruction::Check { line, .. }
+                    | Instruction::Wait { line, .. },
+                ),
+            ) => Some(*line),
             (_, Some(Instruction::Unless(..) | Instruction::Jump(_)) | None) => None,
         };
         let is_stuck = !board.is_broken() && !actions.contains(&Action::Step(index));
         let doing = match line {
             None => Doing::Done,
-            Some(_) if job.is_some() => Doing::Working,
+            Some(_) if job.is_some() || actor.sleeps => Doing::Working,
             Some(_) if is_stuck => Doing::Waiting,
             Some(_) => Doing::Ready,
         };
@@ -126,7 +131,7 @@ impl WorkerState {
             doing,
             token: actor.client.machine.belief(LockId(0)).and_then(|it| it.token),
             reads: beats.iter().flat_map(|it| &it.events).filter_map(read).collect(),
-            reply: actor.reply,
+            reply: actor.worker.reply,
         }
     }
 }

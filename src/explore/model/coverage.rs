@@ -23,6 +23,10 @@ impl Coverage {
         self.has_accepted_write |= events.iter().any(is_accepted);
     }
 
+    pub(super) fn has_reached(&self, line: u32) -> bool {
+        self.reached.contains(&line)
+    }
+
     /// The lines of a program's requests and jobs that no order has run, in order.
     pub(crate) fn unreached(&self, scenario: &Scenario) -> Vec<u32> {
         if !scenario.is_program {

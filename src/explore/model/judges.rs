@@ -3,16 +3,17 @@
 use super::parts::Rules;
 use crate::{
     explore::{
+        fault_kind::FaultKind,
         intern::{Interned, NumberMap},
         marks,
         scenario::Step,
         search::Marks,
     },
-    ids::LockId,
+    ids::{LockId, StoreId},
     lease::Grant,
     sim::Event,
-    timeline::ast::{Action, Statement, Travel},
-    verdict::{Seen, Watch},
+    timeline::ast::{Action, Property, Statement, StoreFault, Travel},
+    verdict::{Forgets, Seen, Watch},
 };
 
 /// For each watch, the number of its state, or of the events that it minds.
@@ -29,23 +30,34 @@ pub(super) struct Judges {
     events: Interned<Vec<Event>>,
     /// By watch, events and grants.
     judged: NumberMap<(u32, u32, u32), (u32, Marks)>,
-    forgets_replaced: bool,
-    forgets_grants: bool,
+    forgets: Forgets,
+    /// The marks that nobody wants to know about.
+    ignored: Marks,
+    /// By watch: none of its marks is wanted, so it stays as it was at the start.
+    rests: [bool; Watch::COUNT],
 }
 
 impl Judges {
     pub(super) fn new(rules: Rules) -> Self {
-        let mints =
-            rules.scenario.steps.iter().any(|it| matches!(it.action(), Some(Action::Mint(_))));
-        let mut judges = Self {
-            forgets_replaced: rules.reductions.forget && writes_once(rules),
-            forgets_grants: rules.reductions.forget && !mints,
-            ..Self::default()
-        };
+        let mut judges = Self { forgets: forgets(rules), ..Self::default() };
         judges.grants.number(Vec::new());
         judges.events.number(Vec::new());
         judges.first = Watch::all(&rules.scenario.timeline).map(|it| judges.watches.number(it));
         judges
+    }
+
+    pub(super) fn ignore(&mut self, marks: Marks) {
+        if marks != self.ignored {
+            self.ignored = marks;
+            self.judged.clear();
+            self.rests = self.first.map(|watch| {
+                self.watches[watch].properties().iter().all(|property| is_among(*property, marks))
+            });
+        }
+    }
+
+    pub(super) fn ignores(&self, mark: Marks) -> bool {
+        self.ignored & mark != 0
     }
 
     /// Shares out the events of a move.
@@ -61,7 +73,9 @@ impl Judges {
     pub(super) fn judge(&mut self, watches: &mut [u32], events: Numbers, grants: u32) -> Marks {
         let mut all = 0;
         for (place, (watch, events)) in watches.iter_mut().zip(events).enumerate() {
-            if events != NONE {
+            if self.rests[place] {
+                *watch = self.first[place];
+            } else if events != NONE {
                 let key = (*watch, events, if place == Watch::STORES { grants } else { NONE });
                 let (after, marks) =
                     self.judged.get(&key).copied().unwrap_or_else(|| self.judge_anew(key));
@@ -79,13 +93,9 @@ impl Judges {
                 Seen::LockedOut => marks::LOCKED_OUT,
             }
         });
-        if self.forgets_replaced {
-            watch.forget_replaced();
-        }
-        if self.forgets_grants {
-            watch.forget_grants();
-        }
-        let judged = (self.watches.number(watch), all);
+        watch.forget(&self.forgets);
+        watch.reset(|property| is_among(property, self.ignored));
+        let judged = (self.watches.number(watch), all & !self.ignored);
         self.judged.insert(key, judged);
         judged
     }
@@ -95,7 +105,44 @@ impl Judges {
     }
 }
 
-/// Whether each write arrives once and in order, and no store forgets any: what it replaces never comes back.
+/// Whether all that the judge of this property can find is among these marks.
+fn is_among(property: Property, all: Marks) -> bool {
+    let is_refusal = property == Property::RightfulHolderRefused;
+    let own = marks::of(property) | marks::when(is_refusal, marks::LOCKED_OUT);
+    all & own == own
+}
+
+/// What can't matter to the judges under these rules.
+fn forgets(rules: Rules) -> Forgets {
+    if !rules.reductions.forget {
+        return Forgets::default();
+    }
+    let scenario = rules.scenario;
+    let steps = &scenario.steps[..scenario.own_steps];
+    let writes = || steps.iter().filter_map(Step::write);
+    let restores = |step: &Step| {
+        matches!(step.statement, Statement::StoreFault(_, StoreFault::Restore { .. }))
+    };
+    let repeats = rules.may_add(FaultKind::Duplicate)
+        || writes().any(|write| write.travel.copy.is_some())
+        || steps.iter().any(|step| matches!(step.action(), Some(Action::Retry(_))));
+    // A write that was made from a read has to know whether a later write only repeated what it read.
+    let compares_with_read = repeats && writes().any(|write| write.from_read);
+    let has_gateway = scenario.timeline.stores.iter().any(|store| store.forwards.is_some());
+    let is_only_added_to = |store: &StoreId| {
+        let mut own = writes().filter(|write| write.store == *store);
+        !has_gateway && own.all(|write| write.adds && !write.from_read)
+    };
+    let stores = (0..).map(StoreId).take(scenario.timeline.stores.len());
+    Forgets {
+        replaced_writes: !compares_with_read && !steps.iter().any(restores),
+        only_added_to: stores.filter(is_only_added_to).collect(),
+        done_writes: writes_once(rules),
+        grant_order: !steps.iter().any(|step| matches!(step.action(), Some(Action::Mint(_)))),
+    }
+}
+
+/// Whether each write arrives once and in order, and no store forgets any.
 fn writes_once(Rules { scenario, options, .. }: Rules) -> bool {
     let is_plain = |step: &Step| match (&step.statement, step.write()) {
         (

@@ -1,15 +1,20 @@
 //! What can happen next in a scenario. The simulator runs each move, and its judges watch.
 //!
-//! Each file uses only those before it: `parts`, `replicas`, `clocks`, `moves`, `coverage`, `notes`, `effect`, `judges`, `world`.
+//! `parts` is what a state consists of, `moves` lists what is possible, and `world` is what the search sees. `effect` makes a
+//! move, with `statements`, `messages` and `deadlines` for the kinds of move.
 
 mod clocks;
 mod coverage;
+mod deadlines;
 mod effect;
+mod futile;
 mod judges;
+mod messages;
 mod moves;
 mod notes;
 mod parts;
 mod replicas;
+mod statements;
 mod world;
 
 pub(super) use moves::{Kind, Mishap, Move};

@@ -5,12 +5,16 @@ use super::{
     parts::{Actor, Pending, Rules, Service},
 };
 use crate::{
-    explore::scenario::{Op, Step, travel_of},
+    explore::{
+        fault_kind::FaultKind,
+        scenario::{Step, travel_of},
+    },
     ids::{LockId, StoreId},
     lease::Deadline,
+    program::Op,
     sim::Task,
     time::Ms,
-    timeline::ast::{Action, Peer, ReadHow, Statement},
+    timeline::ast::{Action, LockFault, Peer, ReadHow, Statement},
 };
 
 /// A fault that the explorer adds to a write.
@@ -19,6 +23,16 @@ pub(crate) enum Mishap {
     ReplyLost,
     Twice,
     Lost,
+}
+
+impl Mishap {
+    pub(crate) fn kind(self) -> FaultKind {
+        match self {
+            Self::ReplyLost => FaultKind::ReplyLost,
+            Self::Twice => FaultKind::Duplicate,
+            Self::Lost => FaultKind::RequestLost,
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -67,7 +81,7 @@ impl Move {
         }
     }
 
-    pub(super) fn is_fault(self) -> bool {
+    pub(crate) fn is_fault(self) -> bool {
         self.loses_answer || matches!(self.kind, Kind::Fault(_) | Kind::Pending(_, Some(_)))
     }
 }
@@ -87,7 +101,7 @@ impl Rules<'_> {
         let next = actor.next_op(scenario);
         match next.as_ref().filter(|_| !actor.waits(scenario)) {
             Some(Op::Do(step)) if self.would_overtake(actor, &scenario.steps[*step]) => {}
-            Some(Op::Do(step)) => {
+            Some(Op::Do(step) | Op::Try(step)) => {
                 all.push(self.of_step(own, Kind::Step, *step));
                 all.extend(self.unanswered(actor, *step));
             }
@@ -102,19 +116,17 @@ impl Rules<'_> {
         for lock in
             scenario.locks().filter(|it| scenario.scripts[actor.index].stops_with.contains(it))
         {
-            if actor.believes(lock) && !actor.is_over(scenario) {
+            if actor.believes(lock) && !actor.is_over(scenario) && !scenario.never_expires(lock) {
                 all.push(Move::of_service(own, Kind::Notice(lock)));
             }
         }
         let has_more = |it: &Pending| matches!(it, Task::GuardedWrite(..) | Task::EndJob { .. });
         let is_running = scenario.client(actor.index).is_some() && actor.client.machine.runs();
-        if self.options.faults > 0
-            && is_running
-            && (next.is_some() || actor.pending.iter().any(has_more))
-        {
+        if is_running && (next.is_some() || actor.pending.iter().any(has_more)) {
             let crash = scenario.own_steps + actor.index;
             all.push(self.of_step(own, Kind::Fault(crash), crash));
         }
+        all.retain(|next| self.allows(*next));
         all
     }
 
@@ -141,16 +153,29 @@ impl Rules<'_> {
             let matters = !scenario.steps[step].insists
                 || scenario.steps[step].ask().is_some_and(|it| it.travel.copy.is_some())
                 || queue.is_some_and(|it| it.trusts_lapsed);
-            if matters && service.part.leases.waits(client, lock) {
+            if matters && !scenario.never_expires(lock) && service.part.leases.waits(client, lock) {
                 all.push(Move::of_service(Some(client.index()), Kind::Lapse(lock)));
             }
         }
-        if self.options.services_fail() {
-            let faults = scenario.own_steps + scenario.timeline.clients.len()..scenario.steps.len();
-            let faults = faults.filter(|step| scenario.steps[*step].action().is_none());
-            all.extend(faults.map(|step| self.of_step(None, Kind::Fault(step), step)));
-        }
+        let faults = scenario.service_faults.clone();
+        all.extend(faults.map(|step| self.of_step(None, Kind::Fault(step), step)));
+        all.retain(|next| self.allows(*next));
         all
+    }
+
+    /// Whether the move is no fault, or one of a kind that may be added.
+    fn allows(self, next: Move) -> bool {
+        let kind = match next.kind {
+            _ if next.loses_answer => FaultKind::ReplyLost,
+            Kind::Pending(_, Some(mishap)) => mishap.kind(),
+            Kind::Fault(step) => match self.scenario.steps[step].statement {
+                Statement::ClientFault(..) => FaultKind::Crash,
+                Statement::LockFault(_, LockFault::Failover { .. }, _) => FaultKind::Failover,
+                _ => FaultKind::Restart,
+            },
+            _ => return true,
+        };
+        self.may_add(kind)
     }
 
     /// Whether a store keeps a lock, and so looks at the lock service.
@@ -167,7 +192,9 @@ impl Rules<'_> {
                 Action::Write(_) | Action::Retry(_) | Action::Raise { .. } | Action::Read { .. },
             ) => (self.keeps_lock(), true),
             Statement::StoreFault(..) => (false, true),
-            Statement::Do(_, Action::Work(_)) | Statement::ClientFault(..) => (false, false),
+            Statement::Do(_, Action::Work(_) | Action::Pause(_)) | Statement::ClientFault(..) => {
+                (false, false)
+            }
             _ => (true, false),
         };
         let is_slow =
@@ -192,7 +219,7 @@ impl Rules<'_> {
             Action::Read { store, row, how: ReadHow::Cache, .. } => {
                 actor.client.machine.memory(*store, *row).is_none()
             }
-            Action::Ask(_) | Action::Raise { .. } | Action::Read { .. } => true,
+            Action::Ask(_) | Action::Mint(_) | Action::Raise { .. } | Action::Read { .. } => true,
             _ => false,
         };
         let instead = self.of_step(Some(actor.index), Kind::Step, step.unanswered.unwrap_or(index));
@@ -245,16 +272,15 @@ impl Rules<'_> {
 
     fn mishaps(self, task: &Pending) -> Vec<Mishap> {
         let Task::Arrive { request, line, .. } = task else { return Vec::new() };
-        if self.options.faults == 0 || request.copy || request.forwarded {
+        if request.copy || request.forwarded {
             return Vec::new();
         }
         let mut action = self.scenario.steps[*line].action().cloned();
         let is_single = action.as_mut().and_then(travel_of).is_some_and(|it| it.copy.is_none());
-        // A timeline's client couldn't react to a lost write.
         let all = [
             (Mishap::ReplyLost, !request.reply_lost),
             (Mishap::Twice, is_single),
-            (Mishap::Lost, self.scenario.is_program && is_single),
+            (Mishap::Lost, is_single),
         ];
         all.into_iter().filter(|it| it.1).map(|it| it.0).collect()
     }

@@ -2,12 +2,13 @@
 
 use crate::{
     explore::{
+        fault_kind::{FaultKind, FaultKinds},
         options::{Options, Reductions},
-        scenario::{Need, Op, Scenario, Step},
+        scenario::{Need, Scenario, Step},
     },
-    ids::{LockId, Value},
+    ids::LockId,
     lease::LockImage,
-    program::Reply,
+    program::{Op, RunningWorker},
     sim::{ClientPart, EventId, LockPart, StorePart, Task},
     time::Ms,
 };
@@ -21,16 +22,27 @@ pub(crate) type Pending = Task<EventId>;
 pub(crate) struct Rules<'s> {
     pub(crate) scenario: &'s Scenario,
     pub(crate) options: Options,
+    pub(crate) fault_kinds: FaultKinds,
     pub(crate) reductions: Reductions,
+}
+
+impl Rules<'_> {
+    /// Whether the explorer may add a fault of this kind.
+    pub(super) fn may_add(self, kind: FaultKind) -> bool {
+        self.options.faults > 0 && self.fault_kinds.contains(kind)
+    }
 }
 
 /// A client, or the faults of one lock or store.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Actor {
     pub(crate) index: usize,
-    /// Its next instruction.
-    pub(crate) at: usize,
-    /// The steps that come before that one, because an answer implied them.
+    pub(crate) worker: RunningWorker,
+    /// It has begun the `wait` that is its next instruction.
+    pub(crate) sleeps: bool,
+    /// Its wait for the lock of its next instruction is counted in `worked`.
+    pub(super) has_waited: bool,
+    /// The steps that come before its next instruction, because an answer implied them.
     pub(crate) implied: Vec<usize>,
     pub(crate) client: ClientPart,
     /// Messages in the order in which they were sent, and then what belongs to jobs.
@@ -39,12 +51,10 @@ pub(crate) struct Actor {
     pub(super) unheard: Vec<(usize, Pending)>,
     /// The steps that wait in a lock's queue.
     pub(crate) queued: Vec<usize>,
-    pub(crate) reply: Option<Reply>,
-    pub(super) value: Option<Value>,
     /// It numbers its own requests, so that the numbers don't depend on what others did before.
     pub(super) writes: u32,
     pub(super) asks: u32,
-    /// With short pauses: how much of each lease its jobs have used since the last renewal, the running one included.
+    /// With short pauses: how much of each lease its jobs and waits have used since the last renewal, the running one included.
     pub(super) worked: LiteMap<LockId, Ms>,
 }
 
@@ -73,13 +83,12 @@ pub(crate) struct Stores {
 
 impl Actor {
     pub(crate) fn next_op(&self, scenario: &Scenario) -> Option<Op> {
-        let next = || scenario.scripts[self.index].code.get(self.at).cloned();
+        let next = || scenario.scripts[self.index].code.get(self.worker.at).cloned();
         self.implied.first().map(|step| Op::Do(*step)).or_else(next)
     }
 
     pub(crate) fn next_step<'s>(&self, scenario: &'s Scenario) -> Option<&'s Step> {
-        let Op::Do(step) = self.next_op(scenario)? else { return None };
-        scenario.steps.get(step)
+        scenario.steps.get(self.next_op(scenario)?.statement()?)
     }
 
     pub(super) fn is_idle(&self) -> bool {
@@ -109,7 +118,7 @@ impl Actor {
         // What an answer implies doesn't wait for other lines.
         let line = self.implied.first().map(|step| scenario.steps[*step].line);
         let is_awaited = |step: usize| {
-            scenario.steps[step].awaited_at <= self.at
+            scenario.steps[step].awaited_at <= self.worker.at
                 && line.is_none_or(|it| it == scenario.steps[step].line)
         };
         let holds_up = |task: &&Pending| match task {
@@ -137,22 +146,11 @@ impl Actor {
 
     /// Follows conditions and jumps up to its next request.
     pub(super) fn branch(&mut self, scenario: &Scenario) {
-        loop {
-            self.at = match scenario.scripts[self.index].code.get(self.at) {
-                Some(Op::Jump(to)) => *to,
-                Some(Op::Unless(condition, to)) => {
-                    match condition.holds(self.reply, self.value, &scenario.timeline.cast) {
-                        true => self.at + 1,
-                        false => *to,
-                    }
-                }
-                _ => return,
-            };
-        }
+        self.worker.branch(&scenario.scripts[self.index].code, &scenario.timeline.cast);
     }
 
     /// Brings it into the one form that all equal actors have.
-    pub(super) fn settle(&mut self, Rules { scenario, options, reductions }: Rules) {
+    pub(super) fn settle(&mut self, Rules { scenario, options, reductions, .. }: Rules) {
         let job = |task: &Pending| match *task {
             Task::EndJob { line, .. } => Some((line, false)),
             Task::RenewForJob(line) => Some((line, true)),
@@ -175,7 +173,7 @@ impl Actor {
             self.branch(scenario);
         }
         if !scenario.is_program {
-            (self.reply, self.value) = (None, None);
+            self.worker = RunningWorker { at: self.worker.at, ..RunningWorker::default() };
         }
         if reductions.forget && self.is_idle() && !self.client.holds_back() {
             self.forget(scenario, options);
@@ -183,9 +181,9 @@ impl Actor {
     }
 
     fn forget(&mut self, scenario: &Scenario, options: Options) {
-        let needs = |need| scenario.scripts[self.index].needs[self.at].contains(&need);
-        self.reply = self.reply.filter(|_| needs(Need::Reply));
-        self.value = self.value.filter(|_| needs(Need::Value));
+        let needs = |need| scenario.scripts[self.index].needs[self.worker.at].contains(&need);
+        self.worker.reply = self.worker.reply.filter(|_| needs(Need::Reply));
+        self.worker.value = self.worker.value.filter(|_| needs(Need::Value));
         self.client.last_request = self.client.last_request.filter(|_| needs(Need::LastWrite));
         // A belief can still end: when the client sets its clock, or isn't paused as its lease expires.
         let may_end = options.lasts() || scenario.scripts[self.index].has_faults;
@@ -195,6 +193,7 @@ impl Actor {
         );
         if self.is_over(scenario) {
             self.writes = 0;
+            self.worked.clear();
         }
     }
 }

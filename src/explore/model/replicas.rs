@@ -2,6 +2,7 @@
 
 use super::parts::{Rules, Service};
 use crate::{
+    explore::fault_kind::FaultKind,
     ids::LockId,
     sim::{Event, EventKind, LockPart},
     time::Ms,
@@ -59,7 +60,7 @@ impl Service {
             }
             let grants =
                 |it: &Event| matches!(it.kind, EventKind::Granted { lock, .. } if lock == *of);
-            if rules.options.services_fail() && events.iter().any(grants) {
+            if rules.may_add(FaultKind::Failover) && events.iter().any(grants) {
                 self.before_grant.insert(*of, before.1);
             }
         }
@@ -81,7 +82,7 @@ impl Service {
 
     fn drop_history(&mut self, rules: Rules) {
         let fails_over = |lock: &LockId| self.failovers.get(lock).is_some_and(|left| *left > 0);
-        self.part.history.retain(|lock, _| fails_over(lock) || rules.options.services_fail());
+        self.part.history.retain(|lock, _| fails_over(lock) || rules.may_add(FaultKind::Failover));
         for (lock, history) in self.part.history.iter_mut() {
             if !fails_over(lock) || rules.scenario.failovers(*lock).all(|lag| lag == Ms::ZERO) {
                 history.drain(..history.len() - 1);

@@ -4,8 +4,9 @@ use super::{
     clocks,
     coverage::Coverage,
     effect::{Making, Touched},
+    futile::{Futile, only_goes_forward},
     judges::{Judges, NONE, Numbers},
-    moves::{Kind, Mishap, Move},
+    moves::{Kind, Move},
     notes::Notes,
     parts::{Actor, Rules, Service, Stores},
 };
@@ -54,6 +55,7 @@ struct ActorFacts {
     moves: Range<u32>,
     is_over: bool,
     wants: Option<LockId>,
+    futile: Option<Futile>,
 }
 
 struct ServiceFacts {
@@ -80,8 +82,7 @@ pub(crate) struct World<'s> {
     /// By choice, the service and the stores if it touches them, and whether a fault may still be added.
     effects: NumberMap<(Choice, u32, u32, bool), Option<Effect>>,
     has_queue: bool,
-    /// The only faults that may be added, if not all may.
-    allowed: Option<Vec<Mishap>>,
+    only_goes_forward: bool,
 }
 
 impl<'s> World<'s> {
@@ -102,7 +103,7 @@ impl<'s> World<'s> {
             moves: Vec::new(),
             effects: NumberMap::default(),
             has_queue: timeline.locks.iter().any(|it| it.queue.is_some()),
-            allowed: None,
+            only_goes_forward: only_goes_forward(scenario),
         };
         let stores = Stores { part: StorePart::new(timeline), in_line: Vec::new() };
         let mut start =
@@ -119,15 +120,9 @@ impl<'s> World<'s> {
         Self { start, ..world }
     }
 
-    /// Adds no other faults than these.
-    pub(crate) fn allow_only(&mut self, mishaps: Vec<Mishap>) {
-        self.allowed = Some(mishaps);
-    }
-
-    fn allows(&self, fault: Move) -> bool {
-        let is_in =
-            |all: &Vec<_>| matches!(fault.kind, Kind::Pending(_, Some(it)) if all.contains(&it));
-        self.allowed.as_ref().is_none_or(is_in)
+    /// From now on, nobody wants to know about these marks. So states that differ only in what their judges remember are equal.
+    pub(crate) fn ignore(&mut self, marks: Marks) {
+        self.judges.ignore(marks);
     }
 
     fn add_moves(&mut self, moves: Vec<Move>) -> Range<u32> {
@@ -142,8 +137,9 @@ impl<'s> World<'s> {
         if number as usize == self.actor_facts.len() {
             let (actor, scenario) = (&self.actors[number], self.rules.scenario);
             let (is_over, wants) = (actor.is_over(scenario), actor.wants(scenario));
+            let futile = Futile::of(actor, scenario).filter(|_| self.only_goes_forward);
             let moves = self.add_moves(self.rules.moves_of_actor(actor));
-            self.actor_facts.push(ActorFacts { moves, is_over, wants });
+            self.actor_facts.push(ActorFacts { moves, is_over, wants, futile });
         }
         number
     }
@@ -190,6 +186,10 @@ impl<'s> World<'s> {
 
     pub(crate) fn stores(&self, state: &[u32]) -> &[FencedStore] {
         &self.stores[state[STORES]].part.machines
+    }
+
+    pub(crate) fn has_started(&self, state: &[u32], actor: usize) -> bool {
+        state[ACTORS + actor] != self.start[ACTORS + actor]
     }
 
     fn may_fail(&self, state: &[u32]) -> bool {
@@ -304,6 +304,35 @@ impl<'s> World<'s> {
         };
         std::iter::successors(awaited(&actor), awaited).take(state.len()).any(|it| it == actor)
     }
+
+    /// Whether this actor waits for a lock that never expires.
+    pub(crate) fn waits_without_end(&self, state: &[u32], actor: usize) -> bool {
+        let wants = self.actor_facts[state[ACTORS + actor] as usize].wants;
+        wants.is_some_and(|lock| self.rules.scenario.never_expires(lock))
+    }
+
+    /// A step that can't matter, and so needn't be tried in any other order.
+    fn futile_step(&self, state: &[u32]) -> Option<Choice> {
+        // A refusal ends its client's belief, and one judge cares when.
+        let ignores_beliefs = self.judges.ignores(marks::of(Property::TwoBelieveTheyHold));
+        if !self.rules.reductions.futile_first || !ignores_beliefs || self.may_fail(state) {
+            return None;
+        }
+        let (service, stores) = (self.service(state), &self.stores[state[STORES]]);
+        // Otherwise, a line could be reported as never reached.
+        let is_covered =
+            |futile: &Futile| futile.lines.iter().all(|line| self.coverage.has_reached(*line));
+        let mut actors = state[ACTORS..].iter().map(|number| &self.actor_facts[*number as usize]);
+        let actor = actors.find(|actor| {
+            actor
+                .futile
+                .as_ref()
+                .is_some_and(|futile| futile.holds(service, stores) && is_covered(futile))
+        })?;
+        let is_step = |next: Move| next.kind == Kind::Step && !next.is_fault();
+        let number = actor.moves.clone().find(|number| is_step(self.moves[*number as usize]))?;
+        Some(Choice { number, variant: 0 })
+    }
 }
 
 impl Model for World<'_> {
@@ -314,14 +343,18 @@ impl Model for World<'_> {
     }
 
     fn actions(&self, state: &[u32], actions: &mut Vec<Choice>) {
+        if let Some(futile) = self.futile_step(state) {
+            return actions.push(futile);
+        }
+        let may_fail = self.may_fail(state);
         let mut add = |moves: &Range<u32>| {
             for number in moves.clone() {
                 let next = self.moves[number as usize];
-                if next.has_variants {
-                    let variants = (0..).take(self.variants(state, next).unwrap_or(1));
+                if may_fail || !next.is_fault() {
+                    let variants =
+                        if next.has_variants { self.variants(state, next) } else { None };
+                    let variants = (0..).take(variants.unwrap_or(1));
                     actions.extend(variants.map(|variant| Choice { number, variant }));
-                } else if !next.is_fault() || self.may_fail(state) && self.allows(next) {
-                    actions.push(Choice { number, variant: 0 });
                 }
             }
         };
@@ -333,7 +366,7 @@ impl Model for World<'_> {
         }
         for (actor, script) in actors().zip(&self.rules.scenario.scripts) {
             let twin = script.twin.filter(|_| self.rules.reductions.twins);
-            if twin.is_none_or(|twin| state[ACTORS + twin] != self.start[ACTORS + twin]) {
+            if twin.is_none_or(|twin| self.has_started(state, twin)) {
                 add(&actor.moves);
             }
         }
@@ -358,14 +391,22 @@ impl Model for World<'_> {
         Some(effect.marks | judged | when(last.is_some_and(is_other), marks::LATE))
     }
 
+    fn is_fault(&self, choice: Choice) -> bool {
+        self.move_of(choice).is_fault()
+    }
+
     fn marks(&self, state: &[u32], is_end: bool) -> Marks {
         let is_half_done =
             is_end && self.judges.watches[state[WATCHES + Watch::STORES]].is_half_done();
         let is_deadlock = self.rules.scenario.timeline.locks.len() > 1
             && (0..state.len() - ACTORS).any(|it| self.is_deadlocked(state, it));
+        let is_stuck = is_end
+            && !is_deadlock
+            && (0..state.len() - ACTORS).any(|actor| self.waits_without_end(state, actor));
         when(self.miss_goal[state[STORES] as usize][usize::from(is_end)], marks::GOAL)
             | when(is_half_done, marks::of(Property::PartialEffect))
             | when(is_deadlock, marks::DEADLOCK)
+            | when(is_stuck, marks::STUCK)
     }
 
     fn bytes(&self) -> usize {

@@ -2,20 +2,22 @@
 
 use super::{
     needs::{Need, needs},
-    step::{Op, Step, given, travel_of},
+    step::{Step, given, travel_of},
 };
 use crate::{
     ids::{ClientId, LockId, StoreId},
+    program::Op,
     time::Ms,
     timeline::{
         Parsed,
         ast::{
-            Action, ClientFault, Goal, Job, Line, LockFault, Span, Statement, StoreFault, Timeline,
-            When,
+            Action, Ask, AskKind, ClientFault, Goal, Job, Line, LockFault, Span, Statement,
+            StoreFault, Timeline, When,
         },
     },
     token::TokenSource,
 };
+use std::ops::Range;
 
 /// What one actor does.
 pub(crate) struct Script {
@@ -34,6 +36,8 @@ pub(crate) struct Scenario {
     pub(crate) is_program: bool,
     /// A fault may lose the answer to any request, not only to a write.
     pub(crate) may_lose_answers: bool,
+    /// What the spans of the steps are about.
+    pub(crate) text: String,
     /// The lines of the text that aren't statements: how each example begins.
     pub(crate) scene: String,
     pub(crate) goals: Vec<Goal>,
@@ -42,6 +46,8 @@ pub(crate) struct Scenario {
     pub(crate) steps: Vec<Step>,
     /// How many steps are from the text.
     pub(crate) own_steps: usize,
+    /// The steps that are faults of locks and stores, and may be added.
+    pub(crate) service_faults: Range<usize>,
     /// A line for each step. Whatever may take time in it does, so that the simulator leaves the rest for later.
     pub(crate) timeline: Timeline,
     /// The clients that, in the own run, go on with an answer unread: it came while they were paused.
@@ -62,6 +68,7 @@ impl Scenario {
         let mut timeline = Timeline { expects: Vec::new(), ..parsed.timeline.clone() };
         let own_steps = steps.len();
         steps.extend(added_faults(&timeline).map(|fault| Step::new(fault, 0)));
+        let service_faults = own_steps + timeline.clients.len()..steps.len();
         let keeps = |it: &&Step| {
             matches!(it.client_fault(), Some(ClientFault::Partition { keeps_messages: true, .. }))
         };
@@ -83,10 +90,12 @@ impl Scenario {
             is_program: false,
             may_lose_answers: false,
             slow_listeners: Vec::new(),
+            text: parsed.text().to_owned(),
             scene,
             goals,
             steps,
             own_steps,
+            service_faults,
             timeline,
             forwards_after,
             scripts,
@@ -118,7 +127,9 @@ impl Scenario {
     }
 
     fn is_same(&self, one: &Op, other: &Op) -> bool {
-        let (Op::Do(one), Op::Do(other)) = (one, other) else { return one == other };
+        let (Some(one), Some(other)) = (one.statement(), other.statement()) else {
+            return one == other;
+        };
         let essence = |index: usize| {
             let Statement::Do(_, action) = &self.timeline.lines[index].statement else {
                 return None;
@@ -133,12 +144,11 @@ impl Scenario {
                 self.has_clock_tokens().then_some(handled_at),
             ))
         };
-        essence(*one).is_some() && essence(*one) == essence(*other)
+        essence(one).is_some() && essence(one) == essence(other)
     }
 
     pub(crate) fn steps_of<'s>(&'s self, code: &'s [Op]) -> impl Iterator<Item = &'s Step> {
-        code.iter()
-            .filter_map(|op| if let Op::Do(step) = op { self.steps.get(*step) } else { None })
+        code.iter().filter_map(|op| self.steps.get(op.statement()?))
     }
 
     /// The client that this actor is, if it's one.
@@ -166,6 +176,28 @@ impl Scenario {
             Some(every) => since_last_renewal(length, every),
             None => used.plus(length),
         }
+    }
+
+    pub(crate) fn never_expires(&self, lock: LockId) -> bool {
+        self.lease(lock) == Ms::FOREVER
+    }
+
+    /// How long other clients can keep this actor waiting for a lock.
+    pub(crate) fn longest_wait(&self, actor: usize, lock: LockId) -> Ms {
+        let delay = self.timeline.locks[lock.index()].settings().lock_delay;
+        let others = self.steps[..self.own_steps]
+            .iter()
+            .filter(|step| step.statement.subject() != self.client(actor));
+        let holds_for = |step: &Step| match step.action() {
+            Some(Action::Ask(Ask {
+                kind: AskKind::Acquire | AskKind::Renew, lock: asked, ..
+            })) if *asked == lock => self.lease(lock).plus(delay),
+            Some(Action::Work(job)) if job.lock == Some(lock) && job.renewing.is_some() => {
+                job.length.value
+            }
+            _ => Ms::ZERO,
+        };
+        others.map(holds_for).fold(Ms::ZERO, Ms::plus)
     }
 
     /// The lock whose lease this step's job renews often enough, as long as its client runs.
@@ -220,6 +252,7 @@ fn untimed(step: &Step, may_be_held_back: bool) -> Statement {
                 Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => {
                     it.gap = Some(given(LATER))
                 }
+                Action::Pause(length) => *length = given(length.value),
                 Action::Work(job) => {
                     job.length = given(job.length.value);
                     job.renewing = job.renewing.map(|it| given(it.value));

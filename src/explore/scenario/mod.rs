@@ -12,4 +12,4 @@ pub(super) use build::{Scenario, since_last_renewal};
 pub(super) use needs::Need;
 pub(super) use of_program::of_program;
 pub(super) use of_timeline::of_timeline;
-pub(super) use step::{Op, Open, Step, given, travel_of};
+pub(super) use step::{Open, Step, given, travel_of};

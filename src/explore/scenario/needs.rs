@@ -1,9 +1,9 @@
 //! What a client may still use at each point of its code. The model forgets the rest, so that more states are equal.
 
-use super::step::{Op, Step};
+use super::step::Step;
 use crate::{
     ids::{LockId, RowId, StoreId},
-    program::Condition,
+    program::{Condition, Op},
     timeline::ast::{Action, ReadHow, Timeline, Travel},
 };
 
@@ -37,7 +37,7 @@ pub(super) fn needs(
             Op::Unless(Condition::Reply(_), to) => [&all[*to][..], &[Need::Reply]].concat(),
             Op::Unless(_, to) => [&all[*to][..], &[Need::Value]].concat(),
             Op::Check(lock) => vec![Need::Grant(timeline.whole(*lock))],
-            Op::Do(step) => {
+            Op::Do(step) | Op::Try(step) => {
                 let step = &steps[*step];
                 // After a fault, a step may get no answer, and replace nothing.
                 live.retain(|need| has_faults || !replaces(step, at, *need, timeline));
@@ -78,7 +78,9 @@ fn uses(step: &Step, timeline: &Timeline) -> [Option<Need>; 2] {
 /// Whether the client has a new one of these by its next instruction.
 fn replaces(step: &Step, at: usize, need: Need, timeline: &Timeline) -> bool {
     match (need, step.action()) {
-        (Need::Reply, Some(action)) => !matches!(action, Action::Work(_) | Action::Retry(_)),
+        (Need::Reply, Some(action)) => {
+            !matches!(action, Action::Work(_) | Action::Pause(_) | Action::Retry(_))
+        }
         (Need::Value, Some(Action::Read { .. })) | (Need::LastWrite, Some(Action::Write(_))) => {
             true
         }

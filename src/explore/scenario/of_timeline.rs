@@ -2,11 +2,12 @@
 
 use super::{
     build::Scenario,
-    step::{Op, Open, Step},
+    step::{Open, Step},
 };
 use crate::{
     ids::{ClientId, LockId, Value, ValueId},
     order,
+    program::Op,
     run::Run,
     sim::{Event, EventId, EventKind, PauseSpan, Place},
     time::Ms,

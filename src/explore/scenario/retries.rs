@@ -2,10 +2,10 @@
 //!
 //! A timeline doesn't show why a client adds twice. The key tells the judges, and the reader, that both writes are one operation.
 
-use super::{build::Scenario, step::Op};
+use super::build::Scenario;
 use crate::{
     ids::{KeyId, RowId, StoreId, Value},
-    program::{Condition, Reply},
+    program::{AfterStatement, Op, Reply, reachable_after},
     timeline::ast::{Action, Statement, Write},
 };
 
@@ -36,17 +36,20 @@ impl Scenario {
             let Op::Do(step) = *op else { continue };
             if matches!(self.steps[step].action(), Some(Action::Retry(_))) {
                 let follows = self.follows_acceptance(code, place);
-                groups.iter_mut().for_each(|group| group.ends_before(&follows));
+                groups.iter_mut().for_each(|group| group.follows.extend(&follows));
             }
             let Some(write) = self.steps[step].write().filter(|write| self.takes_key(write)) else {
                 continue;
             };
             let change = (write.store, write.row, write.value);
             let follows = self.follows_acceptance(code, place);
-            match groups.iter_mut().find(|group| group.change == change && !group.follows[place]) {
+            match groups
+                .iter_mut()
+                .find(|group| group.change == change && !group.follows.contains(&place))
+            {
                 Some(group) => {
                     group.steps.push(step);
-                    group.ends_before(&follows);
+                    group.follows.extend(follows);
                 }
                 None => groups.push(Attempts { change, steps: vec![step], follows }),
             }
@@ -65,32 +68,12 @@ impl Scenario {
             && !way.any(|store| stores[store.index()].policy.value.keeps_keys())
     }
 
-    /// For each instruction: whether the worker may get there after the write at `place` was accepted.
-    fn follows_acceptance(&self, code: &[Op], place: usize) -> Vec<bool> {
-        let mut follows = vec![false; code.len() + 1];
-        // Each with whether that answer is still the worker's last one.
-        let mut open = vec![(place + 1, true)];
-        let mut seen = vec![[false; 2]; code.len() + 1];
-        while let Some((next, is_last)) = open.pop() {
-            if seen[next][usize::from(is_last)] {
-                continue;
-            }
-            seen[next][usize::from(is_last)] = true;
-            follows[next] = true;
-            match code.get(next) {
-                None => {}
-                Some(Op::Jump(to)) => open.push((*to, is_last)),
-                Some(Op::Unless(Condition::Reply(reply), to)) if is_last => {
-                    open.push((if *reply == Reply::Accepted { next + 1 } else { *to }, true));
-                }
-                Some(Op::Unless(_, to)) => open.extend([(next + 1, is_last), (*to, is_last)]),
-                Some(Op::Do(step)) if self.steps[*step].job().is_some() => {
-                    open.push((next + 1, is_last));
-                }
-                Some(_) => open.push((next + 1, false)),
-            }
-        }
-        follows
+    /// The instructions that the worker may get to after the write at `place` was accepted.
+    fn follows_acceptance(&self, code: &[Op], place: usize) -> Vec<usize> {
+        reachable_after(code, place, Reply::Accepted, |op| match op.statement() {
+            Some(step) if self.steps[step].takes_time() => AfterStatement::Unchanged,
+            _ => AfterStatement::Unknown,
+        })
     }
 
     fn new_key(&mut self) -> KeyId {
@@ -107,17 +90,8 @@ struct Attempts {
     /// Where they add, and how much.
     change: (StoreId, RowId, Value),
     steps: Vec<usize>,
-    /// By instruction: the worker may get there after one of them was accepted.
-    follows: Vec<bool>,
-}
-
-impl Attempts {
-    /// These instructions follow an accepted attempt, so none of them is another one.
-    fn ends_before(&mut self, follows: &[bool]) {
-        for (any, this) in self.follows.iter_mut().zip(follows) {
-            *any |= this;
-        }
-    }
+    /// The instructions that may follow an accepted one. None of them is another attempt.
+    follows: Vec<usize>,
 }
 
 fn set_key(statement: &mut Statement, key: KeyId) {

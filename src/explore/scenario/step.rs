@@ -1,26 +1,12 @@
-//! The steps of a scenario, and the code that strings them together.
+//! The steps of a scenario.
 
 use crate::{
     ids::{LockId, Value},
-    program::Condition,
     time::Ms,
     timeline::ast::{
         Action, Ask, AskKind, ClientFault, Job, LockFault, Span, Spanned, Statement, Travel, Write,
     },
 };
-
-/// One instruction of an actor: a client, or the faults of one lock or store.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Op {
-    /// Takes the step with this index.
-    Do(usize),
-    /// A crashed client comes back.
-    Restart,
-    /// A worker asks whether the lock is still its own.
-    Check(LockId),
-    Unless(Condition, usize),
-    Jump(usize),
-}
 
 /// The answer after which a timeline's client does nothing. The text doesn't say what it does after another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -103,6 +89,16 @@ impl Step {
 
     pub(crate) fn job(&self) -> Option<&Job> {
         if let Action::Work(job) = self.action()? { Some(job) } else { None }
+    }
+
+    /// The length of a program's `wait`.
+    pub(crate) fn wait(&self) -> Option<Ms> {
+        if let Action::Pause(length) = self.action()? { Some(length.value) } else { None }
+    }
+
+    /// Whether it's a job or a `wait`, and no request.
+    pub(crate) fn takes_time(&self) -> bool {
+        self.job().is_some() || self.wait().is_some()
     }
 
     pub(crate) fn ask(&self) -> Option<&Ask> {

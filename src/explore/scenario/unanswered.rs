@@ -1,7 +1,7 @@
-//! Prepares a program's scenario for a fault that loses the answer to a lock request, a raise or a read.
+//! Prepares a program's scenario for a fault that loses the answer to a lock request, a `mint`, a raise or a read.
 
 use super::{build::Scenario, needs::needs};
-use crate::timeline::ast::{Action, ReadHow, Statement};
+use crate::timeline::ast::{Action, LockFault, ReadHow, Span, Statement};
 
 impl Scenario {
     pub(crate) fn let_answers_get_lost(&mut self) {
@@ -38,6 +38,14 @@ impl Scenario {
                 if self.timeline.stores[store.index()].policy.value.is_fence() =>
             {
                 Action::Raise { lock, store, row }
+            }
+            // The token is used up, and nobody has it.
+            Action::Mint(lock) => {
+                return Some(Statement::LockFault(
+                    lock,
+                    LockFault::Skip { by: 1 },
+                    Span::default(),
+                ));
             }
             _ => return None,
         };

@@ -18,7 +18,7 @@ pub(crate) enum Deadline {
 }
 
 impl LeaseManager {
-    /// The deadlines that haven't passed, and how far away each one was when it was set.
+    /// The deadlines that are still to come, and how far away each one was when it was set.
     pub(crate) fn deadlines(&self, lock: LockId) -> Vec<(Deadline, Ms)> {
         let Some(state) = self.locks.get(&lock) else { return Vec::new() };
         let mut all = vec![(Deadline::Delay, state.free_from)];
@@ -29,7 +29,7 @@ impl LeaseManager {
             all.push((Deadline::Lease { grant: node.grant, node: Some(place) }, node.until));
             all.push((Deadline::Outage(place), node.up_from));
         }
-        all.retain(|(_, length)| *length > Ms::ZERO);
+        all.retain(|(_, length)| ![Ms::ZERO, Ms::FOREVER].contains(length));
         all
     }
 
@@ -52,6 +52,11 @@ impl LeaseManager {
                 state.settle_nodes(Ms::ZERO);
             }
         }
+    }
+
+    /// Whether a lease, a lock delay or a node's outage may be in the way of the next grant.
+    pub(crate) fn is_taken(&self, lock: LockId) -> bool {
+        self.holder(Ms::ZERO, lock).is_some() || !self.deadlines(lock).is_empty()
     }
 
     /// The client that was granted the lock last.

@@ -179,6 +179,10 @@ const AT_ENDS: [(&str, AtEnd); 3] =
     [("refuse", AtEnd::Refuse), ("wrap", AtEnd::Wrap), ("epoch", AtEnd::Epoch)];
 
 fn lease(cursor: &mut Cursor) -> Result<Spanned<Ms>, Unreadable> {
+    let span = cursor.here().span;
+    if cursor.eat("forever") {
+        return Ok(Spanned { value: Ms::FOREVER, span });
+    }
     let word = cursor.amount(true);
     let lease = cursor.time("lease 10s")?;
     match lease.value {

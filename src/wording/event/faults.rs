@@ -184,6 +184,9 @@ fn holder(event: &Event, lock: Printable, cast: &Cast, lang: Lang) -> String {
         _ => None,
     });
     match grant.map(|grant| (cast.client(grant.holder), grant.expires_at)) {
+        Some((holder, Ms::FOREVER)) => {
+            say!(lang, zh: "{lock}由{holder}持有", en: "{holder} holds {lock}")
+        }
         Some((holder, until)) => say!(lang,
             zh: "{lock}由{holder}持有到{until}",
             en: "{holder} holds {lock} until {until}"),

@@ -70,11 +70,23 @@ fn a_worker_goes_by_its_answers() {
         ),
         (
             "lock L\nworker A:\n acquire\n repeat 3:\n  check\n  if denied: break\n  work 20s",
-            "0s A acquire; expect L holder = A at 1s; 2s A work 20s; expect L free at 23s",
+            "0s A acquire; expect L holder = A at 1s # A check; 2s A work 20s; expect L free at 23s # A check",
         ),
         (
             "lock L queue\nworker A, B:\n try acquire\n if denied: mint",
-            "0s A acquire; expect L holder = A at 1s; 2s B mint",
+            "0s A acquire; expect L holder = A at 1s # B try acquire: denied; 2s B mint",
+        ),
+        (
+            "lock L\nworker A, B:\n try acquire\n if granted: work 1s",
+            "0s A acquire; 1s A work 1s; 3s B acquire",
+        ),
+        (
+            "lock L\nworker A:\n acquire\n wait 2m\n renew\n if denied: mint",
+            "0s A acquire; # 1s A wait 2m; 122s A renew; 123s A mint",
+        ),
+        (
+            "lock L lease forever\nworker A, B, C:\n acquire\n mint",
+            "0s A acquire; 1s A mint; 2s B acquire; 3s C acquire",
         ),
     ];
     for (text, lines) in table {

@@ -1,5 +1,5 @@
 # Times and numbers that are incomplete or ambiguous.
-lock L  lease forever
+lock L  lease endless
 #! 14..21 bad-duration
 lock M  tokens 41
 #! 15..17 unknown-token-source => lock M  tokens from 41

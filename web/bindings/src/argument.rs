@@ -197,6 +197,20 @@ pub fn one_of<T: Copy>(
     })
 }
 
+/// An array of such words. It isn't empty, and isn't longer than the list of words.
+pub fn some_of<T: Copy>(value: &JsValue, argument: &str, named: &[(&str, T)]) -> Outcome<Vec<T>> {
+    let most = u32::try_from(named.len()).unwrap_or(u32::MAX);
+    let read =
+        |key: JsValue| Reflect::get(value, &key).map_err(|cause| unreadable(argument, &cause));
+    let length = if is_array(value) { whole(&read("length".into())?, most) } else { None };
+    let Some(length @ 1..) = length else {
+        return Err(expected(argument, &format!("an array of 1 to {most} words"), value));
+    };
+    (0..length)
+        .map(|index| one_of(&read(index.into())?, &format!("{argument}[{index}]"), named))
+        .collect()
+}
+
 /// A policy's name, as the core serialises it.
 pub fn policy_name(policy: Policy) -> Option<String> {
     serde_wasm_bindgen::to_value(&policy).ok()?.as_string()

@@ -8,7 +8,7 @@ use crate::{
     source::readable,
 };
 use fencelab::{
-    explore::{self, Options},
+    explore::{self, Explorer, FaultKind, Options},
     ids::StoreId,
 };
 use js_sys::Function;
@@ -20,11 +20,12 @@ use wasm_bindgen::prelude::*;
 const FAULTS_MAX: u32 = 8;
 const STATES_MAX: u32 = 20_000_000;
 
-const KNOWN: [&str; 9] = [
+const KNOWN: [&str; 10] = [
     "shortPauses",
     "clocksAgree",
     "inOrder",
     "faults",
+    "faultKinds",
     "onlyClientsFail",
     "statesMax",
     "fix",
@@ -33,7 +34,7 @@ const KNOWN: [&str; 9] = [
 ];
 
 struct Wanted {
-    options: Options,
+    explorer: Explorer,
     fix: bool,
     policies: bool,
     on_progress: Option<Function>,
@@ -43,7 +44,8 @@ impl Wanted {
     fn of(given: &JsValue) -> Outcome<Self> {
         let mut options = Options::default();
         if given.is_undefined() {
-            return Ok(Self { options, fix: false, policies: false, on_progress: None });
+            let explorer = Explorer::new(options);
+            return Ok(Self { explorer, fix: false, policies: false, on_progress: None });
         }
         let given = Properties::only(given, "options", &KNOWN)?;
         let or = |key, default| {
@@ -54,17 +56,22 @@ impl Wanted {
         options.clocks_agree = or("clocksAgree", options.clocks_agree)?;
         options.in_order = or("inOrder", options.in_order)?;
         options.only_clients_fail = or("onlyClientsFail", options.only_clients_fail)?;
-        let faults = given.if_there("faults", up_to(FAULTS_MAX))?.unwrap_or_default();
+        let kinds = given.if_there("faultKinds", fault_kinds)?;
+        let faults = given.if_there("faults", up_to(FAULTS_MAX))?.unwrap_or(kinds.is_some().into());
         options.faults = u8::try_from(faults).unwrap_or_default();
         let states = given.if_there("statesMax", up_to(STATES_MAX))?;
         options.states_max = states.unwrap_or(options.states_max);
         Ok(Self {
-            options,
+            explorer: Explorer::new(options).only(kinds.as_deref().unwrap_or(&FaultKind::ALL)),
             fix: or("fix", false)?,
             policies: or("policies", false)?,
             on_progress: given.if_there("onProgress", argument::function)?,
         })
     }
+}
+
+fn fault_kinds(value: &JsValue, name: &str) -> Outcome<Vec<FaultKind>> {
+    argument::some_of(value, name, &FaultKind::ALL.map(|kind| (kind.as_text(), kind)))
 }
 
 fn up_to(max: u32) -> impl FnOnce(&JsValue, &str) -> Outcome<u32> {
@@ -83,7 +90,7 @@ pub fn explore(
     #[wasm_bindgen(unchecked_param_type = "string")] text: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "ExploreOptions")] options: &JsValue,
 ) -> Outcome {
-    let Wanted { options, fix, policies, on_progress } = Wanted::of(options)?;
+    let Wanted { explorer, fix, policies, on_progress } = Wanted::of(options)?;
     let source = readable(text)?;
     let naming = source.naming();
     let mut thrown = None;
@@ -98,18 +105,18 @@ pub fn explore(
             }
         }
     };
-    let tried = explore::report(&source.document.parsed, options, &mut progress);
+    let tried = explorer.report(&source.document.parsed, &mut progress);
     let tried = tried.ok_or_else(|| bad_argument("text", "text is a program with errors"))?;
     let store = StoreId(0);
-    let table = policies
-        .then(|| explore::policy_reports(&source.document.parsed, store, options, &mut progress));
+    let table =
+        policies.then(|| explorer.policy_reports(&source.document.parsed, store, &mut progress));
     let (mut fixed, mut from_read) = (None, None);
     match tried.answer {
         explore::Answer::Broken if fix => {
-            fixed = explore::fix(&source.document.parsed, options, &mut progress);
+            fixed = explorer.fix(&source.document.parsed, &mut progress);
         }
         explore::Answer::Safe | explore::Answer::NothingToBreak if fix => {
-            from_read = explore::from_read(&source.document.parsed, options, &mut progress);
+            from_read = explorer.with_from_read(&source.document.parsed, &mut progress);
         }
         _ => {}
     }

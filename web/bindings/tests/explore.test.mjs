@@ -82,6 +82,15 @@ test("a timeline that leaves something open comes back as a program", () => {
   thrown("unreadable-timeline", () => explore("A flies"));
 });
 
+test("kinds of fault can be chosen", () => {
+  const turns = "lock L  lease forever\nworker A, B:\n  acquire\n  release\n";
+  assert.equal(explore(turns, { faultKinds: ["crash"] }).answer, "broken");
+  const { answer, faultKinds } = explore(turns, { faults: 2, faultKinds: ["restart", "duplicate"] });
+  assert.deepEqual([answer, faultKinds], ["safe", ["duplicate", "restart"]]);
+  refuses("options.faultKinds[1]", () => explore(turns, { faultKinds: ["crash", "crashes"] }));
+  for (const faultKinds of ["crash", []]) refuses("options.faultKinds", () => explore(turns, { faultKinds }));
+});
+
 test("an option that doesn't fit is refused by name", () => {
   for (const [name, value] of [["shortPauses", 1], ["faults", -1], ["faults", 256], ["statesMax", "9"], ["onProgress", {}]]) {
     refuses(`options.${name}`, () => explore(fixed, { [name]: value }));

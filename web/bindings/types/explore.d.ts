@@ -1,5 +1,8 @@
 // What comes of trying every order of events.
 
+/** A kind of fault that isn't in the text. Only a program's writes get lost (`"request-lost"`). */
+export type FaultKind = "crash" | "reply-lost" | "request-lost" | "duplicate" | "failover" | "restart";
+
 /** What to assume, and how far to go. */
 export interface ExploreOptions {
   /** No pause and no message outlasts a lease. Default: `false`. */
@@ -8,8 +11,10 @@ export interface ExploreOptions {
   clocksAgree?: boolean;
   /** What a client sends to a store arrives in order. Default: `true`. */
   inOrder?: boolean;
-  /** Also try up to this many faults that the text doesn't have, in each order, at most 8. Default: 0. */
+  /** Also try up to this many faults that the text doesn't have, in each order, at most 8. Default: 0, or 1 with `faultKinds`. */
   faults?: number;
+  /** Only try faults of these kinds. Default: all. */
+  faultKinds?: readonly FaultKind[];
   /** Of these, only try faults of clients and messages, not of the lock service and the stores. Default: `false`. */
   onlyClientsFail?: boolean;
   /** Stop after this many states, at most 20,000,000. Default: 1,000,000. */
@@ -37,7 +42,7 @@ export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | 
 /** An order in which something goes wrong. */
 export interface Example {
   problem: Property | "goal" | "deadlock" | "starved";
-  /** The same as `problem` if that's a property, and otherwise the nearest one. */
+  /** The same as `problem` if that's a property, and otherwise one that `text` violates or, if there's none, the nearest. */
   property: Property;
   /** The name of the problem. */
   name: Words;
@@ -59,8 +64,13 @@ export interface Explored {
   states: number;
   /** Every order was tried. If not, more may go wrong than was found. */
   complete: boolean;
-  /** What makes it broken, the worst first: a violated goal or, without goals, each kind of harm. A program's deadlock is harm. */
+  /**
+   * What makes it broken: a violated goal or, without goals, each kind of harm. Workers that wait in vain are harm. The first
+   * example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
+   */
   broken: Example[];
+  /** It's broken, but only if a pause or a message outlasts a lease. */
+  needsLongPause: boolean;
   /** What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain. */
   harm: Example[];
   /** For a broken timeline, the order that works and differs least: one step happens earlier or later. */
@@ -82,6 +92,8 @@ export interface Explored {
   bounds: Words[];
   /** Which faults were tried, and which weren't. */
   faults: Words;
+  /** The kinds of fault that were tried. */
+  faultKinds: FaultKind[];
   /** What can happen under each policy of `store`, if asked for. Without `fits`, the writes don't carry what it compares. */
   policies: { store: string; policy: Policy; name: Words; text: string; fits: boolean; answer: ExploreAnswer; broken: Example[] }[];
 }

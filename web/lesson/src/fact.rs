@@ -112,6 +112,8 @@ impl Asked<'_> {
     fn in_words(&self, time: Ms) -> String {
         let text = time.to_string();
         match self.lang {
+            Lang::Zh if time == Ms::FOREVER => "永久".to_owned(),
+            Lang::En if time == Ms::FOREVER => text,
             Lang::Zh => text,
             // A no-break space keeps a number and its unit on one line.
             Lang::En => {

@@ -100,6 +100,9 @@ impl Facts<'_> {
             Some(whole) => {
                 tell!(self, zh: "{name}是{whole}的另一半。", en: "{name} is the other half of {whole}.")
             }
+            None if lease == Ms::FOREVER => {
+                tell!(self, zh: "{name}永不到期。", en: "{name} never expires.")
+            }
             None => {
                 tell!(self, zh: "{name}的租约是{lease}。", en: "Leases on {name} last {lease}.")
             }

@@ -3,7 +3,7 @@
 use crate::view::Words;
 use fencelab::{
     JSON_VERSION,
-    explore::{Answer, Example, Finding, Fix, Near, PolicyReport, Reason, Report},
+    explore::{Answer, Example, FaultKind, Finding, Fix, Near, PolicyReport, Reason, Report},
     ids::StoreId,
     store::Policy,
     wording::{self, Lang, report as words},
@@ -30,6 +30,8 @@ pub(super) struct ExploredView<'a> {
     assumed: Vec<Words>,
     bounds: Vec<Words>,
     faults: Words,
+    fault_kinds: &'a [FaultKind],
+    needs_long_pause: bool,
     policies: Vec<PolicyView<'a>>,
 }
 
@@ -113,7 +115,9 @@ impl<'a> ExploredView<'a> {
                 .iter()
                 .map(|it| Words::of(|lang| words::bound(*it, lang)))
                 .collect(),
-            faults: Words::of(|lang| wording::faults(&report.options, lang)),
+            faults: Words::of(|lang| words::faults(report, lang)),
+            fault_kinds: &report.fault_kinds,
+            needs_long_pause: report.needs_long_pause,
             policies: table.iter().map(row).collect(),
         }
     }

@@ -108,7 +108,9 @@ pub(super) fn steps(
 fn statement(instruction: &Instruction) -> Option<(u32, String)> {
     match instruction {
         Instruction::Do { line, text, tries: true } => Some((*line, format!("try {text}"))),
-        Instruction::Do { line, text, .. } => Some((*line, text.clone())),
+        Instruction::Do { line, text, .. } | Instruction::Wait { line, text, .. } => {
+            Some((*line, text.clone()))
+        }
         Instruction::Check { line, .. } => Some((*line, "check".to_owned())),
         _ => None,
     }

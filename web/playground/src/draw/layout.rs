@@ -141,9 +141,12 @@ impl Layout {
         Self { width: width(run, self.view), ..self }
     }
 
-    /// The x of a time.
+    /// The x of a time. What never ends runs out of the diagram.
     #[must_use]
     pub fn x(&self, at: Ms) -> f64 {
+        if at == Ms::FOREVER {
+            return self.width + MARGIN;
+        }
         self.left + f64::from(at.0) / f64::from(self.end.0) * self.length_of_axis()
     }
 

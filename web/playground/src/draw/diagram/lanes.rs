@@ -134,7 +134,7 @@ fn bar(
     let width = (right - x).max(2.0);
     // If the bar begins left of the view, its text starts at the edge of the view.
     let least = x.max(canvas.layout.view.left) + 6.0;
-    let (y, until) = (top + height / 2.0, right - 4.0);
+    let (y, until) = (top + height / 2.0, right.min(canvas.layout.width) - 4.0);
     let text = texts
         .iter()
         .find_map(|text| Some((text, canvas.room.fit(least, until, y, text_width(text, SMALL))?)));
@@ -157,7 +157,8 @@ fn lock_lane(canvas: &Canvas, lock: LockId, y: f64) -> Shape {
             Some(token) => format!("{client} · {token}"),
             None => client.to_string(),
         };
-        let drawn = bar(canvas, "fl-held", lease.from, lease.until, bar_at, &[text]);
+        let texts = with_endless(canvas, lease, vec![text]);
+        let drawn = bar(canvas, "fl-held", lease.from, lease.until, bar_at, &texts);
         group().key(lease.granted.0.into()).with(drawn)
     });
     group().with_all(bars)
@@ -215,7 +216,7 @@ fn lease_line(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
 /// The lease while it is valid, and a dashed bar if the client still believes in it after it expired.
 fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
     let (top, height) = above(canvas, y);
-    let token = token_texts(canvas, lease.token);
+    let token = with_endless(canvas, lease, token_texts(canvas, lease.token));
     let (from, until) = (canvas.layout.x(lease.until), canvas.layout.x(lease.believed_until));
     let belief = match lease.believed_until > lease.until {
         true => bar(
@@ -235,6 +236,17 @@ fn lease_bars(canvas: &Canvas, lease: &LeaseSpan, y: f64) -> Shape {
         .with(group().with(belief))
         .with(bar(canvas, "fl-valid", lease.from, lease.until, (top, height), &token))
         .with(line(from, top - 3.0, from, top + height + 3.0).class(edge))
+}
+
+/// The texts for a lease's bar. If it never ends, those that say so come first.
+fn with_endless(canvas: &Canvas, lease: &LeaseSpan, mut texts: Vec<String>) -> Vec<String> {
+    if lease.until == Ms::FOREVER {
+        let start = texts.first().map_or_else(String::new, |text| format!("{text} · "));
+        for ending in ["∞", words(canvas.lang).never_expires] {
+            texts.insert(0, format!("{start}{ending}"));
+        }
+    }
+    texts
 }
 
 /// The token as a phrase and as a bare number.

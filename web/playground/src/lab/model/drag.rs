@@ -54,7 +54,7 @@ impl Drag {
         let run = &picture.run;
         let ends = run.leases.iter().flat_map(|lease| [lease.until, lease.believed_until]);
         let mut edges: Vec<Ms> = run.events.iter().map(|event| event.at).chain(ends).collect();
-        edges.retain(|edge| *edge != handle.at);
+        edges.retain(|edge| ![handle.at, Ms::FOREVER].contains(edge));
         edges.extend(flips.iter().map(|flip| flip.at));
         order::unique(&mut edges, |edge| u64::from(edge.0));
         Self {

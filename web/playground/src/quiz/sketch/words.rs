@@ -105,6 +105,9 @@ pub fn pause(is_crash: bool, length: Ms, lang: Lang) -> String {
 
 /// A lease, for those who don't see the picture.
 pub fn lease(holder: &str, until: Ms, lang: Lang) -> String {
+    if until == Ms::FOREVER {
+        return say!(lang, zh: "由{holder}持有，永不到期", en: "held by {holder}, and never expires");
+    }
     say!(lang, zh: "由{holder}至少持有到{until}", en: "held by {holder} at least up to {until}")
 }
 

@@ -1,0 +1,244 @@
+//! Which example the explorer shows, and what its answer says about it.
+
+use fencelab::{
+    explore::{Answer, Explorer, FaultKind, Options, Problem, Reason, Report, explore},
+    run,
+    sim::EventKind,
+    timeline::{ast::Property, parse},
+    wording::{Lang, report as words},
+};
+use std::ops::ControlFlow;
+
+fn by(explorer: Explorer, text: &str) -> Report {
+    let report = explorer.report(&parse(text), &mut |_| ControlFlow::Continue(()));
+    report.ok_or(text).expect("it has no errors")
+}
+
+fn tried(text: &str) -> Report {
+    by(Explorer::new(Options::default()), text)
+}
+
+fn short_pauses() -> Explorer {
+    Explorer::new(Options { short_pauses: true, ..Options::default() })
+}
+
+fn one_fault() -> Explorer {
+    Explorer::new(Options { faults: 1, ..Options::default() })
+}
+
+/// Two workers that do these statements, which `; ` separates.
+fn program(scene: &str, statements: &str) -> String {
+    format!("{scene}\nworker A, B:\n  {}\n", statements.replace("; ", "\n  "))
+}
+
+#[test]
+fn a_bug_gets_an_example_without_a_pause_and_its_fix_says_that_it_takes_one() {
+    let scene = "lock L\nstore S = \"0\"\nfinally S = 2";
+    let bug = tried(&program(scene, "read; acquire; write +1 from read; release"));
+    assert!(!bug.needs_long_pause && !bug.broken[0].text.contains("pause"), "{bug:?}");
+    let text = program(scene, "acquire; read; write +1 from read; release");
+    let fix = tried(&text);
+    assert!(fix.needs_long_pause && fix.broken[0].text.contains("pause"), "{fix:?}");
+    assert!(
+        words::answer(&fix, Lang::En)
+            .ends_with("That takes a pause or a slow message that outlasts a lease.")
+    );
+    assert!(words::answer(&fix, Lang::Zh).ends_with("只有暂停或消息延迟超过租约时才会这样。"));
+    assert_eq!(by(short_pauses(), &text).answer, Answer::Safe);
+}
+
+#[test]
+fn a_fault_comes_before_a_long_pause_and_no_fault_before_both() {
+    let scene = "lock L\nstore S = \"0\"\nalways S <= 1";
+    let lost = one_fault().only(&[FaultKind::ReplyLost]);
+    let retries = by(
+        lost,
+        &program(
+            scene,
+            "acquire; read; if value = 0:;   write +1;   if unanswered: retry; release",
+        ),
+    );
+    let example = &retries.broken[0].text;
+    assert!(
+        example.contains("reply lost") && !example.contains("pause") && !retries.needs_long_pause,
+        "{example}"
+    );
+    let late = by(one_fault(), &program(scene, "read; acquire; if value = 0: write +1; release"));
+    let example = &late.broken[0].text;
+    assert!(["lost", "copy", "pause"].iter().all(|word| !example.contains(word)), "{example}");
+}
+
+#[test]
+fn with_short_pauses_nobody_idles_in_the_example() {
+    for (job, goal) in [
+        ("work 45s", ""),
+        ("work 45s", "finally S = 2"),
+        ("wait 45s", ""),
+        ("work 20s; wait 20s", ""),
+    ] {
+        let scene = format!("lock L lease 30s\nstore S = \"0\"\n{goal}");
+        let text = program(&scene, &format!("acquire; read; {job}; write +1 from read; release"));
+        for explorer in [short_pauses(), Explorer::new(Options::default())] {
+            let example = by(explorer, &text).broken.remove(0).text;
+            let events = run(&parse(&example).timeline).events;
+            let time_of = |is_it: fn(EventKind) -> bool, client| {
+                let own =
+                    |kind: EventKind| is_it(kind) && kind.client().is_some_and(|id| id.0 == client);
+                events.iter().find(|event| own(event.kind)).expect("it happens").at
+            };
+            for client in 0..2 {
+                let read = time_of(|kind| matches!(kind, EventKind::ReadServed { .. }), client);
+                let written = time_of(|kind| matches!(kind, EventKind::WriteSent { .. }), client);
+                assert!((40_000..53_000).contains(&written.minus(read).0), "{example}");
+            }
+            assert!(!example.contains("pause"), "{example}");
+        }
+    }
+}
+
+#[test]
+fn an_example_keeps_the_readers_numbers_and_lines() {
+    let scene = "lock L lease 1h\nstore S = \"0\"\nfinally S = 2";
+    let example = |statements| tried(&program(scene, statements)).broken.remove(0).text;
+    let long = example("acquire; read; wait 5m; work 2h; write +1 from read");
+    assert!(
+        ["lease 1h", "A wait 5m", "A work 2h"].iter().all(|line| long.contains(line)),
+        "{long}"
+    );
+    let skips = example("try acquire; if denied: stop; work 1s; write +1");
+    assert!(skips.contains("B acquire  # try acquire: denied"), "{skips}");
+    let ignores = example("try acquire; if granted: write +1; work 1s");
+    assert!(ignores.contains("# B try acquire: denied"), "{ignores}");
+}
+
+#[test]
+fn a_headline_names_only_harm_that_its_example_has() {
+    // A repeated job needs no pause here, and a lost write does.
+    let report =
+        tried(&program("lock L\nstore S", "work 1s task daily; acquire; write \"x\"; release"));
+    let problems: Vec<_> = report.broken.iter().map(|finding| finding.problem).collect();
+    assert_eq!(
+        problems,
+        [Property::JobRanTwice, Property::AcknowledgedWriteLost].map(Problem::Property)
+    );
+    assert_eq!(words::answer(&report, Lang::En), "It can go wrong: job ran twice.");
+    assert_eq!(words::other_harm(&report, Lang::En), "acknowledged write lost");
+}
+
+#[test]
+fn each_broken_property_of_our_timelines_is_violated_by_its_text() {
+    let mut count = 0;
+    for (name, text) in crate::support::fixtures("ok") {
+        let options = Options { states_max: 2_000, ..Options::default() };
+        let explored = explore(&parse(&text), options, &mut |_| ControlFlow::Continue(()))
+            .expect("it has no errors");
+        for example in explored.broken {
+            let verdicts = run(&parse(&example.text).timeline).verdicts;
+            assert!(
+                verdicts
+                    .iter()
+                    .any(|verdict| verdict.property == example.property && !verdict.holds()),
+                "{name:?}"
+            );
+            count += 1;
+        }
+    }
+    assert!(count > 10, "only {count} examples");
+    let used_up = tried(include_str!("../timelines/ok/bits-refuse.tl"));
+    assert_eq!((used_up.answer, used_up.reason), (Answer::NothingToBreak, Some(Reason::Starved)));
+}
+
+#[test]
+fn only_the_chosen_kinds_of_fault_are_tried() {
+    let once = "store S = \"0\"\nworker A:\n  write +1\nfinally S = 1\n";
+    let turns = program("lock L lease forever", "acquire; release");
+    let fenced =
+        program("lock L\nstore S accepts token >= seen watermark volatile", "acquire; write \"x\"");
+    let job = program("lock L lease forever", "try acquire; if denied: stop; work 1s; release");
+    for (text, harmful) in [
+        (once, &[FaultKind::Crash, FaultKind::RequestLost, FaultKind::Duplicate][..]),
+        (&turns, &[FaultKind::Crash, FaultKind::ReplyLost]),
+        (&fenced, &[FaultKind::Duplicate, FaultKind::Failover, FaultKind::Restart]),
+        (&job, &[FaultKind::ReplyLost, FaultKind::Failover]),
+    ] {
+        let breaks =
+            |kind: &FaultKind| by(one_fault().only(&[*kind]), text).answer == Answer::Broken;
+        assert_eq!(
+            FaultKind::ALL.into_iter().filter(breaks).collect::<Vec<_>>(),
+            harmful,
+            "{text}"
+        );
+    }
+    let safe = by(one_fault().only(&[FaultKind::Duplicate]), &turns);
+    assert!(words::answer(&safe, Lang::En).contains("with up to 1 fault, only duplicate)"));
+    assert!(
+        words::faults(&safe, Lang::En)
+            .contains("have: writes that arrive twice. Not tried: crashes, ")
+    );
+}
+
+#[test]
+fn waiting_for_ever_is_harm() {
+    let endless = "lock L lease forever";
+    for statements in ["acquire", "acquire; acquire; release"] {
+        for scene in [endless, "lock L lease forever queue", "lock L lease forever on 3 nodes"] {
+            // A worker that could still crash is stuck all the same.
+            for explorer in [
+                Explorer::new(Options::default()),
+                short_pauses(),
+                one_fault().only(&[FaultKind::Crash]),
+            ] {
+                let report = by(explorer, &program(scene, statements));
+                assert_eq!(
+                    (report.answer, report.broken[0].problem),
+                    (Answer::Broken, Problem::Starved),
+                    "{scene}: {statements}"
+                );
+            }
+        }
+    }
+    assert_eq!(tried(&program(endless, "repeat 2: try acquire")).answer, Answer::Safe);
+    assert_eq!(
+        tried(&program(endless, "acquire; work 24h while held renewing every 1m; release")).answer,
+        Answer::Safe
+    );
+    let crashed = by(one_fault(), &program(endless, "acquire; release"));
+    assert_eq!(
+        words::answer(&crashed, Lang::En),
+        "It can go wrong: B couldn't get L: A crashed while holding it."
+    );
+    let timeline = tried("lock L lease forever\nB acquire\nB release\nA acquire");
+    assert_eq!((timeline.answer, timeline.reason), (Answer::NothingToBreak, Some(Reason::Starved)));
+}
+
+#[test]
+fn waiting_uses_up_a_lease() {
+    let adds = |middle: &str| {
+        format!("acquire L; read under L; {middle}; write +1 from read under L; release L")
+    };
+    let answer = |more: &str, middle| {
+        let scene = format!("lock L\nlock M lease 6s\nstore S = \"0\"\nfinally S = 2\n{more}");
+        by(short_pauses(), &program(&scene, &adds(middle))).answer
+    };
+    assert_eq!(answer("", "wait 9s"), Answer::Safe);
+    assert_eq!(answer("", "wait 5s; wait 5s"), Answer::Broken);
+    assert_eq!(answer("", "wait 5s; renew L; wait 5s"), Answer::Safe);
+    let second_lock = "acquire M; wait 5s; release M";
+    assert_eq!(answer("", second_lock), Answer::Safe);
+    assert_eq!(answer("worker C:\n  acquire M", second_lock), Answer::Broken);
+}
+
+#[test]
+fn eight_fenced_workers_get_an_answer() {
+    let text = include_str!("../cases/programs/four-workers.safe.tl")
+        .replace("A, B, C, D", "A, B, C, D, E, F, G, H");
+    let report = tried(&text);
+    assert_eq!((report.answer, report.unreached), (Answer::Safe, Vec::new()));
+}
+
+#[test]
+fn a_rejected_retry_is_named_although_it_does_no_harm() {
+    let report = tried(include_str!("../timelines/incidents/b14-refused-retry.without.tl"));
+    assert_eq!(report.reason, Some(Reason::NoLateWrite));
+    assert!(words::answer(&report, Lang::En).contains("But a store can reject the lock holder"));
+}
