@@ -39,7 +39,7 @@ pub struct Assumptions {
     #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = fault_kind())]
     fault_kinds: Vec<FaultKind>,
     /// Of these faults, only try those of clients and messages: the lock service and the stores never fail
-    #[arg(long)]
+    #[arg(long, conflicts_with = "fault_kinds")]
     only_clients_fail: bool,
     /// Stop after this many states
     #[arg(long, default_value_t = Options::default().states_max)]

@@ -17,7 +17,7 @@ mod served;
 mod site;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
-use fencelab::{printable::visible, program::Document, wording::Lang};
+use fencelab::{printable::visible, program::Document, say, time::Ms, wording::Lang};
 use std::{
     io::{IsTerminal, Write},
     path::{Path, PathBuf},
@@ -350,11 +350,17 @@ fn run(file: &Path, lang: Lang, json: bool) -> Answer {
         }
     };
     // The JSON is about the timeline that a program became.
-    let err = if json && document.is_program {
+    let mut err = if json && document.is_program {
         report::warnings(&document, file, lang)
     } else {
         String::new()
     };
+    if document.is_program && run.end == Ms::MAX {
+        let why = say!(lang,
+            zh: "这次运行到了24h，时间线到此为止，租约和任务都被截短，后面的结果不作数。explore没有这个限制",
+            en: "this run reaches 24 h, where a timeline ends and cuts leases and jobs short, so what follows means nothing; `explore` has no such limit");
+        err += &files::about(file, &why, lang);
+    }
     Answer {
         out: output,
         err,

@@ -43,10 +43,13 @@ pub(super) fn is_due(world: &World, state: &[u32], index: usize) -> bool {
     let works =
         actor.sleeps || actor.pending.iter().any(|task| matches!(task, Task::EndJob { .. }));
     let has_request = match actor.next_op(scenario) {
-        // A client that waits for a lock asks again whenever it likes.
-        Some(Op::Do(step)) => {
-            scenario.steps[step].action().is_some() && !scenario.steps[step].insists
-        }
+        Some(Op::Do(step)) => match scenario.steps[step].acquires() {
+            // A client that waits for a lock asks again whenever it likes, unless that uses up another lease.
+            Some(lock) if scenario.steps[step].insists => {
+                actor.has_waited && !world.service(state).part.leases.is_taken(lock)
+            }
+            _ => scenario.steps[step].action().is_some(),
+        },
         Some(Op::Try(_) | Op::Check(_)) => true,
         Some(Op::Unless(..) | Op::Jump(_) | Op::Restart) | None => false,
     };

@@ -18,6 +18,7 @@ use crate::{
     run::{Run, run},
     sim::{Event, EventId, EventKind},
     store::Policy,
+    time::Ms,
     timeline::{
         Parsed,
         ast::{Action, Property, StoreFault},
@@ -62,11 +63,16 @@ impl Explorer {
         let subject = Subject::for_search(parsed, self)?;
         let report = answer(&subject, self, progress);
         if report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed) {
-            for text in scaled(&subject.text, &subject.own) {
+            for (text, factor) in scaled(&subject.text, &subject.own) {
                 let Some(subject) = Subject::for_search(&parse(&text), self) else { continue };
                 let mut other = answer(&subject, self, progress);
                 if other.answer == Answer::Broken {
                     other.bounds.push(Bound::Scaled);
+                    for finding in
+                        other.broken.iter_mut().chain(&mut other.harm).chain(&mut other.possible)
+                    {
+                        finding.text.insert_str(0, &format!("# all times {factor}\n"));
+                    }
                     return Some(Report { near: None, ..other });
                 }
             }
@@ -87,7 +93,9 @@ fn answer(
     // A run that was cut short has no end at which a task could be half done, or a goal missed. And one run doesn't
     // show whether a client that was denied would go on waiting.
     let unsure = marks::STUCK | when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
-    let own_marks = marks::of_run(own, run) & !unsure;
+    // At the end of a timeline's day, every lease and every job ends at once. A program has no such limit.
+    let is_squeezed = scenario.is_program && run.end == Ms::MAX;
+    let own_marks = when(!is_squeezed, marks::of_run(own, run) & !unsure);
     let wanted = !(marks::LATE | marks::FOREIGN_RELEASE);
     let found = find(&mut world, (wanted, decisive, own_marks), progress);
     let shown = found.ways.iter().fold(own_marks & wanted, |all, way| all | way.mark);

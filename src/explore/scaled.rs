@@ -9,14 +9,20 @@ use crate::{
 /// A text whose times are all between these has room enough.
 const ROOMY: [Ms; 2] = [Ms(100), Ms(600_000)];
 
-/// The versions of a plainly spelled text that leave more room, the closest first. `own` is its own run, which knows the defaults.
-pub(super) fn scaled(text: &str, own: &Parsed) -> Vec<String> {
+/// The versions of a plainly spelled text that leave more room, the closest first, each with its factor such as `÷ 10`. `own` is its own run, which knows the defaults.
+pub(super) fn scaled(text: &str, own: &Parsed) -> Vec<(String, String)> {
     let text = with_defaults(text, own);
     let times: Vec<_> = words(&text).filter_map(|it| it.1).filter(|it| *it > Ms::ZERO).collect();
     let longer =
         [(1_000, 1), (10, 1)].into_iter().filter(|_| times.iter().any(|it| *it < ROOMY[0]));
     let shorter = [(1, 10), (1, 100)].into_iter().filter(|_| times.iter().any(|it| *it > ROOMY[1]));
-    longer.chain(shorter).filter_map(|factor| multiplied(&text, factor)).collect()
+    let label = |(times, divisor)| {
+        if divisor == 1 { format!("× {times}") } else { format!("÷ {divisor}") }
+    };
+    longer
+        .chain(shorter)
+        .filter_map(|factor| Some((multiplied(&text, factor)?, label(factor))))
+        .collect()
 }
 
 /// `None` unless every time stays exact.

@@ -35,12 +35,18 @@ fn cost(world: &World, state: &[u32], next: Move, last: Option<usize>) -> u32 {
         |step: usize| scenario.steps[step].job().is_some() && scenario.keeps_alive(step).is_none();
     let is_behind =
         (0..next.actor.unwrap_or(0)).flat_map(pending).any(|it| is_plain_job(it.line()));
+    let waits_unseen = |index| {
+        let actor = world.actor(state, index);
+        world.rules.options.lasts() && actor.wants(scenario).is_some() && !actor.has_waited
+    };
     let own = match next.kind {
         Kind::Step if next.loses_answer => 38,
         // Such a job hardly ever ends within its lease.
         Kind::Pending(..) if next.step.is_some_and(is_too_soon) => 100,
         // A job only ends before an earlier client's if that one is paused.
         Kind::Pending(..) if is_behind && next.step.is_some_and(is_plain_job) => 15,
+        // An example should first show that the holder waits for another lock.
+        Kind::Pass(lock, _) if holder(lock).is_some_and(waits_unseen) => 60,
         // A watchdog that fails, or a job that is too long, says more than a pause just before or after the job.
         Kind::Pass(lock, _)
             if holder(lock).is_some_and(|it| {

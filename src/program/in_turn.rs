@@ -135,6 +135,14 @@ impl<'p> Turns<'p> {
         self.lines += &format!("{} {text}\n", self.due);
         self.due = ending.at.unwrap_or(self.runner.now()).plus(self.gap);
         running.at += 1;
+        let is_held = matches!(ending.denied, Some(Denied::Held { .. }));
+        let never_expires =
+            |lock: LockId| self.timeline.locks[lock.index()].lease.value == Ms::FOREVER;
+        if is_held && awaited.is_some_and(|(_, lock)| never_expires(lock)) {
+            // A timeline's client that asks only once may have given up.
+            self.lines += &format!("{} {text}\n", self.due);
+            self.due = self.due.plus(self.gap);
+        }
         ending.at.is_some() && (awaited.is_none() || running.reply != Some(Reply::Denied))
     }
 

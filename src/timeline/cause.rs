@@ -82,7 +82,7 @@ fn of_time(word: &str, lang: Lang) -> Option<[String; 2]> {
     } else {
         keyword(word, &ENDLESS)?;
         [
-            say!(lang, zh: "这里不能写“{word}”：只有租约可以没有终点", en: "`{word}` can't be here: only a lease can be without an end"),
+            say!(lang, zh: "“{word}”不是时长：没有终点的只有lease forever", en: "`{word}` isn't a time: only `lease forever` has no end"),
             say!(lang, zh: "永不到期的锁写lease forever。其他时长最长24h", en: "for a lock that never expires, write `lease forever`; other times are at most 24h"),
         ]
     })

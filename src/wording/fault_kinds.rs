@@ -27,7 +27,7 @@ fn list(kinds: impl Iterator<Item = FaultKind>, is_program: bool, lang: Lang) ->
 /// The end of a safe answer's parenthesis: how many faults it covers. `only` is empty if it covers every kind.
 pub(super) fn limit(most: u8, only: &[FaultKind], lang: Lang) -> String {
     let plural = if most == 1 { "" } else { "s" };
-    let kinds: Vec<_> = only.iter().map(|kind| kind.as_text()).collect();
+    let kinds = list(only.iter().copied(), true, lang);
     match kinds.join(pick!(lang, zh: "、", en: ", ")) {
         _ if most == 0 => String::new(),
         kinds if kinds.is_empty() => {

@@ -170,7 +170,9 @@ pub fn problem(problem: Problem, lang: Lang) -> &'static str {
         Problem::Property(it) => property(it, lang),
         Problem::Goal(_) => pick!(lang, zh: "违反目标", en: "goal missed"),
         Problem::Deadlock => pick!(lang, zh: "死锁", en: "deadlock"),
-        Problem::Starved => pick!(lang, zh: "始终拿不到锁", en: "a client never gets the lock"),
+        Problem::Starved => {
+            pick!(lang, zh: "有客户端始终拿不到锁", en: "a client never gets the lock")
+        }
     }
 }
 
@@ -249,8 +251,8 @@ pub fn bound(bound: Bound, lang: Lang) -> &'static str {
         ),
         Bound::SkippedTime => pick!(
             lang,
-            zh: "时间线最长24h，所以例子不等租约到期，而是把锁的时钟拨快。真的等那么久，结果一样",
-            en: "A timeline ends after 24 h, so the example sets the lock's clock forward. Waiting that long does the same."
+            zh: "时间线最长24h，所以例子用拨快锁的时钟来代替那么长的暂停或等待",
+            en: "A timeline ends after 24 h, so the example sets the lock's clock forward in place of a pause or a wait that long."
         ),
         Bound::Unconfirmed => pick!(
             lang,

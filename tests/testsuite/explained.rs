@@ -170,7 +170,10 @@ fn only_the_chosen_kinds_of_fault_are_tried() {
         );
     }
     let safe = by(one_fault().only(&[FaultKind::Duplicate]), &turns);
-    assert!(words::answer(&safe, Lang::En).contains("with up to 1 fault, only duplicate)"));
+    assert!(
+        words::answer(&safe, Lang::En)
+            .contains("with up to 1 fault, only writes that arrive twice)")
+    );
     assert!(
         words::faults(&safe, Lang::En)
             .contains("have: writes that arrive twice. Not tried: crashes, ")
@@ -241,4 +244,32 @@ fn a_rejected_retry_is_named_although_it_does_no_harm() {
     let report = tried(include_str!("../timelines/incidents/b14-refused-retry.without.tl"));
     assert_eq!(report.reason, Some(Reason::NoLateWrite));
     assert!(words::answer(&report, Lang::En).contains("But a store can reject the lock holder"));
+}
+
+#[test]
+fn a_program_may_take_more_than_a_day() {
+    let scene = "lock L lease 24h\nstore N = \"0\"\nfinally N = 2";
+    let text = program(scene, "acquire; work 13h; check; if granted: write +1; release");
+    assert_eq!(by(short_pauses(), &text).answer, Answer::Safe);
+    let paused =
+        tried(&program(scene, "acquire; read; work 1m; write +1 from read")).broken.remove(0).text;
+    assert!(paused.contains("L clock +24h  # = A pause 24h"), "{paused}");
+    let overlong =
+        program(&scene.replace("24h", "12h"), "acquire; read; work 13h; write +1 from read");
+    let scaled = by(short_pauses(), &overlong).broken.remove(0).text;
+    assert!(scaled.starts_with("# all times ÷ 10\n") && !scaled.contains("clock"), "{scaled}");
+}
+
+#[test]
+fn an_example_shows_the_wait_for_a_second_lock_and_no_key_without_a_retry() {
+    let scene = "lock X\nlock Y lease forever\nstore S = \"0\"\nfinally S = 2\nworker C:\n  acquire Y\n  wait 11s\n  release Y";
+    let text = program(
+        scene,
+        "acquire X; read under X; acquire Y; write +1 from read under X; release Y; release X",
+    );
+    let waits = by(short_pauses(), &text).broken.remove(0).text;
+    assert!(waits.contains("# A acquire: denied"), "{waits}");
+    let retries = program("store S\nalways S <= 1", "repeat 2:;   write +1;   if accepted: break");
+    let example = by(one_fault(), &retries).broken.remove(0).text;
+    assert!(!example.contains("key"), "{example}");
 }

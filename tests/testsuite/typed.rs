@@ -207,7 +207,7 @@ fn what_is_ambiguous_or_unsupported_is_named() {
         ("12:00:01 A acquire", "钟点", "time of day"),
         ("A pause 1：30", "钟点", "time of day"),
         ("lock M  lease never", "lease forever", "`lease forever`"),
-        ("A pause forever", "只有租约", "only a lease"),
+        ("A pause forever", "不是时长", "isn't a time"),
         ("A partition for 40s", "heal", "heal"),
         ("A partition 40 s", "heal", "heal"),
         ("A partition from L, S for 40s", "heal", "heal"),

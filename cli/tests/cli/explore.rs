@@ -161,7 +161,12 @@ fn kinds_of_fault_can_be_chosen() {
         let with = |kinds| fencelab(&[command, "-", "--fault-kinds", kinds], text);
         assert_eq!(with("duplicate,crash").0, Some(1));
         let (status, out, _) = with("duplicate,failover");
-        assert!(status == Some(0) && out.contains("1 fault, only duplicate, failover)"), "{out}");
+        assert!(
+            status == Some(0) && out.contains("1 fault, only writes that arrive twice, failovers"),
+            "{out}"
+        );
+        let contradiction = [command, "-", "--fault-kinds", "failover", "--only-clients-fail"];
+        assert_eq!(fencelab(&contradiction, text).0, Some(2));
         let (status, _, error) = with("crashes");
         assert!(status == Some(2) && error.contains("reply-lost"), "{error}");
     }

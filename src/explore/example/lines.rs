@@ -3,13 +3,13 @@
 use super::times::{Order, Timing};
 use crate::{
     explore::{
-        model::{Kind, Mishap, Pending},
+        model::{Actor, Kind, Mishap, Pending, Rules, World},
         print::Printer,
         scenario::{given, travel_of},
         search::Model,
         timers::{Beat, Rank, Timer, timers},
     },
-    ids::ClientId,
+    ids::{ClientId, KeyId, LockId},
     order,
     program::{LockView, Op, Reply},
     sim::{EventKind, Task},
@@ -129,7 +129,9 @@ impl Writer<'_> {
                 let lease =
                     scenario.timeline.locks[scenario.timeline.whole(lock).index()].lease.value;
                 let fault = LockFault::Clock { by_ms: lease.0.cast_signed() };
-                lines.push(line(Statement::LockFault(lock, fault, Span::default())));
+                let statement = Statement::LockFault(lock, fault, Span::default());
+                let says = Says::Statement(statement, self.skipped_time(beat, lock));
+                lines.push(Line { at, beat: index, says });
             }
             (Kind::Step, _) if beat.events.is_empty() => {
                 let text = self.without_event(index);
@@ -170,6 +172,39 @@ impl Writer<'_> {
         let cut = ClientFault::Partition { from: vec![Peer::Store(store)], keeps_messages: false };
         let heal = Statement::ClientFault(client, ClientFault::Heal);
         Some([Statement::ClientFault(client, cut), step.statement.clone(), heal])
+    }
+
+    /// What setting the lock's clock stands for, unless clocks are meant to differ.
+    fn skipped_time(&self, beat: &Beat, lock: LockId) -> String {
+        let world = self.order.world;
+        let Rules { scenario, options, .. } = world.rules;
+        if options.short_pauses && !options.clocks_agree {
+            return String::new();
+        }
+        let lease = Printer(scenario).length(scenario.timeline.locks[lock.index()].lease);
+        let is_paused =
+            |actor: &&Actor| !actor.is_over(scenario) && actor.wants(scenario).is_none();
+        match holder(world, beat, lock)
+            .filter(is_paused)
+            .and_then(|actor| scenario.client(actor.index))
+        {
+            Some(client) => {
+                format!("= {} pause {lease}", scenario.timeline.cast.client(client).raw())
+            }
+            None => format!("= wait {lease}"),
+        }
+    }
+
+    /// Whether another step of this order has the same key.
+    fn is_shared(&self, key: KeyId, step: usize) -> bool {
+        let steps = &self.order.world.rules.scenario.steps;
+        let mut others = self
+            .order
+            .beats
+            .iter()
+            .filter_map(|beat| beat.made.step)
+            .filter(|other| *other != step);
+        others.any(|other| steps[other].write().is_some_and(|write| write.key == Some(key)))
     }
 
     /// What a step means to its worker, if the timeline's line doesn't say that.
@@ -239,6 +274,12 @@ impl Writer<'_> {
         match action {
             Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => {
                 it.gap = between(index, sent)
+            }
+            // The explorer's own key is only there to show a retry.
+            Action::Write(write) => {
+                let retry_keys = &world.rules.scenario.retry_keys;
+                write.key =
+                    write.key.filter(|key| !retry_keys.contains(key) || self.is_shared(*key, step));
             }
             Action::Ask(ask) => {
                 ask.reply_delay =
@@ -339,6 +380,12 @@ impl Writer<'_> {
         }
         lines
     }
+}
+
+/// Who holds the lock before this move.
+pub(super) fn holder<'w>(world: &'w World, beat: &Beat, lock: LockId) -> Option<&'w Actor> {
+    let grant = world.service(&beat.before).part.leases.holder(Ms::ZERO, lock)?;
+    Some(world.actor(&beat.before, grant.holder.index()))
 }
 
 fn is_raise(action: &Action) -> bool {

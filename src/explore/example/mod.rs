@@ -24,7 +24,7 @@ use crate::{
     },
     verdict::missed_goal,
 };
-use lines::Writer;
+use lines::{Writer, holder};
 use times::{Order, Timing};
 
 /// How far apart moves are, in milliseconds, if there's room.
@@ -60,15 +60,22 @@ pub(super) fn example(
         }
         let skipping =
             skipping.as_ref().and_then(|beats| confirmed(&Order { world, beats }, pace, &is_right));
-        skipping.map(|example| Example { skips_time: true, ..example }).or(waiting)
+        let skipping = skipping.filter(|example| example.last < Ms::MAX);
+        // The end of the day would cut a program's jobs short.
+        let squeezed = waiting.filter(|_| !world.rules.scenario.is_program);
+        skipping.map(|example| Example { skips_time: true, ..example }).or(squeezed)
     })
 }
 
 /// The same moves, but long leases end because the lock's clock is set. `None` if there are none.
 fn with_skipped_time(world: &World, beats: &[Beat]) -> Option<Vec<Beat>> {
+    let scenario = world.rules.scenario;
     let is_long = |beat: &Beat| {
-        !beat.by_clock
-            && beat.expires().is_some_and(|lock| world.rules.scenario.lease(lock) >= LONG_LEASE)
+        let Some(lock) = beat.expires().filter(|_| !beat.by_clock) else { return false };
+        // If a job uses the lease up, that's the story.
+        let is_used_up =
+            holder(world, beat, lock).is_some_and(|actor| actor.overruns(scenario, lock));
+        scenario.lease(lock) >= LONG_LEASE && !is_used_up
     };
     let mut beats = beats.iter().any(is_long).then(|| beats.to_vec())?;
     beats.iter_mut().filter(|beat| is_long(beat)).for_each(Beat::expire_by_clock);

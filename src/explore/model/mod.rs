@@ -18,5 +18,5 @@ mod statements;
 mod world;
 
 pub(super) use moves::{Kind, Mishap, Move};
-pub(super) use parts::{Pending, Rules};
+pub(super) use parts::{Actor, Pending, Rules};
 pub(super) use world::{Choice, World};

@@ -41,7 +41,7 @@ pub(crate) struct Actor {
     /// It has begun the `wait` that is its next instruction.
     pub(crate) sleeps: bool,
     /// Its wait for the lock of its next instruction is counted in `worked`.
-    pub(super) has_waited: bool,
+    pub(crate) has_waited: bool,
     /// The steps that come before its next instruction, because an answer implied them.
     pub(crate) implied: Vec<usize>,
     pub(crate) client: ClientPart,

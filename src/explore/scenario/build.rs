@@ -5,7 +5,7 @@ use super::{
     step::{Step, given, travel_of},
 };
 use crate::{
-    ids::{ClientId, LockId, StoreId},
+    ids::{ClientId, KeyId, LockId, StoreId},
     program::Op,
     time::Ms,
     timeline::{
@@ -36,6 +36,8 @@ pub(crate) struct Scenario {
     pub(crate) is_program: bool,
     /// A fault may lose the answer to any request, not only to a write.
     pub(crate) may_lose_answers: bool,
+    /// The idempotency keys that aren't in the text, and mark the attempts of a retry.
+    pub(crate) retry_keys: Vec<KeyId>,
     /// What the spans of the steps are about.
     pub(crate) text: String,
     /// The lines of the text that aren't statements: how each example begins.
@@ -89,6 +91,7 @@ impl Scenario {
         let mut scenario = Self {
             is_program: false,
             may_lose_answers: false,
+            retry_keys: Vec::new(),
             slow_listeners: Vec::new(),
             text: parsed.text().to_owned(),
             scene,

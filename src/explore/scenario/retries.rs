@@ -19,6 +19,7 @@ impl Scenario {
         for worker in 0..self.scripts.len() {
             for attempts in self.attempts(&self.scripts[worker].code) {
                 let key = self.new_key();
+                self.retry_keys.push(key);
                 for step in attempts {
                     set_key(&mut self.steps[step].statement, key);
                     set_key(&mut self.timeline.lines[step].statement, key);

@@ -86,7 +86,7 @@ fn a_worker_goes_by_its_answers() {
         ),
         (
             "lock L lease forever\nworker A, B, C:\n acquire\n mint",
-            "0s A acquire; 1s A mint; 2s B acquire; 3s C acquire",
+            "0s A acquire; 1s A mint; 2s B acquire; 3s B acquire; 4s C acquire; 5s C acquire",
         ),
     ];
     for (text, lines) in table {
