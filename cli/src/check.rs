@@ -1,6 +1,10 @@
 //! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks levels, and folders of lessons.
 
-use crate::{Answer, UNMET, UNREADABLE, explore, files, report};
+use crate::{
+    Answer, UNMET, UNREADABLE,
+    explore::{self, Assumptions},
+    files, report, sql,
+};
 use fencelab::{
     explore::Explorer,
     printable::visible,
@@ -16,7 +20,7 @@ use std::{
 };
 
 /// Runs all files, and checks all folders.
-pub fn files(files: &[PathBuf], explorer: Explorer, lang: Lang) -> Answer {
+pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
     for file in files {
         if file.is_dir() || fencelab_site::is_level_file(file) {
@@ -27,12 +31,16 @@ pub fn files(files: &[PathBuf], explorer: Explorer, lang: Lang) -> Answer {
             continue;
         }
         let (status, line) = match files::read(file, lang) {
+            Ok(text) if sql::is_sql(file, &text) => match assumptions.for_sql(lang) {
+                Ok(settings) => sql::check_line(&text, settings, lang),
+                Err(why) => (UNREADABLE, why),
+            },
             Ok(text) => {
                 let document = Document::parse(&text);
                 if document.is_readable() {
                     answer.err += &report::warnings(&document, file, lang);
                 }
-                text_line(&document, explorer, lang)
+                text_line(&document, assumptions.explorer(), lang)
             }
             Err(error) => {
                 answer.err += &error;

@@ -1,6 +1,6 @@
 //! `explain`: explains a diagnostic code with an example, which is parsed on the spot.
 
-use crate::{Answer, UNREADABLE, examples::example, program_examples::EXAMPLES, report};
+use crate::{Answer, UNREADABLE, examples::example, program_examples::EXAMPLES, report, sql};
 use fencelab::{
     program::{self, Document},
     timeline::{self, Code, Problem},
@@ -11,6 +11,9 @@ use std::{fmt::Write as _, path::Path};
 /// Explains a code.
 pub fn code(text: &str, lang: Lang) -> Answer {
     let wanted = text.trim().to_ascii_lowercase();
+    if let Some((_, script)) = sql::EXAMPLES.iter().find(|(code, _)| *code == wanted) {
+        return Answer::new(sql::explain(script, lang), 0);
+    }
     let out = match (wanted.parse(), EXAMPLES.iter().find(|it| it.0 == wanted)) {
         (Ok(code), _) => example(code).map_or_else(
             || of_limit(code, lang),
@@ -62,7 +65,8 @@ fn unknown(text: &str, lang: Lang) -> String {
 }
 
 fn list(lang: Lang) -> String {
-    let all = [&Code::ALL.map(Code::as_text), program::CODES].concat().join("\n  ");
+    let of_sql = sql::EXAMPLES.map(|(code, _)| code);
+    let all = [&Code::ALL.map(Code::as_text), program::CODES, &of_sql].concat().join("\n  ");
     match lang {
         Lang::Zh => format!("所有代码：\n  {all}\n"),
         Lang::En => format!("All codes:\n  {all}\n"),

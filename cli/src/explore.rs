@@ -2,7 +2,7 @@
 
 mod json;
 
-use crate::{Answer, UNMET, report};
+use crate::{Answer, UNMET, files, report, sql};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use fencelab::{
     explore::{self, Explorer, FaultKind, Options, PolicyReport, Report},
@@ -12,6 +12,7 @@ use fencelab::{
     store::Policy,
     wording::{self, Lang},
 };
+use fencelab_sql::Settings;
 use std::{fmt::Write as _, ops::ControlFlow, path::Path};
 
 /// The exit status for a search that stopped before its end.
@@ -64,6 +65,37 @@ impl Assumptions {
         });
         if names_kinds { explorer.only(&self.fault_kinds) } else { explorer }
     }
+
+    /// The same for an SQL script, or which flag it can't take. If that were ignored, "safe" would claim too much.
+    pub fn for_sql(&self, lang: Lang) -> Result<Settings, String> {
+        let is_tried = |kind| self.fault_kinds.is_empty() || self.fault_kinds.contains(&kind);
+        let mut kinds = self.fault_kinds.iter();
+        if let Some(kind) =
+            kinds.find(|kind| ![FaultKind::Crash, FaultKind::ReplyLost].contains(kind))
+        {
+            return Err(not_for_sql(&format!("--fault-kinds {}", kind.as_text()), lang));
+        }
+        if self.clocks_differ {
+            return Err(not_for_sql("--clocks-differ", lang));
+        }
+        if self.out_of_order {
+            return Err(not_for_sql("--out-of-order", lang));
+        }
+        Ok(Settings {
+            short_pauses: self.short_pauses,
+            faults: self.explorer().options().faults,
+            crashes: is_tried(FaultKind::Crash),
+            lost_answers: is_tried(FaultKind::ReplyLost),
+            states_max: self.states,
+        })
+    }
+}
+
+/// Says that this flag is only for programs and timelines.
+pub fn not_for_sql(flag: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "{flag}不能用于SQL脚本。脚本里会发生的是暂停，加上--faults还有崩溃（crash）和响应丢失（reply-lost）",
+        en: "{flag} isn't for SQL scripts. They have pauses and, with --faults, the kinds `crash` and `reply-lost`")
 }
 
 /// Other texts that the answer points to.
@@ -91,7 +123,19 @@ pub fn file(
     (policies, as_json): (bool, bool),
     lang: Lang,
 ) -> Answer {
-    let document = match crate::read(file, lang, as_json) {
+    let text = match files::read(file, lang) {
+        Ok(text) => text,
+        Err(error) => return Answer::failure(error),
+    };
+    if sql::is_sql(file, &text) {
+        let settings =
+            if policies { Err(not_for_sql("--policies", lang)) } else { assumptions.for_sql(lang) };
+        return match settings {
+            Ok(settings) => sql::explore(file, &text, settings, as_json, lang),
+            Err(why) => Answer::failure(files::about(file, &why, lang)),
+        };
+    }
+    let document = match crate::parse(file, &text, lang, as_json) {
         Ok(document) => document,
         Err(answer) => return answer,
     };

@@ -1,6 +1,6 @@
 //! `fmt`: formats timelines.
 
-use crate::{Answer, UNMET, UNREADABLE, files};
+use crate::{Answer, UNMET, UNREADABLE, files, sql};
 use fencelab::{program::Document, wording::Lang};
 use std::{
     fmt::Write as _,
@@ -29,7 +29,9 @@ fn one(
     answer: &mut Answer,
     lang: Lang,
 ) -> Result<(), String> {
-    let neat = Document::format(&files::text(file, bytes, lang)?);
+    let text = files::text(file, bytes, lang)?;
+    sql::refuse(file, &text, lang)?;
+    let neat = Document::format(&text);
     if check {
         if neat.as_bytes() != bytes {
             let _ = writeln!(answer.out, "{}", files::name(file));

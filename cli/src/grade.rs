@@ -6,6 +6,8 @@ mod link;
 mod list;
 mod program;
 mod question;
+mod sql;
+mod start;
 mod submissions;
 mod table;
 mod text;
@@ -16,6 +18,8 @@ use crate::{Answer, UNMET, check, explore, files};
 use assignment::Assignment;
 use fencelab::{program::Document, say, wording::Lang};
 use fencelab_lesson::ItemView;
+use sql::SqlAssignment;
+use start::Start;
 use std::{
     collections::BTreeMap,
     num::NonZero,
@@ -33,7 +37,7 @@ use std::{
 // Lower than for `explore`: it applies to each submission.
 #[command(mut_arg("states", |it| it.default_value("100000").help("Stop after this many states, in each submission")))]
 pub struct Arguments {
-    /// A question of your lessons (my-lessons/02-timeline/ID), or a program or timeline with goals
+    /// A question of your lessons (my-lessons/02-timeline/ID), a program or timeline with goals, or an SQL script
     exercise: PathBuf,
     /// Files, links, lists of links, or folders with a file or a folder for each student
     #[arg(required = true)]
@@ -53,7 +57,7 @@ pub struct Arguments {
 enum Grade {
     Pass(String),
     Fail(String),
-    /// A search or a run reached its limit, so nothing is known.
+    /// Nothing is known: a limit was reached, or an SQL script can't be judged.
     Stopped(String),
 }
 
@@ -61,6 +65,7 @@ enum Grade {
 enum Exercise {
     Question(Box<ItemView>),
     File(Box<Assignment>),
+    Sql(SqlAssignment),
 }
 
 impl Exercise {
@@ -87,10 +92,21 @@ impl Exercise {
             }
             None => {
                 let text = files::read(path, lang)?;
-                Self::File(Box::new(Assignment::new(&text, keep, explorer, lang).map_err(refuse)?))
+                if !crate::sql::is_sql(path, &text) {
+                    Self::File(Box::new(
+                        Assignment::new(&text, keep, explorer, lang).map_err(refuse)?,
+                    ))
+                } else if keep.is_empty() {
+                    let settings = assumptions.for_sql(lang).map_err(refuse)?;
+                    Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
+                } else {
+                    return Err(refuse(say!(lang,
+                        zh: "--keep不能用于SQL脚本：建表语句、worker和结果总是用题目的",
+                        en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's")));
+                }
             }
         };
-        match exercise.judge(exercise.start(), lang) {
+        match exercise.judge(exercise.start().text(), lang) {
             Grade::Pass(_) => Err(refuse(say!(lang,
                 zh: "题目本身已经达到目标，原样交上来也能通过：请用发给学生的那个版本",
                 en: "the exercise meets its goals already, so an unchanged copy would pass: name the version that students got"))),
@@ -99,27 +115,29 @@ impl Exercise {
     }
 
     /// The text that students start with.
-    fn start(&self) -> &str {
+    fn start(&self) -> Start<'_> {
         match self {
-            Self::Question(item) => &item.timeline,
-            Self::File(assignment) => assignment.document.parsed.text(),
+            Self::Question(item) => Start::Document(&item.timeline),
+            Self::File(assignment) => Start::Document(assignment.document.parsed.text()),
+            Self::Sql(assignment) => Start::Sql(&assignment.text),
         }
     }
 
     fn judge(&self, text: &str, lang: Lang) -> Grade {
-        let document = Document::parse(text);
-        if let Some(error) = first_error(&document, lang) {
-            return Grade::Fail(error);
-        }
+        let if_readable = |grade: &dyn Fn(&Document) -> Grade| {
+            let document = Document::parse(text);
+            first_error(&document, lang).map_or_else(|| grade(&document), Grade::Fail)
+        };
         match self {
-            Self::Question(item) => question::grade(item, &document, lang),
-            Self::File(assignment) => assignment.grade(&document, lang),
+            Self::Question(item) => if_readable(&|answer| question::grade(item, answer, lang)),
+            Self::File(assignment) => if_readable(&|answer| assignment.grade(answer, lang)),
+            Self::Sql(assignment) => assignment.grade(text, lang),
         }
     }
 
     fn grade(&self, text: &str, lang: Lang) -> Grade {
         match catch_unwind(AssertUnwindSafe(|| self.judge(text, lang))) {
-            Ok(Grade::Fail(why)) if text::is_same(text, self.start()) => Grade::Fail(say!(lang,
+            Ok(Grade::Fail(why)) if self.start().is_same(text) => Grade::Fail(say!(lang,
                 zh: "和题目一样，没有改动。{why}",
                 en: "This is the exercise, unchanged. {why}")),
             Ok(grade) => grade,

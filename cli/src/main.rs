@@ -15,6 +15,7 @@ mod program_examples;
 mod report;
 mod served;
 mod site;
+mod sql;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use fencelab::{printable::visible, program::Document, say, time::Ms, wording::Lang};
@@ -26,8 +27,8 @@ use std::{
 
 /// Simulates locks with leases, and shows when a late write gets through
 ///
-/// A file is a timeline (docs/timeline-language.md) or a program (docs/programs.md). Use `-` for
-/// standard input.
+/// A file is a timeline (docs/timeline-language.md), a program (docs/programs.md) or an SQL script
+/// (docs/sql.md). Use `-` for standard input.
 #[derive(Parser)]
 #[command(name = "fencelab", version = fencelab_commit::VERSION)]
 struct Arguments {
@@ -67,26 +68,29 @@ enum Command {
     /// Run many timelines, and print one line for each: are its expectations met? Or check a folder of
     /// lessons: timelines, answer keys, links
     ///
-    /// A program is checked in every order, and so are a level (.toml) and its patches. Exit status: 0 if all expectations are met, 1 if one isn't, a
-    /// program is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a search stopped early.
+    /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches. Exit status: 0 if all
+    /// expectations are met, 1 if one isn't, a program or script is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a
+    /// search stopped early, 4 if a script isn't proved safe.
     #[command(after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons")]
     Check {
-        /// The timelines, programs, levels, or folders of lessons
+        /// The timelines, programs, SQL scripts, levels, or folders of lessons
         #[arg(required = true)]
         files: Vec<PathBuf>,
-        #[command(flatten, next_help_heading = "For programs")]
+        #[command(flatten, next_help_heading = "For programs and SQL scripts")]
         assumptions: explore::Assumptions,
         #[command(flatten, next_help_heading = None)]
         language: Language,
     },
-    /// Try every order of a program or a timeline, and print one in which something goes wrong
+    /// Try every order of a program, a timeline or an SQL script, and print one in which something goes wrong
     ///
     /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
     /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read, 3 when the
-    /// search stopped early, 4 when nothing goes wrong in a timeline that proves nothing.
-    #[command(after_help = "Example: fencelab explore late.tl --policies")]
+    /// search stopped early, 4 when nothing goes wrong but nothing is proved.
+    #[command(
+        after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1"
+    )]
     Explore {
-        /// The timeline or program
+        /// The timeline, program or SQL script (docs/sql.md)
         file: PathBuf,
         #[command(flatten)]
         assumptions: explore::Assumptions,
@@ -198,7 +202,7 @@ enum Command {
     /// Grade students' files or links against an exercise, and print CSV: who, result, why
     ///
     /// Your goals count, whatever goals a student has written (docs/homework.md). The result is `pass`, `fail`, or
-    /// `stopped` at a limit. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
+    /// `stopped` without a verdict. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
     /// table can't be written, 3 if one was stopped.
     #[command(
         after_help = "Examples: fencelab grade my-lessons/02-timeline/when-to-raise submissions -o grades.csv\n          fencelab grade stock.tl links.csv"
@@ -271,7 +275,7 @@ fn main() -> ExitCode {
         }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
         Command::Check { files, assumptions, language } => {
-            check::files(&files, assumptions.explorer(), language.chosen())
+            check::files(&files, &assumptions, language.chosen())
         }
         Command::Explore { file, assumptions, policies, language, json } => {
             explore::file(&file, &assumptions, (policies, json), language.chosen())
@@ -327,7 +331,13 @@ fn print(out: &str) -> std::io::Result<()> {
 
 /// Reads a timeline or a program. If it has an error, the answer says so.
 fn read(file: &Path, lang: Lang, json: bool) -> Result<Document, Answer> {
-    let document = Document::parse(&files::read(file, lang).map_err(Answer::failure)?);
+    let text = files::read(file, lang).map_err(Answer::failure)?;
+    sql::refuse(file, &text, lang).map_err(Answer::failure)?;
+    parse(file, &text, lang, json)
+}
+
+fn parse(file: &Path, text: &str, lang: Lang, json: bool) -> Result<Document, Answer> {
+    let document = Document::parse(text);
     match (document.is_readable(), json) {
         (true, _) => Ok(document),
         (false, true) => Err(Answer::new(json::unreadable(&document), UNREADABLE)),

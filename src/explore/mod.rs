@@ -36,7 +36,8 @@ mod relax;
 mod report;
 mod scaled;
 mod scenario;
-mod search;
+#[doc(hidden)]
+pub mod search;
 mod simplest;
 mod subject;
 mod timed;

@@ -1,14 +1,15 @@
-//! A breadth-first search over the states of a model. It knows nothing of locks.
+//! A breadth-first search over the states of a model. It knows nothing of locks. It's public only for the SQL checker, and
+//! may change in any release.
 
 use super::intern::hash;
 use hashbrown::{HashTable, hash_table::Entry};
 use std::ops::ControlFlow;
 
 /// What a model wants to point out, one bit for each thing.
-pub(super) type Marks = u32;
+pub type Marks = u32;
 
 /// What can happen next. A state is a fixed number of words.
-pub(super) trait Model {
+pub trait Model {
     type Action: Copy;
 
     fn start(&self) -> Vec<u32>;
@@ -30,14 +31,14 @@ pub(super) trait Model {
 }
 
 /// How far a search got.
-pub(super) struct Searched {
-    pub(super) states: u32,
+pub struct Searched {
+    pub states: u32,
     /// The ways from the start to an end, or to a state that a shorter way reaches.
-    pub(super) orders: u64,
+    pub orders: u64,
     /// It ended by itself: every state was visited, or no mark was wanted any more.
-    pub(super) complete: bool,
+    pub complete: bool,
     /// All marks that occurred.
-    pub(super) marks: Marks,
+    pub marks: Marks,
 }
 
 /// The limit on states also limits memory: a search with very large states stops sooner.
@@ -98,7 +99,7 @@ fn narrow(number: usize) -> u32 {
 
 /// Visits every state. `found` gets the ways to the `wanted` marks, shortest first, and returns the marks that it's
 /// done with.
-pub(super) fn search<M: Model>(
+pub fn search<M: Model>(
     model: &mut M,
     (mut wanted, states_max): (Marks, u32),
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,

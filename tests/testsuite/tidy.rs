@@ -6,12 +6,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 17] = [
+const FOLDERS: [&str; 18] = [
     "src",
     "tests",
     "examples",
     "cli",
     "real",
+    "sql",
     "xtask",
     "docs",
     "lessons",

@@ -1,11 +1,8 @@
-//! Takes a student's timeline or program out of what they handed in: a text, a link among other words, or HTML.
+//! Takes a student's answer out of what they handed in: a text, a link among other words, or HTML.
 
-use super::{
-    link,
-    text::{is_same, unix, words},
-};
+use super::{link, start::Start, text::unix};
 use crate::files;
-use fencelab::{program::Document, say, wording::Lang};
+use fencelab::{say, wording::Lang};
 use std::{collections::BTreeSet, path::Path};
 
 /// Links beyond this number aren't unpacked. A student hands in one.
@@ -46,10 +43,11 @@ pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
 }
 
 /// All that may be an answer in a text: the text itself, or else its links.
-pub fn candidates(text: &str, lang: Lang) -> Vec<Result<String, String>> {
+pub fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Result<String, String>> {
     let is_html = text.trim_start().starts_with('<');
     let plain = if is_html { without_tags(text) } else { text.to_owned() };
-    if !words(&plain).is_empty() && Document::parse(&plain).is_readable() {
+    // No link holds SQL.
+    if matches!(start, Start::Sql(_)) || !start.words(&plain).is_empty() && start.can_read(&plain) {
         return vec![Ok(plain)];
     }
     // In HTML, a link may be an attribute, or be split by tags.
@@ -78,22 +76,22 @@ fn is_comment(line: &str) -> bool {
 /// The one answer among a student's candidates. Handing in every possible answer doesn't pass.
 pub fn choose(
     mut candidates: Vec<Result<String, String>>,
-    start: &str,
+    start: Start,
     lang: Lang,
 ) -> Result<String, String> {
     // Notes, screenshots and a copy of the exercise may come with an answer.
     let rank = |candidate: &Result<String, String>| match candidate {
-        Ok(text) if words(text).is_empty() => 5,
-        Ok(text) if is_same(text, start) => 3,
-        Ok(text) if Document::parse(text).is_readable() => 0,
-        Ok(text) if words(text).iter().any(|it| ["lock", "store"].contains(&&*it[0])) => 1,
+        Ok(text) if start.words(text).is_empty() => 5,
+        Ok(text) if start.is_same(text) => 3,
+        Ok(text) if start.can_read(text) => 0,
+        Ok(text) if start.resembles(text) => 1,
         Err(_) => 2,
         Ok(_) => 4,
     };
     if candidates.len() > 1 {
         candidates.sort_by_cached_key(rank);
         let answers = candidates.iter().take_while(|it| rank(it) == 0).flatten();
-        let count = answers.map(|it| words(it)).collect::<BTreeSet<_>>().len();
+        let count = answers.map(|it| start.words(it)).collect::<BTreeSet<_>>().len();
         if count > 1 {
             return Err(say!(lang,
                 zh: "这里有{count}份不同的答案。只留一份，再评一次。",
@@ -101,7 +99,7 @@ pub fn choose(
         }
     }
     match candidates.into_iter().next() {
-        Some(Ok(text)) if !words(&text).is_empty() => Ok(text),
+        Some(Ok(text)) if !start.words(&text).is_empty() => Ok(text),
         Some(Err(why)) => Err(why),
         _ => Err(say!(lang, zh: "作业是空的。", en: "The submission is empty.")),
     }

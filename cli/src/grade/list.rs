@@ -1,6 +1,6 @@
 //! Reads a list with one link on each line, and perhaps a name in front of it.
 
-use super::{answer, link, submissions::Submission};
+use super::{answer, link, start::Start, submissions::Submission};
 use crate::files;
 use fencelab::{say, wording::Lang};
 use std::path::Path;
@@ -12,14 +12,14 @@ pub fn is_list(file: &Path, text: &str) -> bool {
     match &*files::extension(file) {
         "csv" | "tsv" => true,
         // These repeat their link, or cite one.
-        "html" | "htm" | "url" | "tl" => false,
+        "html" | "htm" | "url" | "tl" | "sql" => false,
         _ => links > 1 && links * 2 >= lines.count(),
     }
 }
 
 /// A submission for each line, except a header and empty lines. Each line is read alone, so that a stray quote spoils no
 /// other.
-pub fn read(text: &str, start: &str, lang: Lang) -> Vec<Submission> {
+pub fn read(text: &str, start: Start, lang: Lang) -> Vec<Submission> {
     let mut lines = (1..).zip(text.lines()).filter(|(_, it)| !cells(it).is_empty()).peekable();
     lines.next_if(|(_, it)| is_header(it));
     let submission = |(number, line): (u32, &str)| {
@@ -28,7 +28,7 @@ pub fn read(text: &str, start: &str, lang: Lang) -> Vec<Submission> {
         let (name, text) = match link {
             Some(at) => {
                 let before = before_address(&line[..at]);
-                let candidates = answer::candidates(&line[before.len()..], lang);
+                let candidates = answer::candidates(&line[before.len()..], start, lang);
                 let mut name = cells(before);
                 if name.is_empty() {
                     name = cells(line).into_iter().skip(1).collect();

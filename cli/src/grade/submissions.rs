@@ -1,6 +1,6 @@
 //! Turns the command's arguments into one submission for each student, in a stable order.
 
-use super::{answer, link, list, table};
+use super::{answer, link, list, start::Start, table};
 use crate::files;
 use fencelab::{say, wording::Lang};
 use std::{
@@ -14,7 +14,7 @@ const FILES_MAX: usize = 100;
 /// What one student has handed in.
 pub struct Submission {
     pub who: String,
-    /// Their timeline or program, or why there's none.
+    /// Their answer, or why there's none.
     pub text: Result<String, String>,
 }
 
@@ -25,15 +25,15 @@ pub struct Submission {
 pub fn collect(
     arguments: &[PathBuf],
     own: &[&Path],
-    start: &str,
+    start: Start,
     lang: Lang,
 ) -> Result<Vec<Submission>, String> {
     let mut all = Vec::new();
     for (number, path) in (1..).zip(arguments) {
         let name = path.to_string_lossy();
         let one = |who: String, text: Result<String, String>| {
-            let text =
-                text.and_then(|it| answer::choose(answer::candidates(&it, lang), start, lang));
+            let text = text
+                .and_then(|it| answer::choose(answer::candidates(&it, start, lang), start, lang));
             Submission { who, text }
         };
         if !path.exists() && (link::find(&name).next().is_some() || name.contains("://")) {
@@ -84,7 +84,12 @@ pub fn collect(
 }
 
 /// A submission for each file and each folder in this one.
-fn class(folder: &Path, own: &[&Path], start: &str, lang: Lang) -> Result<Vec<Submission>, String> {
+fn class(
+    folder: &Path,
+    own: &[&Path],
+    start: Start,
+    lang: Lang,
+) -> Result<Vec<Submission>, String> {
     let mut students = entries(folder, lang)?;
     // The shell makes the file for `> grades.csv` before this command starts.
     let output = same_file::Handle::stdout().ok();
@@ -97,13 +102,13 @@ fn class(folder: &Path, own: &[&Path], start: &str, lang: Lang) -> Result<Vec<Su
     students.retain(|path| !is_own(path));
     let submission = |path: &PathBuf| Submission {
         who: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-        text: student(path, lang).and_then(|it| answer::choose(it, start, lang)),
+        text: student(path, start, lang).and_then(|it| answer::choose(it, start, lang)),
     };
     Ok(students.iter().map(submission).collect())
 }
 
 /// All that may be an answer in a student's file or folder.
-fn student(path: &Path, lang: Lang) -> Result<Vec<Result<String, String>>, String> {
+fn student(path: &Path, start: Start, lang: Lang) -> Result<Vec<Result<String, String>>, String> {
     let (mut paths, mut candidates) = (vec![path.to_owned()], Vec::new());
     let mut next = 0;
     while let Some(path) = paths.get(next).cloned() {
@@ -120,7 +125,7 @@ fn student(path: &Path, lang: Lang) -> Result<Vec<Result<String, String>>, Strin
                 zh: "这是符号链接或特殊文件，没有读取。",
                 en: "This is a symbolic link or a special file, so it wasn't read."))),
             _ => match answer::read(&path, lang) {
-                Ok(text) => candidates.extend(answer::candidates(&text, lang)),
+                Ok(text) => candidates.extend(answer::candidates(&text, start, lang)),
                 Err(why) => candidates.push(Err(why)),
             },
         }

@@ -7,3 +7,4 @@ mod explore;
 mod files;
 mod grade;
 mod lessons;
+mod sql;

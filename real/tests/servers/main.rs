@@ -22,6 +22,7 @@ mod redis_pages;
 mod redis_postgresql;
 mod redis_postgresql_levels;
 mod restore;
+mod scripts;
 mod sql;
 mod sqlite;
 mod table;

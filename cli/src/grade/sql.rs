@@ -1,0 +1,56 @@
+//! An exercise that is an SQL script: students hand in the statements that replace its own.
+
+use super::Grade;
+use crate::sql::{check, on_one_line};
+use fencelab::{explore::Answer, say, wording::Lang};
+use fencelab_sql::{DoubtKind, Exercise, Script, Settings, wording};
+
+/// A script that students change until it's safe.
+pub struct SqlAssignment {
+    pub text: String,
+    exercise: Exercise,
+    settings: Settings,
+}
+
+impl SqlAssignment {
+    /// Reads the instructor's text, or says why it's no exercise.
+    pub fn new(text: String, settings: Settings, lang: Lang) -> Result<Self, String> {
+        let exercise = Exercise::parse(&text).map_err(|mistake| on_one_line(&mistake, lang))?;
+        let own =
+            check(&exercise, None, settings).map_err(|mistake| on_one_line(&mistake, lang))?;
+        if own.limit.is_some()
+            || own.doubt.as_ref().is_some_and(|doubt| doubt.kind == DoubtKind::NobodySucceeds)
+        {
+            return Err(wording::answer(&own, lang));
+        }
+        Ok(Self { text, exercise, settings })
+    }
+
+    /// What SQLite can't run may be right on another server, so it doesn't fail.
+    pub fn grade(&self, text: &str, lang: Lang) -> Grade {
+        let checked = Script::parse(text)
+            .and_then(|answer| check(&self.exercise, Some(&answer), self.settings));
+        match checked {
+            Ok(report) => {
+                let why = wording::answer(&report, lang);
+                match report.answer {
+                    Answer::Safe => Grade::Pass(why),
+                    Answer::Broken => Grade::Fail(why),
+                    Answer::Stopped | Answer::NothingToBreak => Grade::Stopped(why),
+                }
+            }
+            Err(mistake) if mistake.is_in_exercise => {
+                let (line, what) = (mistake.line, mistake.message(lang));
+                Grade::Fail(say!(lang,
+                    zh: "改了表之后，题目第{line}行的结果查不出来了：{what}",
+                    en: "After its changes to the tables, the exercise's result on line {line} can't be read: {what}"))
+            }
+            Err(mistake) => {
+                let why = on_one_line(&mistake, lang);
+                Grade::Stopped(
+                    say!(lang, zh: "没能检查。{why}", en: "Not checked, because of {why}"),
+                )
+            }
+        }
+    }
+}

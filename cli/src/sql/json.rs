@@ -1,0 +1,71 @@
+//! The answer about an SQL script as JSON. As in all our JSON, lines count from 0, and tokens are decimal strings.
+
+use fencelab::{JSON_VERSION, wording::Lang};
+use fencelab_sql::{Event, EventKind, Example, Mistake, Report, Rows, Value, wording};
+use serde_json::{Value as Json, json};
+
+pub fn report(report: &Report, lang: Lang) -> String {
+    let doubt = report
+        .doubt
+        .as_ref()
+        .map(|doubt| json!({ "code": doubt.kind.code(), "line": doubt.line - 1 }));
+    let limit = report
+        .limit
+        .map(|(limit, line)| json!({ "code": limit.as_text(), "line": line.map(|line| line - 1) }));
+    let json = json!({
+        "version": JSON_VERSION,
+        "answer": report.answer,
+        "says": wording::answer(report, lang),
+        "states": report.states,
+        "needsLongPause": report.needs_long_pause,
+        "example": report.example.as_ref().map(|found| example(found, lang)),
+        "doubt": doubt,
+        "limit": limit,
+    });
+    format!("{json:#}\n")
+}
+
+pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
+    let diagnostic = json!({
+        "code": mistake.code(),
+        "severity": "error",
+        "line": mistake.line - 1,
+        "message": mistake.message(lang),
+        "help": mistake.help(lang),
+    });
+    format!("{:#}\n", json!({ "version": JSON_VERSION, "diagnostics": [diagnostic] }))
+}
+
+fn example(example: &Example, lang: Lang) -> Json {
+    json!({
+        "events": example.events.iter().map(|one| event(one, lang)).collect::<Json>(),
+        "result": example.result.iter().map(table).collect::<Json>(),
+        "right": example.right.iter().map(table).collect::<Json>(),
+        "rightOrder": example.right_order,
+    })
+}
+
+fn event(Event { worker, kind }: &Event, lang: Lang) -> Json {
+    let mut json = match kind {
+        EventKind::Granted { token, is_again } => {
+            json!({ "kind": "granted", "token": token.to_string(), "again": is_again })
+        }
+        EventKind::Expired => json!({ "kind": "expired" }),
+        EventKind::Ran { line, text, writes, rows, .. } => {
+            json!({ "kind": "ran", "line": line - 1, "statement": text, "writes": writes, "rows": rows })
+        }
+        EventKind::Rejected { .. } => json!({ "kind": "rejected" }),
+        EventKind::Succeeded => json!({ "kind": "succeeded" }),
+        EventKind::AnswerLost => json!({ "kind": "answer-lost" }),
+        EventKind::Crashed => json!({ "kind": "crashed" }),
+    };
+    json["worker"] = json!(worker);
+    json["says"] = json!(wording::event(kind, lang));
+    json
+}
+
+/// Each cell is an SQL literal, since JSON has no 64-bit numbers.
+fn table(table: &Rows) -> Json {
+    let cells = |row: &Vec<Value>| -> Json { row.iter().map(ToString::to_string).collect() };
+    json!({ "columns": table.columns, "rows": table.rows.iter().map(cells).collect::<Json>() })
+}

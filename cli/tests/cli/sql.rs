@@ -1,0 +1,192 @@
+//! `explore`, `check` and `grade` with SQL scripts.
+
+use crate::support::{fencelab, folder};
+use serde_json::{Value, json};
+use std::fs;
+
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/sql");
+
+fn case(name: &str) -> String {
+    format!("{CASES}/{name}.sql")
+}
+
+fn text(name: &str) -> String {
+    fs::read_to_string(case(name)).expect("it's a case")
+}
+
+#[test]
+fn every_case_gives_its_labelled_result() {
+    let mut count = 0;
+    for file in fs::read_dir(CASES).expect("there are cases") {
+        let path = file.expect("it's listed").path().display().to_string();
+        let text = fs::read_to_string(&path).expect("it's a text");
+        let header = |name| text.lines().find_map(|line| line.strip_prefix(name));
+        let flags: Vec<_> = header("-- flags: ").unwrap_or_default().split_whitespace().collect();
+        let (status, result) = match path.rsplit('.').nth(1) {
+            Some("safe") => (0, ",pass,"),
+            Some("broken") => (1, ",fail,"),
+            _ => (4, ",stopped,"),
+        };
+        if let Some(exercise) = header("-- fixes: ") {
+            let exercise = format!("{CASES}/{exercise}");
+            let (_, out, err) = fencelab(&[&["grade", &exercise, &path], &flags[..]].concat(), "");
+            assert!(out.contains(result), "{out}{err}");
+        } else {
+            for command in ["explore", "check"] {
+                assert_eq!(
+                    fencelab(&[&[command, &path], &flags[..]].concat(), "").0,
+                    Some(status),
+                    "{path}"
+                );
+            }
+        }
+        count += 1;
+    }
+    assert!(count >= 21);
+}
+
+#[test]
+fn the_manual_shows_what_is_printed() {
+    let manual = include_str!("../../../docs/sql.md");
+    let block = |language| {
+        manual
+            .split_once(language)
+            .and_then(|(_, rest)| rest.split_once("```"))
+            .expect("it has one")
+            .0
+    };
+    let (status, out, _) = fencelab(&["explore", "-"], block("```sql\n"));
+    assert_eq!(status, Some(1));
+    assert!(out.starts_with(block("```text\n")), "{out}");
+}
+
+#[test]
+fn columns_line_up_in_chinese() {
+    let (_, out, _) = fencelab(
+        &["explore", "-", "--lang", "zh"],
+        &text("price.broken").replace("worker A", "worker 小李"),
+    );
+    assert!(
+        out.contains("\n小李      拿到锁，令牌41\n") && out.contains("\nB     6   UPDATE"),
+        "{out}"
+    );
+}
+
+#[test]
+fn exit_statuses() {
+    let price = text("price.broken");
+    for (text, flags, status) in [
+        (price.clone(), &["--short-pauses"][..], 0),
+        (price.replace(":id", "?"), &[], 2),
+        (price.clone(), &["--states", "3"], 3),
+        (price.replace(":id", "9"), &[], 4),
+        (text("pay.broken"), &[], 0),
+        (text("pay.broken"), &["--fault-kinds", "crash"], 1),
+        (price.clone(), &["--short-pauses", "--fault-kinds", "failover"], 2),
+        (price.clone(), &["--short-pauses", "--clocks-differ"], 2),
+        (price.clone(), &["--short-pauses", "--out-of-order"], 2),
+    ] {
+        for command in ["explore", "check"] {
+            assert_eq!(
+                fencelab(&[&[command, "-"], flags].concat(), &text).0,
+                Some(status),
+                "{command} {flags:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn other_commands_leave_a_script_alone() {
+    for command in ["run", "fmt", "draw"] {
+        let (status, _, err) = fencelab(&[command, "-"], &text("price.broken"));
+        assert!(status == Some(2) && err.contains("SQL script"), "{err}");
+    }
+}
+
+#[test]
+fn json_has_the_example_or_the_mistake() {
+    let json = |text: &str| -> Value {
+        serde_json::from_str(&fencelab(&["explore", "-", "--json"], text).1).expect("it's JSON")
+    };
+    let broken = json(&text("price.broken"));
+    assert_eq!((&broken["version"], &broken["answer"]), (&json!(1), &json!("broken")));
+    let example = &broken["example"];
+    assert_eq!(example["events"][0]["token"], "41");
+    assert_eq!(example["events"][3]["statement"], "UPDATE product SET price = 95 WHERE id = 7");
+    assert_eq!(example["events"][3]["line"], 5);
+    assert_eq!(
+        example["right"],
+        json!([{ "columns": ["id", "price"], "rows": [["7", "95"], ["8", "500"]] }])
+    );
+    let mistake = &json(&text("price.broken").replace(":id", "?"))["diagnostics"][0];
+    assert_eq!((&mistake["code"], &mistake["line"]), (&json!("sql-value"), &json!(5)));
+}
+
+#[test]
+fn each_code_is_explained_with_its_own_mistake() {
+    let (_, all, _) = fencelab(&["explain"], "");
+    let codes: Vec<_> = all.split_whitespace().filter(|code| code.starts_with("sql-")).collect();
+    assert_eq!(codes.len(), 7);
+    for code in codes {
+        let (_, out, _) = fencelab(&["explain", code], "");
+        assert!(out.contains(&format!("error[{code}]")), "{out}");
+    }
+}
+
+#[test]
+fn a_class_is_graded() {
+    let class = folder("sql-class");
+    let right = text("price-fence.safe");
+    for (name, content) in [
+        ("ann/answer.sql", &*right),
+        ("ann/copy.sql", &text("price.broken")),
+        ("ann/notes.txt", "Dear teacher, here it is."),
+        ("bo.html", &format!("<pre>{}</pre>", right.replace('<', "&lt;"))),
+        ("cy/one.sql", &right),
+        ("cy/two.sql", &text("price-no-id.broken")),
+        ("di.sql", &text("price.broken")),
+        ("ed.sql", "-- later"),
+        ("fay.txt", &format!("-- see https://example.org\n{right}")),
+        ("gus.sql", "UPDATE product SET price = NOW()"),
+        (
+            "hal.sql",
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i FROM n) SELECT count(*) FROM n",
+        ),
+    ] {
+        let path = class.join(name);
+        fs::create_dir_all(path.parent().expect("it's in the class")).expect("it can be made");
+        fs::write(path, content).expect("it can be written");
+    }
+    let (status, out, _) =
+        fencelab(&["grade", &case("price.broken"), &class.display().to_string()], "");
+    let rows = out.replace('"', "");
+    let starts = [
+        "who,result,why",
+        "ann,pass,Safe",
+        "bo.html,pass,Safe",
+        "cy,fail,There are 2 different answers",
+        "di.sql,fail,This is the exercise, unchanged.",
+        "ed.sql,fail,The submission is empty.",
+        "fay.txt,pass,Safe",
+        "gus.sql,stopped,Not checked",
+        "hal.sql,stopped,Stopped early on line 1: the limit on instructions",
+    ];
+    assert_eq!((status, rows.lines().count()), (Some(3), starts.len()), "{out}");
+    for (row, start) in rows.lines().zip(starts) {
+        assert!(row.starts_with(start), "{row}");
+    }
+}
+
+#[test]
+fn an_exercise_has_to_be_broken_and_readable() {
+    let answer = case("pay-fence.broken");
+    for (exercise, why) in [
+        (text("pay.broken"), "unchanged copy would pass"),
+        (text("pay.broken").replace(":id", "?"), "line 7"),
+        (text("pay.broken").replace(":id", "9"), "no worker succeeds"),
+    ] {
+        let (status, _, err) = fencelab(&["grade", "-", &answer], &exercise);
+        assert!(status == Some(2) && err.contains(why), "{err}");
+    }
+}

@@ -1,0 +1,158 @@
+//! Checks a script against an exercise, and decides what the answer is.
+
+use crate::{
+    contents::{Contents, Halt, run_once},
+    database::{Database, Limit},
+    doubt::{Doubt, DoubtKind},
+    example::{Example, example},
+    file::{Exercise, Script},
+    mistake::Mistake,
+    model::{Trouble, WRONG, Workers},
+    serial::serials,
+};
+use fencelab::explore::{Answer, search::search};
+use std::ops::ControlFlow;
+
+/// What to assume, and how far to go.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Settings {
+    /// No lease expires while its worker is running.
+    pub short_pauses: bool,
+    /// At most this many faults in one order.
+    pub faults: u8,
+    /// A fault may be a crash.
+    pub crashes: bool,
+    /// A fault may be a lost answer.
+    pub lost_answers: bool,
+    /// Stop after this many states.
+    pub states_max: u32,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            short_pauses: false,
+            faults: 0,
+            crashes: true,
+            lost_answers: true,
+            states_max: 1_000_000,
+        }
+    }
+}
+
+/// What came of trying every order.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Report {
+    /// [`Answer::NothingToBreak`] means "not proved".
+    pub answer: Answer,
+    /// How many different states the last search had.
+    pub states: u32,
+    /// If it's broken: an order that needs no pause and no fault, if possible.
+    pub example: Option<Example>,
+    /// It's broken, but only if a lease expires while its worker is running.
+    pub needs_long_pause: bool,
+    /// Why it's not proved.
+    pub doubt: Option<Doubt>,
+    /// What has stopped it, and the line of the statement that reached that limit.
+    pub limit: Option<(Limit, Option<u32>)>,
+    /// What was assumed.
+    pub settings: Settings,
+}
+
+/// Tries every order of the exercise's workers. They run `answer` or, without one, the exercise's own script. `database` has
+/// to be empty.
+///
+/// # Errors
+/// If SQLite can't run a statement, or we don't let it.
+pub fn check(
+    database: &mut dyn Database,
+    exercise: &Exercise,
+    answer: Option<&Script>,
+    settings: Settings,
+) -> Result<Report, Mistake> {
+    let mut report = Report {
+        answer: Answer::Stopped,
+        states: 0,
+        example: None,
+        needs_long_pause: false,
+        doubt: None,
+        limit: None,
+        settings,
+    };
+    match fill(&mut report, database, exercise, answer) {
+        Ok(()) => Ok(report),
+        Err(Halt::Limit(limit, line)) => Ok(Report { limit: Some((limit, line)), ..report }),
+        Err(Halt::Mistake(mut mistake)) => {
+            mistake.is_in_exercise &= answer.is_some();
+            Err(mistake)
+        }
+    }
+}
+
+fn fill(
+    report: &mut Report,
+    database: &mut dyn Database,
+    exercise: &Exercise,
+    answer: Option<&Script>,
+) -> Result<(), Halt> {
+    let of_exercise = |halt: Halt| if answer.is_some() { halt.in_exercise() } else { halt };
+    run_once(database, &exercise.setup).map_err(of_exercise)?;
+    let setup = database.save()?;
+    let mut contents = Contents::new(database, &setup, &exercise.script).map_err(of_exercise)?;
+    let (serials, queries) = serials(exercise, &mut contents).map_err(of_exercise)?;
+    let script = answer.unwrap_or(&exercise.script);
+    if answer.is_some() {
+        contents = Contents::new(database, &setup, script)?;
+    }
+    let plan = contents.plan(script, &exercise.workers)?;
+    let mut model = Workers::new(contents, plan, &exercise.workers, &serials, &queries);
+    if let Some((way, serial)) = model.wrong_in_turn()? {
+        report.example = Some(example(&mut model, &way, Some(serial))?);
+        report.answer = Answer::Broken;
+        return Ok(());
+    }
+    for trouble in troubles(report.settings) {
+        model.trouble = trouble;
+        let mut wrong = None;
+        let go_on = &mut |_| ControlFlow::Continue(());
+        let searched =
+            search(&mut model, (WRONG, report.settings.states_max), go_on, |_, marks, way| {
+                wrong = Some(way.to_vec());
+                marks
+            });
+        report.states = searched.states;
+        if let Some(way) = wrong {
+            report.example = Some(example(&mut model, &way, None)?);
+            report.answer = Answer::Broken;
+            report.needs_long_pause = trouble.long_pauses;
+            return Ok(());
+        }
+        if let Some(halt) = model.halt.take() {
+            return Err(halt);
+        }
+        if !searched.complete {
+            return Err(Halt::Limit(Limit::States, None));
+        }
+    }
+    let line = script.statements.first().map_or(1, |statement| statement.line());
+    let untested = (!model.has_success).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
+    report.doubt = untested.or(model.plan.doubt).or(model.contents.watch.doubt);
+    report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
+    Ok(())
+}
+
+/// What to try, the gentlest first. The last one has all that the settings allow.
+fn troubles(
+    Settings { short_pauses, faults, crashes, lost_answers, .. }: Settings,
+) -> Vec<Trouble> {
+    let mut all = Vec::new();
+    for long_pauses in [false, !short_pauses] {
+        for faults in [0, faults] {
+            let trouble = Trouble { long_pauses, faults, crashes, lost_answers };
+            if !all.contains(&trouble) {
+                all.push(trouble);
+            }
+        }
+    }
+    all
+}

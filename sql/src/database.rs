@@ -1,0 +1,114 @@
+//! What the checker needs of SQLite, and the limits within which it runs a stranger's statements.
+
+use crate::value::Value;
+
+/// An SQLite database in memory. It reaches no file, and enforces [`Limit::Instructions`], [`Limit::Memory`],
+/// [`Limit::Rows`] and [`Limit::Time`].
+pub trait Database {
+    /// Replaces the whole database with what [`Self::save`] has returned.
+    ///
+    /// # Errors
+    /// If SQLite runs out of memory.
+    fn load(&mut self, image: &[u8]) -> Result<(), Failure>;
+
+    /// The whole database.
+    ///
+    /// # Errors
+    /// If SQLite runs out of memory.
+    fn save(&mut self) -> Result<Vec<u8>, Failure>;
+
+    /// Compiles a statement without running it.
+    ///
+    /// # Errors
+    /// If SQLite can't.
+    fn describe(&mut self, statement: &str) -> Result<Description, Failure>;
+
+    /// Runs a statement, with one value for each `?`.
+    ///
+    /// # Errors
+    /// If it doesn't run to its end.
+    fn run(&mut self, statement: &str, values: &[Value]) -> Result<Rows, Failure>;
+}
+
+/// What a statement does.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Description {
+    /// The names of the columns that it returns.
+    pub columns: Vec<String>,
+    /// What SQLite's authorizer was asked.
+    pub accesses: Vec<Access>,
+}
+
+/// One question to the authorizer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Access {
+    /// It reads this table.
+    Read(String),
+    /// It inserts, updates or deletes rows of this table.
+    Write(String),
+    /// It is or has a `SELECT`.
+    Select,
+    /// It calls this function.
+    Function(String),
+}
+
+/// What a statement has returned, and how much it has changed.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct Rows {
+    /// Their names.
+    pub columns: Vec<String>,
+    /// A value for each column.
+    pub rows: Vec<Vec<Value>>,
+    /// The rows that it has inserted, updated or deleted.
+    pub changed: u64,
+}
+
+/// Why a statement didn't run to its end.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Failure {
+    /// It violates a constraint. This is SQLite's message.
+    Constraint(String),
+    /// SQLite can't run it. This is its message.
+    Error(String),
+    /// It was stopped.
+    Limit(Limit),
+}
+
+/// What stops a check early.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Limit {
+    /// Of SQLite's virtual machine: in one statement, or in all together.
+    Instructions,
+    /// The size of a value, of a statement or of the database.
+    Memory,
+    /// In one table or one query's result.
+    Rows,
+    /// Of one statement.
+    Time,
+    /// Of the search.
+    States,
+}
+
+impl Limit {
+    pub(crate) const STATEMENT_INSTRUCTIONS: u32 = 100_000;
+    pub(crate) const ALL_INSTRUCTIONS: u32 = 2_000_000;
+    pub(crate) const VALUE_BYTES: i32 = 4_000;
+    pub(crate) const STATEMENT_BYTES: i32 = 32_768;
+    pub(crate) const DATABASE_BYTES: usize = 262_144;
+    /// Of all the databases that a check remembers.
+    pub(crate) const ALL_BYTES: usize = 64_000_000;
+    pub(crate) const ROWS: usize = 1_000;
+    pub(crate) const STATEMENT_MILLISECONDS: u64 = 500;
+
+    /// As in JSON.
+    #[must_use]
+    pub fn as_text(self) -> &'static str {
+        match self {
+            Self::Instructions => "instructions",
+            Self::Memory => "memory",
+            Self::Rows => "rows",
+            Self::Time => "time",
+            Self::States => "states",
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Splits a text into words, signs, strings and comments. Outside of strings, a Chinese keyboard's signs become ASCII.
+
+use crate::mistake::{Mistake, Problem};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Kind {
+    /// A keyword, a name or a number.
+    Word,
+    /// A name in backticks, double quotes or brackets, with them.
+    QuotedName,
+    /// The text of a string, without its quotes.
+    String,
+    /// The name of a value, in small letters: `:id`, `#{id}` or `%(id)s`.
+    Value,
+    Sign,
+    /// What follows `--`, up to the end of the line.
+    Comment,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Token {
+    pub(crate) kind: Kind,
+    pub(crate) text: String,
+    /// From 1.
+    pub(crate) line: u32,
+    pub(crate) has_space_before: bool,
+}
+
+impl Token {
+    /// Whether it's this keyword or sign.
+    pub(crate) fn is(&self, text: &str) -> bool {
+        matches!(self.kind, Kind::Word | Kind::Sign) && self.text.eq_ignore_ascii_case(text)
+    }
+
+    pub(crate) fn is_any(&self, texts: &[&str]) -> bool {
+        texts.iter().any(|text| self.is(text))
+    }
+
+    /// The name that it may be, in small letters and without quotes.
+    pub(crate) fn name(&self) -> Option<String> {
+        match self.kind {
+            Kind::Word | Kind::QuotedName => {
+                Some(self.text.trim_matches(['`', '"', '[', ']']).to_lowercase())
+            }
+            Kind::String | Kind::Value | Kind::Sign | Kind::Comment => None,
+        }
+    }
+}
+
+/// Other ways to write a sign. MyBatis' XML needs the first two.
+const SIGNS: [(&str, &str); 5] =
+    [("&lt;", "<"), ("&gt;", ">"), ("≤", "<="), ("≥", ">="), ("≠", "<>")];
+
+/// The ASCII character that this one stands for outside of strings.
+fn plain(character: char) -> char {
+    match character {
+        '\u{ff01}'..='\u{ff5e}' => {
+            char::from_u32(u32::from(character) - 0xfee0).unwrap_or(character)
+        }
+        '‘' | '’' => '\'',
+        '。' => '.',
+        '、' => ',',
+        '《' => '<',
+        '》' => '>',
+        '−' => '-',
+        '\u{200b}' | '\u{feff}' => ' ',
+        _ => character,
+    }
+}
+
+fn is_in_word(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
+}
+
+/// `first_line` is the number of the text's first line.
+pub(crate) fn tokens(text: &str, first_line: u32) -> Result<Vec<Token>, Mistake> {
+    let characters: Vec<char> = text.replace("\r\n", "\n").replace('\r', "\n").chars().collect();
+    let mut lexer = Lexer { rest: &characters, line: first_line };
+    let mut tokens = Vec::new();
+    loop {
+        let has_space_before = lexer.skip_space()?;
+        if lexer.rest.is_empty() {
+            return Ok(tokens);
+        }
+        let line = lexer.line;
+        let (kind, text) = lexer.token().map_err(|problem| problem.at(line))?;
+        tokens.push(Token { kind, text, line, has_space_before });
+    }
+}
+
+struct Lexer<'t> {
+    rest: &'t [char],
+    line: u32,
+}
+
+impl Lexer<'_> {
+    fn sees(&self, text: &str) -> bool {
+        let mut rest = self.rest.iter();
+        text.chars().all(|wanted| rest.next().is_some_and(|next| plain(*next) == wanted))
+    }
+
+    fn take(&mut self) -> Option<char> {
+        let (first, rest) = self.rest.split_first()?;
+        self.rest = rest;
+        self.line += u32::from(*first == '\n');
+        Some(*first)
+    }
+
+    fn eat(&mut self, text: &str) -> bool {
+        let is_next = self.sees(text);
+        if is_next {
+            self.rest = &self.rest[text.chars().count()..];
+        }
+        is_next
+    }
+
+    /// Takes characters as long as their plain form is wanted, and returns them as they're written.
+    fn take_while(&mut self, is_wanted: impl Fn(char) -> bool) -> String {
+        let length = self.rest.iter().take_while(|next| is_wanted(plain(**next))).count();
+        (0..length).filter_map(|_| self.take()).collect()
+    }
+
+    fn word(&mut self) -> String {
+        self.take_while(is_in_word).chars().map(plain).collect()
+    }
+
+    /// Skips blanks, comments that mean nothing to us, and Markdown's fences. Returns whether there were any.
+    fn skip_space(&mut self) -> Result<bool, Mistake> {
+        let before = self.rest.len();
+        loop {
+            self.take_while(char::is_whitespace);
+            let line = self.line;
+            if self.sees("```") || self.sees("#") && !self.sees("#{") {
+                self.take_while(|next| next != '\n');
+            } else if self.eat("/*") {
+                while !self.eat("*/") {
+                    self.take().ok_or_else(|| Problem::Unclosed("/*".into()).at(line))?;
+                }
+            } else {
+                return Ok(self.rest.len() < before);
+            }
+        }
+    }
+
+    fn token(&mut self) -> Result<(Kind, String), Problem> {
+        if self.eat("--") {
+            return Ok((Kind::Comment, self.take_while(|next| next != '\n')));
+        }
+        if let Some(name) = self.value()? {
+            return Ok((Kind::Value, name.to_lowercase()));
+        }
+        if let Some((_, sign)) = SIGNS.into_iter().find(|(written, _)| self.eat(written)) {
+            return Ok((Kind::Sign, sign.to_owned()));
+        }
+        let word = self.word();
+        if !word.is_empty() {
+            return Ok((Kind::Word, word));
+        }
+        let first = self.take().unwrap_or_default();
+        match plain(first) {
+            '\'' if first == '\'' => Ok((Kind::String, self.quoted(first, &['\''])?)),
+            '\'' => Ok((Kind::String, self.quoted(first, &['’', '‘', '＇', '\''])?)),
+            '“' | '”' => Ok((Kind::String, self.quoted(first, &['”', '“'])?)),
+            '"' | '`' | '[' => self.quoted_name(plain(first)),
+            '?' | '$' | '@' => {
+                let name = self.take_while(|next| is_in_word(next) || "{}".contains(next));
+                Err(Problem::Placeholder(format!("{}{name}", plain(first))))
+            }
+            sign if sign.is_ascii_punctuation() => Ok((Kind::Sign, sign.to_string())),
+            other => Err(Problem::Syntax(other.to_string())),
+        }
+    }
+
+    /// The name of a value, if one is next.
+    fn value(&mut self) -> Result<Option<String>, Problem> {
+        if self.sees("::") {
+            return Err(Problem::unsupported("::"));
+        }
+        let starts_name = |next: &char| plain(*next).is_alphabetic() || plain(*next) == '_';
+        if self.rest.get(1).is_some_and(starts_name) && self.eat(":") {
+            return Ok(Some(self.word()));
+        }
+        if self.sees("%s") && !self.rest.get(2).is_some_and(|next| is_in_word(*next)) {
+            return Err(Problem::Placeholder("%s".into()));
+        }
+        if self.eat("#{") {
+            // MyBatis allows options after a comma.
+            let inside = self.take_while(|next| !"}\n".contains(next));
+            let name = inside.split([',', '，']).next().unwrap_or_default().trim().to_owned();
+            return if self.eat("}") {
+                Ok(Some(name))
+            } else {
+                Err(Problem::Unclosed("#{".into()))
+            };
+        }
+        let before = self.rest;
+        if self.eat("%(") {
+            let name = self.word();
+            if self.eat(")s") {
+                return Ok(Some(name));
+            }
+        }
+        // It's the remainder of a division.
+        self.rest = before;
+        Ok(None)
+    }
+
+    /// The text up to one of these quotes. Two quotes in a row stand for one.
+    fn quoted(&mut self, opening: char, closing: &[char]) -> Result<String, Problem> {
+        let mut text = String::new();
+        loop {
+            match self.take() {
+                None | Some('\0') => return Err(Problem::Unclosed(opening.to_string())),
+                Some(quote) if closing.contains(&quote) => {
+                    if self.rest.first() != Some(&quote) {
+                        return Ok(text);
+                    }
+                    text.extend(self.take());
+                }
+                Some(other) => text.push(other),
+            }
+        }
+    }
+
+    fn quoted_name(&mut self, opening: char) -> Result<(Kind, String), Problem> {
+        let closing = if opening == '[' { ']' } else { opening };
+        let name = self.take_while(|next| ![closing, '\n', '\0'].contains(&next));
+        if !self.eat(&closing.to_string()) {
+            return Err(Problem::Unclosed(opening.to_string()));
+        }
+        Ok((Kind::QuotedName, format!("{opening}{name}{closing}")))
+    }
+}

@@ -1,0 +1,32 @@
+//! Tries every order of an SQL script's workers, and says whether it ends as if the lock had held. `docs/sql.md` is the
+//! reference for users.
+//!
+//! A text becomes an [`Exercise`] (`lex`, `statement`, `file`). A [`Database`] says what its statements do, and they're
+//! grouped into steps (`plan`). The explorer's search tries their orders (`model`), and compares each result with those of
+//! workers that run one after the other (`serial`).
+
+mod check;
+mod contents;
+mod database;
+mod doubt;
+mod example;
+mod file;
+mod lex;
+mod mistake;
+mod model;
+mod plan;
+mod serial;
+mod sqlite;
+mod statement;
+mod value;
+pub mod wording;
+
+pub use check::{Report, Settings, check};
+pub use database::{Access, Database, Description, Failure, Limit, Rows};
+pub use doubt::{Doubt, DoubtKind};
+pub use example::{Cause, Event, EventKind, Example};
+pub use file::{Exercise, Script, Worker};
+pub use mistake::Mistake;
+pub use sqlite::Sqlite;
+pub use statement::{Role, Statement};
+pub use value::{Value, Values};

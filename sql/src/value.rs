@@ -1,0 +1,41 @@
+//! The values in rows and in statements.
+
+use std::{collections::BTreeMap, fmt};
+
+/// A value as SQLite has it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Value {
+    /// `NULL`
+    Null,
+    /// A whole number.
+    Integer(i64),
+    /// The bits of an `f64`, so that values can be compared and sorted.
+    Real(u64),
+    /// A text.
+    Text(String),
+    /// Bytes.
+    Blob(Vec<u8>),
+}
+
+/// What a worker knows, by name in small letters.
+pub type Values = BTreeMap<String, Value>;
+
+/// The name of the value that is the worker's fencing token.
+pub(crate) const TOKEN: &str = "token";
+
+/// As an SQL literal.
+impl fmt::Display for Value {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Null => formatter.write_str("NULL"),
+            Self::Integer(number) => write!(formatter, "{number}"),
+            Self::Real(bits) => write!(formatter, "{:?}", f64::from_bits(*bits)),
+            Self::Text(text) => write!(formatter, "'{}'", text.replace('\'', "''")),
+            Self::Blob(bytes) => {
+                formatter.write_str("X'")?;
+                bytes.iter().try_for_each(|byte| write!(formatter, "{byte:02X}"))?;
+                formatter.write_str("'")
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! The checker's tests. The labelled cases run through the command (`cli/tests`) and on real servers (`real/tests`).
+
+mod doubts;
+mod limits;
+mod mistakes;
+mod random;
+mod typed;
+mod verdicts;
+
+use fencelab::{explore::Answer, wording::Lang};
+use fencelab_sql::{Exercise, Mistake, Report, Script, Settings, Sqlite, check, wording};
+
+const COUPON: &str = include_str!("../../../tests/cases/sql/coupon.broken.sql");
+const PAY: &str = include_str!("../../../tests/cases/sql/pay.broken.sql");
+const PRICE: &str = include_str!("../../../tests/cases/sql/price.broken.sql");
+const WITHDRAW: &str = include_str!("../../../tests/cases/sql/withdraw.broken.sql");
+
+fn checked(exercise: &str, answer: Option<&str>, settings: Settings) -> Result<Report, Mistake> {
+    let answer = answer.map(Script::parse).transpose()?;
+    check(&mut Sqlite::new()?, &Exercise::parse(exercise)?, answer.as_ref(), settings)
+}
+
+/// The report about a whole file.
+fn explored(text: &str) -> Report {
+    checked(text, None, Settings::default()).expect(text)
+}
+
+/// The report about an answer.
+fn graded(exercise: &str, answer: &str) -> Report {
+    checked(exercise, Some(answer), Settings::default()).expect(answer)
+}
+
+fn says(report: &Report) -> String {
+    wording::answer(report, Lang::En)
+}
+
+#[track_caller]
+fn assert_safe(report: &Report) {
+    assert_eq!(report.answer, Answer::Safe, "{}", says(report));
+}

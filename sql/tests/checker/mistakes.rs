@@ -1,0 +1,114 @@
+//! What can't be checked gets its line, its cause and a way out.
+
+use crate::{PRICE, checked};
+use fencelab::wording::Lang;
+use fencelab_sql::{Mistake, Settings};
+
+#[track_caller]
+fn assert_tells(mistake: &Mistake, line: u32, cause: &str, way_out: &str) {
+    let (message, help) = (mistake.message(Lang::En), mistake.help(Lang::En));
+    assert!(
+        mistake.line == line && message.contains(cause) && help.contains(way_out),
+        "{}: {message}; {help}",
+        mistake.line
+    );
+    for chinese in [mistake.message(Lang::Zh), mistake.help(Lang::Zh)] {
+        assert!(chinese.chars().any(|letter| ('一'..='龥').contains(&letter)), "{chinese}");
+    }
+}
+
+#[test]
+fn in_an_answer() {
+    for (second_line, cause, way_out) in [
+        ("price = ?", "`?`", ":id"),
+        ("price = $1", "`$1`", ":id"),
+        ("price = %s", "`%s`", ":id"),
+        ("price = ${price}", "`${price}`", "#{id}"),
+        ("price = :prise", "`:prise`", ":id, :price, :token"),
+        ("price = token", "column `token`", "write :token"),
+        ("fence = :token", "column `fence`", "ALTER TABLE"),
+        ("price = \"a\"", "no column", "single quotes"),
+        ("price = NOW()", "`NOW()`", "no clock"),
+        ("price = CURRENT_TIMESTAMP", "`CURRENT_TIMESTAMP`", "no clock"),
+        ("price = random()", "`RANDOM()`", "no chance"),
+        ("price = nextval('s')", "`NEXTVAL()`", "give each worker a value"),
+        ("price = :price::int", "`::`", "CAST"),
+        ("price = 1 WHER id = 1", "near `WHER`", "spelling"),
+        ("price = 'open", "never closed", "twice"),
+        (
+            "price = 1; INSERT INTO product VALUES (1, 1) ON DUPLICATE KEY UPDATE price = 1",
+            "`ON DUPLICATE KEY UPDATE`",
+            "ON CONFLICT",
+        ),
+        ("price = 1; UPDATE produkt SET price = 1", "table `produkt`", "spelling"),
+        ("price = 1; BEGIN; SELECT 1", "never committed", "COMMIT"),
+        ("price = 1; COMMIT", "no transaction", "BEGIN"),
+        ("price = 1; ROLLBACK", "`ROLLBACK`", "WHERE"),
+        ("price = 1; BEGIN ISOLATION LEVEL SERIALIZABLE", "ISOLATION", "default isolation"),
+        ("price = 1; SELECT 1 FROM product FOR UPDATE SKIP LOCKED", "`SKIP LOCKED`", "plain"),
+        ("price = 1; ALTER TABLE product ADD fence int NOT NULL", "NOT NULL", "DEFAULT 0"),
+        (
+            "price = 1; ALTER TABLE product ADD UNIQUE (price)",
+            "`ADD UNIQUE`",
+            "CREATE UNIQUE INDEX",
+        ),
+        ("price = 1; SELECT 5 AS token; SELECT :token", "lock's token", "another name"),
+        (
+            "price = 1; CREATE TRIGGER t AFTER UPDATE ON product BEGIN SELECT 1; END",
+            "`CREATE TRIGGER`",
+            "tables and indexes",
+        ),
+        ("price = 1; CREATE VIEW v AS SELECT 1", "`CREATE VIEW`", "tables and indexes"),
+    ] {
+        let answer = format!("UPDATE product SET\n{second_line}");
+        let mistake = checked(PRICE, Some(&answer), Settings::default()).expect_err(&answer);
+        assert_tells(&mistake, 2, cause, way_out);
+        assert!(!mistake.is_in_exercise);
+    }
+}
+
+#[test]
+fn in_a_file() {
+    for (old, new, line, cause, way_out) in [
+        ("-- worker B: id = 7, price = 95", "", 4, "not 1", "-- worker A"),
+        ("worker B", "worker A", 5, "twice", "rename"),
+        ("price = 95", "price 95", 5, "can't be read", "for example"),
+        ("price = 95", "token = 95", 5, "lock's token", "another name"),
+        (", price = 95", "", 6, "`:price`", ":id, :token"),
+        ("-- result", "-- worker C: id = 1", 8, "after the script", "list the workers first"),
+        (
+            "UPDATE product SET price = :price WHERE id = :id;",
+            "",
+            5,
+            "no statement",
+            "list the workers first",
+        ),
+        ("SELECT id, price", "DELETE", 9, "only queries", "above"),
+        ("(8, 500)", "(7, 500)", 2, "UNIQUE", "compare"),
+        ("(8, 500)", "(:id, 500)", 2, "`:id`", "write it out"),
+        (
+            "id int PRIMARY KEY",
+            "id int PRIMARY KEY AUTO_INCREMENT",
+            1,
+            "`AUTO_INCREMENT`",
+            "INTEGER PRIMARY KEY",
+        ),
+        ("price int)", "price int) ENGINE=InnoDB", 1, "ENGINE", "MySQL's own options"),
+    ] {
+        let text = PRICE.replace(old, new);
+        assert_tells(
+            &checked(&text, None, Settings::default()).expect_err(&text),
+            line,
+            cause,
+            way_out,
+        );
+    }
+}
+
+#[test]
+fn an_answer_that_takes_the_result_away() {
+    let mistake = checked(PRICE, Some("DROP TABLE product; SELECT 1"), Settings::default())
+        .expect_err("it has no result");
+    assert!(mistake.is_in_exercise);
+    assert_eq!(mistake.line, 9);
+}

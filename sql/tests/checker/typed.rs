@@ -1,0 +1,88 @@
+//! SQL as it's typed for other databases, drivers and keyboards reads like the clean text.
+
+use crate::{COUPON, PRICE, WITHDRAW, assert_safe, explored, graded};
+use fencelab_sql::{Exercise, Value};
+
+#[test]
+fn spellings_of_the_fence() {
+    let clean = "ALTER TABLE product ADD fence bigint NOT NULL DEFAULT 0;
+UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :token;";
+    let right = graded(PRICE, clean);
+    assert_safe(&right);
+    for (plain, typed) in [
+        (":id", "#{id}"),
+        (":id", "#{id,jdbcType=INTEGER}"),
+        (":token", "%(token)s"),
+        (":price", ":PRICE"),
+        ("product", "`product`"),
+        ("product", "\"product\""),
+        (" < ", " &lt; "),
+        (" < ", "＜"),
+        (":token;", ":token"),
+        (";", "；"),
+        (", ", "，"),
+        (":", "："),
+        (" ", "\u{3000}"),
+        (" ", "\u{a0}"),
+        ("\n", "\r\n"),
+        ("ALTER", "\u{feff}alter"),
+        ("ALTER", "```sql\nALTER"),
+        (" WHERE", " -- worker, it's late; don't\nWHERE"),
+        (" WHERE", " /* ; ? */ WHERE"),
+        ("ADD", "ADD COLUMN"),
+        ("fence = :token", "fence = GREATEST(fence, LEAST(:token, 99))"),
+    ] {
+        assert_eq!(graded(PRICE, &clean.replace(plain, typed)), right, "{typed}");
+    }
+}
+
+#[test]
+fn spellings_of_a_transaction() {
+    for (begin, commit) in [
+        ("START TRANSACTION", "COMMIT"),
+        ("begin work", "commit work"),
+        ("BEGIN TRANSACTION", "END"),
+    ] {
+        let answer = format!(
+            "{begin}; SELECT a.balance FROM account a WHERE id = :id AND balance >= :amount for\nupdate;
+             UPDATE account SET balance = :balance - :amount WHERE id = :id; {commit}"
+        );
+        assert_safe(&graded(WITHDRAW, &answer));
+    }
+}
+
+#[test]
+fn insert_ignore_is_rejected_by_a_duplicate() {
+    assert_safe(&graded(
+        COUPON,
+        "CREATE UNIQUE INDEX once ON coupon (customer); INSERT IGNORE INTO coupon VALUES (:customer)",
+    ));
+}
+
+#[test]
+fn strings_stay_as_they_are() {
+    let text = "好，:id；? -- it''s（NOW()）";
+    let report = explored(&format!(
+        "CREATE TABLE t (a text, b text); INSERT INTO t VALUES ('', '');
+         -- worker 甲： b = '；''); DROP TABLE t; --'
+         -- worker 乙： b = 'x'
+         UPDATE t SET a = '{text}', b = :b"
+    ));
+    let row = &report.example.expect("the last write wins").result[0].rows[0];
+    assert_eq!(
+        row[..],
+        [Value::Text(text.replace("''", "'")), Value::Text("；'); DROP TABLE t; --".into())]
+    );
+}
+
+#[test]
+fn values_of_workers() {
+    let exercise = Exercise::parse(
+        "-- Worker A, B: n = -5，x = 1.5, s = \"Li\", z = null\n-- worker C\nSELECT 1",
+    )
+    .expect("it's readable");
+    let values: Vec<_> =
+        exercise.workers[1].values.iter().map(|(name, value)| format!("{name} {value}")).collect();
+    assert_eq!(values, ["n -5", "s 'Li'", "x 1.5", "z NULL"]);
+    assert_eq!(exercise.workers.len(), 3);
+}
