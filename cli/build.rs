@@ -12,9 +12,10 @@ use std::{
 };
 
 /// What the bundle is made from.
-const SOURCES: [&str; 13] = [
+const SOURCES: [&str; 14] = [
     "Cargo.lock",
     "Cargo.toml",
+    "sql",
     "src",
     "web/bindings",
     "web/lesson",

@@ -26,7 +26,7 @@ pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer
         if file.is_dir() || fencelab_site::is_level_file(file) {
             let (status, text) =
                 if file.is_dir() { lessons(file, lang) } else { level(file, lang) };
-            answer.status = answer.status.max(status);
+            answer.status = worse(answer.status, status);
             answer.out += &text;
             continue;
         }
@@ -48,10 +48,16 @@ pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer
                 continue;
             }
         };
-        answer.status = answer.status.max(status);
+        answer.status = worse(answer.status, status);
         let _ = writeln!(answer.out, "{}: {line}", files::name(file));
     }
     answer
+}
+
+/// "Not proved" has the highest number, but must not hide a file that is broken.
+fn worse(one: u8, other: u8) -> u8 {
+    let unproved = explore::status(fencelab::explore::Answer::NothingToBreak);
+    std::cmp::max_by_key(one, other, |status| (*status != 0, *status != unproved, *status))
 }
 
 fn lessons(folder: &Path, lang: Lang) -> (u8, String) {

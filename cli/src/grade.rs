@@ -137,6 +137,11 @@ impl Exercise {
 
     fn grade(&self, text: &str, lang: Lang) -> Grade {
         match catch_unwind(AssertUnwindSafe(|| self.judge(text, lang))) {
+            Ok(Grade::Fail(why)) if matches!(self, Self::Sql(_)) && self.start().is_same(text) => {
+                Grade::Fail(say!(lang,
+                zh: "脚本和题目的一样，脚本以外的改动不算。{why}",
+                en: "The script is unchanged, and changes outside it don't count. {why}"))
+            }
             Ok(Grade::Fail(why)) if self.start().is_same(text) => Grade::Fail(say!(lang,
                 zh: "和题目一样，没有改动。{why}",
                 en: "This is the exercise, unchanged. {why}")),

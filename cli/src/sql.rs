@@ -1,12 +1,11 @@
 //! `explore` and `check` for SQL scripts (docs/sql.md).
 
-mod json;
 mod table;
 
 use crate::{Answer, UNREADABLE, explore, files};
 use annotate_snippets::{Level, Origin, Renderer};
 use fencelab::{say, wording::Lang};
-use fencelab_sql::{Exercise, Mistake, Report, Script, Settings, Sqlite, wording};
+use fencelab_sql::{Exercise, Mistake, Report, Script, Settings, Sqlite, json, wording};
 use std::path::Path;
 
 /// For each code of a mistake, a script that has it.
@@ -75,6 +74,7 @@ pub fn explore(file: &Path, text: &str, settings: Settings, as_json: bool, lang:
     if let Some(example) = &report.example {
         paragraphs.push(table::events(example, lang));
         paragraphs.push(table::results(example, lang));
+        paragraphs.extend(wording::other_order(example, lang).map(|note| note + "\n"));
     }
     paragraphs.push(wording::rules(lang) + "\n");
     Answer::new(paragraphs.join("\n"), status)

@@ -1,13 +1,13 @@
 //! Checks a script against an exercise, and decides what the answer is.
 
 use crate::{
-    contents::{Contents, Halt, run_once},
+    contents::{Contents, Halt, START, run_once, save},
     database::{Database, Limit},
     doubt::{Doubt, DoubtKind},
     example::{Example, example},
     file::{Exercise, Script},
     mistake::Mistake,
-    model::{Trouble, WRONG, Workers},
+    model::{Trouble, WRONG, Workers, is_same},
     serial::serials,
 };
 use fencelab::explore::{Answer, search::search};
@@ -55,6 +55,10 @@ pub struct Report {
     pub doubt: Option<Doubt>,
     /// What has stopped it, and the line of the statement that reached that limit.
     pub limit: Option<(Limit, Option<u32>)>,
+    /// If it's safe, and there's no order in which all workers succeed: the most that do.
+    pub successes_max: Option<usize>,
+    /// It's safe, and the result is always what it was at the start.
+    pub result_never_changes: bool,
     /// What was assumed.
     pub settings: Settings,
 }
@@ -77,6 +81,8 @@ pub fn check(
         needs_long_pause: false,
         doubt: None,
         limit: None,
+        successes_max: None,
+        result_never_changes: false,
         settings,
     };
     match fill(&mut report, database, exercise, answer) {
@@ -97,12 +103,13 @@ fn fill(
 ) -> Result<(), Halt> {
     let of_exercise = |halt: Halt| if answer.is_some() { halt.in_exercise() } else { halt };
     run_once(database, &exercise.setup).map_err(of_exercise)?;
-    let setup = database.save()?;
-    let mut contents = Contents::new(database, &setup, &exercise.script).map_err(of_exercise)?;
+    let image = save(database)?;
+    let setup = (&exercise.setup[..], &image[..]);
+    let mut contents = Contents::new(database, setup, &exercise.script).map_err(of_exercise)?;
     let (serials, queries) = serials(exercise, &mut contents).map_err(of_exercise)?;
     let script = answer.unwrap_or(&exercise.script);
     if answer.is_some() {
-        contents = Contents::new(database, &setup, script)?;
+        contents = Contents::new(database, setup, script)?;
     }
     let plan = contents.plan(script, &exercise.workers)?;
     let mut model = Workers::new(contents, plan, &exercise.workers, &serials, &queries);
@@ -135,7 +142,11 @@ fn fill(
         }
     }
     let line = script.statements.first().map_or(1, |statement| statement.line());
-    let untested = (!model.has_success).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
+    let untested =
+        (model.most_successes == 0).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
+    report.successes_max = Some(model.most_successes).filter(|most| *most < exercise.workers.len());
+    let at_start = model.result(START)?;
+    report.result_never_changes = serials.iter().all(|serial| is_same(&serial.result, at_start));
     report.doubt = untested.or(model.plan.doubt).or(model.contents.watch.doubt);
     report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
     Ok(())

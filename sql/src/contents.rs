@@ -69,6 +69,7 @@ pub(crate) struct Stepped {
 pub(crate) struct Contents<'d> {
     database: &'d mut dyn Database,
     pub(crate) tables: Vec<String>,
+    roundings: Vec<String>,
     /// By the sorted rows of each table.
     numbers: BTreeMap<Vec<Rows>, Content>,
     images: Vec<Vec<u8>>,
@@ -99,6 +100,12 @@ pub(crate) fn run_once(database: &mut dyn Database, statements: &[Statement]) ->
             .map_err(|failure| Halt::of(failure, Some(statement)))?;
     }
     Ok(())
+}
+
+/// The database's image, unless that's too large.
+pub(crate) fn save(database: &mut dyn Database) -> Result<Vec<u8>, Failure> {
+    let image = database.save()?;
+    if image.len() > Limit::DATABASE_BYTES { Err(Failure::Limit(Limit::Memory)) } else { Ok(image) }
 }
 
 pub(crate) fn no_values(statement: &Statement) -> Result<(), Mistake> {
@@ -135,14 +142,19 @@ impl<'d> Contents<'d> {
     /// Migrates the image of the setup.
     pub(crate) fn new(
         database: &'d mut dyn Database,
-        setup: &[u8],
+        (setup, image): (&[Statement], &[u8]),
         script: &Script,
     ) -> Result<Self, Halt> {
-        database.load(setup)?;
+        database.load(image)?;
         run_once(database, &script.migration)?;
         let mut contents = Self {
             tables: tables(database)?,
             database,
+            roundings: setup
+                .iter()
+                .chain(&script.migration)
+                .flat_map(|statement| statement.roundings.clone())
+                .collect(),
             numbers: BTreeMap::new(),
             images: Vec::new(),
             bytes: 0,
@@ -150,6 +162,7 @@ impl<'d> Contents<'d> {
             stepped: BTreeMap::new(),
             watch: RowWatch::default(),
         };
+        contents.round()?;
         contents.number()?;
         Ok(contents)
     }
@@ -193,6 +206,16 @@ impl<'d> Contents<'d> {
         Ok(())
     }
 
+    /// Rounds each `decimal`. One that was renamed or dropped is left out.
+    fn round(&mut self) -> Result<(), Failure> {
+        for rounding in &self.roundings {
+            if let Err(limit @ Failure::Limit(_)) = self.database.run(rounding, &[]) {
+                return Err(limit);
+            }
+        }
+        Ok(())
+    }
+
     /// The number of what the database holds now.
     fn number(&mut self) -> Result<Content, Halt> {
         let mut all = Vec::new();
@@ -204,7 +227,7 @@ impl<'d> Contents<'d> {
         if let Some(known) = self.numbers.get(&all) {
             return Ok(*known);
         }
-        let image = self.database.save()?;
+        let image = save(self.database)?;
         let cells: usize = all.iter().map(|table| table.rows.len() * table.columns.len()).sum();
         self.spend(2 * image.len() + cells * size_of::<Value>())?;
         let content = Content::try_from(self.images.len()).unwrap_or(Content::MAX);
@@ -274,6 +297,9 @@ impl<'d> Contents<'d> {
             ran.push((before, outcome));
             if is_rejected {
                 return Ok(Stepped { content, values: None, ran });
+            }
+            if query.writes {
+                self.round()?;
             }
         }
         let content = if writes { self.number()? } else { content };

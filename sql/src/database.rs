@@ -63,6 +63,17 @@ pub struct Rows {
     pub changed: u64,
 }
 
+impl Rows {
+    /// For each row, whether the other table lacks it. A row that is there twice needs two.
+    #[must_use]
+    pub fn differs_from(&self, other: &Self) -> Vec<bool> {
+        let count = |rows: &[Vec<Value>], row| rows.iter().filter(|each| *each == row).count();
+        let rows = self.rows.iter().enumerate();
+        rows.map(|(place, row)| count(&self.rows[..=place], row) > count(&other.rows, row))
+            .collect()
+    }
+}
+
 /// Why a statement didn't run to its end.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
@@ -90,15 +101,19 @@ pub enum Limit {
 }
 
 impl Limit {
-    pub(crate) const STATEMENT_INSTRUCTIONS: u32 = 100_000;
-    pub(crate) const ALL_INSTRUCTIONS: u32 = 2_000_000;
-    pub(crate) const VALUE_BYTES: i32 = 4_000;
-    pub(crate) const STATEMENT_BYTES: i32 = 32_768;
+    /// For one statement.
+    pub const STATEMENT_INSTRUCTIONS: u32 = 100_000;
+    /// For one check.
+    pub const ALL_INSTRUCTIONS: u32 = 2_000_000;
+    /// For one statement.
+    pub const STATEMENT_MILLISECONDS: u32 = 500;
+    /// In one table or one query's result.
+    pub const ROWS: usize = 1_000;
+    /// Of a value or a row.
+    pub const VALUE_BYTES: i32 = 4_000;
     pub(crate) const DATABASE_BYTES: usize = 262_144;
     /// Of all the databases that a check remembers.
     pub(crate) const ALL_BYTES: usize = 64_000_000;
-    pub(crate) const ROWS: usize = 1_000;
-    pub(crate) const STATEMENT_MILLISECONDS: u64 = 500;
 
     /// As in JSON.
     #[must_use]

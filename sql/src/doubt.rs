@@ -35,6 +35,8 @@ pub enum DoubtKind {
     SeveralRows,
     /// Which rows it locks depends on other workers' writes, and a server may miss those that are new.
     NewRows,
+    /// A transaction begins by inserting a row, and another statement of it depends on that row's id.
+    GeneratedId,
     /// No worker ever gets to the end.
     NobodySucceeds,
 }
@@ -50,6 +52,7 @@ impl DoubtKind {
             Self::Replace => "replace",
             Self::SeveralRows => "several-rows",
             Self::NewRows => "new-rows",
+            Self::GeneratedId => "generated-id",
             Self::NobodySucceeds => "nobody-succeeds",
         }
     }
@@ -74,6 +77,18 @@ pub(crate) fn about_lock(
     }
     // MySQL has no `ON CONFLICT`.
     statement.reused_column().filter(|_| !statement.has("ON CONFLICT")).map(DoubtKind::ReusedColumn)
+}
+
+/// The doubt about a step as a whole. Ids that only other new rows get are right in any order.
+pub(crate) fn about_step(step: &[Query]) -> Option<Doubt> {
+    let (first, later) = step.split_first()?;
+    let uses_id = |query: &Query| {
+        query.locks_by_condition
+            && query.statement.values().any(|value| first.used_columns.contains(&value.text))
+    };
+    let locks_nothing = first.statement.has("INSERT") && !first.statement.has("DO UPDATE");
+    (locks_nothing && later.iter().any(uses_id))
+        .then(|| Doubt { line: first.statement.line(), kind: DoubtKind::GeneratedId })
 }
 
 fn has_subquery(statement: &Statement, description: &Description, writes: bool) -> bool {

@@ -20,6 +20,8 @@ pub struct Example {
     pub right: Vec<Rows>,
     /// The workers' names, in the order that comes closest.
     pub right_order: Vec<String>,
+    /// An order in which the result would be right, if the lock had been granted in it.
+    pub other_order: Option<Vec<String>>,
     /// What to tell first.
     pub cause: Cause,
 }
@@ -123,7 +125,17 @@ pub(crate) fn example(
         Some(worker) => Cause::WrongSuccess(worker),
         None => cause(&events, &names(&closest.succeeded), in_turn.is_some()),
     };
+    let fits = |serial: &&Serial| {
+        is_same(&serial.result, &result) && model.unexplained_successes(&state, serial).is_empty()
+    };
+    let other_order = model
+        .serials
+        .iter()
+        .find(fits)
+        .filter(|_| in_turn.is_none())
+        .map(|serial| names(&serial.order));
     Ok(Example {
+        other_order,
         events,
         result,
         right: closest.result.clone(),

@@ -102,9 +102,7 @@ impl Script {
     /// The words and signs of each statement, without spacing and comments.
     #[must_use]
     pub fn words(&self) -> Vec<Vec<String>> {
-        let words = |statement: &Statement| {
-            statement.tokens.iter().map(|token| token.text.clone()).collect()
-        };
+        let words = |statement: &Statement| statement.written.iter().map(Token::written).collect();
         self.migration.iter().chain(&self.statements).map(words).collect()
     }
 }

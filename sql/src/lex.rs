@@ -1,6 +1,9 @@
 //! Splits a text into words, signs, strings and comments. Outside of strings, a Chinese keyboard's signs become ASCII.
 
-use crate::mistake::{Mistake, Problem};
+use crate::{
+    mistake::{Mistake, Problem},
+    value::Value,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Kind {
@@ -34,6 +37,15 @@ impl Token {
 
     pub(crate) fn is_any(&self, texts: &[&str]) -> bool {
         texts.iter().any(|text| self.is(text))
+    }
+
+    /// As SQL.
+    pub(crate) fn written(&self) -> String {
+        match self.kind {
+            Kind::String => Value::Text(self.text.clone()).to_string(),
+            Kind::Value => format!(":{}", self.text),
+            _ => self.text.clone(),
+        }
     }
 
     /// The name that it may be, in small letters and without quotes.
@@ -184,9 +196,10 @@ impl Lexer<'_> {
             return Err(Problem::Placeholder("%s".into()));
         }
         if self.eat("#{") {
-            // MyBatis allows options after a comma.
+            // MyBatis allows an object before a dot, and options after a comma.
             let inside = self.take_while(|next| !"}\n".contains(next));
-            let name = inside.split([',', '，']).next().unwrap_or_default().trim().to_owned();
+            let path = inside.split([',', '，']).next().unwrap_or_default().trim();
+            let name = path.rsplit('.').next().unwrap_or_default().to_owned();
             return if self.eat("}") {
                 Ok(Some(name))
             } else {

@@ -8,14 +8,17 @@
 mod check;
 mod contents;
 mod database;
+mod definition;
 mod doubt;
 mod example;
 mod file;
+pub mod json;
 mod lex;
 mod mistake;
 mod model;
 mod plan;
 mod serial;
+#[cfg(not(target_arch = "wasm32"))]
 mod sqlite;
 mod statement;
 mod value;
@@ -27,6 +30,7 @@ pub use doubt::{Doubt, DoubtKind};
 pub use example::{Cause, Event, EventKind, Example};
 pub use file::{Exercise, Script, Worker};
 pub use mistake::Mistake;
+#[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;
 pub use statement::{Role, Statement};
 pub use value::{Value, Values};

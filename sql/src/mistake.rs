@@ -175,14 +175,19 @@ impl Mistake {
             Problem::Unclosed(_) => {
                 say!(lang, zh: "补上结尾。字符串里的单引号写两次，例如'it''s'", en: "close it; within a string, write a quote twice, as in 'it''s'")
             }
-            Problem::Syntax(word)
-                if ["COMMENT", "KEY", "CHARSET", "CHARACTER", "AFTER"]
-                    .contains(&&*word.to_uppercase()) =>
-            {
-                instead_of("ENGINE", lang)
+            Problem::Syntax(word) if ["LIMIT", "ORDER"].contains(&&*word.to_uppercase()) => {
+                say!(lang,
+                zh: "UPDATE和DELETE不能带ORDER BY或LIMIT：先用SELECT查出id。表名order要加反引号",
+                en: "UPDATE and DELETE take no ORDER BY or LIMIT here, so select the id first; a table named order needs backticks")
             }
+            Problem::Syntax(word) if word == "<" => {
+                say!(lang, zh: "如果这是MyBatis的XML，删掉标签，只留SQL", en: "if this is MyBatis' XML, remove the tags and keep the SQL")
+            }
+            Problem::Syntax(word) if word.eq_ignore_ascii_case("VALUES") => say!(lang,
+                zh: "检查逗号和括号。在ON CONFLICT后面，VALUES(列)写成excluded.列",
+                en: "check the commas and parentheses; after ON CONFLICT, write excluded.column for VALUES(column)"),
             Problem::Syntax(_) => {
-                say!(lang, zh: "检查拼写、逗号和括号。语句之间用分号隔开", en: "check the spelling, commas and parentheses, and end each statement with a semicolon")
+                say!(lang, zh: "检查拼写、逗号和括号。语句之间用分号隔开，UPDATE的表不要起别名", en: "check the spelling, commas, parentheses and semicolons, and give an UPDATE's table no alias")
             }
             Problem::Placeholder(_) => {
                 say!(lang, zh: "写出值的名字，例如:id、#{{id}}或%(id)s", en: "name the value, as in :id, #{{id}} or %(id)s")
@@ -235,6 +240,9 @@ impl Mistake {
             Problem::Other(message) if message.contains("add a UNIQUE") => {
                 instead_of("ADD UNIQUE", lang)
             }
+            Problem::Other(message) if message.contains("unknown database") => {
+                say!(lang, zh: "删掉表名前面的库名或schema名", en: "remove the schema's name in front of the table's")
+            }
             Problem::Other(_) => {
                 say!(lang, zh: "对照建表语句改一改，只用SQLite也有的写法", en: "compare it with your tables, and use only SQL that SQLite has, too")
             }
@@ -255,19 +263,18 @@ fn instead_of(words: &str, lang: Lang) -> String {
         "ON DUPLICATE KEY UPDATE" => say!(lang,
             zh: "改写成`ON CONFLICT (id) DO UPDATE SET … WHERE …`，或者先把这一行插好，再用UPDATE",
             en: "write `ON CONFLICT (id) DO UPDATE SET … WHERE …`, or insert the row beforehand and use UPDATE"),
-        "ENGINE" => {
-            say!(lang, zh: "删掉MySQL特有的选项和普通索引，它们不影响结果", en: "remove MySQL's own options and plain indexes: they don't change the result")
+        "::" => {
+            say!(lang, zh: "删掉这个类型转换，或者写`CAST(… AS 类型)`", en: "leave the cast out, or write `CAST(… AS type)`")
         }
-        "::" => say!(lang, zh: "写`CAST(… AS bigint)`", en: "write `CAST(… AS bigint)`"),
         "SKIP LOCKED" | "FOR UPDATE NOWAIT" | "FOR SHARE" | "FOR NO KEY UPDATE"
         | "LOCK IN SHARE MODE" | "LOCK" => {
             say!(lang, zh: "在事务里用普通的`SELECT … FOR UPDATE`", en: "use a plain `SELECT … FOR UPDATE` in a transaction")
         }
-        "AUTO_INCREMENT" | "SERIAL PRIMARY KEY" | "BIGSERIAL" | "AS IDENTITY" => {
+        "AUTO_INCREMENT" | "BIGSERIAL" | "AS IDENTITY" => {
             say!(lang, zh: "写`id INTEGER PRIMARY KEY`，它会自动编号", en: "write `id INTEGER PRIMARY KEY`, which numbers its rows by itself")
         }
-        "ADD CONSTRAINT" | "ADD UNIQUE" | "ADD PRIMARY KEY" | "UNIQUE KEY" => {
-            say!(lang, zh: "唯一约束写成`CREATE UNIQUE INDEX 名字 ON 表 (列);`", en: "for a unique key, write `CREATE UNIQUE INDEX name ON table (column);`")
+        "ADD CONSTRAINT" | "ADD UNIQUE" | "ADD PRIMARY KEY" => {
+            say!(lang, zh: "唯一约束写成`CREATE UNIQUE INDEX 名字 ON 表 (列);`。其他约束写进CREATE TABLE，或者把条件写进WHERE", en: "for a unique key, write `CREATE UNIQUE INDEX name ON table (column);`; put any other constraint into CREATE TABLE, or its condition into WHERE")
         }
         "ALTER COLUMN" | "MODIFY COLUMN" => {
             say!(lang, zh: "加一个新列，或者用COALESCE处理NULL", en: "add a new column, or handle NULL with COALESCE")

@@ -102,8 +102,8 @@ pub(crate) struct Workers<'w> {
     pub(crate) trouble: Trouble,
     /// Once there is one, nothing more happens.
     pub(crate) halt: Option<Halt>,
-    /// In some order, a worker has got to the end.
-    pub(crate) has_success: bool,
+    /// The most workers that have got to the end in one order.
+    pub(crate) most_successes: usize,
     values: Vec<Values>,
     numbers: BTreeMap<Values, u32>,
     results: BTreeMap<Content, Vec<Rows>>,
@@ -125,7 +125,7 @@ impl<'w> Workers<'w> {
             queries,
             trouble: Trouble { long_pauses: false, faults: 0, crashes: false, lost_answers: false },
             halt: None,
-            has_success: false,
+            most_successes: 0,
             values: Vec::new(),
             numbers: BTreeMap::new(),
             results: BTreeMap::new(),
@@ -146,7 +146,6 @@ impl<'w> Workers<'w> {
     /// A worker before this step, or one that has succeeded if there's none. It forgets the values that it no longer needs.
     fn before_step(&mut self, step: usize, token: u32, mut values: Values) -> WorkerState {
         if step == self.plan.steps.len() {
-            self.has_success = true;
             return WorkerState { stage: stage::SUCCEEDED, token, values: 0 };
         }
         let needed = self.plan.values_from(step);
@@ -195,6 +194,8 @@ impl<'w> Workers<'w> {
             }
         };
         after.put(state, worker);
+        let successes = self.states(state).filter(|(_, own)| own.has_succeeded()).count();
+        self.most_successes = self.most_successes.max(successes);
         Ok(())
     }
 
@@ -202,7 +203,6 @@ impl<'w> Workers<'w> {
         let (content, has_succeeded) =
             run_alone(&mut self.contents, &self.plan, state[CONTENT], values)?;
         state[CONTENT] = content;
-        self.has_success |= has_succeeded;
         let stage = if has_succeeded { stage::SUCCEEDED_AGAIN } else { stage::FAILED_AGAIN };
         Ok(WorkerState { stage, ..WorkerState::default() })
     }

@@ -123,6 +123,7 @@ impl<'s> Plan<'s> {
                 plan.steps.push(vec![query]);
             }
         }
+        plan.doubt = plan.doubt.or(plan.steps.iter().find_map(|step| doubt::about_step(step)));
         Ok(plan)
     }
 

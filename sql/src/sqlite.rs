@@ -1,4 +1,4 @@
-//! The database for native programs.
+//! The database for native programs. `web/loader/sqlite.ts` does the same in a browser.
 
 use crate::{
     database::{Access, Database, Description, Failure, Limit, Rows},
@@ -49,7 +49,9 @@ impl Watch {
             || self.all_instructions > Limit::ALL_INSTRUCTIONS
         {
             self.exceeded = Some(Limit::Instructions);
-        } else if self.started.elapsed() > Duration::from_millis(Limit::STATEMENT_MILLISECONDS) {
+        } else if self.started.elapsed()
+            > Duration::from_millis(Limit::STATEMENT_MILLISECONDS.into())
+        {
             self.exceeded = Some(Limit::Time);
         }
         self.exceeded.is_some()
@@ -67,8 +69,10 @@ impl Watch {
             }
             // Loading an image attaches it without a file's name.
             AuthAction::Attach { filename } if filename != "x" => return Authorization::Deny,
-            // Saving one asks for its size.
-            AuthAction::Pragma { pragma_name, .. } if pragma_name != "page_count" => {
+            // Saving one asks for its size, and adding a column checks the rows.
+            AuthAction::Pragma { pragma_name, .. }
+                if !["page_count", "quick_check"].contains(&pragma_name) =>
+            {
                 return Authorization::Deny;
             }
             AuthAction::CreateVtable { .. } => return Authorization::Deny,
@@ -110,7 +114,7 @@ impl Sqlite {
         for (setting, most) in [
             (Setting::SQLITE_LIMIT_ATTACHED, 0),
             (Setting::SQLITE_LIMIT_LENGTH, Limit::VALUE_BYTES),
-            (Setting::SQLITE_LIMIT_SQL_LENGTH, Limit::STATEMENT_BYTES),
+            (Setting::SQLITE_LIMIT_SQL_LENGTH, 32_768),
             (Setting::SQLITE_LIMIT_EXPR_DEPTH, 100),
             (Setting::SQLITE_LIMIT_VDBE_OP, 20_000),
             (Setting::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, 100),
@@ -180,12 +184,7 @@ impl Database for Sqlite {
     fn save(&mut self) -> Result<Vec<u8>, Failure> {
         self.start_statement();
         let image = self.connection.serialize(MAIN_DB).map(|image| image.to_vec());
-        let image = image.map_err(|error| self.failure(&error))?;
-        if image.len() > Limit::DATABASE_BYTES {
-            Err(Failure::Limit(Limit::Memory))
-        } else {
-            Ok(image)
-        }
+        image.map_err(|error| self.failure(&error))
     }
 
     fn describe(&mut self, statement: &str) -> Result<Description, Failure> {

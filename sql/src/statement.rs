@@ -2,9 +2,10 @@
 //! single words only.
 
 use crate::{
+    definition::Definition,
     lex::{Kind, Token},
     mistake::{Mistake, Problem},
-    value::{Value, Values},
+    value::Values,
 };
 
 /// What a statement is for.
@@ -26,7 +27,11 @@ pub struct Statement {
     /// What it's for.
     pub role: Role,
     /// There's at least one, and none is a comment.
+    pub(crate) written: Vec<Token>,
+    /// The same, but with tables defined in SQLite's words.
     pub(crate) tokens: Vec<Token>,
+    /// As in [`Definition`].
+    pub(crate) roundings: Vec<String>,
 }
 
 /// Statements that exist, and that we don't run.
@@ -58,8 +63,7 @@ const OTHER_STATEMENTS: [&str; 24] = [
 ];
 
 /// Words in a row that SQLite would refuse without saying why, or read as something else than a server does.
-const UNSUPPORTED: [&str; 22] = [
-    ") ENGINE",
+const UNSUPPORTED: [&str; 20] = [
     "ON DUPLICATE KEY UPDATE",
     "SKIP LOCKED",
     "FOR UPDATE NOWAIT",
@@ -67,14 +71,13 @@ const UNSUPPORTED: [&str; 22] = [
     "FOR NO KEY UPDATE",
     "LOCK IN SHARE MODE",
     "AUTO_INCREMENT",
-    "SERIAL PRIMARY KEY",
+    "NOT ENFORCED",
     "BIGSERIAL",
     "AS IDENTITY",
     "INITIALLY DEFERRED",
     "ADD CONSTRAINT",
     "ADD UNIQUE",
     "ADD PRIMARY KEY",
-    "UNIQUE KEY",
     "ALTER COLUMN",
     "MODIFY COLUMN",
     "CURRENT_TIMESTAMP",
@@ -107,13 +110,13 @@ pub(crate) const UNREPEATABLE: [&str; 19] = [
 ];
 
 impl Statement {
-    /// `tokens` isn't empty.
-    pub(crate) fn new(tokens: Vec<Token>) -> Result<Self, Mistake> {
-        let statement = Self { role: role(&tokens)?, tokens };
+    /// `written` isn't empty.
+    pub(crate) fn new(written: Vec<Token>) -> Result<Self, Mistake> {
+        let Definition { tokens, roundings } = Definition::of(&written);
+        let statement = Self { role: role(&written)?, written, tokens, roundings };
         for words in UNSUPPORTED {
             if let Some(place) = statement.find(words) {
-                return Err(Problem::unsupported(words.trim_start_matches(") "))
-                    .at(statement.tokens[place].line));
+                return Err(Problem::unsupported(words).at(statement.tokens[place].line));
             }
         }
         for (place, token) in statement.tokens.iter().enumerate() {
@@ -180,7 +183,7 @@ impl Statement {
     /// As SQLite runs it, with a `?` for each value.
     #[must_use]
     pub fn for_sqlite(&self) -> String {
-        self.text(|place, token| {
+        text(&self.tokens, |place, token| {
             let is_beside = |other: Option<usize>, word| {
                 other.and_then(|other| self.tokens.get(other)).is_some_and(|other| other.is(word))
             };
@@ -191,6 +194,8 @@ impl Statement {
                     // SQLite does one thing at a time, so it has nothing to lock.
                     _ if token.is("FOR") && is_beside(after, "UPDATE") => "",
                     _ if token.is("UPDATE") && is_beside(before, "FOR") => "",
+                    _ if token.is("FROM") && is_beside(after, "DUAL") => "",
+                    _ if token.is("DUAL") && is_beside(before, "FROM") => "",
                     _ if token.is("IGNORE") && is_beside(before, "INSERT") => "OR IGNORE",
                     _ if token.is("GREATEST") && self.is_call(place) => "max",
                     _ if token.is("LEAST") && self.is_call(place) => "min",
@@ -204,27 +209,12 @@ impl Statement {
     /// As it's written, on one line, with these values filled in.
     #[must_use]
     pub fn with_values(&self, values: &Values) -> String {
-        self.text(|_, token| {
+        text(&self.written, |_, token| {
             let literal =
                 values.get(&token.text).filter(|_| token.kind == Kind::Value)?.to_string();
             // After a minus sign, it would start a comment.
             Some(if literal.starts_with('-') { format!("({literal})") } else { literal })
         })
-    }
-
-    fn text(&self, replace: impl Fn(usize, &Token) -> Option<String>) -> String {
-        let mut text = String::new();
-        for (place, token) in self.tokens.iter().enumerate() {
-            if token.has_space_before && place > 0 {
-                text.push(' ');
-            }
-            text += &replace(place, token).unwrap_or_else(|| match token.kind {
-                Kind::String => Value::Text(token.text.clone()).to_string(),
-                Kind::Value => format!(":{}", token.text),
-                _ => token.text.clone(),
-            });
-        }
-        text
     }
 
     /// A column that its `SET` assigns, and then uses in a later assignment.
@@ -250,6 +240,17 @@ impl Statement {
         }
         None
     }
+}
+
+fn text(tokens: &[Token], replace: impl Fn(usize, &Token) -> Option<String>) -> String {
+    let mut text = String::new();
+    for (place, token) in tokens.iter().enumerate() {
+        if token.has_space_before && place > 0 {
+            text.push(' ');
+        }
+        text += &replace(place, token).unwrap_or_else(|| token.written());
+    }
+    text
 }
 
 fn role(tokens: &[Token]) -> Result<Role, Mistake> {

@@ -40,6 +40,29 @@ fn safe(report: &Report, lang: Lang) -> String {
     say!(lang,
         zh: "任何顺序都安全（检查了{states}个状态）：{pauses}，{faults}，结果都和锁一直有效时一样。",
         en: "Safe in every order ({states} states checked): {pauses}, and {faults}, it ends as if the lock had held.")
+        + &unexercised(report, lang)
+}
+
+/// What may make a safe answer say less than it seems to.
+fn unexercised(report: &Report, lang: Lang) -> String {
+    let successes = report.successes_max.map(|most| {
+        say!(lang,
+        zh: "注意：最多只有{most}个worker能执行到最后，其余的都被拒绝。",
+        en: " Note that no more than {most} of the workers ever succeed: the others are rejected.")
+    });
+    let result = report.result_never_changes.then(|| say!(lang,
+        zh: "注意：结果始终和开始时一样，请检查初始数据和结果的查询。",
+        en: " Note that the result is always what it was at the start: check the setup and the result's query."));
+    successes.into_iter().chain(result).collect()
+}
+
+/// If only the order of the workers is wrong, what to do where that doesn't matter.
+#[must_use]
+pub fn other_order(example: &Example, lang: Lang) -> Option<String> {
+    let order = visible(&example.other_order.as_ref()?.join(", "));
+    Some(say!(lang,
+        zh: "按{order}的顺序轮流执行也是这个结果，可拿到锁的顺序不是这样。如果不同的只是自增id这类无关紧要的列，用`-- result`把它们去掉。",
+        en: "That's the result of the order {order}, which isn't how they got the lock. If the difference doesn't matter, as with generated ids, leave those columns out with `-- result`."))
 }
 
 fn faults(Settings { faults, crashes, lost_answers, .. }: Settings, lang: Lang) -> String {
@@ -84,11 +107,11 @@ fn cause(cause: &Cause, lang: Lang) -> String {
 fn doubt(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
     match kind {
         DoubtKind::NotAtomic => say!(lang,
-            zh: "第{line}行带有子查询、连接或聚合。在PostgreSQL和MySQL上，它读到的行可能在它写入前就变了。改用唯一索引，或者先在事务里用FOR UPDATE锁住那一行。",
-            en: "line {line} has a subquery, a join or an aggregate. On PostgreSQL and MySQL, the rows that it reads can change before it writes. Use a unique index, or first lock the row with FOR UPDATE in a transaction."),
+            zh: "第{line}行带有子查询、连接或聚合。在PostgreSQL和MySQL上，它读到的行可能在它写入前就变了。改用唯一索引；或者把要检查的数存在一行里，在事务里用不带子查询的SELECT … FOR UPDATE读它。",
+            en: "line {line} has a subquery, a join or an aggregate. On PostgreSQL and MySQL, the rows that it reads can change before it writes. Use a unique index. Or keep what you check in one row, and read that with a plain SELECT … FOR UPDATE in a transaction."),
         DoubtKind::UnlockedRead => say!(lang,
-            zh: "第{line}行是事务加锁之后的普通SELECT。在PostgreSQL和MySQL上，它读的行没有被锁住，读到的也可能是旧值。给它加上FOR UPDATE。",
-            en: "line {line} is a plain SELECT after its transaction's first lock. On PostgreSQL and MySQL, it locks nothing, and may see older rows. Add FOR UPDATE."),
+            zh: "第{line}行是事务加锁之后的普通SELECT。在PostgreSQL和MySQL上，它不加锁，读到的也可能是旧值。如果只读一行，给它加上FOR UPDATE；如果是计数，把数存在被锁住的那一行里。",
+            en: "line {line} is a plain SELECT after its transaction's first lock. On PostgreSQL and MySQL, it locks nothing, and may see older rows. If it reads one row, add FOR UPDATE. If it counts, keep the count in the locked row."),
         DoubtKind::ReusedColumn(column) => say!(lang,
             zh: "第{line}行先给`{column}`赋值，后面又用到它。MySQL用新值，PostgreSQL用旧值。把`{column}`的赋值放到最后。",
             en: "line {line} sets `{column}` and then uses it. MySQL takes the new value there, and PostgreSQL the old one. Set `{column}` last."),
@@ -101,9 +124,12 @@ fn doubt(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
         DoubtKind::NewRows => say!(lang,
             zh: "第{line}行要锁哪些行，取决于别的worker写了什么。在PostgreSQL上，它会漏掉别人刚写入、还没提交的行。改成按主键每次改一行，或者用唯一索引。",
             en: "which rows line {line} locks depends on what other workers write. On PostgreSQL, it misses those that they haven't committed yet. Change one row at a time by its key, or use a unique index."),
+        DoubtKind::GeneratedId => say!(lang,
+            zh: "第{line}行生成的id后面还要用。在PostgreSQL和MySQL上，生成id不加锁，id小的事务可能后提交。先用FOR UPDATE锁住要改的那一行，再插入。",
+            en: "line {line} generates an id that is used later. PostgreSQL and MySQL lock nothing for that, so a lower id can commit last. Before inserting, lock the row that you update with FOR UPDATE."),
         DoubtKind::NobodySucceeds => say!(lang,
-            zh: "哪种顺序里都没有worker成功，所以什么也没有考验到。检查WHERE和初始数据。",
-            en: "no worker succeeds in any order, so nothing was put to the test. Check the WHERE clauses and the rows of the setup."),
+            zh: "无论哪种顺序都没有worker成功，等于什么都没测到。检查WHERE、初始数据，以及NOT NULL等约束。",
+            en: "no worker succeeds in any order, so nothing was put to the test. Check the WHERE clauses, the rows of the setup, and constraints such as NOT NULL."),
     }
 }
 

@@ -86,6 +86,12 @@ async function openTeaching(page: Page, lang: Lang): Promise<void> {
   await unfold(page);
 }
 
+async function openSql(page: Page, lang: Lang): Promise<void> {
+  await page.goto(`/${lang}/lab/sql/`);
+  await page.locator("[name=check]").click();
+  await expect(page.locator(".sql-results")).toBeVisible();
+}
+
 const opened = (path: string) => async (page: Page): Promise<void> => {
   await page.goto(path);
   await awake(page);
@@ -103,6 +109,7 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     lab: (page) => openLab(page, lang),
     editor: (page) => openEditor(page, lang),
     "case of the lab": (page) => openCase(page, lang),
+    "checked SQL": (page) => openSql(page, lang),
     levels: opened(`/${lang}/levels/`),
     "broken level": (page) => openScreen(page, lang, "break"),
     "patches of a level": (page) => openScreen(page, lang, "patches"),

@@ -69,6 +69,23 @@ for (const [folder, lang, other] of [
   });
 }
 
+test("SQLite isn't fetched ahead, and works offline once it was used", async ({ page, host }) => {
+  await page.goto(`${host.address}en/lab/sql/`);
+  await isKept(page);
+  expect(host.asked.filter((path) => path.startsWith("assets/sql"))).toEqual([]);
+  await page.locator("[name=check]").click();
+  await expect(page.locator("[data-answer=broken]")).toBeVisible();
+  const keptOfSql = async (): Promise<number> => {
+    const [name = ""] = await caches.keys();
+    return (await (await caches.open(name)).keys()).filter(({ url }) => url.includes("assets/sql")).length;
+  };
+  await expect.poll(() => page.evaluate(keptOfSql)).toBe(new Set(host.asked.filter((path) => path.startsWith("assets/sql"))).size);
+  await host.goAway();
+  await page.reload();
+  await page.locator("[name=check]").click();
+  await expect(page.locator("[data-answer=broken]")).toBeVisible();
+});
+
 test("nothing of the other language is fetched ahead, and nothing outside the site", async ({ page, host }) => {
   await page.goto(`${host.address}zh/`);
   await isKept(page);

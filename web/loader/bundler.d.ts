@@ -10,3 +10,13 @@ declare module "fencelab-lab/lab_bg.wasm" {
   const url: string;
   export default url;
 }
+
+declare module "fencelab-sql-checker/sql-checker_bg.wasm" {
+  const url: string;
+  export default url;
+}
+
+declare module "@sqlite.org/sqlite-wasm/sqlite3.wasm" {
+  const url: string;
+  export default url;
+}

@@ -99,6 +99,7 @@ addEventListener("fencelab-explore", (event) => {
 // Parts that only some pages need.
 const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-cases]", (at) => lazily(at, () => import("./cases"), (part) => part.open(at, tools))],
+  ["[data-check-sql]", (at) => lazily(at, () => import("./check-sql"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
   [".levels", (at) => lazily(at, () => import("./marks"), (part) => part.markLevels(at, tools))],
   ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],

@@ -42,9 +42,10 @@ function langOf(path: string | undefined): string | undefined {
   return SITE.langs.find((lang) => path?.startsWith(`${lang}/`));
 }
 
-// Everything to cache in advance for a language: all its pages, with their assets.
+// Everything to cache in advance for a language: all its pages, with their assets. SQLite is cached once it has been used.
 function ahead(lang: string): string[] {
-  const isNeeded = (path: string): boolean => path.startsWith("assets/") || DOORS.includes(path) || langOf(path) === lang;
+  const isAsset = (path: string): boolean => path.startsWith("assets/") && !path.startsWith("assets/sql");
+  const isNeeded = (path: string): boolean => isAsset(path) || DOORS.includes(path) || langOf(path) === lang;
   return [...files.keys()].filter(isNeeded);
 }
 

@@ -65,6 +65,8 @@ fn style(profile: Profile) -> Outcome<String> {
 fn esbuild(entry: &str) -> Command {
     let mut esbuild = npm_program(Tools::Site, "esbuild");
     esbuild.args([entry, "--bundle", "--minify", "--target=es2022", "--log-level=warning"]);
+    // SQLite's script has `function () {}.bind(…)`, which Safari 16 needs in parentheses.
+    esbuild.arg("--supported:function-or-class-property-access=false");
     esbuild
 }
 

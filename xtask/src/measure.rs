@@ -17,8 +17,12 @@ use std::{
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const FIGURE_MAX: usize = 210_000;
-/// The same for all other scripts and modules together.
+/// The same for all other scripts and modules together, except for SQL.
 const REST_MAX: usize = 600_000;
+/// The same for SQLite and the checker, which load only when somebody checks SQL.
+const SQL_MAX: usize = 560_000;
+/// What the names of their files begin with.
+const SQL: &str = "assets/sql";
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
 const OFFLINE_MAX: usize = 1_500_000;
 
@@ -99,7 +103,11 @@ fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
     let is_rest = |path: &String| {
         path.starts_with("assets/") && *path != assets["style"] && !figure.contains(path)
     };
-    let rest = paths.iter().map(|path| (*path).to_owned()).filter(is_rest).collect();
+    let (sql, rest) = paths
+        .iter()
+        .map(|path| (*path).to_owned())
+        .filter(is_rest)
+        .partition(|path| path.starts_with(SQL));
     let mut all = vec![
         Download { name: "the first figure".to_owned(), files: figure, budget: FIGURE_MAX },
         Download {
@@ -107,6 +115,7 @@ fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
             files: rest,
             budget: REST_MAX,
         },
+        Download { name: "SQLite and the checker".to_owned(), files: sql, budget: SQL_MAX },
     ];
     for lang in names(&worker["langs"]) {
         let files = offline_copy(&paths, &lang);
@@ -122,6 +131,7 @@ fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
 /// The service worker, and those of its files that it stores in advance (`ahead` in web/worker/sw.ts).
 fn offline_copy(paths: &[&str], lang: &str) -> Vec<String> {
     let is_stored = |path: &&str| match path.split_once('/') {
+        _ if path.starts_with(SQL) => false,
         // Everybody gets the front pages, and the page that says that there's no network.
         Some((folder, rest)) => folder == lang || folder == "assets" || rest.is_empty(),
         None => ["", "404.html"].contains(path),
@@ -173,7 +183,7 @@ mod tests {
         let assets = serde_json::json!({ "figure": ["assets/f.wasm"], "style": "assets/s.css" });
         let worker = serde_json::json!({
             "files": {
-                "": "", "assets/e.wasm": "", "assets/f.wasm": "", "assets/s.css": "", "embed.js": "",
+                "": "", "assets/e.wasm": "", "assets/f.wasm": "", "assets/s.css": "", "assets/sqlite3.wasm": "", "embed.js": "",
                 "en/lab/shelf.json": "", "en/levels/a/": "", "zh/": "", "zh/lab/": "",
             },
             "langs": ["zh", "en"],
@@ -184,6 +194,7 @@ mod tests {
         for (name, files, budget) in [
             ("the first figure", "assets/f.wasm", 210_000),
             ("all other scripts and modules", "assets/e.wasm", 600_000),
+            ("SQLite and the checker", "assets/sqlite3.wasm", 560_000),
             ("en: the offline copy", offline, 1_500_000),
         ] {
             let found = all.iter().find(|it| it.name == name).expect(name);

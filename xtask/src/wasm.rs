@@ -35,10 +35,10 @@ impl Profile {
 pub const UNOPTIMISED_CORE: &str = "--config=profile.dev.package.fencelab.opt-level=0";
 
 /// The site's modules: each is the crate `fencelab-NAME`, in `web/modules/NAME`.
-pub const OF_SITE: [&str; 2] = ["figure", "lab"];
+pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
 
 /// Cargo's arguments for those crates.
-pub fn packages() -> [String; 2] {
+pub fn packages() -> [String; 3] {
     OF_SITE.map(|name| format!("--package=fencelab-{name}"))
 }
 
@@ -67,13 +67,18 @@ pub fn build_for_site(profile: Profile) -> Outcome {
         run(compile().args(packages()).args([UNOPTIMISED_CORE, no_lines]))?;
         return together(&OF_SITE, |name| finish_for_site(name, profile));
     }
-    // One profile for both, so that their dependencies are compiled once.
-    run(compile().args(["--profile=web", "--package=fencelab-lab"]))?;
+    // One profile for all, so that their dependencies are compiled once.
+    run(compile().args([
+        "--profile=web",
+        "--package=fencelab-lab",
+        "--package=fencelab-sql-checker",
+    ]))?;
     thread::scope(|scope| {
         let lab = scope.spawn(|| finish_for_site("lab", profile));
         let smallest_core = "--config=profile.web.package.fencelab.opt-level='z'";
         run(compile().args(["--profile=web", "--package=fencelab-figure", smallest_core]))?;
         finish_for_site("figure", profile)?;
+        finish_for_site("sql-checker", profile)?;
         joined(lab)
     })
 }
@@ -84,7 +89,10 @@ fn finish_for_site(name: &str, profile: Profile) -> Outcome {
         Profile::Dev => "debug",
         Profile::Release => "web",
     };
-    let raw = target().join(WASM).join(cargo_folder).join(format!("fencelab_{name}.wasm"));
+    let raw = target()
+        .join(WASM)
+        .join(cargo_folder)
+        .join(format!("fencelab_{}.wasm", name.replace('-', "_")));
     let module = Module { folder: profile.folder().join(name), name };
     let stamp = Stamp::new(&format!("{name}-{cargo_folder}"), &[&raw])?;
     if stamp.is_fresh(&[&module.wasm()]) {

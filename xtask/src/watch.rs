@@ -26,11 +26,12 @@ enum Work {
 }
 
 /// The sources of the site, except for lessons: the server watches those itself.
-const SOURCES: [(&str, Work); 14] = [
+const SOURCES: [(&str, Work); 15] = [
     ("web/styles", Work::Style),
     ("web/loader", Work::Scripts),
     ("web/worker", Work::Scripts),
     ("Cargo.toml", Work::Compile),
+    ("sql", Work::Compile),
     ("src", Work::Compile),
     ("web/bindings", Work::Compile),
     ("web/lesson", Work::Compile),

@@ -38,15 +38,10 @@ pub fn results(example: &Example, lang: Lang) -> String {
 }
 
 fn lines(table: &Rows, other: &Rows) -> Vec<String> {
-    let mut unmatched: Vec<_> = other.rows.iter().collect();
     let mut rows = vec![table.columns.clone()];
-    for row in &table.rows {
-        let mut cells: Vec<_> = row.iter().map(ToString::to_string).collect();
-        match unmatched.iter().position(|other| *other == row) {
-            Some(place) => drop(unmatched.remove(place)),
-            None => cells.push("*".to_owned()),
-        }
-        rows.push(cells);
+    for (row, differs) in table.rows.iter().zip(table.differs_from(other)) {
+        let mark = differs.then(|| "*".to_owned());
+        rows.push(row.iter().map(ToString::to_string).chain(mark).collect());
     }
     aligned(&rows, "  ")
 }

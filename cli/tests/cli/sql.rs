@@ -97,6 +97,16 @@ fn exit_statuses() {
 }
 
 #[test]
+fn an_unproved_script_hides_no_broken_one() {
+    let unproved = text("price.broken").replace(":id", "9");
+    assert_eq!(fencelab(&["check", &case("pay.broken"), "-"], &unproved).0, Some(4));
+    assert_eq!(
+        fencelab(&["check", &case("price.broken"), "-", &case("pay.broken")], &unproved).0,
+        Some(1)
+    );
+}
+
+#[test]
 fn other_commands_leave_a_script_alone() {
     for command in ["run", "fmt", "draw"] {
         let (status, _, err) = fencelab(&[command, "-"], &text("price.broken"));
@@ -117,7 +127,7 @@ fn json_has_the_example_or_the_mistake() {
     assert_eq!(example["events"][3]["line"], 5);
     assert_eq!(
         example["right"],
-        json!([{ "columns": ["id", "price"], "rows": [["7", "95"], ["8", "500"]] }])
+        json!([{ "columns": ["id", "price"], "rows": [["7", "95"], ["8", "500"]], "differs": [true, false] }])
     );
     let mistake = &json(&text("price.broken").replace(":id", "?"))["diagnostics"][0];
     assert_eq!((&mistake["code"], &mistake["line"]), (&json!("sql-value"), &json!(5)));
@@ -166,7 +176,7 @@ fn a_class_is_graded() {
         "ann,pass,Safe",
         "bo.html,pass,Safe",
         "cy,fail,There are 2 different answers",
-        "di.sql,fail,This is the exercise, unchanged.",
+        "di.sql,fail,The script is unchanged",
         "ed.sql,fail,The submission is empty.",
         "fay.txt,pass,Safe",
         "gus.sql,stopped,Not checked",

@@ -69,6 +69,14 @@ fn other_things_that_servers_do_differently() {
         "UPDATE t SET a = :token, b = a WHERE id = :id",
         &DoubtKind::ReusedColumn("a".into()),
     );
+    let insert = "INSERT INTO u VALUES (1, 1, 1) RETURNING rowid AS new";
+    assert_doubt(
+        &format!("BEGIN; {insert}; UPDATE t SET a = :new WHERE id = 1; COMMIT"),
+        &DoubtKind::GeneratedId,
+    );
+    assert_safe(&explored(&file(&format!(
+        "BEGIN; {insert}; INSERT INTO u VALUES (:new, 0, 0); COMMIT"
+    ))));
     assert_doubt("REPLACE INTO t VALUES (1, 1, 1)", &DoubtKind::Replace);
     assert_doubt("INSERT OR REPLACE INTO t VALUES (1, 1, 1)", &DoubtKind::Replace);
     assert_doubt("SELECT a FROM t; UPDATE u SET a = :a", &DoubtKind::SeveralRows);

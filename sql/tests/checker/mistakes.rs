@@ -34,6 +34,7 @@ fn in_an_answer() {
         ("price = nextval('s')", "`NEXTVAL()`", "give each worker a value"),
         ("price = :price::int", "`::`", "CAST"),
         ("price = 1 WHER id = 1", "near `WHER`", "spelling"),
+        ("price = 1 LIMIT 1", "near `LIMIT`", "select the id first"),
         ("price = 'open", "never closed", "twice"),
         (
             "price = 1; INSERT INTO product VALUES (1, 1) ON DUPLICATE KEY UPDATE price = 1",
@@ -86,14 +87,8 @@ fn in_a_file() {
         ("SELECT id, price", "DELETE", 9, "only queries", "above"),
         ("(8, 500)", "(7, 500)", 2, "UNIQUE", "compare"),
         ("(8, 500)", "(:id, 500)", 2, "`:id`", "write it out"),
-        (
-            "id int PRIMARY KEY",
-            "id int PRIMARY KEY AUTO_INCREMENT",
-            1,
-            "`AUTO_INCREMENT`",
-            "INTEGER PRIMARY KEY",
-        ),
-        ("price int)", "price int) ENGINE=InnoDB", 1, "ENGINE", "MySQL's own options"),
+        ("price int)", "price int AUTO_INCREMENT)", 1, "`AUTO_INCREMENT`", "INTEGER PRIMARY KEY"),
+        ("TABLE product", "TABLE public.product", 1, "public", "schema's name"),
     ] {
         let text = PRICE.replace(old, new);
         assert_tells(

@@ -12,6 +12,7 @@ UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :to
     for (plain, typed) in [
         (":id", "#{id}"),
         (":id", "#{id,jdbcType=INTEGER}"),
+        (":id", "#{item.id}"),
         (":token", "%(token)s"),
         (":price", ":PRICE"),
         ("product", "`product`"),
@@ -85,4 +86,61 @@ fn values_of_workers() {
         exercise.workers[1].values.iter().map(|(name, value)| format!("{name} {value}")).collect();
     assert_eq!(values, ["n -5", "s 'Li'", "x 1.5", "z NULL"]);
     assert_eq!(exercise.workers.len(), 3);
+}
+
+#[test]
+fn a_table_as_mysql_prints_it() {
+    let file = |script: &str| {
+        format!(
+            "CREATE TABLE `stock` (
+               `id` bigint(20) unsigned NOT NULL AUTO_INCREMENT COMMENT '主键',
+               `left` int(11) unsigned NOT NULL DEFAULT '0' COMMENT 'a, (b',
+               `name` varchar(64) CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci DEFAULT NULL,
+               `state` enum('new','old') NOT NULL DEFAULT 'new',
+               key varchar(9),
+               PRIMARY KEY (`id`) USING BTREE,
+               UNIQUE KEY `once` (`name`),
+               KEY `by_state` (`state`)
+             ) ENGINE=InnoDB AUTO_INCREMENT=5 DEFAULT CHARSET=utf8mb4 COMMENT='库存';
+             ALTER TABLE stock ADD COLUMN fence bigint unsigned NOT NULL DEFAULT 0 COMMENT 'x' AFTER id;
+             INSERT INTO stock (`left`, name, key) VALUES (1, 'tea', 'k');
+             -- worker A, B
+             {script}"
+        )
+    };
+    let successes = |script: &str| explored(&file(script)).successes_max;
+    assert_eq!(successes("UPDATE stock SET state = 'old' WHERE id = 1 AND key = 'k'"), None);
+    assert_eq!(successes("UPDATE stock SET `left` = `left` - 1"), Some(1), "it's unsigned");
+    assert_eq!(
+        successes("INSERT INTO stock (name) SELECT 'milk' FROM DUAL"),
+        Some(1),
+        "it's unique"
+    );
+    assert_eq!(successes("INSERT INTO stock (name) VALUES ('TEA')"), Some(0), "whatever its case");
+}
+
+#[test]
+fn decimals_are_exact() {
+    let file = |script: &str| {
+        format!(
+            "CREATE TABLE account (id serial PRIMARY KEY, balance decimal(10, 2), rate numeric);
+             INSERT INTO account (balance, rate) VALUES (0.30, 5);
+             -- worker A: amount = 0.10
+             -- worker B: amount = 0.20
+             {script}"
+        )
+    };
+    let withdrawal = explored(&file(
+        "UPDATE account SET balance = balance - :amount WHERE id = 1 AND balance >= :amount",
+    ));
+    assert_safe(&withdrawal);
+    assert_eq!(withdrawal.successes_max, None);
+    let interest = explored(&file(
+        "SELECT balance, rate FROM account; UPDATE account SET balance = :balance * (1 + :rate / 10)",
+    ));
+    let example = interest.example.expect("an update is lost");
+    assert_eq!(
+        [&example.result, &example.right].map(|tables| tables[0].rows[0][1].to_string()),
+        ["0.45", "0.68"]
+    );
 }

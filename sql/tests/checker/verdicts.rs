@@ -161,3 +161,20 @@ fn of_a_whole_file_only_the_script_is_the_answer() {
     assert_safe(&explored(&same_prices));
     assert_eq!(graded(PRICE, &same_prices).answer, Answer::Broken);
 }
+
+#[test]
+fn a_safe_answer_says_what_was_not_exercised() {
+    let mistyped = says(&explored(&PRICE.replace("B: id = 7", "B: id = 77")));
+    assert!(mistyped.contains("no more than 1 of the workers"), "{mistyped}");
+    let blind =
+        says(&explored(&PRICE.replace("price FROM product", "price FROM product WHERE id = 8")));
+    assert!(blind.contains("always what it was at the start"), "{blind}");
+    assert!(!says(&explored(PAY)).contains("Note"));
+}
+
+#[test]
+fn an_example_says_if_only_the_order_is_wrong() {
+    let other_order = |text| explored(text).example.expect("it's broken").other_order;
+    assert_eq!(other_order(PRICE), Some(vec!["B".into(), "A".into()]));
+    assert_eq!(other_order(COUPON), None);
+}

@@ -89,6 +89,14 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.sees("[data-answer=safe]");
     });
 
+    test("SQLite finds an order that breaks a script", async ({ site }) => {
+      await page.open(`${site.address}/zh/lab/sql/`);
+      await page.sees("[name=check]:enabled");
+      await page.click("[name=check]");
+      await page.sees("[data-answer=broken]");
+      await page.reads(".sql-results", /70.*20/s);
+    });
+
     test("in a lesson, a prediction runs, a wrong choice is refuted, and a reload keeps the answer", async ({ site }) => {
       await page.open(`${site.address}/zh/02-timeline/`);
       const [guess, choice] = ["[data-item=close]", "[data-item=asked-first]"];

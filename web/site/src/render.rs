@@ -1,6 +1,7 @@
 //! Turns content into pages, and into the data that their scripts read. Writes no file.
 
 pub mod body;
+pub mod check_sql;
 pub mod code;
 pub mod embed;
 pub mod glossary;

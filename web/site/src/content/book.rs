@@ -270,6 +270,7 @@ impl Book {
             ("incidents/", !self.incidents.is_empty()),
             ("levels/", !self.levels.is_empty()),
             ("lab/", self.shelf.is_some()),
+            ("lab/sql/", self.shelf.is_some()),
             ("syntax/", !self.syntax.is_empty()),
             ("review/", true),
             ("search/", true),

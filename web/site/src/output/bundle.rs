@@ -55,8 +55,9 @@ impl Bundle {
         all.filter(move |(name, _)| live || *name != RELOAD)
     }
 
-    /// The scripts, modules and styles that a page may load.
+    /// The scripts, modules and styles that a lesson may load. None needs SQLite.
     pub(crate) fn page_files(&self) -> impl Iterator<Item = (&str, &[u8])> {
-        self.files(false).filter(|(name, _)| name.starts_with("assets/"))
+        self.files(false)
+            .filter(|(name, _)| name.starts_with("assets/") && !name.starts_with("assets/sql"))
     }
 }

@@ -10,7 +10,7 @@ use crate::{
     problem::Problem,
     render::{
         body::body,
-        embed,
+        check_sql, embed,
         indexes::{self, Index},
         island, lab, level_pages, lists, note,
         package::{Attempts, without_neighbours},
@@ -350,6 +350,7 @@ impl<'a> Lister<'a> {
         let [title, description] = lab::words();
         let about = (title.in_lang(lang), description.in_lang(lang));
         self.page("lab/", "lab", about, move || lab::body(&book.cases, shelf, lang));
+        self.page(check_sql::PATH, "tool", check_sql::about(lang), move || check_sql::body(lang));
         self.file("lab/shelf.json", move || Ok(shelf::texts(shelf, lang).to_string()));
     }
 }

@@ -6,7 +6,7 @@ use crate::{
         shelf::{Section, Shelf},
     },
     render::{
-        island,
+        check_sql, island,
         lang::{other, pick},
     },
 };
@@ -57,6 +57,7 @@ fn question(cases: &[Case], lang: Lang) -> Markup {
                 (pick(lang, "都不是？", "Something else?"))
                 a href="#start=blank" { (pick(lang, "从空白开始", "Start from blank")) }
                 a href="#shelf" { (pick(lang, "挑一条示例", "Choose an example")) }
+                a href="sql/" { (check_sql::about(lang).0) }
             }
             @for case in cases { (numbers(case, lang)) }
         }

@@ -6,7 +6,7 @@ use crate::{
         lesson::Lesson,
         prose::{outermost, plain},
     },
-    render::{lab, lang::pick, level_pages, syntax},
+    render::{check_sql, lab, lang::pick, level_pages, syntax},
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
@@ -78,6 +78,13 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
     if book.shelf.is_some() {
         let [title, text] = lab::words().map(|words| words.in_lang(lang).to_owned());
         entries.push(Entry { title, path: "lab/".to_owned(), text, also: String::new() });
+        let (title, text) = check_sql::about(lang);
+        entries.push(Entry {
+            title: title.to_owned(),
+            path: check_sql::PATH.to_owned(),
+            text: text.to_owned(),
+            also: String::new(),
+        });
     }
     for term in &book.terms {
         let path = format!("glossary/#{}", term.id);

@@ -1,9 +1,11 @@
-//! The answer about an SQL script as JSON. As in all our JSON, lines count from 0, and tokens are decimal strings.
+//! The answer as JSON, for the command and for pages. As in all our JSON, lines count from 0, and tokens are decimal strings.
 
+use crate::{Event, EventKind, Example, Mistake, Report, Rows, Value, wording};
 use fencelab::{JSON_VERSION, wording::Lang};
-use fencelab_sql::{Event, EventKind, Example, Mistake, Report, Rows, Value, wording};
 use serde_json::{Value as Json, json};
 
+/// The answer, with its example.
+#[must_use]
 pub fn report(report: &Report, lang: Lang) -> String {
     let doubt = report
         .doubt
@@ -21,10 +23,13 @@ pub fn report(report: &Report, lang: Lang) -> String {
         "example": report.example.as_ref().map(|found| example(found, lang)),
         "doubt": doubt,
         "limit": limit,
+        "rules": wording::rules(lang),
     });
     format!("{json:#}\n")
 }
 
+/// Why there's no answer.
+#[must_use]
 pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
     let diagnostic = json!({
         "code": mistake.code(),
@@ -39,9 +44,10 @@ pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
 fn example(example: &Example, lang: Lang) -> Json {
     json!({
         "events": example.events.iter().map(|one| event(one, lang)).collect::<Json>(),
-        "result": example.result.iter().map(table).collect::<Json>(),
-        "right": example.right.iter().map(table).collect::<Json>(),
+        "result": example.result.iter().zip(&example.right).map(table).collect::<Json>(),
+        "right": example.right.iter().zip(&example.result).map(table).collect::<Json>(),
         "rightOrder": example.right_order,
+        "note": wording::other_order(example, lang),
     })
 }
 
@@ -65,7 +71,7 @@ fn event(Event { worker, kind }: &Event, lang: Lang) -> Json {
 }
 
 /// Each cell is an SQL literal, since JSON has no 64-bit numbers.
-fn table(table: &Rows) -> Json {
+fn table((table, other): (&Rows, &Rows)) -> Json {
     let cells = |row: &Vec<Value>| -> Json { row.iter().map(ToString::to_string).collect() };
-    json!({ "columns": table.columns, "rows": table.rows.iter().map(cells).collect::<Json>() })
+    json!({ "columns": table.columns, "rows": table.rows.iter().map(cells).collect::<Json>(), "differs": table.differs_from(other) })
 }

@@ -1,0 +1,120 @@
+// "Check my SQL", and the worker behind it.
+import { spawnSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
+import { LANGS } from "./lesson";
+import { askWorker, CASES, labelledCases } from "./sql";
+
+const read = (name: string): string => readFileSync(new URL(name, CASES), "utf8");
+const PRICE = read("price.broken.sql");
+const FENCED = PRICE.replace(/UPDATE.*/, read("price-fence.safe.sql"));
+
+const field = (page: Page): Locator => page.locator("#sql-text");
+const verdict = (page: Page): Locator => page.locator(".sql-verdict p");
+
+async function check(page: Page, text: string, answer: string): Promise<void> {
+  await field(page).fill(text);
+  await expect(verdict(page), "no verdict about another text").toHaveCount(0);
+  await page.locator("[name=check]").click();
+  await expect(verdict(page)).toHaveAttribute("data-answer", answer);
+}
+
+test("every case gives its labelled result", async ({ page }) => {
+  const cases = labelledCases();
+  expect(cases.length).toBeGreaterThanOrEqual(21);
+  const replies = await askWorker(page, cases.map(({ question }) => question));
+  const found = replies.map(({ reply }, place) => `${cases[place]?.name} ${"answer" in reply ? reply.answer : JSON.stringify(reply)}`);
+  expect(found).toEqual(cases.map(({ name, answer }) => `${name} ${answer}`));
+});
+
+test("the browser's SQLite gives the command's JSON, also for odd values, mistakes and limits", async ({ page }) => {
+  const endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)";
+  const scripts = [
+    "UPDATE product SET price = :price * 0.5",
+    "SELECT 9007199254740993 AS a, 2.0 AS b, 'it''s好' AS c, X'00ff' AS d, X'' AS e, '' AS f, NULL AS g; UPDATE product SET price = :price WHERE concat(:a, :b, :c, hex(:d), hex(:e), :f, :g) = '90071992547409932.0it''s好00FF' AND :e IS NOT NULL AND :f IS NOT NULL",
+    "INSERT INTO product VALUES (9, :price); UPDATE product SET price = price + :token WHERE id = 9",
+    "CREATE TABLE child (id int REFERENCES product); INSERT INTO child VALUES (1)",
+    "INSERT INTO product SELECT 9, 0 WHERE NOT EXISTS (SELECT 1 FROM product WHERE id = 9)",
+    "ALTER TABLE product ADD sum decimal(5, 1) unsigned DEFAULT 0; UPDATE product SET price = :price, sum = :price / 7.0",
+    'UPDATE product SET price = "a"',
+    "UPDATE product SET price = 1 WHER id = 1",
+    "UPDATE product SET price = typeof(1)",
+    "SELECT * FROM dbstat",
+    `${endless} SELECT count(*) FROM n`,
+    `${endless} SELECT i FROM n`,
+    "SELECT zeroblob(1000000000)",
+  ];
+  const files = [...readdirSync(CASES).map(read).filter((text) => !text.startsWith("-- fixes")), ...scripts.map((script) => PRICE.replace(/UPDATE.*/, () => `${script};`))];
+  const replies = await askWorker(page, files.map((exercise) => ({ exercise, faults: 1, shortPauses: false, lang: "zh" })));
+  for (const [place, input] of files.entries()) {
+    const { stdout } = spawnSync(process.env["FENCELAB_CLI"] ?? "", ["explore", "-", "--json", "--faults=1", "--lang=zh"], { input, encoding: "utf8" });
+    expect(replies[place]?.reply, input).toEqual(JSON.parse(stdout));
+  }
+});
+
+for (const lang of LANGS) {
+  test(`${lang}: from the lab to a late write, a mistake and a fix`, async ({ page }) => {
+    const loaded: string[] = [];
+    page.on("request", (request) => loaded.push(request.url()));
+    await page.goto(`/${lang}/lab/`);
+    await page.locator('a[href="sql/"]').click();
+    await expect(field(page)).toBeEnabled();
+    expect(loaded.filter((url) => url.includes("assets/sql")), "SQLite waits until it's needed").toEqual([]);
+
+    await field(page).press("Control+Enter");
+    await expect(verdict(page)).toHaveAttribute("data-answer", "broken");
+    await expect(page.locator("[data-kind=expired]")).toContainText({ zh: "租约过期", en: "lease expires" }[lang]);
+    await expect(page.locator(".sql-results mark")).toHaveText(["7", "70", "7", "20"]);
+
+    await check(page, FENCED.replace(":id", "?"), "mistake");
+    await page.locator(".sql-details button").click();
+    await expect(field(page)).toBeFocused();
+    expect(await field(page).evaluate((area: HTMLTextAreaElement) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/^UPDATE.*\?.*;$/);
+
+    await check(page, FENCED, "safe");
+    await expect(page.locator(".sql-order")).toHaveCount(0);
+  });
+}
+
+test("a draft survives a reload, and a link neither replaces it nor runs as markup", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("/en/lab/sql/");
+  await page.locator("[name=faults]").check();
+  const shared = read("pay.broken.sql").replace("WHERE id = :id", "WHERE id = :id AND '<b>' <> ''");
+  await check(page, shared, "broken");
+  await page.locator("[name=link]").click();
+  await expect(page.locator(".sql-said")).toHaveText("The link is copied.");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.locator("[name=faults]").uncheck();
+  await check(page, FENCED, "safe");
+
+  await page.goto(link);
+  await expect(verdict(page)).toContainText("sends it again");
+  await expect(page.locator(".sql-order")).toContainText("'<b>'");
+  await page.reload();
+  await expect(field(page)).toHaveValue(shared);
+  await page.getByRole("button", { name: "Back to my draft" }).click();
+  await page.reload();
+  await expect(field(page)).toHaveValue(FENCED);
+
+  await page.goto(link.slice(0, -9));
+  await expect(page.locator(".sql-said")).toContainText("incomplete");
+  await expect(field(page)).toHaveValue(FENCED);
+});
+
+test("a long check can be stopped, and a failed download tried again", async ({ page }) => {
+  await page.goto("/en/lab/sql/");
+  const long = PRICE.replace("worker B", "worker B, C, D").replace(/UPDATE.*/, "SELECT :token;".repeat(20));
+  await check(page, long, "checking");
+  await page.getByRole("button", { name: "Stop" }).click();
+  await expect(verdict(page)).toHaveText("Stopped, so there's no verdict.");
+  await expect(page.locator("[name=check]")).toBeFocused();
+
+  await page.route("**/assets/sqlite3*", (route) => route.abort());
+  await check(page, FENCED, "stopped");
+  await expect(verdict(page)).toContainText("couldn't run");
+  await page.unrouteAll();
+  await page.locator("[name=check]").click();
+  await expect(verdict(page)).toHaveAttribute("data-answer", "safe");
+});

@@ -1,0 +1,49 @@
+// Shows an order in which an SQL script goes wrong, and its result beside the right one.
+
+import { make, marked } from "./explore-dom";
+import type { Lang } from "./notes";
+import type { Example, Table } from "./sql-worker";
+
+const WORDS = {
+  zh: {
+    order: "出错的顺序",
+    headers: ["谁", "行", "发生了什么"],
+    result: "结果",
+    right: (order: string[]): string => `锁一直有效时（先${order.join("，再")}）`,
+  },
+  en: {
+    order: "The order that goes wrong",
+    headers: ["Who", "Line", "What happens"],
+    result: "Result",
+    right: (order: string[]): string => `If the lock had held (${order.join(", then ")})`,
+  },
+};
+
+export function showExample({ events, result, right, rightOrder, note }: Example, lang: Lang): HTMLElement[] {
+  const words = WORDS[lang];
+  const rows = events.map(({ worker, kind, says, line }) => {
+    const row = make("tr", "", make("td", "", worker), make("td", "", line === undefined ? "" : String(line + 1)), make("td", "", says));
+    row.dataset["kind"] = kind;
+    return row;
+  });
+  const order = make("table", "sql-order", make("caption", "", words.order), header(words.headers), make("tbody", "", ...rows));
+  const results = make("div", "sql-results", side(words.result, result), side(words.right(rightOrder), right));
+  return note === null ? [order, results] : [order, results, make("p", "sql-rules", ...marked(note))];
+}
+
+function header(names: string[]): HTMLElement {
+  return make("thead", "", make("tr", "", ...names.map((name) => make("th", "", name))));
+}
+
+// A wide table scrolls, also by keyboard.
+function side(title: string, tables: Table[]): HTMLElement {
+  const figure = make("figure", "", make("figcaption", "", title), ...tables.map(table));
+  figure.tabIndex = 0;
+  return figure;
+}
+
+function table({ columns, rows, differs }: Table): HTMLElement {
+  const row = (cells: string[], place: number): HTMLElement =>
+    make("tr", "", ...cells.map((cell) => make("td", "", differs[place] ? make("mark", "", cell) : cell)));
+  return make("table", "", header(columns), make("tbody", "", ...rows.map(row)));
+}

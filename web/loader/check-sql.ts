@@ -1,0 +1,183 @@
+// The page "Check my SQL". web/site/src/render/check_sql.rs has its controls.
+
+import { showExample } from "./check-sql-answer";
+import { Client } from "./check-sql-client";
+import { type Draft, fromHash, isLink, keep, kept, toHash } from "./check-sql-draft";
+import { copy } from "./copy-link";
+import { type Content, make, marked } from "./explore-dom";
+import type { Lang, Tools } from "./notes";
+import type { Reply } from "./sql-worker";
+
+const WORDS = {
+  zh: {
+    checking: "正在尝试所有顺序……",
+    stop: "停止",
+    stopped: "已停止，没有结论。",
+    failed: "检查没能运行。第一次使用要联网下载SQLite，请再试一次。",
+    mistake: (line: number, message: string): string => `第${line}行：${message}`,
+    showLine: (line: number): string => `跳到第${line}行`,
+    damaged: "链接不完整或被改过，没有打开。",
+    fromLink: "这是链接里的脚本。修改它会替换你自己的草稿。",
+    backToOwn: "回到我的草稿",
+    notKept: "这个浏览器存不了草稿。要保留它，请复制链接。",
+    copy: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
+  },
+  en: {
+    checking: "Trying every order…",
+    stop: "Stop",
+    stopped: "Stopped, so there's no verdict.",
+    failed: "The check couldn't run. The first time, it needs the network to load SQLite. Try again.",
+    mistake: (line: number, message: string): string => `Line ${line}: ${message}`,
+    showLine: (line: number): string => `Go to line ${line}`,
+    damaged: "The link is incomplete or was changed, so it wasn't opened.",
+    fromLink: "This script is from a link. If you change it, it replaces your own draft.",
+    backToOwn: "Back to my draft",
+    notKept: "This browser can't store your draft. To keep it, copy the link.",
+    copy: { copied: "The link is copied.", byHand: "The link can't be copied automatically. Copy it from this field:", label: "Link" },
+  },
+};
+
+export function open(root: HTMLElement, tools: Tools): void {
+  new CheckSql(root, tools).start();
+}
+
+class CheckSql {
+  readonly #client = new Client();
+  readonly #lang: Lang;
+  readonly #text: HTMLTextAreaElement;
+  readonly #faults: HTMLInputElement;
+  readonly #shortPauses: HTMLInputElement;
+  readonly #checkButton: HTMLElement;
+  readonly #said: HTMLElement;
+  readonly #verdict: HTMLElement;
+  readonly #details: HTMLElement;
+
+  constructor(
+    private readonly root: HTMLElement,
+    private readonly tools: Tools,
+  ) {
+    this.#lang = tools.langOf(root);
+    this.#text = this.#find("textarea");
+    this.#faults = this.#find("[name=faults]");
+    this.#shortPauses = this.#find("[name=short-pauses]");
+    this.#checkButton = this.#find("[name=check]");
+    this.#said = this.#find(".sql-said");
+    this.#verdict = this.#find(".sql-verdict");
+    this.#details = this.#find(".sql-details");
+  }
+
+  start(): void {
+    this.#checkButton.addEventListener("click", () => this.#check());
+    this.#find("[name=link]").addEventListener("click", () => {
+      void copy(new URL(toHash(this.#draft()), location.href).href, "input", this.#said, WORDS[this.#lang].copy);
+    });
+    this.#text.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
+      if (key === "Enter" && (ctrlKey || metaKey)) this.#check();
+    });
+    for (const control of [this.#text, this.#faults, this.#shortPauses]) control.addEventListener("input", () => this.#noteEdit());
+    addEventListener("hashchange", () => this.#openLink());
+    this.#show(kept());
+    this.#find<HTMLFieldSetElement>("fieldset").disabled = false;
+    this.#openLink();
+  }
+
+  #find<T extends HTMLElement>(selector: string): T {
+    const found = this.root.querySelector<T>(selector);
+    if (!found) throw new Error(`the page has no ${selector}`);
+    return found;
+  }
+
+  #draft(): Draft {
+    return { text: this.#text.value, faults: Number(this.#faults.checked), shortPauses: this.#shortPauses.checked };
+  }
+
+  #show(draft: Draft | undefined): void {
+    if (!draft) return;
+    this.#text.value = draft.text;
+    this.#faults.checked = draft.faults > 0;
+    this.#shortPauses.checked = draft.shortPauses;
+  }
+
+  // Opening a link stores nothing.
+  #openLink(): void {
+    if (!isLink(location.hash)) return;
+    const words = WORDS[this.#lang];
+    const linked = fromHash(location.hash);
+    if (!linked) {
+      this.#said.replaceChildren(words.damaged);
+      return;
+    }
+    const back = this.tools.button(words.backToOwn, () => {
+      this.#show(kept());
+      this.#noteEdit();
+      this.#text.focus();
+    });
+    this.#said.replaceChildren(...(kept() ? [words.fromLink, " ", back] : []));
+    this.#show(linked);
+    this.#check();
+  }
+
+  // A verdict about another text must not stay beside this one.
+  #noteEdit(): void {
+    this.#client.stop();
+    void this.#client.prepare();
+    this.#verdict.replaceChildren();
+    this.#details.dataset["outdated"] = "";
+    if (isLink(location.hash)) history.replaceState(null, "", location.pathname);
+    this.#said.replaceChildren(keep(this.#draft()) ? "" : WORDS[this.#lang].notKept);
+  }
+
+  #check(): void {
+    const words = WORDS[this.#lang];
+    const { text, faults, shortPauses } = this.#draft();
+    const stop = this.tools.button(words.stop, () => {
+      this.#client.stop();
+      this.#tell("stopped", words.stopped);
+      this.#checkButton.focus();
+    });
+    this.#tell("checking", words.checking, make("p", "", stop));
+    this.#client.ask({ exercise: text, faults, shortPauses, lang: this.#lang }, (reply) => {
+      const hadFocus = document.activeElement === stop;
+      this.#hear(reply);
+      if (hadFocus) this.#checkButton.focus();
+    });
+  }
+
+  #hear(reply: Reply): void {
+    const words = WORDS[this.#lang];
+    if ("error" in reply) {
+      console.error(reply.error);
+      this.#tell("stopped", words.failed);
+    } else if ("diagnostics" in reply) {
+      const [{ line, message, help }] = reply.diagnostics;
+      this.#tell("mistake", words.mistake(line + 1, message), make("p", "", ...marked(help)), this.#wayTo(line));
+    } else {
+      const line = reply.doubt?.line ?? reply.limit?.line ?? undefined;
+      const example = reply.example ? showExample(reply.example, this.#lang) : [];
+      const answer = reply.answer === "nothing-to-break" ? "unproved" : reply.answer;
+      this.#tell(answer, reply.says, line === undefined ? "" : this.#wayTo(line), ...example, make("p", "sql-rules", reply.rules));
+    }
+  }
+
+  #tell(answer: string, sentence: string, ...details: Content): void {
+    const headline = make("p", "fl-tried", ...marked(sentence));
+    headline.dataset["answer"] = answer;
+    this.#verdict.replaceChildren(headline);
+    this.#details.replaceChildren(...details);
+    delete this.#details.dataset["outdated"];
+    headline.scrollIntoView({ block: "nearest" });
+  }
+
+  // A button that selects this line, which counts from 0.
+  #wayTo(line: number): HTMLElement {
+    const select = (): void => {
+      const lines = this.#text.value.split("\n");
+      const start = lines.slice(0, line).reduce((sum, earlier) => sum + earlier.length + 1, 0);
+      // Browsers scroll to a caret when its field gets the focus, but not to a selection.
+      this.#text.setSelectionRange(start, start);
+      this.#text.focus();
+      this.#text.setSelectionRange(start, start + (lines[line]?.length ?? 0));
+    };
+    return make("p", "", this.tools.button(WORDS[this.#lang].showLine(line + 1), select));
+  }
+}

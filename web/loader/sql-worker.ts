@@ -1,0 +1,53 @@
+// Checks SQL scripts away from the page. The page loads this file to start the worker, and the worker loads it to do the work.
+
+import type { Lang } from "./notes";
+
+export interface Question {
+  exercise: string;
+  // Without one, the exercise's own script is checked.
+  answer?: string;
+  faults: number;
+  shortPauses: boolean;
+  lang: Lang;
+}
+
+// These are the JSON of `fencelab explore --json` (docs/sql.md), as far as pages use it.
+export interface Table {
+  columns: string[];
+  rows: string[][];
+  differs: boolean[];
+}
+export interface Example {
+  events: { worker: string; kind: string; says: string; line?: number }[];
+  result: Table[];
+  right: Table[];
+  rightOrder: string[];
+  note: string | null;
+}
+export interface Report {
+  answer: "safe" | "broken" | "stopped" | "nothing-to-break";
+  says: string;
+  rules: string;
+  example: Example | null;
+  doubt: { line: number } | null;
+  limit: { line: number | null } | null;
+}
+export interface Mistake {
+  line: number;
+  message: string;
+  help: string;
+}
+export type Checked = Report | { diagnostics: [Mistake] };
+export type Reply = Checked | { error: string };
+
+export const start = (): Worker => new Worker(import.meta.url, { type: "module" });
+
+if (typeof document === "undefined") {
+  const reply = postMessage as (reply: Reply) => void;
+  const ready = import("./sql-engine").then(({ startEngine }) => startEngine());
+  // Whoever asks will hear of it.
+  ready.catch(() => undefined);
+  addEventListener("message", ({ data }: MessageEvent<Question>) => {
+    ready.then((check) => reply(check(data))).catch((error: unknown) => reply({ error: String(error) }));
+  });
+}

@@ -1,0 +1,105 @@
+//! The page "Check my SQL". `web/loader/check-sql.ts` makes its controls work.
+
+use crate::render::lang::pick;
+use fencelab::wording::Lang;
+use maud::{Markup, html};
+
+/// Below the root of a language.
+pub const PATH: &str = "lab/sql/";
+
+/// What the field holds at first.
+const EXAMPLE: &str = "\
+CREATE TABLE account (
+  id int PRIMARY KEY,
+  balance int);
+INSERT INTO account
+  VALUES (7, 100), (8, 500);
+
+-- worker A: id = 7, amount = 30
+-- worker B: id = 7, amount = 50
+SELECT balance FROM account
+  WHERE id = :id
+  AND balance >= :amount;
+UPDATE account
+  SET balance = :balance - :amount
+  WHERE id = :id;
+";
+
+/// The title and description of the page.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => ("检查我的SQL", "贴上你的表和持锁时执行的语句，看看锁过期后它们还对不对。"),
+        Lang::En => (
+            "Check my SQL",
+            "Paste your table and the statements that you run under a lock. Are they still right when it expires?",
+        ),
+    }
+}
+
+/// The content of the page.
+pub fn body(lang: Lang) -> Markup {
+    let (title, about) = about(lang);
+    html! {
+        h1 { (title) }
+        div.short { p { (about) } }
+        div.check-sql data-check-sql {
+            // Until the script has put the reader's draft in.
+            fieldset disabled {
+                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行worker，最后是它们都要执行的语句：", "First the tables, then a worker's line for each request, and then the statements that they all run:")) }
+                textarea #sql-text rows="16" dir="ltr" translate="no" spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" { (EXAMPLE) }
+                label { input type="checkbox" name="faults" autocomplete="off"; (pick(lang, "可能有一次崩溃或响应丢失", "One crash or lost answer can happen")) }
+                label { input type="checkbox" name="short-pauses" autocomplete="off"; (pick(lang, "假设暂停不会超过租约", "Assume that no pause outlasts a lease")) }
+                p.sql-buttons {
+                    button type="button" name="check" { (pick(lang, "试遍所有顺序", "Try every order")) }
+                    button type="button" name="link" { (pick(lang, "复制链接", "Copy link")) }
+                }
+            }
+            p.sql-said role="status" {}
+            div.sql-verdict role="status" {}
+            div.sql-details {}
+        }
+        h2 { (pick(lang, "怎么写", "How to write it")) }
+        (format(lang))
+        nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {
+            a href="../" { (pick(lang, "← 演练场", "← Lab")) }
+        }
+    }
+}
+
+fn format(lang: Lang) -> Markup {
+    let parts = [
+        (
+            ":id  #{id}  %(id)s",
+            "worker那一行给的值。SELECT查出的列也会成为值。",
+            "A value from the worker's line. The columns that a SELECT returns become values, too.",
+        ),
+        (
+            ":token",
+            "这次加锁拿到的令牌：41、42，依次递增。",
+            "The token that came with the lock: 41, 42 and so on.",
+        ),
+        (
+            "WHERE",
+            "没有if，条件都写在这里。一行都没有找到或改动，worker就回滚并停止。",
+            "There's no if, so conditions go here. When no row is found or changed, the worker rolls back and stops.",
+        ),
+        (
+            "BEGIN; … COMMIT;",
+            "事务。从第一次写入或FOR UPDATE起，才没有人能插进来。",
+            "A transaction. Others can come in between until its first write or FOR UPDATE.",
+        ),
+        (
+            "-- result",
+            "可以不写。在它后面写查询，就只比较这些查询的结果，而不是所有的表。",
+            "Optional. Queries after this line are compared in place of all tables.",
+        ),
+    ];
+    html! {
+        ul {
+            @for (code, zh, en) in parts { li { code { (code) } " " (pick(lang, zh, en)) } }
+        }
+        p { (pick(lang,
+            "“安全”是说：不管谁暂停多久，结果都和大家轮流执行时一样。语句在你的浏览器里执行，不会发送出去。",
+            "“Safe” means that whatever the pauses, it ends as if the workers had taken turns. Your statements run in this browser, and aren't sent anywhere.")) }
+    }
+}
