@@ -141,7 +141,7 @@ fn fill(
             return Err(Halt::Limit(Limit::States, None));
         }
     }
-    let line = script.statements.first().map_or(1, |statement| statement.line());
+    let line = model.contents.last_rejected_line;
     let untested =
         (model.most_successes == 0).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
     report.successes_max = Some(model.most_successes).filter(|most| *most < exercise.workers.len());

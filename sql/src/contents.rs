@@ -78,6 +78,8 @@ pub(crate) struct Contents<'d> {
     loaded: Option<Content>,
     stepped: BTreeMap<(usize, Content, Values), Rc<Stepped>>,
     pub(crate) watch: RowWatch,
+    /// The last line on which a worker has been rejected.
+    pub(crate) last_rejected_line: u32,
 }
 
 /// The content after the setup and the migration.
@@ -161,6 +163,7 @@ impl<'d> Contents<'d> {
             loaded: None,
             stepped: BTreeMap::new(),
             watch: RowWatch::default(),
+            last_rejected_line: 1,
         };
         contents.round()?;
         contents.number()?;
@@ -296,6 +299,7 @@ impl<'d> Contents<'d> {
             }
             ran.push((before, outcome));
             if is_rejected {
+                self.last_rejected_line = self.last_rejected_line.max(query.statement.line());
                 return Ok(Stepped { content, values: None, ran });
             }
             if query.writes {

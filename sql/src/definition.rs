@@ -14,6 +14,9 @@ const TABLE_OPTIONS: [&str; 8] = [
     "ROW_FORMAT",
 ];
 
+const STATEMENTS: [&str; 9] =
+    ["ALTER", "CREATE", "DELETE", "DROP", "INSERT", "REPLACE", "SELECT", "UPDATE", "WITH"];
+
 /// For a `decimal` that doesn't say. That's enough to hide the errors of floating point.
 const DECIMALS_MAX: &str = "9";
 
@@ -63,12 +66,11 @@ impl Definition {
             }
             self.add_item(&written[open - 1], item, written);
         }
-        let has_options = written.get(close + 1).is_some_and(|word| word.is_any(&TABLE_OPTIONS));
-        self.tokens.extend_from_slice(if has_options {
-            &written[close..=close]
-        } else {
-            &written[close..]
-        });
+        self.tokens.push(written[close].clone());
+        let rest = &written[close + 1..];
+        // Without a semicolon, the next statement follows the options. SQLite has to see that.
+        let is_option = |word: &&Token| rest[0].is_any(&TABLE_OPTIONS) && !word.is_any(&STATEMENTS);
+        self.tokens.extend(rest.iter().skip_while(is_option).cloned());
     }
 
     /// Adds a column or a constraint. `all` is the whole statement.

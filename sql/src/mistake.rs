@@ -180,6 +180,11 @@ impl Mistake {
                 zh: "UPDATE和DELETE不能带ORDER BY或LIMIT：先用SELECT查出id。表名order要加反引号",
                 en: "UPDATE and DELETE take no ORDER BY or LIMIT here, so select the id first; a table named order needs backticks")
             }
+            Problem::Syntax(word)
+                if ["INSERT", "UPDATE", "SELECT", "CREATE"].contains(&&*word.to_uppercase()) =>
+            {
+                say!(lang, zh: "前一条语句的结尾可能少了分号", en: "the statement before it may lack its semicolon")
+            }
             Problem::Syntax(word) if word == "<" => {
                 say!(lang, zh: "如果这是MyBatis的XML，删掉标签，只留SQL", en: "if this is MyBatis' XML, remove the tags and keep the SQL")
             }
@@ -197,8 +202,8 @@ impl Mistake {
                 say!(lang, zh: "例如`-- worker A: id = 7, name = 'Li'`", en: "for example: `-- worker A: id = 7, name = 'Li'`")
             }
             Problem::WorkerCount(_) => say!(lang,
-                zh: "在建表语句和脚本之间，每个请求写一行，例如`-- worker A: id = 7`。如果这是某道题的答案，用fencelab grade",
-                en: "between the tables and the script, write a line such as `-- worker A: id = 7` for each request; for an answer to an exercise, use `fencelab grade`"),
+                zh: "在建表语句和脚本之间，每个请求写一行，例如`-- worker A: id = 7`",
+                en: "between the tables and the script, write a line such as `-- worker A: id = 7` for each request"),
             Problem::LateWorker | Problem::NoScript => {
                 say!(lang, zh: "所有worker执行同一个脚本：先列出worker，再写语句", en: "all workers run the same script: list the workers first, and then its statements")
             }
@@ -257,8 +262,8 @@ fn instead_of(words: &str, lang: Lang) -> String {
     match words {
         _ if is_unrepeatable || words.starts_with("CURRENT_") || words == "LOCALTIMESTAMP" => {
             say!(lang,
-            zh: "每种顺序都要能重放，所以没有时钟和随机数。删掉它，或者在worker那一行给一个值，例如now = 100",
-            en: "each order has to be repeatable, so there's no clock and no chance: leave it out, or give each worker a value such as now = 100")
+            zh: "每种顺序都要能重放，所以没有时钟和随机数。建表语句里用到它的列，整列删掉；脚本里的，换成worker那一行给的值，例如now = 100",
+            en: "each order has to be repeatable, so there's no clock and no chance: in a table, remove the whole column; in the script, give each worker a value such as now = 100")
         }
         "ON DUPLICATE KEY UPDATE" => say!(lang,
             zh: "改写成`ON CONFLICT (id) DO UPDATE SET … WHERE …`，或者先把这一行插好，再用UPDATE",

@@ -164,7 +164,7 @@ impl Sqlite {
     /// Stops after one row too many.
     fn rows(&self, statement: &str, values: &[Value]) -> rusqlite::Result<Rows> {
         let mut statement = self.connection.prepare(statement)?;
-        let columns: Vec<_> = statement.column_names().into_iter().map(str::to_owned).collect();
+        let columns: Vec<_> = statement.column_names().map(str::to_owned).collect();
         let writes = !statement.readonly();
         let rows = statement.query_map(params_from_iter(values.iter().map(to_sqlite)), |row| {
             (0..columns.len()).map(|column| row.get(column).map(from_sqlite)).collect()
@@ -190,7 +190,7 @@ impl Database for Sqlite {
     fn describe(&mut self, statement: &str) -> Result<Description, Failure> {
         self.start_statement();
         let statement = self.connection.prepare(statement).map_err(|error| self.failure(&error))?;
-        let columns = statement.column_names().into_iter().map(str::to_owned).collect();
+        let columns = statement.column_names().map(str::to_owned).collect();
         Ok(Description { columns, accesses: take(&mut locked(&self.watch).accesses) })
     }
 

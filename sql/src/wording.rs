@@ -31,15 +31,15 @@ pub fn answer(report: &Report, lang: Lang) -> String {
 
 fn safe(report: &Report, lang: Lang) -> String {
     let Report { states, settings, .. } = report;
-    let pauses = if settings.short_pauses {
-        say!(lang, zh: "只要暂停不超过租约", en: "as long as no pause outlasts a lease")
+    let verdict = if settings.short_pauses {
+        say!(lang, zh: "只在暂停不超过租约时安全", en: "Safe only as long as no pause outlasts a lease")
     } else {
-        say!(lang, zh: "不管暂停多久", en: "whatever the pauses")
+        say!(lang, zh: "不管暂停多久都安全", en: "Safe whatever the pauses")
     };
     let faults = faults(*settings, lang);
     say!(lang,
-        zh: "任何顺序都安全（检查了{states}个状态）：{pauses}，{faults}，结果都和锁一直有效时一样。",
-        en: "Safe in every order ({states} states checked): {pauses}, and {faults}, it ends as if the lock had held.")
+        zh: "{verdict}：{faults}，每种顺序的结果都像大家轮流执行的一样（检查了{states}个状态）。",
+        en: "{verdict}: {faults}, every order ends as if the lock had held ({states} states checked).")
         + &unexercised(report, lang)
 }
 
@@ -128,8 +128,8 @@ fn doubt(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
             zh: "第{line}行生成的id后面还要用。在PostgreSQL和MySQL上，生成id不加锁，id小的事务可能后提交。先用FOR UPDATE锁住要改的那一行，再插入。",
             en: "line {line} generates an id that is used later. PostgreSQL and MySQL lock nothing for that, so a lower id can commit last. Before inserting, lock the row that you update with FOR UPDATE."),
         DoubtKind::NobodySucceeds => say!(lang,
-            zh: "无论哪种顺序都没有worker成功，等于什么都没测到。检查WHERE、初始数据，以及NOT NULL等约束。",
-            en: "no worker succeeds in any order, so nothing was put to the test. Check the WHERE clauses, the rows of the setup, and constraints such as NOT NULL."),
+            zh: "没有worker能过第{line}行，等于什么都没测到：它一行也没找到或没改动，或者违反了约束。检查它的WHERE和初始数据。",
+            en: "no worker succeeds, so nothing was tested. Line {line} finds or changes no row, or violates a constraint. Check its WHERE and the rows of the setup."),
     }
 }
 
@@ -213,5 +213,5 @@ pub fn result_titles(example: &Example, lang: Lang) -> [String; 2] {
 pub fn rules(lang: Lang) -> String {
     say!(lang,
         zh: "规则：语句没有找到或没有改动任何行，或者违反约束，worker就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。没成功的worker最后拿新令牌重来一次。令牌按加锁顺序递增。按PostgreSQL和MySQL的默认隔离级别判断，语句由SQLite执行。",
-        en: "Rules: If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). A worker that didn't succeed runs again at the end, with a new token. Tokens grow with each grant. Steps are as atomic as at PostgreSQL's and MySQL's default isolation, and SQLite runs them.")
+        en: "Rules: If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). A worker that didn't succeed runs again at the end, with a new token. Tokens grow with each grant. SQLite runs the statements, and the default isolation of PostgreSQL and MySQL is assumed.")
 }

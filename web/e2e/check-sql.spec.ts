@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS } from "./lesson";
+import { LANGS, paste, Timeline } from "./lesson";
 import { askWorker, CASES, labelledCases } from "./sql";
 
 const read = (name: string): string => readFileSync(new URL(name, CASES), "utf8");
@@ -65,7 +65,7 @@ for (const lang of LANGS) {
     await field(page).press("Control+Enter");
     await expect(verdict(page)).toHaveAttribute("data-answer", "broken");
     await expect(page.locator("[data-kind=expired]")).toContainText({ zh: "租约过期", en: "lease expires" }[lang]);
-    await expect(page.locator(".sql-results mark")).toHaveText(["7", "70", "7", "20"]);
+    await expect(page.locator(".sql-results mark")).toHaveText(["70", "20"]);
 
     await check(page, FENCED.replace(":id", "?"), "mistake");
     await page.locator(".sql-details button").click();
@@ -92,15 +92,30 @@ test("a draft survives a reload, and a link neither replaces it nor runs as mark
   await page.goto(link);
   await expect(verdict(page)).toContainText("sends it again");
   await expect(page.locator(".sql-order")).toContainText("'<b>'");
+  await field(page).fill(`${shared}-- changed`);
   await page.reload();
-  await expect(field(page)).toHaveValue(shared);
+  await expect(field(page)).toHaveValue(`${shared}-- changed`);
   await page.getByRole("button", { name: "Back to my draft" }).click();
   await page.reload();
   await expect(field(page)).toHaveValue(FENCED);
 
   await page.goto(link.slice(0, -9));
-  await expect(page.locator(".sql-said")).toContainText("incomplete");
+  await expect(page.locator(".sql-link")).toContainText("incomplete");
   await expect(field(page)).toHaveValue(FENCED);
+});
+
+test("the lab leads here from a fix, and from code in its editor", async ({ page }) => {
+  await page.goto("/en/lab/#case=retried");
+  await page.getByRole("button", { name: "Add an idempotency key" }).click();
+  await page.getByRole("link", { name: "See it in SQL" }).click();
+  await expect(verdict(page)).toContainText(/^Safe.*one crash or lost answer/);
+  await expect(field(page)).toHaveValue(/INSERT INTO done/);
+
+  await page.goto("/en/lab/#start=blank");
+  const lab = new Timeline(page, "en");
+  await paste(lab.text, PRICE);
+  await expect(lab.root.locator(".fl-problem")).toHaveCount(1);
+  await expect(lab.root.locator(".fl-problem a")).toHaveJSProperty("pathname", "/en/lab/sql/");
 });
 
 test("a long check can be stopped, and a failed download tried again", async ({ page }) => {

@@ -3,6 +3,7 @@
 
 import type { ExploreOptions } from "fencelab-lab/lab.js";
 import { filled, UNCHECKED, valuesIn, type Values } from "./case-text";
+import { toHash } from "./check-sql-draft";
 import { answerBelow } from "./explore";
 import type { Island } from "./island";
 import type { Tools } from "./notes";
@@ -41,7 +42,7 @@ export function open(cases: HTMLElement, tools: Tools): void {
     if (!design) return;
     for (const group of groups) group.hidden = group !== design.group;
     for (const input of inputsOf(design.group)) input.disabled = !design.template.includes(`{${input.name}}`);
-    design.group.querySelector(".about")?.replaceChildren(design.button.dataset["note"] ?? "");
+    design.group.querySelector(".about")?.replaceChildren(design.button.dataset["note"] ?? "", ...sqlLink(design, tools));
   };
   const draw = (design: Design): void => {
     const numbers = numbersOf(design.group);
@@ -111,6 +112,16 @@ export function open(cases: HTMLElement, tools: Tools): void {
   };
   addEventListener("hashchange", follow);
   follow();
+}
+
+// Leads to the same fix as SQL, if it has one.
+function sqlLink({ button, options }: Design, tools: Tools): (string | Node)[] {
+  const { sql } = button.dataset;
+  if (sql === undefined) return [];
+  const link = document.createElement("a");
+  link.textContent = tools.langOf(button) === "zh" ? "看对应的SQL" : "See it in SQL";
+  link.href = `sql/${toHash({ text: sql, faults: options.faults ?? 0, shortPauses: options.shortPauses ?? false })}`;
+  return [" ", link];
 }
 
 const inputsOf = (group: Element): HTMLInputElement[] => [...group.querySelectorAll("input")];

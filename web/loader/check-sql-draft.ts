@@ -12,8 +12,17 @@ export interface Draft {
 const KEY = `${PREFIX}sql:lab`;
 const LINK = "#sql1.";
 
-// Returns whether it was stored.
-export const keep = (draft: Draft): boolean => keepAll([[KEY, JSON.stringify(draft)]]);
+// Returns whether it was stored. Changes to a link's script go into the address, so that they don't replace the reader's own.
+export function keep(draft: Draft): boolean {
+  if (!fromHash(location.hash)) return keepAll([[KEY, JSON.stringify(draft)]]);
+  try {
+    history.replaceState(null, "", toHash(draft));
+    return true;
+  } catch {
+    // Safari limits how often.
+    return false;
+  }
+}
 
 export function kept(): Draft | undefined {
   return read(new Map(all()).get(KEY) ?? "");

@@ -11,26 +11,28 @@ import type { Reply } from "./sql-worker";
 const WORDS = {
   zh: {
     checking: "正在尝试所有顺序……",
+    outdated: "下面是修改之前的结果：",
     stop: "停止",
     stopped: "已停止，没有结论。",
     failed: "检查没能运行。第一次使用要联网下载SQLite，请再试一次。",
     mistake: (line: number, message: string): string => `第${line}行：${message}`,
     showLine: (line: number): string => `跳到第${line}行`,
     damaged: "链接不完整或被改过，没有打开。",
-    fromLink: "这是链接里的脚本。修改它会替换你自己的草稿。",
+    fromLink: "这是链接里的脚本，你自己的草稿还在。",
     backToOwn: "回到我的草稿",
     notKept: "这个浏览器存不了草稿。要保留它，请复制链接。",
     copy: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
   },
   en: {
     checking: "Trying every order…",
+    outdated: "From before your change:",
     stop: "Stop",
     stopped: "Stopped, so there's no verdict.",
     failed: "The check couldn't run. The first time, it needs the network to load SQLite. Try again.",
     mistake: (line: number, message: string): string => `Line ${line}: ${message}`,
     showLine: (line: number): string => `Go to line ${line}`,
     damaged: "The link is incomplete or was changed, so it wasn't opened.",
-    fromLink: "This script is from a link. If you change it, it replaces your own draft.",
+    fromLink: "This script is from a link. Your own draft is still there.",
     backToOwn: "Back to my draft",
     notKept: "This browser can't store your draft. To keep it, copy the link.",
     copy: { copied: "The link is copied.", byHand: "The link can't be copied automatically. Copy it from this field:", label: "Link" },
@@ -48,6 +50,7 @@ class CheckSql {
   readonly #faults: HTMLInputElement;
   readonly #shortPauses: HTMLInputElement;
   readonly #checkButton: HTMLElement;
+  readonly #aboutLink: HTMLElement;
   readonly #said: HTMLElement;
   readonly #verdict: HTMLElement;
   readonly #details: HTMLElement;
@@ -61,6 +64,7 @@ class CheckSql {
     this.#faults = this.#find("[name=faults]");
     this.#shortPauses = this.#find("[name=short-pauses]");
     this.#checkButton = this.#find("[name=check]");
+    this.#aboutLink = this.#find(".sql-link");
     this.#said = this.#find(".sql-said");
     this.#verdict = this.#find(".sql-verdict");
     this.#details = this.#find(".sql-details");
@@ -75,10 +79,9 @@ class CheckSql {
       if (key === "Enter" && (ctrlKey || metaKey)) this.#check();
     });
     for (const control of [this.#text, this.#faults, this.#shortPauses]) control.addEventListener("input", () => this.#noteEdit());
-    addEventListener("hashchange", () => this.#openLink());
-    this.#show(kept());
+    addEventListener("hashchange", () => this.#followAddress());
     this.#find<HTMLFieldSetElement>("fieldset").disabled = false;
-    this.#openLink();
+    this.#followAddress();
   }
 
   #find<T extends HTMLElement>(selector: string): T {
@@ -98,33 +101,35 @@ class CheckSql {
     this.#shortPauses.checked = draft.shortPauses;
   }
 
-  // Opening a link stores nothing.
-  #openLink(): void {
-    if (!isLink(location.hash)) return;
+  // Shows a link's script or, without one, the reader's own.
+  #followAddress(): void {
     const words = WORDS[this.#lang];
+    const own = kept();
     const linked = fromHash(location.hash);
-    if (!linked) {
-      this.#said.replaceChildren(words.damaged);
-      return;
-    }
     const back = this.tools.button(words.backToOwn, () => {
-      this.#show(kept());
-      this.#noteEdit();
+      history.pushState(null, "", location.pathname);
+      this.#followAddress();
       this.#text.focus();
     });
-    this.#said.replaceChildren(...(kept() ? [words.fromLink, " ", back] : []));
-    this.#show(linked);
-    this.#check();
+    const problem = isLink(location.hash) && !linked ? words.damaged : "";
+    this.#aboutLink.replaceChildren(...(linked && own ? [words.fromLink, " ", back] : [problem]));
+    this.#show(linked ?? own);
+    this.#withdrawVerdict();
+    if (linked) this.#check();
   }
 
-  // A verdict about another text must not stay beside this one.
   #noteEdit(): void {
-    this.#client.stop();
+    this.#withdrawVerdict();
     void this.#client.prepare();
-    this.#verdict.replaceChildren();
-    this.#details.dataset["outdated"] = "";
-    if (isLink(location.hash)) history.replaceState(null, "", location.pathname);
     this.#said.replaceChildren(keep(this.#draft()) ? "" : WORDS[this.#lang].notKept);
+  }
+
+  // A verdict about another text must not stay beside this one. Its example does, since it helps with the fix.
+  #withdrawVerdict(): void {
+    this.#client.stop();
+    this.#verdict.replaceChildren();
+    if (this.#details.querySelector("table")) this.#details.dataset["outdated"] = WORDS[this.#lang].outdated;
+    else this.#details.replaceChildren();
   }
 
   #check(): void {

@@ -98,3 +98,14 @@ fn what_is_atomic_everywhere_raises_none() {
         assert_safe(&explored(&file(script)));
     }
 }
+
+#[test]
+fn if_nobody_succeeds_the_line_is_the_one_that_nobody_passes() {
+    let report = explored(&file(
+        "UPDATE t SET a = :token WHERE id = :id AND a < :token;\nUPDATE t SET b = 1 WHERE id = :id AND a < :token",
+    ));
+    assert_eq!(
+        report.doubt.map(|doubt| (doubt.kind, doubt.line)),
+        Some((DoubtKind::NobodySucceeds, 5))
+    );
+}

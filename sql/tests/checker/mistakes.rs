@@ -88,6 +88,7 @@ fn in_a_file() {
         ("(8, 500)", "(7, 500)", 2, "UNIQUE", "compare"),
         ("(8, 500)", "(:id, 500)", 2, "`:id`", "write it out"),
         ("price int)", "price int AUTO_INCREMENT)", 1, "`AUTO_INCREMENT`", "INTEGER PRIMARY KEY"),
+        ("price int);", "price int) ENGINE=InnoDB", 2, "near `INSERT`", "semicolon"),
         ("TABLE product", "TABLE public.product", 1, "public", "schema's name"),
     ] {
         let text = PRICE.replace(old, new);

@@ -4,6 +4,7 @@ mod backdrop;
 mod expectations;
 mod gutter;
 mod notes;
+mod pasted;
 mod place;
 mod problems;
 mod sheet;

@@ -7,7 +7,12 @@ use crate::{
         cases::{Case, Design, Numbers},
     },
 };
-use fencelab::{timeline, wording::Lang};
+use fencelab::{
+    explore::{Answer, Options},
+    timeline,
+    wording::Lang,
+};
+use fencelab_sql::{Exercise, Settings, Sqlite, wording};
 
 /// Explores every program with its default numbers, with others, and at the ends of each range.
 pub fn check(book: &Book, report: &mut Report) {
@@ -33,7 +38,13 @@ fn designs(case: &Case, report: &mut Report) {
         report.problem(&place, en, "第一个design应当是broken，最后一个应当是safe");
     }
     for design in &case.designs {
-        answers(&format!("{place} “{}”", design.label.en), case, design, report);
+        let place = format!("{place} “{}”", design.label.en);
+        answers(&place, case, design, report);
+        if let Some([en, zh]) =
+            design.sql.as_ref().and_then(|sql| why_not_safe(sql, design.options()))
+        {
+            report.problem(&place, &format!("`sql`: {en}"), &format!("sql：{zh}"));
+        }
     }
 }
 
@@ -59,6 +70,19 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
     }
 }
 
+/// In English and in Chinese.
+fn why_not_safe(sql: &str, Options { short_pauses, faults, .. }: Options) -> Option<[String; 2]> {
+    let settings = Settings { short_pauses, faults, ..Settings::default() };
+    let checked = Exercise::parse(sql)
+        .and_then(|script| fencelab_sql::check(&mut Sqlite::new()?, &script, None, settings));
+    let langs = [Lang::En, Lang::Zh];
+    match checked {
+        Ok(report) if report.answer == Answer::Safe => None,
+        Ok(report) => Some(langs.map(|lang| wording::answer(&report, lang))),
+        Err(mistake) => Some(langs.map(|lang| mistake.message(lang))),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -79,6 +103,7 @@ mod tests {
         label = 'a'
         note = 'a'
         program = "store S = \"{stock}\"\nworker A, B:\n  write -1 min 0\nalways S >= 0\n"
+        sql = "CREATE TABLE t (n int);\n-- worker A, B\nINSERT INTO t VALUES (1)"
         answer = 'safe'"#;
 
     fn problems(case: &str) -> String {
@@ -98,6 +123,8 @@ mod tests {
             ("'B write'", "'failover'", "has no `failover`"),
             ("'safe'", "'broken'", "ends with a safe one"),
             ("min 0", "min {least}", "cases.toml"),
+            ("INSERT INTO t VALUES (1)", "DELETE FROM t", "Not proved safe"),
+            ("VALUES (1)", "VALUES (?)", "`sql`: `?`"),
         ] {
             let found = problems(&CASE.replace(right, wrong));
             assert!(found.contains(problem), "{wrong}: {found}");

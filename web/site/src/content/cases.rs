@@ -34,6 +34,8 @@ pub struct Design {
     pub note: Words,
     /// `{lease}` stands for a number, and `{lease+1s}` for one that is 1 higher.
     program: String,
+    /// The same fix as an SQL script, which has to be safe under the same assumptions.
+    pub sql: Option<String>,
     /// Long pauses are left out, where they would hide what the case is about.
     #[serde(default)]
     short_pauses: bool,

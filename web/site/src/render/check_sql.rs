@@ -43,10 +43,11 @@ pub fn body(lang: Lang) -> Markup {
         h1 { (title) }
         div.short { p { (about) } }
         div.check-sql data-check-sql {
+            p.sql-link {}
             // Until the script has put the reader's draft in.
             fieldset disabled {
-                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行worker，最后是它们都要执行的语句：", "First the tables, then a worker's line for each request, and then the statements that they all run:")) }
-                textarea #sql-text rows="16" dir="ltr" translate="no" spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" { (EXAMPLE) }
+                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行worker，最后是它们都要执行的语句：", "First the tables, then a “-- worker” line for each request, and then the statements that they all run:")) }
+                textarea #sql-text rows="16" placeholder=(EXAMPLE) dir="ltr" translate="no" spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" { (EXAMPLE) }
                 label { input type="checkbox" name="faults" autocomplete="off"; (pick(lang, "可能有一次崩溃或响应丢失", "One crash or lost answer can happen")) }
                 label { input type="checkbox" name="short-pauses" autocomplete="off"; (pick(lang, "假设暂停不会超过租约", "Assume that no pause outlasts a lease")) }
                 p.sql-buttons {
@@ -75,8 +76,8 @@ fn format(lang: Lang) -> Markup {
         ),
         (
             ":token",
-            "这次加锁拿到的令牌：41、42，依次递增。",
-            "The token that came with the lock: 41, 42 and so on.",
+            "这次加锁拿到的令牌：41、42，依次递增。把它存进那一行，再在WHERE里和存着的比较。如果要先读再写，读之前就得存。",
+            "The token that came with the lock: 41, 42 and so on. Store it in the row, and compare it with the stored one in WHERE. If you read before you write, store it before you read.",
         ),
         (
             "WHERE",
@@ -85,13 +86,13 @@ fn format(lang: Lang) -> Markup {
         ),
         (
             "BEGIN; … COMMIT;",
-            "事务。从第一次写入或FOR UPDATE起，才没有人能插进来。",
-            "A transaction. Others can come in between until its first write or FOR UPDATE.",
+            "事务。普通的SELECT不加锁，写入和FOR UPDATE才加锁。",
+            "A transaction. A plain SELECT locks nothing; a write or FOR UPDATE does.",
         ),
         (
             "-- result",
-            "可以不写。在它后面写查询，就只比较这些查询的结果，而不是所有的表。",
-            "Optional. Queries after this line are compared in place of all tables.",
+            "可以不写。在它后面写查询，就只比较查询的结果。否则比较所有的表，只存令牌的列除外。",
+            "Optional. Only the queries after this line are compared. Without it, all tables are, except for columns that only hold tokens.",
         ),
     ];
     html! {

@@ -86,7 +86,7 @@ fn button(case: &Case, design: &Design, lang: Lang) -> Markup {
     });
     html! {
         button type="button" data-template=(case.template(design, lang)) data-options=(options)
-            data-note=(design.note.in_lang(lang)) { (design.label.in_lang(lang)) }
+            data-note=(design.note.in_lang(lang)) data-sql=[&design.sql] { (design.label.in_lang(lang)) }
     }
 }
 

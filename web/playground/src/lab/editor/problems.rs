@@ -2,6 +2,7 @@
 
 use super::{
     notes::{NotesProps, at_line},
+    pasted,
     suggest::write,
 };
 use crate::ui::{list::each, words::colon};
@@ -15,13 +16,20 @@ use yew::prelude::*;
 pub fn view(props: &NotesProps) -> Html {
     let problems = props.document.diagnostics.iter().enumerate();
     let problems = problems.map(|(place, diagnostic)| problem(props, place, diagnostic));
+    let problems: Vec<Html> = if pasted::is_other_code(&props.document) {
+        vec![pasted::problem(props.context.lang)]
+    } else {
+        problems.collect()
+    };
     html! { <ul class="fl-problems" id={super::id(&props.context, "problems")}>{ each(problems.into_iter()) }</ul> }
 }
 
 /// Says on a dimmed picture why it's dimmed: the list may be a screen away. Screen readers have the list.
 pub fn first_error(document: &Document, lang: Lang) -> Html {
     let Some(error) = document.errors().next() else { return html! { <span /> } };
-    html! { <p aria-hidden="true">{ at_line(error.line, lang) }{ colon(lang) }{ error.message(lang) }</p> }
+    let message =
+        if pasted::is_other_code(document) { pasted::message(lang) } else { error.message(lang) };
+    html! { <p aria-hidden="true">{ at_line(error.line, lang) }{ colon(lang) }{ message }</p> }
 }
 
 fn problem(props: &NotesProps, place: usize, diagnostic: &Diagnostic) -> Html {

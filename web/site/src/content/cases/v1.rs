@@ -62,6 +62,7 @@ impl TimelineCase {
             label: switched.map_or(&self.title, |it| &it.label).clone(),
             note: self.helps.clone(),
             program,
+            sql: None,
             short_pauses: false,
             fault: None,
             answer: String::new(),

@@ -1,0 +1,69 @@
+//! Recognises SQL, Java or Python in the editor. An error for each of its lines would help nobody.
+
+use fencelab::{program::Document, say, wording::Lang};
+use std::collections::BTreeSet;
+use yew::prelude::*;
+
+const SQL_STARTS: [&str; 6] =
+    ["alter table ", "create table ", "delete from ", "insert into ", "select ", "update "];
+
+/// Whether the text's errors are those of code in another language.
+pub fn is_other_code(document: &Document) -> bool {
+    let numbers: BTreeSet<u32> = document.errors().map(|error| error.line).collect();
+    let parsed = &document.parsed;
+    let line =
+        |number: &u32| parsed.whole_line(*number).of(parsed.text()).trim().to_ascii_lowercase();
+    let lines: Vec<String> = numbers.iter().map(line).collect();
+    let is_sql = |line: &String| {
+        SQL_STARTS.iter().any(|start| line.starts_with(start)) && line.split(' ').count() > 2
+    };
+    let has_call = |line: &&String| line.contains('(') && line.ends_with([')', ';', '{', ':']);
+    // In a program, a call is more likely to be a slip.
+    let has_workers = parsed.text().lines().any(|line| line.starts_with("worker "));
+    lines.iter().any(is_sql) || !has_workers && lines.iter().filter(has_call).count() > 1
+}
+
+/// What it is.
+pub fn message(lang: Lang) -> String {
+    say!(lang, zh: "这像是代码，这里只读时间线和程序", en: "This looks like code, but only timelines and programs go here")
+}
+
+/// The one item of the list of problems.
+pub fn problem(lang: Lang) -> Html {
+    let help = say!(lang, zh: "把其中的SQL和建表语句贴到这里：", en: "Paste its SQL, with the table, here: ");
+    let name = say!(lang, zh: "检查我的SQL", en: "Check my SQL");
+    let way = match sql_page() {
+        Some(href) => {
+            html! { <span class="fl-help">{ help }<a {href} target="_blank">{ name }</a></span> }
+        }
+        None => html! { <span class="fl-help">{ "fencelab explore script.sql" }</span> },
+    };
+    html! { <li key="code" class="fl-problem fl-error" data-code="other-code"><strong>{ message(lang) }</strong>{ way }</li> }
+}
+
+/// It's below the lab, which a site or a package may lack.
+fn sql_page() -> Option<String> {
+    let lab = web_sys::window()?.document()?.body()?.get_attribute("data-link-page")?;
+    lab.ends_with("/lab/").then(|| lab + "sql/")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn code_is_told_from_a_text_with_slips() {
+        for (text, is_code) in [
+            ("UPDATE stock SET n = n - 1\nWHERE id = ?", true),
+            ("lock L\nA acquire\nselect n from stock;", true),
+            ("RLock lock = redisson.getLock(key);\nlock.lock();\ntry {", true),
+            ("with lock(key):\n    save(order)", true),
+            ("lock L\nA aquire\nA pause 3", false),
+            ("lock L\nupdate acquire\nA pause 3", false),
+            ("lock L\nworker A, B:\n  acquire()\n  release()", false),
+            ("lock L\nA acquire", false),
+        ] {
+            assert_eq!(is_other_code(&Document::parse(text)), is_code, "{text}");
+        }
+    }
+}
