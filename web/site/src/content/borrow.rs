@@ -42,7 +42,7 @@ fn lab(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
     }
     if book.shelf.is_none() {
         book.shelf = shelf::read(lessons, course)?;
-        book.borrowed.push("lab/".to_owned());
+        book.borrowed.extend(["lab/", "lab/sql/"].map(str::to_owned));
         if book.cases.is_empty() {
             book.cases = cases::read(lessons, course)?;
         }
