@@ -73,22 +73,32 @@ impl Exercise {
         let Arguments { exercise: path, keep, assumptions, .. } = arguments;
         let explorer = assumptions.explorer();
         let refuse = |why: String| files::about(path, &why, lang);
+        let as_on_its_page = || {
+            let assumes = fencelab::explore::Options { states_max: 0, ..explorer.options() }
+                != fencelab::explore::Options { states_max: 0, ..Default::default() };
+            if assumes || !keep.is_empty() {
+                return Err(refuse(say!(lang,
+                    zh: "课程里的题按页面的规则评分，--keep和各种假设只用于.tl文件",
+                    en: "a question is graded as on its page; --keep and assumptions are for .tl files")));
+            }
+            Ok(())
+        };
         let exercise = match fencelab_site::exercise(path) {
             Some(item) => {
                 let item = item.map_err(|problem| check::list(&[problem], lang))?;
-                let assumes = fencelab::explore::Options { states_max: 0, ..explorer.options() }
-                    != fencelab::explore::Options { states_max: 0, ..Default::default() };
-                if assumes || !keep.is_empty() {
-                    return Err(refuse(say!(lang,
-                        zh: "课程里的题按页面的规则评分，--keep和各种假设只用于.tl文件",
-                        en: "a question is graded as on its page; --keep and assumptions are for .tl files")));
-                }
+                as_on_its_page()?;
                 Self::Question(Box::new(question::checked(&item, lang).map_err(refuse)?))
             }
             None if fencelab_site::is_level_file(path) => {
-                return Err(refuse(say!(lang,
-                    zh: "关卡不能这样评分：把它的program存成.tl文件，让学生修改",
-                    en: "a level can't be graded here: save its program as a .tl file for students to repair")));
+                let challenge = fencelab_site::challenge_exercise(path)
+                    .map_err(|problem| check::list(&[problem], lang))?;
+                let Some((text, settings)) = challenge else {
+                    return Err(refuse(say!(lang,
+                        zh: "关卡不能这样评分：把它的program存成.tl文件，让学生修改",
+                        en: "a level can't be graded here: save its program as a .tl file for students to repair")));
+                };
+                as_on_its_page()?;
+                Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
             }
             None => {
                 let text = files::read(path, lang)?;

@@ -40,6 +40,23 @@ impl Default for Settings {
     }
 }
 
+impl Settings {
+    /// With one fault of these kinds, or with none if the list is empty. `None` unless each is `crash` or `reply-lost`.
+    #[must_use]
+    pub fn with_one_fault(self, kinds: &[String]) -> Option<Self> {
+        let mut settings = Self { faults: 0, crashes: false, lost_answers: false, ..self };
+        for kind in kinds {
+            settings.faults = 1;
+            match kind.as_str() {
+                "crash" => settings.crashes = true,
+                "reply-lost" => settings.lost_answers = true,
+                _ => return None,
+            }
+        }
+        Some(settings)
+    }
+}
+
 /// What came of trying every order.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Report {
@@ -55,7 +72,7 @@ pub struct Report {
     pub doubt: Option<Doubt>,
     /// What has stopped it, and the line of the statement that reached that limit.
     pub limit: Option<(Limit, Option<u32>)>,
-    /// If it's safe, and there's no order in which all workers succeed: the most that do.
+    /// If it's safe, and there's no order in which all workers succeed that could: the most that do.
     pub successes_max: Option<usize>,
     /// It's safe, and the result is always what it was at the start.
     pub result_never_changes: bool,
@@ -144,7 +161,10 @@ fn fill(
     let line = model.contents.last_rejected_line;
     let untested =
         (model.most_successes == 0).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
-    report.successes_max = Some(model.most_successes).filter(|most| *most < exercise.workers.len());
+    // An answer isn't to blame for the workers that its exercise rejects.
+    let possible = serials.iter().map(|serial| serial.succeeded.len()).max();
+    let expected = possible.filter(|_| answer.is_some()).unwrap_or(exercise.workers.len());
+    report.successes_max = Some(model.most_successes).filter(|most| *most < expected);
     let at_start = model.result(START)?;
     report.result_never_changes = serials.iter().all(|serial| is_same(&serial.result, at_start));
     report.doubt = untested.or(model.plan.doubt).or(model.contents.watch.doubt);

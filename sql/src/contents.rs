@@ -2,7 +2,7 @@
 //! values.
 
 use crate::{
-    database::{Database, Description, Failure, Limit, Rows},
+    database::{Database, Description, Failure, Limit, Rows, Table},
     doubt::RowWatch,
     file::{Script, Worker},
     mistake::{Mistake, Problem},
@@ -199,6 +199,26 @@ impl<'d> Contents<'d> {
             self.database.run(query, &[]).map_err(|failure| Halt::of(failure, statement))?;
         rows.rows.sort();
         Ok(rows)
+    }
+
+    /// The user's tables with this content.
+    pub(crate) fn rows(&self, content: Content) -> Vec<Table> {
+        let all = self.numbers.iter().filter(|(_, number)| **number == content);
+        let named = self.tables.iter().zip(all.flat_map(|(rows, _)| rows));
+        named
+            .filter(|(name, _)| !name.starts_with("sqlite_"))
+            .map(|(name, rows)| Table { name: name.clone(), rows: rows.clone() })
+            .collect()
+    }
+
+    /// The content after one statement of a step, as its own transaction sees it.
+    pub(crate) fn after(
+        &mut self,
+        query: &Query,
+        content: Content,
+        values: &Values,
+    ) -> Result<Content, Halt> {
+        Ok(self.run(std::slice::from_ref(query), content, values.clone())?.content)
     }
 
     fn load(&mut self, content: Content) -> Result<(), Failure> {

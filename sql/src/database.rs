@@ -72,6 +72,31 @@ impl Rows {
         rows.map(|(place, row)| count(&self.rows[..=place], row) > count(&other.rows, row))
             .collect()
     }
+
+    /// For each cell, whether it's new. A row that the other table lacks is compared with the other's changed row that has the
+    /// same first cell. Without one, all of it is new.
+    #[must_use]
+    pub fn new_cells(&self, other: &Self) -> Vec<Vec<bool>> {
+        let changed = other.rows.iter().zip(other.differs_from(self));
+        let changed: Vec<_> = changed.filter_map(|(row, differs)| differs.then_some(row)).collect();
+        let cells = |(row, differs): (&Vec<Value>, bool)| {
+            let counterpart = changed.iter().find(|other| other.first() == row.first());
+            let is_new = |(column, cell)| {
+                differs && counterpart.and_then(|other| other.get(column)) != Some(cell)
+            };
+            row.iter().enumerate().map(is_new).collect()
+        };
+        self.rows.iter().zip(self.differs_from(other)).map(cells).collect()
+    }
+}
+
+/// A table with all its rows, sorted.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Table {
+    /// Its name.
+    pub name: String,
+    /// What it holds.
+    pub rows: Rows,
 }
 
 /// Why a statement didn't run to its end.

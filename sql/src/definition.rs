@@ -2,7 +2,7 @@
 
 use crate::lex::{Kind, Token, tokens};
 
-/// What may follow the columns in MySQL. None of it changes a result.
+/// What may follow the columns in MySQL. It's dropped, so a table's collation doesn't reach its columns.
 const TABLE_OPTIONS: [&str; 8] = [
     "AUTO_INCREMENT",
     "CHARACTER",

@@ -1,8 +1,8 @@
 //! An order that goes wrong, statement by statement.
 
 use crate::{
-    contents::{Content, Halt},
-    database::Rows,
+    contents::{Content, Halt, START},
+    database::{Rows, Table},
     model::{Action, WorkerState, Workers, content, is_same, next_token},
     serial::{Serial, with_token},
     value::{Value, Values},
@@ -12,6 +12,8 @@ use fencelab::explore::search::Model;
 /// An order that doesn't end as if the lock had held.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Example {
+    /// After the setup and the migration.
+    pub tables: Vec<Table>,
     /// In order.
     pub events: Vec<Event>,
     /// What each query for the result returns at the end.
@@ -33,6 +35,8 @@ pub struct Event {
     pub worker: String,
     /// What happens.
     pub kind: EventKind,
+    /// All tables afterwards, if it changes any.
+    pub tables: Option<Vec<Table>>,
 }
 
 /// What happens to a worker.
@@ -51,6 +55,8 @@ pub enum EventKind {
     Ran {
         /// From 1.
         line: u32,
+        /// Where it ends.
+        last_line: u32,
         /// The statement, with its values filled in.
         text: String,
         /// It inserts, updates or deletes. Otherwise, it only reads.
@@ -100,7 +106,8 @@ pub(crate) fn example(
     way: &[Action],
     in_turn: Option<&Serial>,
 ) -> Result<Example, Halt> {
-    let mut replay = Replay { state: model.start(), model, events: Vec::new(), holder: None };
+    let mut replay =
+        Replay { state: model.start(), model, events: Vec::new(), holder: None, content: START };
     for action in way {
         replay.note(*action)?;
         replay.model.perform(&mut replay.state, *action)?;
@@ -135,6 +142,7 @@ pub(crate) fn example(
         .filter(|_| in_turn.is_none())
         .map(|serial| names(&serial.order));
     Ok(Example {
+        tables: model.contents.rows(START),
         other_order,
         events,
         result,
@@ -161,7 +169,7 @@ fn cause(events: &[Event], should_succeed: &[String], is_in_turn: bool) -> Cause
     let mut expired = Vec::new();
     let mut is_second_try = false;
     let mut last_line = 0;
-    for Event { worker, kind } in events {
+    for Event { worker, kind, .. } in events {
         match *kind {
             EventKind::AnswerLost => return Cause::LostAnswer(worker.clone(), last_line),
             EventKind::Crashed => return Cause::Crash(worker.clone(), last_line),
@@ -194,11 +202,20 @@ struct Replay<'r, 'w> {
     events: Vec<Event>,
     /// The worker that was granted the lock last.
     holder: Option<usize>,
+    /// After the last event.
+    content: Content,
 }
 
 impl Replay<'_, '_> {
     fn add(&mut self, worker: usize, kind: EventKind) {
-        self.events.push(Event { worker: self.model.workers[worker].name.clone(), kind });
+        self.add_change(worker, kind, self.content);
+    }
+
+    /// Adds an event after which the tables have this content.
+    fn add_change(&mut self, worker: usize, kind: EventKind, content: Content) {
+        let tables = (content != self.content).then(|| self.model.contents.rows(content));
+        self.content = content;
+        self.events.push(Event { worker: self.model.workers[worker].name.clone(), kind, tables });
     }
 
     /// Adds the events of an action that is about to be performed.
@@ -251,10 +268,17 @@ impl Replay<'_, '_> {
         let Workers { contents, plan, .. } = &mut *self.model;
         let stepped = contents.step(plan, step, content, values)?;
         let mut kinds = Vec::new();
+        let mut afterwards = Vec::new();
+        let mut seen = content;
         for (query, (values, outcome)) in plan.steps[step].iter().zip(&stepped.ran) {
             let rows = outcome.clone().unwrap_or_default();
+            if query.writes {
+                seen = contents.after(query, seen, values)?;
+            }
+            afterwards.push(seen);
             kinds.push(EventKind::Ran {
                 line: query.statement.line(),
+                last_line: query.statement.last_line(),
                 text: query.statement.with_values(values),
                 writes: query.writes,
                 rows: query.count(&rows),
@@ -272,8 +296,11 @@ impl Replay<'_, '_> {
             None => Some(EventKind::Rejected { rolls_back }),
             Some(_) => (step + 1 == plan.steps.len()).then_some(EventKind::Succeeded),
         };
-        for kind in kinds.into_iter().chain(fault.or(ending)) {
-            self.add(worker, kind);
+        for (kind, content) in kinds.into_iter().zip(afterwards) {
+            self.add_change(worker, kind, content);
+        }
+        if let Some(kind) = fault.or(ending) {
+            self.add_change(worker, kind, stepped.content);
         }
         Ok(stepped.values.clone().map(|values| (stepped.content, values)))
     }

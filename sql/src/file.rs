@@ -50,7 +50,7 @@ impl Exercise {
     /// # Errors
     /// The first mistake that can be seen without SQLite.
     pub fn parse(text: &str) -> Result<Self, Mistake> {
-        let Parts { mut setup, workers, script, result, last_worker_line } = Parts::of(text)?;
+        let Parts { mut setup, workers, script, result, last_worker_line, .. } = Parts::of(text)?;
         if !WORKERS.contains(&workers.len()) {
             return Err(Problem::WorkerCount(workers.len()).at(last_worker_line.max(1)));
         }
@@ -107,12 +107,29 @@ impl Script {
     }
 }
 
+/// The lines above a file's workers, and those of its script, as they're written. `None` if it can't be read, or if two of its
+/// parts share a line.
+#[must_use]
+pub fn setup_and_script(text: &str) -> Option<[String; 2]> {
+    let parts = Parts::of(text).ok()?;
+    let between = |above: u32, below: u32| {
+        let lines = text.lines().zip(1..).filter(|(_, line)| above < *line && *line < below);
+        lines.map(|(text, _)| text).collect::<Vec<_>>().join("\n").trim().to_owned()
+    };
+    let setup = between(0, parts.first_worker_line?);
+    let script = between(parts.last_worker_line, parts.result_line.unwrap_or(u32::MAX));
+    let is_whole = Script::parse(&script).ok()?.words() == Script::new(parts.script).ok()?.words();
+    is_whole.then_some([setup, script])
+}
+
 #[derive(Default)]
 struct Parts {
     setup: Vec<Statement>,
     workers: Vec<Worker>,
+    first_worker_line: Option<u32>,
     last_worker_line: u32,
     script: Vec<Statement>,
+    result_line: Option<u32>,
     result: Vec<Statement>,
 }
 
@@ -123,32 +140,31 @@ impl Parts {
         }
         let mut parts = Self::default();
         let mut statement = Vec::new();
-        let mut is_result = false;
         let mut follows_comment = false;
         for mut token in tokens(text, 1)? {
             token.has_space_before |= follows_comment;
             follows_comment = token.kind == Kind::Comment;
             if token.is(";") {
-                parts.add(take(&mut statement), is_result)?;
+                parts.add(take(&mut statement))?;
             } else if token.kind != Kind::Comment {
                 statement.push(token);
             } else if is_result_line(&token.text) {
-                parts.add(take(&mut statement), is_result)?;
-                is_result = true;
+                parts.add(take(&mut statement))?;
+                parts.result_line.get_or_insert(token.line);
             } else if let Some(workers) = workers(&token)? {
-                parts.add(take(&mut statement), is_result)?;
-                if is_result || !parts.script.is_empty() {
+                parts.add(take(&mut statement))?;
+                if parts.result_line.is_some() || !parts.script.is_empty() {
                     return Err(Problem::LateWorker.at(token.line));
                 }
                 parts.add_workers(workers, token.line)?;
             }
         }
-        parts.add(statement, is_result)?;
+        parts.add(statement)?;
         Ok(parts)
     }
 
-    fn add(&mut self, tokens: Vec<Token>, is_result: bool) -> Result<(), Mistake> {
-        let part = if is_result {
+    fn add(&mut self, tokens: Vec<Token>) -> Result<(), Mistake> {
+        let part = if self.result_line.is_some() {
             &mut self.result
         } else if self.workers.is_empty() {
             &mut self.setup
@@ -168,6 +184,7 @@ impl Parts {
             }
             self.workers.push(worker);
         }
+        self.first_worker_line.get_or_insert(line);
         self.last_worker_line = line;
         Ok(())
     }

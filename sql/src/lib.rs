@@ -25,10 +25,10 @@ mod value;
 pub mod wording;
 
 pub use check::{Report, Settings, check};
-pub use database::{Access, Database, Description, Failure, Limit, Rows};
+pub use database::{Access, Database, Description, Failure, Limit, Rows, Table};
 pub use doubt::{Doubt, DoubtKind};
 pub use example::{Cause, Event, EventKind, Example};
-pub use file::{Exercise, Script, Worker};
+pub use file::{Exercise, Script, Worker, setup_and_script};
 pub use mistake::Mistake;
 #[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;

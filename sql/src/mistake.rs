@@ -242,6 +242,11 @@ impl Mistake {
             Problem::Other(message) if message.contains("NOT NULL column") => {
                 say!(lang, zh: "给新列一个默认值，例如`DEFAULT 0`", en: "give the new column a default, such as `DEFAULT 0`")
             }
+            Problem::Other(message)
+                if message.contains("duplicate column") || message.contains("already exists") =>
+            {
+                say!(lang, zh: "已经有这个名字了：删掉这条语句，或者换个名字", en: "it's there already: remove this statement, or choose another name")
+            }
             Problem::Other(message) if message.contains("add a UNIQUE") => {
                 instead_of("ADD UNIQUE", lang)
             }

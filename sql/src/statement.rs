@@ -142,6 +142,11 @@ impl Statement {
         self.tokens[0].line
     }
 
+    /// The line on which it ends.
+    pub(crate) fn last_line(&self) -> u32 {
+        self.written.last().map_or(self.line(), |token| token.line)
+    }
+
     /// The line of the first token that has this text, or else its first line.
     pub(crate) fn line_of(&self, text: &str) -> u32 {
         let is_it = |token: &&Token| token.text.eq_ignore_ascii_case(text);

@@ -239,9 +239,11 @@ fn components_never_write_markup_and_never_render_nothing() {
 
 /// The parts of the playground that its islands share, from bottom to top. Each may use only those
 /// before it.
-const SHARED_PARTS: [&str; 18] = [
+const SHARED_PARTS: [&str; 20] = [
     "ui/words",
     "ui/list",
+    "ui/listing",
+    "ui/spans",
     "ui/note",
     "ui/markup",
     "ui/translatable",
@@ -261,7 +263,7 @@ const SHARED_PARTS: [&str; 18] = [
 ];
 
 /// The playground's islands. Each may use all shared parts.
-const ISLANDS: [&str; 4] = ["figure", "lab", "quiz", "level"];
+const ISLANDS: [&str; 5] = ["figure", "lab", "quiz", "level", "challenge"];
 
 /// The only imports between islands: the first shows the picture of the second.
 const SHOWS: [(&str, &str); 2] = [("quiz", "figure"), ("level", "figure")];

@@ -27,7 +27,7 @@ for (const slowdown of [1, 4]) {
     const [steps, hints, verdicts]: [number[], number[], number[]] = [[], [], []];
     const browser = await page.context().newCDPSession(page);
     await browser.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
-    for (const id of readdirSync(PAGES).filter((it) => !it.includes("."))) {
+    for (const id of readdirSync(PAGES).filter((it) => !it.includes(".") && !it.startsWith("sql-"))) {
       const data = /<script type="application\/json">(.*?)<\/script>/.exec(readFileSync(new URL(`${id}/index.html`, PAGES), "utf8"))?.[1];
       const [code, ...patches] = (JSON.parse(data ?? "") as { level: { versions: Version[] } }).level.versions;
       await page.goto(`/en/levels/${id}/`);

@@ -1,9 +1,12 @@
-// How long the SQL checker takes: for each labelled case in a browser, and for a class in the command.
+// How long the SQL checker takes: for each labelled case and each challenge in a browser, and for a class in the command.
 import { expect, test } from "@playwright/test";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { check, openChallenge } from "../e2e/challenge";
+import { CHALLENGES } from "../e2e/level";
 import { askWorker, CASES, labelledCases } from "../e2e/sql";
+import type { Question } from "../loader/sql-worker";
 import { Table } from "./figures";
 
 const STUDENTS = 800;
@@ -31,3 +34,40 @@ test("i: SQL scripts", async ({ page }, { outputDir }) => {
   table.spread(`grading ${STUDENTS} different answers`, [grading]);
   table.print();
 });
+
+// Chromium slows down only a page's own thread. So the checker is timed there, and the page's part while the worker answers.
+test("j: challenges, slowed down 4 times", async ({ page }) => {
+  const engine = readdirSync(new URL("../../target/site/assets/", import.meta.url)).find((name) => name.startsWith("sql-engine"));
+  const browser = await page.context().newCDPSession(page);
+  const table = new Table("(j) challenges, slowed down 4 times");
+  for (const id of CHALLENGES) {
+    const { root, challenge } = await openChallenge(page, "en", id);
+    const { exercise, faults, script, fixes } = challenge;
+    const questions = [{ script }, ...fixes].map(({ script }): Question => ({ exercise, answer: script, faults, shortPauses: false, lang: "en" }));
+    await check(root, "safe", fixes[0].script);
+    await root.locator("textarea").fill(script);
+    await browser.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+    table.spread(`${id}: from the button to the replay`, [await root.evaluate(timeButton)]);
+    table.spread(`${id}: checking its script and each fix`, await page.evaluate(timeChecks, [`/assets/${engine}`, questions] as const));
+    await browser.send("Emulation.setCPUThrottlingRate", { rate: 1 });
+  }
+  table.print();
+});
+
+async function timeButton(root: HTMLElement): Promise<number> {
+  const shown = new Promise((resolve) => root.parentElement?.addEventListener("fencelab-challenge-news", resolve));
+  const from = performance.now();
+  root.querySelector<HTMLElement>("[name=check]")?.click();
+  await shown;
+  return performance.now() - from;
+}
+
+async function timeChecks([address, questions]: readonly [string, Question[]]): Promise<number[]> {
+  const { startEngine } = (await import(address)) as typeof import("../loader/sql-engine");
+  const ask = await startEngine();
+  return questions.map((question) => {
+    const from = performance.now();
+    ask(question);
+    return performance.now() - from;
+  });
+}

@@ -1,6 +1,7 @@
 // Every kind of page, with all islands mounted, sections open, and something selected and answered.
 import { expect, type Page } from "@playwright/test";
 import { paste, Timeline, wake, type Lang } from "./lesson";
+import { check, FENCED, openChallenge } from "./challenge";
 import { openLevel, play, press } from "./level";
 
 const awake = (page: Page): Promise<void> => wake(page, "fencelab-timeline, fencelab-quiz, fencelab-level");
@@ -71,6 +72,15 @@ async function openScreen(page: Page, lang: Lang, screen: "break" | "patches" | 
   await unfold(page);
 }
 
+// A challenge on each of its screens.
+async function openChecked(page: Page, lang: Lang, answer: "mistake" | "broken" | "safe"): Promise<void> {
+  const { root } = await openChallenge(page, lang, "sql-price");
+  await check(root, answer, { mistake: "UPDATE product SET price = ?", broken: undefined, safe: FENCED }[answer]);
+  const buttons = { mistake: ["hint", "hint", "hint"], broken: ["next", "next", "next", "next"], safe: [] }[answer];
+  for (const button of buttons) await press(root, button);
+  await unfold(page);
+}
+
 async function openSearch(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/search/?q=L`);
   await expect(page.locator(".found li").first()).toBeVisible();
@@ -115,6 +125,9 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     "patches of a level": (page) => openScreen(page, lang, "patches"),
     "replay of a patch": (page) => openScreen(page, lang, "replay"),
     "solved level": (page) => openScreen(page, lang, "done"),
+    "challenge with hints": (page) => openChecked(page, lang, "mistake"),
+    "replay of a challenge": (page) => openChecked(page, lang, "broken"),
+    "solved challenge": (page) => openChecked(page, lang, "safe"),
     syntax: opened(`/${lang}/syntax/`),
     glossary: opened(`/${lang}/glossary/`),
     "field notes": opened(`/${lang}/field/`),

@@ -15,7 +15,9 @@ export interface Level {
   versions: [Version, ...Version[]];
 }
 
-export const LEVELS = readdirSync(new URL("../../lessons/levels/", import.meta.url)).flatMap((name) => /^\d+-(.+)\.toml$/.exec(name)?.[1] ?? []);
+const IDS = readdirSync(new URL("../../lessons/levels/", import.meta.url)).flatMap((name) => /^\d+-(.+)\.toml$/.exec(name)?.[1] ?? []);
+export const LEVELS = IDS.filter((id) => !id.startsWith("sql-"));
+export const CHALLENGES = IDS.filter((id) => id.startsWith("sql-"));
 
 export async function readLevel(page: Page, lang: string, id: string): Promise<Level> {
   const html = await (await page.request.get(`/${lang}/levels/${id}/`)).text();

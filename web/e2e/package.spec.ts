@@ -53,16 +53,18 @@ for (const lang of LANGS) {
   test(`${lang}: each package has all scripts and modules, and its page's data`, async ({ page }) => {
     const worker = await (await page.request.get("/sw.js")).text();
     const site = JSON.parse(worker.slice(worker.indexOf("{"), worker.indexOf(";\n"))) as { files: Record<string, string> };
-    const assets = Object.keys(site.files).filter((name) => name.startsWith("assets/") && !name.startsWith("assets/sql"));
-    expect(assets.filter((name) => name.endsWith(".wasm"))).toHaveLength(2);
+    const allAssets = Object.keys(site.files).filter((name) => name.startsWith("assets/"));
+    const common = allAssets.filter((name) => !name.startsWith("assets/sql"));
+    expect(common.filter((name) => name.endsWith(".wasm"))).toHaveLength(2);
     const packages = (await (await page.request.get(`/${lang}/teach/`)).text()).match(/scorm\/[\w-]+\.zip/g) ?? [];
     expect(packages.length).toBeGreaterThanOrEqual(8);
     for (const path of packages) {
       const files = await download(page, `/${lang}/${path}`);
       const html = new TextDecoder().decode(files["index.html"]);
       const linked = html.match(/(?<=(src|href)=")[^"#:]+(?=["#])/g) ?? [];
-      expect([...assets, ...linked].filter((name) => !(name in files)), path).toEqual([]);
-      expect(Object.keys(files).filter((name) => name.startsWith("assets/sql")), "no lesson needs SQLite").toEqual([]);
+      expect(linked.filter((name) => !(name in files)), path).toEqual([]);
+      const assets = Object.keys(files).filter((name) => name.startsWith("assets/"));
+      expect(assets.sort(), `${path}: only a challenge needs SQLite`).toEqual(html.includes('data-kind="challenge"') ? allAssets : common);
     }
   });
 }

@@ -10,7 +10,7 @@ export function labelledCases(): { name: string; question: Question; answer: str
   return readdirSync(CASES).map((name) => {
     const text = read(name);
     const exercise = /^-- fixes: (.*)/m.exec(text)?.[1];
-    const faults = Number(/^-- flags: --faults (\d)/m.exec(text)?.[1] ?? 0);
+    const faults: Question["faults"] = text.includes("-- flags: --faults 1") ? ["crash", "reply-lost"] : [];
     const texts = exercise ? { exercise: read(exercise), answer: text } : { exercise: text };
     const answer = (name.split(".")[1] ?? "").replace("unproven", "nothing-to-break");
     return { name, question: { ...texts, faults, shortPauses: false, lang: "en" }, answer };

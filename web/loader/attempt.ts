@@ -91,12 +91,12 @@ export class Attempt {
     return this.#newKeys.size > 0;
   }
 
-  // Answers come first. Of the changed timelines, the longest are left out if there's no room.
+  // Answers come first. Of the changed timelines and scripts, the longest are left out if there's no room.
   state(): string {
     const isMine = (key: string): boolean => (this.#isApart ? key.startsWith(this.#prefix) || isOfLevel(key) : this.#newKeys.has(key));
     const entries = all().filter(([key]) => isMine(key) && !key.endsWith(":before"));
     const kept = entries.map(([key, value]): Entry => [key.slice(isOfLevel(key) ? PREFIX.length : this.#prefix.length), value]);
-    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") || key.startsWith(LEVEL) ? 0 : value.length);
+    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") ? 0 : value.length);
     kept.sort((one, other) => rank(one) - rank(other));
     for (;;) {
       const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#began] satisfies State)));

@@ -27,7 +27,7 @@ export function showExample({ events, result, right, rightOrder, note }: Example
     return row;
   });
   const order = make("table", "sql-order", make("caption", "", words.order), header(words.headers), make("tbody", "", ...rows));
-  const results = make("div", "sql-results", side(words.result, result, right), side(words.right(rightOrder), right, result));
+  const results = make("div", "sql-results", side(words.result, result), side(words.right(rightOrder), right));
   return note === null ? [order, results] : [order, results, make("p", "sql-rules", ...marked(note))];
 }
 
@@ -36,8 +36,8 @@ function header(names: string[]): HTMLElement {
 }
 
 // A wide table scrolls, also by keyboard.
-function side(title: string, tables: Table[], others: Table[]): HTMLElement {
-  const figure = make("figure", "", make("figcaption", "", title), ...tables.map((own, place) => table(own, others[place])));
+function side(title: string, tables: Table[]): HTMLElement {
+  const figure = make("figure", "", make("figcaption", "", title), ...tables.map(table));
   figure.tabIndex = 0;
   requestAnimationFrame(() => {
     const cell = figure.querySelector("mark")?.getBoundingClientRect();
@@ -46,11 +46,9 @@ function side(title: string, tables: Table[], others: Table[]): HTMLElement {
   return figure;
 }
 
-// A row that differs is compared with the other side's row that has the same first cell. Without one, all of it is marked.
-function table({ columns, rows, differs }: Table, other: Table | undefined): HTMLElement {
+function table({ columns, rows, differs }: Table): HTMLElement {
   const row = (cells: string[], place: number): HTMLElement => {
-    const counterpart = other?.rows.find(([key], at) => other.differs[at] && key === cells[0]);
-    const shown = (cell: string, column: number): string | Node => (differs[place] && counterpart?.[column] !== cell ? make("mark", "", cell) : cell);
+    const shown = (cell: string, column: number): string | Node => (differs[place]?.[column] ? make("mark", "", cell) : cell);
     return make("tr", "", ...cells.map((cell, column) => make("td", "", shown(cell, column))));
   };
   return make("table", "", header(columns), make("tbody", "", ...rows.map(row)));

@@ -38,10 +38,10 @@ export class Client {
 
   // A check can't be interrupted, but its worker can be ended.
   stop(): void {
-    if (this.isBusy) this.#end();
+    if (this.isBusy) this.end();
   }
 
-  #end(): void {
+  end(): void {
     this.#worker?.then((worker) => worker.terminate(), ignore);
     this.#worker = undefined;
     this.#hear = undefined;
@@ -50,7 +50,7 @@ export class Client {
   #pass(reply: Reply): void {
     const hear = this.#hear;
     this.#hear = undefined;
-    if ("error" in reply) this.#end();
+    if ("error" in reply) this.end();
     hear?.(reply);
   }
 }

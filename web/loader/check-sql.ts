@@ -3,6 +3,7 @@
 import { showExample } from "./check-sql-answer";
 import { Client } from "./check-sql-client";
 import { type Draft, fromHash, isLink, keep, kept, toHash } from "./check-sql-draft";
+import { verdictOf } from "./check-sql-verdict";
 import { copy } from "./copy-link";
 import { type Content, make, marked } from "./explore-dom";
 import type { Lang, Tools } from "./notes";
@@ -14,8 +15,6 @@ const WORDS = {
     outdated: "下面是修改之前的结果：",
     stop: "停止",
     stopped: "已停止，没有结论。",
-    failed: "检查没能运行。第一次使用要联网下载SQLite，请再试一次。",
-    mistake: (line: number, message: string): string => `第${line}行：${message}`,
     showLine: (line: number): string => `跳到第${line}行`,
     damaged: "链接不完整或被改过，没有打开。",
     fromLink: "这是链接里的脚本，你自己的草稿还在。",
@@ -28,8 +27,6 @@ const WORDS = {
     outdated: "From before your change:",
     stop: "Stop",
     stopped: "Stopped, so there's no verdict.",
-    failed: "The check couldn't run. The first time, it needs the network to load SQLite. Try again.",
-    mistake: (line: number, message: string): string => `Line ${line}: ${message}`,
     showLine: (line: number): string => `Go to line ${line}`,
     damaged: "The link is incomplete or was changed, so it wasn't opened.",
     fromLink: "This script is from a link. Your own draft is still there.",
@@ -141,7 +138,7 @@ class CheckSql {
       this.#checkButton.focus();
     });
     this.#tell("checking", words.checking, make("p", "", stop));
-    this.#client.ask({ exercise: text, faults, shortPauses, lang: this.#lang }, (reply) => {
+    this.#client.ask({ exercise: text, faults: faults > 0 ? ["crash", "reply-lost"] : [], shortPauses, lang: this.#lang }, (reply) => {
       const hadFocus = document.activeElement === stop;
       this.#hear(reply);
       if (hadFocus) this.#checkButton.focus();
@@ -149,19 +146,13 @@ class CheckSql {
   }
 
   #hear(reply: Reply): void {
-    const words = WORDS[this.#lang];
-    if ("error" in reply) {
-      console.error(reply.error);
-      this.#tell("stopped", words.failed);
-    } else if ("diagnostics" in reply) {
-      const [{ line, message, help }] = reply.diagnostics;
-      this.#tell("mistake", words.mistake(line + 1, message), make("p", "", ...marked(help)), this.#wayTo(line));
-    } else {
-      const line = reply.doubt?.line ?? reply.limit?.line ?? undefined;
-      const example = reply.example ? showExample(reply.example, this.#lang) : [];
-      const answer = reply.answer === "nothing-to-break" ? "unproved" : reply.answer;
-      this.#tell(answer, reply.says, line === undefined ? "" : this.#wayTo(line), ...example, make("p", "sql-rules", reply.rules));
-    }
+    const { answer, says, help, rules, line, example } = verdictOf(reply, this.#lang);
+    const details: Content = [];
+    if (help) details.push(make("p", "", ...marked(help)));
+    if (line !== null) details.push(this.#wayTo(line));
+    if (example) details.push(...showExample(example, this.#lang));
+    if (rules) details.push(make("p", "sql-rules", rules));
+    this.#tell(answer, says, ...details);
   }
 
   #tell(answer: string, sentence: string, ...details: Content): void {

@@ -1,5 +1,6 @@
 // The events of timelines on a page, with their details.
 
+import type { Verdict } from "./check-sql-verdict";
 import type { State } from "./codec";
 
 declare global {
@@ -15,6 +16,11 @@ declare global {
     // The reader of a level wants this text copied, or this program opened in the lab.
     "fencelab-level-copy": CustomEvent<string>;
     "fencelab-level-lab": CustomEvent<string>;
+    // A challenge wants this script checked, or a link to it copied.
+    "fencelab-challenge-check": CustomEvent<{ script: string; hear: (verdict: Verdict) => void }>;
+    "fencelab-challenge-share": CustomEvent<string>;
+    // It has a verdict, or shows another screen or script.
+    "fencelab-challenge-news": CustomEvent<null>;
     // An island has become a figure or a workbench with this text. It doesn't bubble.
     "fencelab-shown": CustomEvent<State>;
   }

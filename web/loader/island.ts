@@ -18,7 +18,7 @@ interface App {
   open?: (text: string) => void;
 }
 // How each part of the playground shows this kind of island.
-type Mounts = { [P in Part]?: (playground: Parts[P], element: Element, props: object) => App };
+type Mounts = { [P in Part]?: (playground: Parts[P], element: HTMLElement, props: object) => App };
 
 const CLOSE: Record<Lang, string> = { zh: "← 回到图", en: "← Back to the figure" };
 
@@ -283,7 +283,7 @@ export class Island extends HTMLElement {
     }
   }
 
-  async #load<P extends Part>(part: P): Promise<(element: Element, props: object) => App> {
+  async #load<P extends Part>(part: P): Promise<(element: HTMLElement, props: object) => App> {
     const playground = await load(part);
     const mount = (this.constructor as typeof Island).mounts[part];
     if (!mount) throw new Error(`${this.localName} is no ${part}`);

@@ -1,16 +1,19 @@
-// Mounts levels, and does what they ask of the page: copying, links, and bringing a new screen into view.
+// Mounts levels and challenges, and does what they ask of the page: copying, links, and bringing a new screen into view.
 
+import { type ChallengeProps, mountChallenge } from "./challenge";
+import { isLink } from "./check-sql-draft";
 import { encode } from "./codec";
 import { copy, type CopyWords, lab } from "./copy-link";
 import type { Island } from "./island";
 import type { Lab } from "./lab-module";
 import type { Lang, Tools } from "./notes";
 
-export type Mount = (element: Element, props: object, tools: Tools) => { destroy: () => void };
+export type Mount = (element: HTMLElement, props: object, tools: Tools) => { destroy: () => void };
 
 interface Props {
   lang: Lang;
-  level: { short_pauses: boolean };
+  // A challenge has none.
+  level?: { short_pauses: boolean };
 }
 
 const WORDS: Record<Lang, CopyWords & { noLab: string }> = {
@@ -28,15 +31,17 @@ const PICTURE_PX = 240;
 
 const hasSchedule = (): boolean => location.hash.startsWith("#order=");
 
-export function start({ mount_level }: Lab): Mount {
+export function start(module: Lab): Mount {
   addEventListener("hashchange", () => {
-    if (hasSchedule()) void document.querySelector<Island>("fencelab-level")?.show(undefined);
+    if (hasSchedule() || isLink(location.hash)) void document.querySelector<Island>("fencelab-level")?.show(undefined);
   });
   return (element, props, tools) => {
     const { lang, level } = props as Props;
-    if (element instanceof HTMLElement) listen(element, level.short_pauses, lang, tools);
-    const home = lab();
-    return mount_level(element, { ...props, hash: location.hash, home: home && new URL("../", home.page).href });
+    const labPage = lab()?.page;
+    const home = labPage && new URL("../", labPage).href;
+    listen(element, level?.short_pauses ?? false, lang, tools);
+    if (!level) return mountChallenge(module, element, { ...(props as ChallengeProps), home }, tools);
+    return module.mount_level(element, { ...props, hash: location.hash, home });
   };
 }
 

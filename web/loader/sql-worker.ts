@@ -6,7 +6,8 @@ export interface Question {
   exercise: string;
   // Without one, the exercise's own script is checked.
   answer?: string;
-  faults: number;
+  // One fault of these kinds may happen.
+  faults: ("crash" | "reply-lost")[];
   shortPauses: boolean;
   lang: Lang;
 }
@@ -15,7 +16,7 @@ export interface Question {
 export interface Table {
   columns: string[];
   rows: string[][];
-  differs: boolean[];
+  differs: boolean[][];
 }
 export interface Example {
   events: { worker: string; kind: string; says: string; line?: number }[];
@@ -36,6 +37,8 @@ export interface Mistake {
   line: number;
   message: string;
   help: string;
+  // The line is one of the exercise, not of the answer.
+  inExercise: boolean;
 }
 export type Checked = Report | { diagnostics: [Mistake] };
 export type Reply = Checked | { error: string };

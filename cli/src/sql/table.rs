@@ -11,7 +11,7 @@ pub fn events(example: &Example, lang: Lang) -> String {
         say!(lang, zh: "行", en: "line"),
         say!(lang, zh: "发生了什么", en: "what"),
     ];
-    let row = |Event { worker, kind }: &Event| {
+    let row = |Event { worker, kind, .. }: &Event| {
         let line =
             if let EventKind::Ran { line, .. } = kind { line.to_string() } else { String::new() };
         vec![worker.clone(), line, wording::event(kind, lang)]

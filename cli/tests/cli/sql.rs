@@ -127,7 +127,7 @@ fn json_has_the_example_or_the_mistake() {
     assert_eq!(example["events"][3]["line"], 5);
     assert_eq!(
         example["right"],
-        json!([{ "columns": ["id", "price"], "rows": [["7", "95"], ["8", "500"]], "differs": [true, false] }])
+        json!([{ "columns": ["id", "price"], "rows": [["7", "95"], ["8", "500"]], "differs": [[false, true], [false, false]] }])
     );
     let mistake = &json(&text("price.broken").replace(":id", "?"))["diagnostics"][0];
     assert_eq!((&mistake["code"], &mistake["line"]), (&json!("sql-value"), &json!(5)));
@@ -198,5 +198,85 @@ fn an_exercise_has_to_be_broken_and_readable() {
     ] {
         let (status, _, err) = fencelab(&["grade", "-", &answer], &exercise);
         assert!(status == Some(2) && err.contains(why), "{err}");
+    }
+}
+
+const LEVELS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons/levels");
+
+#[test]
+fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
+    let challenge = fs::read_to_string(format!("{LEVELS}/13-sql-price.toml")).expect("it's ours");
+    let file = folder("challenge").join("mine.toml");
+    let check = |text: &str, lang| {
+        fs::write(&file, text).expect("written");
+        let (status, out, _) =
+            fencelab(&["check", "--lang", lang, &file.display().to_string()], "");
+        (status, out)
+    };
+    let (status, out) = check(&format!("\u{feff}{}", challenge.replace('\n', "\r\n")), "en");
+    assert_eq!(
+        (status, out.matches("It can go wrong").count(), out.matches(": Safe").count()),
+        (Some(0), 1, 2),
+        "{out}"
+    );
+    let unfenced = "SET price = :price\nWHERE id = :id;";
+    for (old, new, told) in [
+        ("AND fence < :token", "", ["isn't safe. It can go wrong", "这个改法不安全"]),
+        ("AND fence < :token", "AND fense < :token", ["no column `fense`", "没有`fense`这一列"]),
+        (
+            unfenced,
+            "SET price = 1 WHERE id = :id;",
+            ["no order breaks this one", "没有顺序能弄坏它"],
+        ),
+        (";\n\n-- result", "; -- result", ["lines of its own", "请分行写"]),
+        (
+            "hints =",
+            "faults = [\"delay\"]\nhints =",
+            ["(faults): a challenge's faults", "faults只能是"],
+        ),
+        ("-- worker B", "-- B", ["two to four workers", "需要2到4个worker"]),
+    ] {
+        for (lang, told) in ["en", "zh"].into_iter().zip(told) {
+            let (status, out) = check(&challenge.replacen(old, new, 1), lang);
+            assert!(status == Some(2) && out.contains("mine.toml:") && out.contains(told), "{out}");
+        }
+    }
+}
+
+/// What learners try first. Each has to fail for the reason that its challenge is about.
+#[test]
+fn the_challenges_catch_the_usual_slips() {
+    let price = "UPDATE product SET price = :price, fence = :token WHERE";
+    let page = "fence = :token WHERE id = :id AND fence";
+    let pay = "UPDATE account SET balance = balance - :amount";
+    let read = "SELECT balance FROM account WHERE id = :id AND balance >= :amount;";
+    let write = "UPDATE account SET balance = :balance - :amount";
+    let answer = folder("slips").join("answer.sql");
+    for (challenge, script, result) in [
+        ("13-sql-price", "UPDATE product SET price = :price WHERE id = :id AND fence < :token".to_owned(), "fail"),
+        ("13-sql-price", format!("{price} fence < :token"), "fail"),
+        ("13-sql-price", format!("{price} id = :id AND fence <> :token"), "fail"),
+        ("13-sql-price", format!("{price} id = :id AND :token >= fence"), "pass"),
+        ("14-sql-null", format!("{price} id = :id AND fence < :token"), "fail"),
+        ("14-sql-null", format!("{price} id = :id AND fence IS NULL OR fence < :token"), "fail"),
+        ("14-sql-null", format!("{price} fence IS NULL OR fence < :token AND id = :id"), "fail"),
+        ("14-sql-null", format!("{price} id = :id AND IFNULL(fence, -1) < :token"), "pass"),
+        ("15-sql-two-writes", format!("UPDATE page SET title = :title, {page} < :token; UPDATE page SET body = :body, {page} < :token"), "fail"),
+        ("15-sql-two-writes", format!("UPDATE page SET title = :title, {page} < :token; UPDATE page SET body = :body, {page} = :token"), "pass"),
+        ("16-sql-withdraw", format!("{read} {write}, {page} < :token"), "fail"),
+        ("16-sql-withdraw", format!("BEGIN; {read} {write} WHERE id = :id; COMMIT"), "fail"),
+        ("16-sql-withdraw", format!("{pay} WHERE id = :id AND balance > :amount"), "fail"),
+        ("16-sql-withdraw", format!("{read} {write} WHERE id = :id AND balance = :balance"), "pass"),
+        ("17-sql-pay", format!("{pay}, {page} < :token"), "fail"),
+        ("17-sql-pay", format!("INSERT INTO payment VALUES (:request); {pay} WHERE id = :id"), "fail"),
+        ("17-sql-pay", format!("BEGIN; INSERT INTO payment VALUES (:token); {pay} WHERE id = :id; COMMIT"), "fail"),
+        ("17-sql-pay", format!("BEGIN; INSERT INTO payment VALUES (:amount); {pay} WHERE id = :id; COMMIT"), "fail"),
+        ("18-sql-coupon", "CREATE INDEX once ON coupon (customer); INSERT INTO coupon VALUES (:customer)".to_owned(), "fail"),
+        ("18-sql-coupon", "CREATE UNIQUE INDEX once ON coupon (customer); INSERT IGNORE INTO coupon VALUES (:customer)".to_owned(), "pass"),
+    ] {
+        fs::write(&answer, &script).expect("written");
+        let challenge = format!("{LEVELS}/{challenge}.toml");
+        let (_, out, err) = fencelab(&["grade", &challenge, &answer.display().to_string()], "");
+        assert!(out.contains(&format!(",{result},")), "{script}\n{out}{err}");
     }
 }

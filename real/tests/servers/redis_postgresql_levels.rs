@@ -29,7 +29,9 @@ fn levels() -> Vec<Level> {
         let helpers: Vec<_> = file.helpers().map(|it| (it.clone(), text(it))).collect();
         file.judge(&name, &helpers).expect("it has no mistake")
     };
-    let all: Vec<_> = names.filter(|it| it.ends_with(".toml")).map(read).collect();
+    // The challenges are run in `scripts`.
+    let is_review = |name: &String| name.ends_with(".toml") && !name.contains("-sql-");
+    let all: Vec<_> = names.filter(is_review).map(read).collect();
     assert!(all.len() >= 12, "{} levels: are they still found?", all.len());
     all
 }

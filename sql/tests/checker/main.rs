@@ -4,6 +4,7 @@ mod doubts;
 mod limits;
 mod mistakes;
 mod random;
+mod rows;
 mod typed;
 mod verdicts;
 

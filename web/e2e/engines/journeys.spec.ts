@@ -177,6 +177,19 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       expect(await pasted(course)).toContain("def publish_price");
     });
 
+    test("a challenge's keys type into its script, and SQLite breaks it", async ({ site }) => {
+      await page.open(`${site.address}/en/levels/sql-price/`);
+      await page.wake("fencelab-level");
+      await page.run(() => {
+        const field = document.querySelector("textarea");
+        field?.setSelectionRange(field.value.indexOf(":price"), field.value.indexOf("\nWHERE"));
+      });
+      await page.click(".fl-sql-keys button");
+      await page.reads(".fl-sql-field textarea", "SET price = :token\n");
+      await page.click("button[name=check]");
+      await page.sees(".fl-challenge[data-stage=replay]");
+    });
+
     test("what was typed survives a reload, and the first copied link opens it", async ({ site, course }) => {
       const note = "#me";
       await page.open(`${site.address}/en/lab/`);

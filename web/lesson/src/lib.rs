@@ -1,6 +1,7 @@
 //! Lessons as data: quizzes whose answers are checked by running them, and numbers that prose takes
 //! from a run.
 
+pub mod challenge;
 mod check;
 mod comment;
 mod controls;

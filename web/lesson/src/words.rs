@@ -14,7 +14,7 @@ pub struct Words {
 
 impl Words {
     /// What a function says in each language.
-    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Self {
+    pub fn of(say: impl Fn(Lang) -> String) -> Self {
         Self { zh: say(Lang::Zh), en: say(Lang::En) }
     }
 

@@ -3,6 +3,7 @@
 //! Components draw a [`fencelab::Run`]; they compute nothing about it. A page holds islands: elements with
 //! static HTML rendered when the site was built. Once they are near the view, a loader mounts them (`mount.rs`).
 
+mod challenge;
 mod draw;
 mod figure;
 mod lab;
@@ -30,5 +31,5 @@ pub use mount::*;
 pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
-pub use still::{still_figure, still_level, still_quiz, still_timeline};
+pub use still::{still_challenge, still_figure, still_level, still_quiz, still_timeline};
 pub use ui::words;

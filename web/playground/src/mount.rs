@@ -1,8 +1,9 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps, figure, lab,
-    level, quiz,
+    FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
+    challenge::{self, ChallengeIsland},
+    figure, lab, level, quiz,
 };
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
@@ -96,6 +97,17 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
     let props = level::props::read(props)?;
     announce_panics();
     let app = Renderer::<LevelIsland>::with_root_and_props(element, props).render();
+    Ok(Island(Box::new(app)))
+}
+
+/// Mounts a challenge in `element` and replaces its content.
+///
+/// # Errors
+/// If `props` lacks a field: says which.
+pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    let props = challenge::props::read(props)?;
+    announce_panics();
+    let app = Renderer::<ChallengeIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))
 }
 

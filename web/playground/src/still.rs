@@ -3,7 +3,10 @@
 use crate::{
     FigureIsland, FigureProps, LevelData, LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps,
     TimelineIsland, TimelineProps,
+    challenge::{ChallengeData, ChallengeIsland, ChallengeProps},
 };
+use fencelab::wording::Lang;
+use fencelab_lesson::challenge::ChallengeView;
 use std::rc::Rc;
 use yew::LocalServerRenderer;
 
@@ -29,4 +32,10 @@ pub async fn still_quiz(data: QuizData) -> String {
 pub async fn still_level(data: LevelData) -> String {
     let props = LevelProps { data: Rc::new(LevelData { still: true, ..data }) };
     LocalServerRenderer::<LevelIsland>::with_props(props).hydratable(false).render().await
+}
+
+/// The static HTML of a challenge: its tables and its script, without working controls.
+pub async fn still_challenge(challenge: ChallengeView, lang: Lang) -> String {
+    let props = ChallengeProps { data: Rc::new(ChallengeData::still(challenge, lang)) };
+    LocalServerRenderer::<ChallengeIsland>::with_props(props).hydratable(false).render().await
 }

@@ -5,6 +5,7 @@ pub mod balance;
 pub mod book;
 pub mod borrow;
 pub mod cases;
+pub mod challenge;
 pub mod class;
 pub mod comments;
 pub mod copy;

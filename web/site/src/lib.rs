@@ -15,7 +15,7 @@ pub use content::{
     book::Author,
     copy::{LessonCopy, copy_lesson},
     exercise::exercise,
-    level::{check_level, is_level_file},
+    level::{challenge_exercise, check_level, is_level_file},
 };
 pub use output::{
     bundle::Bundle,

@@ -1,9 +1,11 @@
 //! The scripts to run, each with the checker's report.
 
 use fencelab_sql::{Database, Exercise, Report, Role, Script, Settings, Sqlite, Statement, check};
+use serde::Deserialize;
 use std::{fs, sync::LazyLock};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/sql");
+const LEVELS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons/levels");
 
 pub struct Case {
     pub text: String,
@@ -57,10 +59,10 @@ fn prepared(exercise: &Exercise, script: &Script) -> Prepared {
     }
 }
 
-/// The labelled cases, and answers that nobody has labelled.
+/// The labelled cases, the challenges, and answers that nobody has labelled.
 pub fn all() -> &'static [Case] {
     static ALL: LazyLock<Vec<Case>> =
-        LazyLock::new(|| labelled().into_iter().chain(withdrawals()).collect());
+        LazyLock::new(|| labelled().into_iter().chain(challenges()).chain(withdrawals()).collect());
     &ALL
 }
 
@@ -84,6 +86,39 @@ fn labelled() -> Vec<Case> {
         }
     };
     names.iter().map(case).collect()
+}
+
+#[derive(Deserialize)]
+struct Challenge {
+    sql: String,
+    #[serde(default)]
+    faults: Vec<String>,
+    fixes: Vec<Fix>,
+}
+
+#[derive(Deserialize)]
+struct Fix {
+    script: String,
+}
+
+/// The script and the fixes of each challenge.
+fn challenges() -> Vec<Case> {
+    let files = fs::read_dir(LEVELS).expect("there are levels");
+    let mut files: Vec<_> = files.map(|file| file.expect("it's listed").path()).collect();
+    files.retain(|file| {
+        file.file_name().is_some_and(|name| name.to_string_lossy().contains("-sql-"))
+    });
+    files.sort();
+    assert!(files.len() >= 6, "{} challenges: are they still found?", files.len());
+    let mut all = Vec::new();
+    for file in files {
+        let text = fs::read_to_string(file).expect("it's listed");
+        let Challenge { sql, faults, fixes } = toml::from_str(&text).expect("it's a challenge");
+        let faults = u8::from(!faults.is_empty());
+        all.push(Case::new(&sql, None, faults));
+        all.extend(fixes.iter().map(|fix| Case::new(&sql, Some(&fix.script), faults)));
+    }
+    all
 }
 
 /// Each way to combine a raise, a transaction, `FOR UPDATE` and a condition.

@@ -197,6 +197,18 @@ impl Level {
     /// What it's called among the questions of a page, in scores and events.
     #[must_use]
     pub fn question_id(&self) -> String {
-        ["level-", &self.id].concat()
+        question_id(&self.id)
     }
+}
+
+/// What the level or challenge with this id is called among the questions of a page.
+#[must_use]
+pub fn question_id(id: &str) -> String {
+    format!("level-{id}")
+}
+
+/// Where its progress is stored: the same on every page that shows it. web/loader/kept.ts reads it, too.
+#[must_use]
+pub fn progress_key(id: &str) -> String {
+    format!("fencelab:1:level:{id}")
 }

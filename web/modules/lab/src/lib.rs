@@ -27,6 +27,12 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
     fencelab_playground::mount_level(element, props)
 }
 
+/// See [`fencelab_playground::mount_challenge`].
+#[wasm_bindgen]
+pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_challenge(element, props)
+}
+
 /// Makes a drawing a file. It always has the light theme, whatever the reader's own, since files go into slides and on
 /// paper.
 #[wasm_bindgen]

@@ -40,25 +40,29 @@ pub fn limits() -> Limits {
     }
 }
 
-/// Checks an answer or, without one, the exercise's own script, on an empty database. Returns the JSON of `explore --json`.
+/// Checks an answer or, without one, the exercise's own script, on an empty database. One fault of the kinds in `faults` may
+/// happen. Returns the JSON of `explore --json`.
+///
+/// # Errors
+/// If there's no such kind of fault.
 #[wasm_bindgen]
-#[must_use]
 pub fn check(
     sqlite: Sqlite,
     exercise: &str,
     answer: Option<String>,
-    faults: u8,
+    faults: Vec<String>,
     short_pauses: bool,
     lang: &str,
-) -> String {
+) -> Result<String, JsError> {
     let lang = lang.parse().unwrap_or(Lang::En);
-    let settings = Settings { faults, short_pauses, ..Settings::default() };
+    let settings = Settings { short_pauses, ..Settings::default() }.with_one_fault(&faults);
+    let settings = settings.ok_or_else(|| JsError::new("unknown kind of fault"))?;
     let checked = Exercise::parse(exercise).and_then(|exercise| {
         let answer = answer.as_deref().map(Script::parse).transpose()?;
         fencelab_sql::check(&mut Browser(sqlite), &exercise, answer.as_ref(), settings)
     });
-    match checked {
+    Ok(match checked {
         Ok(report) => json::report(&report, lang),
         Err(mistake) => json::unreadable(&mistake, lang),
-    }
+    })
 }

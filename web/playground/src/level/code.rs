@@ -1,9 +1,9 @@
 //! One listing, with a marker at each worker's line.
 
 use super::{Parts, state::Act};
-use crate::ui::{list::each, storage};
+use crate::ui::{list::each, listing::line, storage};
 use fencelab::say;
-use fencelab_lesson::{comment_start, level::Language};
+use fencelab_lesson::level::Language;
 use yew::prelude::*;
 
 /// Not below the prefix of progress: it says nothing about what the reader has done.
@@ -43,7 +43,7 @@ pub fn view(Parts { state, .. }: &Parts) -> Html {
             html! { <b class="fl-marker" data-worker={worker.to_string()}>{ super::words::name(state, worker) }</b> }
         });
         let class = if here.clone().next().is_some() { "fl-at" } else { "" };
-        line(class, each(markers), text, listing.language)
+        line(class, each(markers), text, listing.language.as_text())
     });
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }
@@ -58,23 +58,9 @@ pub fn diff(diff: &str, language: Language) -> Html {
             "-" => ("fl-removed", "−"),
             _ => ("", " "),
         };
-        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], language)
+        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], language.as_text())
     });
     html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
-}
-
-/// The indentation stands apart, so that a long line wraps below its own start.
-fn line(class: &'static str, gutter: Html, text: &str, language: Language) -> Html {
-    let (indent, rest) = text.split_at(text.len() - text.trim_start().len());
-    let (code, comment) =
-        rest.split_at(comment_start(rest, language.as_text()).unwrap_or(rest.len()));
-    html! {
-        <li {class}>
-            <span class="fl-signs">{ gutter }</span>
-            <span class="fl-indent">{ indent }</span>
-            <code><span>{ code }</span><i>{ comment }</i></code>
-        </li>
-    }
 }
 
 /// How far the code can be trusted.

@@ -34,7 +34,7 @@ use crate::{
     },
 };
 use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
-use fencelab_lesson::level::Level;
+use fencelab_lesson::level::{Level, progress_key};
 use progress::{Progress, Stage};
 use state::{Act, State};
 use std::rc::Rc;
@@ -157,7 +157,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
         }
         let LevelData { lesson, level, .. } = &*state.data;
         if state.shared.is_none() && state.progress != Progress::default() {
-            let key = progress::key(level);
+            let key = progress_key(&level.id);
             let text = state.progress.to_text_over(storage::load(&key).as_deref(), level);
             set_saved.set(storage::save(&key, &text));
         }

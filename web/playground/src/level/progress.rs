@@ -26,11 +26,6 @@ pub struct Progress {
     pub is_solved: bool,
 }
 
-/// The same on every page that shows the level. web/loader/kept.ts reads it, too.
-pub fn key(level: &Level) -> String {
-    ["fencelab:1:level:", &level.id].concat()
-}
-
 impl Progress {
     /// `solved` or `started`, the stage, the schedule and the patch's id, with tabs between them.
     /// `stored` is the text that it replaces: another tab may have solved the level since this one opened it.

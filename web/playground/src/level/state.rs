@@ -76,7 +76,7 @@ pub struct State {
 impl State {
     /// With what this browser has stored.
     pub fn load(data: Rc<LevelData>) -> Self {
-        let kept = storage::load(&progress::key(&data.level));
+        let kept = storage::load(&fencelab_lesson::level::progress_key(&data.level.id));
         Self::new(data, kept.as_deref(), storage::load(LANGUAGE_KEY).as_deref())
     }
 

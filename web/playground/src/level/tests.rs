@@ -39,7 +39,7 @@ fn level(text: &str) -> Level {
 fn course() -> Vec<(String, Rc<State>)> {
     let files = fs::read_dir(course_folder()).expect("it's there").flatten();
     let mut names: Vec<_> = files.map(|file| file.file_name().display().to_string()).collect();
-    names.retain(|name| name.ends_with(".toml"));
+    names.retain(|name| name.ends_with(".toml") && !name.contains("-sql-"));
     names.sort();
     names.into_iter().map(|name| (name.clone(), open(&read(&name), "", None))).collect()
 }

@@ -8,7 +8,6 @@ mod text;
 
 use super::{
     answer::{Answer, announce},
-    code::with_code,
     question::QuestionProps,
     review,
     words::Word,
@@ -16,8 +15,8 @@ use super::{
 use crate::{
     figure,
     ui::{
-        list::each, note::note, share::use_changes, storage, translatable::translatable,
-        words::words,
+        list::each, note::note, share::use_changes, spans::with_code, storage,
+        translatable::translatable, words::words,
     },
 };
 use fencelab_lesson::{Grade, Sure};

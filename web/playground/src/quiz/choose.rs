@@ -2,13 +2,12 @@
 
 use super::{
     answer::Answer,
-    code::with_code,
     question::{QuestionProps, feedback},
     setting,
     shown::timeline,
     words::Word,
 };
-use crate::ui::list::each;
+use crate::ui::{list::each, spans::with_code};
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 

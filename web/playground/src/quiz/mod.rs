@@ -3,7 +3,6 @@
 mod answer;
 mod change;
 mod choose;
-mod code;
 mod order;
 #[cfg(feature = "csr")]
 pub mod props;

@@ -3,13 +3,12 @@
 use super::{
     answer::Answer,
     change::{goals, stage::use_stage},
-    code::with_code,
     question::{QuestionProps, feedback},
     words::Word,
 };
 use crate::{
     draw::picture::Picture,
-    ui::{list::each, translatable::translatable},
+    ui::{list::each, spans::with_code, translatable::translatable},
 };
 use fencelab::timeline::parse;
 use std::rc::Rc;

@@ -4,12 +4,10 @@ use super::{
     QuizData,
     answer::{Answer, announce},
     change::Change,
-    choose,
-    code::with_code,
-    order, review, setting, sure,
+    choose, order, review, setting, sure,
     words::Word,
 };
-use crate::ui::{note::note, words::words};
+use crate::ui::{note::note, spans::with_code, words::words};
 use fencelab_lesson::{ItemView, Kind};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,12 +1,13 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
-#[cfg(feature = "csr")]
 pub mod fields;
 pub mod hooks;
 pub mod list;
+pub mod listing;
 pub mod markup;
 pub mod note;
 pub mod share;
+pub mod spans;
 pub mod storage;
 pub mod translatable;
 pub mod words;

@@ -2,52 +2,24 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, level::Filed, spot},
+    content::{book::Book, level::LevelKind, spot},
 };
+use fencelab_lesson::{Words, level::Level};
+use std::path::Path;
 
 pub fn check(book: &Book, report: &mut Report) {
     report.counts.add("levels", book.levels.len());
-    for Filed { level, file } in &book.levels {
-        report.counts.add("patches", level.versions.len() - 1);
-        let own = [
-            ("title", &level.title),
-            ("story", &level.story),
-            ("must", &level.must),
-            ("explain", &level.explain),
-        ];
-        let notes = level.versions[0].listings.iter().flat_map(|listing| &listing.notes);
-        let notes = notes.map(|note| ("notes".to_owned(), note));
-        let patches = level.versions[1..].iter().flat_map(|it| {
-            [(format!("{}/title", it.id), &it.title), (format!("{}/why", it.id), &it.why)]
-        });
-        for (path, words) in
-            own.map(|(key, words)| (key.to_owned(), words)).into_iter().chain(notes).chain(patches)
-        {
-            if let Some(tag) = words.missing(&book.langs).map(|it| it.as_tag()) {
-                report.problem(
-                    spot::of(file, &path),
-                    &format!("this text is missing in `{tag}`: write it"),
-                    &format!("这段文字缺少{tag}：请补上"),
-                );
+    for filed in &book.levels {
+        let file = &filed.file;
+        match &filed.kind {
+            LevelKind::Review(level) => check_review(level, file, book, report),
+            LevelKind::Challenge(challenge) => {
+                for (path, words) in challenge.written.texts() {
+                    check_text(words, (file, path), book, report);
+                }
             }
         }
-        for id in level.questions.iter().filter(|id| book.questions.iter().all(|it| it.id != **id))
-        {
-            report.warning(
-                spot::of(file, "questions"),
-                &format!("there is no page questions/{id}/: correct the name, or remove it"),
-                &format!("没有questions/{id}/这一页：改名字，或者删掉"),
-            );
-        }
-        let mut sources = level.versions[0].listings.iter().map(|it| &it.source);
-        if let Some(url) = sources.find(|it| !it.is_empty() && !it.starts_with("https://")) {
-            report.problem(
-                spot::of(file, "source"),
-                &format!("`{url}` is no https address: write https://…"),
-                &format!("“{url}”不是https地址：写成https://…"),
-            );
-        }
-        let id = level.question_id();
+        let id = filed.question_id();
         for lesson in book.lessons.iter().filter(|it| it.items().any(|it| it.id == id)) {
             report.problem(
                 spot::of(&lesson.file, &id),
@@ -55,5 +27,50 @@ pub fn check(book: &Book, report: &mut Report) {
                 "关卡的成绩用了这个id：给题目换一个",
             );
         }
+    }
+}
+
+fn check_text(words: &Words, (file, path): (&Path, &str), book: &Book, report: &mut Report) {
+    if let Some(tag) = words.missing(&book.langs).map(|lang| lang.as_tag()) {
+        report.problem(
+            spot::of(file, path),
+            &format!("this text is missing in `{tag}`: write it"),
+            &format!("这段文字缺少{tag}：请补上"),
+        );
+    }
+}
+
+fn check_review(level: &Level, file: &Path, book: &Book, report: &mut Report) {
+    report.counts.add("patches", level.versions.len() - 1);
+    let own = [
+        ("title", &level.title),
+        ("story", &level.story),
+        ("must", &level.must),
+        ("explain", &level.explain),
+    ];
+    let notes = level.versions[0].listings.iter().flat_map(|listing| &listing.notes);
+    let notes = notes.map(|note| ("notes".to_owned(), note));
+    let patches = level.versions[1..].iter().flat_map(|it| {
+        [(format!("{}/title", it.id), &it.title), (format!("{}/why", it.id), &it.why)]
+    });
+    for (path, words) in
+        own.map(|(key, words)| (key.to_owned(), words)).into_iter().chain(notes).chain(patches)
+    {
+        check_text(words, (file, &path), book, report);
+    }
+    for id in level.questions.iter().filter(|id| book.questions.iter().all(|it| it.id != **id)) {
+        report.warning(
+            spot::of(file, "questions"),
+            &format!("there is no page questions/{id}/: correct the name, or remove it"),
+            &format!("没有questions/{id}/这一页：改名字，或者删掉"),
+        );
+    }
+    let mut sources = level.versions[0].listings.iter().map(|it| &it.source);
+    if let Some(url) = sources.find(|it| !it.is_empty() && !it.starts_with("https://")) {
+        report.problem(
+            spot::of(file, "source"),
+            &format!("`{url}` is no https address: write https://…"),
+            &format!("“{url}”不是https地址：写成https://…"),
+        );
     }
 }

@@ -6,7 +6,7 @@ use crate::{
         book::{self, Author, Book},
         cases, course,
         files::Root,
-        level::{self, Filed},
+        level,
         link::{self, Target},
         shelf, syntax,
     },
@@ -78,8 +78,8 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
         shown.extend(ids.filter_map(level::in_course).map(|file| (path.clone(), file)));
     }
     for (path, file) in shown {
-        if book.levels.iter().all(|it| it.level.id != level::id_of(&file)) {
-            let filed = Filed { level: level::read(&file, course)?, file };
+        if book.levels.iter().all(|own| own.id() != level::id_of(&file)) {
+            let filed = level::read(file, course)?;
             book.borrowed.extend([path, filed.path()]);
             book.levels.push(filed);
         }

@@ -116,8 +116,10 @@ fn copy_level(
 ) -> Result<(), Problem> {
     let (course, to) = (Root::course(), Path::new("levels"));
     let Some(file) = level::in_course(id) else { return Ok(()) };
-    for helper in course.data::<LevelFile>(&file)?.helpers() {
-        files.insert(to.join(helper), course.text(&file.with_file_name(helper))?);
+    if !level::is_challenge(&file, &course)? {
+        for helper in course.data::<LevelFile>(&file)?.helpers() {
+            files.insert(to.join(helper), course.text(&file.with_file_name(helper))?);
+        }
     }
     // They name pages of the course.
     let text = adapted(&course.text(&file)?, langs);

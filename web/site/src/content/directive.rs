@@ -90,7 +90,7 @@ fn recipes(book: &Book) -> Root {
 /// # Errors
 /// When there's none.
 pub fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
-    book.levels.iter().find(|it| it.level.id == id).ok_or_else(|| {
+    book.levels.iter().find(|filed| filed.id() == id).ok_or_else(|| {
         Problem::new(
             format!("there is no level `{id}`: add levels/{id}.toml, or correct the name"),
             format!("没有叫{id}的关卡：加上levels/{id}.toml，或者改名字"),

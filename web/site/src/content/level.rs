@@ -1,7 +1,8 @@
-//! Reads levels: one file each, in the folder `levels`.
+//! Reads levels and challenges: one file each, in the folder `levels`.
 
 use crate::{
     content::{
+        challenge::{Challenge, ChallengeFile},
         files::Root,
         lesson::{Lesson, is_name, twice},
         memo::Memo,
@@ -10,21 +11,80 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::level::{Level, LevelFile};
+use fencelab_lesson::{
+    Words,
+    level::{Level, LevelFile, question_id},
+};
+use fencelab_sql::Settings;
+use serde::{Deserialize, de::IgnoredAny};
 use std::path::{Path, PathBuf};
 
-static JUDGED: Memo<Result<Level, Problem>> = Memo::new();
+static JUDGED: Memo<Result<LevelKind, Problem>> = Memo::new();
+
+/// What the reader does in a level. Both kinds share their addresses, their progress and their scores.
+#[derive(Clone)]
+pub enum LevelKind {
+    /// Reviews code, breaks it, and chooses a patch.
+    Review(Box<Level>),
+    /// Writes the fix, in SQL.
+    Challenge(Box<Challenge>),
+}
 
 /// A level, and its file.
 pub struct Filed {
-    pub level: Level,
+    pub kind: LevelKind,
     pub file: PathBuf,
 }
 
 impl Filed {
+    pub fn id(&self) -> &str {
+        match &self.kind {
+            LevelKind::Review(level) => &level.id,
+            LevelKind::Challenge(challenge) => &challenge.id,
+        }
+    }
+
+    pub fn title(&self) -> &Words {
+        match &self.kind {
+            LevelKind::Review(level) => &level.title,
+            LevelKind::Challenge(challenge) => &challenge.written.title,
+        }
+    }
+
+    pub fn story(&self) -> &Words {
+        match &self.kind {
+            LevelKind::Review(level) => &level.story,
+            LevelKind::Challenge(challenge) => &challenge.written.story,
+        }
+    }
+
+    pub fn must(&self) -> &Words {
+        match &self.kind {
+            LevelKind::Review(level) => &level.must,
+            LevelKind::Challenge(challenge) => &challenge.written.must,
+        }
+    }
+
+    /// The ids of the question pages that link to it.
+    pub fn questions(&self) -> &[String] {
+        match &self.kind {
+            LevelKind::Review(level) => &level.questions,
+            LevelKind::Challenge(_) => &[],
+        }
+    }
+
+    pub fn is_challenge(&self) -> bool {
+        matches!(self.kind, LevelKind::Challenge(_))
+    }
+
+    /// What it's called among the questions of a page.
+    pub fn question_id(&self) -> String {
+        question_id(self.id())
+    }
+
     /// The path of its page, below the root of a language.
     pub fn path(&self) -> String {
-        format!("levels/{}/", self.level.id)
+        format!("levels/{}/", self.id())
     }
 }
 
@@ -34,11 +94,11 @@ pub fn read_all(folder: &Path, root: &Root) -> Result<Vec<Filed>, Problem> {
     files.retain(|file| is_level_file(file));
     let mut all: Vec<Filed> = Vec::new();
     for file in files {
-        let level = read(&file, root)?;
-        if all.iter().any(|it| it.level.id == level.id) {
-            return Err(twice(&file, &level.id));
+        let filed = read(file, root)?;
+        if all.iter().any(|other| other.id() == filed.id()) {
+            return Err(twice(&filed.file, filed.id()));
         }
-        all.push(Filed { level, file });
+        all.push(filed);
     }
     Ok(all)
 }
@@ -62,20 +122,45 @@ pub fn in_course(id: &str) -> Option<PathBuf> {
     files.into_iter().find(|file| is_level_file(file) && id_of(file) == id)
 }
 
-pub fn read(file: &Path, root: &Root) -> Result<Level, Problem> {
+/// The keys that only a challenge has.
+#[derive(Deserialize)]
+struct ChallengeKeys {
+    sql: Option<IgnoredAny>,
+    fixes: Option<IgnoredAny>,
+}
+
+/// Whether a file is meant as a challenge.
+pub fn is_challenge(file: &Path, root: &Root) -> Result<bool, Problem> {
+    let ChallengeKeys { sql, fixes } = root.data(file)?;
+    Ok(sql.is_some() || fixes.is_some())
+}
+
+pub fn read(file: PathBuf, root: &Root) -> Result<Filed, Problem> {
+    let read = if is_challenge(&file, root)? { read_challenge } else { read_review };
+    let id = id_of(&file);
+    is_name(&file, &id)?;
+    Ok(Filed { kind: read(&id, &file, root)?, file })
+}
+
+fn read_challenge(id: &str, file: &Path, root: &Root) -> Result<LevelKind, Problem> {
+    let written: ChallengeFile = root.data(file)?;
+    let judge = || Ok(LevelKind::Challenge(Box::new(written.judge(id, file)?)));
+    JUDGED.get(&(file, root.text(file)?), judge)
+}
+
+fn read_review(id: &str, file: &Path, root: &Root) -> Result<LevelKind, Problem> {
     let written: LevelFile = root.data(file)?;
-    let id = &id_of(file);
-    is_name(file, id)?;
     let helper =
         |name: &String| Ok((name.clone(), root.text(&file.with_file_name("").join(name))?));
     let helpers = written.helpers().map(helper).collect::<Result<Vec<_>, Problem>>()?;
     let judge = || {
-        let level = written.judge(id, &helpers);
-        level.map_err(|it| Problem::from(it.message).at(spot::of(file, &it.path)))
+        let level = written
+            .judge(id, &helpers)
+            .map_err(|mistake| Problem::from(mistake.message).at(spot::of(file, &mistake.path)))?;
+        level.versions[1..].iter().try_for_each(|patch| is_name(file, &patch.id))?;
+        Ok(LevelKind::Review(Box::new(level)))
     };
-    let level = JUDGED.get(&(file, root.text(file)?, &helpers), judge)?;
-    level.versions[1..].iter().try_for_each(|patch| is_name(file, &patch.id))?;
-    Ok(level)
+    JUDGED.get(&(file, root.text(file)?, &helpers), judge)
 }
 
 /// The levels that a lesson's prose shows.
@@ -84,7 +169,7 @@ pub fn shown_in<'l>(
     all: &'l [Filed],
     lang: Lang,
 ) -> impl Iterator<Item = &'l Filed> {
-    lesson.prose(lang).shown("level").filter_map(|id| all.iter().find(|it| it.level.id == id))
+    lesson.prose(lang).shown("level").filter_map(|id| all.iter().find(|filed| filed.id() == id))
 }
 
 /// The levels that only an earlier version of a lesson showed.
@@ -93,17 +178,35 @@ pub fn former_of<'l>(
     all: &'l [Filed],
     lang: Lang,
 ) -> impl Iterator<Item = &'l Filed> {
-    all.iter().filter(move |Filed { level, .. }| {
-        let is_shown = lesson.prose(lang).shown("level").any(|id| id == level.id);
-        lesson.former_levels.contains(&level.id) && !is_shown
+    all.iter().filter(move |filed| {
+        let is_shown = lesson.prose(lang).shown("level").any(|id| id == filed.id());
+        lesson.former_levels.iter().any(|id| id == filed.id()) && !is_shown
     })
 }
 
-/// Explores the level in a file. Returns a line about its code, and one about each patch.
+/// Explores the level in a file. Returns a line about its code, and one about each patch or fix.
 ///
 /// # Errors
 /// The first mistake in it.
 pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
-    let folder = file.parent().filter(|it| it != &Path::new("")).unwrap_or(Path::new("."));
-    Ok(read(file, &Root::new(folder.to_owned())?)?.summaries(lang))
+    Ok(match read_alone(file)? {
+        LevelKind::Review(level) => level.summaries(lang),
+        LevelKind::Challenge(challenge) => challenge.summaries(lang),
+    })
+}
+
+/// The SQL file of the challenge in a file, and what its check assumes. `None` for another level.
+///
+/// # Errors
+/// The first mistake in it.
+pub fn challenge_exercise(file: &Path) -> Result<Option<(String, Settings)>, Problem> {
+    Ok(match read_alone(file)? {
+        LevelKind::Review(_) => None,
+        LevelKind::Challenge(challenge) => Some(challenge.exercise()),
+    })
+}
+
+fn read_alone(file: &Path) -> Result<LevelKind, Problem> {
+    let folder = file.parent().filter(|folder| folder != &Path::new("")).unwrap_or(Path::new("."));
+    Ok(read(file.to_owned(), &Root::new(folder.to_owned())?)?.kind)
 }

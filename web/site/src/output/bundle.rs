@@ -13,8 +13,16 @@ pub struct Bundle {
     /// The service worker, without its list of files.
     pub(crate) worker: String,
     files: BTreeMap<String, Cow<'static, [u8]>>,
-    /// The assets, compressed once for all SCORM packages.
-    pub(crate) zipped: OnceLock<Result<Vec<u8>, String>>,
+    /// The assets of each [`Part`], compressed once for all SCORM packages.
+    pub(crate) zipped: [OnceLock<Result<Vec<u8>, String>>; 2],
+}
+
+/// Which lessons need an asset.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Part {
+    Common,
+    /// Those with a challenge.
+    Sql,
 }
 
 /// The list of the others.
@@ -37,7 +45,7 @@ impl Bundle {
             serde_json::from_slice(&list).map_err(|error| damaged(LIST, error.to_string()))?;
         let worker = String::from_utf8(worker.into_owned())
             .map_err(|error| damaged(WORKER, error.to_string()))?;
-        Ok(Self { assets, worker, files, zipped: OnceLock::new() })
+        Ok(Self { assets, worker, files, zipped: Default::default() })
     }
 
     /// Reads the bundle in a folder.
@@ -55,9 +63,11 @@ impl Bundle {
         all.filter(move |(name, _)| live || *name != RELOAD)
     }
 
-    /// The scripts, modules and styles that a lesson may load. None needs SQLite.
-    pub(crate) fn page_files(&self) -> impl Iterator<Item = (&str, &[u8])> {
+    /// The scripts, modules and styles that a lesson may load, in one of two parts.
+    pub(crate) fn page_files(&self, part: Part) -> impl Iterator<Item = (&str, &[u8])> {
+        let part_of =
+            |name: &str| if name.starts_with("assets/sql") { Part::Sql } else { Part::Common };
         self.files(false)
-            .filter(|(name, _)| name.starts_with("assets/") && !name.starts_with("assets/sql"))
+            .filter(move |(name, _)| name.starts_with("assets/") && part_of(name) == part)
     }
 }

@@ -289,7 +289,7 @@ impl<'a> Lister<'a> {
             level_pages::list(book, lang)
         });
         for filed in &book.levels {
-            let about = (filed.level.title.in_lang(lang), filed.level.story.in_lang(lang));
+            let about = (filed.title().in_lang(lang), filed.story().in_lang(lang));
             self.page(&filed.path(), "level", about, move || level_pages::page(filed, book, lang));
             self.embed(&filed.path(), about, move || Ok(embed::level(filed, book, lang)));
         }

@@ -33,7 +33,7 @@ pub fn part(
 
 /// A level.
 pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Markup {
-    let from = back(&format!("../../../{}", filed.path()), filed.level.title.in_lang(lang));
+    let from = back(&format!("../../../{}", filed.path()), filed.title().in_lang(lang));
     html! { (island::level(None, filed, book, lang)) (from) }
 }
 

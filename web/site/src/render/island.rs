@@ -5,7 +5,7 @@ use crate::{
     content::{
         book::{Author, Book},
         lesson::Lesson,
-        level::{self, Filed},
+        level::{self, Filed, LevelKind},
     },
     problem::Problem,
     render::lang::{html_lang, pick},
@@ -16,8 +16,8 @@ use fencelab::{
 };
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task};
 use fencelab_playground::{
-    FigureProps, HandleId, LevelData, QuizData, Setup, TimelineProps, quiz_words, still_figure,
-    still_level, still_quiz, still_timeline,
+    FigureProps, HandleId, LevelData, QuizData, Setup, TimelineProps, quiz_words, still_challenge,
+    still_figure, still_level, still_quiz, still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -136,17 +136,20 @@ pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Prob
 /// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
 pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
     let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
-    let still = rendered(still_level(LevelData {
-        lang,
-        lesson: lesson.to_owned(),
-        level: filed.level.clone(),
-        next: String::new(),
-        next_lesson: None,
-        is_run: book.author == Author::Project,
-        home: None,
-        hash: String::new(),
-        still: true,
-    }));
+    let still = match &filed.kind {
+        LevelKind::Review(level) => rendered(still_level(LevelData {
+            lang,
+            lesson: lesson.to_owned(),
+            level: (**level).clone(),
+            next: String::new(),
+            next_lesson: None,
+            is_run: book.author == Author::Project,
+            home: None,
+            hash: String::new(),
+            still: true,
+        })),
+        LevelKind::Challenge(challenge) => rendered(still_challenge(challenge.view(lang), lang)),
+    };
     html! {
         fencelab-level lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
             @if src.is_some() {
@@ -159,12 +162,19 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
 }
 
 fn level_file(filed: &Filed) -> String {
-    format!("{}.json", filed.level.question_id())
+    format!("{}.json", filed.question_id())
 }
 
-fn level_data(lesson: &str, Filed { level, .. }: &Filed, book: &Book, lang: Lang) -> Value {
-    let next = book.levels.iter().skip_while(|it| it.level.id != level.id).nth(1);
-    let (next, is_run) = (next.map_or("", |it| &it.level.id), book.author == Author::Project);
+fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
+    let next = book.levels.iter().skip_while(|other| other.id() != filed.id()).nth(1);
+    let next = next.map_or("", Filed::id);
+    let level = match &filed.kind {
+        LevelKind::Review(level) => level,
+        LevelKind::Challenge(challenge) => {
+            return json!({ "lang": lang, "lesson": lesson, "challenge": challenge.view(lang), "next": next });
+        }
+    };
+    let is_run = book.author == Author::Project;
     let shows_it = |lesson: &&Lesson| {
         !lesson.is_front() && lesson.prose(lang).shown("level").any(|id| id == level.id)
     };
@@ -258,9 +268,7 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
         }
     }
     for filed in level::former_of(lesson, &book.levels, lang) {
-        spare.push(
-            json!({ "id": filed.level.question_id(), "src": level_file(filed), "once": true }),
-        );
+        spare.push(json!({ "id": filed.question_id(), "src": level_file(filed), "once": true }));
     }
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(Value::from(spare)) {} } }
 }

@@ -22,6 +22,12 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
     }
 }
 
+/// What a level is called among others.
+pub fn name(filed: &Filed, lang: Lang) -> String {
+    let kind = if filed.is_challenge() { pick(lang, "写SQL：", "Write the SQL: ") } else { "" };
+    format!("{kind}{}", filed.title().in_lang(lang))
+}
+
 /// The content of the list's page.
 pub fn list(book: &Book, lang: Lang) -> Markup {
     let (title, about) = about(lang);
@@ -29,10 +35,10 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
         h1 { (title) }
         div.short { p { (about) } }
         ol.lessons.levels {
-            @for Filed { level, .. } in &book.levels {
-                li data-level=(level.id) {
-                    a href={ (level.id) "/" } { (level.title.in_lang(lang)) }
-                    p { (level.must.in_lang(lang)) }
+            @for filed in &book.levels {
+                li data-level=(filed.id()) {
+                    a href={ (filed.id()) "/" } { (name(filed, lang)) }
+                    p { (filed.must().in_lang(lang)) }
                 }
             }
         }
@@ -44,7 +50,7 @@ pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
     let shows =
         |lesson| level::shown_in(lesson, &book.levels, lang).any(|it| it.file == filed.file);
     html! {
-        h1 { (filed.level.title.in_lang(lang)) }
+        h1 { (filed.title().in_lang(lang)) }
         (island::level(None, filed, book, lang))
         nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {
             a href="../" { (pick(lang, "← 全部关卡", "← All levels")) }
@@ -57,13 +63,12 @@ pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
 
 /// Links to the levels of the question page at this path. Nothing for other pages.
 pub fn of_question(path: &str, book: &Book, lang: Lang) -> Markup {
-    let is_its =
-        |it: &&Filed| it.level.questions.iter().any(|id| path == format!("questions/{id}/"));
+    let is_its = |it: &&Filed| it.questions().iter().any(|id| path == format!("questions/{id}/"));
     html! {
         @for filed in book.levels.iter().filter(is_its) {
             p.to-level {
                 (pick(lang, "这样的PR，你会批准吗？", "Would you approve this pull request? "))
-                a href={ "../../" (filed.path()) } { (filed.level.title.in_lang(lang)) }
+                a href={ "../../" (filed.path()) } { (filed.title().in_lang(lang)) }
             }
         }
     }

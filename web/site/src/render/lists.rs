@@ -1,7 +1,11 @@
 //! Lists of pages, and links to the previous and next page.
 
 use crate::{
-    content::{book::Book, lesson::Lesson, level},
+    content::{
+        book::Book,
+        lesson::Lesson,
+        level::{self, Filed},
+    },
     render::{lang::pick, level_pages},
 };
 use fencelab::wording::Lang;
@@ -22,7 +26,7 @@ pub fn lessons(book: &Book, lang: Lang) -> Markup {
         ol.lessons {
             @for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
                 li data-lesson=(lesson.id) data-items=(listed(lesson, |it| &it.id)) data-beliefs=(listed(lesson, |it| &it.misconception))
-                    data-levels=(level::shown_in(lesson, &book.levels, lang).map(|it| &*it.level.id).collect::<Vec<_>>().join(" ")) {
+                    data-levels=(level::shown_in(lesson, &book.levels, lang).map(Filed::id).collect::<Vec<_>>().join(" ")) {
                     a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
                     p { (lesson.description.in_lang(lang)) }
                 }

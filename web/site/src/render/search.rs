@@ -59,7 +59,7 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
     }
     for filed in &book.levels {
         // Not the explanation: a result would give the bug away.
-        let (title, text) = (filed.level.title.in_lang(lang), filed.level.story.in_lang(lang));
+        let (title, text) = (filed.title().in_lang(lang), filed.story().in_lang(lang));
         let title = format!("{} · {title}", level_pages::about(lang).0);
         entries.push(Entry {
             title,

@@ -1,9 +1,7 @@
 //! The page for instructors: what a course page can embed, a class, and other questions for each student.
 
 use crate::{
-    content::{
-        book::Book, class, lesson::Lesson, level::Filed, prose::Directive, variants::Variants,
-    },
+    content::{book::Book, class, lesson::Lesson, prose::Directive, variants::Variants},
     render::{lang::pick, level_pages, package::Attempts},
 };
 use fencelab::{
@@ -74,8 +72,8 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                     }
                     @if !book.levels.is_empty() {
                         optgroup label=(level_pages::about(lang).0) {
-                            @for Filed { level, .. } in &book.levels {
-                                option value={ "levels/" (level.id) } data-scored { (level.title.in_lang(lang)) }
+                            @for filed in &book.levels {
+                                option value={ "levels/" (filed.id()) } data-scored { (level_pages::name(filed, lang)) }
                             }
                         }
                     }

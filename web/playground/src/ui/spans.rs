@@ -1,4 +1,4 @@
-//! Inline code in the texts of a question.
+//! Inline code in the texts of a question or a challenge.
 
 use crate::ui::list::each;
 use fencelab_lesson::code_spans;

@@ -1,0 +1,153 @@
+// Challenges: write the fix in SQL.
+import { expect, type Locator, mergeTests } from "@playwright/test";
+import { check, FENCED, openChallenge, verdict } from "./challenge";
+import { test as inCourse } from "./course";
+import { CHALLENGES, press } from "./level";
+import { test as inLms } from "./lms";
+import { download } from "./scorm-package";
+
+const test = mergeTests(inCourse, inLms);
+
+const field = (root: Locator): Locator => root.locator("textarea");
+const key = (root: Locator, name: string): Locator => root.getByRole("toolbar").getByRole("button", { name, exact: true });
+const firstRow = (root: Locator): Locator => root.locator(".fl-at-hand tr:nth-child(2) td");
+
+async function putCaretAfter(root: Locator, text: string): Promise<void> {
+  await field(root).evaluate((area: HTMLTextAreaElement, text) => {
+    const place = area.value.indexOf(text) + text.length;
+    area.focus();
+    area.setSelectionRange(place, place);
+  }, text);
+}
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("write the fence with the keys, forget to store the token, see why that fails, and win", async ({ page }) => {
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const loaded: string[] = [];
+    page.context().on("request", (request) => loaded.push(request.url()));
+    const { root } = await openChallenge(page, "en", "sql-price");
+    await expect(root.locator("[name=check]")).toBeInViewport({ ratio: 1 });
+    expect(loaded.filter((address) => address.includes("assets/sql")), "SQLite waits for an edit").toEqual([]);
+    await putCaretAfter(root, "id = :id");
+    for (const name of ["AND", "fence", "<", ":token"]) await key(root, name).tap();
+    await expect(field(root)).toBeFocused();
+    await expect(field(root)).toHaveValue("UPDATE product\nSET price = :price\nWHERE id = :id AND fence < :token;");
+    await check(root, "broken");
+    await expect(verdict(root)).toContainText("A's lease has expired, but its write on line 1 still gets through");
+    for (const [presses, row] of [[0, "100"], [4, "95"], [2, "90"]] as const) {
+      for (let count = 0; count < presses; count += 1) await press(root, "next");
+      await expect(firstRow(root)).toHaveText(["7", row, "0"]);
+      await expect(root.locator(".fl-at-hand mark")).toHaveCount(presses > 0 ? 1 : 0);
+    }
+    await expect(root.locator(".fl-running")).toHaveCount(3);
+    await expect(root.locator(".fl-level-said")).toContainText("UPDATE product SET price = 90 WHERE id = 7 AND fence < 41");
+    for (const part of [".fl-at-hand", ".fl-level-said"]) await expect(root.locator(part)).toBeInViewport({ ratio: 1 });
+    await press(root, "edit");
+    await putCaretAfter(root, ":price");
+    for (const name of [",", "fence", "=", ":token"]) await key(root, name).tap();
+    await check(root, "safe");
+    await expect(root.locator(".fl-sql-fixes > li"), "the one that isn't the reader's").toHaveCount(1);
+    await press(root, "copy");
+    await expect(root.locator(".fl-level-side .fl-level-copied")).toHaveText("Copied.");
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^-- .*row count.*\n\nUPDATE product\nSET price = :price, fence = :token\n/s);
+    await root.getByRole("link", { name: "Next level" }).click();
+    await expect(page).toHaveURL(/levels\/sql-null\/$/);
+    await page.goto("/en/levels/");
+    await expect(page.locator("[data-level=sql-price] .mark-solved")).toBeAttached();
+  });
+
+  for (const id of CHALLENGES) {
+    test(`${id}: its script breaks, and the last hint is a solution that the keys can type`, async ({ page }) => {
+      const { root, challenge } = await openChallenge(page, "zh", id);
+      await check(root, "broken");
+      await expect(verdict(root)).toBeInViewport({ ratio: 1 });
+      await expect(root.locator(".fl-sql-results mark").first()).toBeAttached();
+      await press(root, "edit");
+      for (let hint = 0; hint < 3; hint += 1) await press(root, "hint");
+      const solution = (await root.locator(".fl-sql-hints .fl-listing li").allTextContents()).join("\n");
+      await check(root, "safe", solution);
+      const words = challenge.fixes.flatMap(({ script }) => script.match(/:?\w+|[<>]=|\S/g) ?? []);
+      expect([...challenge.names, ...challenge.keywords]).toEqual(expect.arrayContaining(words));
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    });
+  }
+
+  test("the keys stay above a keyboard", async ({ page }) => {
+    const { root } = await openChallenge(page, "en", "sql-withdraw");
+    for (const script of ["SELECT 1", "SELECT 1;\n".repeat(40)]) {
+      await field(root).fill(script);
+      await page.evaluate(() => {
+        Object.defineProperty(visualViewport, "height", { configurable: true, value: 400 });
+        visualViewport?.dispatchEvent(new Event("resize"));
+      });
+      const bottom = (): Promise<number> => root.getByRole("toolbar").evaluate((keys) => keys.getBoundingClientRect().bottom);
+      await expect.poll(bottom).toBeLessThanOrEqual(401);
+      await expect(root.getByRole("toolbar")).toBeInViewport();
+    }
+  });
+});
+
+test("by keyboard: a mistake gets its line, and what isn't proved doesn't win", async ({ page }) => {
+  const { root } = await openChallenge(page, "en", "sql-coupon");
+  await field(root).fill("INSERT INTO coupon\nVALUES (?)");
+  await page.keyboard.press("Control+Enter");
+  await expect(verdict(root)).toContainText("Line 2: ");
+  await expect(root.locator(".fl-sql-field .fl-removed")).toHaveText("VALUES (?)");
+  await field(root).fill("");
+  for (const name of ["Tab", "ArrowRight", "Enter"]) await page.keyboard.press(name);
+  await expect(field(root)).toHaveValue("customer");
+  await check(root, "unproved", "INSERT INTO coupon SELECT :customer WHERE NOT EXISTS (SELECT 1 FROM coupon WHERE customer = :customer)");
+  await check(root, "mistake", "ALTER TABLE coupon RENAME TO other; INSERT INTO other VALUES (:customer)");
+  await expect(verdict(root)).toContainText("the result can't be read");
+  expect(await page.evaluate(() => localStorage.getItem("fencelab:1:level:sql-coupon"))).toMatch(/^started\tALTER/);
+});
+
+test("a draft survives a reload, and a link neither replaces it nor solves the challenge", async ({ page }) => {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  const { root } = await openChallenge(page, "en", "sql-price");
+  await field(root).fill(FENCED);
+  await press(root, "share");
+  await expect(root.locator(".fl-level-foot [role=status]")).toHaveText("The link is copied.");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await field(root).fill("-- <b>mine</b>");
+  await page.goto(link);
+  await expect(field(root)).toHaveValue(FENCED);
+  await check(root, "safe");
+  await field(root).fill("-- theirs");
+  await page.reload();
+  await expect(field(root)).toHaveValue("-- theirs");
+  await press(root, "leave");
+  await expect(field(root)).toHaveValue("-- <b>mine</b>");
+  await expect(page).not.toHaveURL(/#/);
+  await page.goto(link.slice(0, -9));
+  await expect(page.locator(".fl-note-link")).toContainText("incomplete");
+  await page.reload();
+  await expect(field(root)).toHaveValue("-- <b>mine</b>");
+  expect(await page.evaluate(() => localStorage.getItem("fencelab:1:level:sql-price"))).toMatch(/^started/);
+});
+
+test("an embedded challenge tells its page the answers and the score", async ({ page, course, baseURL }) => {
+  const frame = await course.open(`
+    <script>heard = []; for (const type of ["answer", "score"]) addEventListener(type, ({ detail }) => heard.push(detail), true)</script>
+    <fencelab-figure lesson="levels" name="sql-price" lang="en" attempts="first"></fencelab-figure>
+    <script src="${baseURL}/embed.js"></script>`);
+  const root = frame.locator("[data-awake] .fl-challenge");
+  await check(root, "broken", FENCED.replace("id = :id AND ", ""));
+  await press(root, "edit");
+  await check(root, "safe", FENCED);
+  const answer = { lesson: "levels", question: "level-sql-price", kind: "challenge" };
+  await expect
+    .poll(() => page.evaluate("heard"))
+    .toMatchObject([{ ...answer, correct: false }, { score: 0 }, { ...answer, correct: true }, { score: 1 }]);
+});
+
+test("lesson 4's package has SQLite, and the LMS keeps the score and the script", async ({ page, lms }) => {
+  lms.files = await download(page, "/en/scorm/04-checking.zip");
+  const frame = await lms.launch(page);
+  await check(frame.locator("[data-awake] .fl-challenge"), "safe", FENCED);
+  await expect.poll(() => Number(lms.records["ada"]?.["cmi.core.score.raw"])).toBeGreaterThan(0);
+  const again = await lms.launch(page);
+  await expect(field(again.locator(".fl-challenge"))).toHaveValue(FENCED);
+});

@@ -1,0 +1,71 @@
+//! Challenges: levels in which the reader writes the fix, in SQL. This is what a page gets of one, in one language.
+
+/// A challenge whose script is broken, and whose fixes are safe.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct ChallengeView {
+    /// Its name in addresses and in storage.
+    pub id: String,
+    /// What the script is for.
+    pub title: String,
+    /// The situation, and what to do.
+    pub story: String,
+    /// What's at stake, as a sentence.
+    pub must: String,
+    /// What to learn from it. Shown after a win.
+    pub explain: String,
+    /// The first is the idea. The first fix comes after the last.
+    pub hints: Vec<String>,
+    /// The whole SQL file, which answers are checked against.
+    pub exercise: String,
+    /// One fault of these kinds may happen.
+    pub faults: Vec<String>,
+    /// The statements that make the tables.
+    pub setup: String,
+    /// What they hold at the start.
+    pub tables: Vec<Table>,
+    /// One for each worker.
+    pub requests: Vec<Request>,
+    /// What the reader starts from.
+    pub script: String,
+    /// The first row of keys: values, columns and tables.
+    pub names: Vec<String>,
+    /// The second row: signs and keywords.
+    pub keywords: Vec<String>,
+    /// There's at least one.
+    pub fixes: Vec<Fix>,
+}
+
+/// Rows to show.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Table {
+    /// Empty for a query's result.
+    pub name: String,
+    /// Their names.
+    pub columns: Vec<String>,
+    /// Each cell is an SQL literal.
+    pub rows: Vec<Vec<String>>,
+    /// For each cell, whether it's marked. Empty if none is.
+    pub differs: Vec<Vec<bool>>,
+}
+
+/// What one worker is asked to do.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Request {
+    /// The worker's name.
+    pub worker: String,
+    /// `:id = 7, :price = 90`
+    pub values: String,
+}
+
+/// A script that is safe.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Fix {
+    /// Its idea.
+    pub title: String,
+    /// With its migration.
+    pub script: String,
+}

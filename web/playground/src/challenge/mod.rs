@@ -1,0 +1,214 @@
+//! A challenge: the reader edits an SQL script until no order breaks it. The page runs the checker in a worker, and makes
+//! the keys type (web/loader/challenge.ts).
+
+mod editor;
+mod ending;
+#[cfg(feature = "csr")]
+pub mod props;
+mod replay;
+mod state;
+mod tables;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod verdict;
+
+use crate::ui::{
+    list::each,
+    listing,
+    note::note,
+    share::{announce_answer, tell},
+    spans::with_code,
+    storage,
+    translatable::translatable,
+    words::words,
+};
+use fencelab::{say, wording::Lang};
+use fencelab_lesson::{
+    challenge::ChallengeView,
+    level::{progress_key, question_id},
+};
+use state::{Act, Stage, State};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+/// A challenge, and where it's shown.
+pub struct ChallengeData {
+    lang: Lang,
+    /// The lesson whose score it counts for.
+    lesson: String,
+    challenge: ChallengeView,
+    /// The id of the level after it. Empty for the last.
+    next: String,
+    /// The address of the site's pages in this language. A package may not know it.
+    home: Option<String>,
+    /// The script in the page's address.
+    linked: Option<String>,
+    /// Whether to render static HTML, without working controls.
+    still: bool,
+}
+
+impl ChallengeData {
+    #[cfg(any(feature = "ssr", test))]
+    pub fn still(challenge: ChallengeView, lang: Lang) -> Self {
+        Self {
+            lang,
+            lesson: String::new(),
+            challenge,
+            next: String::new(),
+            home: None,
+            linked: None,
+            still: true,
+        }
+    }
+}
+
+/// They never change, so comparing pointers is enough.
+#[derive(Clone, Properties)]
+pub struct ChallengeProps {
+    pub data: Rc<ChallengeData>,
+}
+
+impl PartialEq for ChallengeProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.data, &other.data)
+    }
+}
+
+/// What each part of the view needs.
+struct Parts<'a> {
+    state: &'a State,
+    data: &'a ChallengeData,
+    lang: Lang,
+    act: Callback<Act>,
+    root: &'a NodeRef,
+    field: &'a NodeRef,
+}
+
+impl Parts<'_> {
+    fn button(&self, name: &'static str, label: String, act: Act) -> Html {
+        self.button_with(name, label, self.act.reform(move |_| act.clone()))
+    }
+
+    /// A button that hands a text to the page.
+    fn asking(&self, name: &'static str, label: String, event: &'static str, text: String) -> Html {
+        let root = self.root.clone();
+        self.button_with(name, label, (move |_| tell(&root, event, &text.as_str().into())).into())
+    }
+
+    fn button_with(
+        &self,
+        name: &'static str,
+        label: String,
+        onclick: Callback<MouseEvent>,
+    ) -> Html {
+        html! { <button type="button" {name} disabled={self.data.still} {onclick}>{ label }</button> }
+    }
+}
+
+#[component]
+pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
+    let data = &*props.data;
+    let ChallengeData { lang, challenge, .. } = data;
+    let state = use_reducer(|| {
+        let stored = if data.still { None } else { storage::load(&progress_key(&challenge.id)) };
+        State::new(props.data.clone(), stored.as_deref())
+    });
+    let root = use_node_ref();
+    let field = use_node_ref();
+    let is_saved = use_effects(&state, &root, &field);
+    let dispatcher = state.dispatcher();
+    let act = Callback::from(move |act| dispatcher.dispatch(act));
+    let parts = Parts { state: &state, data, lang: *lang, act, root: &root, field: &field };
+    let [buttons, more] = match state.stage {
+        Stage::Edit => [editor::buttons(&parts), editor::hints(&parts)],
+        Stage::Replay => [replay::buttons(&parts), replay::order(&parts)],
+        Stage::Done => [ending::buttons(&parts), ending::lesson(&parts)],
+    };
+    translatable(html! {
+        <section class="fl fl-level fl-challenge" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={challenge.title.clone()}
+            data-item={question_id(&challenge.id)} data-kind="challenge" data-stage={state.stage.as_text()}>
+            <p class="fl-level-lead"><b class="fl-level-title">{ &challenge.title }</b>{ with_code(&challenge.story) }</p>
+            <p class="fl-must"><b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ with_code(&challenge.must) }</p>
+            <div class="fl-level-main">
+                <div class="fl-level-code">
+                    { tables::at_hand(&parts) }
+                    { editor::view(&parts) }
+                    <div>{ replay::listing(&parts) }</div>
+                </div>
+                <div class="fl-level-side">
+                    <div class="sql-verdict" role="status">{ verdict::view(&parts) }</div>
+                    <div class="fl-level-buttons">{ buttons }</div>
+                    <div class="fl-level-copied" role="status"></div>
+                    <div>{ more }</div>
+                </div>
+            </div>
+            { foot(&parts) }
+            { note(if is_saved { "" } else { words(*lang).not_saved }) }
+        </section>
+    })
+}
+
+/// After each act: fills the field, saves the progress, and tells the page. Returns whether saving works.
+#[hook]
+fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef, field: &NodeRef) -> bool {
+    let is_saved = use_state_eq(|| true);
+    let set_saved = is_saved.setter();
+    let state = state.clone();
+    let root = root.clone();
+    let field = field.clone();
+    use_effect_with(state.turn, move |turn| {
+        editor::fill(&field, &state.script);
+        if *turn == 0 {
+            return;
+        }
+        let ChallengeData { lesson, challenge, .. } = &*state.data;
+        if state.own_script.is_none() {
+            let key = progress_key(&challenge.id);
+            let progress = state.progress_over(storage::load(&key).as_deref());
+            set_saved.set(storage::save(&key, &progress));
+        }
+        if let Some(is_right) = state.answer {
+            announce_answer(lesson, &question_id(&challenge.id), "challenge", is_right, "");
+        }
+        if state.has_news {
+            tell(&root, "fencelab-challenge-news", &JsValue::NULL);
+        }
+    });
+    *is_saved
+}
+
+/// A script that can't be edited.
+fn script(text: &str) -> Html {
+    let lines = text.lines().map(|line| listing::line("", Html::default(), line, "sql"));
+    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+/// What few readers need.
+fn foot(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let back = if state.own_script.is_some() {
+        let label = say!(lang, zh: "回到我的草稿", en: "Back to my draft");
+        parts.button("leave", label, Act::LeaveLink)
+    } else if state.discarded.is_some() {
+        parts.button("restart", say!(lang, zh: "撤销重来", en: "Undo restart"), Act::Restart)
+    } else {
+        parts.button("restart", say!(lang, zh: "重来", en: "Restart"), Act::Restart)
+    };
+    let label = say!(lang, zh: "分享我的脚本", en: "Share my script");
+    let share = parts.asking("share", label, "fencelab-challenge-share", state.script.clone());
+    let rules = say!(lang,
+        zh: "`:token`是随锁发的令牌：41、42，依次递增。语句没有找到或改动任何行，或者违反约束，worker就回滚并停止，最后拿新令牌重来一次。",
+        en: "`:token` comes with the lock: 41, 42 and so on. If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops. At the end, it tries once more with a new token.");
+    html! {
+        <div class="fl-level-foot">
+            <p>{ with_code(&rules) }</p>
+            <details class="fl-helpers">
+                <summary>{ say!(lang, zh: "建表语句", en: "How the tables are defined") }</summary>
+                { script(&data.challenge.setup) }
+            </details>
+            <div class="fl-level-buttons">{ back }{ share }</div>
+            <div class="fl-level-copied" role="status"></div>
+        </div>
+    }
+}

@@ -1,0 +1,86 @@
+//! Replays the order that breaks a script, on the reader's own lines.
+
+use super::{
+    Parts,
+    state::{Act, Stage, State},
+    tables::{self, marker},
+    verdict::{Event, Example},
+};
+use crate::ui::{list::each, listing::line};
+use fencelab::say;
+use fencelab_lesson::challenge::Table;
+use yew::prelude::*;
+
+/// The example that is being replayed, and its events so far.
+fn so_far(state: &State) -> Option<(&Example, &[Event])> {
+    let verdict = state.verdict.as_ref().filter(|_| state.stage == Stage::Replay)?;
+    let example = verdict.example.as_ref()?;
+    Some((example, example.events.get(..state.replayed)?))
+}
+
+/// The tables after the events so far, and whether the last one has changed them.
+pub fn tables(state: &State) -> Option<(&[Table], bool)> {
+    let (example, events) = so_far(state)?;
+    let changes = |event: &Event| !event.tables.is_empty();
+    let tables = events.iter().rfind(|event| changes(event)).map(|event| &event.tables);
+    Some((tables.unwrap_or(&example.tables), events.last().is_some_and(changes)))
+}
+
+/// The script, with each worker's marker at the statement that it has run last.
+pub fn listing(parts: &Parts) -> Html {
+    let Some((_, events)) = so_far(parts.state) else { return html! { <span /> } };
+    let running = events.last().and_then(|event| event.lines);
+    let last_line = |worker: &str| {
+        let own = events.iter().rev().filter(|event| event.worker == worker);
+        own.take_while(|event| event.kind != "granted").find_map(|event| Some(event.lines?.0))
+    };
+    let lines = parts.state.script.lines().enumerate().map(|(number, text)| {
+        let workers = parts.data.challenge.requests.iter().map(|request| &request.worker);
+        let here = workers.filter(|worker| last_line(worker) == Some(number));
+        let is_running = running.is_some_and(|(first, last)| (first..=last).contains(&number));
+        let class = if is_running { "fl-running" } else { "" };
+        line(class, each(here.map(|worker| marker(parts, worker))), text, "sql")
+    });
+    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+pub fn buttons(parts: &Parts) -> Html {
+    let lang = parts.lang;
+    let shown = parts.state.replayed;
+    let all = so_far(parts.state).map_or(0, |(example, _)| example.events.len());
+    html! {
+        <>
+            { parts.button("back", say!(lang, zh: "上一步", en: "Back"), Act::Replay(shown.saturating_sub(1))) }
+            { parts.button("next", say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}"), Act::Replay(shown + 1)) }
+            { parts.button("edit", say!(lang, zh: "修改脚本", en: "Edit the script"), Act::EndReplay) }
+        </>
+    }
+}
+
+/// The current event, the result beside the right one, and the whole order for those who'd rather read it.
+pub fn order(parts: &Parts) -> Html {
+    let lang = parts.lang;
+    let Some((example, events)) = so_far(parts.state) else { return html! { <span /> } };
+    let told = |event: &Event| html! { <>{ marker(parts, &event.worker) }{ &event.says }</> };
+    let now = events.last().map_or_else(
+        || say!(lang, zh: "点“下一步”，看这些行怎样变化。", en: "Press “Next”, and watch the rows change.").into(),
+        told,
+    );
+    let all = example.events.iter().enumerate().map(|(place, event)| {
+        let current = (place + 1 == events.len()).then_some("step");
+        html! { <li data-kind={event.kind.clone()} aria-current={current}>{ told(event) }</li> }
+    });
+    let side = |title: String, result: &[Table]| {
+        html! { <div><b>{ title }</b>{ tables::view(result, true) }</div> }
+    };
+    html! {
+        <>
+            <p class="fl-level-said" role="status" data-over={(events.len() == example.events.len()).then_some("")}>{ now }</p>
+            <div class="fl-sql-results">
+                { side(say!(lang, zh: "最后的结果", en: "How it ends"), &example.result) }
+                { side(say!(lang, zh: "锁一直有效时", en: "If the lock had held"), &example.right) }
+            </div>
+            <ol class="fl-sql-order">{ each(all) }</ol>
+        </>
+    }
+}

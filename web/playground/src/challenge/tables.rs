@@ -1,0 +1,65 @@
+//! The tables and the requests.
+
+use super::{Parts, replay};
+use crate::ui::{
+    fields::{Read, items, list, string, text},
+    list::each,
+};
+use fencelab_lesson::challenge::Table;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+pub fn read(object: &JsValue) -> Read<Table> {
+    Ok(Table {
+        name: text(object, "name").unwrap_or_default(),
+        columns: list(object, "columns", string)?,
+        rows: list(object, "rows", |row| items(row, string))?,
+        differs: list(object, "differs", |row| items(row, |cell| Ok(cell.is_truthy())))?,
+    })
+}
+
+/// Above the script: the rows as they are now, and what each worker is asked to do.
+pub fn at_hand(parts: &Parts) -> Html {
+    let challenge = &parts.data.challenge;
+    let (tables, are_new) = replay::tables(parts.state).unwrap_or((&challenge.tables, false));
+    let requests = challenge.requests.iter().map(|request| {
+        html! { <li>{ marker(parts, &request.worker) }{ &request.values }</li> }
+    });
+    html! {
+        <div class="fl-at-hand" translate="no">
+            { view(tables, are_new) }
+            <ul>{ each(requests) }</ul>
+        </div>
+    }
+}
+
+/// A worker's name in its colour.
+pub fn marker(parts: &Parts, worker: &str) -> Html {
+    let place = parts.data.challenge.requests.iter().position(|request| request.worker == worker);
+    html! { <b class="fl-marker" data-worker={place.unwrap_or(0).to_string()}>{ worker }</b> }
+}
+
+pub fn view(tables: &[Table], has_marks: bool) -> Html {
+    each(tables.iter().map(|table| one(table, has_marks)))
+}
+
+fn one(table: &Table, has_marks: bool) -> Html {
+    let header = table.columns.iter().map(|column| html! { <th>{ column }</th> });
+    let rows = table.rows.iter().enumerate().map(|(place, cells)| {
+        let marks = table.differs.get(place).filter(|_| has_marks);
+        let cells = cells.iter().enumerate().map(|(column, cell)| {
+            if marks.and_then(|marks| marks.get(column)) == Some(&true) {
+                html! { <td><mark>{ cell }</mark></td> }
+            } else {
+                html! { <td>{ cell }</td> }
+            }
+        });
+        html! { <tr>{ each(cells) }</tr> }
+    });
+    html! {
+        <table class="fl-sql-table" translate="no">
+            <caption>{ &table.name }</caption>
+            <tbody><tr>{ each(header) }</tr>{ each(rows) }</tbody>
+        </table>
+    }
+}

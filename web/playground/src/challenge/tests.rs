@@ -1,0 +1,90 @@
+use super::{
+    ChallengeData, ending,
+    state::{Act, Stage, State},
+    verdict::{Example, Verdict},
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::challenge::ChallengeView;
+use std::rc::Rc;
+use yew::Reducible;
+
+fn data() -> ChallengeData {
+    let challenge =
+        ChallengeView { title: "Two\nlines".into(), script: "given".into(), ..Default::default() };
+    ChallengeData::still(challenge, Lang::En)
+}
+
+fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {
+    Rc::unwrap_or_clone(acts.into_iter().fold(Rc::new(state), Reducible::reduce))
+}
+
+fn fresh() -> State {
+    State::new(Rc::new(data()), None)
+}
+
+fn edit(script: &str) -> Act {
+    Act::Edit(script.to_owned())
+}
+
+fn hear(answer: &str) -> Act {
+    let example = (answer == "broken").then(Example::default);
+    Act::Hear(Rc::new(Verdict { answer: answer.to_owned(), example, ..Verdict::default() }))
+}
+
+#[test]
+fn only_a_verdict_on_the_readers_own_script_is_an_answer() {
+    for (answer, counts) in [
+        ("safe", Some(true)),
+        ("broken", Some(false)),
+        ("unproved", None),
+        ("stopped", None),
+        ("mistake", None),
+    ] {
+        assert_eq!(after(fresh(), [edit("mine"), Act::Check, hear(answer)]).answer, counts);
+    }
+    let given = after(fresh(), [Act::Check, hear("broken")]);
+    assert_eq!((given.stage, given.answer), (Stage::Replay, None));
+}
+
+#[test]
+fn safe_never_stands_beside_another_script() {
+    let late = after(fresh(), [edit("right"), Act::Check, edit("wrong"), hear("safe")]);
+    assert!(late.verdict.is_none() && late.answer.is_none());
+    assert_eq!(late.progress_over(None), "started\twrong");
+    let edited = after(fresh(), [edit("right"), Act::Check, hear("safe"), edit("wrong")]);
+    assert!(edited.verdict.is_none() && edited.stage == Stage::Edit);
+    assert_eq!(edited.progress_over(None), "solved\twrong");
+}
+
+#[test]
+fn a_draft_comes_back_whole_and_what_was_solved_stays_solved() {
+    let state = State::new(Rc::new(data()), Some("solved\ta\tb\n'价格'"));
+    assert_eq!(state.script, "a\tb\n'价格'");
+    assert_eq!(state.progress_over(None), "solved\ta\tb\n'价格'");
+    assert_eq!(fresh().progress_over(Some("solved\tin another tab")), "solved\tgiven");
+    assert_eq!(State::new(Rc::new(data()), Some("damaged")).script, "given");
+}
+
+#[test]
+fn a_restart_can_be_undone() {
+    let restarted = after(fresh(), [edit("mine"), Act::Restart]);
+    assert_eq!(restarted.script, "given");
+    assert_eq!(after(restarted, [Act::Restart]).script, "mine");
+}
+
+#[test]
+fn a_link_changes_no_progress() {
+    let data = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
+    let won = after(State::new(Rc::new(data), Some("started\tmine")), [Act::Check, hear("safe")]);
+    assert_eq!((&*won.script, won.stage, won.answer), ("theirs", Stage::Done, None));
+    assert_eq!(after(won, [Act::LeaveLink]).progress_over(None), "started\tmine");
+}
+
+#[test]
+fn the_copy_has_its_assumptions_as_comments() {
+    let copied = ending::copied(&data(), "Safe.", "UPDATE t SET a = 1;");
+    let (comment, script) = copied.split_once("\n\n").expect("it has both");
+    assert!(comment.lines().all(|line| line.starts_with("-- ")), "{comment}");
+    assert!(comment.contains("-- Safe.") && comment.contains("row count"), "{comment}");
+    assert_eq!(script, "UPDATE t SET a = 1;\n");
+}

@@ -1,0 +1,251 @@
+//! Reads a challenge as its author writes it, and has the SQL checker judge its script and its fixes.
+
+use crate::{content::spot, problem::Problem};
+use fencelab::{explore::Answer, say, wording::Lang};
+use fencelab_lesson::{
+    Words,
+    challenge::{ChallengeView, Fix, Request, Table},
+};
+use fencelab_sql::{
+    Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, wording,
+};
+use serde::Deserialize;
+use std::{collections::BTreeSet, path::Path};
+
+/// Every challenge has these keys, so that they don't tell which of them its fixes need.
+const COMMON_KEYS: [&str; 10] = ["=", "<", "<=", ">", ">=", ",", "AND", "OR", "(", ")"];
+
+/// The contents of a challenge's file.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChallengeFile {
+    pub title: Words,
+    pub story: Words,
+    pub must: Words,
+    explain: Words,
+    #[serde(default)]
+    hints: Vec<Words>,
+    #[serde(default)]
+    faults: Vec<String>,
+    sql: String,
+    fixes: Vec<FixFile>,
+}
+
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FixFile {
+    title: Words,
+    script: String,
+}
+
+/// A challenge whose script is broken, and whose fixes are safe.
+#[derive(Clone)]
+pub struct Challenge {
+    pub id: String,
+    pub written: ChallengeFile,
+    exercise: Exercise,
+    setup_and_script: [String; 2],
+    tables: Vec<Table>,
+    /// The words of the script and its fixes.
+    words: BTreeSet<String>,
+    /// About the script, and then about each fix.
+    reports: Vec<Report>,
+}
+
+fn problem(say: impl Fn(Lang) -> String) -> Problem {
+    Words::of(say).into()
+}
+
+fn unreadable(mistake: &Mistake, text: &str) -> Problem {
+    let line = text.lines().nth(mistake.line as usize - 1).unwrap_or_default().trim();
+    problem(|lang| {
+        let (message, help) = (mistake.message(lang), mistake.help(lang));
+        say!(lang, zh: "“{line}”：{message}：{help}", en: "`{line}`: {message}: {help}")
+    })
+}
+
+impl ChallengeFile {
+    /// Tries every order of the script and of each fix.
+    ///
+    /// # Errors
+    /// The first mistake, with its place in `file`.
+    pub fn judge(self, id: &str, file: &Path) -> Result<Challenge, Problem> {
+        let at = |path: &'static str| move |problem: Problem| problem.at(spot::of(file, path));
+        let settings = self.settings().map_err(at("faults"))?;
+        let exercise = Exercise::parse(&self.sql)
+            .map_err(|mistake| unreadable(&mistake, &self.sql))
+            .map_err(at("sql"))?;
+        let setup_and_script = self.setup_and_script().map_err(at("sql"))?;
+        let report = self.broken(&exercise, settings).map_err(at("sql"))?;
+        let tables = report.example.iter().flat_map(|example| &example.tables).map(shown).collect();
+        let mut reports = vec![report];
+        let mut words: BTreeSet<_> = exercise.script.words().into_iter().flatten().collect();
+        for fix in &self.fixes {
+            let (script, report) = self.safe(fix, &exercise, settings).map_err(at("fixes"))?;
+            words.extend(script.words().into_iter().flatten());
+            reports.push(report);
+        }
+        if self.fixes.is_empty() {
+            return Err(at("fixes")(Problem::new(
+                "nothing shows that it can be won: add [[fixes]] with a title and a script",
+                "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
+            )));
+        }
+        let id = id.to_owned();
+        Ok(Challenge { id, written: self, exercise, setup_and_script, tables, words, reports })
+    }
+
+    fn settings(&self) -> Result<Settings, Problem> {
+        Settings::default().with_one_fault(&self.faults).ok_or_else(|| {
+            Problem::new(
+                "a challenge's faults are \"crash\" and \"reply-lost\"",
+                "SQL关卡的faults只能是\"crash\"和\"reply-lost\"",
+            )
+        })
+    }
+
+    fn setup_and_script(&self) -> Result<[String; 2], Problem> {
+        setup_and_script(&self.sql).ok_or_else(|| {
+            Problem::new(
+                "the script shares a line with a worker or with `-- result`: give it lines of its own",
+                "脚本和worker或`-- result`写在了同一行：请分行写",
+            )
+        })
+    }
+
+    fn broken(&self, exercise: &Exercise, settings: Settings) -> Result<Report, Problem> {
+        let report =
+            check(exercise, None, settings).map_err(|mistake| unreadable(&mistake, &self.sql))?;
+        if report.answer == Answer::Broken {
+            return Ok(report);
+        }
+        Err(problem(|lang| {
+            let answer = wording::answer(&report, lang);
+            say!(lang,
+                zh: "读者要从一个会出错的脚本开始，可是没有顺序能弄坏它。{answer}",
+                en: "readers have to start from a broken script, but no order breaks this one. {answer}")
+        }))
+    }
+
+    fn safe(
+        &self,
+        fix: &FixFile,
+        exercise: &Exercise,
+        settings: Settings,
+    ) -> Result<(Script, Report), Problem> {
+        let explain = |mistake: Mistake| {
+            unreadable(&mistake, if mistake.is_in_exercise { &self.sql } else { &fix.script })
+        };
+        let script = Script::parse(&fix.script).map_err(explain)?;
+        let report = check(exercise, Some(&script), settings).map_err(explain)?;
+        if report.answer == Answer::Safe {
+            return Ok((script, report));
+        }
+        Err(problem(|lang| {
+            let (title, answer) = (fix.title.in_lang(lang), wording::answer(&report, lang));
+            say!(lang, zh: "“{title}”这个改法不安全。{answer}", en: "the fix “{title}” isn't safe. {answer}")
+        }))
+    }
+
+    /// Each text for readers, with the key that leads to it.
+    pub fn texts(&self) -> Vec<(&'static str, &Words)> {
+        let mut texts = vec![
+            ("title", &self.title),
+            ("story", &self.story),
+            ("must", &self.must),
+            ("explain", &self.explain),
+        ];
+        texts.extend(self.hints.iter().map(|hint| ("hints", hint)));
+        texts.extend(self.fixes.iter().map(|fix| ("fixes", &fix.title)));
+        texts
+    }
+}
+
+fn check(
+    exercise: &Exercise,
+    answer: Option<&Script>,
+    settings: Settings,
+) -> Result<Report, Mistake> {
+    fencelab_sql::check(&mut Sqlite::new()?, exercise, answer, settings)
+}
+
+fn shown(fencelab_sql::Table { name, rows }: &fencelab_sql::Table) -> Table {
+    let cells = rows.rows.iter().map(|row| row.iter().map(ToString::to_string).collect());
+    Table {
+        name: name.clone(),
+        columns: rows.columns.clone(),
+        rows: cells.collect(),
+        differs: Vec::new(),
+    }
+}
+
+fn request(Worker { name, values }: &Worker) -> Request {
+    let values: Vec<_> = values.iter().map(|(name, value)| format!(":{name} = {value}")).collect();
+    Request { worker: name.clone(), values: values.join(", ") }
+}
+
+impl Challenge {
+    /// What a page gets.
+    pub fn view(&self, lang: Lang) -> ChallengeView {
+        let written = &self.written;
+        let text = |words: &Words| words.in_lang(lang).to_owned();
+        let fix = |fix: &FixFile| Fix { title: text(&fix.title), script: fix.script.trim().into() };
+        let [setup, script] = self.setup_and_script.clone();
+        let names = self.names();
+        ChallengeView {
+            id: self.id.clone(),
+            title: text(&written.title),
+            story: text(&written.story),
+            must: text(&written.must),
+            explain: text(&written.explain),
+            hints: written.hints.iter().map(text).collect(),
+            exercise: written.sql.clone(),
+            faults: written.faults.clone(),
+            setup,
+            tables: self.tables.clone(),
+            requests: self.exercise.workers.iter().map(request).collect(),
+            script,
+            keywords: self.keywords(&names),
+            names,
+            fixes: written.fixes.iter().map(fix).collect(),
+        }
+    }
+
+    /// A phone shows only the first few, so the token and the last columns, such as a fence, come first.
+    fn names(&self) -> Vec<String> {
+        let mut all = vec![":token".to_owned()];
+        all.extend(self.tables.iter().flat_map(|table| table.columns.iter().rev()).cloned());
+        let values = self.exercise.workers.iter().flat_map(|worker| worker.values.keys());
+        all.extend(values.map(|name| format!(":{name}")));
+        all.extend(self.words.iter().filter(|word| word.starts_with(':')).cloned());
+        all.extend(self.tables.iter().map(|table| table.name.clone()));
+        let mut seen = BTreeSet::new();
+        all.retain(|name| seen.insert(name.clone()));
+        all
+    }
+
+    /// With these and the names, each fix can be typed. They're sorted, so that their order gives nothing away.
+    fn keywords(&self, names: &[String]) -> Vec<String> {
+        let is_other = |word: &&str| {
+            !COMMON_KEYS.contains(word) && names.iter().all(|name| name.as_str() != *word)
+        };
+        let others = self.words.iter().map(String::as_str).filter(is_other);
+        COMMON_KEYS.into_iter().chain([";"]).chain(others).map(str::to_owned).collect()
+    }
+
+    /// Its SQL file, and what its check assumes.
+    pub fn exercise(&self) -> (String, Settings) {
+        (self.written.sql.clone(), self.reports[0].settings)
+    }
+
+    /// A line about the script, and one about each fix, for authors.
+    pub fn summaries(&self, lang: Lang) -> Vec<String> {
+        let titles = self.written.fixes.iter().map(|fix| fix.title.in_lang(lang));
+        let starts = titles.map(|title| say!(lang, zh: "改法“{title}”：", en: "fix “{title}”: "));
+        let starts = [String::new()].into_iter().chain(starts);
+        starts
+            .zip(&self.reports)
+            .map(|(start, report)| start + &wording::answer(report, lang))
+            .collect()
+    }
+}
