@@ -8,7 +8,7 @@ use crate::ui::{
 };
 use fencelab::say;
 use js_sys::Object;
-use std::rc::Rc;
+use std::{cmp::Ordering, rc::Rc};
 use wasm_bindgen::{JsValue, closure::Closure};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -69,11 +69,10 @@ pub fn buttons(parts: &Parts) -> Html {
             ask(parts),
         )
     };
-    let hints = data.challenge.hints.len();
-    let hint = if state.hints < hints {
-        say!(lang, zh: "提示", en: "Hint")
-    } else {
-        say!(lang, zh: "看一种答案", en: "Show a solution")
+    let hint = match state.hints.cmp(&data.challenge.hints.len()) {
+        Ordering::Less => say!(lang, zh: "提示", en: "Hint"),
+        Ordering::Equal => say!(lang, zh: "看一种答案", en: "Show a solution"),
+        Ordering::Greater => say!(lang, zh: "收起提示", en: "Hide the hints"),
     };
     html! { <>{ check }{ parts.button("hint", hint, Act::Hint) }</> }
 }

@@ -23,6 +23,7 @@ pub enum Act {
     /// Shows this many events of the order that breaks it.
     Replay(usize),
     EndReplay,
+    /// Shows the next hint, then a solution, and then none.
     Hint,
     /// Goes back to the challenge's script, or undoes that.
     Restart,
@@ -156,6 +157,7 @@ impl Reducible for State {
             Act::Hear(_) => state.has_news = false,
             Act::Replay(shown) => state.replayed = shown.min(state.events()),
             Act::EndReplay => state.stage = Stage::Edit,
+            Act::Hint if state.hints > state.data.challenge.hints.len() => state.hints = 0,
             Act::Hint => state.hints += 1,
             Act::Restart => state.restart(),
             Act::LeaveLink => {
