@@ -1,6 +1,7 @@
 //! An order that goes wrong, statement by statement.
 
 use crate::{
+    clue::{Clue, clue},
     contents::{Content, Halt, START},
     database::{Rows, Table},
     model::{Action, WorkerState, Workers, content, is_same, next_token},
@@ -26,6 +27,8 @@ pub struct Example {
     pub other_order: Option<Vec<String>>,
     /// What to tell first.
     pub cause: Cause,
+    /// What to tell next.
+    pub clue: Option<Clue>,
 }
 
 /// Something that a worker does, or that happens to it.
@@ -106,13 +109,19 @@ pub(crate) fn example(
     way: &[Action],
     in_turn: Option<&Serial>,
 ) -> Result<Example, Halt> {
-    let mut replay =
-        Replay { state: model.start(), model, events: Vec::new(), holder: None, content: START };
+    let mut replay = Replay {
+        state: model.start(),
+        model,
+        events: Vec::new(),
+        holder: None,
+        content: START,
+        changes_result: Vec::new(),
+    };
     for action in way {
         replay.note(*action)?;
         replay.model.perform(&mut replay.state, *action)?;
     }
-    let Replay { model, state, events, .. } = replay;
+    let Replay { model, state, events, changes_result, .. } = replay;
     let result = model.result(content(&state))?.to_vec();
     let names = |workers: &[usize]| -> Vec<_> {
         workers.iter().map(|worker| model.workers[*worker].name.clone()).collect()
@@ -130,7 +139,7 @@ pub(crate) fn example(
     let wrong_success = names(&model.unexplained_successes(&state, closest)).into_iter().next();
     let cause = match wrong_success.filter(|_| is_same(&closest.result, &result)) {
         Some(worker) => Cause::WrongSuccess(worker),
-        None => cause(&events, &names(&closest.succeeded), in_turn.is_some()),
+        None => cause(&events, &changes_result, &names(&closest.succeeded), in_turn.is_some()),
     };
     let fits = |serial: &&Serial| {
         is_same(&serial.result, &result) && model.unexplained_successes(&state, serial).is_empty()
@@ -141,8 +150,10 @@ pub(crate) fn example(
         .find(fits)
         .filter(|_| in_turn.is_none())
         .map(|serial| names(&serial.order));
+    let tables = model.contents.rows(START);
     Ok(Example {
-        tables: model.contents.rows(START),
+        clue: clue(&cause, &model.plan, &tables, &events),
+        tables,
         other_order,
         events,
         result,
@@ -162,14 +173,21 @@ fn last_grants(events: &[Event]) -> Vec<String> {
     workers
 }
 
-/// A fault says most, and then a late write. `should_succeed` are the workers that the exercise's script lets succeed.
-fn cause(events: &[Event], should_succeed: &[String], is_in_turn: bool) -> Cause {
+/// A fault says most, and then a late write: if possible, one that changes the result. `should_succeed` are the workers that the
+/// exercise's script lets succeed.
+fn cause(
+    events: &[Event],
+    changes_result: &[bool],
+    should_succeed: &[String],
+    is_in_turn: bool,
+) -> Cause {
     let mut late_write = None;
+    let mut harmful_write = None;
     let mut always_rejected = None;
     let mut expired = Vec::new();
     let mut is_second_try = false;
     let mut last_line = 0;
-    for Event { worker, kind, .. } in events {
+    for (Event { worker, kind, .. }, changes_result) in events.iter().zip(changes_result) {
         match *kind {
             EventKind::AnswerLost => return Cause::LostAnswer(worker.clone(), last_line),
             EventKind::Crashed => return Cause::Crash(worker.clone(), last_line),
@@ -178,7 +196,8 @@ fn cause(events: &[Event], should_succeed: &[String], is_in_turn: bool) -> Cause
             EventKind::Ran { line, writes, rows, .. } => {
                 last_line = line;
                 if writes && rows > 0 && !is_second_try && expired.contains(&worker) {
-                    late_write = Some(Cause::LateWrite(worker.clone(), line));
+                    let write = if *changes_result { &mut harmful_write } else { &mut late_write };
+                    *write = Some(Cause::LateWrite(worker.clone(), line));
                 }
             }
             EventKind::Rejected { .. }
@@ -189,7 +208,7 @@ fn cause(events: &[Event], should_succeed: &[String], is_in_turn: bool) -> Cause
             EventKind::Rejected { .. } | EventKind::Succeeded => {}
         }
     }
-    late_write.or(always_rejected).unwrap_or(if expired.is_empty() {
+    harmful_write.or(late_write).or(always_rejected).unwrap_or(if expired.is_empty() {
         Cause::Script
     } else {
         Cause::Pause
@@ -204,18 +223,25 @@ struct Replay<'r, 'w> {
     holder: Option<usize>,
     /// After the last event.
     content: Content,
+    /// For each event.
+    changes_result: Vec<bool>,
 }
 
 impl Replay<'_, '_> {
     fn add(&mut self, worker: usize, kind: EventKind) {
-        self.add_change(worker, kind, self.content);
+        self.changes_result.push(false);
+        let worker = self.model.workers[worker].name.clone();
+        self.events.push(Event { worker, kind, tables: None });
     }
 
     /// Adds an event after which the tables have this content.
-    fn add_change(&mut self, worker: usize, kind: EventKind, content: Content) {
+    fn add_change(&mut self, worker: usize, kind: EventKind, content: Content) -> Result<(), Halt> {
+        let before = self.model.result(self.content)?.to_vec();
+        self.changes_result.push(!is_same(&before, self.model.result(content)?));
         let tables = (content != self.content).then(|| self.model.contents.rows(content));
         self.content = content;
         self.events.push(Event { worker: self.model.workers[worker].name.clone(), kind, tables });
+        Ok(())
     }
 
     /// Adds the events of an action that is about to be performed.
@@ -297,10 +323,10 @@ impl Replay<'_, '_> {
             Some(_) => (step + 1 == plan.steps.len()).then_some(EventKind::Succeeded),
         };
         for (kind, content) in kinds.into_iter().zip(afterwards) {
-            self.add_change(worker, kind, content);
+            self.add_change(worker, kind, content)?;
         }
         if let Some(kind) = fault.or(ending) {
-            self.add_change(worker, kind, stepped.content);
+            self.add_change(worker, kind, stepped.content)?;
         }
         Ok(stepped.values.clone().map(|values| (stepped.content, values)))
     }

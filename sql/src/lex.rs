@@ -100,12 +100,48 @@ pub(crate) fn tokens(text: &str, first_line: u32) -> Result<Vec<Token>, Mistake>
     }
 }
 
+/// The same text, with the signs that a server expects in place of a Chinese keyboard's. Strings and comments keep theirs.
+///
+/// # Errors
+/// If a string or a comment is never closed, or a sign has no meaning.
+pub fn with_plain_signs(text: &str) -> Result<String, Mistake> {
+    let characters: Vec<char> = text.chars().collect();
+    let mut lexer = Lexer { rest: &characters, line: 1 };
+    let mut result = String::new();
+    loop {
+        let before = lexer.rest;
+        lexer.skip_space()?;
+        let blank = |letter: &char| {
+            if plain(*letter) == ' ' || *letter == '\u{3000}' { ' ' } else { *letter }
+        };
+        result.extend(lexer.taken_since(before).iter().map(blank));
+        let before = lexer.rest;
+        let Some(first) = before.first() else { return Ok(result) };
+        let line = lexer.line;
+        let (kind, text) = lexer.token().map_err(|problem| problem.at(line))?;
+        let written = lexer.taken_since(before);
+        match kind {
+            Kind::Comment => result += &format!("--{text}"),
+            Kind::Word | Kind::Value => result.extend(written.iter().copied().map(plain)),
+            Kind::Sign | Kind::String | Kind::QuotedName if first.is_ascii() => {
+                result.extend(written)
+            }
+            Kind::Sign | Kind::QuotedName => result += &text,
+            Kind::String => result += &Value::Text(text).to_string(),
+        }
+    }
+}
+
 struct Lexer<'t> {
     rest: &'t [char],
     line: u32,
 }
 
 impl Lexer<'_> {
+    fn taken_since<'b>(&self, before: &'b [char]) -> &'b [char] {
+        &before[..before.len() - self.rest.len()]
+    }
+
     fn sees(&self, text: &str) -> bool {
         let mut rest = self.rest.iter();
         text.chars().all(|wanted| rest.next().is_some_and(|next| plain(*next) == wanted))

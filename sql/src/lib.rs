@@ -6,6 +6,7 @@
 //! workers that run one after the other (`serial`).
 
 mod check;
+mod clue;
 mod contents;
 mod database;
 mod definition;
@@ -25,10 +26,12 @@ mod value;
 pub mod wording;
 
 pub use check::{Report, Settings, check};
+pub use clue::Clue;
 pub use database::{Access, Database, Description, Failure, Limit, Rows, Table};
 pub use doubt::{Doubt, DoubtKind};
 pub use example::{Cause, Event, EventKind, Example};
 pub use file::{Exercise, Script, Worker, setup_and_script};
+pub use lex::with_plain_signs;
 pub use mistake::Mistake;
 #[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;

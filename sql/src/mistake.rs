@@ -185,6 +185,14 @@ impl Mistake {
             {
                 say!(lang, zh: "前一条语句的结尾可能少了分号", en: "the statement before it may lack its semicolon")
             }
+            Problem::Syntax(word) if ["AND", "OR", "WHERE"].contains(&&*word.to_uppercase()) => {
+                say!(lang,
+                zh: "看看它前面：是不是多了分号或逗号，或者少了一个值",
+                en: "look just before it for a semicolon or a comma too many, or a missing value")
+            }
+            Problem::Syntax(word) if word.eq_ignore_ascii_case("ISNULL") => {
+                say!(lang, zh: "写成`列 IS NULL`", en: "write `column IS NULL`")
+            }
             Problem::Syntax(word) if word == "<" => {
                 say!(lang, zh: "如果这是MyBatis的XML，删掉标签，只留SQL", en: "if this is MyBatis' XML, remove the tags and keep the SQL")
             }
@@ -271,8 +279,8 @@ fn instead_of(words: &str, lang: Lang) -> String {
             en: "each order has to be repeatable, so there's no clock and no chance: in a table, remove the whole column; in the script, give each worker a value such as now = 100")
         }
         "ON DUPLICATE KEY UPDATE" => say!(lang,
-            zh: "改写成`ON CONFLICT (id) DO UPDATE SET … WHERE …`，或者先把这一行插好，再用UPDATE",
-            en: "write `ON CONFLICT (id) DO UPDATE SET … WHERE …`, or insert the row beforehand and use UPDATE"),
+            zh: "只想跳过重复的行，用`INSERT IGNORE`；要更新它，写`ON CONFLICT (唯一的列) DO UPDATE SET … WHERE …`",
+            en: "to skip a duplicate, use `INSERT IGNORE`; to update it, write `ON CONFLICT (key) DO UPDATE SET … WHERE …`"),
         "::" => {
             say!(lang, zh: "删掉这个类型转换，或者写`CAST(… AS 类型)`", en: "leave the cast out, or write `CAST(… AS type)`")
         }
@@ -284,7 +292,7 @@ fn instead_of(words: &str, lang: Lang) -> String {
             say!(lang, zh: "写`id INTEGER PRIMARY KEY`，它会自动编号", en: "write `id INTEGER PRIMARY KEY`, which numbers its rows by itself")
         }
         "ADD CONSTRAINT" | "ADD UNIQUE" | "ADD PRIMARY KEY" => {
-            say!(lang, zh: "唯一约束写成`CREATE UNIQUE INDEX 名字 ON 表 (列);`。其他约束写进CREATE TABLE，或者把条件写进WHERE", en: "for a unique key, write `CREATE UNIQUE INDEX name ON table (column);`; put any other constraint into CREATE TABLE, or its condition into WHERE")
+            say!(lang, zh: "唯一约束写成`CREATE UNIQUE INDEX 名字 ON 表 (列);`。其他约束写进CREATE TABLE，或者把条件写进WHERE", en: "for a unique key, write `CREATE UNIQUE INDEX name ON table (column)`; put any other constraint into CREATE TABLE, or its condition into WHERE")
         }
         "ALTER COLUMN" | "MODIFY COLUMN" => {
             say!(lang, zh: "加一个新列，或者用COALESCE处理NULL", en: "add a new column, or handle NULL with COALESCE")

@@ -164,6 +164,11 @@ impl Statement {
         self.find(words).is_some()
     }
 
+    /// Its first `WHERE`, and all that follows.
+    pub(crate) fn condition(&self) -> &[Token] {
+        &self.tokens[self.find("WHERE").unwrap_or(self.tokens.len())..]
+    }
+
     fn is_call(&self, place: usize) -> bool {
         self.tokens.get(place + 1).is_some_and(|next| next.is("("))
     }

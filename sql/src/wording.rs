@@ -2,6 +2,7 @@
 
 use crate::{
     check::{Report, Settings},
+    clue::Clue,
     database::Limit,
     doubt::{Doubt, DoubtKind},
     example::{Cause, EventKind, Example},
@@ -13,7 +14,8 @@ use fencelab::{printable::visible, say, wording::Lang};
 pub fn answer(report: &Report, lang: Lang) -> String {
     visible(&if let Some(example) = &report.example {
         let what = cause(&example.cause, lang);
-        say!(lang, zh: "可能出错：{what}", en: "It can go wrong: {what}")
+        let why = example.clue.as_ref().map(|found| clue(found, lang)).unwrap_or_default();
+        say!(lang, zh: "可能出错：{what}{why}", en: "It can go wrong: {what}{why}")
     } else if let Some(found) = &report.doubt {
         let why = doubt(found, lang);
         say!(lang, zh: "不能证明安全：{why}", en: "Not proved safe: {why}")
@@ -101,6 +103,17 @@ fn cause(cause: &Cause, lang: Lang) -> String {
         Cause::Script => say!(lang,
             zh: "即使没有人暂停，结果也是错的。",
             en: "the result is wrong even if nobody is paused."),
+    }
+}
+
+fn clue(clue: &Clue, lang: Lang) -> String {
+    match clue {
+        Clue::TokenNotStored => say!(lang,
+            zh: "它比较了令牌，可是从来没有哪一行存下过令牌。",
+            en: " It compares the token, but no row ever stores one."),
+        Clue::NullColumn(column) => say!(lang,
+            zh: "有的行里`{column}`是NULL，和NULL比较永远不成立。",
+            en: " `{column}` is NULL in some row, and a comparison with NULL is never true."),
     }
 }
 

@@ -30,13 +30,12 @@ test.describe("on a phone", () => {
     const { root } = await openChallenge(page, "en", "sql-price");
     await expect(root.locator("[name=check]")).toBeInViewport({ ratio: 1 });
     expect(loaded.filter((address) => address.includes("assets/sql")), "SQLite waits for an edit").toEqual([]);
-    await putCaretAfter(root, "id = :id");
     for (const name of ["AND", "fence", "<", ":token"]) await key(root, name).tap();
     await expect(field(root)).toBeFocused();
     await expect(field(root)).toHaveValue("UPDATE product\nSET price = :price\nWHERE id = :id AND fence < :token;");
     await check(root, "broken");
-    await expect(verdict(root)).toContainText("A's lease has expired, but its write on line 1 still gets through");
-    for (const [presses, row] of [[0, "100"], [4, "95"], [2, "90"]] as const) {
+    await expect(verdict(root)).toContainText("its write on line 1 still gets through. It compares the token, but no row ever stores one.");
+    for (const [presses, row] of [[0, "100"], [4, "95"], [3, "99"], [2, "90"]] as const) {
       for (let count = 0; count < presses; count += 1) await press(root, "next");
       await expect(firstRow(root)).toHaveText(["7", row, "0"]);
       await expect(root.locator(".fl-at-hand mark")).toHaveCount(presses > 0 ? 1 : 0);
@@ -46,9 +45,10 @@ test.describe("on a phone", () => {
     for (const part of [".fl-at-hand", ".fl-level-said"]) await expect(root.locator(part)).toBeInViewport({ ratio: 1 });
     await press(root, "edit");
     await putCaretAfter(root, ":price");
-    for (const name of [",", "fence", "=", ":token"]) await key(root, name).tap();
+    await page.keyboard.insertText("，");
+    for (const name of ["fence", "=", ":token"]) await key(root, name).tap();
     await check(root, "safe");
-    await expect(root.locator(".fl-sql-fixes > li"), "the one that isn't the reader's").toHaveCount(1);
+    await expect(root.locator(".fl-sql-fixes > li")).toHaveCount(2);
     await press(root, "copy");
     await expect(root.locator(".fl-level-side .fl-level-copied")).toHaveText("Copied.");
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^-- .*row count.*\n\nUPDATE product\nSET price = :price, fence = :token\n/s);

@@ -46,7 +46,7 @@ test("the browser's SQLite gives the command's JSON, also for odd values, mistak
     "SELECT zeroblob(1000000000)",
   ];
   const files = [...readdirSync(CASES).map(read).filter((text) => !text.startsWith("-- fixes")), ...scripts.map((script) => PRICE.replace(/UPDATE.*/, () => `${script};`))];
-  const replies = await askWorker(page, files.map((exercise) => ({ exercise, faults: ["crash", "reply-lost"] as Question["faults"], shortPauses: false, lang: "zh" })));
+  const replies = await askWorker(page, files.map((exercise) => ({ exercise, faults: ["crash", "reply-lost"], shortPauses: false, lang: "zh" })));
   for (const [place, input] of files.entries()) {
     const { stdout } = spawnSync(process.env["FENCELAB_CLI"] ?? "", ["explore", "-", "--json", "--faults=1", "--lang=zh"], { input, encoding: "utf8" });
     expect(replies[place]?.reply, input).toEqual(JSON.parse(stdout));

@@ -27,6 +27,9 @@ export function offerKeys(root: HTMLElement, signal: AbortSignal): void {
 
 // With the spaces that it needs there.
 function type(field: HTMLTextAreaElement, text: string): void {
+  // No statement begins with these, so they belong to the one before the caret.
+  const end = field.value.slice(0, field.selectionEnd).search(/;\s*$/);
+  if (end >= 0 && field.selectionStart === field.selectionEnd && ["AND", "OR"].includes(text)) field.setSelectionRange(end, end);
   const { value, selectionStart, selectionEnd } = field;
   const before = /[^\s(]$/.test(value.slice(0, selectionStart)) && !/^[,;)]/.test(text) ? " " : "";
   const after = /^[^\s,;)]/.test(value.slice(selectionEnd)) && text !== "(" ? " " : "";

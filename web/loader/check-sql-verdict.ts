@@ -10,6 +10,8 @@ export interface Verdict {
   help: string;
   // What the answer relies on.
   rules: string;
+  // The answer that was checked, to be copied.
+  runnable: string;
   // The line that it's about, from 0.
   line: number | null;
   example: Example | null;
@@ -32,7 +34,7 @@ const WORDS = {
 
 export function verdictOf(reply: Reply, lang: Lang): Verdict {
   const words = WORDS[lang];
-  const bare = { help: "", rules: "", line: null, example: null };
+  const bare = { help: "", rules: "", runnable: "", line: null, example: null };
   if ("error" in reply) {
     console.error(reply.error);
     return { ...bare, answer: "stopped", says: words.failed };
@@ -42,7 +44,7 @@ export function verdictOf(reply: Reply, lang: Lang): Verdict {
     if (inExercise) return { ...bare, answer: "mistake", says: words.noResult(message), help: words.keepTables };
     return { ...bare, answer: "mistake", says: words.mistake(line + 1, message), help, line };
   }
-  const { says, rules, example } = reply;
+  const { says, rules, example, runnable = "" } = reply;
   const answer = reply.answer === "nothing-to-break" ? "unproved" : reply.answer;
-  return { answer, says, help: "", rules, example, line: reply.doubt?.line ?? reply.limit?.line ?? null };
+  return { answer, says, help: "", rules, runnable, example, line: reply.doubt?.line ?? reply.limit?.line ?? null };
 }

@@ -1,7 +1,7 @@
 // Starts SQLite and the checker. Only the worker loads this. The names of its files begin with `sql`, which keeps them out of
 // the offline copy and of packages.
 
-import start, { check, limits } from "fencelab-sql-checker/sql-checker.js";
+import start, { check, limits, runnable } from "fencelab-sql-checker/sql-checker.js";
 import address from "fencelab-sql-checker/sql-checker_bg.wasm";
 import type { Checked, Question } from "./sql-worker";
 import { Sqlite, startSqlite } from "./sqlite";
@@ -12,7 +12,8 @@ export async function startEngine(): Promise<(question: Question) => Checked> {
   return ({ exercise, answer, faults, shortPauses, lang }) => {
     const sqlite = new Sqlite(library, allowed);
     try {
-      return JSON.parse(check(sqlite, exercise, answer, faults, shortPauses, lang)) as Checked;
+      const checked = JSON.parse(check(sqlite, exercise, answer, faults, shortPauses, lang)) as Checked;
+      return answer === undefined ? checked : { ...checked, runnable: runnable(answer) };
     } finally {
       sqlite.close();
     }

@@ -29,6 +29,8 @@ export interface Report {
   answer: "safe" | "broken" | "stopped" | "nothing-to-break";
   says: string;
   rules: string;
+  // The answer, with plain signs in place of a Chinese keyboard's.
+  runnable?: string;
   example: Example | null;
   doubt: { line: number } | null;
   limit: { line: number | null } | null;

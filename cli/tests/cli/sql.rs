@@ -234,7 +234,7 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
             "faults = [\"delay\"]\nhints =",
             ["(faults): a challenge's faults", "faults只能是"],
         ),
-        ("-- worker B", "-- B", ["two to four workers", "需要2到4个worker"]),
+        ("-- worker B", "-- worker B, D, E", ["two to four workers", "需要2到4个worker"]),
     ] {
         for (lang, told) in ["en", "zh"].into_iter().zip(told) {
             let (status, out) = check(&challenge.replacen(old, new, 1), lang);
@@ -255,6 +255,9 @@ fn the_challenges_catch_the_usual_slips() {
     for (challenge, script, result) in [
         ("13-sql-price", "UPDATE product SET price = :price WHERE id = :id AND fence < :token".to_owned(), "fail"),
         ("13-sql-price", format!("{price} fence < :token"), "fail"),
+        ("13-sql-price", format!("{price} id = :id AND fence < :token").replace("= :token", "= 41"), "fail"),
+        ("13-sql-price", format!("{price} id = :id AND fence < :token").replace("= :token", "= fence + :token"), "fail"),
+        ("13-sql-price", format!("UPDATE product SET fence = :token WHERE fence < :token; {price} id = :id AND fence = :token"), "fail"),
         ("13-sql-price", format!("{price} id = :id AND fence <> :token"), "fail"),
         ("13-sql-price", format!("{price} id = :id AND :token >= fence"), "pass"),
         ("14-sql-null", format!("{price} id = :id AND fence < :token"), "fail"),

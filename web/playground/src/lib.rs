@@ -15,6 +15,7 @@ mod quiz;
 mod still;
 mod ui;
 
+pub use challenge::{ChallengeData, ChallengeIsland, ChallengeProps};
 #[cfg(feature = "ssr")]
 pub use draw::picture::HandleId;
 pub use draw::{diagram, drawing::svg, layout, picture};

@@ -1,9 +1,8 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
-    challenge::{self, ChallengeIsland},
-    figure, lab, level, quiz,
+    ChallengeIsland, FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
+    challenge, figure, lab, level, quiz,
 };
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};

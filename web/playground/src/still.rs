@@ -1,9 +1,8 @@
 //! Renders islands as static HTML when the site is built.
 
 use crate::{
-    FigureIsland, FigureProps, LevelData, LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps,
-    TimelineIsland, TimelineProps,
-    challenge::{ChallengeData, ChallengeIsland, ChallengeProps},
+    ChallengeData, ChallengeIsland, ChallengeProps, FigureIsland, FigureProps, LevelData,
+    LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps, TimelineIsland, TimelineProps,
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::challenge::ChallengeView;

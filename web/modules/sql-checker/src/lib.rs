@@ -6,7 +6,7 @@ mod database;
 
 use database::{Browser, Sqlite};
 use fencelab::wording::Lang;
-use fencelab_sql::{Exercise, Limit, Script, Settings, json};
+use fencelab_sql::{Exercise, Limit, Script, Settings, json, with_plain_signs};
 use wasm_bindgen::prelude::*;
 
 /// What `sqlite.ts` has to enforce.
@@ -65,4 +65,11 @@ pub fn check(
         Ok(report) => json::report(&report, lang),
         Err(mistake) => json::unreadable(&mistake, lang),
     })
+}
+
+/// A script as it can be copied to a server. One that can't be read stays as it is.
+#[wasm_bindgen]
+#[must_use]
+pub fn runnable(script: String) -> String {
+    with_plain_signs(&script).unwrap_or(script)
 }

@@ -7,10 +7,9 @@ use yew::prelude::*;
 
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
-    let says = state.verdict.as_ref().map_or("", |verdict| &verdict.says);
+    let text = state.verdict.as_ref().map(|verdict| copied(data, &verdict.says, &verdict.runnable));
     let label = say!(lang, zh: "复制脚本", en: "Copy the script");
-    let copy =
-        parts.asking("copy", label, "fencelab-level-copy", copied(data, says, &state.script));
+    let copy = parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default());
     let Some(home) = &data.home else { return copy };
     let (path, label) = match data.next.as_str() {
         "" => (String::new(), say!(lang, zh: "全部关卡 →", en: "All levels →")),
@@ -47,8 +46,8 @@ fn is_same(one: &str, other: &str) -> bool {
 
 fn row_counts(lang: Lang) -> String {
     say!(lang,
-        zh: "你的代码要检查每条语句的行数：是0行，或者违反了约束，就回滚并停止，不要报告成功。MySQL要数匹配的行：Java驱动默认如此，其他驱动要设置`CLIENT_FOUND_ROWS`。",
-        en: "Your code has to check each statement's row count. At 0 rows or a violated constraint, roll back and stop, and don't report success. On MySQL, count matched rows: Java's driver does, and others need `CLIENT_FOUND_ROWS`.")
+        zh: "只试了这一关的行和请求。你的代码要检查每条语句的行数：是0行，或者违反了约束，就回滚并停止，不要报告成功。MySQL要数匹配的行：Java驱动默认如此，其他驱动要设置`CLIENT_FOUND_ROWS`。",
+        en: "Only this level's rows and requests were tried. Your code has to check each statement's row count. At 0 rows or a violated constraint, roll back and stop, and don't report success. On MySQL, count matched rows: Java's driver does, and others need `CLIENT_FOUND_ROWS`.")
 }
 
 /// The script, below a comment on what was checked and what it assumes.
@@ -59,7 +58,7 @@ pub fn copied(
 ) -> String {
     let title = &challenge.title;
     let comment = [
-        say!(lang, zh: "来自Fencelab的关卡“{title}”，只检查了那里的表和请求。", en: "From the Fencelab level “{title}”. Only its tables and requests were checked."),
+        say!(lang, zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”."),
         says.to_owned(),
         row_counts(*lang),
         say!(lang,

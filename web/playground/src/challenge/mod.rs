@@ -49,7 +49,8 @@ pub struct ChallengeData {
 }
 
 impl ChallengeData {
-    #[cfg(any(feature = "ssr", test))]
+    /// For static HTML.
+    #[must_use]
     pub fn still(challenge: ChallengeView, lang: Lang) -> Self {
         Self {
             lang,
@@ -63,9 +64,10 @@ impl ChallengeData {
     }
 }
 
-/// They never change, so comparing pointers is enough.
+/// The properties of a challenge. They never change, so comparing pointers is enough.
 #[derive(Clone, Properties)]
 pub struct ChallengeProps {
+    /// The content.
     pub data: Rc<ChallengeData>,
 }
 
@@ -106,6 +108,7 @@ impl Parts<'_> {
     }
 }
 
+/// A challenge.
 #[component]
 pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
     let data = &*props.data;

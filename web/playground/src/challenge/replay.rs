@@ -71,16 +71,28 @@ pub fn order(parts: &Parts) -> Html {
         html! { <li data-kind={event.kind.clone()} aria-current={current}>{ told(event) }</li> }
     });
     let side = |title: String, result: &[Table]| {
-        html! { <div><b>{ title }</b>{ tables::view(result, true) }</div> }
+        let shown = telling(example).map(|place| tables::view(&result[place..=place], true));
+        html! { <div><b>{ title }</b>{ each(shown) }</div> }
     };
     html! {
         <>
             <p class="fl-level-said" role="status" data-over={(events.len() == example.events.len()).then_some("")}>{ now }</p>
             <div class="fl-sql-results">
                 { side(say!(lang, zh: "最后的结果", en: "How it ends"), &example.result) }
-                { side(say!(lang, zh: "锁一直有效时", en: "If the lock had held"), &example.right) }
+                { side(say!(lang, zh: "正确的结果", en: "How it should end"), &example.right) }
             </div>
             <ol class="fl-sql-order">{ each(all) }</ol>
         </>
     }
+}
+
+/// The places of the result's tables that are wrong or, if none is, of the first.
+fn telling(Example { result, right, .. }: &Example) -> impl Iterator<Item = usize> {
+    let is_right = result.iter().zip(right).all(|(result, right)| result.rows == right.rows);
+    let pairs = result.iter().zip(right).enumerate();
+    pairs
+        .filter(move |(place, (result, right))| {
+            result.rows != right.rows || is_right && *place == 0
+        })
+        .map(|(place, _)| place)
 }

@@ -1,3 +1,5 @@
+//! The state of a challenge, and what is copied from it.
+
 use super::{
     ChallengeData, ending,
     state::{Act, Stage, State},

@@ -20,6 +20,8 @@ pub struct Verdict {
     pub says: String,
     /// The way out of a mistake.
     pub help: String,
+    /// The script, with the signs that a server expects.
+    pub runnable: String,
     /// The line that it's about, from 0.
     pub line: Option<usize>,
     /// If it's broken.
@@ -52,6 +54,7 @@ impl Verdict {
             answer: text(object, "answer")?,
             says: text(object, "says")?,
             help: text(object, "help")?,
+            runnable: text(object, "runnable")?,
             line: line(object, "line"),
             example: example(&field(object, "example")?).ok(),
         })
