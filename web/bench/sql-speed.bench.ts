@@ -3,12 +3,12 @@ import { expect, test } from "@playwright/test";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { check, openChallenge } from "../e2e/challenge";
-import { CHALLENGES } from "../e2e/level";
+import type { Challenge } from "../e2e/challenge";
 import { askWorker, CASES, labelledCases } from "../e2e/sql";
 import type { Question } from "../loader/sql-worker";
 import { Table } from "./figures";
 
+const SITE = new URL("../../target/site/", import.meta.url);
 const STUDENTS = 800;
 
 test("i: SQL scripts", async ({ page }, { outputDir }) => {
@@ -37,14 +37,18 @@ test("i: SQL scripts", async ({ page }, { outputDir }) => {
 
 // Chromium slows down only a page's own thread. So the checker is timed there, and the page's part while the worker answers.
 test("j: challenges, slowed down 4 times", async ({ page }) => {
-  const engine = readdirSync(new URL("../../target/site/assets/", import.meta.url)).find((name) => name.startsWith("sql-engine"));
+  const engine = readdirSync(new URL("assets/", SITE)).find((name) => name.startsWith("sql-engine"));
   const browser = await page.context().newCDPSession(page);
   const table = new Table("(j) challenges, slowed down 4 times");
-  for (const id of CHALLENGES) {
-    const { root, challenge } = await openChallenge(page, "en", id);
-    const { exercise, faults, script, fixes } = challenge;
+  for (const id of readdirSync(new URL("en/levels/", SITE)).filter((name) => name.startsWith("sql-"))) {
+    const data = /<script type="application\/json">(.*?)<\/script>/.exec(readFileSync(new URL(`en/levels/${id}/index.html`, SITE), "utf8"))?.[1];
+    const { exercise, faults, script, fixes } = (JSON.parse(data ?? "") as { challenge: Challenge }).challenge;
     const questions = [{ script }, ...fixes].map(({ script }): Question => ({ exercise, answer: script, faults, shortPauses: false, lang: "en" }));
-    await check(root, "safe", fixes[0].script);
+    await page.goto(`/en/levels/${id}/`);
+    const root = page.locator("[data-awake] .fl-challenge");
+    await root.locator("textarea").fill(fixes[0].script);
+    // This one waits for SQLite to load.
+    await root.evaluate(timeButton);
     await root.locator("textarea").fill(script);
     await browser.send("Emulation.setCPUThrottlingRate", { rate: 4 });
     table.spread(`${id}: from the button to the replay`, [await root.evaluate(timeButton)]);

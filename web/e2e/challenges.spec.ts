@@ -35,13 +35,13 @@ test.describe("on a phone", () => {
     await expect(field(root)).toHaveValue("UPDATE product\nSET price = :price\nWHERE id = :id AND fence < :token;");
     await check(root, "broken");
     await expect(verdict(root)).toContainText("its write on line 1 still gets through. It compares the token, but no row ever stores one.");
-    for (const [presses, row] of [[0, "100"], [4, "95"], [3, "99"], [2, "90"]] as const) {
+    for (const [presses, row] of [[0, "100"], [2, "90"], [5, "99"], [2, "95"]] as const) {
       for (let count = 0; count < presses; count += 1) await press(root, "next");
       await expect(firstRow(root)).toHaveText(["7", row, "0"]);
       await expect(root.locator(".fl-at-hand mark")).toHaveCount(presses > 0 ? 1 : 0);
     }
     await expect(root.locator(".fl-running")).toHaveCount(3);
-    await expect(root.locator(".fl-level-said")).toContainText("UPDATE product SET price = 90 WHERE id = 7 AND fence < 41");
+    await expect(root.locator(".fl-level-said")).toContainText("UPDATE product SET price = 95 WHERE id = 7 AND fence < 42");
     for (const part of [".fl-at-hand", ".fl-level-said"]) await expect(root.locator(part)).toBeInViewport({ ratio: 1 });
     await press(root, "edit");
     await putCaretAfter(root, ":price");
