@@ -1,6 +1,7 @@
 //! Checks a script against an exercise, and decides what the answer is.
 
 use crate::{
+    clue::{Clue, clue},
     contents::{Contents, Halt, START, run_once, save},
     database::{Database, Limit},
     doubt::{Doubt, DoubtKind},
@@ -8,6 +9,7 @@ use crate::{
     file::{Exercise, Script},
     mistake::Mistake,
     model::{Trouble, WRONG, Workers, is_same},
+    plan::Plan,
     serial::serials,
 };
 use fencelab::explore::{Answer, search::search};
@@ -66,6 +68,8 @@ pub struct Report {
     pub states: u32,
     /// If it's broken: an order that needs no pause and no fault, if possible.
     pub example: Option<Example>,
+    /// The slip that the example points to.
+    pub clue: Option<Clue>,
     /// It's broken, but only if a lease expires while its worker is running.
     pub needs_long_pause: bool,
     /// Why it's not proved.
@@ -78,6 +82,14 @@ pub struct Report {
     pub result_never_changes: bool,
     /// What was assumed.
     pub settings: Settings,
+}
+
+impl Report {
+    fn break_with(&mut self, example: Example, plan: &Plan) {
+        self.answer = Answer::Broken;
+        self.clue = clue(&example, plan);
+        self.example = Some(example);
+    }
 }
 
 /// Tries every order of the exercise's workers. They run `answer` or, without one, the exercise's own script. `database` has
@@ -95,6 +107,7 @@ pub fn check(
         answer: Answer::Stopped,
         states: 0,
         example: None,
+        clue: None,
         needs_long_pause: false,
         doubt: None,
         limit: None,
@@ -131,8 +144,7 @@ fn fill(
     let plan = contents.plan(script, &exercise.workers)?;
     let mut model = Workers::new(contents, plan, &exercise.workers, &serials, &queries);
     if let Some((way, serial)) = model.wrong_in_turn()? {
-        report.example = Some(example(&mut model, &way, Some(serial))?);
-        report.answer = Answer::Broken;
+        report.break_with(example(&mut model, &way, Some(serial))?, &model.plan);
         return Ok(());
     }
     for trouble in troubles(report.settings) {
@@ -146,8 +158,7 @@ fn fill(
             });
         report.states = searched.states;
         if let Some(way) = wrong {
-            report.example = Some(example(&mut model, &way, None)?);
-            report.answer = Answer::Broken;
+            report.break_with(example(&mut model, &way, None)?, &model.plan);
             report.needs_long_pause = trouble.long_pauses;
             return Ok(());
         }

@@ -2,7 +2,7 @@
 
 use crate::{
     database::Table,
-    example::{Cause, Event, EventKind},
+    example::{Cause, Event, EventKind, Example},
     plan::Plan,
     statement::Statement,
     value::{TOKEN, Value},
@@ -17,8 +17,7 @@ pub enum Clue {
     NullColumn(String),
 }
 
-/// `start` has the tables before the events.
-pub(crate) fn clue(cause: &Cause, plan: &Plan, start: &[Table], events: &[Event]) -> Option<Clue> {
+pub(crate) fn clue(Example { cause, tables, events, .. }: &Example, plan: &Plan) -> Option<Clue> {
     let (Cause::LateWrite(_, line) | Cause::AlwaysRejected(_, line)) = cause else { return None };
     let mut statements = plan.steps.iter().flatten().map(|query| query.statement);
     let statement =
@@ -30,7 +29,7 @@ pub(crate) fn clue(cause: &Cause, plan: &Plan, start: &[Table], events: &[Event]
     let is_compared = |column: &&String| {
         statement.condition().iter().any(|token| token.name() == Some(column.to_lowercase()))
     };
-    let column = start.iter().flat_map(columns_with_null).find(is_compared)?;
+    let column = tables.iter().flat_map(columns_with_null).find(is_compared)?;
     (!handles_null).then(|| Clue::NullColumn(column.clone()))
 }
 

@@ -1,7 +1,6 @@
 //! An order that goes wrong, statement by statement.
 
 use crate::{
-    clue::{Clue, clue},
     contents::{Content, Halt, START},
     database::{Rows, Table},
     model::{Action, WorkerState, Workers, content, is_same, next_token},
@@ -27,8 +26,6 @@ pub struct Example {
     pub other_order: Option<Vec<String>>,
     /// What to tell first.
     pub cause: Cause,
-    /// What to tell next.
-    pub clue: Option<Clue>,
 }
 
 /// Something that a worker does, or that happens to it.
@@ -150,10 +147,8 @@ pub(crate) fn example(
         .find(fits)
         .filter(|_| in_turn.is_none())
         .map(|serial| names(&serial.order));
-    let tables = model.contents.rows(START);
     Ok(Example {
-        clue: clue(&cause, &model.plan, &tables, &events),
-        tables,
+        tables: model.contents.rows(START),
         other_order,
         events,
         result,

@@ -14,7 +14,7 @@ use fencelab::{printable::visible, say, wording::Lang};
 pub fn answer(report: &Report, lang: Lang) -> String {
     visible(&if let Some(example) = &report.example {
         let what = cause(&example.cause, lang);
-        let why = example.clue.as_ref().map(|found| clue(found, lang)).unwrap_or_default();
+        let why = report.clue.as_ref().map(|found| clue(found, lang)).unwrap_or_default();
         say!(lang, zh: "可能出错：{what}{why}", en: "It can go wrong: {what}{why}")
     } else if let Some(found) = &report.doubt {
         let why = doubt(found, lang);

@@ -30,7 +30,8 @@ export function kept(): Draft | undefined {
 
 export const toHash = (draft: Draft): string => LINK + pack(new TextEncoder().encode(JSON.stringify(draft)));
 
-export const isLink = (hash: string): boolean => hash.startsWith("#sql");
+// Of any version. A lesson's heading may begin with "SQL", too.
+export const isLink = (hash: string): boolean => /^#sql\d+(\.|$)/.test(hash);
 
 // `undefined` if the link is damaged. Never throws, because a hash can come from anywhere.
 export function fromHash(hash: string): Draft | undefined {

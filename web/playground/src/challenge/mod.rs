@@ -160,13 +160,10 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef, field: &NodeRef)
     let state = state.clone();
     let root = root.clone();
     let field = field.clone();
-    use_effect_with(state.turn, move |turn| {
+    use_effect_with(state.turn, move |_| {
         editor::fill(&field, &state.script);
-        if *turn == 0 {
-            return;
-        }
         let ChallengeData { lesson, challenge, .. } = &*state.data;
-        if state.own_script.is_none() {
+        if state.needs_saving {
             let key = progress_key(&challenge.id);
             let progress = state.progress_over(storage::load(&key).as_deref());
             set_saved.set(storage::save(&key, &progress));

@@ -50,6 +50,8 @@ pub struct State {
     pub turn: u32,
     /// Whether the last act has brought a right or a wrong answer.
     pub answer: Option<bool>,
+    /// The last act has changed the reader's draft or solved the challenge. Saving at other acts would undo another tab's work.
+    pub needs_saving: bool,
     /// The last act has brought something that the page has to show.
     pub has_news: bool,
 }
@@ -72,6 +74,7 @@ impl State {
             is_solved: stored.is_some_and(says_solved),
             turn: 0,
             answer: None,
+            needs_saving: false,
             has_news: false,
             data,
         }
@@ -91,6 +94,7 @@ impl State {
         self.is_checking = false;
         self.stage = Stage::Edit;
         self.discarded = None;
+        self.needs_saving = self.own_script.is_none();
         replace(&mut self.script, script)
     }
 
@@ -107,6 +111,7 @@ impl State {
         if is_attempt && self.stage != Stage::Edit {
             self.answer = Some(verdict.is_safe());
             self.is_solved |= verdict.is_safe();
+            self.needs_saving = verdict.is_safe();
         }
         self.verdict = Some(verdict);
         self.is_checking = false;
@@ -141,6 +146,7 @@ impl Reducible for State {
         let mut state = Rc::unwrap_or_clone(self);
         state.turn += 1;
         state.answer = None;
+        state.needs_saving = false;
         state.has_news = !matches!(act, Act::Edit(_) | Act::Check | Act::Replay(_) | Act::Hint);
         match act {
             Act::Edit(script) => {
@@ -161,8 +167,8 @@ impl Reducible for State {
             Act::Hint => state.hints += 1,
             Act::Restart => state.restart(),
             Act::LeaveLink => {
-                let own = state.own_script.take().unwrap_or_default();
-                state.edit(own);
+                state.edit(state.own_script.clone().unwrap_or_default());
+                state.own_script = None;
                 state.verdict = None;
             }
         }

@@ -68,6 +68,14 @@ fn a_draft_comes_back_whole_and_what_was_solved_stays_solved() {
 }
 
 #[test]
+fn only_an_edit_or_a_win_replaces_what_another_tab_has_saved() {
+    let edited = || after(fresh(), [edit("mine")]);
+    assert!(edited().needs_saving && after(edited(), [Act::Check, hear("safe")]).needs_saving);
+    assert!(!after(edited(), [Act::Hint]).needs_saving);
+    assert!(!after(edited(), [Act::Check, hear("broken")]).needs_saving);
+}
+
+#[test]
 fn a_restart_can_be_undone() {
     let restarted = after(fresh(), [edit("mine"), Act::Restart]);
     assert_eq!(restarted.script, "given");
@@ -79,6 +87,7 @@ fn a_link_changes_no_progress() {
     let data = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
     let won = after(State::new(Rc::new(data), Some("started\tmine")), [Act::Check, hear("safe")]);
     assert_eq!((&*won.script, won.stage, won.answer), ("theirs", Stage::Done, None));
+    assert!(!won.needs_saving && !after(won.clone(), [edit("more")]).needs_saving);
     assert_eq!(after(won, [Act::LeaveLink]).progress_over(None), "started\tmine");
 }
 

@@ -268,7 +268,7 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
         }
     }
     for filed in level::former_of(lesson, &book.levels, lang) {
-        spare.push(json!({ "id": filed.question_id(), "src": level_file(filed), "once": true }));
+        spare.push(json!({ "id": filed.question_id(), "src": level_file(filed), "once": !filed.is_challenge() }));
     }
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(Value::from(spare)) {} } }
 }
