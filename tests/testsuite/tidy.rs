@@ -239,7 +239,7 @@ fn components_never_write_markup_and_never_render_nothing() {
 
 /// The parts of the playground that its islands share, from bottom to top. Each may use only those
 /// before it.
-const SHARED_PARTS: [&str; 20] = [
+const SHARED_PARTS: [&str; 21] = [
     "ui/words",
     "ui/list",
     "ui/listing",
@@ -248,6 +248,7 @@ const SHARED_PARTS: [&str; 20] = [
     "ui/markup",
     "ui/translatable",
     "ui/fields",
+    "ui/onward",
     "ui/storage",
     "ui/hooks",
     "ui/share",

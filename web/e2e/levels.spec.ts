@@ -197,6 +197,20 @@ test("a lesson's level has the progress of the level's own page", async ({ page 
   await expect(root.locator("[data-right=true]")).toBeVisible();
 });
 
+test("in a lesson, a solved level leads to the next lesson, and the last one to the review", async ({ page }) => {
+  for (const [lesson, id, next] of [["02-timeline", "payout", "03-token"], ["08-remember", "gift-card", "review"]] as const) {
+    const level = await readLevel(page, "en", id);
+    await page.goto(`/en/${lesson}/`);
+    await page.locator("fencelab-level").scrollIntoViewIfNeeded();
+    const root = page.locator("[data-awake] .fl-level");
+    await solve(root, level);
+    await root.locator(".fl-onward").click();
+    await expect(page).toHaveURL(new RegExp(`/en/${next}/$`));
+  }
+  await page.locator("header").getByRole("link", { name: "Lessons" }).click();
+  await expect(page.locator("[data-lesson='01-two-executors']")).toBeInViewport();
+});
+
 test("a question links to its level, and the first figure loads nothing of levels", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));

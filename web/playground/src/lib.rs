@@ -25,7 +25,7 @@ pub use figure::sweep::sweep;
 pub use figure::warm_up::warm_up;
 pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
 pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
-pub use level::{LessonLink, LevelData, LevelIsland, LevelProps};
+pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;
 #[cfg(feature = "ssr")]
@@ -33,4 +33,4 @@ pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
 pub use still::{still_challenge, still_figure, still_level, still_quiz, still_timeline};
-pub use ui::words;
+pub use ui::{onward::Onward, words};

@@ -13,6 +13,7 @@ pub mod level_pages;
 pub mod lists;
 pub mod markdown;
 pub mod note;
+mod onward;
 pub mod package;
 pub mod page;
 pub mod place;

@@ -10,12 +10,7 @@ pub fn buttons(parts: &Parts) -> Html {
     let text = state.verdict.as_ref().map(|verdict| copied(data, &verdict.says, &verdict.runnable));
     let label = say!(lang, zh: "复制脚本", en: "Copy the script");
     let copy = parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default());
-    let Some(home) = &data.home else { return copy };
-    let (path, label) = match data.next.as_str() {
-        "" => (String::new(), say!(lang, zh: "全部关卡 →", en: "All levels →")),
-        next => (format!("{next}/"), say!(lang, zh: "下一关 →", en: "Next level →")),
-    };
-    html! { <>{ copy }<a class="fl-onward" href={format!("{home}levels/{path}")}>{ label }</a></> }
+    html! { <>{ copy }{ data.onward.view(data.home.as_deref(), "fl-onward") }</> }
 }
 
 /// Why it works, what the reader's own code has to do, and the fixes that the reader hasn't written.

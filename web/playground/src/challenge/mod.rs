@@ -16,6 +16,7 @@ use crate::ui::{
     list::each,
     listing,
     note::note,
+    onward::Onward,
     share::{announce_answer, tell},
     spans::with_code,
     storage,
@@ -38,8 +39,8 @@ pub struct ChallengeData {
     /// The lesson whose score it counts for.
     lesson: String,
     challenge: ChallengeView,
-    /// The id of the level after it. Empty for the last.
-    next: String,
+    /// Where a win leads.
+    onward: Onward,
     /// The address of the site's pages in this language. A package may not know it.
     home: Option<String>,
     /// The script in the page's address.
@@ -56,7 +57,7 @@ impl ChallengeData {
             lang,
             lesson: String::new(),
             challenge,
-            next: String::new(),
+            onward: Onward::default(),
             home: None,
             linked: None,
             still: true,

@@ -1,18 +1,21 @@
 //! Reads a challenge from a plain JavaScript object.
 
 use super::{ChallengeData, ChallengeProps, tables};
-use crate::ui::fields::{Read, field, lang, list, string, text};
+use crate::ui::{
+    fields::{Read, field, lang, list, string, text},
+    onward::Onward,
+};
 use fencelab_lesson::challenge::{ChallengeView, Fix, Request};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, challenge, next, home?, linked?}`, with a serialised [`ChallengeView`].
+/// `{lang, lesson, challenge, onward, home?, linked?}`, with a serialised [`ChallengeView`].
 pub fn read(object: &JsValue) -> Read<ChallengeProps> {
     let data = ChallengeData {
         lang: lang(object)?,
         lesson: text(object, "lesson")?,
         challenge: challenge(&field(object, "challenge")?)?,
-        next: text(object, "next")?,
+        onward: Onward::read(object, "onward")?,
         home: text(object, "home").ok(),
         linked: text(object, "linked").ok(),
         still: false,

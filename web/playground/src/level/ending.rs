@@ -1,6 +1,6 @@
 //! What a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
 
-use super::{LessonLink, Parts, copied, progress, state::Act, words};
+use super::{Parts, copied, progress, state::Act, words};
 use crate::ui::share::tell;
 use fencelab::say;
 use yew::prelude::*;
@@ -11,11 +11,12 @@ pub fn view(parts: &Parts) -> Html {
     let listing = state.listing(version);
     let code = copied::text(data, version, listing);
     let program = format!("# {}\n{}", level.must.in_lang(lang).replace('\n', " "), version.program);
+    let home = data.home.as_deref();
     let onward = match &version.pause {
         Some(pause) => html! {
-            <>{ parts.button("pause", words::if_paused(pause, lang), Act::Pause) }{ next_level(parts, "fl-aside") }</>
+            <>{ parts.button("pause", words::if_paused(pause, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
         },
-        None => next_level(parts, "fl-onward"),
+        None => data.onward.view(home, "fl-onward"),
     };
     html! {
         <>
@@ -31,34 +32,6 @@ pub fn view(parts: &Parts) -> Html {
                 <pre translate="no">{ &listing.helpers }</pre>
             </details>
         </>
-    }
-}
-
-/// Where to go after a long pause has broken the right code.
-pub fn after_pause(parts: &Parts) -> Html {
-    let Some(LessonLink { id, title }) = &parts.data.next_lesson else {
-        return next_level(parts, "fl-onward");
-    };
-    let label = say!(parts.lang, zh: "下一课：{title} →", en: "Next lesson: {title} →");
-    link(parts, &format!("{id}/"), "fl-onward", label)
-}
-
-fn next_level(parts: &Parts, class: &'static str) -> Html {
-    let lang = parts.lang;
-    match parts.data.next.as_str() {
-        "" => link(parts, "levels/", class, say!(lang, zh: "全部关卡 →", en: "All levels →")),
-        next => {
-            let label = say!(lang, zh: "下一关 →", en: "Next level →");
-            link(parts, &format!("levels/{next}/"), class, label)
-        }
-    }
-}
-
-/// A link to a page of the site, if its address is known.
-fn link(parts: &Parts, path: &str, class: &'static str, label: String) -> Html {
-    match &parts.data.home {
-        Some(home) => html! { <a {class} href={format!("{home}{path}")}>{ label }</a> },
-        None => html! { <span /> },
     }
 }
 

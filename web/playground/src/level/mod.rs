@@ -28,6 +28,7 @@ use crate::{
     ui::{
         list::each,
         note::note,
+        onward::Onward,
         share::{announce_answer, tell},
         storage,
         translatable::translatable,
@@ -49,10 +50,10 @@ pub struct LevelData {
     pub lesson: String,
     /// The level.
     pub level: Level,
-    /// The id of the level after it. Empty for the last.
-    pub next: String,
-    /// The lesson after the one that shows the level.
-    pub next_lesson: Option<LessonLink>,
+    /// Where a solved level leads.
+    pub onward: Onward,
+    /// Where it leads once a long pause has broken the right code.
+    pub after_pause: Onward,
     /// Whether this project's tests run its Python code.
     pub is_run: bool,
     /// The address of the site's pages in this language. A package may not know it.
@@ -61,14 +62,6 @@ pub struct LevelData {
     pub hash: String,
     /// Whether to render static HTML: the review, without working controls.
     pub still: bool,
-}
-
-/// A lesson that a level leads to.
-pub struct LessonLink {
-    /// The name of its page.
-    pub id: String,
-    /// Its title.
-    pub title: String,
 }
 
 /// The properties of a level. They never change, so comparing pointers is enough.

@@ -1,9 +1,12 @@
 //! Reads a level from a plain JavaScript object.
 
-use super::{LessonLink, LevelData, LevelProps};
+use super::{LevelData, LevelProps};
 use crate::{
     draw::layout::rounded,
-    ui::fields::{Read, field, lang, list, text, wrong},
+    ui::{
+        fields::{Read, field, lang, list, text, wrong},
+        onward::Onward,
+    },
 };
 use fencelab_lesson::{
     Words,
@@ -12,24 +15,20 @@ use fencelab_lesson::{
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, level, next, nextLesson?, isRun, hash, home?}`, with a serialised [`Level`].
+/// `{lang, lesson, level, onward, afterPause, isRun, hash, home?}`, with a serialised [`Level`].
 pub fn read(object: &JsValue) -> Read<LevelProps> {
     let data = LevelData {
         lang: lang(object)?,
         lesson: text(object, "lesson")?,
         level: level(&field(object, "level")?)?,
-        next: text(object, "next")?,
-        next_lesson: lesson_link(&field(object, "nextLesson")?).ok(),
+        onward: Onward::read(object, "onward")?,
+        after_pause: Onward::read(object, "afterPause")?,
         is_run: field(object, "isRun")?.is_truthy(),
         home: text(object, "home").ok(),
         hash: text(object, "hash")?,
         still: false,
     };
     Ok(LevelProps { data: Rc::new(data) })
-}
-
-fn lesson_link(object: &JsValue) -> Read<LessonLink> {
-    Ok(LessonLink { id: text(object, "id")?, title: text(object, "title")? })
 }
 
 fn level(object: &JsValue) -> Read<Level> {

@@ -99,7 +99,7 @@ fn replaying(parts: &Parts, position: &Position, all: usize) -> Html {
     };
     let is_over = parts.state.is_paused && position.is_broken;
     let onward = if is_over {
-        ending::after_pause(parts)
+        parts.data.after_pause.view(parts.data.home.as_deref(), "fl-onward")
     } else {
         html! { <span /> }
     };

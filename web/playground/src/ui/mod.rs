@@ -6,6 +6,7 @@ pub mod list;
 pub mod listing;
 pub mod markup;
 pub mod note;
+pub mod onward;
 pub mod share;
 pub mod spans;
 pub mod storage;

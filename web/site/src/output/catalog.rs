@@ -69,6 +69,10 @@ impl<'a> Catalog<'a> {
             author: plan.author,
             live: plan.live,
             langs: book.langs.clone(),
+            has_long_front: book.front().is_some_and(|front| {
+                book.langs.iter().all(|lang| front.prose(*lang).shown("lessons").next().is_some())
+            }),
+            has_levels: !book.levels.is_empty(),
             has_lab: book.shelf.is_some(),
             has_syntax: !book.syntax.is_empty(),
             has_teach: book.has_teach(),

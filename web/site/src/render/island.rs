@@ -8,7 +8,10 @@ use crate::{
         level::{self, Filed, LevelKind},
     },
     problem::Problem,
-    render::lang::{html_lang, pick},
+    render::{
+        lang::{html_lang, pick},
+        onward,
+    },
 };
 use fencelab::{
     timeline::parse,
@@ -16,8 +19,8 @@ use fencelab::{
 };
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task};
 use fencelab_playground::{
-    FigureProps, HandleId, LevelData, QuizData, Setup, TimelineProps, quiz_words, still_challenge,
-    still_figure, still_level, still_quiz, still_timeline,
+    FigureProps, HandleId, LevelData, Onward, QuizData, Setup, TimelineProps, quiz_words,
+    still_challenge, still_figure, still_level, still_quiz, still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -141,8 +144,8 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
             lang,
             lesson: lesson.to_owned(),
             level: (**level).clone(),
-            next: String::new(),
-            next_lesson: None,
+            onward: Onward::default(),
+            after_pause: Onward::default(),
             is_run: book.author == Author::Project,
             home: None,
             hash: String::new(),
@@ -166,24 +169,17 @@ fn level_file(filed: &Filed) -> String {
 }
 
 fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
-    let next = book.levels.iter().skip_while(|other| other.id() != filed.id()).nth(1);
-    let next = next.map_or("", Filed::id);
-    let level = match &filed.kind {
-        LevelKind::Review(level) => level,
-        LevelKind::Challenge(challenge) => {
-            return json!({ "lang": lang, "lesson": lesson, "challenge": challenge.view(lang), "next": next });
+    let onward = onward::after_win(filed, lesson, book, lang);
+    let mut data = json!({ "lang": lang, "lesson": lesson, "onward": onward });
+    match &filed.kind {
+        LevelKind::Challenge(challenge) => data["challenge"] = json!(challenge.view(lang)),
+        LevelKind::Review(level) => {
+            data["level"] = json!(level);
+            data["afterPause"] = onward::after_pause(filed, book, lang);
+            data["isRun"] = json!(book.author == Author::Project);
         }
-    };
-    let is_run = book.author == Author::Project;
-    let shows_it = |lesson: &&Lesson| {
-        !lesson.is_front() && lesson.prose(lang).shown("level").any(|id| id == level.id)
-    };
-    let next_lesson = book.lessons.iter().skip_while(|lesson| !shows_it(lesson)).nth(1);
-    let next_lesson =
-        next_lesson.map(|next| json!({ "id": next.id, "title": next.title.in_lang(lang) }));
-    json!({
-        "lang": lang, "lesson": lesson, "level": level, "next": next, "nextLesson": next_lesson, "isRun": is_run,
-    })
+    }
+    data
 }
 
 fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {

@@ -13,12 +13,14 @@ use maud::{Markup, html};
 /// The title and description of the list.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
-        Lang::Zh => {
-            ("代码闯关", "评审一段真实的代码，亲手弄坏它，再修好它。也有的代码本来就是对的。")
-        }
-        Lang::En => {
-            ("Levels", "Review real code, break it, and fix it. Some of it is right as it is.")
-        }
+        Lang::Zh => (
+            "代码闯关",
+            "评审一段真实的代码，亲手弄坏它，再修好它。有的代码本来就是对的，有的要你自己写SQL。",
+        ),
+        Lang::En => (
+            "Levels",
+            "Review real code, break it, and fix it. Some of it is right as it is, and some needs your own SQL.",
+        ),
     }
 }
 

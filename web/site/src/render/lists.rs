@@ -20,10 +20,13 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
     }
 }
 
+/// The id of the list of lessons. No heading gets one with a capital letter.
+pub const LESSONS_ID: &str = "Lessons";
+
 /// All lessons, for the front page.
 pub fn lessons(book: &Book, lang: Lang) -> Markup {
     html! {
-        ol.lessons {
+        ol.lessons id=(LESSONS_ID) {
             @for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
                 li data-lesson=(lesson.id) data-items=(listed(lesson, |it| &it.id)) data-beliefs=(listed(lesson, |it| &it.misconception))
                     data-levels=(level::shown_in(lesson, &book.levels, lang).map(Filed::id).collect::<Vec<_>>().join(" ")) {

@@ -4,6 +4,7 @@ use crate::{
     content::{book::Author, link::is_link},
     render::{
         lang::{html_lang, own_name, pick},
+        lists::LESSONS_ID,
         place::Place,
     },
 };
@@ -34,6 +35,9 @@ pub struct Site {
     /// Whether open pages reload when the site is built again.
     pub live: bool,
     pub langs: Vec<Lang>,
+    /// Whether the front page has more than the list of lessons, so that a link to that list helps.
+    pub has_long_front: bool,
+    pub has_levels: bool,
     pub has_lab: bool,
     /// Whether there is a syntax reference.
     pub has_syntax: bool,
@@ -203,14 +207,23 @@ fn without_scripts(lang: Lang) -> Markup {
 }
 
 fn header(page: &Page, site: &Site) -> Markup {
+    let lang = page.lang;
+    let home = format!("{}{}/", page.root, lang.as_tag());
     html! {
         header.site {
-            a.home href={ (page.root) (page.lang.as_tag()) "/" } { (NAME) }
-            nav aria-label=(pick(page.lang, "站内", "Site")) {
-                a.search href={ (page.root) (page.lang.as_tag()) "/search/" } { (pick(page.lang, "搜索", "Search")) }
-                @if site.has_lab {
-                    a.lab href={ (page.root) (page.lang.as_tag()) "/lab/" } { (pick(page.lang, "演练场", "Lab")) }
+            a.home href=(home) { (NAME) }
+            nav aria-label=(pick(lang, "站内", "Site")) {
+                @if site.has_long_front {
+                    a href={ (home) "#" (LESSONS_ID) } { (pick(lang, "课程", "Lessons")) }
                 }
+                @if site.has_levels {
+                    a href={ (home) "levels/" } { (pick(lang, "闯关", "Levels")) }
+                }
+                a href={ (home) "review/" } { (pick(lang, "复习", "Review")) }
+                @if site.has_lab {
+                    a.lab href={ (home) "lab/" } { (pick(lang, "演练场", "Lab")) }
+                }
+                a.search href={ (home) "search/" } { (pick(lang, "搜索", "Search")) }
                 @if let Some(other) = site.other(page.lang) {
                     a.language href=(to_lang(page, other)) lang=(html_lang(other)) hreflang=(html_lang(other)) {
                         (own_name(other))
@@ -380,6 +393,8 @@ mod tests {
                 has_lab,
                 has_syntax: false,
                 has_teach: false,
+                has_long_front: false,
+                has_levels: false,
                 borrowed: Vec::new(),
             };
             let package = Page {

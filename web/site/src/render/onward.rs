@@ -1,0 +1,46 @@
+//! Chooses where a solved level leads: from a lesson to the next lesson, and from its own page to the next level.
+
+use crate::content::{
+    book::Book,
+    lesson::Lesson,
+    level::{self, Filed},
+};
+use fencelab::{say, wording::Lang};
+use serde_json::{Value, json};
+
+fn link(path: &str, label: &str) -> Value {
+    json!({ "path": path, "label": label })
+}
+
+/// `shown_in` is the id of the page that shows it.
+pub fn after_win(filed: &Filed, shown_in: &str, book: &Book, lang: Lang) -> Value {
+    after_lesson(|lesson| lesson.id == shown_in, book, lang)
+        .unwrap_or_else(|| next_level(filed, book, lang))
+}
+
+/// Once a long pause has broken a level's fix, the lesson after the level's own explains that.
+pub fn after_pause(filed: &Filed, book: &Book, lang: Lang) -> Value {
+    let shows_it = |lesson: &Lesson| {
+        level::shown_in(lesson, &book.levels, lang).any(|shown| shown.id() == filed.id())
+    };
+    after_lesson(shows_it, book, lang).unwrap_or_else(|| next_level(filed, book, lang))
+}
+
+/// The last lesson leads to the review. `None` if no lesson is the wanted one.
+fn after_lesson(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) -> Option<Value> {
+    let mut lessons = book.lessons.iter().filter(|lesson| !lesson.is_front());
+    lessons.find(|lesson| is_wanted(lesson))?;
+    let Some(next) = lessons.next() else {
+        return Some(link("review/", &say!(lang, zh: "看看学得怎样 →", en: "See how you did →")));
+    };
+    let title = next.title.in_lang(lang);
+    let label = say!(lang, zh: "下一课：{title} →", en: "Next lesson: {title} →");
+    Some(link(&format!("{}/", next.id), &label))
+}
+
+fn next_level(filed: &Filed, book: &Book, lang: Lang) -> Value {
+    match book.levels.iter().skip_while(|other| other.id() != filed.id()).nth(1) {
+        Some(next) => link(&next.path(), &say!(lang, zh: "下一关 →", en: "Next level →")),
+        None => link("levels/", &say!(lang, zh: "全部关卡 →", en: "All levels →")),
+    }
+}
