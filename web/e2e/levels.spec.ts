@@ -207,6 +207,8 @@ test("in a lesson, a solved level leads to the next lesson, and the last one to 
     await root.locator(".fl-onward").click();
     await expect(page).toHaveURL(new RegExp(`/en/${next}/$`));
   }
+  await page.locator("header").getByRole("link", { name: "Levels" }).click();
+  await expect(page.locator(".levels h2")).toHaveText(["Locks expire", "With a token", "Only once", "Write the fix yourself"]);
   await page.locator("header").getByRole("link", { name: "Lessons" }).click();
   await expect(page.locator("[data-lesson='01-two-executors']")).toBeInViewport();
 });

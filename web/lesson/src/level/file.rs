@@ -19,6 +19,9 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LevelFile {
+    /// Its heading in the list of levels. It may be empty.
+    #[serde(default)]
+    pub chapter: Words,
     title: Words,
     story: Words,
     must: Words,

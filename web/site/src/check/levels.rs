@@ -11,6 +11,9 @@ pub fn check(book: &Book, report: &mut Report) {
     report.counts.add("levels", book.levels.len());
     for filed in &book.levels {
         let file = &filed.file;
+        if filed.chapter != Words::default() {
+            check_text(&filed.chapter, (file, "chapter"), book, report);
+        }
         match &filed.kind {
             LevelKind::Review(level) => check_review(level, file, book, report),
             LevelKind::Challenge(challenge) => {

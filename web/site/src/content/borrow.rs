@@ -6,12 +6,13 @@ use crate::{
         book::{self, Author, Book},
         cases, course,
         files::Root,
-        level,
+        level::{self, Filed},
         link::{self, Target},
         shelf, syntax,
     },
     problem::Problem,
 };
+use fencelab_lesson::Words;
 use pulldown_cmark::{Event, Tag};
 use std::path::Path;
 
@@ -79,7 +80,8 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
     }
     for (path, file) in shown {
         if book.levels.iter().all(|own| own.id() != level::id_of(&file)) {
-            let filed = level::read(file, course)?;
+            // Our chapters don't fit the author's list.
+            let filed = Filed { chapter: Words::default(), ..level::read(file, course)? };
             book.borrowed.extend([path, filed.path()]);
             book.levels.push(filed);
         }

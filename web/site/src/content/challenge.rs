@@ -19,6 +19,8 @@ const COMMON_KEYS: [&str; 10] = ["=", "<", "<=", ">", ">=", ",", "AND", "OR", "(
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChallengeFile {
+    #[serde(default)]
+    pub chapter: Words,
     pub title: Words,
     pub story: Words,
     pub must: Words,

@@ -121,9 +121,11 @@ fn copy_level(
             files.insert(to.join(helper), course.text(&file.with_file_name(helper))?);
         }
     }
-    // They name pages of the course.
+    // They name pages and chapters of the course.
     let text = adapted(&course.text(&file)?, langs);
-    let lines = text.split_inclusive('\n').filter(|line| !line.starts_with("questions = "));
+    let is_ours =
+        |line: &str| ["questions = ", "chapter = "].iter().any(|key| line.starts_with(key));
+    let lines = text.split_inclusive('\n').filter(|line| !is_ours(line));
     files.insert(to.join(name_of(&file)), lines.collect());
     Ok(())
 }

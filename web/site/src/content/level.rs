@@ -33,6 +33,8 @@ pub enum LevelKind {
 /// A level, and its file.
 pub struct Filed {
     pub kind: LevelKind,
+    /// Its heading in the list of levels. It may be empty.
+    pub chapter: Words,
     pub file: PathBuf,
 }
 
@@ -139,17 +141,20 @@ pub fn read(file: PathBuf, root: &Root) -> Result<Filed, Problem> {
     let read = if is_challenge(&file, root)? { read_challenge } else { read_review };
     let id = id_of(&file);
     is_name(&file, &id)?;
-    Ok(Filed { kind: read(&id, &file, root)?, file })
+    let (chapter, kind) = read(&id, &file, root)?;
+    Ok(Filed { kind, chapter, file })
 }
 
-fn read_challenge(id: &str, file: &Path, root: &Root) -> Result<LevelKind, Problem> {
+fn read_challenge(id: &str, file: &Path, root: &Root) -> Result<(Words, LevelKind), Problem> {
     let written: ChallengeFile = root.data(file)?;
+    let chapter = written.chapter.clone();
     let judge = || Ok(LevelKind::Challenge(Box::new(written.judge(id, file)?)));
-    JUDGED.get(&(file, root.text(file)?), judge)
+    Ok((chapter, JUDGED.get(&(file, root.text(file)?), judge)?))
 }
 
-fn read_review(id: &str, file: &Path, root: &Root) -> Result<LevelKind, Problem> {
+fn read_review(id: &str, file: &Path, root: &Root) -> Result<(Words, LevelKind), Problem> {
     let written: LevelFile = root.data(file)?;
+    let chapter = written.chapter.clone();
     let helper =
         |name: &String| Ok((name.clone(), root.text(&file.with_file_name("").join(name))?));
     let helpers = written.helpers().map(helper).collect::<Result<Vec<_>, Problem>>()?;
@@ -160,7 +165,7 @@ fn read_review(id: &str, file: &Path, root: &Root) -> Result<LevelKind, Problem>
         level.versions[1..].iter().try_for_each(|patch| is_name(file, &patch.id))?;
         Ok(LevelKind::Review(Box::new(level)))
     };
-    JUDGED.get(&(file, root.text(file)?, &helpers), judge)
+    Ok((chapter, JUDGED.get(&(file, root.text(file)?, &helpers), judge)?))
 }
 
 /// The levels that a lesson's prose shows.

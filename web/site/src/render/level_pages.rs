@@ -26,7 +26,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 
 /// What a level is called among others.
 pub fn name(filed: &Filed, lang: Lang) -> String {
-    let kind = if filed.is_challenge() { pick(lang, "写SQL：", "Write the SQL: ") } else { "" };
+    let kind = if filed.is_challenge() { pick(lang, "SQL：", "SQL: ") } else { "" };
     format!("{kind}{}", filed.title().in_lang(lang))
 }
 
@@ -36,8 +36,21 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
     html! {
         h1 { (title) }
         div.short { p { (about) } }
-        ol.lessons.levels {
-            @for filed in &book.levels {
+        div.levels {
+            @for levels in book.levels.chunk_by(|one, next| one.chapter == next.chapter) {
+                (chapter(levels, lang))
+            }
+        }
+    }
+}
+
+/// Levels in a row that name the same chapter, or none.
+fn chapter(levels: &[Filed], lang: Lang) -> Markup {
+    let title = levels[0].chapter.in_lang(lang);
+    html! {
+        @if !title.is_empty() { h2 { (title) } }
+        ol.lessons {
+            @for filed in levels {
                 li data-level=(filed.id()) {
                     a href={ (filed.id()) "/" } { (name(filed, lang)) }
                     p { (filed.must().in_lang(lang)) }
