@@ -33,7 +33,7 @@ impl Connection {
         let (session, start) = match flavor {
             Flavor::Postgresql => (
                 (postgresql::SQL.connect)(port),
-                "SET client_min_messages = error; SET search_path = scripts;",
+                "\\pset null NULL\nSET client_min_messages = error; SET search_path = scripts;",
             ),
             Flavor::Mysql => {
                 let mut client = Command::new(mysql_install::folder().join("bin/mysql"));
