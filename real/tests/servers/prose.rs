@@ -58,6 +58,15 @@ fn check(client: &mut Client, file: &str, block: &str) {
             is_applied_once(client, insert);
             client.ask("DROP TABLE runs;");
         }
+        "18-queue" => {
+            let (create, refund) = block.split_once("\n\n").expect("it has two parts");
+            assert_eq!(client.ask(create), "");
+            assert_eq!(client.ask("DELETE FROM account;"), "");
+            assert_eq!(changed(client, refund), "0", "a missing account doesn't use up the key");
+            client.create(RowId(7));
+            is_applied_once(client, refund);
+            client.ask("DROP TABLE handled;");
+        }
         _ => unreachable!("{file}: add what its SQL has to do to this function"),
     }
 }
@@ -74,7 +83,7 @@ fn is_applied_once(client: &mut Client, statement: &str) {
 /// database has to be empty.
 pub fn summaries_survive_a_raise_and_a_retry(mut client: Client) {
     client.run("schema", &[]);
-    for file in ["08-remember/en.md", "08-remember/zh.md", "questions/18-interview/lesson.toml"] {
+    for file in ["08-remember/en.md", "08-remember/zh.md", "questions/20-interview/lesson.toml"] {
         let text = pages::text(file);
         assert!(text.contains("UPDATE "), "{file}");
         for (start, _) in text.match_indices("UPDATE ") {
