@@ -110,7 +110,7 @@ fn final_claim(claim: FinalClaim, cast: &Cast, lang: Lang) -> String {
             let lock = cast.lock(lock);
             let held = match holder.map(|holder| cast.client(holder)) {
                 Some(holder) => {
-                    say!(lang, zh: "{lock}由{holder}持有", en: "{holder} holds {lock}")
+                    say!(lang, zh: "{holder}持有锁{lock}", en: "{holder} holds {lock}")
                 }
                 None => say!(lang, zh: "{lock}空闲", en: "{lock} is free"),
             };
@@ -137,7 +137,7 @@ fn final_claim(claim: FinalClaim, cast: &Cast, lang: Lang) -> String {
 /// Something that is true at a given time, or at the end of the run.
 fn when(at: Option<Ms>, what: String, lang: Lang) -> String {
     match at {
-        Some(time) => say!(lang, zh: "{time}时{what}", en: "at {time}, {what}"),
+        Some(time) => say!(lang, zh: "到{time}时，{what}", en: "at {time}, {what}"),
         None => say!(lang, zh: "最后{what}", en: "at the end, {what}"),
     }
 }

@@ -381,8 +381,8 @@ pub(super) fn outcome_of_design(
             let (client, store) = (cast.client(client), cast.store(store));
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{lock}发出的令牌乱序，{store}因此拒绝了锁持有者{client}。",
-                en: "{store} rejected {client}, the lock holder, because {lock} handed out tokens out of order.")
+                zh: "{lock}的令牌乱序，{store}因此拒绝了锁持有者{client}。",
+                en: "{store} rejected {client}, the lock holder, because {lock}'s tokens were out of order.")
         }
         Outcome::NoTokenLeft { lock } => {
             let lock = cast.lock(lock);

@@ -48,6 +48,10 @@ pub fn place(place: Place, cast: &Cast, lang: Lang) -> String {
         }
         Place::Store(store) => {
             let store = cast.store(store);
+            // “存储S” reads as a name, and “存储ledger” as “to store ledger”.
+            if store.raw().chars().count() > 1 {
+                return say!(lang, zh: "{store}（存储）", en: "store {store}");
+            }
             say!(lang, zh: "存储{store}", en: "store {store}")
         }
     }

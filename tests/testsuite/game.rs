@@ -158,3 +158,21 @@ fn a_schedule_has_one_text() {
     }
     assert_eq!(game(STOCK, Stake::Goals, false, &[]).position(&actions("3")), None);
 }
+
+#[test]
+fn a_line_is_weak_if_a_pause_or_a_fault_there_is_enough() {
+    let weak = |text: &str, faults: &[Fault]| {
+        let lines = game(text, Stake::Goals, false, faults).weak_lines();
+        let texts = lines.iter().filter_map(|line| text.lines().nth(*line as usize));
+        texts.map(str::trim).collect::<Vec<_>>().join(", ")
+    };
+    let sell = "lock L\nstore S = \"1\"\nworker A, B:\n  acquire\n  read S\n  if value > 0:\n    write -1\n  release\nalways S >= 0\n";
+    assert_eq!(weak(sell, &[]), "read S, write -1");
+    assert_eq!(weak(&sell.replace("write -1", "write -1 min 0"), &[]), "");
+    // Without a lock it needs no expiry, and only the gap between read and write matters.
+    let unlocked =
+        sell.replace("lock L\n", "").replace("  acquire\n", "").replace("  release\n", "");
+    assert_eq!(weak(&unlocked, &[]), "write -1");
+    let pay = "store S = \"0\"\nworker A, B:\n  read S\n  write +1\nfinally S = 2\n";
+    assert_eq!(weak(pay, &[Fault::RequestLost]), "write +1");
+}

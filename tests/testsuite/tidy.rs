@@ -239,17 +239,20 @@ fn components_never_write_markup_and_never_render_nothing() {
 
 /// The parts of the playground that its islands share, from bottom to top. Each may use only those
 /// before it.
-const SHARED_PARTS: [&str; 21] = [
+const SHARED_PARTS: [&str; 24] = [
     "ui/words",
     "ui/list",
-    "ui/listing",
+    "ui/phrases",
     "ui/spans",
     "ui/note",
     "ui/markup",
     "ui/translatable",
     "ui/fields",
+    "ui/listing",
     "ui/onward",
     "ui/storage",
+    "ui/cards",
+    "ui/stars",
     "ui/hooks",
     "ui/share",
     "draw/layout",
@@ -264,7 +267,7 @@ const SHARED_PARTS: [&str; 21] = [
 ];
 
 /// The playground's islands. Each may use all shared parts.
-const ISLANDS: [&str; 5] = ["figure", "lab", "quiz", "level", "challenge"];
+const ISLANDS: [&str; 6] = ["figure", "lab", "quiz", "level", "challenge", "interview"];
 
 /// The only imports between islands: the first shows the picture of the second.
 const SHOWS: [(&str, &str); 2] = [("quiz", "figure"), ("level", "figure")];

@@ -22,6 +22,13 @@ function timeToShow(page: Page, selector: string): Promise<number> {
   });
 }
 
+// Taps steps until one is taken: a line that needs a change is asked about again.
+async function requestChanges(page: Page): Promise<void> {
+  await page.locator("[data-awake] [name=reject]").click();
+  const steps = page.locator("[name=line][data-step]");
+  for (let place = 0; (await steps.count()) > 0; place += 1) await steps.nth(place).click();
+}
+
 for (const slowdown of [1, 4]) {
   test(`h: all levels, slowed down ${slowdown} times`, async ({ page }) => {
     const [steps, hints, verdicts]: [number[], number[], number[]] = [[], [], []];
@@ -31,7 +38,9 @@ for (const slowdown of [1, 4]) {
       const data = /<script type="application\/json">(.*?)<\/script>/.exec(readFileSync(new URL(`${id}/index.html`, PAGES), "utf8"))?.[1];
       const [code, ...patches] = (JSON.parse(data ?? "") as { level: { versions: Version[] } }).level.versions;
       await page.goto(`/en/levels/${id}/`);
-      await page.locator("[data-awake] [name=reject]").click();
+      await requestChanges(page);
+      // The first hint is an idea, which needs no search.
+      await page.locator("[name=hint]").click();
       hints.push(await timeToShow(page, "[name=hint]"));
       for (const action of code?.schedule.match(/[rq]?./g) ?? []) steps.push(await timeToShow(page, `[value="${action}"]`));
       for (const patch of patches.sort((one, other) => Number(one.verdict === "safe") - Number(other.verdict === "safe"))) {

@@ -1,6 +1,7 @@
 // Which answers count: the first or the best.
 import { expect, type FrameLocator, mergeTests } from "@playwright/test";
 import { test as inCourse } from "./course";
+import { readLevel, solve } from "./level";
 import { test as inLms } from "./lms";
 import { download, itemsOf } from "./scorm-package";
 
@@ -53,7 +54,7 @@ test("the instructor page offers first attempts, and its package remembers them 
   await choose(frame, "asked-first", "b-is-safe");
   await expect.poll(() => lms.records["ada"]?.[SCORE]).toBe("0");
   await choose(await lms.launch(page), "asked-first", "overwritten");
-  await choose(frame, "from-the-grant", "accepted");
+  await solve(frame.locator("[data-awake] .fl-level"), await readLevel(page, "en", "payout"));
   await choose(await lms.launch(page, "bob"), "asked-first", "overwritten");
   await expect.poll(() => [lms.records["ada"]?.[SCORE], lms.records["bob"]?.[SCORE]]).toEqual([one, one]);
 });

@@ -23,7 +23,6 @@ interface Answer {
   choice?: string;
   steps?: string[];
   text?: string;
-  sure?: number;
 }
 
 const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm" };
@@ -45,13 +44,12 @@ async function wake(island: Locator): Promise<void> {
 }
 
 async function expectAnswers(page: Page | FrameLocator, lesson: Lesson): Promise<void> {
-  for (const { question, right, choice, steps = [], text, sure } of answers[lesson] as Answer[]) {
+  for (const { question, right, choice, steps = [], text } of answers[lesson] as Answer[]) {
     await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
     const asked = page.locator(`[data-item="${question}"]`);
     await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
     if (choice) await expect(asked.locator(".fl-choices input:checked")).toHaveValue(choice);
     if (text) await expect(asked.locator("textarea")).toHaveValue(text);
-    if (sure !== undefined) await expect(asked.locator(".fl-sure input").nth(sure)).toBeChecked();
     for (const [index, step] of steps.entries()) {
       await expect(asked.locator(`.fl-step[value="${step}"] .fl-step-number`)).toHaveText(String(index + 1));
     }
@@ -175,10 +173,9 @@ test("a page with embeds keeps its attributes and events", async ({ page, course
 
   const question = await embed("question");
   await question.locator('input[value="still-holder"]').check();
-  await question.locator(".fl-sure input").last().click();
-  await question.locator("button[type=submit]").click();
+  await question.locator(".fl-guess").click();
   await expect.poll(() => page.evaluate("heard")).toMatchObject({
-    answer: { lesson: "02-timeline", question: "asked-first", kind: "choice", correct: false, confidence: "certain" },
+    answer: { lesson: "02-timeline", question: "asked-first", kind: "choice", correct: false, confidence: "guess" },
     score: { score: 0 },
   });
 

@@ -5,7 +5,7 @@ import { expect, type Page } from "@playwright/test";
 import * as culori from "culori";
 import { below, parsed, SHAPE, TEXT } from "./colour";
 import { test } from "./fixtures";
-import { Timeline, type Lang } from "./lesson";
+import { Timeline, type Lang, question } from "./lesson";
 import { shapes, texts, type Painted } from "./paint";
 import { MARKS, openScene, SLIPS } from "./scene";
 
@@ -70,15 +70,13 @@ for (const [theme, lang] of [
       // The diagram is outdated then, and drawn faintly.
       const beside = (await written(page)).filter((it) => !it.what.startsWith("text"));
       expect(below(beside, TEXT)).toEqual([]);
-      await page.goto(`/${lang}/02-timeline/`);
-      await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
-      for (const [item, answer] of [["asked-first", "b-is-safe"], ["from-the-grant", "accepted"]]) {
-        const question = page.locator(`[data-item=${item}]`);
-        await question.locator(`input[value=${answer}]`).check();
-        await question.locator("button[type=submit]").click();
-        await expect(question.locator("[data-right]")).toBeVisible();
+      for (const [lesson, item, answer] of [["02-timeline", "asked-first", "b-is-safe"], ["01-two-executors", "leader-steps-down", "handed-over"]] as const) {
+        const asked = await question(page, `/${lang}/${lesson}/`, item);
+        await asked.locator(`input[value=${answer}]`).check();
+        await asked.locator("button[type=submit]").click();
+        await expect(asked.locator("[data-right]")).toBeVisible();
+        expect(below(await written(page), TEXT)).toEqual([]);
       }
-      expect(below(await written(page), TEXT)).toEqual([]);
       for (const path of ["/", `/${lang}/`]) {
         await page.goto(path);
         expect(below(await written(page), TEXT)).toEqual([]);

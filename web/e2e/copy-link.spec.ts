@@ -2,7 +2,7 @@
 import { expect, type FrameLocator, type Locator, mergeTests, type Page } from "@playwright/test";
 import frozen from "../loader/links.frozen.json" with { type: "json" };
 import { test as withCourse } from "./course";
-import { WORDS } from "./lesson";
+import { unfoldControls, WORDS } from "./lesson";
 import { test as withLms } from "./lms";
 import { download, ownSite } from "./scorm-package";
 
@@ -15,6 +15,7 @@ async function editAndCopy(frame: FrameLocator, tag = "fencelab-timeline"): Prom
   const island = frame.locator(tag).first();
   await island.scrollIntoViewIfNeeded();
   await expect(island).toHaveAttribute("data-awake");
+  await unfoldControls(island);
   if (tag === "fencelab-timeline") await island.getByRole("button", { name: WORDS.en.workbench }).click();
   else await island.locator("summary").click();
   await textOf(island).fill(EDIT);

@@ -56,10 +56,9 @@ test("a question tells the page of answers and of the score", async ({ page, cou
   await expect(frame.locator("[data-item]")).toHaveCount(1);
   const answer = async (value: string): Promise<void> => {
     await frame.locator(`input[value=${value}]`).check();
-    await frame.getByRole("radio", { name: "certain" }).check();
-    await frame.getByRole("button", { name: "Check" }).click();
+    await frame.getByRole("button", { name: "I'm guessing" }).click();
   };
-  const told = { lesson: "02-timeline", question: "asked-first", kind: "choice", confidence: "certain" };
+  const told = { lesson: "02-timeline", question: "asked-first", kind: "choice", confidence: "guess" };
   await answer("b-is-safe");
   await expect.poll(() => page.evaluate(() => heard)).toEqual([
     { type: "answer", detail: { ...told, correct: false } },

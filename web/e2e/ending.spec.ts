@@ -23,11 +23,11 @@ test("a mistake stays on the list until it's put right in practice, which has ot
   await choose(asked, "b-is-safe");
   await asked.getByRole("button", { name: "Try again" }).click();
   await choose(asked, "overwritten");
-  await choose(page.locator("[data-item=from-the-grant]"), "accepted");
-  await choose(page.locator("[data-item=renewed-and-fenced]"), "rejected");
+  await choose(await question(page, "/en/embed/02-timeline/renewed-and-fenced/", "renewed-and-fenced"), "rejected");
+  await choose(await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant"), "accepted");
 
   await page.goto("/en/");
-  await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/3 of \d+ questions answered · 1 to practice/);
+  await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/1 of \d+ questions answered · 1 to practice/);
   await page.locator("li[data-lesson] > a").last().click();
   await page.getByRole("link", { name: "See how you did" }).click();
   await expect(page.locator(".standing")).toContainText(/You got 1 of \d+ ideas right, and have 1 to practice/);

@@ -4,7 +4,7 @@ import { test } from "./fixtures";
 import { LANGS, question, WORDS } from "./lesson";
 
 const SAID = {
-  zh: { goal: "79s时L由B持有", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
+  zh: { goal: "到79s时，B持有锁L", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
   en: { goal: "at 79s, B holds L", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
 };
 
@@ -17,7 +17,7 @@ for (const lang of LANGS) {
   const said = SAID[lang];
 
   test(`${lang}: a question says what is missing, and that it is done, without being asked`, async ({ page }) => {
-    const asked = await question(page, `/${lang}/${LESSON}/`, "during-the-report");
+    const asked = await question(page, `/${lang}/embed/${LESSON}/during-the-report/`, "during-the-report");
     const [text, state] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.locator(".fl-so-far strong")];
     await asked.locator("summary").click();
     const start = await text.inputValue();
@@ -36,7 +36,7 @@ for (const lang of LANGS) {
   });
 
   test(`${lang}: after three changes there is a hint, and then a solution that can be undone`, async ({ page }) => {
-    const asked = await question(page, `/${lang}/${LESSON}/`, "during-the-report");
+    const asked = await question(page, `/${lang}/embed/${LESSON}/during-the-report/`, "during-the-report");
     const [text, hint] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.getByText(said.hint)];
     await asked.locator("summary").click();
     const start = await text.inputValue();
@@ -58,7 +58,7 @@ for (const lang of LANGS) {
 }
 
 test("success is noticed during a drag, and nothing moves under the hand", async ({ page }) => {
-  const asked = await question(page, `/en/${LESSON}/`, "outlast-the-delay");
+  const asked = await question(page, `/en/embed/${LESSON}/outlast-the-delay/`, "outlast-the-delay");
   const grip = asked.locator("[data-handle=pause-end] circle:not(.fl-pulse)");
   await grip.scrollIntoViewIfNeeded();
   const [before, box] = [await top(asked), await grip.boundingBox()];
@@ -73,7 +73,7 @@ test("success is noticed during a drag, and nothing moves under the hand", async
 
 test("a finger moves a pause by any part of its bar, and so do the arrow keys", async ({ browser }) => {
   const page = await browser.newPage({ hasTouch: true, viewport: { width: 390, height: 844 } });
-  const asked = await question(page, "/en/04-checking/", "into-the-gap");
+  const asked = await question(page, "/en/embed/04-checking/into-the-gap/", "into-the-gap");
   const [bar, slider] = [asked.locator(".fl-pause rect"), asked.getByRole("slider", { name: "Drag A's pause." })];
   await bar.evaluate((it) => it.scrollIntoView({ block: "center" }));
   const box = await bar.boundingBox();
@@ -90,7 +90,7 @@ test("a finger moves a pause by any part of its bar, and so do the arrow keys", 
 });
 
 test("a fix that only works in this order doesn't count, chosen or typed", async ({ page }) => {
-  const asked = await question(page, "/en/02-timeline/", "right-at-every-moment");
+  const asked = await question(page, "/en/embed/02-timeline/right-at-every-moment/", "right-at-every-moment");
   const [text, result] = [asked.getByRole("textbox"), asked.locator(".fl-so-far")];
   await asked.getByRole("button", { name: "B waits" }).press("Enter");
   await expect(result).toContainText("doesn't count. If A's write comes a little later");
@@ -115,7 +115,7 @@ test("removing the fault doesn't count, unless an earlier release accepted it", 
 });
 
 test("a larger change counts too, and the smaller one is told", async ({ page }) => {
-  const asked = await question(page, `/en/${LESSON}/`, "outlast-the-delay");
+  const asked = await question(page, `/en/embed/${LESSON}/outlast-the-delay/`, "outlast-the-delay");
   const text = asked.getByRole("textbox", { name: "The timeline as text" });
   await asked.locator("summary").click();
   const start = await text.inputValue();
@@ -130,14 +130,14 @@ test("an answer that was saved earlier is there, and isn't counted again", async
     localStorage.setItem(answer as string, `${text}\t2`);
     localStorage.setItem(`fencelab:1:${lesson}:during-the-report`, text);
   }, [ANSWER, LESSON]);
-  const asked = await question(page, `/en/${LESSON}/`, "during-the-report");
+  const asked = await question(page, `/en/embed/${LESSON}/during-the-report/`, "during-the-report");
   await expect(asked.locator("[data-right=true]")).toBeVisible();
   expect(await saved(page, "fencelab:1:card:lasts-until-done")).toBeNull();
   expect(await saved(page, ANSWER)).toMatch(/\t2$/);
 });
 
 test("a wrong option is a wrong answer, and the right one after it a guess", async ({ page }) => {
-  const asked = await question(page, "/en/02-timeline/", "right-at-every-moment");
+  const asked = await question(page, "/en/embed/02-timeline/right-at-every-moment/", "right-at-every-moment");
   await page.evaluate('heard = []; addEventListener("fencelab-answer", (event) => heard.push(event.detail.correct))');
   for (const name of ["B waits", "S compares", "B waits"]) await asked.getByRole("button", { name }).click();
   expect(await page.evaluate("heard")).toEqual([false, true]);
@@ -147,7 +147,7 @@ test("a wrong option is a wrong answer, and the right one after it a guess", asy
 for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 }]) {
   test(`on a window of ${viewport.width} px, no answer moves the question or what was clicked`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    const kinds = [["02-timeline", "close"], ["02-timeline", "asked-first"], [LESSON, "asleep-overwrites"], [LESSON, "which-renewals"], ["03-token", "upside-down"]];
+    const kinds = [["02-timeline", "close"], ["02-timeline", "asked-first"], ["06-limits", "idempotent-heater"], ["04-checking", "which-zero"], ["03-token", "upside-down"]];
     for (const [lesson, item] of kinds) {
       const asked = await question(page, `/en/${lesson}/`, item as string);
       const click = async (control: Locator): Promise<void> => {
@@ -160,7 +160,6 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 
       const steps = await asked.locator(".fl-step").all();
       for (const step of steps) await click(step);
       if (steps.length === 0) await click(asked.locator(".fl-choices input").first());
-      await click(asked.locator(".fl-sure input").last());
       const before = await top(asked);
       await asked.locator("button[type=submit]").click();
       const feedback = asked.locator("[data-right]");
@@ -180,7 +179,7 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 
       await route.continue();
     });
     await page.goto(`/en/${LESSON}/`);
-    const asked = page.locator("[data-item=which-renewals]");
+    const asked = page.locator("[data-item=leader-steps-down]");
     await asked.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 200));
     load();
     await expect(page.locator("fencelab-quiz", { has: asked })).toHaveAttribute("data-awake");

@@ -1,7 +1,7 @@
 // "Try to break it": every order of a timeline's events, in figures, in the workbench and in questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, Timeline, question, type Lang } from "./lesson";
+import { LANGS, Timeline, question, type Lang, unfoldControls } from "./lesson";
 
 const WORDS = {
   zh: { open: "试着让它出错", fence: "拒绝过时令牌", change: "就这样改", table: "换一种检查会怎样？", stop: "停止", short: "暂停都比租约短", faults: "额外故障：", assumed: /^假定：/, near: "最接近的不出错的顺序" },
@@ -25,6 +25,7 @@ for (const lang of LANGS) {
   test(`${lang}: an old read still loses a write, and raising the watermark first prevents that`, async ({ page }) => {
     const words = WORDS[lang];
     const derived = await figure(page, `/${lang}/06-limits/`, "derived");
+    await unfoldControls(derived);
     await derived.getByRole("button", { name: words.open }).click();
     const { all, said } = panel(page, lang);
     await expect(said).toHaveAttribute("data-answer", "broken");

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, resize, Timeline, wake, type Lang } from "./lesson";
+import { LANGS, resize, Timeline, uncover, wake, type Lang } from "./lesson";
 
 const WORDS = {
   zh: { handle: "进程A的暂停时长", older: "拒绝过时令牌", lost: "进程A覆盖了进程B在数据库中已确认的写入。", reset: "还原" },
@@ -93,7 +93,7 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   const figure = await open(page, "en");
   const press = (name: string): Promise<void> => figure.getByRole("button", { name, exact: true }).click();
   const [said, past] = [figure.locator("[data-outcome]"), figure.locator("clipPath rect")];
-  await expect(figure.getByText(/Blue line: .* 41,\s42: /)).toBeVisible();
+  await expect(figure.getByText(/Blue line: .* the token/)).toBeVisible();
   await page.clock.install();
   for (let count = 0; count < 3; count++) await press("Step");
   await expect(said).toContainText("accepts “A” from worker A");
@@ -152,6 +152,7 @@ for (const lang of LANGS) {
     const screens = [...SCREENS];
     for (const path of pages()) {
       await page.goto(`/${lang}/${path}`);
+      await uncover(page);
       await wake(page, "fencelab-timeline");
       // Each page starts at the size that the last one ended with.
       for (const { width, height } of screens.reverse()) {

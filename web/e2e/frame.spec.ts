@@ -56,9 +56,10 @@ for (const where of ["elsewhere", "here"] as const) {
 
 test("a reader's own click in a frame moves the focus in there, and scrolls only there", async ({ page, course, baseURL }) => {
   const frame = await course.open(`<iframe width="1000" height="700" src="${baseURL}/en/lab/"></iframe><div style="height: 3000px"></div>`, "here");
+  await expect(frame.locator(".shelf-search")).toBeVisible();
+  await frame.locator("#shelf summary").last().click();
   const link = frame.locator('#shelf a[href^="#start="]').last();
   await link.scrollIntoViewIfNeeded();
-  await expect(frame.locator(".shelf-search")).toBeVisible();
   await link.click();
   await expect(frame.locator("fencelab-timeline .fl")).toBeFocused();
   await expect(frame.locator(".fl-note-start")).toBeInViewport();

@@ -36,7 +36,7 @@ test("after a panic what was typed is saved, and all first pictures are there", 
   // No other island mounts any more.
   const quiz = page.locator("fencelab-quiz").last();
   await quiz.scrollIntoViewIfNeeded();
-  await expect(quiz).toContainText("Rejected");
+  await expect(quiz).toContainText("A asked first");
   await expect(quiz).not.toHaveAttribute("data-awake");
   await card.getByRole("button", { name: "Reload" }).click();
   await timeline.button("Your last version").click();
@@ -95,7 +95,7 @@ test("a text that is not saved is said to be so, whatever else there is to say",
 });
 
 test("an answer that is not saved is said to be so, also in a review", async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tremember-order"));
+  await page.addInitScript(() => localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tasleep-overwrites"));
   await page.goto("/en/review/");
   const question = page.locator("[data-item=order-of-two]");
   for (const step of ["one-acquires", "one-stands-still", "lease-ends", "two-acquires"]) {
@@ -108,7 +108,7 @@ test("an answer that is not saved is said to be so, also in a review", async ({ 
 
 test("the timeline of a question follows another tab, too", async ({ page, context }) => {
   const open = async (page: Page): Promise<Locator> => {
-    await page.goto("/en/01-two-executors/");
+    await page.goto("/en/embed/01-two-executors/outlast-the-delay/");
     const question = page.locator("[data-item=outlast-the-delay]");
     await page.locator("fencelab-quiz", { has: question }).scrollIntoViewIfNeeded();
     await expect(question.getByRole("slider")).toBeVisible();

@@ -5,15 +5,15 @@ import { question } from "./lesson";
 
 const check = (question: Locator): Promise<void> => question.getByRole("button", { name: "Check", exact: true }).click();
 
-test("a prediction is answered by the run, which opens below it", async ({ page }) => {
+test("a prediction is answered by the run, whose figure takes the place of the sketch", async ({ page }) => {
   const asked = await question(page, "/en/02-timeline/", "close");
   const run = asked.getByRole("button", { name: "Run it" });
   await expect(run).toBeDisabled();
   await asked.getByRole("radio", { name: /^Rejected/ }).check();
-  await asked.getByRole("radio", { name: "certain" }).check();
   await run.click();
   await expect(asked.locator("[data-right=false]")).toContainText("Accepted: S hasn't seen a higher token");
   await expect(asked.locator("[data-outcome]")).toBeVisible();
+  await expect(asked.locator("svg:visible")).toHaveClass(["fl-svg"]);
 });
 
 test("a prediction can be skipped, visibly", async ({ page }) => {
@@ -24,7 +24,7 @@ test("a prediction can be skipped, visibly", async ({ page }) => {
 });
 
 test("of several timelines, the one that does what is asked for is right", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "which-renewals");
+  const asked = await question(page, "/en/embed/01-two-executors/which-renewals/", "which-renewals");
   await expect(asked.locator(".fl-choices .fl-sketch")).toHaveCount(3);
   await asked.locator("input[value=long-pause]").check();
   await check(asked);
@@ -32,7 +32,7 @@ test("of several timelines, the one that does what is asked for is right", async
 });
 
 test("what happened is asked of a picture, which says it after the answer", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "asleep-overwrites");
+  const asked = await question(page, "/en/embed/01-two-executors/asleep-overwrites/", "asleep-overwrites");
   await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” → store S \(result not shown\)$/);
   await asked.getByRole("radio").first().check();
   await check(asked);
@@ -41,7 +41,7 @@ test("what happened is asked of a picture, which says it after the answer", asyn
 
 test("what is due comes back with another question, and steps are put in order by choosing them", async ({ page }) => {
   await page.addInitScript(() => {
-    if (localStorage.length === 0) localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tremember-order");
+    if (localStorage.length === 0) localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tasleep-overwrites");
   });
   const asked = await question(page, "/en/review/", "order-of-two");
   await expect(page.locator("form")).toHaveCount(1);
@@ -63,8 +63,8 @@ test("what is due comes back with another question, and steps are put in order b
 });
 
 test("what was answered is marked on the front page", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "which-renewals");
-  await asked.locator("input[value=slow-work]").check();
+  const asked = await question(page, "/en/01-two-executors/", "leader-steps-down");
+  await asked.locator("input[value=kept]").check();
   await check(asked);
   await page.goto("/en/");
   await expect(page.locator("[data-lesson='01-two-executors']")).toContainText(/1 of \d+ questions answered/);
@@ -72,8 +72,8 @@ test("what was answered is marked on the front page", async ({ page }) => {
 });
 
 test("progress goes into a file and into another browser", async ({ page, browser }) => {
-  const asked = await question(page, "/en/01-two-executors/", "which-renewals");
-  await asked.locator("input[value=slow-work]").check();
+  const asked = await question(page, "/en/01-two-executors/", "leader-steps-down");
+  await asked.locator("input[value=kept]").check();
   await check(asked);
   await page.goto("/en/review/");
   const [saved] = await Promise.all([
@@ -106,7 +106,7 @@ test("a search finds words in both languages and leads to their place", async ({
 });
 
 test("a double click checks once", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "which-renewals");
+  const asked = await question(page, "/en/embed/01-two-executors/which-renewals/", "which-renewals");
   await asked.locator("input[value=slow-work]").check();
   await asked.getByRole("button", { name: "Check", exact: true }).dblclick();
   await expect(asked.locator("[data-right=false]")).toBeVisible();

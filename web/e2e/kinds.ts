@@ -1,10 +1,13 @@
 // Every kind of page, with all islands mounted, sections open, and something selected and answered.
 import { expect, type Page } from "@playwright/test";
-import { paste, Timeline, wake, type Lang } from "./lesson";
+import { paste, Timeline, uncover, wake, type Lang } from "./lesson";
 import { check, FENCED, openChallenge } from "./challenge";
-import { openLevel, play, press } from "./level";
+import { openLevel, play, press, requestChanges } from "./level";
 
-const awake = (page: Page): Promise<void> => wake(page, "fencelab-timeline, fencelab-quiz, fencelab-level");
+async function awake(page: Page): Promise<void> {
+  await uncover(page);
+  await wake(page, "fencelab-timeline, fencelab-quiz, fencelab-level, fencelab-interview");
+}
 
 async function unfold(page: Page): Promise<void> {
   await page.evaluate(() => {
@@ -61,9 +64,10 @@ async function openCase(page: Page, lang: Lang): Promise<void> {
 }
 
 // A level on each of its screens.
-async function openScreen(page: Page, lang: Lang, screen: "break" | "patches" | "replay" | "done"): Promise<void> {
+async function openScreen(page: Page, lang: Lang, screen: "point" | "break" | "patches" | "replay" | "done"): Promise<void> {
   const { root, level } = await openLevel(page, lang, "payout");
-  await press(root, "reject");
+  if (screen === "point") return press(root, "reject");
+  await requestChanges(root, level);
   await play(root, level.versions[0].schedule);
   if (screen === "break") return;
   await press(root, "fix");
@@ -78,6 +82,16 @@ async function openChecked(page: Page, lang: Lang, answer: "mistake" | "broken" 
   await check(root, answer, { mistake: "UPDATE product SET price = ?", broken: undefined, safe: FENCED }[answer]);
   const buttons = { mistake: ["hint", "hint", "hint"], broken: ["next", "next", "next", "next"], safe: [] }[answer];
   for (const button of buttons) await press(root, button);
+  await unfold(page);
+}
+
+// The interview, after these buttons.
+async function openInterview(page: Page, lang: Lang, buttons: string[]): Promise<void> {
+  await page.goto(`/${lang}/08-remember/`);
+  await page.evaluate(() => localStorage.removeItem("fencelab:1:08-remember:interview:answer"));
+  await page.reload();
+  await awake(page);
+  for (const button of buttons) await press(page.locator(".fl-interview"), button);
   await unfold(page);
 }
 
@@ -115,12 +129,16 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     lesson: (page) => openLesson(page, lang),
     "lesson with SQL": opened(`/${lang}/04-checking/`),
     "lesson with a table": opened(`/${lang}/05-scope/`),
-    "last lesson": opened(`/${lang}/08-remember/`),
+    "lesson with cards": opened(`/${lang}/07-misconceptions/`),
+    "last lesson": (page) => openInterview(page, lang, ["answer"]),
+    "points of the interview": (page) => openInterview(page, lang, ["answer", "tick"]),
+    "follow-ups of the interview": (page) => openInterview(page, lang, ["answer", "tick", "follow-up"]),
     lab: (page) => openLab(page, lang),
     editor: (page) => openEditor(page, lang),
     "case of the lab": (page) => openCase(page, lang),
     "checked SQL": (page) => openSql(page, lang),
     levels: opened(`/${lang}/levels/`),
+    "lines of a level": (page) => openScreen(page, lang, "point"),
     "broken level": (page) => openScreen(page, lang, "break"),
     "patches of a level": (page) => openScreen(page, lang, "patches"),
     "replay of a patch": (page) => openScreen(page, lang, "replay"),

@@ -27,11 +27,12 @@ for (const lang of LANGS) {
   test(`${lang}: everything is on the shelf, and opens as one change`, async ({ page }) => {
     const lab = await open(page, lang);
     for (const { name, files } of FOLDERS) {
-      const links = page.locator(`.shelf section#${name} li > a`);
+      const links = page.locator(`.shelf details#${name} li > a`);
       const found = await links.evaluateAll((all) => all.map((it) => it.getAttribute("href")));
       expect(found.sort()).toEqual(files.map((file) => `#start=${name}/${file.replace(/\.tl$/, "")}`).sort());
     }
     const before = await lab.text.inputValue();
+    await page.locator("#truths summary").click();
     await page.getByRole("link", { name: words.gap }).click();
     await expect(lab.text).toHaveValue(new RegExp(`^# ${words.gap}\nlock`));
     await expect(lab.headline).toHaveAttribute("data-outcome", "let-in");
@@ -46,11 +47,11 @@ for (const lang of LANGS) {
   test(`${lang}: a search narrows the shelf, says how much is left, and Escape ends it`, async ({ page }) => {
     await open(page, lang);
     const [field, items] = [page.getByRole("searchbox", { name: words.search }), page.locator(".shelf li:visible")];
-    const all = await items.count();
+    await expect(items).toHaveCount(0);
     await field.fill("kafka");
-    await expect(items).toHaveCount(2);
-    await expect(page.locator(".shelf section:visible")).toHaveCount(1);
-    await expect(page.locator(".shelf > [role=status]")).toContainText("2");
+    await expect(items).toHaveCount(3);
+    await expect(page.locator(".shelf details:visible")).toHaveCount(2);
+    await expect(page.locator(".shelf > [role=status]")).toContainText("3");
     await field.fill("kafka nothing");
     await expect(items).toHaveCount(0);
     await expect(page.locator(".shelf > [role=status]")).toContainText("0");
@@ -59,11 +60,13 @@ for (const lang of LANGS) {
     await expect(items).toHaveCount(1);
     await field.press("Escape");
     await expect(field).toHaveValue("");
-    await expect(items).toHaveCount(all);
+    await expect(items).toHaveCount(0);
+    await expect(page.locator(".shelf details[hidden]")).toHaveCount(0);
   });
 
   test(`${lang}: an incident keeps its source, and one can start from blank`, async ({ page }) => {
     const lab = await open(page, lang);
+    await page.locator("#incidents summary").click();
     await page.locator("a[href='#start=incidents/b14-refused-retry.without']").click();
     await expect(lab.text).toHaveValue(/https:\/\/github\.com\/apache\/kafka\/pull\/21176/);
     await page.getByRole("link", { name: words.blank }).click();
@@ -101,6 +104,7 @@ for (const lang of LANGS) {
     test("the page is not wider than the screen, and a tap opens", async ({ page }) => {
       const lab = await open(page, lang);
       await lab.root.getByRole("tab").last().tap();
+      await page.locator("#truths summary").tap();
       await page.getByRole("link", { name: words.gap }).tap();
       await expect(lab.text).toHaveValue(new RegExp(words.gap));
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
@@ -123,6 +127,7 @@ test("a link to a starting point opens it once; a reload keeps what became of it
 
 test("by keyboard: there, and back to the place in the list", async ({ page }) => {
   const lab = await open(page, "en");
+  await page.locator("#truths summary").press("Enter");
   const link = page.getByRole("link", { name: WORDS.en.gap });
   await link.focus();
   await page.keyboard.press("Enter");
@@ -142,6 +147,7 @@ test("when the texts do not come, there is a note and another try", async ({ pag
   let broken = true;
   await page.route("**/shelf.json", (route) => (broken ? route.fulfill({ status: 503 }) : route.continue()));
   const lab = await open(page, "en");
+  await page.locator("#truths summary").click();
   await page.getByRole("link", { name: WORDS.en.gap }).click();
   await expect(page.locator(".fl-note-start")).toContainText("could not be loaded");
   broken = false;

@@ -62,6 +62,19 @@ export const wake = (page: Page, islands: string): Promise<void> =>
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   }, islands);
 
+// Opens a lesson's covered sections.
+export const uncover = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    for (const section of document.querySelectorAll<HTMLDetailsElement>(".covered")) section.open = true;
+  });
+
+// In a lesson, a figure keeps the controls that few need under "More".
+export async function unfoldControls(island: Locator): Promise<void> {
+  await island.scrollIntoViewIfNeeded();
+  await expect(island).toHaveAttribute("data-awake");
+  for (const more of await island.locator(".fl-more:not([open]) > summary").all()) await more.click();
+}
+
 // Changes the window's size, and waits until the diagrams are drawn for it.
 export async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
@@ -123,6 +136,7 @@ export class Timeline {
   // From the figure of a lesson.
   async openWorkbench(): Promise<void> {
     await this.root.scrollIntoViewIfNeeded();
+    await unfoldControls(this.root);
     await this.button(this.words.workbench).click();
     await expect(this.text).toBeVisible();
   }

@@ -7,11 +7,12 @@ export interface Version {
   verdict: "safe" | "broken" | "idle";
   schedule: string;
   program: string;
-  listings: { language: string; code: string; helpers: string }[];
+  listings: { language: string; code: string; helpers: string; steps: [number, number][] }[];
 }
 
 export interface Level {
   id: string;
+  weak_lines: number[];
   versions: [Version, ...Version[]];
 }
 
@@ -53,11 +54,22 @@ export const play = (root: Locator, schedule: string): Promise<void> =>
 // Goes through the replay of a schedule.
 export const replay = (root: Locator, schedule: string): Promise<void> => clickAll(root, actions(schedule).map(() => "button[name=next]"));
 
+// Requests changes at a line where the code breaks or, if it's right, at its first step.
+export async function requestChanges(root: Locator, { weak_lines, versions }: Level): Promise<void> {
+  await press(root, "reject");
+  const language = (await root.locator("[aria-pressed=true]").allTextContents())[0]?.toLowerCase();
+  const { listings } = versions[0];
+  const { steps = [] } = listings.find((listing) => listing.language === language) ?? listings[0] ?? {};
+  const [, line] = steps.find(([step]) => weak_lines.includes(step)) ?? steps[0] ?? [];
+  await root.locator(`[name=line][value="${line}"]`).click();
+}
+
 // Without a wrong answer.
-export async function solve(root: Locator, { versions }: Level): Promise<void> {
+export async function solve(root: Locator, level: Level): Promise<void> {
+  const { versions } = level;
   await root.scrollIntoViewIfNeeded();
   const fix = versions.find((it) => it.verdict === "safe");
-  await press(root, fix?.id ? "reject" : "approve");
+  await (fix?.id ? requestChanges(root, level) : press(root, "approve"));
   if (fix?.id) {
     await play(root, versions[0].schedule);
     await press(root, "fix");

@@ -2,7 +2,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { test } from "./course";
 import { LANGS } from "./lesson";
-import { actions, LEVELS, openLevel, play, press, readLevel, replay, solve } from "./level";
+import { actions, LEVELS, openLevel, play, press, readLevel, replay, requestChanges, solve } from "./level";
 
 const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
 const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
@@ -22,14 +22,16 @@ test.describe("on a phone", () => {
         const { root, level } = await openLevel(page, lang, id);
         const [code, ...patches] = level.versions;
         await expect(root.locator("[aria-pressed=true]")).toHaveText(lang === "zh" ? "Java" : "Python");
-        await press(root, "reject");
+        await requestChanges(root, level);
         await expect(root.locator(".fl-listing")).toHaveCount(1);
         await expect(root.locator(".fl-marker")).toHaveText(["A", "B"]);
         await expectOneScreen(root);
         if (code.verdict === "safe") {
           await play(root, code.schedule);
           await press(root, "hint");
-          await press(root, "approve");
+          await expect(said(root)).not.toContainText(/No order|任何顺序/);
+          await press(root, "hint");
+          await root.getByRole("button", { name: /Approve|批准/ }).click();
         } else {
           await play(root, code.schedule);
           await expect(broken(root)).toHaveCount(1);
@@ -76,6 +78,8 @@ test("each step shows lines, values, the lock and the rows, and is announced; a 
   await press(root, "restart");
   await play(root, "11111");
   await press(root, "hint");
+  await expect(said(root)).toHaveText("How would this code find out that its UPDATE was blocked?");
+  await press(root, "hint");
   await expect(said(root)).toContainText("Undo 2 steps");
   await press(root, "restart");
   await press(root, "hint");
@@ -93,6 +97,7 @@ test("the keyboard alone solves a level, and an impossible step says why", async
   };
   await use("[name=reject]");
   await expect(root).toBeFocused();
+  await use("[name=line][data-step]");
   await use("[value=x]");
   await expect(said(root)).toHaveText("Nobody holds the lock now.");
   for (const action of actions("11x21")) await use(`[value="${action}"]`);
@@ -156,7 +161,7 @@ test("solved stays solved when a second tab plays on, and the lab doesn't take i
   const earlier = await openLevel(await context.newPage(), "en", "tickets");
   const { root, level } = await openLevel(page, "en", "tickets");
   await solve(root, level);
-  await press(earlier.root, "reject");
+  await requestChanges(earlier.root, level);
   const stored = () => page.evaluate(() => localStorage.getItem("fencelab:1:level:tickets"));
   await expect.poll(stored).toMatch(/^solved\tbreak/);
 
@@ -176,7 +181,7 @@ for (const [option, score] of [['attempts="first"', 0], ["", 1]] as const) {
     const root = frame.locator("[data-awake] .fl-level");
     await expect(root).toBeVisible();
     await expect(root.getByText("Only your first review")).toBeVisible({ visible: option !== "" });
-    await press(root, "reject");
+    await requestChanges(root, level);
     await play(root, level.versions[0].schedule);
     await press(root, "fix");
     await root.locator("[value=longer-lease]").click();
@@ -197,16 +202,33 @@ test("a lesson's level has the progress of the level's own page", async ({ page 
   await expect(root.locator("[data-right=true]")).toBeVisible();
 });
 
-test("in a lesson, a solved level leads to the next lesson, and the last one to the review", async ({ page }) => {
-  for (const [lesson, id, next] of [["02-timeline", "payout", "03-token"], ["08-remember", "gift-card", "review"]] as const) {
-    const level = await readLevel(page, "en", id);
-    await page.goto(`/en/${lesson}/`);
-    await page.locator("fencelab-level").scrollIntoViewIfNeeded();
-    const root = page.locator("[data-awake] .fl-level");
-    await solve(root, level);
-    await root.locator(".fl-onward").click();
-    await expect(page).toHaveURL(new RegExp(`/en/${next}/$`));
-  }
+test("a star needs the right line and no hint, survives a reload, and a replay earns only a hollow one", async ({ page }) => {
+  const { root, level } = await openLevel(page, "en", "seat");
+  await press(root, "reject");
+  await root.locator("[name=line][data-step]").first().click();
+  await expect(said(root)).toContainText("line 3 does no harm");
+  await play(root, level.versions[0].schedule);
+  await expect(root.locator(".fl-svg")).toContainText("paused");
+  await expect(root.locator(".fl-tag"), "its code has no tokens").toHaveCount(0);
+  await expect(root.locator(".fl-listing .keyword").first()).toHaveText("def");
+  await page.reload();
+  await press(root, "fix");
+  await root.locator("[value=where]").click();
+  await expect(root.locator(".fl-stars")).toContainText("✓ Solved, after a wrong answer");
+  await press(root, "again");
+  await solve(root, level);
+  await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "again");
+
+  const other = await openLevel(page, "en", "sync");
+  await solve(other.root, other.level);
+  await page.evaluate(() => localStorage.setItem("fencelab:1:level:tickets", "started\tbreak\t\t"));
+  await press((await openLevel(page, "en", "tickets")).root, "approve");
+  await page.goto("/en/levels/");
+  await expect(page.locator(".mark")).toHaveText(["★ first try, no hints", "☆ clean replay", "✓ solved"]);
+});
+
+test("the header leads to the chapters of levels, and to the lessons", async ({ page }) => {
+  await page.goto("/en/review/");
   await page.locator("header").getByRole("link", { name: "Levels" }).click();
   await expect(page.locator(".levels h2")).toHaveText(["Locks expire", "With a token", "Only once", "Write the fix yourself"]);
   await page.locator("header").getByRole("link", { name: "Lessons" }).click();

@@ -156,7 +156,7 @@ test("without a clipboard the link is shown, ready to be copied", async ({ page 
 });
 
 test("a timeline of a quiz opens in the lab", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "outlast-the-delay");
+  const asked = await question(page, "/en/embed/01-two-executors/outlast-the-delay/", "outlast-the-delay");
   await asked.getByRole("slider").press("ArrowRight");
   const text = await asked.locator("textarea").inputValue();
   const lab = await Timeline.open(page, "en");

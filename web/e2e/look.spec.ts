@@ -133,12 +133,11 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
       test(`${lang}: an answered question`, async ({ page }) => {
         await page.addInitScript(() => localStorage.setItem("fencelab:order", "1"));
         await visit(page, `/${lang}/02-timeline/`);
-        const question = page.locator("[data-item=from-the-grant]");
+        const question = page.locator("[data-item=asked-first]");
         const quiz = page.locator("fencelab-quiz", { has: question });
         await quiz.scrollIntoViewIfNeeded();
         await expect(quiz).toHaveAttribute("data-awake");
-        await question.locator("input[value=accepted]").check();
-        await question.locator(".fl-sure input").last().check();
+        await question.locator("input[value=overwritten]").check();
         await question.locator(".fl-main").click();
         await expect(question.locator("[data-right]")).toBeVisible();
         // The text of the lesson doesn't matter here.

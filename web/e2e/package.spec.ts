@@ -1,6 +1,6 @@
 // A SCORM package has every file that its page may load. The `lms` fixture fails a test on any 404.
 import { expect, type Locator } from "@playwright/test";
-import { LANGS } from "./lesson";
+import { LANGS, unfoldControls } from "./lesson";
 import { test } from "./lms";
 import { download, ownSite } from "./scorm-package";
 
@@ -30,8 +30,7 @@ for (const [whose, address] of Object.entries(PACKAGES)) {
     lms.files = await download(page, address());
     const frame = await lms.launch(page);
     const figure = frame.locator("main > fencelab-timeline").first();
-    await figure.scrollIntoViewIfNeeded();
-    await expect(figure).toHaveAttribute("data-awake");
+    await unfoldControls(figure);
     await figure.getByRole("button", { name: /在演练场中打开|Open in the lab/ }).click();
     await expect(figure).toHaveAttribute("data-part", "workbench");
     await figure.locator(".fl-break").click();

@@ -1,7 +1,7 @@
 // The page when files are missing or blocked, and things that it must never do.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, Timeline, WORDS } from "./lesson";
+import { LANGS, Timeline, unfoldControls, WORDS } from "./lesson";
 
 for (const lang of LANGS) {
   test.describe(`${lang}, without JavaScript`, () => {
@@ -13,7 +13,7 @@ for (const lang of LANGS) {
       await expect(seed.locator("svg")).toBeVisible();
       await expect(seed.locator("pre")).toContainText("A pause 30s");
       await expect(seed.getByRole("table")).toContainText("41");
-      await expect(page.locator("fencelab-quiz").last()).toContainText(lang === "zh" ? "被拒绝" : "Rejected");
+      await expect(page.locator("fencelab-quiz").last()).toContainText(lang === "zh" ? "A确认过才写" : "A asked first");
       // No control is shown that wouldn't work.
       await expect(seed.locator("[data-stop], [role=slider]")).toHaveCount(0);
       await expect(seed.locator("button:not(:disabled)")).toHaveCount(0);
@@ -66,6 +66,7 @@ test("in a sandboxed frame, where storage is blocked, everything works and says 
   await seed.scrollIntoViewIfNeeded();
   // Sources open in a new tab.
   await expect(frame.locator('main a[href^="https://"]').first()).toHaveAttribute("target", "_blank");
+  await unfoldControls(seed);
   await seed.getByRole("button", { name: WORDS.en.workbench }).click();
   const pause = seed.getByRole("spinbutton", { name: WORDS.en.pause });
   await pause.fill("0");
@@ -129,7 +130,7 @@ test("when the data of a quiz does not load, its questions can be read, with a n
   const quiz = page.locator("fencelab-quiz").last();
   await quiz.scrollIntoViewIfNeeded();
   await expect(quiz.locator(".fl-note-failed")).toContainText("couldn't be loaded");
-  await expect(quiz).toContainText("Rejected");
+  await expect(quiz).toContainText("A asked first");
   broken = false;
   await quiz.getByRole("button", { name: "Try again" }).click();
   await expect(quiz).toHaveAttribute("data-awake");

@@ -2,7 +2,7 @@
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { kinds } from "./kinds";
-import { LANGS } from "./lesson";
+import { LANGS, question } from "./lesson";
 
 // A4 without margins, in CSS pixels.
 test.use({ viewport: { width: 680, height: 970 } });
@@ -42,7 +42,7 @@ for (const lang of LANGS) {
       );
       expect(cut).toEqual([]);
       if (["lab", "editor"].includes(kind) || kind.includes("lesson")) {
-        const pictures = await page.locator(":is(.fl-live-part, .fl-change) svg.fl-svg").evaluateAll((all) =>
+        const pictures = await page.locator(":is(.fl-live-part, .fl-change, .fl-fig) svg.fl-svg").evaluateAll((all) =>
           all.filter((it) => it.getClientRects().length > 0).map((it) => it.querySelectorAll(".fl-mark, .fl-write").length),
         );
         expect(pictures.length).toBeGreaterThan(0);
@@ -62,15 +62,15 @@ for (const lang of LANGS) {
 
 test("what was folded is read, and a question is as if nobody had answered it", async ({ page }) => {
   await kinds("en")["lesson"]?.(page);
-  const question = page.locator("[data-item=asked-first]");
-  await expect(question.locator(".fl-feedback")).toBeVisible();
+  const asked = page.locator("[data-item=asked-first]");
+  await expect(asked.locator(".fl-feedback")).toBeVisible();
   await page.evaluate(() => {
     for (const it of document.querySelectorAll("details")) it.open = false;
   });
   await page.emulateMedia({ media: "print" });
-  await expect(question.locator(".fl-feedback")).toBeHidden();
-  await expect(question.locator(".fl-refutation")).toBeHidden();
-  const choices = await question.locator(".fl-choice").evaluateAll((all) =>
+  await expect(asked.locator(".fl-feedback")).toBeHidden();
+  await expect(asked.locator(".fl-refutation")).toBeHidden();
+  const choices = await asked.locator(".fl-choice").evaluateAll((all) =>
     all.map((it) => {
       const [own, dot] = [getComputedStyle(it), getComputedStyle(it.querySelector("input") as Element)];
       return [own.backgroundColor, own.borderTopColor, own.color, dot.backgroundColor, dot.borderTopColor].join();
@@ -79,7 +79,7 @@ test("what was folded is read, and a question is as if nobody had answered it", 
   expect(choices.length).toBeGreaterThan(1);
   expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
   await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
-  await expect(question.getByRole("img").locator("[data-reply=open]")).toBeVisible();
+  await expect(asked.getByRole("img").locator("[data-reply=open]")).toBeVisible();
 });
 
 test("a card shows its answer", async ({ page }) => {
@@ -91,8 +91,7 @@ test("a card shows its answer", async ({ page }) => {
 });
 
 test("steps to be put in order are there, without the order that was given", async ({ page }) => {
-  await kinds("en")["last lesson"]?.(page);
-  const steps = page.locator("[data-kind=order] .fl-step");
+  const steps = (await question(page, "/en/03-token/", "upside-down")).locator(".fl-step");
   const count = await steps.count();
   expect(count).toBeGreaterThan(2);
   await steps.nth(1).click();

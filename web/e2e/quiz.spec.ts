@@ -22,14 +22,14 @@ for (const lang of LANGS) {
   });
 }
 
-test("the right answer is right, and answers survive a reload", async ({ page }) => {
+test("a lucky guess is right but stays in the review, and answers survive a reload", async ({ page }) => {
   await page.goto("/en/02-timeline/");
-  const question = page.locator("[data-item=from-the-grant]");
+  const question = page.locator("[data-item=asked-first]");
   await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
-  await question.locator("input[value=accepted]").check();
-  await question.getByRole("radio", { name: "certain" }).check();
-  await question.getByRole("button", { name: "Check" }).click();
-  await expect(question.locator("[data-right=true]")).toContainText("never go backward");
+  await question.locator("input[value=overwritten]").check();
+  await question.getByRole("button", { name: "I'm guessing" }).click();
+  await expect(question.locator("[data-right=true]")).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem("fencelab:1:card:renew-first"))).toMatch(/\t0\t0\tasked-first\t0$/);
   await page.reload();
   await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
   await expect(question.locator("[data-right=true]")).toBeVisible();

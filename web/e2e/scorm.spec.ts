@@ -78,27 +78,28 @@ test("launch, answer, leave, return, finish", async ({ page }) => {
   await expect(frame.locator(`[data-item="${rest[0]?.id}"] [data-right=true]`)).toBeVisible();
 });
 
-for (const lesson of ["01-two-executors", "03-token"]) {
+for (const lesson of ["02-timeline", "06-limits"]) {
   test(`${lesson}: everything answered and changed fits into what the system keeps`, async ({ page }) => {
     const system = await System.take(page, `/zh/scorm/${lesson}.zip`);
     const items = itemsOf(system.files);
     let frame = await system.launch(undefined);
     // As if the reader had done it all.
     await frame.locator("body").evaluate(
-      (_, { lesson, items }) => {
+      (_, { lesson, items, html }) => {
         for (const { id, solution, timeline, choices } of items) {
           const given = solution || choices.at(0)?.id || "a b c d";
           localStorage.setItem(`fencelab:1:${lesson}:quiz:${id}`, `${given}\t2`);
           if (solution) localStorage.setItem(`fencelab:1:${lesson}:${id}`, solution);
         }
-        for (const island of document.querySelectorAll("fencelab-timeline[name]")) {
+        for (const island of new DOMParser().parseFromString(html, "text/html").querySelectorAll("fencelab-timeline[name]")) {
           const data = island.querySelector("script")?.textContent;
           if (!data) continue;
           const { name, text } = JSON.parse(data) as { name: string; text: string };
           localStorage.setItem(`fencelab:1:${lesson}:${name}`, text.replaceAll(/\d+s/g, (it) => `${Number.parseInt(it, 10) + 3}s`));
         }
       },
-      { lesson, items },
+      // A figure that's awake has dropped its data.
+      { lesson, items, html: new TextDecoder().decode(system.files["index.html"]) },
     );
     const stored = (): Promise<Record<string, string>> => frame.locator("body").evaluate(() => ({ ...localStorage }) as Record<string, string>);
     const all = await stored();

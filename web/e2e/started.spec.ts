@@ -72,7 +72,7 @@ test("a wrong answer to a question that has moved can be put right, over two ses
   await expect(frame.locator("[data-item=told-its-turn] [data-right=true]")).toBeVisible();
   await answerRight(frame, lms.files, "report-with-nobody");
   await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
-  await expectShown(await lms.launch(page, "bob"), aae5069["07-misconceptions"]);
+  await expectShown(await lms.launch(page, "bob"), ["slow-clock-fenced", "level-tickets"]);
 });
 
 test("where the first attempt counts, it also does for a question that has moved", async ({ page, lms }) => {

@@ -6,7 +6,7 @@ import { LANGS } from "./lesson";
 test.use({ javaScriptEnabled: false });
 
 for (const lang of LANGS) {
-  for (const path of ["01-two-executors", "02-timeline", "lab"]) {
+  for (const path of ["06-limits", "02-timeline", "lab"]) {
     test(`${lang}: the pictures of ${path} are whole without JavaScript`, async ({ page }) => {
       await page.goto(`/${lang}/${path}/`);
       const pictures = page.locator("svg.fl-svg");

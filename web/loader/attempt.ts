@@ -68,7 +68,10 @@ export class Attempt {
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
     this.#newKeys.add(`${this.#prefix}quiz:${question}`).add(this.#prefix + question);
-    if (question.startsWith("level-")) this.#newKeys.add(PREFIX + question.replace("level-", LEVEL));
+    if (question.startsWith("level-")) {
+      const progress = PREFIX + question.replace("level-", LEVEL);
+      this.#newKeys.add(progress).add(`${progress}:stars`);
+    }
   }
 
   // From 0 to 1. There's none before the first answer that counts.

@@ -41,9 +41,10 @@ export function listEdits(shelf: HTMLElement, start: string, lang: Lang): void {
   });
   if (items.length === 0) return;
   const { title, note } = WORDS[lang];
-  const section = element("section", element("h3", title), element("p", note), element("ul", ...items));
+  const section = element("details", element("summary", element("h3", title)), element("p", note), element("ul", ...items));
   section.id = SECTION;
-  shelf.querySelector("section")?.before(section);
+  section.toggleAttribute("open");
+  shelf.querySelector("details")?.before(section);
   document.querySelector(".cases .ways")?.append(link(`#${SECTION}`, title));
 }
 

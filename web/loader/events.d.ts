@@ -13,6 +13,8 @@ declare global {
     "fencelab-explore": CustomEvent<string>;
     // A level shows another screen.
     "fencelab-level-screen": CustomEvent<null>;
+    // The interview does.
+    "fencelab-interview-screen": CustomEvent<null>;
     // The reader of a level wants this text copied, or this program opened in the lab.
     "fencelab-level-copy": CustomEvent<string>;
     "fencelab-level-lab": CustomEvent<string>;

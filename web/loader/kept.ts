@@ -10,6 +10,12 @@ export function levelProgress(id: string): "solved" | "started" | undefined {
   return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";
 }
 
+// What the reader has earned in a level. web/playground/src/ui/stars.rs writes it.
+export function levelStar(id: string): "first" | "again" | undefined {
+  const [star] = new Map(all()).get(`${PREFIX}${LEVEL}${id}:stars`)?.split("\t") ?? [];
+  return star === "first" || star === "again" ? star : undefined;
+}
+
 export const saysSolved = (progress: string): boolean => progress.startsWith("solved\t");
 
 // All stored entries. Empty if storage is blocked.
@@ -21,7 +27,7 @@ export function all(): [string, string][] {
   }
 }
 
-// What is known about one misconception. web/playground/src/quiz/review.rs writes it.
+// What is known about one misconception. web/playground/src/ui/cards.rs writes it.
 interface Card {
   // In milliseconds since 1970.
   due: number;

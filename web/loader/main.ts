@@ -7,7 +7,7 @@ import { keepFocus } from "./focus";
 import { keepPlace, openBeside } from "./links";
 import { langOf, note, tools } from "./notes";
 import { shuffled, shuffleStatic } from "./shuffle";
-import { markReturn, printAll, showResults } from "./view";
+import { markReturn, printAll, showResults, uncoverTargets } from "./view";
 
 markReturn();
 
@@ -25,7 +25,9 @@ define("fencelab-timeline", {
 });
 define("fencelab-quiz", { workbench: (playground, element, props) => playground.mount_quiz(element, shuffled(props)) });
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
+define("fencelab-interview", { workbench: (playground, element, props) => playground.mount_interview(element, props) });
 keepPlace();
+uncoverTargets();
 openBeside();
 offerCopies();
 keepFocus(tools);
@@ -76,6 +78,10 @@ addEventListener("fencelab-open", (event) => {
 addEventListener("fencelab-change", (event) => {
   const island = event.target instanceof Element ? event.target.closest("fencelab-timeline") : null;
   if (island instanceof Island) island.noteChange(event.detail);
+});
+
+addEventListener("fencelab-interview-screen", ({ target }) => {
+  if (target instanceof Element) target.closest<Island>("fencelab-interview")?.enter();
 });
 
 addEventListener("fencelab-export", (event) => {

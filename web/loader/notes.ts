@@ -1,6 +1,6 @@
 // Notes at an island: it's slow, it didn't load, or it broke. Text only, never markup.
 
-import { focusOn, scrollTo, showAll } from "./view";
+import { focusOn, scrollTo, showAll, uncover } from "./view";
 
 export type Lang = "zh" | "en";
 export type Kind = "slow" | "failed" | "outdated" | "wasm-off" | "no-wasm" | "no-origin" | "missing";
@@ -117,5 +117,5 @@ export function langOf(element: Element): Lang {
 
 // For the parts that are loaded later. If they imported these functions, the bundler would put them
 // in a separate file, and every page would have to request one more.
-export const tools = { notice, button, copyButton, langOf, showAll, scrollTo, focusOn };
+export const tools = { notice, button, copyButton, langOf, showAll, scrollTo, focusOn, uncover };
 export type Tools = typeof tools;

@@ -84,6 +84,7 @@ function arrive(main: Element, tools: Tools): void {
   guest?.note.remove();
   const note = tools.notice(tools.langOf(main), "link", words.opened);
   note.append(tools.button(island.isFigure ? words.figure : island.hasOwn ? words.own : words.lesson, back));
+  tools.uncover(island);
   island.before(note);
   guest = { island, name: link.name, state: link.state, note };
   void island.show(link.state).then((isTried) => {

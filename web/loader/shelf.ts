@@ -93,8 +93,8 @@ export function open(shelf: HTMLElement, tools: Tools): void {
     lab?.enter();
     const link = from ?? [...document.querySelectorAll("a")].find((it) => it.hash === hash);
     const back = (): void => {
-      tools.focusOn(link);
       if (link) tools.scrollTo(link, innerHeight / 2);
+      tools.focusOn(link);
     };
     say(words.opened(link?.textContent ?? ""), ...(link ? [tools.button(words.back, back)] : []));
   }
@@ -108,7 +108,7 @@ function unescaped(text: string): string {
   }
 }
 
-// Adds a search field above the sections. Timelines that don't match every word are hidden.
+// Adds a search field above the folded sections. A search opens them, and hides the timelines that don't match every word.
 function search(shelf: HTMLElement, lang: Lang): void {
   const words = WORDS[lang];
   const label = document.createElement("label");
@@ -118,11 +118,11 @@ function search(shelf: HTMLElement, lang: Lang): void {
   field.type = "search";
   found.setAttribute("role", "status");
   label.append(words.search, " ", field);
-  shelf.querySelector("section")?.before(label, found);
+  shelf.querySelector("details")?.before(label, found);
 
   // The search would find their text, too.
   for (const part of shelf.querySelectorAll("noscript")) part.remove();
-  const sections = [...shelf.querySelectorAll("section")];
+  const sections = [...shelf.querySelectorAll("details")];
   const items = [...shelf.querySelectorAll("li")];
   const filter = (): void => {
     const wanted = field.value.toLowerCase().split(/\s+/).filter(Boolean);
@@ -134,12 +134,16 @@ function search(shelf: HTMLElement, lang: Lang): void {
     for (const section of sections) section.hidden = !section.querySelector("li:not([hidden])");
     found.textContent = words.left(items.filter((item) => !item.hidden).length, items.length);
   };
-  field.addEventListener("input", filter);
+  const find = (): void => {
+    filter();
+    for (const section of sections) section.open = field.value.trim() !== "";
+  };
+  field.addEventListener("input", find);
   field.addEventListener("keydown", (event) => {
     if (event.key !== "Escape" || field.value === "") return;
     event.preventDefault();
     field.value = "";
-    filter();
+    find();
   });
   filter();
 }

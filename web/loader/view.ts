@@ -13,7 +13,21 @@ export function showAll(root: ParentNode, all: boolean): void {
 // Scrolls to an element, leaving `below` pixels above it. In a frame, `scrollIntoView` would scroll
 // the page around it, too.
 export function scrollTo(element: Element, below = 0): void {
+  uncover(element);
   scrollBy(0, element.getBoundingClientRect().top - below);
+}
+
+// Opens the covered or folded section that an element is in.
+export function uncover(element: Element | null): void {
+  const section = element?.closest<HTMLDetailsElement>(".covered, .shelf details");
+  if (section) section.open = true;
+}
+
+// A link to a heading opens its section.
+export function uncoverTargets(): void {
+  const open = (): void => uncover(document.querySelector(":target"));
+  for (const event of ["hashchange", "load"]) addEventListener(event, open);
+  open();
 }
 
 // Replaces the questions in `root`, and keeps the one that the reader is at in its place. The browser
@@ -51,7 +65,7 @@ export function showResults(): void {
   const results = new MutationObserver(([change]) => {
     const box = (change?.target as Element | undefined)?.querySelector(".fl-feedback")?.getBoundingClientRect();
     const covered = document.querySelector(".fl-note-grade")?.clientHeight ?? 0;
-    if (box) scrollBy(0, Math.max(0, Math.min(box.top - MARGIN, box.bottom + MARGIN + covered - innerHeight)));
+    if (box) scrollBy(0, Math.min(box.top - MARGIN, Math.max(0, box.bottom + MARGIN + covered - innerHeight)));
     results.disconnect();
   });
   const hear = ({ target }: Event): void => {

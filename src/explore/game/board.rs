@@ -48,13 +48,29 @@ impl<'w, 's> Board<'w, 's> {
         self.state.last() == Some(&BROKEN)
     }
 
-    pub(super) fn is_done(&self, worker: usize) -> bool {
+    /// Runs a worker as far as it can go alone. A lease expires only if it has to. Returns the actions.
+    pub(super) fn finish(&mut self, worker: usize) -> Vec<Action> {
+        let mut played = Vec::new();
+        while !self.is_done(worker) {
+            let mut actions = [Action::Step(worker), Action::Expire].into_iter();
+            let Some(action) = actions.find(|action| self.play(*action).is_some()) else { break };
+            played.push(action);
+        }
+        played
+    }
+
+    fn is_done(&self, worker: usize) -> bool {
         let world = &self.timed.world;
         world.actor(self.world_state(), worker).is_over(world.rules.scenario)
     }
 
     pub(super) fn world_state(&self) -> &[u32] {
-        &self.state[1..self.state.len() - 1]
+        Self::world_part(&self.state)
+    }
+
+    /// The part of a board's state that belongs to its world.
+    pub(super) fn world_part(state: &[u32]) -> &[u32] {
+        &state[1..state.len() - 1]
     }
 
     pub(super) fn possible(&mut self) -> Vec<Action> {

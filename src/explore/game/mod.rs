@@ -15,6 +15,7 @@ mod action;
 mod board;
 mod position;
 mod terms;
+mod weak;
 
 pub use action::{Action, Fault, schedule_from_text, schedule_to_text};
 pub use position::{Doing, Position, WorkerState};
@@ -142,15 +143,7 @@ impl Game {
     #[must_use]
     pub fn in_turn(&self) -> Vec<Action> {
         let played = self.after(&[], |board| {
-            let mut schedule = Vec::new();
-            for worker in 0..self.scenario.scripts.len() {
-                while !board.is_done(worker) {
-                    let mut actions = [Action::Step(worker), Action::Expire].into_iter();
-                    let Some(action) = actions.find(|it| board.play(*it).is_some()) else { break };
-                    schedule.push(action);
-                }
-            }
-            Some(schedule)
+            Some((0..self.scenario.scripts.len()).flat_map(|worker| board.finish(worker)).collect())
         });
         played.unwrap_or_default()
     }

@@ -2,7 +2,7 @@
 
 use super::{action::Action, board::Board};
 use crate::{
-    explore::timers::Beat,
+    explore::{search::Model, timers::Beat},
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::Grant,
     program::{Instruction, Program, Reply},
@@ -97,26 +97,12 @@ impl WorkerState {
     ) -> Self {
         let (world, index) = (&board.timed.world, client.index());
         let (scenario, actor) = (world.rules.scenario, world.actor(board.world_state(), index));
-        let name = scenario.timeline.cast.client(client).raw();
-        let code = program.workers.iter().find(|it| it.name == name).map(|it| &it.code);
-        let job = actor.pending.iter().find(|it| matches!(it, Task::EndJob { .. }));
-        let awaited = job.map(|it| it.line()).or(actor.queued.first().copied());
-        let line = match (awaited, code.and_then(|it| it.get(actor.worker.at))) {
-            (Some(step), _) => Some(scenario.steps[step].line),
-            (
-                _,
-                Some(
-                    Instruction::Do { line, .. }
-                    | Instruction::Check { line, .. }
-                    | Instruction::Wait { line, .. },
-                ),
-            ) => Some(*line),
-            (_, Some(Instruction::Unless(..) | Instruction::Jump(_)) | None) => None,
-        };
+        let has_job = actor.pending.iter().any(|task| matches!(task, Task::EndJob { .. }));
+        let line = next_line(board, &board.start(), index, program);
         let is_stuck = !board.is_broken() && !actions.contains(&Action::Step(index));
         let doing = match line {
             None => Doing::Done,
-            Some(_) if job.is_some() || actor.sleeps => Doing::Working,
+            Some(_) if has_job || actor.sleeps => Doing::Working,
             Some(_) if is_stuck => Doing::Waiting,
             Some(_) => Doing::Ready,
         };
@@ -133,5 +119,33 @@ impl WorkerState {
             reads: beats.iter().flat_map(|it| &it.events).filter_map(read).collect(),
             reply: actor.worker.reply,
         }
+    }
+}
+
+/// The line that a worker runs next in this state of the board, or whose job it's doing. `None` when it's done.
+pub(super) fn next_line(
+    board: &Board,
+    state: &[u32],
+    worker: usize,
+    program: &Program,
+) -> Option<u32> {
+    let world = &board.timed.world;
+    let scenario = world.rules.scenario;
+    let name = scenario.timeline.cast.clients.get(worker)?;
+    let actor = world.actor(Board::world_part(state), worker);
+    let code = program.workers.iter().find(|it| it.name == *name).map(|it| &it.code);
+    let job = actor.pending.iter().find(|it| matches!(it, Task::EndJob { .. }));
+    let awaited = job.map(|it| it.line()).or(actor.queued.first().copied());
+    match (awaited, code.and_then(|it| it.get(actor.worker.at))) {
+        (Some(step), _) => Some(scenario.steps[step].line),
+        (
+            _,
+            Some(
+                Instruction::Do { line, .. }
+                | Instruction::Check { line, .. }
+                | Instruction::Wait { line, .. },
+            ),
+        ) => Some(*line),
+        (_, Some(Instruction::Unless(..) | Instruction::Jump(_)) | None) => None,
     }
 }

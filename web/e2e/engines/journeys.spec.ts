@@ -167,6 +167,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.open(address);
       await page.wake("fencelab-level");
       await page.click("button[name=reject]");
+      await page.click('button[name=line][value="6"]');
       for (const action of actions(versions[0].schedule)) await page.click(`button[value="${action}"]`);
       await page.sees(".fl-must[data-broken]");
       await page.click("button[name=fix]");

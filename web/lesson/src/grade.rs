@@ -192,8 +192,16 @@ mod tests {
         let (id, misconception) = ("late".to_owned(), "expiry".to_owned());
         let words = Words::default();
         let timeline = timeline.to_owned();
-        Item { id, misconception, stem: words.clone(), timeline, task, explain: words }
-            .in_lang(Lang::En)
+        Item {
+            id,
+            misconception,
+            stem: words.clone(),
+            timeline,
+            lists_facts: true,
+            task,
+            explain: words,
+        }
+        .in_lang(Lang::En)
     }
 
     fn to_break() -> ItemView {
@@ -235,7 +243,7 @@ mod tests {
         assert_eq!(goals(STALE, Lang::En), en(true, false));
         assert_eq!(goals(&STALE.replace("token > seen", "any"), Lang::En), en(true, true));
         assert_eq!(goals("store S", Lang::En), en(false, false), "there is no L");
-        assert_eq!(goals(STALE, Lang::Zh)[0].0, "14s时L由B持有");
+        assert_eq!(goals(STALE, Lang::Zh)[0].0, "到14s时，B持有锁L");
     }
 
     #[test]

@@ -14,17 +14,6 @@ const MINUTES_OF_A_DAY: u32 = 24 * 60;
 /// Maximum wait in days. A card with a longer wait was answered while the clock was wrong.
 pub const DAYS_MAX: u32 = DAYS[DAYS.len() - 1] + 1;
 
-/// How sure a learner was of an answer.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Sure {
-    /// It was a guess.
-    Guess,
-    /// Rather sure.
-    Rather,
-    /// Certain.
-    Certain,
-}
-
 /// The position of a question on the ladder.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Card {
@@ -32,7 +21,7 @@ pub struct Card {
     pub step: u8,
     /// When it is asked again, in minutes since 1970.
     pub due: u32,
-    /// The last answer was wrong, although the learner was certain.
+    /// The last answer was wrong, although the learner was certain. Only earlier releases asked that.
     pub sure_and_wrong: bool,
 }
 
@@ -52,19 +41,19 @@ impl Card {
 /// answer that was more than a guess takes it up one step. A right answer before the question is
 /// due changes nothing: reading the same page twice in one evening isn't remembering.
 #[must_use]
-pub fn review(before: Option<Card>, is_right: bool, sure: Sure, now: u32) -> Card {
-    let step = match (before, is_right, sure) {
+pub fn review(before: Option<Card>, is_right: bool, is_guess: bool, now: u32) -> Card {
+    let step = match (before, is_right, is_guess) {
         (Some(card), true, _) if !card.is_due(now) => return card,
-        (_, false, _) | (None, true, Sure::Guess) => 0,
-        (Some(card), true, Sure::Guess) => card.step,
-        (before, true, _) => before.map_or(1, |card| card.step.saturating_add(1)),
+        (_, false, _) | (None, true, true) => 0,
+        (Some(card), true, true) => card.step,
+        (before, true, false) => before.map_or(1, |card| card.step.saturating_add(1)),
     };
     let step = usize::from(step).min(DAYS.len() - 1);
     let days = DAYS[step];
     Card {
         step: u8::try_from(step).unwrap_or(u8::MAX),
         due: now.saturating_add(days * MINUTES_OF_A_DAY),
-        sure_and_wrong: !is_right && sure == Sure::Certain,
+        sure_and_wrong: false,
     }
 }
 
@@ -91,40 +80,40 @@ mod tests {
 
     #[test]
     fn knowing_climbs_and_erring_falls() {
-        let mut card = review(None, true, Sure::Rather, NOW);
+        let mut card = review(None, true, false, NOW);
         let mut steps = vec![(card.due - NOW) / MINUTES_OF_A_DAY];
         for _ in 0..4 {
             let now = card.due;
-            card = review(Some(card), true, Sure::Certain, now);
+            card = review(Some(card), true, false, now);
             steps.push((card.due - now) / MINUTES_OF_A_DAY);
         }
         assert_eq!(steps, [3, 8, 21, 60, 60]);
-        let fallen = review(Some(card), false, Sure::Guess, card.due);
-        assert_eq!((fallen.step, fallen.sure_and_wrong), (0, false));
+        let fallen = review(Some(card), false, true, card.due);
+        assert_eq!(fallen.step, 0);
     }
 
     #[test]
     fn a_guess_proves_nothing() {
-        let guessed = review(None, true, Sure::Guess, NOW);
+        let guessed = review(None, true, true, NOW);
         assert_eq!(days(guessed), 1);
         let card = Card { step: 2, due: NOW, sure_and_wrong: false };
-        assert_eq!(review(Some(card), true, Sure::Guess, NOW).step, 2);
+        assert_eq!(review(Some(card), true, true, NOW).step, 2);
     }
 
     #[test]
     fn an_answer_before_its_time_counts_only_if_it_is_wrong() {
         let card = Card { step: 2, due: NOW + 10, sure_and_wrong: false };
-        assert_eq!(review(Some(card), true, Sure::Certain, NOW), card);
-        let wrong = review(Some(card), false, Sure::Certain, NOW);
-        assert_eq!((wrong.step, days(wrong), wrong.sure_and_wrong), (0, 1, true));
+        assert_eq!(review(Some(card), true, false, NOW), card);
+        let wrong = review(Some(card), false, false, NOW);
+        assert_eq!((wrong.step, days(wrong)), (0, 1));
     }
 
     #[test]
     fn an_answer_from_a_wrong_clock_does_not_wait_for_that_time() {
         // 2099, in minutes since 1970.
-        let card = review(None, true, Sure::Certain, 67_850_000);
+        let card = review(None, true, false, 67_850_000);
         assert_eq!(in_turn(&[card], NOW), [0], "it is asked now");
-        let again = review(Some(card), true, Sure::Certain, NOW);
+        let again = review(Some(card), true, false, NOW);
         assert_eq!((again.step, days(again)), (2, 8), "and then as ever");
         // The longest wait, and a clock that was set back by an hour since: the card is still
         // valid.

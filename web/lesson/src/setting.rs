@@ -1,5 +1,7 @@
 //! What a picture doesn't show of a timeline, in plain words: leases, tokens, what stores check, clocks and delays.
 
+mod deciding;
+
 use super::view::{ItemView, Kind};
 use fencelab::{
     clock::Clock,
@@ -28,7 +30,7 @@ impl ItemView {
         proposed.chain((self.kind != Kind::Schedule).then_some(&self.timeline))
     }
 
-    /// Gives the question the facts that all its timelines share, and each choice the rest of its own. The build does
+    /// Gives the question the facts that all its timelines share and that decide its answer, and each choice the rest of its own. The build does
     /// this, so that pages don't have to download these sentences.
     pub(super) fn describe_setting(&mut self, lang: Lang) {
         let facts = |text: &String| of(&fencelab::timeline::parse(text).timeline, lang);
@@ -36,7 +38,12 @@ impl ItemView {
             |one: Vec<_>, other: Vec<_>| one.into_iter().filter(|it| other.contains(it)).collect();
         let shared = self.timelines().map(facts).reduce(both).unwrap_or_default();
         let gap = if lang == Lang::Zh { "" } else { " " };
-        self.setting = shared.join(gap);
+        let claims: Vec<&str> = self.choices.iter().map(|choice| choice.claim.as_str()).collect();
+        let simplest =
+            self.timelines().map(|text| deciding::only_deciding(text, &claims.join("\n")));
+        let deciding: Vec<String> = simplest.flat_map(|timeline| of(&timeline, lang)).collect();
+        let told = shared.iter().filter(|fact| deciding.contains(fact));
+        self.setting = told.cloned().collect::<Vec<_>>().join(gap);
         for choice in &mut self.choices {
             let own = choice.timeline.iter().flat_map(facts).filter(|it| !shared.contains(it));
             choice.setting = own.collect::<Vec<_>>().join(gap);
@@ -51,7 +58,7 @@ fn of(timeline: &Timeline, lang: Lang) -> Vec<String> {
     for (lock, spec) in (0..).map(LockId).zip(&timeline.locks) {
         facts.lock(lock, spec);
         if has_tokens(timeline) {
-            facts.tokens(lock, spec);
+            facts.tokens(spec);
         }
     }
     for (store, spec) in (0..).map(StoreId).zip(&timeline.stores) {
@@ -103,6 +110,9 @@ impl Facts<'_> {
             None if lease == Ms::FOREVER => {
                 tell!(self, zh: "{name}永不到期。", en: "{name} never expires.")
             }
+            None if self.cast.locks.len() == 1 => {
+                tell!(self, zh: "锁{lease}后过期。", en: "The lock expires after {lease}.")
+            }
             None => {
                 tell!(self, zh: "{name}的租约是{lease}。", en: "Leases on {name} last {lease}.")
             }
@@ -123,11 +133,12 @@ impl Facts<'_> {
         self.clock(&name.to_string(), spec.clock);
     }
 
-    fn tokens(&mut self, lock: LockId, spec: &LockSpec) {
-        let name = self.cast.lock(lock);
+    fn tokens(&mut self, spec: &LockSpec) {
         match spec.tokens.value {
-            TokenSource::PerKey(first) => {
-                tell!(self, zh: "{name}的令牌从{first}起计数。", en: "{name} counts tokens from {first}.")
+            // The picture shows the numbers.
+            TokenSource::PerKey(_) if self.cast.locks.len() == 1 => {}
+            TokenSource::PerKey(_) => {
+                tell!(self, zh: "每把锁各自计数。", en: "Each lock counts its own tokens.")
             }
             TokenSource::Global(_) => {
                 tell!(self, zh: "令牌来自全局计数器。", en: "Tokens come from one global counter.")
@@ -154,7 +165,7 @@ impl Facts<'_> {
                 tell!(self, zh: "令牌有{bits}位，用完为止。", en: "They have {bits} bits, and can run out.")
             }
             Some((bits, AtEnd::Epoch)) => {
-                tell!(self, zh: "令牌有{bits}位，另带世代。", en: "They have {bits} bits and an epoch.")
+                tell!(self, zh: "令牌有{bits}位，用完就进入下一个世代。", en: "They have {bits} bits and an epoch.")
             }
             None => {}
         }
@@ -172,14 +183,24 @@ impl Facts<'_> {
     fn store(&mut self, store: StoreId, spec: &StoreSpec) {
         let name = self.cast.store(store);
         match spec.policy.value {
-            Policy::Any => tell!(self, zh: "{name}不做检查。", en: "{name} checks nothing."),
+            Policy::Any => {
+                tell!(self, zh: "{name}不检查，谁写都接受。", en: "{name} checks nothing.")
+            }
             Policy::Greater => {
                 tell!(self, zh: "{name}只接受高于水位的令牌。", en: "{name} accepts only tokens above its watermark.")
             }
-            Policy::GreaterOrEqual | Policy::Operation | Policy::Keyed => {
+            Policy::GreaterOrEqual => {
                 tell!(self, zh: "{name}拒绝低于水位的令牌。", en: "{name} rejects tokens below its watermark.")
             }
-            Policy::KeyOnce => tell!(self, zh: "{name}不看令牌。", en: "{name} ignores tokens."),
+            Policy::Operation => {
+                tell!(self, zh: "{name}先比令牌，令牌相同再比操作编号。", en: "{name} compares tokens, and operation numbers if those are equal.")
+            }
+            Policy::Keyed => {
+                tell!(self, zh: "{name}拒绝低于水位的令牌，还按幂等键去重。", en: "{name} rejects tokens below its watermark, and remembers idempotency keys.")
+            }
+            Policy::KeyOnce => {
+                tell!(self, zh: "{name}不看令牌，只按幂等键去重。", en: "{name} ignores tokens, and remembers idempotency keys.")
+            }
             Policy::Holder if spec.keeps.is_some() => {
                 tell!(self, zh: "锁就存在{name}里，只有持有者能写。", en: "{name} keeps the lock, and accepts only its holder.")
             }
@@ -195,12 +216,6 @@ impl Facts<'_> {
             Policy::Absent => {
                 tell!(self, zh: "{name}只允许创建新的行。", en: "{name} only creates rows that don't exist.")
             }
-        }
-        if spec.policy.value == Policy::Operation {
-            tell!(self, zh: "令牌相等时，操作编号必须更大。", en: "An equal token needs a higher operation number.");
-        }
-        if matches!(spec.policy.value, Policy::Keyed | Policy::KeyOnce) {
-            tell!(self, zh: "{name}记录幂等键。", en: "{name} records idempotency keys.");
         }
         match spec.scope {
             Scope::Row if self.cast.rows.len() <= 2 => {}
@@ -226,7 +241,7 @@ impl Facts<'_> {
             tell!(self, zh: "{name}里有{row}这一行。", en: "{name} has the row {row}.");
         }
         for value in spec.data.iter().map(|(_, it)| self.cast.value(*it)) {
-            tell!(self, zh: "{name}起初是“{value}”。", en: "{name} starts with “{value}”.");
+            tell!(self, zh: "{name}里原来存的是{value}。", en: "{name} starts with “{value}”.");
         }
         if let Some(gap) = spec.gap.map(|it| it.value) {
             tell!(self, zh: "{name}先检查，{gap}后才写入。", en: "{name} checks first, and writes {gap} later.");
@@ -236,10 +251,10 @@ impl Facts<'_> {
                 (self.cast.store(forward.to), forward.after.map_or(Ms::ZERO, |it| it.value));
             match forward.in_order {
                 true => {
-                    tell!(self, zh: "{name}按顺序转发给{to}，要{after}。", en: "{name} forwards to {to} in order, which takes {after}.")
+                    tell!(self, zh: "{name}把请求逐个转给{to}，每个要{after}。", en: "{name} forwards to {to} in order, which takes {after}.")
                 }
                 false => {
-                    tell!(self, zh: "{name}转发给{to}，要{after}。", en: "{name} forwards to {to}, which takes {after}.")
+                    tell!(self, zh: "{name}把请求转给{to}，要{after}才到。", en: "{name} forwards to {to}, which takes {after}.")
                 }
             }
         }
@@ -253,7 +268,7 @@ impl Facts<'_> {
             1.. => tell!(self, zh: "{name}的时钟快{by}。", en: "{name}'s clock is {by} ahead."),
         }
         if rate_percent != 100 {
-            tell!(self, zh: "{name}的时钟速度是{rate_percent}%。", en: "{name}'s clock runs at {rate_percent}%.");
+            tell!(self, zh: "{name}的时钟是正常速度的{rate_percent}%。", en: "{name}'s clock runs at {rate_percent}%.");
         }
     }
 
@@ -323,16 +338,23 @@ impl Facts<'_> {
                 return;
             }
         };
-        let sign = if write.adds && write.value.number() >= 0 { "+" } else { "" };
-        let what = format!("“{sign}{}”", self.cast.value(write.value));
+        let value = self.cast.value(write.value);
+        let amount = write.value.number().unsigned_abs();
+        let what = if !write.adds {
+            say!(self.lang, zh: "{name}写“{value}”的请求", en: "{name}'s write of “{value}”")
+        } else if write.value.number() < 0 {
+            say!(self.lang, zh: "{name}扣{amount}的请求", en: "{name}'s request to take {amount}")
+        } else {
+            say!(self.lang, zh: "{name}加{amount}的请求", en: "{name}'s request to add {amount}")
+        };
         if write.from_read {
-            tell!(self, zh: "{what}基于{name}读到的值。", en: "{what} is based on what {name} read.");
+            tell!(self, zh: "{name}用先前读到的值算出新值。", en: "{name} computes its new value from what it read.");
         }
         if let Some(number) = write.operation {
-            tell!(self, zh: "{what}的操作编号是{number}。", en: "{what} is operation {number}.");
+            tell!(self, zh: "{what}是第{number}号操作。", en: "{what} is operation {number}.");
         }
         if let Some(key) = write.key.map(|it| self.cast.key(it)) {
-            tell!(self, zh: "{what}带幂等键{key}。", en: "{what} has the key {key}.");
+            tell!(self, zh: "{what}以{key}为幂等键。", en: "{what} has the key {key}.");
         }
         self.travel(&what, &write.travel);
     }
@@ -345,10 +367,10 @@ impl Facts<'_> {
             tell!(self, zh: "{what}在{after}后再次送达。", en: "{what} arrives again {after} later.");
         }
         if travel.lost {
-            tell!(self, zh: "{what}在路上丢失。", en: "{what} is lost on the way.");
+            tell!(self, zh: "{what}在路上丢了。", en: "{what} is lost on the way.");
         }
         if travel.reply_lost {
-            tell!(self, zh: "{what}的响应丢失。", en: "The reply to {what} is lost.");
+            tell!(self, zh: "{what}送到了，但响应丢了。", en: "{what} arrives, but the reply is lost.");
         }
     }
 }
@@ -358,12 +380,19 @@ mod tests {
     use fencelab::{timeline::parse, wording::Lang};
 
     #[test]
+    fn a_lost_reply_that_decides_nothing_is_left_out() {
+        let text = "store S = \"100\" accepts key once\nA write -30 key \"a\" reply lost\nA retry\nB write -50 key \"b\"";
+        let simplest = super::deciding::only_deciding(text, "expect S = \"20\"");
+        assert_eq!(
+            super::of(&simplest, Lang::Zh).concat(),
+            "S不看令牌，只按幂等键去重。S里原来存的是100。A扣30的请求以a为幂等键。B扣50的请求以b为幂等键。"
+        );
+    }
+
+    #[test]
     fn each_setting_changes_the_facts() {
         let settings = [
-            (
-                "lock L",
-                "lease 3s,tokens from 5,tokens uuid,tokens client-time,lock-delay 2s,queue,rate 60%",
-            ),
+            ("lock L", "lease 3s,tokens uuid,tokens client-time,lock-delay 2s,queue,rate 60%"),
             ("lock L", "tokens log from 5,tokens uuid minted later,tokens uuid regrant same-token"),
             (
                 "store S",

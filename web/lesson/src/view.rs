@@ -149,7 +149,9 @@ impl Item {
         match &self.task {
             Task::Choose(_, choices) => {
                 view.choices = choices.iter().map(|choice| choice.in_lang(lang)).collect();
-                view.describe_setting(lang);
+                if self.lists_facts {
+                    view.describe_setting(lang);
+                }
             }
             Task::Change(_, change) => {
                 view.goal.clone_from(&change.goal);

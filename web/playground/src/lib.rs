@@ -6,6 +6,7 @@
 mod challenge;
 mod draw;
 mod figure;
+mod interview;
 mod lab;
 mod level;
 #[cfg(feature = "csr")]
@@ -23,7 +24,8 @@ pub use draw::{diagram, drawing::svg, layout, picture};
 pub use figure::sweep::sweep;
 #[cfg(feature = "csr")]
 pub use figure::warm_up::warm_up;
-pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
+pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, Symbols, planned};
+pub use interview::{InterviewData, InterviewIsland, InterviewProps};
 pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
 pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
@@ -32,5 +34,7 @@ pub use mount::*;
 pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
-pub use still::{still_challenge, still_figure, still_level, still_quiz, still_timeline};
+pub use still::{
+    still_challenge, still_figure, still_interview, still_level, still_quiz, still_timeline,
+};
 pub use ui::{onward::Onward, words};

@@ -1,8 +1,8 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeIsland, FigureIsland, Given, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
-    challenge, figure, lab, level, quiz,
+    ChallengeIsland, FigureIsland, Given, InterviewIsland, LevelIsland, QuizIsland, TimelineIsland,
+    TimelineProps, challenge, figure, interview, lab, level, quiz,
 };
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
@@ -107,6 +107,17 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
     let props = challenge::props::read(props)?;
     announce_panics();
     let app = Renderer::<ChallengeIsland>::with_root_and_props(element, props).render();
+    Ok(Island(Box::new(app)))
+}
+
+/// Mounts the interview in `element` and replaces its content.
+///
+/// # Errors
+/// If `props` lacks a field: says which.
+pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    let props = interview::props::read(props)?;
+    announce_panics();
+    let app = Renderer::<InterviewIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))
 }
 

@@ -1,11 +1,12 @@
 //! Renders islands as static HTML when the site is built.
 
 use crate::{
-    ChallengeData, ChallengeIsland, ChallengeProps, FigureIsland, FigureProps, LevelData,
-    LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps, TimelineIsland, TimelineProps,
+    ChallengeData, ChallengeIsland, ChallengeProps, FigureIsland, FigureProps, InterviewData,
+    InterviewIsland, InterviewProps, LevelData, LevelIsland, LevelProps, QuizData, QuizIsland,
+    QuizProps, TimelineIsland, TimelineProps,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::challenge::ChallengeView;
+use fencelab_lesson::{Colours, challenge::ChallengeView};
 use std::rc::Rc;
 use yew::LocalServerRenderer;
 
@@ -34,7 +35,13 @@ pub async fn still_level(data: LevelData) -> String {
 }
 
 /// The static HTML of a challenge: its tables and its script, without working controls.
-pub async fn still_challenge(challenge: ChallengeView, lang: Lang) -> String {
-    let props = ChallengeProps { data: Rc::new(ChallengeData::still(challenge, lang)) };
+pub async fn still_challenge(challenge: ChallengeView, colours: Colours, lang: Lang) -> String {
+    let props = ChallengeProps { data: Rc::new(ChallengeData::still(challenge, colours, lang)) };
     LocalServerRenderer::<ChallengeIsland>::with_props(props).hydratable(false).render().await
+}
+
+/// The static HTML of the interview: its question and, folded, its answers.
+pub async fn still_interview(data: InterviewData) -> String {
+    let props = InterviewProps { data: Rc::new(InterviewData { still: true, ..data }) };
+    LocalServerRenderer::<InterviewIsland>::with_props(props).hydratable(false).render().await
 }

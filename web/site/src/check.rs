@@ -8,6 +8,7 @@ mod guessing;
 mod languages;
 mod levels;
 mod links;
+mod minutes;
 mod pages;
 mod placed;
 mod report;
@@ -84,6 +85,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
         denied::check(book, report);
         guessing::check(book, folder, report);
         exercises::check(book, report);
+        minutes::check(book, report);
     }
     levels::check(book, report);
     ids(book, report);

@@ -2,6 +2,7 @@
 
 mod attachments;
 mod copies;
+mod covered;
 mod markdown;
 mod questions;
 
@@ -233,18 +234,4 @@ fn a_lesson_keeps_what_left_its_page_for_attempts_that_began_with_it() {
         assert!(site.contains_key(&format!("en/01-first/{file}")));
     }
     assert!(!page.contains("data-item"), "new attempts see neither");
-}
-
-#[test]
-fn each_lesson_of_our_course_ends_with_a_level() {
-    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    let ids = crate::content::course::lessons();
-    assert_eq!(ids.len(), 8);
-    for (id, file) in ids.iter().flat_map(|id| [(id, "zh.md"), (id, "en.md")]) {
-        let prose = fs::read_to_string(lessons.join(id).join(file)).expect("it is there");
-        let asks =
-            |mark: &&str| ["quiz ", "predict ", "level "].iter().any(|name| mark.starts_with(name));
-        let last = prose.rsplit("{{").find(asks);
-        assert!(last.is_some_and(|mark| mark.starts_with("level ")), "{id}/{file}");
-    }
 }

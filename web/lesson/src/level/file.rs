@@ -7,7 +7,7 @@ use super::{
 };
 use crate::Words;
 use fencelab::{
-    explore::game::{Fault, Stake, Terms},
+    explore::game::{Fault, Game, Stake, Terms},
     program::{self, Program},
     say,
     timeline::{Severity, ast::Property},
@@ -26,6 +26,8 @@ pub struct LevelFile {
     story: Words,
     must: Words,
     explain: Words,
+    #[serde(default)]
+    hint: Words,
     #[serde(default)]
     notes: Vec<Words>,
     #[serde(default)]
@@ -136,7 +138,9 @@ impl LevelFile {
         }
         can_be_won(&versions)?;
         deserves_approval(&versions[0], &terms)?;
-        let Self { title, story, must, explain, questions, short_pauses, faults, .. } = self;
+        let game = Game::new(&versions[0].program, terms);
+        let weak_lines = game.map(|game| game.weak_lines()).unwrap_or_default();
+        let Self { title, story, must, explain, hint, questions, short_pauses, faults, .. } = self;
         let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
         Ok(Level {
             id,
@@ -144,6 +148,8 @@ impl LevelFile {
             story,
             must,
             explain,
+            hint,
+            weak_lines,
             property,
             short_pauses,
             faults,

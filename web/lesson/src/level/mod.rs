@@ -34,6 +34,10 @@ pub struct Level {
     pub must: Words,
     /// What to learn from it. Shown at the end.
     pub explain: Words,
+    /// The first hint: an idea, not a move. If it's empty, readers get a general one.
+    pub hint: Words,
+    /// The lines of the program under review at which a pause or a fault breaks it, from 0.
+    pub weak_lines: Vec<u32>,
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
@@ -128,6 +132,12 @@ pub struct Listing {
 }
 
 impl Listing {
+    /// Whether this line of the code stands for a step of the program.
+    #[must_use]
+    pub fn is_step(&self, line: usize) -> bool {
+        self.steps.iter().any(|[_, own]| *own as usize == line)
+    }
+
     /// The line of the code that this line of the program stands for.
     #[must_use]
     pub fn line_of(&self, step: u32) -> Option<usize> {

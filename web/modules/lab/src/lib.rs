@@ -33,6 +33,12 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
     fencelab_playground::mount_challenge(element, props)
 }
 
+/// See [`fencelab_playground::mount_interview`].
+#[wasm_bindgen]
+pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_interview(element, props)
+}
+
 /// Makes a drawing a file. It always has the light theme, whatever the reader's own, since files go into slides and on
 /// paper.
 #[wasm_bindgen]

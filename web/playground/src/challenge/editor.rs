@@ -1,8 +1,9 @@
 //! The field for the script, its keys, and the buttons and hints beside it.
 
-use super::{Parts, script, state::Act, verdict::Verdict};
+use super::{Parts, state::Act, verdict::Verdict};
 use crate::ui::{
     list::each,
+    listing,
     share::{set, tell},
     spans::with_code,
 };
@@ -99,7 +100,8 @@ fn ask(Parts { state, act, root, .. }: &Parts) -> Callback<MouseEvent> {
 pub fn hints(Parts { state, data, .. }: &Parts) -> Html {
     let challenge = &data.challenge;
     let hints = challenge.hints.iter().map(|hint| with_code(hint));
-    let solution = challenge.fixes.iter().take(1).map(|fix| script(&fix.script));
+    let solution =
+        challenge.fixes.iter().take(1).map(|fix| listing::whole(&fix.script, &data.colours));
     let shown = hints.chain(solution).take(state.hints).map(|hint| html! { <li>{ hint }</li> });
     html! { <ol class="fl-sql-hints" aria-live="polite">{ each(shown) }</ol> }
 }

@@ -1,7 +1,7 @@
 //! What a reader takes along after a win.
 
-use super::{ChallengeData, Parts, script};
-use crate::ui::{list::each, spans::with_code};
+use super::{ChallengeData, Parts};
+use crate::ui::{list::each, listing, spans::with_code};
 use fencelab::{say, wording::Lang};
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ pub fn lesson(Parts { state, data, lang, .. }: &Parts) -> Html {
     let fixes = fixes.map(|fix| {
         let title = &fix.title;
         let title = say!(lang, zh: "这样也行：{title}", en: "This works, too. {title}:");
-        html! { <li><b>{ title }</b>{ script(&fix.script) }</li> }
+        html! { <li><b>{ title }</b>{ listing::whole(&fix.script, &data.colours) }</li> }
     });
     html! {
         <>

@@ -13,18 +13,19 @@ mod tests;
 mod verdict;
 
 use crate::ui::{
-    list::each,
     listing,
     note::note,
     onward::Onward,
     share::{announce_answer, tell},
     spans::with_code,
+    stars::Stars,
     storage,
     translatable::translatable,
     words::words,
 };
 use fencelab::{say, wording::Lang};
 use fencelab_lesson::{
+    Colours,
     challenge::ChallengeView,
     level::{progress_key, question_id},
 };
@@ -39,6 +40,7 @@ pub struct ChallengeData {
     /// The lesson whose score it counts for.
     lesson: String,
     challenge: ChallengeView,
+    colours: Colours,
     /// Where a win leads.
     onward: Onward,
     /// The address of the site's pages in this language. A package may not know it.
@@ -52,11 +54,12 @@ pub struct ChallengeData {
 impl ChallengeData {
     /// For static HTML.
     #[must_use]
-    pub fn still(challenge: ChallengeView, lang: Lang) -> Self {
+    pub fn still(challenge: ChallengeView, colours: Colours, lang: Lang) -> Self {
         Self {
             lang,
             lesson: String::new(),
             challenge,
+            colours,
             onward: Onward::default(),
             home: None,
             linked: None,
@@ -120,7 +123,12 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
     });
     let root = use_node_ref();
     let field = use_node_ref();
-    let is_saved = use_effects(&state, &root, &field);
+    let stars = use_state_eq(|| {
+        if data.still { Stars::default() } else { Stars::load(&challenge.id).unwrap_or_default() }
+    });
+    let is_saved = use_effects(&state, &stars, &root, &field);
+    let is_own = state.own_script.is_none();
+    let stars = is_own.then(|| stars.view(state.stage == Stage::Done, *lang));
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |act| dispatcher.dispatch(act));
     let parts = Parts { state: &state, data, lang: *lang, act, root: &root, field: &field };
@@ -144,6 +152,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
                     <div class="sql-verdict" role="status">{ verdict::view(&parts) }</div>
                     <div class="fl-level-buttons">{ buttons }</div>
                     <div class="fl-level-copied" role="status"></div>
+                    <div>{ stars }</div>
                     <div>{ more }</div>
                 </div>
             </div>
@@ -155,15 +164,24 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
 
 /// After each act: fills the field, saves the progress, and tells the page. Returns whether saving works.
 #[hook]
-fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef, field: &NodeRef) -> bool {
+fn use_effects(
+    state: &UseReducerHandle<State>,
+    stars: &UseStateHandle<Stars>,
+    root: &NodeRef,
+    field: &NodeRef,
+) -> bool {
     let is_saved = use_state_eq(|| true);
     let set_saved = is_saved.setter();
     let state = state.clone();
+    let stars = stars.clone();
     let root = root.clone();
     let field = field.clone();
     use_effect_with(state.turn, move |_| {
         editor::fill(&field, &state.script);
         let ChallengeData { lesson, challenge, .. } = &*state.data;
+        if state.needs_saving || state.made.is_some() {
+            stars.set(stars.saved_after(state.made, &challenge.id));
+        }
         if state.needs_saving {
             let key = progress_key(&challenge.id);
             let progress = state.progress_over(storage::load(&key).as_deref());
@@ -177,12 +195,6 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef, field: &NodeRef)
         }
     });
     *is_saved
-}
-
-/// A script that can't be edited.
-fn script(text: &str) -> Html {
-    let lines = text.lines().map(|line| listing::line("", Html::default(), line, "sql"));
-    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }
 
 /// What few readers need.
@@ -206,7 +218,7 @@ fn foot(parts: &Parts) -> Html {
             <p>{ with_code(&rules) }</p>
             <details class="fl-helpers">
                 <summary>{ say!(lang, zh: "建表语句", en: "How the tables are defined") }</summary>
-                { script(&data.challenge.setup) }
+                { listing::whole(&data.challenge.setup, &data.colours) }
             </details>
             <div class="fl-level-buttons">{ back }{ share }</div>
             <div class="fl-level-copied" role="status"></div>

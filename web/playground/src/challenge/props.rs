@@ -3,18 +3,20 @@
 use super::{ChallengeData, ChallengeProps, tables};
 use crate::ui::{
     fields::{Read, field, lang, list, string, text},
+    listing::read_colours,
     onward::Onward,
 };
 use fencelab_lesson::challenge::{ChallengeView, Fix, Request};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, challenge, onward, home?, linked?}`, with a serialised [`ChallengeView`].
+/// `{lang, lesson, challenge, colours, onward, home?, linked?}`, with a serialised [`ChallengeView`].
 pub fn read(object: &JsValue) -> Read<ChallengeProps> {
     let data = ChallengeData {
         lang: lang(object)?,
         lesson: text(object, "lesson")?,
         challenge: challenge(&field(object, "challenge")?)?,
+        colours: read_colours(object)?,
         onward: Onward::read(object, "onward")?,
         home: text(object, "home").ok(),
         linked: text(object, "linked").ok(),

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::ui::{list::each, listing::line};
 use fencelab::say;
-use fencelab_lesson::challenge::Table;
+use fencelab_lesson::{Colours, challenge::Table};
 use yew::prelude::*;
 
 /// The example that is being replayed, and its events so far.
@@ -39,7 +39,7 @@ pub fn listing(parts: &Parts) -> Html {
         let here = workers.filter(|worker| last_line(worker) == Some(number));
         let is_running = running.is_some_and(|(first, last)| (first..=last).contains(&number));
         let class = if is_running { "fl-running" } else { "" };
-        line(class, each(here.map(|worker| marker(parts, worker))), text, "sql")
+        line(class, each(here.map(|worker| marker(parts, worker))), text, &Colours::default())
     });
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }

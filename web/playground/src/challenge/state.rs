@@ -1,6 +1,7 @@
 //! What the reader has written, and what the checker has said about it.
 
 use super::{ChallengeData, verdict::Verdict};
+use crate::ui::stars::Move;
 use std::{mem::replace, rc::Rc};
 use yew::Reducible;
 
@@ -50,6 +51,8 @@ pub struct State {
     pub turn: u32,
     /// Whether the last act has brought a right or a wrong answer.
     pub answer: Option<bool>,
+    /// What the last act means for the star.
+    pub made: Option<Move>,
     /// The last act has changed the reader's draft or solved the challenge. Saving at other acts would undo another tab's work.
     pub needs_saving: bool,
     /// The last act has brought something that the page has to show.
@@ -74,6 +77,7 @@ impl State {
             is_solved: stored.is_some_and(says_solved),
             turn: 0,
             answer: None,
+            made: None,
             needs_saving: false,
             has_news: false,
             data,
@@ -110,6 +114,7 @@ impl State {
         let is_attempt = self.own_script.is_none() && self.script != self.data.challenge.script;
         if is_attempt && self.stage != Stage::Edit {
             self.answer = Some(verdict.is_safe());
+            self.made = Some(if verdict.is_safe() { Move::Solve } else { Move::WrongAnswer });
             self.is_solved |= verdict.is_safe();
             self.needs_saving = verdict.is_safe();
         }
@@ -125,6 +130,8 @@ impl State {
         } else {
             let draft = self.edit(self.data.challenge.script.clone());
             self.discarded = Some(draft);
+            self.made = self.is_solved.then_some(Move::PlayAgain);
+            self.hints = 0;
         }
         self.verdict = None;
     }
@@ -146,6 +153,7 @@ impl Reducible for State {
         let mut state = Rc::unwrap_or_clone(self);
         state.turn += 1;
         state.answer = None;
+        state.made = None;
         state.needs_saving = false;
         state.has_news = !matches!(act, Act::Edit(_) | Act::Check | Act::Replay(_) | Act::Hint);
         match act {
@@ -164,7 +172,10 @@ impl Reducible for State {
             Act::Replay(shown) => state.replayed = shown.min(state.events()),
             Act::EndReplay => state.stage = Stage::Edit,
             Act::Hint if state.hints > state.data.challenge.hints.len() => state.hints = 0,
-            Act::Hint => state.hints += 1,
+            Act::Hint => {
+                state.hints += 1;
+                state.made = Some(Move::Hint);
+            }
             Act::Restart => state.restart(),
             Act::LeaveLink => {
                 state.edit(state.own_script.clone().unwrap_or_default());

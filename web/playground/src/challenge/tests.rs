@@ -13,7 +13,7 @@ use yew::Reducible;
 fn data() -> ChallengeData {
     let challenge =
         ChallengeView { title: "Two\nlines".into(), script: "given".into(), ..Default::default() };
-    ChallengeData::still(challenge, Lang::En)
+    ChallengeData::still(challenge, fencelab_lesson::Colours::default(), Lang::En)
 }
 
 fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {

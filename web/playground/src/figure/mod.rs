@@ -2,6 +2,7 @@
 
 pub mod grip;
 mod ground;
+mod legend;
 pub mod picture;
 mod plan;
 pub mod play;
@@ -16,6 +17,7 @@ mod tests;
 pub mod warm_up;
 pub mod words;
 
+pub use legend::Symbols;
 pub use plan::{Fix, NOTHING, Setup, planned};
 
 use crate::{
@@ -27,6 +29,7 @@ use crate::{
     ui::{
         hooks::{use_said, use_still_page, wants_less_motion},
         list::each,
+        phrases::in_phrases,
         share::{tell, use_changes},
         storage,
         translatable::translatable,
@@ -83,6 +86,10 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
     let figure: &Figure = &state;
+    // Those of the first picture, so that nothing moves while the reader drags.
+    let new_symbols = *use_state(|| {
+        Symbols::of(figure.picture.timeline(), &figure.picture.run).without(setup.explained)
+    });
     let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
@@ -120,7 +127,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             aria-label={say.clone()}>
             <p class="fl-do">{ say }{ " " }<b>{ ask }</b></p>
             <div class="fl-result">
-                <p data-outcome={worst.as_text()} data-impact={impact}>{ shown }</p>
+                <p data-outcome={worst.as_text()} data-impact={impact}>{ in_phrases(&shown) }</p>
                 <div aria-hidden="true">{ room(figure, lang) }</div>
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
@@ -128,7 +135,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
                 { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
                 <div class="fl-switch">{ switch(figure, &act, lang) }</div>
             </div>
-            <p class="fl-before">{ before(figure, lang) }</p>
+            <p class="fl-before">{ before(figure, lang).unwrap_or_else(|| new_symbols.legend(lang)) }</p>
             <div class="fl-foot">{ foot(props, figure, &act, &root) }</div>
             <div class="fl-explore-part"></div>
         </div>
@@ -168,7 +175,7 @@ fn instruction(figure: &Figure, setup: &Setup, lang: Lang) -> (String, String) {
 fn room(figure: &Figure, lang: Lang) -> Html {
     let bands = figure.choice.bands(&figure.picture, figure.end).into_iter();
     each(bands.map(|(from, _, outcome)| {
-        html! { <p key={from.0}>{ wording::outcome(outcome, figure.picture.cast(), lang) }</p> }
+        html! { <p key={from.0}>{ in_phrases(&wording::outcome(outcome, figure.picture.cast(), lang)) }</p> }
     }))
 }
 
@@ -182,15 +189,12 @@ fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
     words::sentence(sentence.unwrap_or_default())
 }
 
-/// The outcome that the switch's previous setting has at the same place. Until there is one, how to read the picture.
-fn before(figure: &Figure, lang: Lang) -> String {
-    let Some((setting, headline)) = figure.before.as_ref().filter(|_| figure.playing.is_none())
-    else {
-        return words::legend(&figure.picture.run, lang);
-    };
+/// The outcome that the switch's previous setting has at the same place.
+fn before(figure: &Figure, lang: Lang) -> Option<String> {
+    let (setting, headline) = figure.before.as_ref().filter(|_| figure.playing.is_none())?;
     let outcome = words::sentence(wording::headline(headline, figure.picture.cast(), lang));
     let is_list = figure.switch.as_ref().is_some_and(|switch| !switch.is_toggle());
-    words::with(*setting, is_list, &outcome, lang)
+    Some(words::with(*setting, is_list, &outcome, lang))
 }
 
 /// What the store checks, as a switch between two policies or a list; or a switch to the author's solution.
@@ -262,14 +266,29 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
     let (play, class) =
         if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
     let is_unchanged = on_back == Act::Reset && !figure.is_changed();
+    let step = button(words.step, "", still, act.reform(|_| Act::Step));
+    let leave = html! {
+        <>
+            { button(words.explore, "fl-break", still, on_explore) }
+            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
+        </>
+    };
+    let [before_reset, after_own] = if props.setup.is_folded {
+        let legend = Symbols::of(figure.picture.timeline(), &figure.picture.run).legend(props.lang);
+        let fold = html! {
+            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }<p>{ legend }</p></div></details>
+        };
+        [Html::default(), fold]
+    } else {
+        [step, leave]
+    };
     html! {
         <>
             { button(play, class, still, on_play) }
-            { button(words.step, "", still, act.reform(|_| Act::Step)) }
+            { before_reset }
             { button(back, "", is_unchanged, act.reform(move |_| on_back)) }
             { button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None)) }
-            { button(words.explore, "fl-break", still, on_explore) }
-            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
+            { after_own }
         </>
     }
 }

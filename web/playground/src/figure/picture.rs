@@ -62,8 +62,8 @@ pub fn view(scene: &Scene, ground: Shape) -> Shape {
         .with(Shape::new("defs").with(pattern(&hatch)).with(clip))
         .with(ground.shown_if(scene.frame.is_none()))
         .with(ticks(layout))
-        .with(names)
         .with(run)
+        .with(names)
         .with(travelling(scene, &canvas))
         .with(group().shown_if(scene.frame.is_none()).with_all(grip))
 }
@@ -98,9 +98,26 @@ fn names(scene: &Scene, canvas: &Canvas) -> Shape {
     group().with_all(layout.lanes.iter().zip(&layout.names).map(|(&(lane, _), &y)| {
         let text = name(picture.cast(), scene.is_renamed, lane, lang);
         let half = text_width(&text, 12.0) / 2.0;
-        canvas.room.take(Area::new(half, y - 4.0, half, 7.0));
-        Shape::new("text").px("y", y).class("fl-name").says(text)
+        let x = clear_of_arrows(scene, canvas, y, 2.0 * half);
+        canvas.room.take(Area::new(x + half, y - 4.0, half, 7.0));
+        Shape::new("text").px("x", x).px("y", y).class("fl-name").says(text)
     }))
+}
+
+/// Where a name of this width begins: at the edge, or else after the writes that would cut through it.
+fn clear_of_arrows(scene: &Scene, canvas: &Canvas, y: f64, width: f64) -> f64 {
+    const EDGE: f64 = 4.0;
+    const AIR: f64 = 7.0;
+    let mut x = EDGE;
+    for message in &scene.picture.run.messages {
+        let [x1, y1, x2, y2] = messages::ends(canvas, message);
+        let part = (y - y1) / (y2 - y1);
+        let crossing = x1 + (x2 - x1) * part;
+        if (0.0..=1.0).contains(&part) && (x - AIR..x + width + AIR).contains(&crossing) {
+            x = crossing + AIR;
+        }
+    }
+    if x + width < scene.layout.width { x } else { EDGE }
 }
 
 /// A dot where a client does something.
@@ -135,7 +152,8 @@ fn travelling(scene: &Scene, canvas: &Canvas) -> Shape {
         };
         let [x1, y1, x2, y2] = messages::ends(canvas, message);
         let (x, y) = (x1 + (x2 - x1) * part, y1 + (y2 - y1) * part);
-        let token = message.request.token.map(|token| token.to_string()).unwrap_or_default();
+        let token = scene.picture.drawn_token(message.request.token);
+        let token = token.map(|token| token.to_string()).unwrap_or_default();
         let half = text_width(&token, 12.0) / 2.0 + 6.0;
         group()
             .class("fl-travelling")

@@ -1,5 +1,6 @@
 //! What a figure lets its readers change: one number, and one switch.
 
+use super::Symbols;
 use crate::draw::picture::{Choice, HandleId, Picture, StopId};
 use fencelab::{
     Run,
@@ -29,6 +30,10 @@ pub struct Setup {
     pub names: Vec<(String, String)>,
     /// What prevents the problem, where that isn't a store's check.
     pub fix: Option<Fix>,
+    /// The symbols that earlier figures have explained.
+    pub explained: Symbols,
+    /// Whether the controls that few learners need are folded away, along with the whole legend.
+    pub is_folded: bool,
 }
 
 /// The timeline with its problem solved. The switch shows one or the other.

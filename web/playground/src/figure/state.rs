@@ -245,5 +245,7 @@ fn read(text: &str, setup: &Setup) -> Picture {
             name.clone_from(own);
         }
     }
-    Picture::of(Rc::new(parsed))
+    let mut picture = Picture::of(Rc::new(parsed));
+    picture.draws_tokens = fencelab_lesson::has_tokens(picture.timeline());
+    picture
 }

@@ -2,7 +2,6 @@
 
 use super::plan::Setting;
 use fencelab::{
-    Run,
     edit::drag::{Handle, HandleKind},
     say,
     sim::Place,
@@ -22,6 +21,7 @@ pub struct Words {
     pub lab: &'static str,
     pub explore: &'static str,
     pub own: &'static str,
+    pub more: &'static str,
     pub older: &'static str,
     pub when: &'static str,
     pub watch: &'static str,
@@ -36,6 +36,7 @@ const ZH: Words = Words {
     lab: "在演练场中打开",
     explore: "试着让它出错",
     own: "你上次的版本",
+    more: "更多",
     older: "拒绝过时令牌",
     when: "到哪里结果会变？",
     watch: "播放，看每一步。",
@@ -50,6 +51,7 @@ const EN: Words = Words {
     lab: "Open in the lab",
     explore: "Try to break it",
     own: "Your last version",
+    more: "More",
     older: "reject older tokens",
     when: "When does the outcome change?",
     watch: "Play it, and watch each step.",
@@ -144,24 +146,6 @@ pub fn time(time: Ms, lang: Lang) -> String {
     match lang {
         Lang::Zh => text,
         Lang::En => [number, "\u{a0}", &text[number.len()..]].concat(),
-    }
-}
-
-/// What the lines above the clients and the numbers in the picture mean.
-pub fn legend(run: &Run, lang: Lang) -> String {
-    if run.leases.is_empty() {
-        return String::new();
-    }
-    let lines = say!(lang, zh: "蓝线：持有锁（虚线：自以为持有）。", en: "Blue line: holds the lock (dashed: thinks so).");
-    let mut tokens = run.leases.iter().filter_map(|lease| lease.token);
-    match (tokens.next(), tokens.next()) {
-        (Some(one), Some(two)) => {
-            say!(lang, zh: "{lines}{one}、{two}：每次加锁得到的令牌。", en: "{lines} {one},\u{a0}{two}: each grant's token.")
-        }
-        (Some(one), None) => {
-            say!(lang, zh: "{lines}{one}：加锁得到的令牌。", en: "{lines} {one}: the grant's token.")
-        }
-        (None, _) => lines,
     }
 }
 

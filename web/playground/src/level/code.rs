@@ -1,9 +1,13 @@
 //! One listing, with a marker at each worker's line.
 
 use super::{Parts, state::Act};
-use crate::ui::{list::each, listing::line, storage};
+use crate::ui::{
+    list::each,
+    listing::{content, line},
+    storage,
+};
 use fencelab::say;
-use fencelab_lesson::level::Language;
+use fencelab_lesson::{Colours, level::Language};
 use yew::prelude::*;
 
 /// Not below the prefix of progress: it says nothing about what the reader has done.
@@ -32,24 +36,30 @@ pub fn languages(Parts { state, data, lang, act, .. }: &Parts) -> Html {
     html! { <div class="fl-languages" role="group" aria-label={say!(lang, zh: "代码的语言", en: "Language of the code")}>{ each(buttons) }</div> }
 }
 
-/// The listing of the version that's shown.
-pub fn view(Parts { state, .. }: &Parts) -> Html {
+/// The listing of the version that's shown. While the reader chooses a line, each is a button.
+pub fn view(Parts { state, data, act, .. }: &Parts) -> Html {
     let listing = state.listing(state.version());
     let workers = state.position.iter().flat_map(|it| &it.workers);
     let at: Vec<_> = workers.map(|it| listing.line_of(it.line?)).collect();
     let lines = listing.code.lines().enumerate().map(|(number, text)| {
+        if state.is_pointing && !text.is_empty() {
+            let onclick = act.reform(move |_| Act::Point(number));
+            return html! {
+                <li><button type="button" name="line" data-step={listing.is_step(number).then_some("")} value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
+            };
+        }
         let here = at.iter().enumerate().filter(|it| *it.1 == Some(number));
         let markers = here.clone().map(|(worker, _)| {
             html! { <b class="fl-marker" data-worker={worker.to_string()}>{ super::words::name(state, worker) }</b> }
         });
         let class = if here.clone().next().is_some() { "fl-at" } else { "" };
-        line(class, each(markers), text, listing.language.as_text())
+        line(class, each(markers), text, &data.colours)
     });
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }
 
 /// The lines that a patch changes.
-pub fn diff(diff: &str, language: Language) -> Html {
+pub fn diff(diff: &str, colours: &Colours) -> Html {
     let depth = |line: &str| line[1..].len() - line[1..].trim_start_matches(' ').len();
     let common = diff.lines().map(depth).min().unwrap_or(0);
     let lines = diff.lines().map(|text| {
@@ -58,7 +68,7 @@ pub fn diff(diff: &str, language: Language) -> Html {
             "-" => ("fl-removed", "−"),
             _ => ("", " "),
         };
-        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], language.as_text())
+        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], colours)
     });
     html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
 }

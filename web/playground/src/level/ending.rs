@@ -1,7 +1,7 @@
 //! What a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
 
 use super::{Parts, copied, progress, state::Act, words};
-use crate::ui::share::tell;
+use crate::ui::{listing::whole, share::tell};
 use fencelab::say;
 use yew::prelude::*;
 
@@ -20,6 +20,7 @@ pub fn view(parts: &Parts) -> Html {
     };
     html! {
         <>
+            { parts.stars.view(true, lang) }
             <div class="fl-level-buttons">{ onward }</div>
             <div class="fl-level-buttons">
                 { asking(parts, "copy", say!(lang, zh: "复制代码", en: "Copy the code"), "fencelab-level-copy", code) }
@@ -29,7 +30,7 @@ pub fn view(parts: &Parts) -> Html {
             </div>
             <details class={if listing.helpers.is_empty() { "fl-hidden" } else { "fl-helpers" }}>
                 <summary>{ say!(lang, zh: "辅助函数", en: "Helper functions") }</summary>
-                <pre translate="no">{ &listing.helpers }</pre>
+                { whole(&listing.helpers, &data.colours) }
             </details>
         </>
     }

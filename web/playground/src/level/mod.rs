@@ -30,12 +30,16 @@ use crate::{
         note::note,
         onward::Onward,
         share::{announce_answer, tell},
+        stars::Stars,
         storage,
         translatable::translatable,
     },
 };
 use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
-use fencelab_lesson::level::{Level, progress_key};
+use fencelab_lesson::{
+    Colours,
+    level::{Level, progress_key},
+};
 use progress::{Progress, Stage};
 use state::{Act, State};
 use std::rc::Rc;
@@ -50,6 +54,8 @@ pub struct LevelData {
     pub lesson: String,
     /// The level.
     pub level: Level,
+    /// The colours of its listings.
+    pub colours: Colours,
     /// Where a solved level leads.
     pub onward: Onward,
     /// Where it leads once a long pause has broken the right code.
@@ -81,6 +87,7 @@ impl PartialEq for LevelProps {
 struct Parts<'a> {
     state: &'a State,
     data: &'a LevelData,
+    stars: &'a Stars,
     lang: Lang,
     act: Callback<Act>,
     root: &'a NodeRef,
@@ -103,14 +110,17 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
         false => State::load(props.data.clone()),
     });
     let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
-    let is_saved = use_effects(&state, &root);
+    let stars = use_state_eq(|| {
+        if data.still { Stars::default() } else { Stars::load(&data.level.id).unwrap_or_default() }
+    });
+    let is_saved = use_effects(&state, &stars, &root);
     let width = use_view(&place, WIDTH).width;
     let act = {
         let dispatcher = state.dispatcher();
         Callback::from(move |act| dispatcher.dispatch(act))
     };
     let (lang, level) = (data.lang, &data.level);
-    let parts = Parts { state: &state, data, lang, act, root: &root };
+    let parts = Parts { state: &state, data, stars: &stars, lang, act, root: &root };
     let (said, mood) = words::said(&state);
     let figure = match drawing(&parts, width) {
         Some(drawing) => easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing),
@@ -141,8 +151,13 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
 
 /// After each act: saves the progress, and then tells the page. Returns whether saving works.
 #[hook]
-fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
+fn use_effects(
+    state: &UseReducerHandle<State>,
+    stars: &UseStateHandle<Stars>,
+    root: &NodeRef,
+) -> bool {
     let is_saved = use_state_eq(|| true);
+    let stars = stars.clone();
     let (state, root, set_saved) = (state.clone(), root.clone(), is_saved.setter());
     use_effect_with(state.turn, move |turn| {
         if *turn == 0 {
@@ -150,6 +165,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
         }
         let LevelData { lesson, level, .. } = &*state.data;
         if state.shared.is_none() && state.progress != Progress::default() {
+            stars.set(stars.saved_after(state.made, &level.id));
             let key = progress_key(&level.id);
             let text = state.progress.to_text_over(storage::load(&key).as_deref(), level);
             set_saved.set(storage::save(&key, &text));
@@ -185,7 +201,8 @@ fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64) -> Option<Shape>
     let lines = text
         .split_inclusive('\n')
         .filter(|it| is_broken || !it.trim_start().starts_with("finally"));
-    let picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
+    let mut picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
+    picture.draws_tokens = words::has_tokens(state);
     // The picture shows a little more than the last action, so that what began with it can be seen.
     let end = now.plus(Ms((now.0 / 8).max(1_000)));
     let seen = if is_broken { end } else { now.plus(Ms(400)) };

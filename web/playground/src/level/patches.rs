@@ -12,7 +12,7 @@ pub fn view(Parts { state, data, lang, act, .. }: &Parts) -> Html {
                 <button type="button" name="patch" value={version.id.clone()} onclick={act.reform(move |_| Act::Patch(place))}>
                     { version.title.in_lang(*lang) }
                 </button>
-                { code::diff(&listing.diff, listing.language) }
+                { code::diff(&listing.diff, &data.colours) }
             </li>
         }
     });

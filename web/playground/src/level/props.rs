@@ -5,6 +5,7 @@ use crate::{
     draw::layout::rounded,
     ui::{
         fields::{Read, field, lang, list, text, wrong},
+        listing::read_colours,
         onward::Onward,
     },
 };
@@ -15,12 +16,13 @@ use fencelab_lesson::{
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, level, onward, afterPause, isRun, hash, home?}`, with a serialised [`Level`].
+/// `{lang, lesson, level, colours, onward, afterPause, isRun, hash, home?}`, with a serialised [`Level`].
 pub fn read(object: &JsValue) -> Read<LevelProps> {
     let data = LevelData {
         lang: lang(object)?,
         lesson: text(object, "lesson")?,
         level: level(&field(object, "level")?)?,
+        colours: read_colours(object)?,
         onward: Onward::read(object, "onward")?,
         after_pause: Onward::read(object, "afterPause")?,
         is_run: field(object, "isRun")?.is_truthy(),
@@ -38,6 +40,8 @@ fn level(object: &JsValue) -> Read<Level> {
         story: words(object, "story")?,
         must: words(object, "must")?,
         explain: words(object, "explain")?,
+        hint: words(object, "hint")?,
+        weak_lines: list(object, "weak_lines", line_number)?,
         property: text(object, "property")?,
         short_pauses: field(object, "short_pauses")?.is_truthy(),
         faults: list(object, "faults", |it| it.as_string().ok_or_else(|| wrong("faults")))?,
@@ -86,8 +90,12 @@ fn listing(object: &JsValue) -> Read<Listing> {
 }
 
 fn line(pair: &JsValue, key: &str) -> Read<u32> {
-    let number = field(pair, key)?.as_f64().and_then(|it| u32::try_from(rounded(it)).ok());
-    number.ok_or_else(|| wrong("steps"))
+    line_number(&field(pair, key)?)
+}
+
+fn line_number(value: &JsValue) -> Read<u32> {
+    let number = value.as_f64().and_then(|number| u32::try_from(rounded(number)).ok());
+    number.ok_or_else(|| wrong("line"))
 }
 
 fn words(object: &JsValue, key: &str) -> Read<Words> {

@@ -16,6 +16,9 @@ pub fn lead(Parts { state, data, lang, .. }: &Parts) -> Html {
     if state.shared.is_some() {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }{ " " }{ say!(lang, zh: "下面是别人分享的步骤，不影响你自己的进度。", en: "Somebody shared this order of steps. Your own progress stays as it is.") }</p> };
     }
+    if state.is_pointing {
+        return html! { <p class="fl-level-where">{ words::where_it_breaks(level, *lang) }</p> };
+    }
     if state.progress.stage == Stage::Review {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
     }
@@ -51,12 +54,18 @@ pub fn controls(parts: &Parts) -> Html {
         (Some(position), None, _) => breaking(parts, position),
         (None, _, Stage::Fix) => patches::view(parts),
         (None, _, Stage::Done) => ending::view(parts),
+        (None, _, Stage::Review | Stage::Break) if state.is_pointing => html! {
+            <div class="fl-level-buttons">
+                { parts.button("cancel", say!(lang, zh: "先不打回", en: "Back to the review"), Act::Reject) }
+            </div>
+        },
         (None, _, Stage::Review | Stage::Break) => html! {
             <>
                 <div class="fl-level-buttons fl-review">
                     { parts.button("approve", say!(lang, zh: "批准", en: "Approve"), Act::Approve) }
                     { parts.button("reject", say!(lang, zh: "有bug，打回", en: "Request changes"), Act::Reject) }
                 </div>
+                { parts.stars.view(false, lang) }
                 <p class="fl-first-counts">{ say!(lang,
                     zh: "评审和补丁都只有第一次选择计入成绩。",
                     en: "Only your first review and your first patch count for your score.") }</p>
@@ -73,6 +82,9 @@ fn breaking(parts: &Parts, position: &Position) -> Html {
         }
         (_, Some(Notice::Unbreakable)) => {
             parts.button("fix", say!(lang, zh: "批准", en: "Approve"), Act::Approve)
+        }
+        _ if state.has_idea => {
+            parts.button("hint", say!(lang, zh: "提示下一步", en: "Show a move"), Act::Hint)
         }
         _ => parts.button("hint", say!(lang, zh: "提示", en: "Hint"), Act::Hint),
     };
@@ -122,6 +134,12 @@ pub fn foot(parts: &Parts) -> Html {
     let is_breaking = state.shared.is_none() && state.progress.stage == Stage::Break;
     let more = match (is_breaking, state.is_broken()) {
         (true, true) => ending::share(parts),
+        // A hint has that button in its own place, and a right line has just ruled it out.
+        (true, false)
+            if matches!(state.notice, Some(Notice::Unbreakable | Notice::Pointed(_, true))) =>
+        {
+            html! { <span /> }
+        }
         (true, false) => parts.button(
             "approve",
             say!(lang, zh: "弄不坏？改为批准", en: "Can't break it? Approve"),

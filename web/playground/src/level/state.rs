@@ -5,7 +5,7 @@ use super::{
     code::LANGUAGE_KEY,
     progress::{self, Progress, Stage},
 };
-use crate::ui::storage;
+use crate::ui::{stars::Move, storage};
 use fencelab::{
     explore::game::{Action, Game, Position, schedule_from_text},
     time::Ms,
@@ -19,7 +19,10 @@ use yew::Reducible;
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Act {
     Approve,
+    /// Asks where the code breaks, or takes that back.
     Reject,
+    /// Requests changes at this line of the listing, from 0.
+    Point(usize),
     Play(Action),
     Undo,
     Restart,
@@ -41,6 +44,13 @@ pub enum Act {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Notice {
     WronglyApproved,
+    /// The line that the reader has requested changes at, and whether a pause or a fault there breaks the code.
+    Pointed(usize, bool),
+    /// The line that the reader has chosen makes no request, or it's the one to fix but not where the trouble starts.
+    PointAgain {
+        is_bug: bool,
+    },
+    Idea,
     Impossible(Action),
     Hint(Action),
     /// A break is possible after undoing so many actions.
@@ -61,6 +71,10 @@ pub struct State {
     /// How many actions of a replay are shown.
     pub replayed: usize,
     pub notice: Option<Notice>,
+    /// Whether the reader is choosing a line to request changes at. That isn't stored.
+    pub is_pointing: bool,
+    /// Whether the first hint has been shown.
+    pub has_idea: bool,
     /// The game that's on the board, after the place of its version and `is_paused`.
     game: Option<((usize, bool), Rc<Game>)>,
     /// `None` on screens without a board.
@@ -70,6 +84,8 @@ pub struct State {
     pub turn: u32,
     /// Whether the last act was a right or a wrong answer, if it was one.
     pub answer: Option<bool>,
+    /// What the last act means for the star.
+    pub made: Option<Move>,
     pub is_new_screen: bool,
 }
 
@@ -91,11 +107,14 @@ impl State {
             is_paused: false,
             replayed: 0,
             notice: is_damaged.then_some(Notice::DamagedLink),
+            is_pointing: false,
+            has_idea: false,
             game: None,
             position: None,
             timeline: None,
             turn: 0,
             answer: None,
+            made: None,
             is_new_screen: false,
             data,
         };
@@ -150,7 +169,13 @@ impl State {
     }
 
     pub fn stage_name(&self) -> &'static str {
-        if self.replay().is_some() { "replay" } else { self.progress.stage.as_text() }
+        if self.replay().is_some() {
+            "replay"
+        } else if self.is_pointing {
+            "point"
+        } else {
+            self.progress.stage.as_text()
+        }
     }
 
     fn look(&mut self) {
@@ -186,10 +211,36 @@ impl State {
     fn choose(&mut self, version: usize) {
         let is_right = self.data.level.versions[version].verdict == Verdict::Safe;
         self.answer = Some(is_right);
+        self.made = Some(if is_right { Move::Solve } else { Move::WrongAnswer });
         self.progress.version = version;
         if is_right {
             (self.progress.stage, self.progress.is_solved) = (Stage::Done, true);
         }
+    }
+
+    /// Whether a line of the code under review is in the diff of a patch that passes.
+    fn is_changed_by_a_fix(&self, line: usize) -> bool {
+        let text = self.listing(self.version()).code.lines().nth(line);
+        let fixes = self.data.level.versions.iter().filter(|fix| fix.verdict == Verdict::Safe);
+        let mut changes = fixes.flat_map(|fix| self.listing(fix).diff.lines());
+        changes.any(|change| change.get(1..) == text)
+    }
+
+    fn point(&mut self, line: usize) {
+        let listing = self.listing(self.version());
+        let mut weak_lines = self.data.level.weak_lines.iter();
+        let is_weak = weak_lines.any(|step| listing.line_of(*step) == Some(line));
+        let is_bug = self.is_changed_by_a_fix(line);
+        if !is_weak && (is_bug || !listing.is_step(line)) {
+            self.notice = Some(Notice::PointAgain { is_bug });
+            return;
+        }
+        self.is_pointing = false;
+        self.progress.stage = Stage::Break;
+        self.notice = Some(Notice::Pointed(line, is_weak));
+        // A suspicion is no right answer yet, but it can be a wrong one. The wrong line costs only the star.
+        self.answer = (self.version().verdict == Verdict::Safe).then_some(false);
+        self.made = (!is_weak).then_some(Move::WrongAnswer);
     }
 
     fn act(&mut self, act: Act) {
@@ -201,16 +252,17 @@ impl State {
                 self.choose(0);
                 self.notice = (self.answer == Some(false)).then_some(Notice::WronglyApproved);
             }
-            Act::Reject => {
-                self.progress.stage = Stage::Break;
-                // A suspicion is no right answer yet, but it can be a wrong one.
-                self.answer = (self.version().verdict == Verdict::Safe).then_some(false);
-            }
+            Act::Reject => self.is_pointing = !self.is_pointing,
+            Act::Point(line) => self.point(line),
             Act::Play(action) if is_possible(action) => self.progress.schedule.push(action),
             Act::Play(action) => self.notice = Some(Notice::Impossible(action)),
             Act::Undo => drop(self.progress.schedule.pop()),
             Act::Restart => self.progress.schedule.clear(),
-            Act::Hint => self.notice = Some(self.hint()),
+            Act::Hint => {
+                self.notice = Some(if self.has_idea { self.hint() } else { Notice::Idea });
+                self.has_idea = true;
+                self.made = Some(Move::Hint);
+            }
             Act::Patch(0) => (self.progress.stage, self.progress.version) = (Stage::Fix, 0),
             Act::Patch(version) => {
                 self.choose(version);
@@ -229,7 +281,9 @@ impl State {
             }
             Act::Again => {
                 self.progress =
-                    Progress { is_solved: self.progress.is_solved, ..Progress::default() }
+                    Progress { is_solved: self.progress.is_solved, ..Progress::default() };
+                self.has_idea = false;
+                self.made = Some(Move::PlayAgain);
             }
         }
     }
@@ -242,6 +296,7 @@ impl Reducible for State {
         let mut next = Rc::unwrap_or_clone(self);
         let screen = next.stage_name();
         (next.notice, next.answer) = (None, None);
+        next.made = None;
         next.act(act);
         next.look();
         next.turn += 1;

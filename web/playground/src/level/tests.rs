@@ -9,6 +9,7 @@ use super::{
     state::{Act, Notice, State},
     words,
 };
+use crate::ui::stars::Move;
 use fencelab::{
     explore::game::{Action, Fault, schedule_from_text, schedule_to_text},
     wording::Lang,
@@ -49,6 +50,7 @@ fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
         lang: Lang::Zh,
         lesson: String::new(),
         level: level(text),
+        colours: fencelab_lesson::Colours::default(),
         onward: crate::ui::onward::Onward::default(),
         after_pause: crate::ui::onward::Onward::default(),
         is_run: true,
@@ -62,13 +64,24 @@ fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
 const SYNC: &str = include_str!("../../../../lessons/levels/02-sync.toml");
 const TICKETS: &str = include_str!("../../../../lessons/levels/05-tickets.toml");
 
+/// For [`REJECT`], it takes a right line or, in right code, the first step.
 fn after(state: Rc<State>, acts: &[Act]) -> Rc<State> {
-    acts.iter().fold(state, |state, act| state.reduce(*act))
+    acts.iter().fold(state, |state, act| {
+        if *act != REJECT {
+            return state.reduce(*act);
+        }
+        let listing = state.listing(state.version());
+        let step = state.data.level.weak_lines.first().unwrap_or(&listing.steps[0][0]);
+        let line = listing.line_of(*step).expect("it's a step");
+        state.reduce(Act::Point(line))
+    })
 }
 
+/// Stands for requesting changes at a line: see [`after`].
+const REJECT: Act = Act::Point(usize::MAX);
 const A: Act = Act::Play(Action::Step(0));
 const B: Act = Act::Play(Action::Step(1));
-const BREAK: [Act; 6] = [Act::Reject, A, A, Act::Play(Action::Expire), B, A];
+const BREAK: [Act; 6] = [REJECT, A, A, Act::Play(Action::Expire), B, A];
 
 #[test]
 fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
@@ -87,16 +100,18 @@ fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
 
 #[test]
 fn approving_wins_where_the_code_is_right() {
-    let doubted = after(open(TICKETS, "", None), &[Act::Reject]);
+    let doubted = after(open(TICKETS, "", None), &[REJECT]);
     assert_eq!(doubted.answer, Some(false));
     let hinted = after(doubted, &[A, Act::Hint]);
+    assert_eq!(hinted.notice, Some(Notice::Idea));
+    let hinted = after(hinted, &[Act::Hint]);
     assert_eq!(hinted.notice, Some(Notice::Unbreakable));
     assert_eq!(after(hinted, &[Act::Approve]).answer, Some(true));
 }
 
 #[test]
 fn a_hint_says_how_far_to_go_back() {
-    let state = after(open(SYNC, "", None), &[Act::Reject, A, A, A, B, Act::Hint]);
+    let state = after(open(SYNC, "", None), &[REJECT, A, A, A, B, Act::Hint, Act::Hint]);
     assert_eq!(state.notice, Some(Notice::GoBack(2)));
     let state = after(state, &[Act::Undo, Act::Undo, Act::Hint]);
     assert_eq!(state.notice, Some(Notice::Hint(Action::Expire)));
@@ -133,7 +148,7 @@ fn a_link_is_replayed_and_leaves_the_readers_progress_alone() {
 fn every_position_of_every_level_has_a_picture_and_a_sentence() {
     let mut count = 0;
     for (name, state) in course() {
-        let start = after(state, &[Act::Reject]);
+        let start = after(state, &[REJECT]);
         for schedule in start.game().and_then(|it| it.schedules()).expect("it was explored") {
             schedule.iter().fold(start.clone(), |state, action| {
                 let state = state.reduce(Act::Play(*action));
@@ -159,14 +174,14 @@ fn a_goal_that_is_missed_at_the_end_is_not_blamed_on_the_last_step() {
     let text = include_str!("../../../../lessons/levels/12-charge.toml")
         .replace("always charged <= 100", "");
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
-    let state = after(open(&text, "", None), &[Act::Reject, A, A, lose, A, A, A, B, B, B]);
+    let state = after(open(&text, "", None), &[REJECT, A, A, lose, A, A, A, B, B, B]);
     assert_eq!(words::said(&state).0, "两个都跑完了，结果不对：charged最后是200，本应等于100。");
 }
 
 #[test]
 fn a_lost_reply_leads_to_a_second_charge() {
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
-    let lost = after(open(&read("12-charge.toml"), "", None), &[Act::Reject, A, A, lose]);
+    let lost = after(open(&read("12-charge.toml"), "", None), &[REJECT, A, A, lose]);
     assert!(words::said(&lost).0.contains("响应丢了"));
     assert_eq!(words::said(&after(lost, &[A])).0, "弄坏了！A写入成功，charged现在是200。");
 }
@@ -177,7 +192,8 @@ fn approving_wins_two_levels_and_the_hints_break_the_others_in_the_fewest_steps(
     let course = course();
     assert_eq!(course.len(), 12);
     for (name, state) in course {
-        let mut state = after(state, &[Act::Reject]);
+        let mut state = after(state, &[REJECT, Act::Hint]);
+        assert_eq!(words::said(&state).0, state.data.level.hint.zh, "{name}");
         if state.version().verdict == Verdict::Safe {
             approved.push(name);
             continue;
@@ -197,7 +213,7 @@ fn approving_wins_two_levels_and_the_hints_break_the_others_in_the_fewest_steps(
 
 #[test]
 fn a_tab_that_was_opened_earlier_leaves_a_solved_level_solved() {
-    let earlier = after(open(SYNC, "", None), &[Act::Reject, A]);
+    let earlier = after(open(SYNC, "", None), &[REJECT, A]);
     let saved = |stored| earlier.progress.to_text_over(Some(stored), &earlier.data.level);
     assert_eq!(saved("solved\tdone\t11x21\tscript"), "solved\tbreak\t1\t");
     assert_eq!(saved("started\tbreak\t\t"), "started\tbreak\t1\t");
@@ -224,4 +240,51 @@ fn a_long_pause_breaks_the_fixes_that_assume_short_ones_and_changes_no_progress(
         broken.push(name);
     }
     assert_eq!(broken, ["01-invoices.toml", "11-coupon.toml"]);
+}
+
+#[test]
+fn only_a_line_where_a_pause_or_a_fault_breaks_the_code_keeps_the_star() {
+    // Of each level's Java code, a piece of each right line.
+    let expected: [&[&str]; 12] = [
+        &["sendInvoices"],
+        &["UPDATE shop", "delete"],
+        &["balance = ", "fraudReview", "UPDATE wallet"],
+        &["UPDATE flight"],
+        &[],
+        &["jdbc.update"],
+        &["GREATEST", "SELECT credits", "SELECT fence", "credits - 1"],
+        &["GREATEST", "SELECT stock", "stock - 1"],
+        &["SELECT amount", "GREATEST", "amount - 50"],
+        &[],
+        &["commit"],
+        &["bank.charge", "UPDATE orders"],
+    ];
+    for ((name, state), pieces) in course().into_iter().zip(expected) {
+        let asked = after(state, &[Act::Reject]);
+        assert_eq!((asked.stage_name(), asked.answer, asked.made), ("point", None, None));
+        let lines = asked.listing(asked.version()).code.lines().enumerate();
+        let notice = |line| after(asked.clone(), &[Act::Point(line)]).notice;
+        let right = lines.filter(|(line, _)| notice(*line) == Some(Notice::Pointed(*line, true)));
+        let right: Vec<&str> = right.map(|(_, text)| text).collect();
+        assert_eq!(right.len(), pieces.len(), "{name}: {right:#?}");
+        assert!(
+            right.iter().zip(pieces).all(|(line, piece)| line.contains(piece)),
+            "{name}: {right:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_wrong_line_costs_the_star_but_no_score_and_the_line_with_the_bug_costs_nothing() {
+    let tap = |piece: &str| {
+        let asked = after(open(&read("06-price.toml"), "", None), &[Act::Reject]);
+        let line =
+            asked.listing(asked.version()).code.lines().position(|line| line.contains(piece));
+        let tapped = after(asked, &[Act::Point(line.expect(piece))]);
+        (tapped.stage_name(), tapped.made, tapped.answer)
+    };
+    assert_eq!(tap("unlockQuietly"), ("break", Some(Move::WrongAnswer), None));
+    assert_eq!(tap("UUID"), ("point", None, None));
+    assert_eq!(tap("try {"), ("point", None, None));
+    assert_eq!(tap("jdbc.update"), ("break", None, None));
 }

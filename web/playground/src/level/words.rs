@@ -40,6 +40,7 @@ pub fn said(state: &State) -> (String, &'static str) {
     }
     let Some(position) = &state.position else {
         return match state.progress.stage {
+            _ if state.is_pointing => (String::new(), ""),
             Stage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
             Stage::Fix => (
                 say!(lang, zh: "选一个补丁，我们会用所有顺序来试它。", en: "Choose a patch. Every order of steps is tried against it."),
@@ -55,7 +56,7 @@ pub fn said(state: &State) -> (String, &'static str) {
     let Some(last) = state.schedule().and_then(|it| it.last().copied()) else {
         return match is_replay {
             true => (
-                say!(lang, zh: "点“下一步”，逐行看经过。", en: "Press Next to see it happen, line by line."),
+                say!(lang, zh: "点“下一步”，看它怎样发生。", en: "Press Next to see it happen, line by line."),
                 "ask",
             ),
             false => (
@@ -202,6 +203,22 @@ fn noticed(state: &State, notice: Notice) -> String {
         Notice::WronglyApproved => {
             say!(lang, zh: "先别合并：有一种顺序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
         }
+        Notice::Pointed(line, true) => {
+            let line = line + 1;
+            say!(lang, zh: "对，第{line}行会出事。谁先走由你定，让它真的发生。", en: "Yes, line {line} can break it. You decide who goes next: make it happen.")
+        }
+        Notice::Pointed(line, false) => {
+            let line = line + 1;
+            let condition = state.data.level.condition(lang);
+            say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。别处呢？", en: "As long as {condition}, a hold-up at line {line} does no harm. Elsewhere?")
+        }
+        Notice::PointAgain { is_bug: true } => {
+            say!(lang, zh: "这一行确实要改。那么卡在哪一行，问题才会暴露？", en: "That line does need a change. At which line does a hold-up expose it?")
+        }
+        Notice::PointAgain { is_bug: false } => {
+            say!(lang, zh: "这一行不算一步。请选带框的行。", en: "That line isn't a step. Choose one with a frame.")
+        }
+        Notice::Idea => idea(&state.data.level, lang),
         Notice::Hint(next) => {
             let next = action(state, next);
             say!(lang, zh: "提示：点“{next}”。", en: "Hint: press “{next}”.")
@@ -241,6 +258,28 @@ fn noticed(state: &State, notice: Notice) -> String {
             say!(lang, zh: "现在没有人持有锁。", en: "Nobody holds the lock now.")
         }
     }
+}
+
+/// The first hint. The general one fits right code, too.
+fn idea(level: &Level, lang: Lang) -> String {
+    match level.hint.in_lang(lang) {
+        "" => say!(lang,
+            zh: "A读到或确认过的事，等它写入时还成立吗？那时有谁在检查？",
+            en: "Is what A has read or checked still true when it writes? Who checks then?"),
+        hint => hint.to_owned(),
+    }
+}
+
+/// Asks for a line, and names what the level allows there.
+pub fn where_it_breaks(level: &Level, lang: Lang) -> String {
+    let fault = if level.faults.is_empty() {
+        String::new()
+    } else {
+        say!(lang, zh: "，或者这一行的消息丢了", en: ", or its message gets lost")
+    };
+    say!(lang,
+        zh: "卡在哪一行会出事？点一行：进程在这一行之前停住，或者这一行很慢{fault}。",
+        en: "Where does a hold-up break it? Tap the line: a worker stops just before it, or it's slow{fault}.")
 }
 
 /// The label of an action's button.

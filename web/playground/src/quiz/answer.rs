@@ -2,7 +2,7 @@
 
 use super::question::QuestionProps;
 use crate::ui::{share::announce_answer, storage};
-use fencelab_lesson::{ItemView, Kind, Sure};
+use fencelab_lesson::{ItemView, Kind};
 
 /// An answer, and whether it was checked.
 #[derive(Clone, PartialEq, Default)]
@@ -10,8 +10,8 @@ pub struct Answer {
     /// The id of the choice, the ids of the steps in order, or the changed timeline. If empty, there is no answer
     /// yet or, if checked, the reader skipped the prediction.
     pub given: String,
-    /// The confidence, as an index into `Words::sure`.
-    pub sure: Option<usize>,
+    /// Whether the reader has said that it's a guess.
+    pub is_guess: bool,
     pub checked: bool,
     /// Whether saving failed.
     pub lost: bool,
@@ -23,9 +23,9 @@ impl Answer {
     /// Loads the answer saved under this key. Ignores one that no longer fits the question.
     pub fn load(key: &str, item: &ItemView) -> Self {
         let Some(kept) = storage::load(key) else { return Self::default() };
-        let (given, sure) = kept.rsplit_once('\t').unwrap_or((&kept, ""));
-        let sure = sure.parse().ok().filter(|sure| *sure < SURE.len());
-        let answer = Self { given: given.to_owned(), sure, checked: true, ..Self::default() };
+        let (given, confidence) = kept.rsplit_once('\t').unwrap_or((&kept, ""));
+        let is_guess = confidence == GUESS;
+        let answer = Self { given: given.to_owned(), is_guess, checked: true, ..Self::default() };
         let is_skipped = item.kind == Kind::Predict && given.is_empty();
         if is_skipped || answer.is_whole(item) { answer } else { Self::default() }
     }
@@ -33,8 +33,8 @@ impl Answer {
     /// Saves the answer if it was checked.
     pub fn save(&mut self, key: &str) {
         if self.checked {
-            let sure = self.sure.map(|sure| sure.to_string()).unwrap_or_default();
-            self.lost |= !storage::save(key, &[&self.given, "\t", &sure].concat());
+            let confidence = if self.is_guess { GUESS } else { "" };
+            self.lost |= !storage::save(key, &[&self.given, "\t", confidence].concat());
         } else {
             storage::forget(key);
         }
@@ -54,25 +54,18 @@ impl Answer {
         }
     }
 
-    /// The confidence; "rather sure" if none was given. To be right after the feedback proves no more than a guess.
-    pub fn certainty(&self, is_right: bool) -> Sure {
-        if is_right && self.is_retry {
-            Sure::Guess
-        } else {
-            self.sure.map_or(Sure::Rather, |sure| SURE[sure])
-        }
+    /// Whether being right proves nothing: it's a guess, or comes after the feedback.
+    pub fn is_lucky(&self) -> bool {
+        self.is_guess || self.is_retry
     }
 }
 
-/// Tells the page about a checked answer: it may have to report a score. `sure` is an index into `SURE`.
-pub fn announce(props: &QuestionProps, is_right: bool, sure: Option<usize>) {
-    let (item, confidence) = (props.item(), sure.and_then(|sure| CONFIDENCE.get(sure)));
-    let confidence = confidence.map_or("", |it| *it);
+/// Tells the page about a checked answer: it may have to report a score.
+pub fn announce(props: &QuestionProps, is_right: bool, is_guess: bool) {
+    let item = props.item();
+    let confidence = if is_guess { "guess" } else { "" };
     announce_answer(&props.data.lesson, &item.id, item.kind.as_text(), is_right, confidence);
 }
 
-/// The names of `SURE` for other programs.
-const CONFIDENCE: [&str; 3] = ["guess", "rather", "certain"];
-
-/// In the order of `Words::sure`.
-const SURE: [Sure; 3] = [Sure::Guess, Sure::Rather, Sure::Certain];
+/// The stored confidence of a guess. Earlier releases also stored 1 and 2, for answers that were none.
+const GUESS: &str = "0";

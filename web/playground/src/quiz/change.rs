@@ -19,7 +19,7 @@ use crate::{
         translatable::translatable, words::words,
     },
 };
-use fencelab_lesson::{Grade, Sure};
+use fencelab_lesson::Grade;
 use gloo_timers::callback::Timeout;
 use state::{Act, Exercise};
 use yew::prelude::*;
@@ -148,16 +148,16 @@ fn use_record(
             *has_missed.borrow_mut() |= missed.is_some();
             // What the page opens with was recorded when it was chosen.
             if !is_first.replace(false) && missed.is_some() {
-                review::answered(&props, false, Sure::Rather);
-                announce(&props, false, None);
+                review::answered(&props, false, false);
+                announce(&props, false, false);
             }
         });
     }
     let record = {
         let (props, text, is_lost) = (props.clone(), exercise.text().to_owned(), is_lost.setter());
-        Callback::from(move |(is_right, sure): (bool, Sure)| {
+        Callback::from(move |(is_right, is_guess): (bool, bool)| {
             if !is_recorded.replace(true) {
-                let lost = !review::answered(&props, is_right, sure);
+                let lost = !review::answered(&props, is_right, is_guess);
                 // A stored text that meets the goal stands for a solved exercise.
                 let given = if is_right { &text } else { &props.item().timeline }.clone();
                 let mut answer = Answer { given, checked: true, lost, ..Answer::default() };
@@ -165,16 +165,16 @@ fn use_record(
                     answer.save(&props.kept_as());
                 }
                 is_lost.set(answer.lost);
-                announce(&props, is_right, None);
+                announce(&props, is_right, false);
             }
         })
     };
-    let give_up = record.reform(|()| (false, Sure::Rather));
+    let give_up = record.reform(|()| (false, false));
     // After help or a wrong option, it's no more than a right guess.
-    let sure = if had_help || *has_missed.borrow() { Sure::Guess } else { Sure::Rather };
+    let is_guess = had_help || *has_missed.borrow();
     use_effect_with(is_right, move |is_right| {
         if *is_right {
-            record.emit((true, sure));
+            record.emit((true, is_guess));
         }
     });
     (give_up, *is_lost)

@@ -49,14 +49,12 @@ pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     }
     let Some(choice) = chosen else { return html! { <span /> } };
     let right = item.is_right(choice);
-    let certain = !right && answer.sure == Some(2);
     feedback(
         props,
         right,
         html! {
             <>
                 <p><strong>{ if right { props.say(Word::Right) } else { props.say(Word::Wrong) } }</strong>{ " " }{ with_code(&choice.feedback) }</p>
-                <p class={if certain { "" } else { "fl-hidden" }}>{ props.say(Word::SureAndWrong) }</p>
                 <p class={if right { "" } else { "fl-hidden" }}>{ with_code(&item.explain) }</p>
             </>
         },
@@ -86,12 +84,9 @@ fn predicted(props: &QuestionProps, chosen: Option<&ChoiceView>) -> Html {
     )
 }
 
-/// The timeline that shows why the chosen answer is wrong, or how a prediction came out.
+/// The timeline that shows why the chosen answer is wrong.
 pub fn shown(props: &QuestionProps, answer: &Answer) -> Html {
     let item = props.item();
-    if item.kind == Kind::Predict {
-        return timeline(props, &item.id, &item.timeline);
-    }
     let chosen = item.choices.iter().find(|choice| choice.id == answer.given);
     let wrong = chosen.filter(|choice| !item.is_right(choice));
     let Some((choice, text)) = wrong.and_then(|it| Some((it, it.refute.as_ref()?))) else {

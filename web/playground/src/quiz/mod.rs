@@ -12,7 +12,6 @@ mod review;
 mod setting;
 mod shown;
 mod sketch;
-mod sure;
 mod words;
 
 use crate::ui::{list::each, translatable::translatable};

@@ -1,10 +1,10 @@
-//! One question: its text, the answer, your confidence, the feedback, and the buttons to check and retry.
+//! One question: its text, the answer, the feedback, and the buttons to check and retry.
 
 use super::{
     QuizData,
     answer::{Answer, announce},
     change::Change,
-    choose, order, review, setting, sure,
+    choose, order, review, setting, shown,
     words::Word,
 };
 use crate::ui::{note::note, spans::with_code, words::words};
@@ -73,7 +73,7 @@ pub fn question(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html 
     // A sandboxed frame without `allow-forms` blocks the submit event, so a button's click checks the answer.
     let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
     html! {
-        <form class="fl-question" {onsubmit} data-item={item.id.clone()} data-kind={item.kind.as_text()}>
+        <form class="fl-question" {onsubmit} data-guessed={is_guessed(props, answer).then_some("")} data-item={item.id.clone()} data-kind={item.kind.as_text()}>
             <h3 class="fl-title">{ props.title() }</h3>
             <p class="fl-stem" id={props.stem_id()}>{ with_code(&item.stem) }</p>
             <div class="fl-facts">{ facts(props, answer) }</div>
@@ -94,20 +94,18 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
             answer.set(next);
         })
     };
-    let oncheck = {
+    let check = {
         let (props, now, set) = (props.clone(), (**answer).clone(), set.clone());
-        Callback::from(move |event: MouseEvent| {
-            event.prevent_default();
-            let mut answer = Answer { checked: true, ..now.clone() };
+        Callback::from(move |is_guess| {
+            let mut answer = Answer { checked: true, is_guess, ..now.clone() };
+            let is_right = props.is_right(&answer);
             // A prediction says nothing about what the reader knows, so it doesn't count for reviews.
             if props.item().kind != Kind::Predict {
-                let is_right = props.is_right(&answer);
-                answer.lost = !review::answered(&props, is_right, answer.certainty(is_right));
+                answer.lost = !review::answered(&props, is_right, answer.is_lucky());
             }
-            let (is_right, sure) = (props.is_right(&answer), answer.sure);
             set.emit(answer);
             // When the page hears of it, it's saved.
-            announce(&props, is_right, sure);
+            announce(&props, is_right, is_guess);
         })
     };
     let choices = match props.item().kind {
@@ -117,8 +115,7 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     html! {
         <>
             <div class="fl-answer-part">{ first_counts(props) }{ choices }</div>
-            { sure::view(props, answer, &set) }
-            <div class="fl-buttons">{ buttons(props, answer, &set, oncheck) }</div>
+            <div class="fl-buttons">{ buttons(props, answer, &set, &check) }</div>
             <div class="fl-feedback-part" role="status">{ said(props, answer) }</div>
             { note(if answer.lost { words(props.data.lang).not_saved } else { "" }) }
             <div class="fl-refutation-part">{ shown(props, answer) }</div>
@@ -131,8 +128,13 @@ fn facts(props: &QuestionProps, answer: &Answer) -> Html {
     if props.item().choices.is_empty() || props.item().is_concept() {
         html! { <span /> }
     } else {
-        setting::view(props, answer)
+        setting::view(props, answer, is_guessed(props, answer))
     }
+}
+
+/// Whether it's a prediction that has been answered or skipped.
+fn is_guessed(props: &QuestionProps, answer: &Answer) -> bool {
+    props.item().kind == Kind::Predict && answer.checked
 }
 
 /// The style sheet shows this where an instructor has chosen it.
@@ -148,9 +150,8 @@ fn buttons(
     props: &QuestionProps,
     answer: &Answer,
     set: &Callback<Answer>,
-    oncheck: Callback<MouseEvent>,
+    check: &Callback<bool>,
 ) -> Html {
-    let is_predicted = props.item().kind == Kind::Predict;
     if answer.checked {
         let set = set.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
@@ -161,19 +162,27 @@ fn buttons(
         });
         return html! { <button type="button" {onclick}>{ props.say(Word::Again) }</button> };
     }
-    let (check, skip) = match is_predicted {
-        true => (props.say(Word::RunIt), "fl-skip"),
-        false => (props.say(Word::Check), "fl-hidden"),
-    };
-    let set = set.clone();
-    let onskip = Callback::from(move |_: MouseEvent| {
-        set.emit(Answer { checked: true, ..Answer::default() });
+    let is_open = !answer.is_whole(props.item());
+    let oncheck = check.reform(|event: MouseEvent| {
+        event.prevent_default();
+        false
     });
+    let (label, other) = if props.item().kind == Kind::Predict {
+        let onclick = set.reform(|_| Answer { checked: true, ..Answer::default() });
+        let skip = html! {
+            <button type="button" class="fl-skip" disabled={props.data.still} {onclick}>{ props.say(Word::Skip) }</button>
+        };
+        (Word::RunIt, skip)
+    } else {
+        let guess = html! {
+            <button type="button" class="fl-guess" disabled={is_open} onclick={check.reform(|_| true)}>{ props.say(Word::Guess) }</button>
+        };
+        (Word::Check, guess)
+    };
     html! {
         <>
-            <button type="submit" class="fl-main" disabled={!answer.is_whole(props.item())}
-                onclick={oncheck}>{ check }</button>
-            <button type="button" class={skip} disabled={props.data.still} onclick={onskip}>{ props.say(Word::Skip) }</button>
+            <button type="submit" class="fl-main" disabled={is_open} onclick={oncheck}>{ props.say(label) }</button>
+            { other }
         </>
     }
 }
@@ -195,10 +204,10 @@ fn shown(props: &QuestionProps, answer: &Answer) -> Html {
             <details class="fl-outcome">
                 <summary>{ props.say(Word::RunIt) }</summary>
                 { choose::said(props, answer) }
-                { choose::shown(props, answer) }
+                { shown::timeline(props, &props.item().id, &props.item().timeline) }
             </details>
         },
-        (_, false) => html! { <span /> },
+        (Kind::Predict, _) | (_, false) => html! { <span /> },
         (Kind::Order, true) => order::shown(props, answer),
         (_, true) => choose::shown(props, answer),
     }

@@ -1,17 +1,20 @@
 //! What a question with choices is about: its facts in words, its picture and, folded, its text.
 
-use super::{answer::Answer, question::QuestionProps, sketch::Sketch, words::Word};
+use super::{answer::Answer, question::QuestionProps, shown, sketch::Sketch, words::Word};
 use crate::ui::list::each;
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 
 /// The facts and the picture. Where each choice has its own timeline, only the facts that they share.
-pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
+/// With `is_alive`, a figure takes the picture's place.
+pub fn view(props: &QuestionProps, answer: &Answer, is_alive: bool) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
     let picture = (item.kind != Kind::Schedule).then(|| {
         let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
-        Sketch::new(&item.timeline, &claims.join("\n"), false).view(answer.checked, lang)
+        let sketch = Sketch::new(&item.timeline, &claims.join("\n"), false);
+        sketch.view(answer.checked && !is_alive, lang)
     });
+    let figure = is_alive.then(|| shown::timeline(props, &item.id, &item.timeline));
     let texts = item
         .timelines()
         .map(|text| html! { <pre class="fl-its-text" translate="no">{ untold(text) }</pre> });
@@ -19,6 +22,7 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
         <>
             { sentences(&item.setting) }
             { each(picture.into_iter()) }
+            <div class="fl-alive">{ each(figure.into_iter()) }</div>
             <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
         </>
     }

@@ -8,17 +8,13 @@ pub enum Word {
     AsText,
     FirstCounts,
     Predict,
-    HowSure,
     Guess,
-    Rather,
-    Certain,
     Check,
     RunIt,
     Skip,
     Again,
     Right,
     Wrong,
-    SureAndWrong,
     AsPredicted,
     NotAsPredicted,
     ComesOut,
@@ -41,11 +37,6 @@ pub enum Word {
     YourOrder,
 }
 
-impl Word {
-    /// The levels of confidence, lowest first.
-    pub const SURE: [Self; 3] = [Self::Guess, Self::Rather, Self::Certain];
-}
-
 /// All texts in a language, indexed by `Word`.
 #[cfg(feature = "ssr")]
 #[must_use]
@@ -59,22 +50,18 @@ pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
 
 #[cfg(feature = "ssr")]
 impl Word {
-    const ALL: [Self; 35] = [
+    const ALL: [Self; 31] = [
         Self::Question,
         Self::AsText,
         Self::FirstCounts,
         Self::Predict,
-        Self::HowSure,
         Self::Guess,
-        Self::Rather,
-        Self::Certain,
         Self::Check,
         Self::RunIt,
         Self::Skip,
         Self::Again,
         Self::Right,
         Self::Wrong,
-        Self::SureAndWrong,
         Self::AsPredicted,
         Self::NotAsPredicted,
         Self::ComesOut,
@@ -105,23 +92,16 @@ impl Word {
                 ["这道题只有第一次作答计入成绩。", "Only your first answer counts for your score."]
             }
             Self::Predict => ["先猜一猜", "Guess first"],
-            Self::HowSure => ["有多大把握？", "How sure are you?"],
-            Self::Guess => ["猜的", "a guess"],
-            Self::Rather => ["比较有把握", "fairly sure"],
-            Self::Certain => ["很确定", "certain"],
+            Self::Guess => ["没把握，猜的", "I'm guessing"],
             Self::Check => ["检查", "Check"],
             Self::RunIt => ["运行", "Run it"],
             Self::Skip => ["跳过，直接看", "Skip and just look"],
             Self::Again => ["再试一次", "Try again"],
             Self::Right => ["对。", "Right."],
             Self::Wrong => ["不对。", "No."],
-            Self::SureAndWrong => [
-                "你很有把握，这道题值得再看一遍。",
-                "You were certain, so take a second look at this one.",
-            ],
             Self::AsPredicted => ["和你猜的一样。", "As you guessed."],
             Self::NotAsPredicted => ["和你猜的不一样。", "Not what you guessed."],
-            Self::ComesOut => ["答案是", "What happens: "],
+            Self::ComesOut => ["答案：", "Answer: "],
             Self::RefutedBy => {
                 ["这条时间线就是反例，可以改一改：", "This timeline shows why. Try changing it:"]
             }

@@ -1,17 +1,44 @@
 //! One line of a listing.
 
-use fencelab_lesson::comment_start;
+#[cfg(feature = "csr")]
+use crate::ui::fields::{Read, list, text};
+use crate::ui::list::each;
+use fencelab_lesson::{Colours, comment_start};
 use yew::prelude::*;
 
+/// A line in a list.
+pub fn line(class: &'static str, gutter: Html, text: &str, colours: &Colours) -> Html {
+    html! { <li {class}>{ content(gutter, text, colours) }</li> }
+}
+
 /// The indentation stands apart, so that a long line wraps below its own start.
-pub fn line(class: &'static str, gutter: Html, text: &str, language: &str) -> Html {
+pub fn content(gutter: Html, text: &str, colours: &Colours) -> Html {
     let (indent, rest) = text.split_at(text.len() - text.trim_start().len());
-    let (code, comment) = rest.split_at(comment_start(rest, language).unwrap_or(rest.len()));
+    // Only SQL that the reader has typed has no colours.
+    let pieces = colours.pieces(rest).unwrap_or_else(|| {
+        let (code, comment) = rest.split_at(comment_start(rest, "sql").unwrap_or(rest.len()));
+        vec![(b'.', code), (b'c', comment)]
+    });
+    let pieces = pieces.into_iter();
+    let pieces = pieces
+        .map(|(letter, piece)| html! { <span class={Colours::class(letter)}>{ piece }</span> });
     html! {
-        <li {class}>
+        <>
             <span class="fl-signs">{ gutter }</span>
             <span class="fl-indent">{ indent }</span>
-            <code><span>{ code }</span><i>{ comment }</i></code>
-        </li>
+            <code>{ each(pieces) }</code>
+        </>
     }
+}
+
+/// Code that can't be edited.
+pub fn whole(code: &str, colours: &Colours) -> Html {
+    let lines = code.lines().map(|text| line("", Html::default(), text, colours));
+    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+/// Reads the field `colours` of an island's data.
+#[cfg(feature = "csr")]
+pub fn read_colours(object: &wasm_bindgen::JsValue) -> Read<Colours> {
+    list(object, "colours", |pair| Ok([text(pair, "0")?, text(pair, "1")?])).map(Colours)
 }

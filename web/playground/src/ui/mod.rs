@@ -1,5 +1,6 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
+pub mod cards;
 pub mod fields;
 pub mod hooks;
 pub mod list;
@@ -7,8 +8,10 @@ pub mod listing;
 pub mod markup;
 pub mod note;
 pub mod onward;
+pub mod phrases;
 pub mod share;
 pub mod spans;
+pub mod stars;
 pub mod storage;
 pub mod translatable;
 pub mod words;

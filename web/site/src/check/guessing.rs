@@ -87,7 +87,10 @@ fn groups<'b>(
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Item)> {
     let quizzes = lesson.quizzes.values();
     let asked = quizzes.flat_map(|quiz| quiz.items.iter().map(|item| (quiz.id.as_str(), item)));
-    asked.chain(lesson.predictions.values().map(|item| ("predict", item)))
+    let predictions = lesson.predictions.values();
+    let shown = predictions.clone().filter(|item| !lesson.former_predictions.contains(&item.id));
+    let shown = shown.map(|item| ("predict, on the pages", item));
+    asked.chain(predictions.map(|item| ("predict", item))).chain(shown)
 }
 
 fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {

@@ -36,7 +36,10 @@ pub fn agree(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
 }
 
 fn structure(prose: &Prose) -> Vec<String> {
-    let headings = prose.headings.iter().map(|it| (it.line, "#".repeat(it.level as usize)));
+    let headings = prose.headings.iter().map(|heading| {
+        let covered = if heading.is_covered { " {.covered}" } else { "" };
+        (heading.line, "#".repeat(heading.level as usize) + covered)
+    });
     let directives =
         prose.directives().map(|it| (it.line, format!("{{{{{} {}}}}}", it.name, it.argument)));
     headings.chain(directives).collect::<BTreeSet<_>>().into_iter().map(|it| it.1).collect()

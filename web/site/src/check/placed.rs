@@ -11,6 +11,23 @@ const SPARE_QUIZ: &str = "again";
 
 /// Checks the prose in each language.
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
+    for id in lesson.former_predictions.iter().filter(|id| !lesson.predictions.contains_key(*id)) {
+        report.problem(
+            spot::of(&lesson.file, "former_predictions"),
+            &format!("there is no prediction `{id}`: correct the name, or remove it"),
+            &format!("没有叫“{id}”的预测题：改名字，或者删掉"),
+        );
+    }
+    for point in lesson.interview.iter().flat_map(|interview| &interview.points) {
+        let id = &point.misconception;
+        if !book.lessons.iter().flat_map(Lesson::items).any(|item| item.misconception == *id) {
+            report.warning(
+                spot::of(&lesson.file, &point.id),
+                &format!("no question has the misconception or the id `{id}`, so the review can't ask about this point: name one that has"),
+                &format!("没有哪道题的misconception或id是“{id}”，复习时问不到这个要点：写一个已有的"),
+            );
+        }
+    }
     for lang in book.langs.iter().copied() {
         let prose = lesson.prose(lang);
         // A question that names its misconception is asked in reviews, in place of another one.
@@ -20,15 +37,30 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         let is_spare = |quiz: &Quiz| quiz.id == SPARE_QUIZ || is_for_reviews(quiz);
         let quizzes = lesson.quizzes.values().filter(|quiz| !is_spare(quiz));
         let quizzes = quizzes.map(|quiz| ("quiz", &quiz.id));
-        let predictions = lesson.predictions.keys().map(|name| ("predict", name));
+        let predictions =
+            lesson.predictions.keys().filter(|id| !lesson.former_predictions.contains(id));
+        let predictions = predictions.map(|id| ("predict", id));
         for (kind, id) in quizzes.chain(predictions) {
             if !prose.shown(kind).any(|it| it == id) {
                 let name = name_of(&prose.file);
                 let asked = format!("{{{{{kind} {id}}}}}");
+                let (en, zh) = if kind == "quiz" {
+                    (
+                        format!(
+                            "If students have begun with it, move it to the quiz `{SPARE_QUIZ}`"
+                        ),
+                        format!("已经有学生在答，就移到叫{SPARE_QUIZ}的quiz里"),
+                    )
+                } else {
+                    (
+                        "If other sites embed it, name it in `former_predictions`".to_owned(),
+                        "别的网站嵌入了它，就写到former_predictions里".to_owned(),
+                    )
+                };
                 report.warning(
                     spot::of(&lesson.file, id),
-                    &format!("this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml. If students have begun with it, move it to the quiz `{SPARE_QUIZ}`"),
-                    &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉。已经有学生在答，就移到叫{SPARE_QUIZ}的quiz里"),
+                    &format!("this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml. {en}"),
+                    &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉。{zh}"),
                 );
             }
         }

@@ -63,6 +63,8 @@ fn texts(lesson: &Lesson) -> Vec<(String, &Words)> {
     for (name, figure) in &lesson.figures {
         all.extend(figure.words().map(|words| (format!("figures.{name}"), words)));
     }
+    let interview = lesson.interview.iter().flat_map(|interview| interview.words());
+    all.extend(interview.map(|words| ("interview".to_owned(), words)));
     for card in &lesson.cards {
         all.extend([&card.front, &card.back].map(|words| (card.id.clone(), words)));
     }

@@ -9,15 +9,19 @@ use std::collections::BTreeMap;
 
 /// Reorders the choices of all questions. They keep their ids, which is what answers are stored by.
 pub fn balance(lessons: &mut [Lesson]) {
-    deal(lessons.iter_mut().flat_map(|lesson| lesson.predictions.values_mut()));
     let (mut asked, mut others) = (Vec::new(), Vec::new());
+    let mut former_predictions = Vec::new();
     for lesson in lessons {
         let on_page: Vec<String> = lesson.asked().map(|it| it.id.clone()).collect();
+        for item in lesson.predictions.values_mut() {
+            let is_former = lesson.former_predictions.contains(&item.id);
+            if is_former { former_predictions.push(item) } else { asked.push(item) }
+        }
         for item in lesson.quizzes.values_mut().flat_map(|quiz| &mut quiz.items) {
             if on_page.contains(&item.id) { asked.push(item) } else { others.push(item) }
         }
     }
-    deal(asked.into_iter().chain(others));
+    deal(asked.into_iter().chain(former_predictions).chain(others));
 }
 
 /// Among questions with as many choices, each position is right once before any is right again. The question's id
@@ -49,6 +53,11 @@ mod tests {
     use crate::content::book::{Author, Book};
     use std::path::Path;
 
+    fn on_page(lesson: &Lesson) -> impl Iterator<Item = &Item> {
+        let guesses = lesson.predictions.values();
+        guesses.filter(|item| !lesson.former_predictions.contains(&item.id)).chain(lesson.asked())
+    }
+
     #[test]
     fn no_position_beats_chance_by_more_than_ten_points() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
@@ -56,7 +65,7 @@ mod tests {
         let lessons = || book.lessons.iter();
         let groups: [(&str, Vec<&Item>); 3] = [
             ("guesses", lessons().flat_map(|it| it.predictions.values()).collect()),
-            ("quizzes on pages", lessons().flat_map(Lesson::asked).collect()),
+            ("questions on pages", lessons().flat_map(on_page).collect()),
             ("all quizzes", lessons().flat_map(Lesson::items).collect()),
         ];
         for (name, items) in groups {

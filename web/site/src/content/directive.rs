@@ -13,7 +13,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Quiz};
+use fencelab_lesson::{Item, Quiz, Words, interview::Interview};
 
 /// What a directive stands for.
 pub enum Shown<'a> {
@@ -24,12 +24,15 @@ pub enum Shown<'a> {
     Prediction(&'a Item),
     Quiz(&'a Quiz),
     Level(&'a Filed),
+    Interview(&'a Interview<Words>),
     Sql(&'a Statement),
     Recipe(Recipe),
     Results(Results),
     /// The cards of the lesson.
     Cards,
     AllCards,
+    /// A button to the first lesson.
+    Start,
     Lessons,
     Questions,
     Field,
@@ -58,11 +61,18 @@ pub fn resolve<'a>(
         ("predict", name) => Shown::Prediction(lesson.predictions.get(name).ok_or_else(missing)?),
         ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
         ("level", id) => Shown::Level(level(id, book)?),
+        ("interview", "") => Shown::Interview(lesson.interview.as_ref().ok_or_else(|| {
+            Problem::new(
+                "there is no [interview] in lesson.toml: add it",
+                "lesson.toml里没有[interview]：请加上",
+            )
+        })?),
         ("sql", name) => Shown::Sql(lesson.statements.get(name).ok_or_else(missing)?),
         ("recipe", name) => Shown::Recipe(recipe::read(name, &recipes(book))?),
         ("results", system) => Shown::Results(recipe::results(system, &recipes(book))?),
         ("cards", "") => Shown::Cards,
         ("cards", "all") => Shown::AllCards,
+        ("start", "") => Shown::Start,
         ("lessons", "") => Shown::Lessons,
         ("questions", "") => Shown::Questions,
         ("field", "") => Shown::Field,

@@ -6,7 +6,7 @@ use fencelab_lesson::{Words, fact};
 use std::collections::BTreeMap;
 
 /// All directives, for error messages.
-pub const DIRECTIVES: &str = "timeline, predict, quiz, level, sql, recipe, results, cards, lessons, questions, field, incidents";
+pub const DIRECTIVES: &str = "timeline, predict, quiz, level, interview, sql, recipe, results, cards, start, lessons, questions, field, incidents";
 
 pub const FACTS: [&str; 8] =
     ["time", "length", "lease", "token", "value", "watermark", "flip", "outcome"];

@@ -122,6 +122,7 @@ impl Figure {
                 .map(|(name, own)| (name.clone(), own.in_lang(lang).to_owned()))
                 .collect(),
             fix,
+            ..Setup::default()
         })
     }
 

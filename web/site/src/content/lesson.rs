@@ -15,7 +15,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Item, Quiz, Words};
+use fencelab_lesson::{Item, Quiz, Words, interview::Interview};
 use fencelab_playground::Setup;
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
@@ -50,6 +50,10 @@ pub struct Lesson {
     pub quizzes: BTreeMap<String, Quiz>,
     /// The ids of levels that it no longer shows, for attempts that began with them.
     pub former_levels: Vec<String>,
+    /// The ids of predictions that it no longer shows. Other sites may still embed them.
+    pub former_predictions: Vec<String>,
+    /// A question to answer in one's own words.
+    pub interview: Option<Interview<Words>>,
     /// Cards with what to remember.
     pub cards: Vec<Card>,
     /// SQL statements that a database executes, by name.
@@ -198,6 +202,9 @@ struct File {
     #[serde(default)]
     former_levels: Vec<String>,
     #[serde(default)]
+    former_predictions: Vec<String>,
+    interview: Option<Interview<Words>>,
+    #[serde(default)]
     cards: Vec<Card>,
     #[serde(default)]
     sql: Vec<SqlFile>,
@@ -262,6 +269,13 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
             return Err(twice(&path, &quiz.id));
         }
     }
+    let points = file.interview.iter().flat_map(|interview| &interview.points);
+    for (place, point) in points.clone().enumerate() {
+        is_name(&path, &point.id)?;
+        if points.clone().take(place).any(|earlier| earlier.id == point.id) {
+            return Err(twice(&path, &point.id));
+        }
+    }
     let mut statements = BTreeMap::new();
     for statement in file.sql {
         let (id, statement) = sql::read(&folder, statement)?;
@@ -289,6 +303,8 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         predictions,
         quizzes,
         former_levels: file.former_levels,
+        former_predictions: file.former_predictions,
+        interview: file.interview,
         cards,
         statements,
         sources,

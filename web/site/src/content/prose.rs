@@ -64,6 +64,8 @@ pub struct Heading {
     pub id: String,
     /// The anchor that GitHub and Markdown editors give it, or the one in its `{#…}`.
     pub slug: String,
+    /// Whether it ends with `{.covered}`: its section stays closed until the reader opens it.
+    pub is_covered: bool,
     pub line: usize,
 }
 
@@ -116,6 +118,19 @@ impl Prose {
     /// The arguments of its directives with this name.
     pub fn shown<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.directives().filter(move |it| it.name == name).map(|it| it.argument.as_str())
+    }
+
+    /// Whether this line is in a covered section.
+    pub fn is_covered(&self, line: usize) -> bool {
+        let parts = self.blocks.iter().flat_map(|block| outermost(block.events()));
+        let start = parts.filter(|part| starts_section(part) && part[0].0 <= line).last();
+        start.is_some_and(|start| self.covers(start))
+    }
+
+    /// Whether these events are the heading of a covered section.
+    pub fn covers(&self, events: &[Placed]) -> bool {
+        let is_its = |heading: &Heading| heading.is_covered && heading.line == events[0].0;
+        is_section(events) && self.headings.iter().any(is_its)
     }
 
     /// Its directives and facts.
@@ -185,6 +200,11 @@ pub fn outermost(events: &[Placed]) -> impl Iterator<Item = &[Placed]> {
 /// Whether these events begin with a `##` heading.
 pub fn is_section(events: &[Placed]) -> bool {
     matches!(events.first(), Some((_, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }))))
+}
+
+/// Whether these events begin with what ends a covered section: a `##` heading or a rule.
+pub fn starts_section(events: &[Placed]) -> bool {
+    is_section(events) || matches!(events.first(), Some((_, Event::Rule)))
 }
 
 /// The words of these events, with a space wherever a line or a block ends.

@@ -22,6 +22,7 @@ pub struct PredictFile {
     pub id: String,
     timeline: String,
     question: Words,
+    facts: Option<bool>,
     choices: Vec<PredictedFile>,
     #[serde(default)]
     explain: Words,
@@ -51,6 +52,7 @@ struct ItemFile {
     kind: String,
     timeline: Option<String>,
     stem: Words,
+    facts: Option<bool>,
     #[serde(default)]
     explain: Words,
     goal: Option<String>,
@@ -96,7 +98,7 @@ pub fn predict(
     predict: PredictFile,
     timelines: &BTreeMap<String, String>,
 ) -> Result<Item, Problem> {
-    let PredictFile { id, timeline, question, choices, explain } = predict;
+    let PredictFile { id, timeline, question, facts, choices, explain } = predict;
     let place = || spot::of(&folder.file(), &id);
     let text = timelines.get(&timeline).ok_or_else(|| {
         Problem::new(
@@ -118,6 +120,7 @@ pub fn predict(
         misconception: String::new(),
         stem: question,
         timeline: text.clone(),
+        lists_facts: facts.unwrap_or(true),
         task: Task::Choose(ChooseKind::Predict, choices.collect()),
         explain,
     };
@@ -134,6 +137,7 @@ pub fn quiz(folder: &Folder<'_>, quiz: QuizFile) -> Result<Quiz, Problem> {
 
 fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
     let own = file.id.clone();
+    let lists_facts = file.facts.unwrap_or(true);
     let place = || spot::of(&folder.file(), &own);
     let kind = file.kind.parse().ok().filter(|kind| *kind != Kind::Predict);
     let kind = kind.ok_or_else(|| {
@@ -211,7 +215,7 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
             Task::Order(Order { goal: goal.clone(), steps })
         }
     };
-    let mut item = Item { id, misconception, stem, timeline, task, explain };
+    let mut item = Item { id, misconception, stem, timeline, lists_facts, task, explain };
     let timelines = BTreeMap::from([("it".to_owned(), item.timeline.clone())]);
     fill_in(&mut item, &timelines, folder.langs).map_err(|why| why.at(place()))?;
     Ok(item)

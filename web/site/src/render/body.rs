@@ -5,11 +5,18 @@ use crate::{
         book::{Author, Book},
         directive::{Shown, resolve},
         lesson::{Card, Lesson},
-        prose::{Block, Directive, Placed, is_section, outermost},
+        prose::{Block, Directive, Placed, is_section, outermost, starts_section},
         sql::Statement,
     },
     problem::Problem,
-    render::{code, island, lang::pick, lists, markdown::Markdown, page::link, recipe},
+    render::{
+        code, island,
+        lang::pick,
+        legend, lists,
+        markdown::{Markdown, in_phrases},
+        page::link,
+        recipe,
+    },
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
@@ -21,22 +28,45 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
     let slugs = if book.author == Author::Project { &[] } else { prose.headings.as_slice() };
     let mut markdown = Markdown::new(&lesson.attachments, slugs, lang);
     let blocks = prose.filled(&lesson.timelines, lang)?;
-    let (mut parts, mut footnotes) = (Vec::new(), Vec::new());
+    let mut sections = vec![Section::default()];
+    let mut footnotes = Vec::new();
     for (place, block) in blocks.iter().enumerate() {
         match block {
             Block::Markdown(events) => {
-                parts.push(text(events, blocks[..place].last(), &mut markdown, lang))
+                // Only a heading ends the short version, or the explanation of a guess.
+                let is_covered = events.first().is_some_and(|(line, _)| prose.is_covered(*line));
+                let is_lead_over = if is_covered { starts_section } else { is_section };
+                let length =
+                    outermost(events).take_while(|part| !is_lead_over(part)).map(<[_]>::len).sum();
+                let (lead, rest) = events.split_at(length);
+                append(&mut sections, lead_text(lead, blocks[..place].last(), &mut markdown, lang));
+                for part in outermost(rest) {
+                    let html = markdown.html(part);
+                    if prose.covers(part) {
+                        sections.push(Section { cover: Some(html), parts: Vec::new() });
+                    } else if starts_section(part) {
+                        sections.push(Section { cover: None, parts: vec![html] });
+                    } else {
+                        append(&mut sections, html);
+                    }
+                }
             }
-            Block::Directive(it) => parts.push(directive(it, lesson, book, lang)?),
+            Block::Directive(it) => append(&mut sections, directive(it, lesson, book, lang)?),
             Block::Footnote(events) => footnotes.push(events.as_slice()),
         }
     }
     Ok(html! {
-        h1 { (lesson.title.in_lang(lang)) }
+        h1 { (in_phrases(lesson.title.in_lang(lang))) }
         @if lesson.minutes > 0 {
             p.minutes { (pick(lang, "约", "about ")) (lesson.minutes) (pick(lang, "分钟", " minutes")) }
         }
-        @for part in &parts { (part) }
+        @for Section { cover, parts } in &sections {
+            @if let Some(heading) = cover {
+                details.covered { summary { (heading) } @for part in parts { (part) } }
+            } @else {
+                @for part in parts { (part) }
+            }
+        }
         (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         @if !lesson.sources.is_empty() {
@@ -46,31 +76,38 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
     })
 }
 
-fn text(
+/// What stands between two `##` headings.
+#[derive(Default)]
+struct Section {
+    /// Its heading, if it's covered.
+    cover: Option<Markup>,
+    parts: Vec<Markup>,
+}
+
+fn append(sections: &mut [Section], part: Markup) {
+    if let Some(last) = sections.last_mut() {
+        last.parts.push(part);
+    }
+}
+
+/// The text from the start of the page, or from a directive, to the next heading.
+fn lead_text(
     events: &[Placed],
     before: Option<&Block>,
     markdown: &mut Markdown<'_>,
     lang: Lang,
 ) -> Markup {
-    let (lead, rest) = events.split_at(before_heading(events));
+    let text = markdown.html(events);
     match before {
-        _ if lead.is_empty() => markdown.html(rest),
+        _ if events.is_empty() => text,
         // The text above the first heading is the short version.
-        None => html! { div.short { (markdown.html(lead)) } (markdown.html(rest)) },
+        None => html! { div.short { (text) } },
         // The text below a guess explains its answer, so the style sheet covers it until then.
         Some(Block::Directive(it)) if it.name == "predict" => html! {
-            div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) {
-                (markdown.html(lead))
-            }
-            (markdown.html(rest))
+            div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) { (text) }
         },
-        Some(_) => markdown.html(events),
+        Some(_) => text,
     }
-}
-
-/// The number of events above the first `##` heading.
-fn before_heading(events: &[Placed]) -> usize {
-    outermost(events).take_while(|part| !is_section(part)).map(<[_]>::len).sum()
 }
 
 /// What a directive puts in.
@@ -84,15 +121,26 @@ pub fn directive(
         .map_err(|why| why.at(lesson.prose(lang).place(directive.line)))?;
     let id = &lesson.id;
     Ok(match shown {
-        Shown::Timeline { name, text } => island::chosen(lesson, name, text, lang)?,
+        Shown::Timeline { name, text } => {
+            let setup = legend::placed(
+                lesson.setup(name, text, lang)?,
+                ["timeline", name],
+                lesson,
+                book,
+                lang,
+            );
+            island::figure(id, name, text, setup, lang)
+        }
         Shown::Prediction(item) => island::prediction(id, item, lang),
         Shown::Quiz(quiz) => island::quiz(id, quiz, lang),
         Shown::Level(filed) => island::level(Some(id), filed, book, lang),
+        Shown::Interview(interview) => island::interview(id, interview, lang),
         Shown::Sql(statement) => table(statement, lang),
         Shown::Recipe(recipe) => recipe::text(&recipe, lang),
         Shown::Results(results) => recipe::results(&results, lang),
         Shown::Cards => cards(&lesson.cards, lang),
         Shown::AllCards => all_cards(book, lang),
+        Shown::Start => lists::start(book, lang),
         Shown::Lessons => lists::lessons(book, lang),
         Shown::Questions => lists::questions(book, "questions/", lang),
         Shown::Field => lists::notes(book, "field/", lang),

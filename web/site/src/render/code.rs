@@ -1,6 +1,7 @@
-//! Blocks of code, with their comments marked: on a phone, the rest of a wrapped comment would look like code.
+//! Blocks of highlighted code.
 
-use fencelab_lesson::{code_spans, comment_start};
+use crate::render::highlight;
+use fencelab_lesson::{Colours, code_spans};
 use maud::{Markup, html};
 
 /// `language` is the name after a Markdown fence, or the ending of a file.
@@ -20,11 +21,11 @@ pub fn inline(text: &str) -> Markup {
 /// The content of a block.
 pub fn marked(text: &str, language: &str) -> Markup {
     html! {
-        @for (place, line) in text.split('\n').enumerate() {
-            @let (code, comment) = line.split_at(comment_start(line, language).unwrap_or(line.len()));
+        @for (place, (line, letters)) in highlight::lines(text, language).into_iter().enumerate() {
             @if place > 0 { "\n" }
-            (code)
-            @if !comment.is_empty() { span.comment { (comment) } }
+            @for (letter, piece) in Colours::split(line, &letters).unwrap_or_else(|| vec![(b'.', line)]) {
+                @if let Some(class) = Colours::class(letter) { span class=(class) { (piece) } } @else { (piece) }
+            }
         }
     }
 }
@@ -34,13 +35,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_comments_are_marked_and_all_stays_text() {
+    fn code_is_highlighted_and_stays_text() {
         assert_eq!(
-            marked("SELECT ' -- '; -- <b>\nEND\n", "sql").into_string(),
-            "SELECT ' -- '; <span class=\"comment\">-- &lt;b&gt;</span>\nEND\n"
+            marked("SELECT ' -- '; -- <b>\nx\n", "sql").into_string(),
+            "<span class=\"keyword\">SELECT</span> <span class=\"string\">' -- '</span>; <span class=\"comment\">-- &lt;b&gt;</span>\nx\n"
         );
         for (line, language) in [("aws --key $#", "sh"), ("a // 2", "py"), ("n = #KEYS", "lua")] {
-            assert_eq!(comment_start(line, language), None, "{line}");
+            assert_eq!(fencelab_lesson::comment_start(line, language), None, "{line}");
         }
     }
 }

@@ -9,18 +9,20 @@ use crate::{
     },
     problem::Problem,
     render::{
+        highlight,
         lang::{html_lang, pick},
-        onward,
+        legend, onward,
     },
 };
 use fencelab::{
     timeline::parse,
     wording::{self, Lang},
 };
-use fencelab_lesson::{ChooseKind, Item, Quiz, Task};
+use fencelab_lesson::{ChooseKind, Item, Quiz, Task, Words, interview::Interview};
 use fencelab_playground::{
-    FigureProps, HandleId, LevelData, Onward, QuizData, Setup, TimelineProps, quiz_words,
-    still_challenge, still_figure, still_level, still_quiz, still_timeline,
+    FigureProps, HandleId, InterviewData, LevelData, Onward, QuizData, Setup, TimelineProps,
+    quiz_words, still_challenge, still_figure, still_interview, still_level, still_quiz,
+    still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -59,7 +61,7 @@ pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) ->
 
 /// A figure's data, as the page's script reads it.
 fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) -> Value {
-    let Setup { handle, store, accepts, say, ask, names, fix } = setup;
+    let Setup { handle, store, accepts, say, ask, names, fix, explained, is_folded } = setup;
     let said =
         |handle: Option<_>| handle.map(|HandleId { kind, line }| json!([kind.as_text(), line]));
     let policies = accepts.iter().flatten().map(|policy| policy.as_text());
@@ -69,6 +71,7 @@ fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) 
         "store": store.map(|store| store.0),
         "accepts": policies.collect::<Vec<_>>(),
         "say": say, "ask": ask, "names": names,
+        "explained": explained.0, "folded": is_folded,
         "fix": fix.as_ref().map(|fix| json!({
             "label": fix.label, "text": fix.text, "handle": said(fix.handle),
         })),
@@ -127,7 +130,7 @@ pub fn prediction(lesson: &str, item: &Item, lang: Lang) -> Markup {
 /// As [`DataFile::json`].
 pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Problem> {
     let data = match item.task {
-        Task::Choose(ChooseKind::Predict, _) => prediction_data(lesson, item, lang)?,
+        Task::Choose(ChooseKind::Predict, _) => prediction_data(lesson, item, |setup| setup, lang)?,
         _ => quiz_data(&lesson.id, &alone(item), lang),
     };
     let still = still(&lesson.id, &alone(item), lang);
@@ -139,11 +142,13 @@ pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Prob
 /// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
 pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
     let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
+    let colours = highlight::of_level(&filed.kind);
     let still = match &filed.kind {
         LevelKind::Review(level) => rendered(still_level(LevelData {
             lang,
             lesson: lesson.to_owned(),
             level: (**level).clone(),
+            colours,
             onward: Onward::default(),
             after_pause: Onward::default(),
             is_run: book.author == Author::Project,
@@ -151,7 +156,9 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
             hash: String::new(),
             still: true,
         })),
-        LevelKind::Challenge(challenge) => rendered(still_challenge(challenge.view(lang), lang)),
+        LevelKind::Challenge(challenge) => {
+            rendered(still_challenge(challenge.view(lang), colours, lang))
+        }
     };
     html! {
         fencelab-level lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
@@ -164,13 +171,23 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
     }
 }
 
+/// An interview question.
+pub fn interview(lesson: &str, interview: &Interview<Words>, lang: Lang) -> Markup {
+    let interview = interview.in_lang(lang);
+    let data = json!({ "lang": lang, "lesson": lesson, "interview": interview });
+    let lesson = lesson.to_owned();
+    let still = rendered(still_interview(InterviewData { lang, lesson, interview, still: true }));
+    html! { fencelab-interview lang=(html_lang(lang)) { (island(&still, &data, lang)) } }
+}
+
 fn level_file(filed: &Filed) -> String {
     format!("{}.json", filed.question_id())
 }
 
 fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
     let onward = onward::after_win(filed, lesson, book, lang);
-    let mut data = json!({ "lang": lang, "lesson": lesson, "onward": onward });
+    let colours = highlight::of_level(&filed.kind);
+    let mut data = json!({ "lang": lang, "lesson": lesson, "onward": onward, "colours": colours });
     match &filed.kind {
         LevelKind::Challenge(challenge) => data["challenge"] = json!(challenge.view(lang)),
         LevelKind::Review(level) => {
@@ -235,7 +252,11 @@ impl DataFile<'_> {
     pub fn json(&self, lesson: &Lesson, book: &Book, lang: Lang) -> Result<String, Problem> {
         let data = match self {
             Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, lang),
-            Self::Prediction(item) => prediction_data(lesson, item, lang)?,
+            Self::Prediction(item) => {
+                let place =
+                    |setup| legend::placed(setup, ["predict", &item.id], lesson, book, lang);
+                prediction_data(lesson, item, place, lang)?
+            }
             Self::Level(filed) => level_data(&lesson.id, filed, book, lang),
         };
         Ok(data.to_string())
@@ -269,12 +290,18 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(Value::from(spare)) {} } }
 }
 
-fn prediction_data(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Value, Problem> {
+/// `place` fits its figure to the page.
+fn prediction_data(
+    lesson: &Lesson,
+    item: &Item,
+    place: impl FnOnce(Setup) -> Setup,
+    lang: Lang,
+) -> Result<Value, Problem> {
     let mut data = quiz_data(&lesson.id, &alone(item), lang);
     // Once it's answered, its timeline is a figure of the lesson.
     let name = lesson.timelines.iter().find(|(_, text)| **text == item.timeline);
     let name = name.map_or("", |(name, _)| name);
-    let setup = lesson.setup(name, &item.timeline, lang)?;
+    let setup = place(lesson.setup(name, &item.timeline, lang)?);
     data["figure"] = figure_data(&setup, &lesson.id, &item.id, &item.timeline, lang);
     Ok(data)
 }

@@ -129,8 +129,8 @@ fn link(hash: &str, title: &Words, lang: Lang) -> Markup {
 
 fn section(board: &Section, lang: Lang) -> Markup {
     html! {
-        section id=(board.id) {
-            h3 { (board.title.in_lang(lang)) }
+        details id=(board.id) {
+            summary { h3 { (board.title.in_lang(lang)) } }
             p { (board.note.in_lang(lang)) }
             ul {
                 @for item in &board.items {

@@ -37,6 +37,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
         h1 { (title) }
         div.short { p { (about) } }
         div.levels {
+            p.stars { (pick(lang, "一次答对、不看提示，可得★；重玩时做到，可得☆。", "Solve a level at the first try, without hints, for a ★. Do it when you play again for a ☆.")) }
             @for levels in book.levels.chunk_by(|one, next| one.chapter == next.chapter) {
                 (chapter(levels, lang))
             }

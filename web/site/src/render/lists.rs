@@ -23,6 +23,15 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 /// The id of the list of lessons. No heading gets one with a capital letter.
 pub const LESSONS_ID: &str = "Lessons";
 
+/// A button to the first lesson, for the front page.
+pub fn start(book: &Book, lang: Lang) -> Markup {
+    html! {
+        @if let Some(first) = book.lessons.iter().find(|lesson| !lesson.is_front()) {
+            p { a.go href={ (first.id) "/" } { (pick(lang, "从第一课开始 →", "Start with the first lesson →")) } }
+        }
+    }
+}
+
 /// All lessons, for the front page.
 pub fn lessons(book: &Book, lang: Lang) -> Markup {
     html! {
@@ -104,6 +113,9 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     let row: Vec<&Lesson> = all.iter().filter(|lesson| !lesson.is_front()).collect();
     let place = row.iter().position(|it| it.id == lesson.id).unwrap_or(0);
     let before = place.checked_sub(1).and_then(|place| row.get(place));
+    let is_course = std::ptr::eq(all, book.lessons.as_slice());
+    // Otherwise the solved level has the big button.
+    let is_way_on = is_course && level::shown_in(lesson, &book.levels, lang).next().is_none();
     html! {
         nav.steps aria-label=(pick(lang, "前后各课", "Before and after")) {
             @if let Some(before) = before {
@@ -112,9 +124,9 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
                 a href="../" { (pick(lang, "← 返回", "← Back")) }
             }
             @if let Some(next) = row.get(place + 1) {
-                a rel="next" href={ "../" (next.id) "/" } { (next.title.in_lang(lang)) " →" }
-            } @else if std::ptr::eq(all, book.lessons.as_slice()) {
-                a rel="next" href="../review/" { (pick(lang, "看看学得怎样 →", "See how you did →")) }
+                a.go[is_way_on] rel="next" href={ "../" (next.id) "/" } { (next.title.in_lang(lang)) " →" }
+            } @else if is_course {
+                a.go[is_way_on] rel="next" href="../review/" { (pick(lang, "看看学得怎样 →", "See how you did →")) }
             }
         }
     }

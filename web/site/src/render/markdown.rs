@@ -9,6 +9,7 @@ use crate::{
     render::{code, lang::pick},
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::phrases;
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Tag, TagEnd, html::push_html};
 
@@ -32,6 +33,7 @@ impl<'a> Markdown<'a> {
         let (mut out, mut at) = (Vec::new(), 0);
         // What each open link ends with.
         let mut ends = Vec::new();
+        let mut is_heading = false;
         while let Some((_, event)) = events.get(at) {
             at += 1;
             match event {
@@ -62,8 +64,14 @@ impl<'a> Markdown<'a> {
                     out.extend([event.clone(), Event::Html("</div>".into())])
                 }
                 Event::Start(Tag::Heading { id, .. }) => {
-                    out.extend([event.clone(), raw(self.slug(id.as_deref()))])
+                    is_heading = true;
+                    out.extend([event.clone(), raw(self.slug(id.as_deref()))]);
                 }
+                Event::End(TagEnd::Heading(_)) => {
+                    is_heading = false;
+                    out.push(event.clone());
+                }
+                Event::Text(text) if is_heading => out.push(raw(in_phrases(text))),
                 Event::FootnoteReference(number) => out.push(raw(self.reference(number))),
                 _ => out.push(event.clone()),
             }
@@ -127,6 +135,16 @@ impl<'a> Markdown<'a> {
             } @else {
                 (description)
             }
+        }
+    }
+}
+
+/// A heading that wraps only between its phrases, where the style sheet says `word-break: keep-all`.
+pub fn in_phrases(text: &str) -> Markup {
+    html! {
+        @for (place, phrase) in phrases(text).into_iter().enumerate() {
+            @if place > 0 { wbr; }
+            (phrase)
         }
     }
 }

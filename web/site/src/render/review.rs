@@ -36,7 +36,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
             p.practice {}
             section data-ideas="held" {
                 h2 { (pick(lang, "你还有的误区", "Misconceptions you still hold")) }
-                p { (pick(lang, "这些题你答错了，或者是猜对的。练习时答对，就从这里移走。", "You got these wrong, or guessed. Get one right in practice, and it leaves this list.")) }
+                p { (pick(lang, "这些你答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。", "You got these wrong, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
                 ul {}
             }
             section data-ideas="known" {

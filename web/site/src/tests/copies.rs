@@ -46,11 +46,11 @@ fn a_copy_of_each_lesson_builds_without_a_warning_and_gives_credit() {
 #[test]
 fn a_copy_joins_the_lessons_that_are_there() {
     let folder = starter("joined", "zh");
-    assert_eq!(add("1", &folder, None), [Lang::Zh]);
-    assert_eq!(add("lessons/02-timeline/", &folder, Some(Lang::En)), [Lang::Zh]);
+    assert_eq!(add("5", &folder, None), [Lang::Zh]);
+    assert_eq!(add("lessons/07-misconceptions/", &folder, Some(Lang::En)), [Lang::Zh]);
     assert_eq!(told(&folder), "");
-    let prose = fs::read_to_string(folder.join("lessons/02-timeline/zh.md")).expect("copied");
-    assert!(prose.contains("](../01-two-executors/)") && !prose.contains("04-checking"), "{prose}");
+    let prose = fs::read_to_string(folder.join("lessons/07-misconceptions/zh.md")).expect("copied");
+    assert!(prose.contains("](../05-scope/#s3)") && !prose.contains("06-limits"), "{prose}");
     let missing = copy_lesson("9", &folder, None).err().expect("there's none").to_string();
     assert!(missing.contains("there are 01-two-executors, "), "{missing}");
     fs::remove_dir_all(folder).expect("removed");

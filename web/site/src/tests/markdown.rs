@@ -41,8 +41,8 @@ fn a_page_shows_what_was_meant() {
         ("`<!-- a -->` b", "<p><code>&lt;!-- a --&gt;</code> b</p>"),
         // Code
         (
-            "```c\nint x[2][2] = {{1,2},{3,4}};\n```",
-            "<pre><code class=\"language-c\">int x[2][2] = {{1,2},{3,4}};\n</code></pre>",
+            "```c\nx = {{a,b},{c,d}};\n```",
+            "<pre><code class=\"language-c\">x = {{a,b},{c,d}};\n</code></pre>",
         ),
         ("~~~\n##a\n{{timeline late}}\n~~~", "<pre><code>##a\n{{timeline late}}\n</code></pre>"),
         (

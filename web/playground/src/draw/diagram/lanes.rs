@@ -153,7 +153,7 @@ fn lock_lane(canvas: &Canvas, lock: LockId, y: f64) -> Shape {
     let bar_at = middle(canvas, y);
     let bars = leases.map(|lease| {
         let client = canvas.cast.client(lease.client);
-        let text = match lease.token {
+        let text = match canvas.picture.drawn_token(lease.token) {
             Some(token) => format!("{client} · {token}"),
             None => client.to_string(),
         };
@@ -264,7 +264,7 @@ fn row_lane(canvas: &Canvas, lane: Lane, y: f64) -> Shape {
     let values = canvas.drawn.values.iter().filter(|value| value.lane == lane);
     let boxes = values.map(|value| {
         let plain = format!("“{}”", canvas.cast.value(value.value));
-        let texts = match value.token {
+        let texts = match canvas.picture.drawn_token(value.token) {
             Some(token) => vec![format!("{plain} · {token}"), plain],
             None => vec![plain],
         };

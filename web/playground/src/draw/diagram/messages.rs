@@ -34,6 +34,7 @@ pub(crate) fn tags(canvas: &Canvas) -> Shape {
     // Without a lock, nobody misses a token.
     let has_lock = !canvas.picture.timeline().locks.is_empty();
     let tagged = canvas.drawn.messages.iter().filter(|it| has_lock || it.request.token.is_some());
+    let tagged = tagged.filter(|_| canvas.picture.draws_tokens);
     group().with_all(tagged.map(|it| tag(canvas, it)))
 }
 

@@ -16,6 +16,7 @@ use fencelab::{
     sim::EventId,
     time::Ms,
     timeline::{Parsed, ast::Timeline},
+    token::Token,
     verdict::{Outcome, Property},
     wording::{self, Lang},
 };
@@ -37,6 +38,8 @@ pub struct Picture {
     pub handles: Vec<Handle>,
     /// The stops for keyboard control, sorted by time.
     pub stops: Vec<Stop>,
+    /// Every grant has a token, but a level's code or a figure's text may never use it.
+    pub draws_tokens: bool,
 }
 
 /// Equal texts have equal runs, handles and stops.
@@ -70,7 +73,13 @@ impl Picture {
         // A handle edits the timeline, which isn't a program's text.
         let handles = if program.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
         let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));
-        Self { parsed, program, run, headline, handles, stops }
+        Self { parsed, program, run, headline, handles, stops, draws_tokens: true }
+    }
+
+    /// A token, if tokens are drawn.
+    #[must_use]
+    pub fn drawn_token(&self, token: Option<Token>) -> Option<Token> {
+        token.filter(|_| self.draws_tokens)
     }
 
     /// The text as the reader wrote it. Edits of locks and stores go by its spans.

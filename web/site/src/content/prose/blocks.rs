@@ -177,6 +177,8 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
             prose.report(*line, slips::second_title());
             (*level, *end) = (HeadingLevel::H2, Event::End(TagEnd::Heading(HeadingLevel::H2)));
         }
+        let last = inner.last_mut().filter(|_| *level == HeadingLevel::H2);
+        let is_covered = last.is_some_and(|last| take_covered(&mut last.1));
         let chosen = inner.last_mut().and_then(|last| take_anchor(&mut last.1));
         let texts = inner.iter().filter_map(|(_, event)| match event {
             Event::Text(text) | Event::Code(text) => Some(marks::filled(text, &[])),
@@ -185,7 +187,14 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
         let (text, own): (String, _) = (texts.collect(), format!("s{}", prose.headings.len() + 1));
         let slug = unique(&chosen.unwrap_or_else(|| slug(&text)), &prose.headings);
         *id = Some(own.clone().into());
-        prose.headings.push(Heading { level: *level, text, id: own, slug, line: *line });
+        prose.headings.push(Heading {
+            level: *level,
+            text,
+            id: own,
+            slug,
+            is_covered,
+            line: *line,
+        });
     }
 }
 
@@ -196,6 +205,14 @@ fn take_anchor(last: &mut Event<'static>) -> Option<String> {
     let (before, name) = (before.trim_end().to_owned(), slug(name));
     *text = before.into();
     Some(name)
+}
+
+/// Takes `{.covered}` off the end of a heading. Returns whether it was there.
+fn take_covered(event: &mut Event<'static>) -> bool {
+    let Event::Text(text) = event else { return false };
+    let Some(before) = text.strip_suffix("{.covered}") else { return false };
+    *text = before.trim_end().to_owned().into();
+    true
 }
 
 /// As GitHub makes it: <https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax#section-links>

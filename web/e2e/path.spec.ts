@@ -1,0 +1,118 @@
+// The course as a learner takes it: one path from the front page to the interview, on a phone.
+import { expect, type Page } from "@playwright/test";
+import { check, FENCED } from "./challenge";
+import { test } from "./fixtures";
+import { LANGS, wake } from "./lesson";
+import { press, readLevel, solve } from "./level";
+
+const PHONE = { width: 390, height: 844 };
+const SCREENS_MAX = 60;
+// Of each lesson before the last.
+const LEVELS = ["invoices", "payout", "price", "sql-price", undefined, "charge", "tickets"];
+
+test.use({ viewport: PHONE });
+
+async function screens(page: Page): Promise<number> {
+  await wake(page, "main > :is(fencelab-timeline, fencelab-quiz, fencelab-level, fencelab-interview), .predict > fencelab-quiz");
+  return page.evaluate(() => document.documentElement.scrollHeight / innerHeight);
+}
+
+for (const lang of LANGS) {
+  test(`${lang}: the big buttons lead from the front page to the interview, in at most ${SCREENS_MAX} screens`, async ({ page }) => {
+    test.slow();
+    await page.goto(`/${lang}/`);
+    await page.locator("main .go").first().click();
+    let length = 0;
+    for (const [place, id] of LEVELS.entries()) {
+      await page.waitForURL(`**/0${place + 1}-*/`);
+      length += await screens(page);
+      if (!id) {
+        await page.locator("nav .go").click();
+        continue;
+      }
+      const root = page.locator(`[data-item=level-${id}]`);
+      await (id.startsWith("sql-") ? check(root, "safe", FENCED) : solve(root, await readLevel(page, lang, id)));
+      await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "first");
+      await root.locator(".fl-onward, .fl-aside").click();
+    }
+    await page.waitForURL("**/08-remember/");
+    await expect(page.locator(".fl-interview [name=answer]")).toBeInViewport();
+    expect(length + (await screens(page))).toBeLessThanOrEqual(SCREENS_MAX);
+  });
+}
+
+test("the interview covers its answer, outlasts a reload, follows up on what was missed, and has no score", async ({ page }) => {
+  await page.clock.install();
+  await page.goto("/en/08-remember/");
+  const root = page.locator("[data-awake] .fl-interview");
+  await press(root, "answer");
+  expect(await page.locator("main").innerText()).not.toMatch(/higher number|atomic/);
+  await root.getByRole("textbox").fill("A is paused.\tThen B writes.");
+  await page.clock.runFor(31_000);
+  await expect(root.getByRole("timer")).toHaveText("0:00");
+  await expect(root.getByRole("status").first()).toContainText("Time's up");
+  await page.reload();
+  await page.evaluate('heard = []; addEventListener("fencelab-answer", (event) => heard.push(event))');
+  await expect(root.getByRole("textbox")).toHaveValue("A is paused.\tThen B writes.");
+  await press(root, "tick");
+  for (const point of [/The pause/, /The token/]) await root.getByRole("checkbox", { name: point }).press("Space");
+  await press(root, "follow-up");
+  await expect(root.locator("[data-point] summary")).toHaveText([/Redlock/, /equal tokens/]);
+  await expect(root.getByText("writes don't pass through it")).toBeHidden();
+  expect(await page.evaluate("heard")).toEqual([]);
+  await page.getByRole("link", { name: "See how you did" }).click();
+  await expect(page.locator("[data-ideas=held] li")).toHaveText([/my code compares tokens/, /a retry can't run twice/]);
+  await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
+});
+
+test("a card opens with one tap or by a link to it, and its figure folds the controls that few need", async ({ page }) => {
+  await page.goto("/en/07-misconceptions/#s3");
+  await expect(page.locator(".covered[open] h2")).toHaveText([/Myth 3/]);
+  const figure = page.locator("[name=overlap]");
+  await expect(figure).toBeHidden();
+  await page.getByRole("heading", { name: "Myth 1" }).click();
+  await expect(figure.getByRole("slider")).toBeVisible();
+  await expect(figure.getByRole("button")).toHaveText(["Play", "Reset"]);
+  await expect(figure.getByText("Blue line")).toBeHidden();
+  await figure.getByText("More").click();
+  await expect(figure.getByRole("button")).toHaveCount(5);
+  await expect(figure.getByText("Blue line")).toBeVisible();
+});
+
+// Runs in the page. The words of these elements that reach over two lines, by the browser's own dictionary.
+function brokenWords(elements: Element[]): string[] {
+  const broken: string[] = [];
+  for (const element of elements) {
+    const letters: [Node, number][] = [];
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { currentNode } = texts;
+      for (let at = 0; at < (currentNode.textContent?.length ?? 0); at += 1) letters.push([currentNode, at]);
+    }
+    const top = (place: number): number => {
+      const [node, at] = letters[place] as [Node, number];
+      const range = new Range();
+      range.setStart(node, at);
+      range.setEnd(node, at + 1);
+      return [...range.getClientRects()].at(-1)?.top ?? 0;
+    };
+    for (const { segment, index } of new Intl.Segmenter("zh", { granularity: "word" }).segment(element.textContent)) {
+      const isChinese = /^\p{Script=Han}{2,}$/u.test(segment);
+      if (isChinese && top(index + segment.length - 1) - top(index) > 8) broken.push(`${segment} in ${element.textContent}`);
+    }
+  }
+  return broken;
+}
+
+test("no Chinese headline of the course wraps inside a word", async ({ page }) => {
+  await page.goto("/zh/");
+  const lessons = await page.locator("li[data-lesson] > a").evaluateAll((links) => links.map((link) => link.getAttribute("href")));
+  expect(lessons).toHaveLength(8);
+  const broken: string[] = [];
+  for (const path of ["", ...lessons]) {
+    await page.goto(`/zh/${path}`);
+    await page.locator(".covered").evaluateAll((sections) => sections.map((section) => section.setAttribute("open", "")));
+    broken.push(...(await page.locator("h1, h2, .fl-result p").evaluateAll(brokenWords)));
+  }
+  expect(broken).toEqual([]);
+});

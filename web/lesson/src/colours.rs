@@ -1,0 +1,44 @@
+//! The colours of code in a level or a challenge. The build finds them, so pages need no highlighter.
+
+/// A line of code without its indentation, and a letter for each of its bytes: `k` in a keyword, `s` in a string, `n` in
+/// a number, `c` in a comment, and `.` elsewhere.
+pub type ColouredLine = [String; 2];
+
+/// All lines of some listings, once each.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Colours(pub Vec<ColouredLine>);
+
+impl Colours {
+    /// The pieces of a line, each with its letter. `None` if no listing has the line.
+    #[must_use]
+    pub fn pieces<'l>(&self, line: &'l str) -> Option<Vec<(u8, &'l str)>> {
+        let [_, letters] = self.0.iter().find(|[known, _]| known == line)?;
+        Self::split(line, letters)
+    }
+
+    /// Splits a line where its letter changes. `None` if the letters don't fit it.
+    #[must_use]
+    pub fn split<'l>(line: &'l str, letters: &str) -> Option<Vec<(u8, &'l str)>> {
+        let mut rest = line;
+        let mut pieces = Vec::new();
+        for run in letters.as_bytes().chunk_by(PartialEq::eq) {
+            let (piece, after) = rest.split_at_checked(run.len())?;
+            pieces.push((run[0], piece));
+            rest = after;
+        }
+        Some(pieces)
+    }
+
+    /// The CSS class of a letter.
+    #[must_use]
+    pub fn class(letter: u8) -> Option<&'static str> {
+        match letter {
+            b'k' => Some("keyword"),
+            b's' => Some("string"),
+            b'n' => Some("number"),
+            b'c' => Some("comment"),
+            _ => None,
+        }
+    }
+}

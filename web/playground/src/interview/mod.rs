@@ -1,0 +1,242 @@
+//! The interview: answer a question against the clock, tick off your points, and get a follow-up. The reader marks the
+//! answer, so it has no score.
+
+#[cfg(feature = "csr")]
+pub mod props;
+mod state;
+
+use crate::ui::{
+    cards, list::each, note::note, share::tell, spans::with_code, storage,
+    translatable::translatable, words::words,
+};
+use fencelab::{say, wording::Lang};
+use fencelab_lesson::interview::{Interview, Point};
+use gloo_timers::callback::Interval;
+use state::{Act, SECONDS, Stage, State};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// An interview question, and where it's shown.
+pub struct InterviewData {
+    /// The language.
+    pub lang: Lang,
+    /// The id of the lesson.
+    pub lesson: String,
+    /// The question.
+    pub interview: Interview<String>,
+    /// Whether to render static HTML, with the answer and the follow-ups folded away.
+    pub still: bool,
+}
+
+impl InterviewData {
+    /// With a third part, the lab doesn't take it for an edited timeline (web/loader/edits.ts).
+    fn key(&self) -> String {
+        format!("fencelab:1:{}:interview:answer", self.lesson)
+    }
+}
+
+/// The properties of the interview. They never change, so comparing pointers is enough.
+#[derive(Clone, Properties)]
+pub struct InterviewProps {
+    /// The content.
+    pub data: Rc<InterviewData>,
+}
+
+impl PartialEq for InterviewProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.data, &other.data)
+    }
+}
+
+/// What each screen needs.
+struct Parts<'a> {
+    state: &'a State,
+    data: &'a InterviewData,
+    lang: Lang,
+    act: Callback<Act>,
+}
+
+impl Parts<'_> {
+    fn button(&self, class: &'static str, label: String, stage: Stage) -> Html {
+        html! {
+            <button type="button" {class} name={stage.as_text()} disabled={self.data.still}
+                onclick={self.act.reform(move |_| Act::Go(stage))}>{ label }</button>
+        }
+    }
+}
+
+/// The interview.
+#[component]
+pub fn InterviewIsland(props: &InterviewProps) -> Html {
+    let data = &*props.data;
+    let state = use_reducer(|| {
+        let stored = if data.still { None } else { storage::load(&data.key()) };
+        stored.and_then(|text| State::from_text(&text)).unwrap_or_default()
+    });
+    let root = use_node_ref();
+    let is_saved = use_state_eq(|| true);
+    let seconds_left = use_countdown(state.stage == Stage::Answer);
+    let act = {
+        let (state, data) = (state.clone(), props.data.clone());
+        let (root, is_saved) = (root.clone(), is_saved.clone());
+        Callback::from(move |act: Act| {
+            let next = Rc::new((*state).clone()).reduce(act.clone());
+            is_saved.set(save(&next, &act, &data));
+            if matches!(act, Act::Go(_)) {
+                tell(&root, "fencelab-interview-screen", &JsValue::NULL);
+            }
+            state.dispatch(act);
+        })
+    };
+    let parts = Parts { state: &state, data, lang: data.lang, act };
+    let screen = match state.stage {
+        Stage::Ask => ask(&parts),
+        Stage::Answer => answer(&parts, seconds_left),
+        Stage::Tick => tick(&parts),
+        Stage::FollowUp => follow_up(&parts),
+    };
+    translatable(html! {
+        <div class="fl fl-interview" ref={root} lang={data.lang.as_tag()} data-stage={state.stage.as_text()}>
+            <p class="fl-interview-question">{ with_code(&data.interview.question) }</p>
+            <div>{ screen }</div>
+            { note(if *is_saved { "" } else { words(data.lang).not_saved }) }
+        </div>
+    })
+}
+
+/// Saves the state after an act. Once the points are ticked, the missed ones go to the review. Returns whether that worked.
+fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
+    let mut is_saved = storage::save(&data.key(), &state.to_text());
+    if matches!(act, Act::Go(Stage::FollowUp)) {
+        for Point { misconception, .. } in state.missed(&data.interview.points) {
+            let last = cards::load(misconception).map(|kept| kept.last).unwrap_or_default();
+            is_saved &= cards::answered(misconception, &last, false, false);
+        }
+    }
+    is_saved
+}
+
+/// The seconds that are left. It starts over whenever it begins to run.
+#[hook]
+fn use_countdown(is_running: bool) -> u32 {
+    let left = use_state_eq(|| SECONDS);
+    let set_left = left.setter();
+    use_effect_with(is_running, move |is_running| {
+        let mut seconds = SECONDS;
+        set_left.set(seconds);
+        let timer = is_running.then(|| {
+            Interval::new(1_000, move || {
+                seconds = seconds.saturating_sub(1);
+                set_left.set(seconds);
+            })
+        });
+        move || drop(timer)
+    });
+    *left
+}
+
+fn ask(parts: &Parts) -> Html {
+    let Parts { data, lang, .. } = *parts;
+    let Interview { answer, points, .. } = &data.interview;
+    let folded = (cfg!(feature = "ssr") && data.still).then(|| {
+        html! {
+            <details class="fl-interview-still">
+                <summary>{ say!(lang, zh: "参考答案和追问", en: "An answer, and the follow-ups") }</summary>
+                <p>{ with_code(answer) }</p>
+                { each(points.iter().map(card)) }
+            </details>
+        }
+    });
+    html! {
+        <>
+            <p>{ say!(lang,
+                zh: "你有{SECONDS}秒，说出来或者打字都行，然后自己对照要点。不录音，也不计分。",
+                en: "You have {SECONDS} seconds to say it aloud or type it. Then you tick off your own points. Nothing is recorded or scored.") }</p>
+            { parts.button("fl-main", say!(lang, zh: "开始回答", en: "Start my answer"), Stage::Answer) }
+            <div>{ folded }</div>
+        </>
+    }
+}
+
+/// When the time is up, the reader may still finish.
+fn answer(parts: &Parts, seconds_left: u32) -> Html {
+    let Parts { state, lang, .. } = *parts;
+    let oninput = parts.act.reform(|event: InputEvent| {
+        Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let time_up = if seconds_left == 0 {
+        say!(lang, zh: "时间到，把这句说完吧。", en: "Time's up. Finish your sentence.")
+    } else {
+        String::new()
+    };
+    html! {
+        <>
+            <p><b role="timer">{ format!("0:{seconds_left:02}") }</b><span role="status">{ time_up }</span></p>
+            <label>
+                { say!(lang, zh: "现在说出来，或者写在这里：", en: "Say it now, or type it here:") }
+                <textarea rows="5" value={state.typed.clone()} {oninput} />
+            </label>
+            { parts.button("fl-main", say!(lang, zh: "答完了", en: "I'm done"), Stage::Tick) }
+        </>
+    }
+}
+
+fn tick(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let points = data.interview.points.iter().map(|point| {
+        let id = point.id.clone();
+        let onchange = parts.act.reform(move |_| Act::Tick(id.clone()));
+        html! {
+            <label class="fl-choice">
+                <input type="checkbox" value={point.id.clone()} checked={state.ticked.contains(&point.id)} {onchange} />
+                <span>{ with_code(&point.text) }</span>
+            </label>
+        }
+    });
+    html! {
+        <>
+            <p class="fl-interview-typed">{ &state.typed }</p>
+            <fieldset class="fl-choices">
+                <legend>{ say!(lang, zh: "你讲到了哪几点？", en: "Which of these did you say?") }</legend>
+                { each(points) }
+            </fieldset>
+            { parts.button("fl-main", say!(lang, zh: "看追问", en: "Hear the follow-up"), Stage::FollowUp) }
+        </>
+    }
+}
+
+fn follow_up(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let Interview { answer, points, .. } = &data.interview;
+    let all = points.len();
+    let made = all - state.missed(points).len();
+    let summary = if made == all {
+        say!(lang,
+            zh: "要点都讲到了。面试官还会追问，先答，再点开：",
+            en: "You made every point. The interviewer has one more question. Answer it, then open it:")
+    } else {
+        say!(lang,
+            zh: "{all}个要点讲到了{made}个，漏掉的已放进复习。面试官会这样追问，先答，再点开：",
+            en: "You made {made} of {all} points, and the rest is in your review. Here's what the interviewer asks next. Answer, then open:")
+    };
+    html! {
+        <>
+            <p>{ summary }</p>
+            <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
+            <p><b>{ say!(lang, zh: "参考答案：", en: "One good answer: ") }</b>{ with_code(answer) }</p>
+            { parts.button("", say!(lang, zh: "再答一次", en: "Answer again"), Stage::Answer) }
+        </>
+    }
+}
+
+/// A follow-up, with its answer covered.
+fn card(point: &Point<String>) -> Html {
+    html! {
+        <details data-point={point.id.clone()}>
+            <summary>{ with_code(&point.follow_up) }</summary>
+            <p>{ with_code(&point.follow_up_answer) }</p>
+        </details>
+    }
+}

@@ -1,0 +1,90 @@
+//! What a lesson keeps out of sight: covered sections, repeated legends, former predictions and the interview's answer.
+
+use super::{append, assert_links_work, built, put, starter, told};
+
+const INTERVIEW: &str = r#"
+[interview]
+question = "Why?"
+answer = "Because of pauses."
+
+[[interview.points]]
+id = "pause"
+misconception = "nothing-like-it"
+text = "The pause"
+follow_up = "And a watchdog?"
+follow_up_answer = "It's paused, too."
+"#;
+
+#[test]
+fn a_covered_section_ends_at_the_next_heading_or_rule_and_keeps_its_anchors() {
+    let folder = starter("covered", "en");
+    let more = "\n## One {#one} {.covered}\n\nfirst\n\n### Inner\n\n## Two {.covered}\n\n{{cards}}\n\nsecond\n\n---\n\n[credit](#one)\n";
+    append(&folder.join("lessons/01-first/en.md"), more);
+    assert_eq!(told(&folder), "");
+    let site = built(&folder);
+    assert_links_work(&site);
+    let page = &site["en/01-first/index.html"];
+    let sections = page.split("<details class=\"covered\"><summary>").skip(1);
+    let sections: Vec<&str> =
+        sections.filter_map(|section| Some(section.rsplit_once("</details>")?.0)).collect();
+    let [one, two] = sections[..] else { unreachable!("{sections:?}") };
+    assert!(one.contains("One</h2>") && one.contains("first") && one.contains("Inner"), "{one}");
+    assert!(two.contains("second") && !two.contains("credit"), "{two}");
+    assert!(!page.contains("{.covered}"));
+}
+
+#[test]
+fn a_symbol_is_explained_where_the_course_first_shows_it() {
+    let folder = starter("legend", "en");
+    let second = folder.join("lessons/02-second");
+    put(
+        &second.join("lesson.toml"),
+        "title = \"t\"\ndescription = \"d\"\n[timelines]\na = \"a.tl\"\nb = \"a.tl\"\nc = \"a.tl\"\n",
+    );
+    put(&second.join("a.tl"), "lock L\nstore S = \"1\"\nA acquire\nA read S\n");
+    put(
+        &second.join("en.md"),
+        "## X {.covered}\n\n{{timeline a}}\n\n## Y\n\n{{timeline b}}\n\n{{timeline c}}\n",
+    );
+    let site = built(&folder);
+    let legends = |page: &str| -> Vec<String> {
+        let starts = site[page].split("<p class=\"fl-before\">").skip(1);
+        starts.filter_map(|text| Some(text.split_once('<')?.0.trim().to_owned())).collect()
+    };
+    assert_eq!(legends("en/02-second/index.html"), ["Eye: a read.", "Eye: a read.", ""]);
+    assert!(legends("en/embed/02-second/c/index.html")[0].starts_with("Blue line"));
+}
+
+#[test]
+fn a_former_prediction_keeps_its_page_for_frames() {
+    let folder = starter("former", "en");
+    let file = folder.join("lessons/01-first/lesson.toml");
+    let choices = "choices = [{ text = \"A\", claim = 'expect S = \"a\"' }, { text = \"B\", claim = 'expect S = \"b\"' }]";
+    let text = format!(
+        "title = \"t\"\ndescription = \"d\"\n[timelines]\nx = \"x.tl\"\n[[predict]]\nid = \"old\"\ntimeline = \"x\"\nquestion = \"Who?\"\n{choices}\n"
+    );
+    put(&folder.join("lessons/01-first/x.tl"), "store S\nA write \"a\"\n");
+    put(&folder.join("lessons/01-first/en.md"), "Text.\n");
+    put(&file, &text);
+    assert!(told(&folder).contains("name it in `former_predictions`"));
+    put(&file, format!("former_predictions = [\"old\", \"nope\"]\n{text}"));
+    assert!(told(&folder).contains("there is no prediction `nope`"));
+    put(&file, format!("former_predictions = [\"old\"]\n{text}"));
+    assert_eq!(told(&folder), "");
+    assert!(built(&folder).contains_key("en/embed/01-first/predict-old/index.html"));
+}
+
+#[test]
+fn an_interview_folds_its_answer_away_and_needs_questions_for_the_review() {
+    let folder = starter("interview", "en");
+    append(&folder.join("lessons/01-first/en.md"), "\n{{interview}}\n");
+    assert!(told(&folder).contains("there is no [interview]"));
+    append(&folder.join("lessons/01-first/lesson.toml"), INTERVIEW);
+    assert!(
+        told(&folder).contains("no question has the misconception or the id `nothing-like-it`")
+    );
+    let page = built(&folder).remove("en/01-first/index.html").expect("it's there");
+    let (open, folded) = page.split_once("fl-interview-still").expect("it's folded");
+    assert!(open.contains("Why?") && !open.contains("Because of pauses"));
+    assert!(folded.contains("Because of pauses") && folded.contains("And a watchdog?"));
+}
