@@ -100,6 +100,9 @@ fn finish_for_site(name: &str, profile: Profile) -> Outcome {
     }
     stamp.clear()?;
     module.bind(&raw)?;
+    if name == "figure" {
+        module.rename_yew_properties()?;
+    }
     if profile == Profile::Release {
         module.optimise("-Oz")?;
     }
@@ -159,6 +162,18 @@ impl Module<'_> {
         bindgen.input_path(raw).out_name(self.name).omit_default_module_path(true).typescript(true);
         let made = bindgen.web(true).and_then(|bindgen| bindgen.generate(&self.folder));
         made.map_err(|error| Failure(format!("{}: {error:#}", raw.display())))
+    }
+
+    /// Yew finds an event's listener by numbers that it stores on the elements, and each module counts from zero. Under
+    /// the same property names, a click in a figure could call the listener of the question around it.
+    fn rename_yew_properties(&self) -> Outcome {
+        let script = self.folder.join(format!("{}.js", self.name));
+        let text = about(&script, fs::read_to_string(&script))?;
+        let renamed = text.replace("arg0.__yew_", &format!("arg0.__{}_", self.name));
+        if renamed == text || renamed.contains(".__yew_") {
+            return Err(Failure(format!("{}: Yew's properties have changed", script.display())));
+        }
+        about(&script, fs::write(&script, renamed))
     }
 
     /// Runs `wasm-opt` from npm's binaryen: Debian's is too old and breaks wasm-bindgen's output.
