@@ -1,23 +1,36 @@
 //! `grade`: checks students' files and links against an exercise, and prints CSV (docs/homework.md).
 
 mod answer;
+mod archive;
 mod assignment;
+mod code;
+mod encoding;
+mod folder;
+mod html;
+mod level;
 mod link;
 mod list;
+mod output;
 mod program;
 mod question;
+mod records;
 mod sql;
 mod start;
+mod student;
 mod submissions;
 mod table;
 mod text;
 mod timeline;
+mod unlocked;
+mod upload;
 mod work;
 
 use crate::{Answer, UNMET, check, explore, files};
 use assignment::Assignment;
 use fencelab::{program::Document, say, wording::Lang};
 use fencelab_lesson::ItemView;
+use fencelab_site::LevelExercise;
+use level::LevelRules;
 use sql::SqlAssignment;
 use start::Start;
 use std::{
@@ -31,15 +44,17 @@ use std::{
     },
     thread,
 };
+use submissions::Submission;
+use table::Row;
 
 /// What to grade, and how.
 #[derive(clap::Args)]
 // Lower than for `explore`: it applies to each submission.
 #[command(mut_arg("states", |it| it.default_value("100000").help("Stop after this many states, in each submission")))]
 pub struct Arguments {
-    /// A question of your lessons (my-lessons/02-timeline/ID), a program or timeline with goals, or an SQL script
+    /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge, a program or timeline, or an SQL script
     exercise: PathBuf,
-    /// Files, links, lists of links, or folders with a file or a folder for each student
+    /// The zip from Moodle, Canvas or Xuexitong; or folders, lists, files and links
     #[arg(required = true)]
     submissions: Vec<PathBuf>,
     /// Write the CSV to this file, in an encoding that Excel recognises
@@ -57,6 +72,8 @@ pub struct Arguments {
 enum Grade {
     Pass(String),
     Fail(String),
+    /// There's no answer to judge: a photo, a damaged link. Its result is `fail`, but it has no score.
+    Unread(String),
     /// Nothing is known: a limit was reached, or an SQL script can't be judged.
     Stopped(String),
 }
@@ -90,15 +107,21 @@ impl Exercise {
                 Self::Question(Box::new(question::checked(&item, lang).map_err(refuse)?))
             }
             None if fencelab_site::is_level_file(path) => {
-                let challenge = fencelab_site::challenge_exercise(path)
+                let level = fencelab_site::level_exercise(path)
                     .map_err(|problem| check::list(&[problem], lang))?;
-                let Some((text, settings)) = challenge else {
-                    return Err(refuse(say!(lang,
-                        zh: "关卡不能这样评分：把它的program存成.tl文件，让学生修改",
-                        en: "a level can't be graded here: save its program as a .tl file for students to repair")));
-                };
                 as_on_its_page()?;
-                Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
+                match level {
+                    LevelExercise::Sql(text, settings) => {
+                        Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
+                    }
+                    LevelExercise::Review(level, result) => {
+                        let text = &level.versions[0].program;
+                        let mut assignment =
+                            Assignment::new(text, &[], explorer, lang).map_err(refuse)?;
+                        assignment.level = Some(LevelRules { level, result });
+                        Self::File(Box::new(assignment))
+                    }
+                }
             }
             None => {
                 let text = files::read(path, lang)?;
@@ -120,7 +143,7 @@ impl Exercise {
             Grade::Pass(_) => Err(refuse(say!(lang,
                 zh: "题目本身已经达到目标，原样交上来也能通过：请用发给学生的那个版本",
                 en: "the exercise meets its goals already, so an unchanged copy would pass: name the version that students got"))),
-            Grade::Fail(_) | Grade::Stopped(_) => Ok(exercise),
+            Grade::Fail(_) | Grade::Unread(_) | Grade::Stopped(_) => Ok(exercise),
         }
     }
 
@@ -155,6 +178,11 @@ impl Exercise {
             Ok(Grade::Fail(why)) if self.start().is_same(text) => Grade::Fail(say!(lang,
                 zh: "和题目一样，没有改动。{why}",
                 en: "This is the exercise, unchanged. {why}")),
+            Ok(Grade::Fail(_)) if !self.start().can_read(text) && !self.start().resembles(text) => {
+                Grade::Unread(say!(lang,
+                    zh: "这段文字里没有找到代码或链接。",
+                    en: "There's no code and no link in this text."))
+            }
             Ok(grade) => grade,
             // A bug of ours costs neither this student's grade nor the others' rows.
             Err(_) => Grade::Stopped(say!(lang,
@@ -166,60 +194,42 @@ impl Exercise {
 
 /// Grades all submissions.
 pub fn all(arguments: &Arguments, lang: Lang) -> Answer {
+    try_all(arguments, lang).unwrap_or_else(Answer::failure)
+}
+
+fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let output = arguments.output.as_deref().filter(|it| !files::is_standard_output(it));
-    if let Some(path) = output.filter(|it| !table::may_replace(it)) {
-        let why = say!(lang,
-            zh: "这个文件已经存在，而且不是成绩表，所以没有覆盖。请换一个文件名",
-            en: "this file exists and isn't a table of grades, so it stays as it is; choose another name");
-        return Answer::failure(files::about(path, &why, lang));
+    if let Some(path) = output {
+        output::check(path, lang)?;
     }
-    if let Some(path) =
-        output.filter(|path| table::OTHER_FORMATS.contains(&&*files::extension(path)))
-    {
-        let why = say!(lang,
-            zh: "grade只能写CSV，请用.csv结尾的文件名。Excel可以打开",
-            en: "grade writes only CSV; choose a name that ends in .csv, which Excel opens");
-        return Answer::failure(files::about(path, &why, lang));
-    }
-    let exercise = match Exercise::read(arguments, lang) {
-        Ok(exercise) => exercise,
-        Err(error) => return Answer::failure(error),
-    };
+    let exercise = Exercise::read(arguments, lang)?;
     let own: Vec<&Path> = [&*arguments.exercise].into_iter().chain(output).collect();
-    let submissions =
-        match submissions::collect(&arguments.submissions, &own, exercise.start(), lang) {
-            Ok(submissions) => submissions,
-            Err(error) => return Answer::failure(error),
-        };
+    let submissions = submissions::collect(&arguments.submissions, &own, exercise.start(), lang)?;
     let texts = submissions.iter().filter_map(|it| it.text.as_deref().ok());
-    let grades = in_parallel(texts, |text| exercise.grade(text, lang));
-    let rows: Vec<(&str, Grade)> = (submissions.iter())
-        .map(|it| match &it.text {
-            Ok(text) => (&*it.who, grades[&**text].clone()),
-            Err(why) => (&*it.who, Grade::Fail(why.clone())),
-        })
-        .collect();
-    let count = |is: fn(&Grade) -> bool| rows.iter().filter(|(_, grade)| is(grade)).count();
-    let (passed, failed) =
-        (count(|it| matches!(it, Grade::Pass(_))), count(|it| matches!(it, Grade::Fail(_))));
-    let stopped = rows.len() - passed - failed;
-    let status = match (stopped, failed) {
-        (0, 0) => 0,
-        (0, _) => UNMET,
-        _ => explore::status(fencelab::explore::Answer::Stopped),
+    let by_text = in_parallel(texts, |text| exercise.grade(text, lang));
+    let (mut grades, mut rows) = (Vec::new(), Vec::new());
+    for Submission { who, student, text } in &submissions {
+        let grade = text.as_deref().map_or_else(Grade::clone, |text| by_text[text].clone());
+        rows.push(Row::new(who, student, &grade));
+        grades.push(grade);
+    }
+    let (status, summary) = (status(&grades), |rows: &[Row]| output::summary(&grades, rows, lang));
+    let Some(path) = output else {
+        return Ok(Answer { out: table::csv(&rows), err: summary(&rows), status });
     };
-    let csv = table::csv(&rows);
-    let Some(path) = output else { return Answer::new(csv, status) };
-    let name = files::name(path);
-    // Without the byte order mark, Excel assumes the system's legacy encoding.
-    match files::write(path, &["\u{feff}", &csv].concat(), lang) {
-        Ok(()) => Answer::new(
-            say!(lang,
-                zh: "{name}：{passed}份通过，{failed}份未通过，{stopped}份提前停止\n",
-                en: "{name}: {passed} passed, {failed} failed, {stopped} stopped\n"),
-            status,
-        ),
-        Err(error) => Answer::failure(error),
+    let about_old = output::save(path, &mut rows, lang)?;
+    let (name, summary) = (files::name(path), summary(&rows));
+    let said = say!(lang, zh: "{name}：{summary}{about_old}", en: "{name}: {summary}{about_old}");
+    Ok(Answer::new(said, status))
+}
+
+fn status(grades: &[Grade]) -> u8 {
+    if grades.iter().any(|grade| matches!(grade, Grade::Stopped(_))) {
+        explore::status(fencelab::explore::Answer::Stopped)
+    } else if grades.iter().all(|grade| matches!(grade, Grade::Pass(_))) {
+        0
+    } else {
+        UNMET
     }
 }
 

@@ -1,13 +1,15 @@
 //! An exercise that is a file: its goals replace the student's, and its stores have to stay.
 
 use super::{
-    Grade, first_error, program,
+    Grade, first_error,
+    level::LevelRules,
+    program,
     text::{self, unix, words},
     timeline,
     work::has_to_stay,
 };
 use fencelab::{
-    explore::Explorer,
+    explore::{Explorer, game::Stake},
     ids::{Cast, RowId},
     program::Document,
     say,
@@ -20,6 +22,8 @@ use std::collections::BTreeSet;
 pub struct Assignment {
     pub document: Document,
     pub explorer: Explorer,
+    /// If it's a level's program. Then these decide, and not the explorer.
+    pub level: Option<LevelRules>,
     /// The stores that hold the results of the work. Students may replace the others.
     pub stores: Vec<String>,
     /// The words of each line that has to stay.
@@ -61,7 +65,15 @@ impl Assignment {
             let is_scene = |line: &&Vec<String>| ["lock", "store", "client"].contains(&&*line[0]);
             kept.extend(lines.iter().filter(is_scene).cloned());
         }
-        Ok(Self { document, explorer, stores, kept })
+        Ok(Self { document, explorer, level: None, stores, kept })
+    }
+
+    /// What a program must not break. `None` if that's any harm.
+    pub fn stake(&self) -> Option<Stake> {
+        match &self.level {
+            Some(rules) => Stake::named(&rules.level.property),
+            None => (!self.document.parsed.goals().is_empty()).then_some(Stake::Goals),
+        }
     }
 
     /// Grades a text without errors.

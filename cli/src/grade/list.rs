@@ -1,49 +1,138 @@
-//! Reads a list with one link on each line, and perhaps a name in front of it.
+//! Reads a list: a form's export, or a text with a link on each line and perhaps a name in front of it.
 
-use super::{answer, link, start::Start, submissions::Submission};
+use super::{
+    link,
+    records::{self, Record},
+    start::Start,
+    student::Student,
+    submissions::HandedIn,
+};
 use crate::files;
 use fencelab::{say, wording::Lang};
 use std::path::Path;
+
+/// Words in the heading of a column of ids, the surest first. A form's own `ID` may only count the responses.
+const IDS: [&[&str]; 3] = [
+    &["student id", "studentid", "student number", "id number", "idnumber", "user id", "学号"],
+    &["id", "identifier", "工号"],
+    &["username", "email", "邮箱", "账号"],
+];
+const NAMES: &[&str] = &["name", "surname", "who", "student", "姓名", "名字"];
+const OTHERS: &[&str] = &[
+    "answer",
+    "code",
+    "link",
+    "links",
+    "sql",
+    "submission",
+    "timestamp",
+    "url",
+    "答案",
+    "代码",
+    "链接",
+    "网址",
+];
+
+pub fn is_table(file: &Path) -> bool {
+    ["csv", "tsv"].contains(&&*files::extension(file))
+}
 
 /// Whether a file is a list, and not one student's answer.
 pub fn is_list(file: &Path, text: &str) -> bool {
     let lines = text.lines().filter(|it| !it.trim().is_empty());
     let links = lines.clone().filter(|it| link::find(it).next().is_some()).count();
-    match &*files::extension(file) {
-        "csv" | "tsv" => true,
-        // These repeat their link, or cite one.
-        "html" | "htm" | "url" | "tl" | "sql" => false,
-        _ => links > 1 && links * 2 >= lines.count(),
-    }
+    // These repeat their link, or cite one.
+    let is_answer = ["html", "htm", "url", "tl", "sql"].contains(&&*files::extension(file));
+    is_table(file) || !is_answer && links > 1 && links * 2 >= lines.count()
 }
 
-/// A submission for each line, except a header and empty lines. Each line is read alone, so that a stray quote spoils no
-/// other.
-pub fn read(text: &str, start: Start, lang: Lang) -> Vec<Submission> {
-    let mut lines = (1..).zip(text.lines()).filter(|(_, it)| !cells(it).is_empty()).peekable();
-    lines.next_if(|(_, it)| is_header(it));
-    let submission = |(number, line): (u32, &str)| {
-        let link = link::find(line).next().map(|(at, _)| at);
-        let link = link.or_else(|| Some(line.find("://")? + "://".len()));
-        let (name, text) = match link {
-            Some(at) => {
-                let before = before_address(&line[..at]);
-                let candidates = answer::candidates(&line[before.len()..], start, lang);
-                let mut name = cells(before);
-                if name.is_empty() {
-                    name = cells(line).into_iter().skip(1).collect();
-                }
-                (name.join(" "), answer::choose(candidates, start, lang))
-            }
-            None => (
-                cells(line).join(" "),
-                Err(say!(lang, zh: "这一行没有链接。", en: "There is no link on this line.")),
-            ),
+/// What each record holds, except the header and the titles above it.
+pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
+    let mut records = records::read(text);
+    let mut headings = Vec::new();
+    if let Some(place) = header(&records, start) {
+        headings =
+            records.drain(..=place).next_back().map(|header| header.cells).unwrap_or_default();
+    }
+    let handed_in = |record: &Record| {
+        let (who, texts) = split(record, start, lang);
+        let student = student(&headings, &record.cells).unwrap_or_else(|| Student::of(&who));
+        let number = record.number;
+        let who = if who.is_empty() {
+            say!(lang, zh: "第{number}行", en: "line {number}")
+        } else {
+            who
         };
-        let unnamed = || say!(lang, zh: "第{number}行", en: "line {number}");
-        Submission { who: if name.is_empty() { unnamed() } else { name }, text }
+        HandedIn { who, student, texts }
     };
-    lines.map(submission).collect()
+    records.iter().map(handed_in).collect()
+}
+
+/// The place of the header. A line without an answer may also be a title, or a student who has handed in nothing.
+fn header(records: &[Record], start: Start) -> Option<usize> {
+    let known = [IDS.concat(), NAMES.to_vec(), OTHERS.to_vec()].concat();
+    let top = records
+        .iter()
+        .take_while(|record| !record.cells.iter().any(|cell| holds_answer(cell, start)));
+    let counts = top.map(|record| record.cells.iter().filter(|cell| has_any(cell, &known)).count());
+    let counts: Vec<usize> = counts.collect();
+    let most = *counts.iter().max()?;
+    let place = counts.iter().position(|count| *count == most)?;
+    (most > 1 || most == 1 && place == 0).then_some(place)
+}
+
+fn has_any(heading: &str, words: &[&str]) -> bool {
+    let spaced =
+        format!(" {} ", heading.to_lowercase().replace(|sign: char| !sign.is_alphabetic(), " "));
+    words.iter().any(|word| {
+        spaced.contains(&if word.is_ascii() { format!(" {word} ") } else { (*word).to_owned() })
+    })
+}
+
+/// Who the columns say that it is. `None` if they don't, or if the record has other columns than the header.
+fn student(headings: &[String], cells: &[String]) -> Option<Student> {
+    let columns = || headings.iter().zip(cells.iter().map(|cell| cell.trim()));
+    let id = IDS.iter().find_map(|words| columns().find(|(heading, _)| has_any(heading, words)));
+    let is_name = |heading: &str| {
+        has_any(heading, NAMES) && !has_any(heading, &[&IDS.concat(), OTHERS].concat())
+    };
+    let names: Vec<&str> =
+        columns().filter(|(heading, _)| is_name(heading)).map(|(_, cell)| cell).collect();
+    let student = Student::new(id.map_or("", |(_, cell)| cell), names.join(" ").trim());
+    let fits =
+        cells.len() == headings.len() && !has_address(&student.name) && !has_address(&student.id);
+    (fits && student != Student::default()).then_some(student)
+}
+
+fn has_address(text: &str) -> bool {
+    text.contains("://") || link::find(text).next().is_some()
+}
+
+fn holds_answer(cell: &str, start: Start) -> bool {
+    has_address(cell) || start.resembles(cell) && cell.trim().contains(char::is_whitespace)
+}
+
+/// A record's `who`, and its texts.
+fn split(record: &Record, start: Start, lang: Lang) -> (String, Vec<Result<String, String>>) {
+    let line = record.text;
+    let link = link::find(line).next().map(|(at, _)| at);
+    let link = link.or_else(|| Some(line.find("://")? + "://".len()));
+    // A typed line may have no delimiter at all between its name and its link.
+    if let Some(at) = link.filter(|_| !line.contains('\n') && matches!(start, Start::Document(_))) {
+        let before = before_address(&line[..at]);
+        let mut who = joined(&records::cells(before, records::delimiter(before)));
+        if who.is_empty() {
+            who = joined(record.cells.iter().filter(|cell| !has_address(cell)));
+        }
+        return (who, vec![Ok(line[before.len()..].to_owned())]);
+    }
+    let (answers, others): (Vec<&String>, _) =
+        record.cells.iter().partition(|cell| holds_answer(cell, start) || cell.contains('\n'));
+    let mut texts: Vec<_> = answers.into_iter().map(|cell| Ok(cell.clone())).collect();
+    if texts.is_empty() {
+        texts.push(Err(say!(lang, zh: "这一行没有链接，也没有代码。", en: "There is no link and no code on this line.")));
+    }
+    (joined(others), texts)
 }
 
 /// What stands in front of the address that this text ends in.
@@ -55,25 +144,9 @@ fn before_address(text: &str) -> &str {
     &text[..scheme.unwrap_or(text.trim_end_matches(is_address).len())]
 }
 
-/// The cells of a line that aren't empty.
-fn cells(line: &str) -> Vec<String> {
-    let delimiter = [b'\t', b',', b';'].into_iter().find(|it| line.as_bytes().contains(it));
-    let mut reader = csv::ReaderBuilder::new()
-        .has_headers(false)
-        .delimiter(delimiter.unwrap_or(b','))
-        .from_reader(line.as_bytes());
-    let record = reader.records().flatten().next().unwrap_or_default();
+/// The cells that aren't empty, in one text.
+fn joined<'c>(cells: impl IntoIterator<Item = &'c String>) -> String {
     let is_gap = |it: char| it.is_whitespace() || ":：，".contains(it);
-    let cells = record.iter().map(|it| it.trim_matches(is_gap).to_owned());
-    cells.filter(|it| !it.is_empty()).collect()
-}
-
-/// A first line without a link may also be a student who has handed in nothing.
-fn is_header(line: &str) -> bool {
-    const WORDS: [&str; 9] =
-        ["link", "links", "url", "name", "who", "student", "answer", "submission", "timestamp"];
-    let line = line.to_lowercase();
-    let has_word = line.split(|it: char| !it.is_alphabetic()).any(|it| WORDS.contains(&it));
-    let has_chinese_word = ["链接", "网址", "姓名", "学号"].iter().any(|it| line.contains(it));
-    (has_word || has_chinese_word) && !line.contains("://") && link::find(&line).next().is_none()
+    let cells = cells.into_iter().map(|cell| cell.trim_matches(is_gap));
+    cells.filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(" ")
 }

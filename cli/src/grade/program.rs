@@ -3,16 +3,17 @@
 use super::{
     Grade,
     assignment::Assignment,
+    unlocked::{Sent, keeps_lock, sent_writes},
     work::{Step, What, same_clients, steps},
 };
 use fencelab::{
     Headline, Run,
-    explore::{Answer, Options, Problem, Report},
+    explore::{Answer, Options, Problem, Report, game::Stake},
     ids::{RowId, StoreId, Value},
     program::Program,
     say,
     sim::{Change, EventKind},
-    store::Reason,
+    store::{Policy, Reason},
     timeline::{
         Parsed,
         ast::{Action, Property, Statement},
@@ -67,12 +68,22 @@ pub fn grade(
         if after.run.cut {
             return Ok(super::timeline::cut(lang));
         }
+        let needs_lock = match assignment.stake() {
+            Some(Stake::Goals) => Vec::new(),
+            // Without a lock, nobody releases another's.
+            Some(Stake::ForeignRelease) => sent_writes(&after.parsed, &after.run),
+            _ => after.blind_writes(&assignment.stores),
+        };
+        keeps_lock(&sent_writes(&before.parsed, &before.run), &needs_lock, lang)?;
         let Some(what) = before.is_missed_by(&after, &assignment.stores, lang) else { continue };
         let who = group.join(&say!(lang, zh: "、", en: ", "));
         return Err(match group.len() {
             1 => say!(lang, zh: "{who}单独运行时，{what}。", en: "When {who} runs alone, {what}."),
             _ => say!(lang, zh: "{who}依次运行时，{what}。", en: "When {who} run in turn, {what}."),
         });
+    }
+    if let Some(rules) = &assignment.level {
+        return Ok(rules.grade(parsed.text(), lang));
     }
     let Some(report) = assignment.explorer.report(parsed, &mut |_| ControlFlow::Continue(()))
     else {
@@ -230,6 +241,23 @@ impl Trial {
                         && matches!(reason, Reason::Stale { .. } | Reason::Duplicate { .. }))
             }),
         }
+    }
+
+    /// The writes to these stores that replace a value whatever it is. Without the lock, none of them would count as lost.
+    fn blind_writes(&self, stores: &[String]) -> Vec<Sent> {
+        let timeline = &self.parsed.timeline;
+        let mut all = sent_writes(&self.parsed, &self.run);
+        all.retain(|Sent { request, .. }| {
+            let spec = &timeline.stores[request.store.index()];
+            let is_conditional = match spec.policy.value {
+                Policy::Version | Policy::Content => request.read.is_some(),
+                policy => policy == Policy::Absent,
+            };
+            let name = self.name(request.store, request.row).0;
+            let counts = spec.forwards.is_some() || stores.iter().any(|store| store == name);
+            counts && !is_conditional && !request.adds && request.based_on.is_none()
+        });
+        all
     }
 
     /// What the student's run lacks of this one's result.

@@ -43,14 +43,23 @@ impl<'t> Start<'t> {
         }
     }
 
+    /// Whether a text can be graded as it is.
+    pub fn is_answer(self, other: &str) -> bool {
+        !self.words(other).is_empty() && self.can_read(other)
+    }
+
     /// Whether a text with errors was meant to be in this language.
     pub fn resembles(self, other: &str) -> bool {
         let lines = text::words(other);
         let mut first_words = lines.iter().map(|words| &*words[0]);
         match self {
-            Self::Document(_) => first_words.any(|word| ["lock", "store"].contains(&word)),
-            Self::Sql(_) => first_words
-                .any(|word| ["insert", "select", "update"].contains(&&*word.to_lowercase())),
+            Self::Document(_) => {
+                first_words.any(|word| ["lock", "store", "worker"].contains(&word))
+            }
+            Self::Sql(_) => {
+                let words = ["alter", "begin", "create", "delete", "insert", "select", "update"];
+                first_words.any(|word| words.contains(&&*word.to_lowercase()))
+            }
         }
     }
 }

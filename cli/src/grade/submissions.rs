@@ -1,151 +1,188 @@
 //! Turns the command's arguments into one submission for each student, in a stable order.
 
-use super::{answer, link, list, start::Start, table};
+use super::{
+    Grade, answer, archive, folder, link, list,
+    start::Start,
+    student::Student,
+    upload::{self, Upload},
+};
 use crate::files;
-use fencelab::{say, wording::Lang};
+use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::{
-    fs, io,
+    collections::BTreeMap,
+    fs::File,
+    io::{self, BufReader},
     path::{Path, PathBuf},
 };
 
-/// How many files and folders one student may hand in.
+/// How many files one student may hand in.
 const FILES_MAX: usize = 100;
 
-/// What one student has handed in.
+/// A list has the answers of a whole class.
+const LIST_BYTES_MAX: usize = 64 << 20;
+
+/// What a student has handed in, in one place or several.
+pub struct HandedIn {
+    pub who: String,
+    pub student: Student,
+    /// Each text, or why a file has none.
+    pub texts: Vec<Result<String, String>>,
+}
+
+/// A student's answer.
 pub struct Submission {
     pub who: String,
-    /// Their answer, or why there's none.
-    pub text: Result<String, String>,
+    pub student: Student,
+    /// Their answer, or their grade if there's none.
+    pub text: Result<String, Grade>,
 }
 
 /// All submissions. `own` are the instructor's files, which may lie among them, and `start` is the exercise's text.
 ///
 /// # Errors
-/// For a path that isn't there, or a class without students. That's the instructor's slip, and no student's failure.
+/// For a path that isn't there, a zip that can't be read, or a class without students. That's no student's failure.
 pub fn collect(
     arguments: &[PathBuf],
     own: &[&Path],
     start: Start,
     lang: Lang,
 ) -> Result<Vec<Submission>, String> {
-    let mut all = Vec::new();
+    let (mut all, has_several) = (Vec::new(), arguments.len() > 1);
     for (number, path) in (1..).zip(arguments) {
         let name = path.to_string_lossy();
-        let one = |who: String, text: Result<String, String>| {
-            let text = text
-                .and_then(|it| answer::choose(answer::candidates(&it, start, lang), start, lang));
-            Submission { who, text }
-        };
+        let refuse = |why: String| files::about(path, &why, lang);
         if !path.exists() && (link::find(&name).next().is_some() || name.contains("://")) {
             let who = say!(lang, zh: "链接{number}", en: "link {number}");
-            all.push(one(who, Ok(name.into_owned())));
+            let texts = vec![Ok(name.into_owned())];
+            add(&mut all, HandedIn { who, student: Student::default(), texts }, 0);
             continue;
         }
-        if !files::is_standard_input(path)
-            && let Err(error) = path.symlink_metadata()
-        {
-            return Err(files::about(path, &files::reason(&error, lang), lang));
+        if !files::is_standard_input(path) {
+            path.symlink_metadata().map_err(|error| refuse(files::reason(&error, lang)))?;
         }
-        let (several, separator) = match path.is_dir() {
-            true => (class(path, own, start, lang), "/"),
-            false => match answer::read(path, lang) {
-                Ok(text) if list::is_list(path, &text) => {
-                    (Ok(list::read(&text, start, lang)), ": ")
-                }
-                text => {
-                    all.push(one(name.into_owned(), text));
-                    continue;
-                }
-            },
+        let student = Student::of(&path.file_name().unwrap_or_default().to_string_lossy());
+        // With `*` in a shell, each argument is a student's.
+        let is_student = has_several && !student.id.is_empty();
+        let one = |texts| HandedIn { who: name.to_string(), student: student.clone(), texts };
+        let (class, separator) = match read(path, own, lang) {
+            Content::Files(Ok(uploads)) if is_student => {
+                add(&mut all, one(uploads.into_iter().map(|it| it.text).collect()), 0);
+                continue;
+            }
+            Content::Files(Ok(uploads)) => (students(uploads, !path.is_dir()), "/"),
+            Content::Files(Err(why)) if !is_student => return Err(refuse(why)),
+            Content::Text(Ok(text)) if !is_student && list::is_list(path, &text) => {
+                (list::read(&text, start, lang), ": ")
+            }
+            Content::Files(Err(why)) | Content::Text(Err(why)) => {
+                add(&mut all, one(vec![Err(why)]), 0);
+                continue;
+            }
+            Content::Text(text) => {
+                add(&mut all, one(vec![text]), 0);
+                continue;
+            }
         };
-        match several {
-            // With `*` in a shell, a student's own file could otherwise add rows in other students' names.
-            Ok(several) if !several.is_empty() && arguments.len() > 1 => {
-                let name = name.trim_end_matches(['/', '\\']);
-                let named = |Submission { who, text }| Submission {
-                    who: [name, separator, &who].concat(),
-                    text,
-                };
-                all.extend(several.into_iter().map(named));
+        if class.is_empty() && !has_several {
+            return Err(refuse(
+                say!(lang, zh: "这里没有作业", en: "there are no submissions here"),
+            ));
+        }
+        if class.is_empty() {
+            all.push(one(Vec::new()));
+        }
+        // A student's own file could otherwise add rows in other students' names.
+        let prefix = [name.trim_end_matches(['/', '\\']), separator].concat();
+        let first = all.len();
+        for mut handed_in in class {
+            if has_several {
+                handed_in.who.insert_str(0, &prefix);
             }
-            Ok(several) if !several.is_empty() => all.extend(several),
-            // Among several arguments, it's a student's empty folder.
-            other if arguments.len() > 1 => {
-                all.push(one(name.into_owned(), other.map(|_| String::new())));
-            }
-            Ok(_) => {
-                let why = say!(lang, zh: "这里没有作业", en: "there are no submissions here");
-                return Err(files::about(path, &why, lang));
-            }
-            Err(why) => return Err(files::about(path, &why, lang)),
+            add(&mut all, handed_in, first);
         }
     }
-    Ok(all)
+    Ok(all.into_iter().map(|handed_in| handed_in.answer(start, lang)).collect())
 }
 
-/// A submission for each file and each folder in this one.
-fn class(
-    folder: &Path,
-    own: &[&Path],
-    start: Start,
-    lang: Lang,
-) -> Result<Vec<Submission>, String> {
-    let mut students = entries(folder, lang)?;
-    // The shell makes the file for `> grades.csv` before this command starts.
-    let output = same_file::Handle::stdout().ok();
-    let is_own = |path: &Path| {
-        let is_output = || output.is_some() && same_file::Handle::from_path(path).ok() == output;
-        let is_grades = || files::extension(path) == "csv" && table::is_table(path);
-        let is_named = || own.iter().any(|it| files::is_the_same(it, path));
-        !path.is_symlink() && path.is_file() && (is_named() || is_output() || is_grades())
-    };
-    students.retain(|path| !is_own(path));
-    let submission = |path: &PathBuf| Submission {
-        who: path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
-        text: student(path, start, lang).and_then(|it| answer::choose(it, start, lang)),
-    };
-    Ok(students.iter().map(submission).collect())
+/// Adds a row, unless a student with this id has one among those from `first` on.
+fn add(all: &mut Vec<HandedIn>, new: HandedIn, first: usize) {
+    let has_id = !new.student.id.is_empty();
+    match all[first..].iter_mut().find(|old| has_id && old.student.is(&new.student)) {
+        Some(old) => old.texts.extend(new.texts),
+        None => all.push(new),
+    }
 }
 
-/// All that may be an answer in a student's file or folder.
-fn student(path: &Path, start: Start, lang: Lang) -> Result<Vec<Result<String, String>>, String> {
-    let (mut paths, mut candidates) = (vec![path.to_owned()], Vec::new());
-    let mut next = 0;
-    while let Some(path) = paths.get(next).cloned() {
-        next += 1;
-        if paths.len() > FILES_MAX {
-            return Err(say!(lang,
+/// What an argument holds.
+enum Content {
+    Files(Result<Vec<Upload>, String>),
+    Text(Result<String, String>),
+}
+
+fn read(path: &Path, own: &[&Path], lang: Lang) -> Content {
+    let name = path.to_string_lossy();
+    let unreadable = |error: io::Error| upload::cannot_be_read(&files::reason(&error, lang), lang);
+    if path.is_dir() {
+        return Content::Files(folder::uploads(path, own, lang));
+    }
+    if upload::is_zip(&name) {
+        let file = File::open(path).map_err(unreadable);
+        return Content::Files(file.and_then(|file| archive::of_class(BufReader::new(file), lang)));
+    }
+    let size_max = if list::is_table(path) { LIST_BYTES_MAX } else { TEXT_BYTES_MAX };
+    let text = if files::is_standard_input(path) {
+        upload::text(&name, io::stdin().lock(), lang)
+    } else {
+        File::open(path).and_then(|file| upload::text_up_to(size_max, &name, file, lang))
+    };
+    Content::Text(text.unwrap_or_else(|error| Err(unreadable(error))))
+}
+
+/// The students in a folder or a zip, sorted by the names of their files and folders.
+fn students(uploads: Vec<Upload>, is_zip: bool) -> Vec<HandedIn> {
+    let mut entries: BTreeMap<String, Vec<Upload>> = BTreeMap::new();
+    for mut upload in uploads {
+        if upload.path.first().is_some_and(|name| !name.is_empty()) {
+            entries.entry(upload.path.remove(0)).or_default().push(upload);
+        }
+    }
+    if entries.len() == 1 && entries.iter().all(|(name, inner)| has_class(name, inner, is_zip)) {
+        return students(entries.into_values().flatten().collect(), false);
+    }
+    let mut all: Vec<HandedIn> = Vec::new();
+    for (who, inner) in entries {
+        let (student, texts) = (Student::of(&who), inner.into_iter().map(|it| it.text));
+        match all.iter_mut().find(|old| old.student.is(&student)) {
+            Some(old) => old.texts.extend(texts),
+            None => all.push(HandedIn { who, student, texts: texts.collect() }),
+        }
+    }
+    all
+}
+
+/// Whether the only folder in a download is the class's, and not its only student's.
+fn has_class(name: &str, inner: &[Upload], is_in_zip: bool) -> bool {
+    let id = Student::of(name).id;
+    let mut names = inner.iter().filter_map(|it| it.path.first()).filter(|name| !name.is_empty());
+    let is_another_student = |name: &String| ![&*id, ""].contains(&&*Student::of(name).id);
+    Student::of_moodle(name).is_none()
+        && names.any(|name| is_in_zip && id.is_empty() || is_another_student(name))
+}
+
+impl HandedIn {
+    fn answer(self, start: Start, lang: Lang) -> Submission {
+        let Self { who, student, mut texts } = self;
+        texts.retain(|text| text.as_deref() != Ok(""));
+        if texts.len() > FILES_MAX {
+            let why = say!(lang,
                 zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
-                en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead."));
+                en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead.");
+            return Submission { who, student, text: Err(Grade::Unread(why)) };
         }
-        // A symbolic link could lead to somebody else's answer, and a pipe may never end.
-        match path.symlink_metadata() {
-            Ok(it) if it.is_dir() => paths.extend(entries(&path, lang)?),
-            Ok(it) if !it.is_file() => candidates.push(Err(say!(lang,
-                zh: "这是符号链接或特殊文件，没有读取。",
-                en: "This is a symbolic link or a special file, so it wasn't read."))),
-            _ => match answer::read(&path, lang) {
-                Ok(text) => candidates.extend(answer::candidates(&text, start, lang)),
-                Err(why) => candidates.push(Err(why)),
-            },
-        }
+        let candidates = texts.into_iter().flat_map(|text| match text {
+            Ok(text) => answer::candidates(&text, start, lang),
+            Err(why) => vec![Err(why)],
+        });
+        Submission { who, student, text: answer::choose(candidates.collect(), start, lang) }
     }
-    Ok(candidates)
-}
-
-/// What's in a folder, sorted by name, without what operating systems and editors leave there.
-fn entries(folder: &Path, lang: Lang) -> Result<Vec<PathBuf>, String> {
-    const JUNK: [&str; 3] = ["__macosx", "thumbs.db", "desktop.ini"];
-    let all = fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-    let mut all = all.map_err(|error| {
-        let why = files::reason(&error, lang);
-        say!(lang, zh: "文件夹读不了：{why}。", en: "The folder can't be read: {why}.")
-    })?;
-    all.retain(|entry| {
-        let name = entry.file_name().to_string_lossy().to_lowercase();
-        let is_backup = name.ends_with('~') || name.ends_with(".bak");
-        !(is_backup || name.starts_with('.') || name.starts_with("~$") || JUNK.contains(&&*name))
-    });
-    all.sort_by_key(fs::DirEntry::file_name);
-    Ok(all.iter().map(fs::DirEntry::path).collect())
 }

@@ -1,25 +1,50 @@
-//! Writes grades as CSV in which no cell is a formula.
+//! The table of grades: CSV in which no cell is a formula.
 
-use super::Grade;
-use fencelab::printable::visible;
-use std::{fs::File, io::Read, path::Path};
+use super::{Grade, encoding, records, student::Student, text::unix};
+use fencelab::{printable::visible, wording::Lang};
+use std::{fs, path::Path};
 
-const HEADER: [&str; 3] = ["who", "result", "why"];
+const HEADER: [&str; 6] = ["who", "result", "why", "id", "name", "score"];
 
 /// Extensions under which no program would open a CSV file.
 pub const OTHER_FORMATS: [&str; 5] = ["numbers", "ods", "pdf", "xlsm", "xlsx"];
 
-/// The header, and a row for each submission.
-pub fn csv(rows: &[(&str, Grade)]) -> String {
+/// A student's cells, as they are in the file.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Row {
+    pub who: String,
+    pub result: String,
+    pub why: String,
+    pub id: String,
+    pub name: String,
+    pub score: String,
+}
+
+impl Row {
+    pub fn new(who: &str, student: &Student, grade: &Grade) -> Self {
+        let (result, why, score) = match grade {
+            Grade::Pass(why) => ("pass", why, "1"),
+            Grade::Fail(why) => ("fail", why, "0"),
+            Grade::Unread(why) => ("fail", why, ""),
+            Grade::Stopped(why) => ("stopped", why, ""),
+        };
+        Self::of([who, result, why, &student.id, &student.name, score])
+    }
+
+    fn of(cells: [&str; 6]) -> Self {
+        let [who, result, why, id, name, score] = cells.map(cell);
+        Self { who, result, why, id, name, score }
+    }
+}
+
+/// The header and the rows.
+pub fn csv(rows: &[Row]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    let rows = rows.iter().map(|(who, grade)| match grade {
-        Grade::Pass(why) => [*who, "pass", why],
-        Grade::Fail(why) => [*who, "fail", why],
-        Grade::Stopped(why) => [*who, "stopped", why],
-    });
+    let rows =
+        rows.iter().map(|row| [&*row.who, &row.result, &row.why, &row.id, &row.name, &row.score]);
     for row in [HEADER].into_iter().chain(rows) {
         // Writing rows of one length to memory never fails.
-        let _ = writer.write_record(row.map(cell));
+        let _ = writer.write_record(row);
     }
     String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }
@@ -38,17 +63,37 @@ fn cell(text: &str) -> String {
     parts.collect::<Vec<_>>().join(";")
 }
 
-/// Whether writing there destroys nothing but earlier grades.
-pub fn may_replace(path: &Path) -> bool {
-    !path.is_file() || path.metadata().is_ok_and(|it| it.len() == 0) || is_table(path)
+/// A table that this command has written, and that a spreadsheet may have saved again.
+pub struct Saved {
+    pub rows: Vec<Row>,
+    /// Whether it has cells in columns that aren't ours.
+    pub has_other_cells: bool,
 }
 
-/// Whether this command has written the file.
-pub fn is_table(path: &Path) -> bool {
-    let mut start = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(32).read_to_end(&mut start));
-    let start = String::from_utf8_lossy(&start);
-    read.is_ok() && start.trim_start_matches('\u{feff}').lines().next() == Some(&HEADER.join(","))
+/// `None` if the file is no table of grades.
+pub fn read(path: &Path) -> Option<Saved> {
+    let text = unix(&encoding::decode(&fs::read(path).ok()?, Lang::En).ok()?);
+    let records = records::read(&text);
+    let (header, records) = records.split_first()?;
+    // Tables of release aae5069 have only three columns.
+    if !header.cells.iter().take(3).eq(&HEADER[..3]) {
+        return None;
+    }
+    let places = HEADER.map(|name| header.cells.iter().position(|heading| heading == name));
+    let mut saved = Saved { rows: Vec::new(), has_other_cells: false };
+    for record in records {
+        let cells = records::cells(record.text, records::delimiter(header.text));
+        let mut row = Row::of(
+            places.map(|place| place.and_then(|place| cells.get(place)).map_or("", String::as_str)),
+        );
+        if places[5].is_none() && row.result == "pass" {
+            "1".clone_into(&mut row.score);
+        }
+        saved.rows.push(row);
+        saved.has_other_cells |= (0..cells.len())
+            .any(|place| !places.contains(&Some(place)) && !cells[place].is_empty());
+    }
+    Some(saved)
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use super::{
     assignment::Assignment,
     program::stopped,
     text,
+    unlocked::{newly_unlocked, sent_writes},
     work::{Step, What, same_clients, steps},
 };
 use fencelab::{
@@ -60,7 +61,7 @@ pub fn grade(assignment: &Assignment, own: &Parsed, lang: Lang) -> Result<Grade,
     }
     let [before, after] = [given, own].map(|it| steps(it, &assignment.stores));
     if is_to_break(given) {
-        same_design((given, &before), (own, &after), lang)?;
+        same_design((given, &before), (own, &after, &run), lang)?;
     } else {
         same_story((given, &before), (own, &after, &run), lang)?;
     }
@@ -86,7 +87,7 @@ pub fn grade(assignment: &Assignment, own: &Parsed, lang: Lang) -> Result<Grade,
 /// To break a design, students may change times and add faults. They keep its locks, stores and writes.
 fn same_design(
     (given, before): (&Parsed, &[Step]),
-    (own, after): (&Parsed, &[Step]),
+    (own, after, run): (&Parsed, &[Step], &Run),
     lang: Lang,
 ) -> Result<(), String> {
     let [names, own_names] =
@@ -95,7 +96,29 @@ fn same_design(
     // Without its `raise` or its check, a design is easier to break, but it's another design.
     let is_design = |it: &&Step| !matches!(it.what, What::Trouble(_) | What::Retry);
     let [before, after] = [before, after].map(|it| it.iter().filter(is_design).collect());
-    pairs(before, after, Step::is_done_by, lang).map(drop)
+    let pairs = pairs(before, after, Step::is_done_by, lang)?;
+    let start = fencelab::run(&given.timeline);
+    let moment = |step: &Step, run: &Run| (run.starts[step.line], step.line);
+    for (write, own_write) in pairs.iter().filter(|(step, _)| step.written().is_some()) {
+        let is_overtaken = |(acquire, own_acquire): &(&Step, &Step)| {
+            acquire.what == What::Acquire
+                && acquire.client == write.client
+                && moment(acquire, &start) < moment(write, &start)
+                && moment(own_acquire, run) > moment(own_write, run)
+        };
+        if pairs.iter().any(is_overtaken) {
+            let write = &write.text;
+            return Err(say!(lang,
+                zh: "“{write}”被挪到了它自己的acquire前面，那样什么设计都会出错。",
+                en: "`{write}` was moved before its own client's `acquire`. That would break any design."));
+        }
+    }
+    match newly_unlocked(&sent_writes(given, &start), &sent_writes(own, run)) {
+        Some(name) => Err(say!(lang,
+            zh: "{name}明知没有锁还写入，那样什么设计都会出错。",
+            en: "{name} writes although it knows that it has no lock. That would break any design.")),
+        None => Ok(()),
+    }
 }
 
 /// To repair a design, students may change settings and add guards. What happens to it stays, in its order.

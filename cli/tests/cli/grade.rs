@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
-const STOCK: &str = "lock L  lease 10s
+pub const STOCK: &str = "lock L  lease 10s
 store Stock = \"1\"  accepts token >= seen
 
 worker A, B:
@@ -43,19 +43,20 @@ t4  A resumes -> storage accepts
 expect acknowledged-write-lost holds
 ";
 
-fn put(folder: &Path, name: &str, content: impl AsRef<[u8]>) -> String {
+pub fn put(folder: &Path, name: &str, content: impl AsRef<[u8]>) -> String {
     let file = folder.join(name);
     fs::create_dir_all(file.parent().expect("it is in a folder")).expect("the folder is made");
     fs::write(&file, content).expect("the file is written");
     file.display().to_string()
 }
 
-/// The exit status, and the rows below the header.
+/// The exit status, and `who`, `result` and `why` of each row.
 fn grade(arguments: &[&str]) -> (Option<i32>, Vec<[String; 3]>) {
     let (status, out, err) = fencelab(&[&["grade"], arguments].concat(), "");
-    assert!(out.starts_with("who,result,why\n") && err.is_empty(), "{out}{err}");
+    assert!(out.starts_with("who,result,why,id,name,score\n"), "{out}{err}");
     let mut reader = csv::Reader::from_reader(out.as_bytes());
-    (status, reader.deserialize().map(|row| row.expect("it has three cells")).collect())
+    let rows = reader.records().map(|row| row.expect("it has six cells"));
+    (status, rows.map(|row| [0, 1, 2].map(|column| row[column].to_owned())).collect())
 }
 
 /// Checks each row's name and result, and a part of its reason.
@@ -178,6 +179,80 @@ fn a_bug_that_shows_in_turn_and_a_marker_can_be_repaired() {
 }
 
 #[test]
+fn without_goals_the_lock_or_a_condition_has_to_protect_each_write() {
+    let plain = "lock L\nstore S\nworker A:\n  acquire\n  write \"a\"\n  release\n\
+                 worker B:\n  acquire\n  write \"b\"\n  release\n";
+    let no_lock = [("lock L\n", ""), ("  acquire\n", ""), ("  release\n", "")];
+    let from_read = [
+        ("write \"a\"", "read\n  write \"a\" from read"),
+        ("write \"b\"", "read\n  write \"b\" from read"),
+    ];
+    let versions = [("store S", "store S  accepts version = read")];
+    let own_lock = [
+        ("lock L", "lock L\nlock M"),
+        (
+            "A:\n  acquire\n  write \"a\"\n  release",
+            "A:\n  acquire L\n  write \"a\" under L\n  release L",
+        ),
+        (
+            "B:\n  acquire\n  write \"b\"\n  release",
+            "B:\n  acquire M\n  write \"b\" under M\n  release M",
+        ),
+    ];
+    assert_grades(
+        "plain",
+        plain,
+        &[],
+        &[
+            (&[("store S", "store S  accepts token > seen")], "pass", "Safe"),
+            (&[&no_lock[..], &from_read, &versions].concat(), "pass", "Safe"),
+            (&[&no_lock[..], &from_read].concat(), "fail", ""),
+            (&[&no_lock[..], &versions].concat(), "fail", "A writes without the lock"),
+            (&no_lock, "fail", "A writes without the lock"),
+            (&no_lock[1..], "fail", "A writes without the lock"),
+            (
+                &[("  write \"b\"\n  release", "  release\n  write \"b\"")],
+                "fail",
+                "B writes without",
+            ),
+            (&own_lock, "fail", "no longer share"),
+        ],
+    );
+}
+
+#[test]
+fn a_level_is_graded_by_its_property_its_faults_and_its_result() {
+    let folder = folder("grade-level");
+    for (level, changes, result, why) in [
+        ("02-sync", &[("release unchecked", "release")][..], "pass", "holds in every order"),
+        ("02-sync", &[("lease 10s", "lease 60s")], "fail", "Some order still breaks"),
+        (
+            "02-sync",
+            &[("    release unchecked\n", ""), ("try acquire", "acquire")],
+            "fail",
+            "misses the result",
+        ),
+        (
+            "02-sync",
+            &[("    release unchecked\n", ""), ("  try acquire\n  if granted:\n  ", "")],
+            "fail",
+            "without the lock",
+        ),
+        ("12-charge", &[("\"a2\"", "\"a1\"")], "fail", "Some order still breaks"),
+    ] {
+        let file = format!("{ROOT}/lessons/levels/{level}.toml");
+        let text = fs::read_to_string(&file).expect("it is there");
+        let program = text.split("'''").nth(1).expect("the program comes first").to_owned();
+        let answer = changes.iter().fold(program, |text, (old, new)| {
+            assert!(text.contains(old), "{old}");
+            text.replace(old, new)
+        });
+        let answer = put(&folder, "a.tl", answer);
+        assert_rows(&grade(&[&file, &answer]).1, &[(&answer, result, why)]);
+    }
+}
+
+#[test]
 fn all_items_still_have_to_be_sold() {
     let stock = STOCK.replace("\"1\"", "\"2\"").replace("A, B", "A, B, C");
     assert_grades(
@@ -269,6 +344,9 @@ fn a_timeline_to_break_keeps_its_design() {
         &[
             (&[("1s A write", "9s A write")], "pass", "Goals met"),
             (&[("lease 10s", "lease 2s")], "fail", "has to stay: lock L"),
+            (&[("11s B write", "3s B write")], "fail", "before its own client's `acquire`"),
+            (&[("10s B", "2s B"), ("11s B", "3s B")], "fail", "B writes although it knows"),
+            (&[("1s A write", "1s A release\n2s A write")], "fail", "A writes although it knows"),
             (&[("expect", "20s A write \"x\"\nexpect")], "fail", "isn't part"),
             (&[("1s A write \"a\"", "20s A write \"a\" with token 9")], "fail", "was removed"),
         ],
@@ -411,7 +489,7 @@ fn the_table_is_saved_for_excel_and_replaces_only_a_table() {
         assert!(status == Some(0) && out.contains("1 passed, 0 failed"), "{out}");
     }
     let saved = fs::read_to_string(&table).expect("it is there");
-    assert!(saved.starts_with("\u{feff}who,result,why\n张三.txt,pass,"), "{saved}");
+    assert!(saved.starts_with("\u{feff}who,result,why,id,name,score\n张三.txt,pass,"), "{saved}");
     assert_eq!(fencelab(&["grade", &exercise, &class, "-o", &answer], "").0, Some(2));
     assert_eq!(fs::read_to_string(&answer).expect("it is there"), FENCED);
 }

@@ -3,6 +3,7 @@
 mod support;
 
 mod command;
+mod downloads;
 mod explore;
 mod files;
 mod grade;

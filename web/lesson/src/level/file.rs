@@ -37,7 +37,8 @@ pub struct LevelFile {
     short_pauses: bool,
     #[serde(default)]
     faults: Vec<String>,
-    result: String,
+    /// `expect` lines that a fix has to meet when the workers run in turn.
+    pub result: String,
     program: String,
     python: Option<ListingFile>,
     java: Option<ListingFile>,

@@ -200,18 +200,36 @@ pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     })
 }
 
-/// The SQL file of the challenge in a file, and what its check assumes. `None` for another level.
+/// What students get to repair when a level is their homework, and how it's checked.
+pub enum LevelExercise {
+    /// A challenge's SQL file.
+    Sql(String, Settings),
+    /// A level with code to review, and its `result`.
+    Review(Box<Level>, String),
+}
+
+/// The exercise in a level's file.
 ///
 /// # Errors
 /// The first mistake in it.
-pub fn challenge_exercise(file: &Path) -> Result<Option<(String, Settings)>, Problem> {
+pub fn level_exercise(file: &Path) -> Result<LevelExercise, Problem> {
     Ok(match read_alone(file)? {
-        LevelKind::Review(_) => None,
-        LevelKind::Challenge(challenge) => Some(challenge.exercise()),
+        LevelKind::Review(level) => {
+            let written: LevelFile = root_of(file)?.data(file)?;
+            LevelExercise::Review(level, written.result)
+        }
+        LevelKind::Challenge(challenge) => {
+            let (text, settings) = challenge.exercise();
+            LevelExercise::Sql(text, settings)
+        }
     })
 }
 
-fn read_alone(file: &Path) -> Result<LevelKind, Problem> {
+fn root_of(file: &Path) -> Result<Root, Problem> {
     let folder = file.parent().filter(|folder| folder != &Path::new("")).unwrap_or(Path::new("."));
-    Ok(read(file.to_owned(), &Root::new(folder.to_owned())?)?.kind)
+    Root::new(folder.to_owned())
+}
+
+fn read_alone(file: &Path) -> Result<LevelKind, Problem> {
+    Ok(read(file.to_owned(), &root_of(file)?)?.kind)
 }
