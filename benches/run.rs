@@ -1,4 +1,4 @@
-//! What a run costs as it grows, from 10 events to 100,000. Figures are in `docs/performance.md`.
+//! What a run costs as it grows, from 10 events to 100,000.
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use fencelab::timeline::parse;

@@ -53,7 +53,7 @@ impl FromStr for Lang {
 }
 
 /// Formats a sentence in one of the two languages: `say!(lang, zh: "…{x}…", en: "…{x}…")`. Exported for
-/// `web/lesson`.
+/// Fencelab's other crates.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! say {

@@ -49,8 +49,7 @@
 //! ```
 //!
 //! Fencing can't undo a write, doesn't give you exactly-once, doesn't span two stores, and can't
-//! help if the lock service hands out equal tokens. `tests/timelines/truths/` shows each of these
-//! limits and its fix.
+//! help if the lock service hands out equal tokens.
 //!
 //! The state machines ([`token`], [`lease`], [`store`], [`client`], [`clock`]) decide what a grant,
 //! an expiry or a write does. They have no clock: time is an argument. The simulation ([`sim`])

@@ -19,7 +19,7 @@ impl Error for UnknownWord {}
 
 /// Defines an enum and the text of each variant, for printing and parsing:
 /// `words! { pub enum Colour; Red = "red", Green = "green", }`.
-/// Exported for `web/lesson`.
+/// Exported for Fencelab's other crates.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! words {

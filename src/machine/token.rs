@@ -126,6 +126,32 @@ fn first(source: TokenSource) -> Option<u64> {
 
 /// Mints a token for each grant. Only a counter that goes up with every grant is fit for fencing;
 /// the other sources are there to show why.
+///
+/// A [`LeaseManager`](crate::lease::LeaseManager) has its own generator. Use one directly to see
+/// what happens to a counter, for example after a restore:
+///
+/// ```
+/// use fencelab::{
+///     ids::LockId,
+///     time::Ms,
+///     token::{Token, TokenGenerator, TokenSource},
+/// };
+///
+/// let lock = LockId(0);
+/// let client_clock = Ms(0); // Only `TokenSource::ClientTime` reads it.
+/// let mut tokens = TokenGenerator::default();
+/// tokens.set_source(lock, TokenSource::PerKey(Token(41)));
+///
+/// let backup = tokens.image(lock);
+/// assert_eq!(tokens.mint(lock, client_clock), Some(Token(41)));
+/// assert_eq!(tokens.mint(lock, client_clock), Some(Token(42)));
+///
+/// // A restored counter repeats its tokens, until you skip those that it may have handed out.
+/// tokens.restore(lock, backup);
+/// assert_eq!(tokens.mint(lock, client_clock), Some(Token(41)));
+/// tokens.skip(lock, 1_000);
+/// assert_eq!(tokens.mint(lock, client_clock), Some(Token(1_042)));
+/// ```
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TokenGenerator {
     counters: LiteMap<LockId, Counter>,

@@ -1,5 +1,4 @@
 //! Programs: what each worker does, whatever answers it gets. A timeline is one run of a program.
-//! `docs/programs.md` is the reference for authors.
 //!
 //! ```
 //! let parsed = fencelab::program::parse(

@@ -2,7 +2,7 @@
 //!
 //! Parsing never fails. It returns what it could understand and a list of diagnostics. The text
 //! stays the only state: a change in the diagram is an [`Edit`] of a few bytes of it.
-//! `docs/timeline-language.md` is the reference for authors.
+//! The [crate's first example](crate) shows a timeline, and [`ast`] has everything that one can say.
 
 mod alike;
 pub mod ast;
