@@ -21,6 +21,7 @@ pub mod page;
 pub mod place;
 pub mod recipe;
 pub mod review;
+mod sanitize;
 pub mod search;
 pub mod slides;
 pub mod syntax;

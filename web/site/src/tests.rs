@@ -4,6 +4,7 @@ mod attachments;
 mod copies;
 mod covered;
 mod markdown;
+mod notes;
 mod questions;
 
 use crate::{Author, Bundle, Place, Plan, build, content::link};

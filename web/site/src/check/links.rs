@@ -32,7 +32,10 @@ pub fn check(book: &Book, report: &mut Report) {
                     Target::Relative => in_the_site(to, &path, &paths, book, lang),
                     Target::Computer | Target::Other => Some(nowhere(to)),
                 };
-                report.problems.extend(problem.map(|it| it.at(prose.place(line))));
+                if let Some(problem) = problem {
+                    let is_warning = problem.is_warning() || prose.is_html_link(line, to);
+                    report.problems.push(problem.warning_if(is_warning).at(prose.place(line)));
+                }
             }
         }
     }

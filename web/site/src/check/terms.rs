@@ -98,6 +98,7 @@ mod tests {
             "en.md".into(),
             "`lock L` [x](../lock/) {{lease lock L}} y\n```\nlock\n```\n",
             "",
+            fencelab::wording::Lang::En,
         );
         let said: String = lines(&prose).into_values().collect();
         assert!(!uses("it was granted", "grant") && !uses(&said, "lock") && uses(&said, "y"));

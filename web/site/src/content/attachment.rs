@@ -7,7 +7,7 @@ use crate::{
     content::{
         files::{Root, hash},
         link::{self, Target},
-        prose::{Block, Prose},
+        prose::{Block, Prose, html},
     },
     problem::Problem,
 };
@@ -48,6 +48,9 @@ const RUN: &str = "html htm xhtml xht shtml mht mhtml hta svg svgz";
 pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result<(), Problem> {
     let (root, mut problems) = (Root::new(folder.to_owned())?, Vec::new());
     for (line, event) in prose.blocks.iter_mut().flat_map(Block::events_mut) {
+        // HTML often links to the other pages of the site that it was written for.
+        let is_html_link =
+            matches!(event, Event::Start(Tag::Link { link_type: html::LINK_TYPE, .. }));
         let (to, address) = match event {
             Event::Start(Tag::Image { dest_url, .. }) => (picture(dest_url, &root, all), dest_url),
             Event::Start(Tag::Link { dest_url, .. }) => (linked(dest_url, &root, all), dest_url),
@@ -55,7 +58,7 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
         };
         *address = to
             .unwrap_or_else(|problem| {
-                problems.push((*line, problem));
+                problems.push((*line, problem.warning_if(is_html_link)));
                 String::new()
             })
             .into();

@@ -81,7 +81,7 @@ pub fn copy_lesson(name: &str, to: &Path, lang: Option<Lang>) -> Result<LessonCo
     let present: Vec<String> = others.iter().map(|it| name_of(it)).chain([id.to_owned()]).collect();
     for lang in langs.iter().copied() {
         let text = course.text(&layout::prose(&from, lang))?;
-        let prose = Prose::parse(PathBuf::new(), &text, "");
+        let prose = Prose::parse(PathBuf::new(), &text, "", lang);
         for level in
             prose.shown("level").filter(|id| levels.iter().all(|own| level::id_of(own) != *id))
         {

@@ -84,7 +84,7 @@ impl Lesson {
     /// `{{…}}` than before: the order of answers and the class depend on those.
     pub fn reread_prose(&mut self, lang: Lang, root: &Root) -> bool {
         let file = self.prose(lang).file.clone();
-        let Ok(new) = read_prose(file, self.title.in_lang(lang), root, &mut self.attachments)
+        let Ok(new) = read_prose(file, self.title.in_lang(lang), lang, root, &mut self.attachments)
         else {
             return false;
         };
@@ -287,7 +287,8 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         if !path.exists() {
             return Err(layout::no_prose(&folder.path, Some(lang), root));
         }
-        prose[lang as usize] = read_prose(path, file.title.in_lang(lang), root, &mut attachments)?;
+        prose[lang as usize] =
+            read_prose(path, file.title.in_lang(lang), lang, root, &mut attachments)?;
     }
     let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
     Ok(Lesson {
@@ -316,10 +317,11 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
 fn read_prose(
     file: PathBuf,
     title: &str,
+    lang: Lang,
     root: &Root,
     attachments: &mut Attachments,
 ) -> Result<Prose, Problem> {
-    let mut prose = Prose::parse(file.clone(), &root.text(&file)?, title);
+    let mut prose = Prose::parse(file.clone(), &root.text(&file)?, title, lang);
     attach(&mut prose, file.parent().unwrap_or(&file), attachments)?;
     Ok(prose)
 }

@@ -2,8 +2,16 @@
 //! `{{token seed A}}` in sentences.
 
 mod blocks;
+mod callouts;
+mod containers;
+mod foreign;
+pub mod html;
 mod marks;
+mod nesting;
+mod sentences;
 mod slips;
+mod tokens;
+mod urls;
 
 use crate::{content::facts, problem::Problem};
 use fencelab::wording::Lang;
@@ -24,6 +32,8 @@ pub struct Prose {
     pub headings: Vec<Heading>,
     /// Every `{{…}}` outside of code and comments.
     marks: Vec<Mark>,
+    /// Formulas and other tools' templates, as they were typed.
+    foreign: Vec<String>,
     /// What was wrong or doubtful when it was read.
     pub problems: Vec<Problem>,
 }
@@ -88,10 +98,10 @@ impl Block {
 
 impl Prose {
     /// Parses the text of a file, for a page with this title. That never fails: mistakes are in [`Self::problems`].
-    pub fn parse(file: PathBuf, text: &str, title: &str) -> Self {
+    pub fn parse(file: PathBuf, text: &str, title: &str, lang: Lang) -> Self {
         let mut prose = Self { file, ..Self::default() };
         let lines = marks::replace(text, &mut prose);
-        blocks::read(&lines, title, &mut prose);
+        blocks::read(&lines, title, lang, &mut prose);
         prose
     }
 
@@ -144,6 +154,13 @@ impl Prose {
 
     pub fn events(&self) -> impl Iterator<Item = &Placed> {
         self.blocks.iter().flat_map(Block::events)
+    }
+
+    /// Whether this link was typed as `<a>`.
+    pub fn is_html_link(&self, line: usize, to: &str) -> bool {
+        self.events().any(|(own_line, event)| {
+            *own_line == line && matches!(event, Event::Start(Tag::Link { link_type: html::LINK_TYPE, dest_url, .. }) if **dest_url == *to)
+        })
     }
 
     /// The line and the address of each link.
@@ -213,6 +230,7 @@ pub fn plain(events: &[Placed]) -> String {
         Event::Text(text) | Event::Code(text) => &**text,
         Event::SoftBreak
         | Event::HardBreak
+        | Event::Html(_)
         | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell) => " ",
         _ => "",
     });

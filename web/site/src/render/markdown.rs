@@ -4,9 +4,9 @@ use crate::{
     content::{
         attachment::Attachments,
         link::is_link,
-        prose::{Heading, Placed},
+        prose::{Heading, Placed, html::LINK_TYPE},
     },
-    render::{code, lang::pick},
+    render::{code, lang::pick, sanitize::sanitized},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::phrases;
@@ -34,6 +34,8 @@ impl<'a> Markdown<'a> {
         // What each open link ends with.
         let mut ends = Vec::new();
         let mut is_heading = false;
+        // For each open quote, whether it's a callout, which has a box of its own.
+        let mut quotes = Vec::new();
         while let Some((_, event)) = events.get(at) {
             at += 1;
             match event {
@@ -42,9 +44,11 @@ impl<'a> Markdown<'a> {
                     let marked = code::marked(&text, &language(kind));
                     out.extend([event.clone(), raw(marked), Event::End(TagEnd::CodeBlock)]);
                 }
-                Event::Start(Tag::Image { dest_url, title, .. }) => {
+                Event::Start(Tag::Image { link_type, dest_url, title, id }) => {
                     let text = text_until(TagEnd::Image, events, &mut at);
-                    out.push(raw(self.picture(dest_url, &text, title)));
+                    let width =
+                        Some(&**id).filter(|width| *link_type == LINK_TYPE && !width.is_empty());
+                    out.push(raw(self.picture(dest_url, &text, title, width)));
                 }
                 Event::Start(Tag::Link { dest_url, .. }) => {
                     let start = self.link(dest_url, event);
@@ -52,6 +56,11 @@ impl<'a> Markdown<'a> {
                     out.extend(start);
                 }
                 Event::End(TagEnd::Link) => out.extend(ends.pop().flatten()),
+                Event::Start(Tag::BlockQuote(kind)) => {
+                    quotes.push(kind.is_some());
+                    out.extend(kind.is_none().then(|| event.clone()));
+                }
+                Event::End(TagEnd::BlockQuote(_)) if quotes.pop() == Some(true) => {}
                 Event::SoftBreak if is_in_chinese(&events[..at], &events[at..]) => {}
                 // On a phone, a wide table may have to scroll by itself, also by keyboard.
                 Event::Start(Tag::Table(_)) => {
@@ -80,9 +89,12 @@ impl<'a> Markdown<'a> {
         push_html(&mut html, out.into_iter());
         // Text can't contain `<`. Browsers that translate the page leave code unchanged, and the policy forbids `style`.
         let html = html.replace("<code", "<code translate=\"no\"");
-        PreEscaped(["<th", "<td"].iter().fold(html, |html, cell| {
+        let html = ["<th", "<td"].iter().fold(html, |html, cell| {
             html.replace(&format!("{cell} style=\"text-align: "), &format!("{cell} data-align=\""))
-        }))
+        });
+        let has_html =
+            events.iter().any(|(_, event)| matches!(event, Event::Html(_) | Event::InlineHtml(_)));
+        PreEscaped(if has_html { sanitized(&html) } else { html })
     }
 
     /// The footnotes of the page, in the order of their numbers.
@@ -125,13 +137,14 @@ impl<'a> Markdown<'a> {
     }
 
     /// Pages load nothing from elsewhere. Of any other picture, its description is left.
-    fn picture(&self, from: &str, description: &str, title: &str) -> Markup {
+    fn picture(&self, from: &str, description: &str, title: &str, width: Option<&str>) -> Markup {
         let file = self.attachments.get(from);
-        let size = file.and_then(|it| it.size);
+        let size = file.and_then(|it| it.size).filter(|_| width.is_none());
+        let width = width.map(str::to_owned).or(size.map(|size| size.width.to_string()));
         html! {
             @if file.is_some() || from.starts_with("data:image/") {
                 img src=(from) alt=(description) title=[Some(title).filter(|it| !it.is_empty())]
-                    width=[size.map(|it| it.width)] height=[size.map(|it| it.height)] loading="lazy";
+                    width=[width] height=[size.map(|it| it.height)] loading="lazy";
             } @else {
                 (description)
             }

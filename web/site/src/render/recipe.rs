@@ -28,7 +28,7 @@ pub fn text(Recipe { name, text, note, servers }: &Recipe, lang: Lang) -> Markup
         }
         (code(&lines.join("\n")))
         @if let Some(call) = call { (code::block(call.trim(), "sh")) }
-        @for block in &Prose::parse(name.into(), note.in_lang(lang), "").blocks {
+        @for block in &Prose::parse(name.into(), note.in_lang(lang), "", lang).blocks {
             (Markdown::new(&Attachments::new(), &[], lang).html(block.events()))
         }
     }

@@ -1,18 +1,21 @@
 //! Sorts the Markdown parser's events into blocks, and numbers headings and footnotes.
 
 use super::{
-    Block, Directive, Heading, OPTIONS, Placed, Prose,
-    marks::{self, LETTER, Line},
-    slips,
+    Block, Directive, Heading, Mark, OPTIONS, Placed, Prose, callouts, foreign, html,
+    marks::{self, Line},
+    nesting::{self, PlacedPiece},
+    sentences, slips,
 };
 use crate::content::facts;
+use fencelab::wording::Lang;
 use pulldown_cmark::{
     CodeBlockKind, Event, HeadingLevel, LinkType, Parser, Tag, TagEnd, TextMergeWithOffset,
 };
 
 /// Adds the blocks and headings of these lines to `prose`.
-pub fn read(lines: &[Line], title: &str, prose: &mut Prose) {
-    let mut events = events(lines, prose);
+pub fn read(lines: &[Line], title: &str, lang: Lang, prose: &mut Prose) {
+    let pieces = callouts::boxed(pieces(lines, prose), lang, prose);
+    let mut events = sentences::finished(nesting::balanced(&pieces, prose), prose);
     without_title(&mut events, title);
     let footnotes = take_footnotes(&mut events, prose);
     number_headings(&mut events, prose);
@@ -31,68 +34,42 @@ pub fn read(lines: &[Line], title: &str, prose: &mut Prose) {
     prose.marks.iter_mut().for_each(|mark| mark.is_directive &= found.contains(&mark.line));
 }
 
-/// All events, with HTML as text.
-fn events(lines: &[Line], prose: &mut Prose) -> Vec<Placed> {
+/// What the Markdown parser finds, with the HTML read.
+fn pieces(lines: &[Line], prose: &mut Prose) -> Vec<PlacedPiece> {
     let (mut text, mut starts) = (String::new(), Vec::new());
     for line in lines {
         starts.push(text.len());
         text.extend([&line.text, "\n"]);
     }
-    let mut is_code = false;
-    let parser = TextMergeWithOffset::new(Parser::new_ext(&text, OPTIONS).into_offset_iter());
-    let events = parser.flat_map(|(event, range)| {
+    let mut pieces = Vec::new();
+    let mut html_lines = Vec::new();
+    for (event, range) in
+        TextMergeWithOffset::new(Parser::new_ext(&text, OPTIONS).into_offset_iter())
+    {
         let line = lines[starts.partition_point(|start| *start <= range.start) - 1].number;
-        if let Some(picture) = picture(&event) {
-            return picture.map(|event| (line, event)).to_vec();
+        if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event {
+            for problem in slips::in_fence(&text[range]).into_iter().chain(foreign::in_fence(info))
+            {
+                prose.report(line, problem);
+            }
         }
-        let (event, slip) = match event.into_static() {
-            // The only way to break a line in a table.
-            Event::InlineHtml(tag) if ["<br>", "<br/>", "<br />"].contains(&&*tag) => {
-                (Event::HardBreak, None)
-            }
-            Event::Html(html) | Event::InlineHtml(html) => {
-                (Event::Text(html.replace(LETTER, "").into()), slips::in_html(&html))
-            }
-            Event::Start(Tag::HtmlBlock) => (Event::Start(Tag::Paragraph), None),
-            Event::End(TagEnd::HtmlBlock) => (Event::End(TagEnd::Paragraph), None),
-            Event::Text(text) if !is_code => {
-                (Event::Text(text.replace(LETTER, "").into()), slips::in_text(&text))
-            }
+        match event.into_static() {
+            Event::Start(Tag::HtmlBlock) => html_lines.clear(),
+            Event::Html(html) => html_lines.push((line, html.into_string())),
+            Event::End(TagEnd::HtmlBlock) => pieces.extend(html::block(&html_lines, &text, prose)),
+            Event::InlineHtml(tag) => pieces.extend(html::inline(line, &tag, &text, prose)),
             Event::TaskListMarker(is_done) => {
-                (Event::Text(if is_done { "☑ " } else { "☐ " }.into()), None)
+                pieces.push((line, Event::Text(if is_done { "☑ " } else { "☐ " }.into()).into()));
             }
             Event::Start(Tag::Link { link_type: LinkType::Email, dest_url, title, id }) => {
-                let (link_type, dest_url) =
-                    (LinkType::Autolink, format!("mailto:{dest_url}").into());
-                (Event::Start(Tag::Link { link_type, dest_url, title, id }), None)
+                let dest_url = format!("mailto:{dest_url}").into();
+                let link = Tag::Link { link_type: LinkType::Autolink, dest_url, title, id };
+                pieces.push((line, Event::Start(link).into()));
             }
-            event => {
-                is_code = matches!(event, Event::Start(Tag::CodeBlock(_)))
-                    || is_code && matches!(event, Event::Text(_));
-                let is_fence =
-                    matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))));
-                (event, is_fence.then(|| slips::in_fence(&text[range])).flatten())
-            }
-        };
-        slip.into_iter().for_each(|slip| prose.report(line, slip));
-        vec![(line, event)]
-    });
-    events.collect()
-}
-
-/// The events of a picture, if this is one `<img>`. Markdown editors write that when a picture is resized.
-fn picture(event: &Event<'_>) -> Option<[Event<'static>; 3]> {
-    let (Event::Html(html) | Event::InlineHtml(html)) = event else { return None };
-    let tag = html.trim().strip_prefix("<img")?.strip_suffix('>').filter(|it| !it.contains('<'))?;
-    let value =
-        |name: &str| Some(tag.split_once(&format!(" {name}=\""))?.1.split('"').next()?.to_owned());
-    let (link_type, dest_url) = (LinkType::Inline, value("src")?.into());
-    let start = Tag::Image { link_type, dest_url, title: "".into(), id: "".into() };
-    Some([
-        Event::Start(start),
-        Event::Text(value("alt").unwrap_or_default().into()),
-        Event::End(TagEnd::Image),
-    ])
+            event => pieces.push((line, event.into())),
+        }
+    }
+    pieces
 }
 
 /// Leaves out a first line that only repeats the page's title.
@@ -115,9 +92,14 @@ fn directive(events: &[Placed], prose: &Prose) -> Option<Directive> {
     else {
         return None;
     };
-    let mark = prose.marks.get(marks::only_mark(text)?).filter(|it| it.is_directive)?;
+    let mark = directive_mark(text, prose)?;
     let (name, argument) = facts::split(&mark.asked);
     Some(Directive { name, argument: argument.to_owned(), line: mark.line })
+}
+
+/// The directive that this whole text stands for.
+pub fn directive_mark<'a>(text: &str, prose: &'a Prose) -> Option<&'a Mark> {
+    prose.marks.get(marks::only_mark(text)?).filter(|mark| mark.is_directive)
 }
 
 /// Takes the footnotes' texts out, and labels each reference with its number. Returns them in that order.

@@ -1,10 +1,14 @@
-//! Takes out of a text what isn't Markdown: front matter, comments and `{{…}}`. The parser's events say where code is,
-//! and there everything stays as typed.
+//! Takes out of a text what isn't Markdown: front matter, comments, formulas and `{{…}}`. The parser's events say where
+//! code is, and there everything stays as typed.
 //!
 //! A placeholder stands for each `{{…}}`. Markdown treats it as a letter, so `**{{token seed A}}**` is bold beside
 //! Chinese text too, and a `*` or `|` between the braces means nothing to it.
 
-use super::{Mark, OPTIONS, Prose, slips};
+use super::{
+    Mark, OPTIONS, Prose,
+    containers::{self, Numbered},
+    foreign, slips,
+};
 use crate::content::{
     facts::{self, FACTS},
     hidden,
@@ -18,6 +22,9 @@ const MARKS_MAX: usize = 500;
 
 /// The placeholder of the first mark: the start of Unicode's last private plane.
 const FIRST: u32 = 0x10_0000;
+
+/// The placeholders of formulas and other tools' templates.
+const FOREIGN: Range<u32> = 0x10_1000..0x10_f000;
 
 /// A placeholder for nothing. Markdown wants a letter on the inside of `**` if there's one on the outside, and in Chinese
 /// there always is: `**注意：**不要`.
@@ -53,13 +60,32 @@ pub fn filled(text: &str, values: &[String]) -> String {
     out
 }
 
+/// Whether this has the placeholder of a formula or a template.
+pub fn has_foreign(text: &str) -> bool {
+    text.chars().any(|letter| FOREIGN.contains(&letter.into()))
+}
+
+/// Puts formulas and templates back as they were typed.
+pub fn restored(text: &str, prose: &Prose) -> String {
+    let mut out = String::new();
+    for letter in text.chars() {
+        let at = u32::from(letter).checked_sub(FOREIGN.start);
+        match at.and_then(|at| prose.foreign.get(at as usize)) {
+            Some(typed) => out += typed,
+            None => out.push(letter),
+        }
+    }
+    out
+}
+
 /// Returns the lines without comments, and with placeholders. Adds the marks to `prose`.
 pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
     let text = filled(text, &[]).replace(is_newline, "\n");
     let skipped = front_matter(&text);
     let first = text[..skipped].matches('\n').count() + 1;
     let mut lines = Vec::new();
-    for mut line in scan(&text[skipped..], first, prose) {
+    let numbered: Vec<_> = (first..).zip(text[skipped..].split('\n').map(str::to_owned)).collect();
+    for mut line in scan(&containers::marked(&numbered), prose) {
         let alone = only_mark(&line.text).and_then(|mark| prose.marks.get_mut(mark));
         if let Some(mark) = alone.filter(|it| !FACTS.contains(&&*facts::split(&it.asked).0)) {
             mark.is_directive = true;
@@ -106,27 +132,40 @@ fn front_matter(text: &str) -> usize {
 }
 
 /// Where code is, in the order of the text.
-fn code(text: &str) -> Vec<Range<usize>> {
-    let events = Parser::new_ext(text, OPTIONS).into_offset_iter();
-    let code = events.filter(|it| matches!(it.0, Event::Code(_) | Event::Start(Tag::CodeBlock(_))));
-    code.map(|(_, range)| range).collect()
+pub struct Code(Vec<Range<usize>>);
+
+impl Code {
+    pub fn of(text: &str) -> Self {
+        let events = Parser::new_ext(text, OPTIONS).into_offset_iter();
+        let code = events
+            .filter(|(event, _)| matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(_))));
+        Self(code.map(|(_, range)| range).collect())
+    }
+
+    pub fn contains(&self, at: usize) -> bool {
+        let next = self.0.partition_point(|range| range.end <= at);
+        self.0.get(next).is_some_and(|range| range.contains(&at))
+    }
 }
 
-fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
-    let code = code(text);
-    let in_code = |at: usize| {
-        code.get(code.partition_point(|it| it.end <= at)).is_some_and(|it| it.contains(&at))
-    };
-    let new = |number, at: usize| {
+fn scan(numbered: &[Numbered], prose: &mut Prose) -> Vec<Line> {
+    let text = &containers::joined(numbered);
+    let code = Code::of(text);
+    let new = |row: usize, at: usize| {
         let indent = text[at..].len() - text[at..].trim_start_matches([' ', '\t']).len();
-        Line { number, text: String::new(), starts_in_code: in_code(at + indent) }
+        Line {
+            number: numbered[row].0,
+            text: String::new(),
+            starts_in_code: code.contains(at + indent),
+        }
     };
-    let (mut lines, mut line, mut number, mut at) = (Vec::new(), new(first, 0), first, 0);
+    let (mut lines, mut line, mut row, mut at) = (Vec::new(), new(0, 0), 0, 0);
     while let Some(letter) = text[at..].chars().next() {
         let (rest, mut length) = (&text[at..], letter.len_utf8());
+        let number = numbered[row].0;
         if letter == '\n' {
-            lines.push(std::mem::replace(&mut line, new(number + 1, at + 1)));
-        } else if in_code(at) {
+            lines.push(std::mem::replace(&mut line, new(row + 1, at + 1)));
+        } else if code.contains(at) {
             line.text.push(letter);
             if let Some((asked, _)) = facts::first(rest) {
                 slips::in_code(asked).into_iter().for_each(|it| prose.report(number, it));
@@ -135,6 +174,7 @@ fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
             || rest.starts_with("\\{")
             || rest.starts_with("\\}")
             || rest.starts_with("\\<")
+            || rest.starts_with("\\$")
         {
             length = 2;
             line.text += &rest[..length];
@@ -157,6 +197,10 @@ fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
             );
         } else if is_picture(rest) {
             line.text.push('!');
+        } else if let Some((typed, warning)) = foreign::span(&line.text, rest) {
+            length = typed;
+            prose.report(number, warning);
+            line.text.extend(add_foreign(&rest[..length], prose));
         } else if let Some((asked, after)) = facts::first(rest) {
             length = rest.len() - after.len();
             line.text.extend(add_mark(asked, number, prose));
@@ -166,7 +210,7 @@ fn scan(text: &str, first: usize, prose: &mut Prose) -> Vec<Line> {
             }
             line.text.push(letter);
         }
-        number += rest[..length].matches('\n').count();
+        row += rest[..length].matches('\n').count();
         at += length;
     }
     lines.push(line);
@@ -184,6 +228,13 @@ fn add_mark(asked: &str, line: usize, prose: &mut Prose) -> Option<char> {
     let asked = asked.split_whitespace().collect::<Vec<_>>().join(" ");
     prose.marks.push(Mark { asked, line, is_directive: false });
     char::from_u32(FIRST + u32::try_from(count).ok()?)
+}
+
+/// Returns its placeholder.
+fn add_foreign(typed: &str, prose: &mut Prose) -> Option<char> {
+    let placeholder = FOREIGN.start + u32::try_from(prose.foreign.len()).ok()?;
+    prose.foreign.push(typed.to_owned());
+    char::from_u32(placeholder).filter(|_| FOREIGN.contains(&placeholder))
 }
 
 /// Whether this begins as `！[…](a.png)`, with the exclamation mark of a Chinese keyboard.

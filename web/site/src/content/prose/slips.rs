@@ -1,5 +1,6 @@
 //! Notices where a page won't show what its author meant, and says what to type instead.
 
+use super::nesting::CALLOUT;
 use crate::{
     content::facts::{self, FACTS},
     problem::Problem,
@@ -40,16 +41,8 @@ pub fn in_text(text: &str) -> Option<Problem> {
             "readers see this: a comment is written `<!-- … -->`",
             "这些内容读者能看到：注释要写成<!-- … -->",
         )
-    } else if text.contains("$$") || has("$\\", "$") {
-        (
-            "formulas aren't typeset: write this as code or in words, or make a picture of it",
-            "公式不会排版：请写成代码或文字，或者做成图片",
-        )
-    } else if text.starts_with("[!") || text.starts_with("···") || text.trim() == "[TOC]" {
-        (
-            "this is shown as typed: there are no callouts, folded boxes or tables of contents, and code begins with ```",
-            "这里会原样显示：不支持提示框、折叠框和目录；代码块以```开头",
-        )
+    } else if text.starts_with("···") {
+        ("this is shown as typed: code begins with ```", "这里会原样显示：代码块以```开头")
     } else if has("![[", "]]") {
         (
             "this picture isn't shown: write ![what it shows](file.png)",
@@ -83,25 +76,71 @@ pub fn in_text(text: &str) -> Option<Problem> {
     Some(Problem::warning(en, zh))
 }
 
-/// Tags that other Markdown programs follow. Something like `List<String>` is meant as text.
-const TAGS: &str = "a audio b center code details div em font h1 h2 h3 i iframe img kbd mark p pre script small span \
-                    strong style sub summary sup table u video";
-
-pub fn in_html(html: &str) -> Option<Problem> {
-    let mut names = html.split('<').skip(1).filter_map(|it| it.split([' ', '>', '\n']).next());
-    let name = names.find(|name| TAGS.split(' ').any(|it| it == *name))?;
-    let (en, zh) = match name {
-        "img" => ("write ![what it shows](file.png)", "写成![图片说明](文件.png)"),
-        "details" | "summary" => (
-            "readers see what's in it. Cards fold their answers away",
-            "里面的内容读者都能看到；要折叠答案，请用卡片（cards）",
+/// `dropped` names tags and attributes.
+pub fn dropped_html(dropped: &str) -> Problem {
+    Problem::warning(
+        format!(
+            "{dropped} is left out, since pages keep only plain HTML: remove it, or put it between backticks to show it"
         ),
-        _ => ("use Markdown, or put it between backticks", "改用Markdown，或者用反引号括起来"),
+        format!("页面只保留简单的HTML，{dropped}已去掉：请删除；要原样显示，就用反引号括起来"),
+    )
+}
+
+pub fn unreadable_html() -> Problem {
+    Problem::warning(
+        "this isn't a whole HTML tag, so it's left out: complete it, or put it between backticks to show it",
+        "这不是完整的HTML标签，已去掉：请补全；要原样显示，就用反引号括起来",
+    )
+}
+
+pub fn markdown_in_html() -> Problem {
+    Problem::warning(
+        "Markdown next to a line of HTML is shown as typed: put an empty line between them",
+        "紧挨着HTML的Markdown会原样显示：在两者之间空一行",
+    )
+}
+
+pub fn stray_end(name: &str) -> Problem {
+    Problem::warning(
+        format!("no `<{name}>` is open here, so `</{name}>` is left out: remove it"),
+        format!("这里没有尚未结束的<{name}>，</{name}>已去掉：请删除"),
+    )
+}
+
+/// An element or a callout that has to end in the line `last`.
+pub fn missing_end(name: &str, last: usize) -> Problem {
+    let (start, end) = match name {
+        CALLOUT => (name.to_owned(), name.to_owned()),
+        _ => (format!("<{name}>"), format!("</{name}>")),
     };
-    Some(Problem::warning(
-        format!("HTML is shown as text, and so is `<{name}>`: {en}"),
-        format!("HTML会原样显示，<{name}>也一样：{zh}"),
-    ))
+    Problem::warning(
+        format!(
+            "this `{start}` ends at line {last}: close it with `{end}`, and keep directives outside of it"
+        ),
+        format!("这个{start}到第{last}行就结束了：请用{end}结束它，指令要写在它外面"),
+    )
+}
+
+pub fn unknown_callout(name: &str) -> Problem {
+    Problem::warning(
+        format!(
+            "there is no callout `{name}`, so it's shown as a note: write note, tip, important, warning, danger or details"
+        ),
+        format!(
+            "没有“{name}”这种提示框，会显示成“说明”：请写note、tip、important、warning、danger或details"
+        ),
+    )
+}
+
+pub fn remote_picture(address: &str) -> Problem {
+    Problem::warning(
+        format!(
+            "pages load nothing from elsewhere, so the picture `{address}` becomes a link: to show it, copy it into this lesson's folder"
+        ),
+        format!(
+            "页面不从别处加载文件，图片“{address}”会变成链接：要显示图片，就把它复制到这一课的文件夹里"
+        ),
+    )
 }
 
 pub fn in_code(asked: &str) -> Option<Problem> {

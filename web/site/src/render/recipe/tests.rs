@@ -24,7 +24,10 @@ fn every_recipe_on_a_page_has_a_note_and_names_its_servers() {
         let note =
             recipe::read(argument, &book.root).expect("it is readable").note.expect(argument);
         assert_eq!(note.missing(&Lang::ALL), None, "{argument}");
-        assert_eq!(Prose::parse(argument.into(), note.in_lang(Lang::Zh), "").problems, []);
+        assert_eq!(
+            Prose::parse(argument.into(), note.in_lang(Lang::Zh), "", Lang::Zh).problems,
+            []
+        );
         let html = shown(argument, &book, Lang::En);
         assert!(html.contains("run on ") && !html.contains("run on <"), "{html}");
         assert_eq!(html.contains(">redis-cli "), argument.ends_with(".lua"), "{html}");
