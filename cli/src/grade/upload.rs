@@ -17,7 +17,8 @@ const NO_TEXTS: [&str; 21] = [
     "ppt", "pptx", "rtf", "tiff", "webp", "wps", "xls", "xlsx",
 ];
 
-const TEXTS: [&str; 8] = ["htm", "html", "md", "sql", "tl", "txt", "url", "zip"];
+/// The other extensions that are no part of a student's name.
+const READABLE: [&str; 8] = ["htm", "html", "md", "sql", "tl", "txt", "url", "zip"];
 
 /// A file, or an empty folder.
 pub struct Upload {
@@ -48,7 +49,7 @@ pub fn is_zip(name: &str) -> bool {
 
 /// A name without its extensions. In `john.doe`, there's none.
 pub fn stem(name: &str) -> &str {
-    let known = [&OTHER_ARCHIVES[..], &NO_TEXTS, &TEXTS].concat();
+    let known = [&OTHER_ARCHIVES[..], &NO_TEXTS, &READABLE].concat();
     match name.rsplit_once('.') {
         Some((rest, extension)) if known.contains(&&*extension.to_lowercase()) => stem(rest),
         _ => name,

@@ -48,9 +48,9 @@ const RUN: &str = "html htm xhtml xht shtml mht mhtml hta svg svgz";
 pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result<(), Problem> {
     let (root, mut problems) = (Root::new(folder.to_owned())?, Vec::new());
     for (line, event) in prose.blocks.iter_mut().flat_map(Block::events_mut) {
-        // HTML often links to the other pages of the site that it was written for.
-        let is_html_link =
-            matches!(event, Event::Start(Tag::Link { link_type: html::LINK_TYPE, .. }));
+        // HTML often names files of the site that it was written for, and folders with such tags have always built.
+        let is_html = matches!(event, Event::Start(Tag::Link { link_type, .. } | Tag::Image { link_type, .. })
+            if *link_type == html::LINK_TYPE);
         let (to, address) = match event {
             Event::Start(Tag::Image { dest_url, .. }) => (picture(dest_url, &root, all), dest_url),
             Event::Start(Tag::Link { dest_url, .. }) => (linked(dest_url, &root, all), dest_url),
@@ -58,7 +58,7 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
         };
         *address = to
             .unwrap_or_else(|problem| {
-                problems.push((*line, problem.warning_if(is_html_link)));
+                problems.push((*line, problem.warning_if(is_html)));
                 String::new()
             })
             .into();

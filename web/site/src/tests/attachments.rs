@@ -54,7 +54,6 @@ fn any_other_file_is_refused_with_its_line() {
         ("![a](../above.png)", "isn't in this lesson's folder"),
         ("![a](%2e%2e/above.png)", "isn't in this lesson's folder"),
         ("[a](/above.png)", "isn't in this lesson's folder"),
-        ("a <b><img src='../above.png' alt=a></b>", "isn't in this lesson's folder"),
         ("![a](data:image/png;base64,AA)", "isn't in this lesson's folder"),
         ("![a](C:\\Users\\me\\a.png)", "isn't in this lesson's folder"),
         ("![a](lost.png)", "lost.png: there is no such file"),

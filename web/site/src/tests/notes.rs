@@ -233,18 +233,19 @@ fn a_misspelled_directive_is_an_error() {
 fn a_site_with_such_notes_is_built() {
     let folder = starter("notes", "zh");
     put(&folder.join("lessons/01-first/a.png"), CARD);
+    put(&folder.join("lessons/above.png"), CARD);
     let remote = format!("https://example.org/{}.png", "b".repeat(100));
     append(
         &folder.join("lessons/01-first/zh.md"),
         &format!(
-            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n"
+            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n\n<p><img src=\"../above.png\" alt=\"上面\"></p>\n"
         ),
     );
     let told = told(&folder);
     assert!(
         told.contains(&remote)
-            && told.matches("warning: ").count() == 2
-            && told.lines().count() == 2,
+            && told.matches("warning: ").count() == 3
+            && told.lines().count() == 3,
         "{told}"
     );
     let site = built(&folder);
@@ -252,6 +253,7 @@ fn a_site_with_such_notes_is_built() {
     let page = &site["zh/01-first/index.html"];
     for part in [
         ">警告</p>\n<p>10",
+        "<p>上面</p>",
         "data-align=\"center\">\n  <img src=\"pictures/a-",
         "alt=\"图\" width=\"300\" loading",
     ] {
