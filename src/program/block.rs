@@ -13,7 +13,7 @@ use crate::{
     ids::ClientId,
     timeline::{
         PieceKind, Problem,
-        parts::{Cursor, Names, Word, keyword},
+        parts::{Cursor, Names, Word, keyword, spells},
     },
 };
 use std::cmp::Ordering;
@@ -202,7 +202,8 @@ fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
     let (next, end) = (cursor.among(&STATEMENTS), cursor.end_of_last());
     let missing = Diagnostic::new(Mistake::MissingColon, next);
     Err(match next.text {
-        word if is_colon(word) => {
+        // A parenthesis that's still here stands for a colon.
+        word if is_colon(word) || spells(word, ")") && cursor.is_respelled() => {
             cursor.take();
             return Ok(());
         }

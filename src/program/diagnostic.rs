@@ -1,6 +1,6 @@
 //! What is wrong in a program, where, and how to fix it.
 
-use super::mistake::Mistake;
+use super::{habit::Habit, mistake::Mistake};
 use crate::{
     lang::Lang,
     timeline::{
@@ -26,6 +26,9 @@ pub struct Diagnostic {
     pub line: u32,
     /// An edit that fixes it.
     pub fix: Option<Edit>,
+    /// If set, it's told instead. The codes are a released type, so it has none of its own.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    habit: Option<Habit>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,7 +48,7 @@ impl serde::Serialize for Mistake {
 impl From<timeline::Diagnostic> for Diagnostic {
     fn from(diagnostic: timeline::Diagnostic) -> Self {
         let timeline::Diagnostic { problem, severity, span, line, fix } = diagnostic;
-        Self { what: What::Shared(problem), severity, span, line, fix }
+        Self { what: What::Shared(problem), severity, span, line, fix, habit: None }
     }
 }
 
@@ -53,7 +56,7 @@ impl Diagnostic {
     /// An error at this word.
     pub(super) fn new(code: Mistake, Word { text, span, line }: Word) -> Self {
         let what = What::Own { code, word: text.into() };
-        Self { what, severity: Severity::Error, span, line, fix: None }
+        Self { what, severity: Severity::Error, span, line, fix: None, habit: None }
     }
 
     /// An error that timelines have, too.
@@ -72,6 +75,11 @@ impl Diagnostic {
     /// Adds a fix that replaces the word, if it's known what was meant.
     pub(super) fn meaning(self, meant: Option<&str>) -> Self {
         Self { fix: meant.map(|text| Edit { span: self.span, text: text.to_owned() }), ..self }
+    }
+
+    /// Names the habit behind this error, if there is one. Then no fix of a single word is right.
+    pub(super) fn because(self, habit: Option<Habit>) -> Self {
+        Self { fix: self.fix.filter(|_| habit.is_none()), habit, ..self }
     }
 
     /// The code of the problem: one of [`CODES`](super::CODES), or the text of a [`timeline::Code`].
@@ -104,6 +112,9 @@ impl Diagnostic {
     }
 
     fn told(&self, lang: Lang) -> [String; 2] {
+        if let Some(habit) = self.habit {
+            return habit.told(lang);
+        }
         match &self.what {
             What::Shared(problem) => told(problem, self.severity, lang),
             What::Own { code, word } => code.told(word, lang),

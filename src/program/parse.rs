@@ -7,6 +7,7 @@ use super::{
     flow,
     mistake::Mistake,
     outline::outline,
+    punctuation,
     statement::Simple,
     unroll::{Step, unroll},
 };
@@ -64,15 +65,12 @@ impl Parsed {
 #[must_use]
 pub fn parse(text: &str) -> Parsed {
     let pieces = pieces(text);
-    let lines = lines(&pieces);
-    if let Some(too_much) = too_much(text, &lines) {
+    let mut lines = lines(&pieces);
+    // After a brace, each further line would have an error of its own.
+    let refusal = too_much(text, &lines).map(Diagnostic::from);
+    if let Some(refusal) = refusal.or_else(|| punctuation::read_over(text, &mut lines)) {
         let scene = Reader::new(text).finish(pieces, &lines);
-        return Parsed {
-            diagnostics: vec![too_much.into()],
-            scene,
-            program: None,
-            depths: Vec::new(),
-        };
+        return Parsed { diagnostics: vec![refusal], scene, program: None, depths: Vec::new() };
     }
     let Read { reader, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
     let scene = reader.finish(pieces, &lines);

@@ -4,6 +4,7 @@ use super::{
     code::{Condition, Reply},
     detect::is_colon,
     diagnostic::{Diagnostic, Failure},
+    habit::Habit,
     limits::RENEWALS_MAX,
     mistake::Mistake,
 };
@@ -11,7 +12,7 @@ use crate::{
     ids::{ClientId, LockId},
     time::Ms,
     timeline::{
-        PieceKind,
+        PieceKind, Problem,
         ast::{Action, Job, Span, Statement},
         parts::{
             ACTIONS, Cursor, Names, Word, action_reader, comparison, folded, initial, is_claim,
@@ -28,6 +29,9 @@ pub(super) const STATEMENTS: [&str; 17] = [
 
 pub(super) const CONDITIONS: [&str; 7] =
     ["granted", "denied", "accepted", "rejected", "unanswered", "empty", "value"];
+
+/// What libraries call `try acquire`.
+const TRIES: [&str; 5] = ["tryacquire", "try_acquire", "trylock", "try_lock", "setnx"];
 
 /// A statement without a block.
 pub(super) enum Simple {
@@ -51,6 +55,10 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, F
     }
     if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.second(), &["then"]) {
         return Err(Diagnostic::new(Mistake::ThenWrite, first).into());
+    }
+    if let Some(habit) = Habit::of_write(*cursor).filter(|_| first.text == "write") {
+        let name = cursor.behind_name().here();
+        return Err(Diagnostic::shared(Problem::WrongQuotes, name).because(Some(habit)).into());
     }
     let simple = if cursor.eat("stop") {
         Simple::Stop
@@ -121,14 +129,25 @@ fn no_statement(cursor: Cursor, names: &Names) -> Failure {
     }
     let (first, second) = (cursor.here(), cursor.behind_name().here());
     let goes_on = keyword(second.text, &STATEMENTS).or(keyword(second.text, &ACTIONS)).is_some();
+    let known = STATEMENTS.join(", ");
+    let unknown = Problem::UnknownAction { word: first.text.into(), known: known.as_str().into() };
+    let unknown = Diagnostic::shared(unknown, first);
     let mistake = match of_timelines(first.text) {
         Some(mistake) => mistake,
+        None if keyword(first.text, &TRIES).is_some() => {
+            return unknown.meaning(Some("try acquire")).into();
+        }
+        None if !goes_on && Habit::of_line(cursor).is_some() => {
+            return unknown.because(Habit::of_line(cursor)).into();
+        }
         None if goes_on
-            && (names.is_client(first.text) || nearest(first.text, &STATEMENTS).is_none()) =>
+            && (names.is_client(first.text)
+                || first.text == "await"
+                || nearest(first.text, &STATEMENTS).is_none()) =>
         {
             Mistake::NameInFront
         }
-        None => return cursor.unknown_action(&STATEMENTS, &STATEMENTS.join(", ")).into(),
+        None => return cursor.unknown_action(&STATEMENTS, &known).into(),
     };
     let found = Diagnostic::new(mistake, first);
     match goes_on {

@@ -10,10 +10,10 @@ use super::{
     edit::Edit,
     format::format_line,
     lex::{self, Piece, PieceKind},
-    names::{is_name, unreadable},
-    plain::{plain_piece, respell},
+    names::{as_number, is_name, unreadable},
+    plain::{note, plain_piece, respell},
     problem::Problem,
-    spelling::{folded, keyword, spells},
+    spelling::{folded, initial, keyword, spells},
     suggest::nearest,
     wanted::Wanted,
 };
@@ -140,10 +140,15 @@ impl<'t> Cursor<'t> {
     /// Takes the words in this one's span, and notes that they mean its text.
     pub(crate) fn accept<'w>(&mut self, word: Word<'w>) -> Word<'w> {
         if word.text != word.span.of(self.text) {
-            self.respelled.borrow_mut().push(Edit { span: word.span, text: word.text.to_owned() });
+            note(self.respelled, word.span, word.text);
         }
         self.take_to(word.span);
         word
+    }
+
+    /// Whether the next word is already known to mean another.
+    pub(crate) fn is_respelled(&self) -> bool {
+        self.respelled.borrow().iter().any(|edit| edit.span == self.here().span)
     }
 
     /// The rest of the line, formatted, once a copy of this cursor has parsed it.
@@ -244,6 +249,22 @@ impl<'t> Cursor<'t> {
         Ok(value)
     }
 
+    /// As [`Self::value`], where a number has only one meaning and needs no quotes.
+    pub(super) fn value_or_number(&mut self, known: &[&str]) -> Result<&'t str, Unreadable> {
+        let word = self.here();
+        if as_number(word.text).is_none() {
+            return self.value(known);
+        }
+        self.accept(Word { text: &quoted(word.text), ..word });
+        Ok(word.text)
+    }
+
+    /// Whether the next piece is a number, a sign, or in quotes.
+    pub(crate) fn is_value(&self) -> bool {
+        let is_number = matches!(initial(self.here().text), '0'..='9' | '+' | '-');
+        self.kind() == Some(PieceKind::Quoted) || self.kind() == Some(PieceKind::Word) && is_number
+    }
+
     fn missing_value(&self, word: Word, known: &[&str]) -> Unreadable {
         let is_value = self.kind() == Some(PieceKind::Word) && keyword(word.text, known).is_none();
         if !is_value {
@@ -251,7 +272,9 @@ impl<'t> Cursor<'t> {
         }
         let unquoted = Diagnostic::new(Problem::WrongQuotes, word.line, word.span);
         // In `a#b`, the comment is probably a part of the value.
-        let is_whole = lex::comment(&self.text[word.span.end as usize..]).is_none();
+        let has_comment = lex::comment(&self.text[word.span.end as usize..]).is_some();
+        // In `write Stock -1`, the word is no value at all.
+        let is_whole = !has_comment && !self.behind_name().is_value();
         unquoted.with_fix_if_any(word.span, is_whole.then(|| quoted(word.text))).into()
     }
 

@@ -67,6 +67,7 @@ use ast::{Goal, Span, Timeline};
 use cursor::{Cursor, Unreadable};
 use limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX};
 use names::Names;
+use plain::note;
 use std::cell::RefCell;
 use wanted::Wanted;
 
@@ -166,6 +167,19 @@ pub(crate) struct SourceLine {
     pub(crate) start: u32,
     pub(crate) pieces: Vec<Piece>,
     respelled: RefCell<Vec<Edit>>,
+}
+
+impl SourceLine {
+    /// Notes that the pieces in this span mean this text.
+    pub(crate) fn respell(&self, span: Span, text: &str) {
+        note(&self.respelled, span, text);
+    }
+
+    /// Hides a piece from the parser. In the plain spelling, this text takes its place.
+    pub(crate) fn read_over(&mut self, place: usize, text: &str) {
+        let piece = self.pieces.remove(place);
+        self.respell(piece.span, text);
+    }
 }
 
 pub(crate) fn lines(pieces: &[Piece]) -> Vec<SourceLine> {

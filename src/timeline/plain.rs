@@ -4,10 +4,19 @@
 //! another. Signs mean the same everywhere, and need no notes.
 
 use super::{
+    ast::Span,
     edit::Edit,
     lex::{self, Piece, PieceKind},
     spelling::folded,
 };
+use std::cell::RefCell;
+
+/// Adds an edit to those of a line, in text order.
+pub(super) fn note(edits: &RefCell<Vec<Edit>>, span: Span, text: &str) {
+    let mut edits = edits.borrow_mut();
+    let place = edits.iter().take_while(|edit| edit.span.start <= span.start).count();
+    edits.insert(place, Edit { span, text: text.to_owned() });
+}
 
 /// Joins the pieces, with `gap` after each. The edits are in text order, and each replaces whole pieces.
 pub(super) fn respell(text: &str, pieces: &[Piece], mut edits: &[Edit], gap: &str) -> String {

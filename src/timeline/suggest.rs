@@ -21,7 +21,10 @@ pub fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     let mut least = allowed + 1;
     for candidate in candidates {
         let Some(other) = letters(candidate) else { continue };
-        if other.len().abs_diff(word.len()) > allowed {
+        if other.len().abs_diff(word.len()) > allowed
+            || has_prefix(&word, &other)
+            || has_prefix(&other, &word)
+        {
             continue;
         }
         let slips = slips(&word, &other);
@@ -32,6 +35,11 @@ pub fn nearest<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     best
 }
 
+/// Whether `long` is `short` with something in front that's no slip of a finger: `ungranted`, `!empty`, `tryAcquire`.
+fn has_prefix(long: &[char], short: &[char]) -> bool {
+    long.ends_with(short) && (long.len() > short.len() + 1 || long.first() == Some(&'!'))
+}
+
 /// What an action is called here, if other tools call it `word`.
 fn synonym(word: &str) -> Option<&'static str> {
     Some(match word {
@@ -40,6 +48,7 @@ fn synonym(word: &str) -> Option<&'static str> {
         "extend" => "renew",
         "sleep" | "gc" | "stop" => "pause",
         "kill" => "crash",
+        "return" | "exit" => "stop",
         _ => return None,
     })
 }

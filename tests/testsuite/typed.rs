@@ -1,6 +1,7 @@
 //! Timelines and programs as people type them: a spelling with one possible meaning is accepted, and any other gets a
 //! message that names the cause.
 
+mod programs;
 mod retyped;
 
 use fencelab::{

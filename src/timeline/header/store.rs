@@ -134,7 +134,7 @@ impl<'t> Settings<'t> {
     ) -> Result<(), Unreadable> {
         if cursor.sees("=") {
             let equals = cursor.take();
-            let value = names.value(cursor.value(&SETTINGS)?);
+            let value = names.value(cursor.value_or_number(&SETTINGS)?);
             if self.data.iter().any(|(it, _)| *it == row) {
                 return Err(unreadable(Problem::GivenTwice { word: "=".into() }, equals));
             }

@@ -1,7 +1,7 @@
 # Numbers that are added, and values from the start.
 lock L  lease 10s  tokens from 41
-store S = 10  accepts any
-#! 10..12 wrong-quotes => store S = "10"  accepts any
+store S = ten  accepts any
+#! 10..13 wrong-quotes => store S = "ten"  accepts any
 store T =  accepts any
 #! 11..18 missing-value
 store U = "1" = "2"
