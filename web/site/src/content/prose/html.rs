@@ -10,7 +10,6 @@ use super::{
 };
 use crate::content::link;
 use html5ever::tokenizer::{EndTag, Tag as HtmlTag};
-use maud::html;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 
 const BLOCKS: &str = "blockquote caption center dd details div dl dt figcaption figure h1 h2 h3 h4 h5 h6 hr li ol p pre \
@@ -234,7 +233,7 @@ fn element(tag: &mut HtmlTag) -> Element {
     start.extend(align.map(|side| format!(" data-align=\"{}\"", side.to_lowercase())));
     for attribute in ATTRIBUTES.iter().filter(|(of, _)| *of == name).flat_map(|(_, all)| *all) {
         if let Some(value) = take(tag, attribute) {
-            let escaped = html! { (marks::filled(&value, &[])) }.into_string();
+            let escaped = marks::filled(&value, &[]).replace('&', "&amp;").replace('"', "&quot;");
             start += &format!(" {attribute}=\"{escaped}\"");
         }
     }
