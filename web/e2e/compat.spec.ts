@@ -43,8 +43,14 @@ async function wake(island: Locator): Promise<void> {
   }).toPass({ timeout: 20_000 });
 }
 
-async function expectAnswers(page: Page | FrameLocator, lesson: Lesson): Promise<void> {
-  for (const { question, right, choice, steps = [], text } of answers[lesson] as Answer[]) {
+// The answered questions that a new attempt is still asked. The others have only their own pages.
+const ON_THE_PAGE = new Set(["asleep", "close", "asked-first", "clock", "upside-down"]);
+
+// A started attempt keeps its questions. A prediction has no score, and is no part of one.
+const ofAttempt = (lesson: Lesson): Answer[] => answers[lesson].filter(({ question, kind }) => kind !== "predict" || ON_THE_PAGE.has(question));
+
+async function expectAnswers(page: Page | FrameLocator, given: Answer[]): Promise<void> {
+  for (const { question, right, choice, steps = [], text } of given) {
     await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
     const asked = page.locator(`[data-item="${question}"]`);
     await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
@@ -84,14 +90,16 @@ function spliceHost(address: string, state: object): string {
 for (const lesson of Object.keys(answers) as Lesson[]) {
   test(`${lesson}: answers in the browser's storage`, async ({ page }) => {
     await store(page, storage);
-    await page.goto(`/zh/${lesson}/`);
-    await expectAnswers(page, lesson);
+    for (const answer of answers[lesson]) {
+      await page.goto(ON_THE_PAGE.has(answer.question) ? `/zh/${lesson}/` : `/zh/embed/${lesson}/${answer.question}/`);
+      await expectAnswers(page, [answer]);
+    }
     expect(await stored(page)).toMatchObject(storage);
   });
 
   test(`${lesson}: answers and score in an LMS`, async ({ page, course }) => {
     const frame = await course.open(await lmsPage(page, lesson, scorm[lesson]), "here");
-    await expectAnswers(frame, lesson);
+    await expectAnswers(frame, ofAttempt(lesson));
 
     // The same answer again leads to the same grade.
     const { question, choice } = answers[lesson].find(({ kind }) => kind === "happened") as Answer;
@@ -106,7 +114,7 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
 
 test("answers that a SPLICE host kept", async ({ course, baseURL }) => {
   const frame = await course.open(spliceHost(`${baseURL}/en/02-timeline/`, splice["02-timeline"]));
-  await expectAnswers(frame, "02-timeline");
+  await expectAnswers(frame, ofAttempt("02-timeline"));
 });
 
 test("a progress file brings back edits, the lab's undo, and the cards to review", async ({ page }) => {
@@ -121,7 +129,8 @@ test("a progress file brings back edits, the lab's undo, and the cards to review
 
   await page.goto("/en/");
   await expect(page.locator(".mark-count")).toContainText(String(cards));
-  await expect(page.locator(".mark-answered")).toHaveCount(Object.keys(answers).length);
+  const marked = await page.locator("[data-lesson]:has(.mark-answered)").evaluateAll((all) => all.map((it) => it.getAttribute("data-lesson")));
+  expect(marked, "none of lesson 1's answered questions is on its page").toEqual(["02-timeline", "03-token"]);
 
   await page.goto("/en/02-timeline/");
   const figure = new Timeline(page, "en", "seed");
