@@ -187,8 +187,10 @@ impl Module<'_> {
         // A large function that's called once stays a function of its own. Inlined, its code is shorter, but
         // it uses other locals than similar code elsewhere, and the module compresses 5 % worse.
         let inlines = "--one-caller-inline-max-function-size=30";
+        // Copies of a generic function end up side by side, where they compress better.
+        let order = "--reorder-functions-by-name";
         run(npm_program(Tools::Site, "wasm-opt")
-            .args([level, inlines, "--strip-producers", "--strip-target-features"])
+            .args([level, inlines, order, "--strip-producers", "--strip-target-features"])
             .args(knows)
             .arg(&wasm)
             .arg("-o")
