@@ -91,7 +91,8 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
   test(`${lesson}: answers in the browser's storage`, async ({ page }) => {
     await store(page, storage);
     for (const answer of answers[lesson]) {
-      await page.goto(ON_THE_PAGE.has(answer.question) ? `/zh/${lesson}/` : `/zh/embed/${lesson}/${answer.question}/`);
+      const own = `embed/${lesson}/${answer.kind === "predict" ? "predict-" : ""}${answer.question}`;
+      await page.goto(`/zh/${ON_THE_PAGE.has(answer.question) ? lesson : own}/`);
       await expectAnswers(page, [answer]);
     }
     expect(await stored(page)).toMatchObject(storage);
