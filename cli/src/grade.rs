@@ -15,6 +15,7 @@ mod program;
 mod question;
 mod records;
 mod sql;
+mod sql_lines;
 mod start;
 mod student;
 mod submissions;
@@ -178,7 +179,7 @@ impl Exercise {
             Ok(Grade::Fail(why)) if self.start().is_same(text) => Grade::Fail(say!(lang,
                 zh: "和题目一样，没有改动。{why}",
                 en: "This is the exercise, unchanged. {why}")),
-            Ok(Grade::Fail(_)) if !self.start().can_read(text) && !self.start().resembles(text) => {
+            Ok(Grade::Fail(_) | Grade::Stopped(_)) if code::is_prose(text, self.start()) => {
                 Grade::Unread(say!(lang,
                     zh: "这段文字里没有找到代码或链接。",
                     en: "There's no code and no link in this text."))

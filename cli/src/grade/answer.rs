@@ -11,7 +11,7 @@ const LINKS_MAX: usize = 50;
 pub fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Result<String, String>> {
     let is_html = html::is_html(text);
     let plain = if is_html { html::text(text) } else { text.to_owned() };
-    if start.is_answer(&plain) {
+    if code::is_whole(&plain, start) {
         return vec![Ok(plain)];
     }
     let mut found: Vec<_> = code::pieces(&plain, start).into_iter().map(Ok).collect();
@@ -54,10 +54,10 @@ pub fn choose(
     let rank = |candidate: &Result<String, String>| match candidate {
         Ok(text) if start.words(text).is_empty() => 5,
         Ok(text) if start.is_same(text) => 3,
+        Ok(text) if code::is_prose(text, start) => 4,
         Ok(text) if start.can_read(text) => 0,
-        Ok(text) if start.resembles(text) => 1,
+        Ok(_) => 1,
         Err(_) => 2,
-        Ok(_) => 4,
     };
     if candidates.len() > 1 {
         candidates.sort_by_cached_key(rank);

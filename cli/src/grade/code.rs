@@ -1,6 +1,6 @@
 //! Finds the code in a message: between fences, or between a greeting and a signature.
 
-use super::start::Start;
+use super::{sql_lines, start::Start};
 use fencelab::program::Document;
 use std::collections::BTreeSet;
 
@@ -11,40 +11,12 @@ const BLOCKS_MAX: usize = 50;
 const DOCUMENT_WORDS: [&str; 7] =
     ["always", "client", "expect", "finally", "lock", "store", "worker"];
 
-/// Also those that we can't run: without them, it would be another answer.
-const SQL_WORDS: [&str; 22] = [
-    "alter",
-    "begin",
-    "call",
-    "commit",
-    "create",
-    "declare",
-    "delete",
-    "drop",
-    "end",
-    "insert",
-    "lock",
-    "merge",
-    "pragma",
-    "replace",
-    "rollback",
-    "savepoint",
-    "select",
-    "set",
-    "start",
-    "unlock",
-    "update",
-    "with",
-];
-
 /// The pieces of code in a text, also those with errors. None if it's all prose.
 pub fn pieces(text: &str, start: Start) -> Vec<String> {
-    if start.is_answer(text) {
-        return vec![text.to_owned()];
-    }
     let lines: Vec<&str> = text.lines().collect();
-    let blocks =
-        lines.split(|line| is_fence(line)).map(|block| without_prose(&dedent(block), start));
+    let blocks = lines
+        .split(|line| is_fence(line) || is_caption(line, start))
+        .map(|block| without_prose(&dedent(block), start));
     let blocks: Vec<String> =
         blocks.filter(|block| start.resembles(block)).take(BLOCKS_MAX).collect();
     // An explanation may quote a few lines of the answer.
@@ -67,6 +39,30 @@ pub fn pieces(text: &str, start: Start) -> Vec<String> {
         None => pieces.push(migration),
     }
     pieces
+}
+
+/// Whether a text is code from its first line to its last, and has no errors.
+pub fn is_whole(text: &str, start: Start) -> bool {
+    let lines: Vec<&str> = text.trim().lines().collect();
+    let has_no_prose = || {
+        let is_sql = sql_lines::of(&lines);
+        is_sql.first() == Some(&true) && is_sql.last() == Some(&true)
+    };
+    !start.words(text).is_empty()
+        && start.can_read(text)
+        && (matches!(start, Start::Document(_)) || has_no_prose())
+}
+
+/// Whether a text has no code, not even with errors.
+pub fn is_prose(text: &str, start: Start) -> bool {
+    !start.resembles(text) && !is_whole(text, start)
+}
+
+/// `After:` between two programs. Between two SQL statements, such a line may also join the steps of one answer.
+fn is_caption(line: &str, start: Start) -> bool {
+    let is_code = line.starts_with([' ', '\t', '#'])
+        || ["else", "if", "repeat", "worker", "workers"].contains(&&*first_word(line));
+    matches!(start, Start::Document(_)) && line.trim_end().ends_with([':', '：']) && !is_code
 }
 
 fn is_fence(line: &str) -> bool {
@@ -96,7 +92,7 @@ fn is_migration(block: &str, start: Start) -> bool {
 fn without_prose(lines: &[&str], start: Start) -> String {
     let is_code: Vec<bool> = match start {
         Start::Document(_) => document_lines(lines),
-        Start::Sql(_) => sql_lines(lines),
+        Start::Sql(_) => sql_lines::of(lines),
     };
     let first = is_code.iter().position(|is_code| *is_code).unwrap_or(lines.len());
     let end = is_code.iter().rposition(|is_code| *is_code).map_or(first, |last| last + 1);
@@ -115,22 +111,6 @@ fn document_lines(lines: &[&str]) -> Vec<bool> {
         let is_step =
             line.starts_with([' ', '\t']) || line.starts_with(|sign: char| sign.is_ascii_digit());
         is_code.push(!line.trim().is_empty() && (is_step || begins_code(line) || !has_error()));
-    }
-    is_code
-}
-
-/// For each line, whether it's SQL. A statement ends at a semicolon or, without one, at an empty line.
-fn sql_lines(lines: &[&str]) -> Vec<bool> {
-    let (mut is_code, mut is_in_statement) = (Vec::new(), false);
-    for line in lines {
-        let code = line.split("--").next().unwrap_or_default().trim();
-        let goes_on = ["and", "from", "or", "values", "where"].contains(&&*first_word(code));
-        is_in_statement |=
-            goes_on && is_code.contains(&true) || SQL_WORDS.contains(&&*first_word(code));
-        is_in_statement &= !line.trim().is_empty();
-        // Comments name the parts of a whole file.
-        is_code.push(is_in_statement || code.ends_with(';') || line.trim_start().starts_with("--"));
-        is_in_statement &= !code.ends_with(';');
     }
     is_code
 }
@@ -154,6 +134,10 @@ mod tests {
             found(format!("1. Here:\n   ~~~\n   {}", PROGRAM.replace('\n', "\n   "))),
             [PROGRAM]
         );
+        assert_eq!(
+            found(format!("Before:\nstore Other\nAfter:\n{PROGRAM}")),
+            ["store Other", PROGRAM]
+        );
         let mistyped = format!("{PROGRAM}\n  relase");
         assert_eq!(found(format!("Hi\n{mistyped}\nBye")), [mistyped], "a wrong line stays");
         assert!(found("See the file.".to_owned()).is_empty());
@@ -163,6 +147,19 @@ mod tests {
     fn sql_is_found_among_other_words() {
         let found = |text: String| pieces(&text, Start::Sql("SELECT 1"));
         assert_eq!(found(format!("Hi, here's mine:\n{UPDATE}\nThanks, I'm done")), [UPDATE]);
+        let open = UPDATE.trim_end_matches(';');
+        for around in [
+            "Update the fence, too:",
+            "With this change it's safe.",
+            "Kind regards,\nAna",
+            "谢谢老师",
+            "Select a.sql.",
+        ] {
+            assert_eq!(found(format!("{around}\n{open}\n{around}")), [open]);
+            assert!(found(around.to_owned()).is_empty());
+        }
+        let long = "UPDATE\n  t\nSET\n  a = 1\n\nWHERE id IN (\n7\n)\nRETURNING a";
+        assert_eq!(found(format!("Hi\n{long}\nBye")), [long]);
         let column = "ALTER TABLE t ADD fence int";
         let steps = format!("First:\n```sql\n{column}\n```\nThen:\n```sql\n{UPDATE}\n```");
         assert_eq!(found(steps), [format!("{column};\n{UPDATE}")]);

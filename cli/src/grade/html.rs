@@ -29,9 +29,17 @@ pub fn text(html: &str) -> String {
             _ => "",
         };
         text.push_str(mark);
+        text.push_str(&" ".repeat(indent(tag)));
         if tag.starts_with('/') || !["title", "style", "script"].contains(&&*name) {
             text.push_str(content);
         }
     }
     html_escape::decode_html_entities(&text).replace('\u{a0}', " ")
+}
+
+/// The spaces that a tag's style stands for. An editor's indent button adds 30 or 40 pixels.
+fn indent(tag: &str) -> usize {
+    let value = ["padding-left:", "margin-left:"].iter().find_map(|name| tag.split_once(name));
+    let pixels = value.and_then(|(_, rest)| rest.split_once("px")?.0.trim().parse::<u8>().ok());
+    usize::from(pixels.unwrap_or(0) / 15)
 }

@@ -11,7 +11,7 @@ use crate::files;
 use fencelab::{say, wording::Lang};
 use std::path::Path;
 
-/// Words in the heading of a column of ids, the surest first. A form's own `ID` may only count the responses.
+/// Words in the heading of a column of ids, the surest first.
 const IDS: [&[&str]; 3] = [
     &["student id", "studentid", "student number", "id number", "idnumber", "user id", "学号"],
     &["id", "identifier", "工号"],
@@ -43,7 +43,10 @@ pub fn is_list(file: &Path, text: &str) -> bool {
     let links = lines.clone().filter(|it| link::find(it).next().is_some()).count();
     // These repeat their link, or cite one.
     let is_answer = ["html", "htm", "url", "tl", "sql"].contains(&&*files::extension(file));
-    is_table(file) || !is_answer && links > 1 && links * 2 >= lines.count()
+    // Excel's "Unicode Text" has tabs, and ends in `.txt`.
+    let headings = text.lines().next().unwrap_or_default().split('\t');
+    let has_header = headings.filter(|cell| cell.len() < 40 && is_heading(cell)).count() > 1;
+    is_table(file) || !is_answer && (has_header || links > 1 && links * 2 >= lines.count())
 }
 
 /// What each record holds, except the header and the titles above it.
@@ -54,6 +57,7 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
         headings =
             records.drain(..=place).next_back().map(|header| header.cells).unwrap_or_default();
     }
+    forget_counter(&mut headings, &records);
     let handed_in = |record: &Record| {
         let (who, texts) = split(record, start, lang);
         let student = student(&headings, &record.cells).unwrap_or_else(|| Student::of(&who));
@@ -70,15 +74,37 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
 
 /// The place of the header. A line without an answer may also be a title, or a student who has handed in nothing.
 fn header(records: &[Record], start: Start) -> Option<usize> {
-    let known = [IDS.concat(), NAMES.to_vec(), OTHERS.to_vec()].concat();
     let top = records
         .iter()
         .take_while(|record| !record.cells.iter().any(|cell| holds_answer(cell, start)));
-    let counts = top.map(|record| record.cells.iter().filter(|cell| has_any(cell, &known)).count());
+    let counts = top.map(|record| record.cells.iter().filter(|cell| is_heading(cell)).count());
     let counts: Vec<usize> = counts.collect();
     let most = *counts.iter().max()?;
     let place = counts.iter().position(|count| *count == most)?;
     (most > 1 || most == 1 && place == 0).then_some(place)
+}
+
+fn is_heading(cell: &str) -> bool {
+    IDS.into_iter().chain([NAMES, OTHERS]).any(|words| has_any(cell, words))
+}
+
+/// Forgets the heading of a form's own `ID`, which only counts the responses, if each has an email address.
+fn forget_counter(headings: &mut [String], records: &[Record]) {
+    let counts = |place: usize| {
+        (1..)
+            .zip(records)
+            .all(|(number, record): (u32, _)| record.cells.get(place) == Some(&number.to_string()))
+    };
+    let counter =
+        (0..headings.len()).find(|place| has_any(&headings[*place], IDS[1]) && counts(*place));
+    // An anonymous form has a column for addresses, too, and the same word in each row.
+    let has_email = |record: &Record| {
+        let mut columns = headings.iter().zip(&record.cells);
+        columns.any(|(heading, cell)| has_any(heading, IDS[2]) && cell.contains('@'))
+    };
+    if let Some(place) = counter.filter(|_| records.iter().all(has_email)) {
+        headings[place].clear();
+    }
 }
 
 fn has_any(heading: &str, words: &[&str]) -> bool {

@@ -1,6 +1,6 @@
 //! The text that students start with. Its language says what looks like an answer.
 
-use super::text;
+use super::{sql_lines, text};
 use fencelab::program::Document;
 use fencelab_sql::Script;
 
@@ -18,9 +18,9 @@ impl<'t> Start<'t> {
         text
     }
 
-    /// The words of a text in this language, without comments.
+    /// The words of a text in this language, without comments. Those of SQL are in small letters.
     pub fn words(self, other: &str) -> Vec<Vec<String>> {
-        let script = matches!(self, Self::Sql(_)).then(|| Script::parse(other));
+        let script = matches!(self, Self::Sql(_)).then(|| Script::parse(&other.to_lowercase()));
         match script {
             Some(Ok(script)) => script.words(),
             _ => text::words(other),
@@ -43,23 +43,13 @@ impl<'t> Start<'t> {
         }
     }
 
-    /// Whether a text can be graded as it is.
-    pub fn is_answer(self, other: &str) -> bool {
-        !self.words(other).is_empty() && self.can_read(other)
-    }
-
     /// Whether a text with errors was meant to be in this language.
     pub fn resembles(self, other: &str) -> bool {
-        let lines = text::words(other);
-        let mut first_words = lines.iter().map(|words| &*words[0]);
         match self {
-            Self::Document(_) => {
-                first_words.any(|word| ["lock", "store", "worker"].contains(&word))
-            }
-            Self::Sql(_) => {
-                let words = ["alter", "begin", "create", "delete", "insert", "select", "update"];
-                first_words.any(|word| words.contains(&&*word.to_lowercase()))
-            }
+            Self::Document(_) => text::words(other)
+                .iter()
+                .any(|words| ["lock", "store", "worker"].contains(&&*words[0])),
+            Self::Sql(_) => sql_lines::has_statement(other),
         }
     }
 }

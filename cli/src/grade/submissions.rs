@@ -69,7 +69,15 @@ pub fn collect(
                 add(&mut all, one(uploads.into_iter().map(|it| it.text).collect()), 0);
                 continue;
             }
-            Content::Files(Ok(uploads)) => (students(uploads, !path.is_dir()), "/"),
+            Content::Files(Ok(uploads)) => match &uploads[..] {
+                // Google Forms zips its export.
+                [Upload { path: name, text: Ok(text) }]
+                    if !path.is_dir() && list::is_table(Path::new(&name.concat())) =>
+                {
+                    (list::read(text, start, lang), ": ")
+                }
+                _ => (students(uploads, !path.is_dir()), "/"),
+            },
             Content::Files(Err(why)) if !is_student => return Err(refuse(why)),
             Content::Text(Ok(text)) if !is_student && list::is_list(path, &text) => {
                 (list::read(&text, start, lang), ": ")

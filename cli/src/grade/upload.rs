@@ -80,6 +80,11 @@ pub fn text_up_to(
             zh: "只能读zip压缩包，.{extension}请先解压。",
             en: "Only zip archives are read. Unpack this .{extension} file first.")));
     }
+    if ["xls", "xlsx"].contains(&&*extension) {
+        return Ok(Err(say!(lang,
+            zh: "读不了.{extension}文件。如果是名单，请另存为CSV。",
+            en: "A .{extension} file can't be read. If it's a list, save it as CSV.")));
+    }
     if NO_TEXTS.contains(&&*extension) {
         return Ok(Err(say!(lang,
             zh: "读不了.{extension}文件，需要链接或纯文本。",

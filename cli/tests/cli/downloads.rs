@@ -105,6 +105,9 @@ fn moodle_has_a_folder_for_files_and_one_for_text() {
 #[test]
 fn canvas_has_all_files_side_by_side() {
     let lines = escaped(&right()).replace("  ", "&nbsp; ").replace('\n', "</p>\n<p>");
+    let indented = format!("<p>{}", escaped(&right()).replace('\n', "<p>"))
+        .replace("<p>    ", "<p style=\"padding-left: 80px;\">")
+        .replace("<p>  ", "<p style=\"padding-left: 40px;\">");
     let download = zip(&[
         ("submissions/ana_21_901_stock.tl", &right()),
         ("submissions/ana_21_902_screenshot.png", &b"\x89PNG"),
@@ -112,10 +115,14 @@ fn canvas_has_all_files_side_by_side() {
             "submissions/bo_LATE_22_text.html",
             &html(&format!("<h1>lock homework: Bo</h1><p>{lines}</p>")),
         ),
+        ("submissions/di_24_text.html", &html(&indented)),
         ("submissions/cy_23_903_a.tl", &right()),
         ("submissions/cy_23_904_b.tl", &wrong()),
     ]);
-    assert_eq!(scores(STOCK, "canvas.zip", download).0, ["21,ana,1", "22,bo,1", "23,cy,0"]);
+    assert_eq!(
+        scores(STOCK, "canvas.zip", download).0,
+        ["21,ana,1", "22,bo,1", "23,cy,0", "24,di,1"]
+    );
 }
 
 #[test]
@@ -161,13 +168,26 @@ fn sql_is_found_in_a_download_and_in_a_list() {
     let fix = "ALTER TABLE product ADD f int DEFAULT 0; UPDATE product SET price = :price, f = :token \
                WHERE id = :id AND f <= :token;";
     let page = html(&format!(
-        "<h1>HW: Ana</h1><p>Here's mine:</p><pre>{}</pre><p>Thanks</p>",
+        "<h1>Update prices: Ana</h1><p>Here's mine:</p><pre>{}</pre><p>Thanks</p>",
         fix.replace('<', "&lt;")
     ));
-    let download =
-        zip(&[("ana_21_text.html", &page), ("bo_22_901_a.md", &format!("```sql\n{fix}\n```"))]);
+    let download = zip(&[
+        ("ana_21_text.html", &page),
+        ("ana_21_902_a.sql", &fix.to_lowercase()),
+        ("ana_21_903_note.txt", &"Update: sorry, late."),
+        ("bo_22_901_a.md", &format!("```sql\n{fix}\n```")),
+    ]);
     assert_eq!(scores(exercise, "sql.zip", download).0, ["21,ana,1", "22,bo,1"]);
-    assert_eq!(scores(exercise, "sql.csv", format!("id,sql\n41,\"{fix}\"\n")).0, ["41,,1"]);
+    let anonymous = format!("Id,Email,Answer\n1,anonymous,\"{fix}\"\n2,anonymous,\n");
+    assert_eq!(scores(exercise, "anonymous.csv", anonymous).0, ["1,,1", "2,,"]);
+    let form = format!("Id,Email,Answer,Remark\n1,bo@example.org,\"{fix}\",Update was hard\n");
+    for (name, content) in [
+        ("sql.csv", form.clone().into_bytes()),
+        ("form.zip", zip(&[("form.csv", &form)])),
+        ("tabs.txt", format!("Email\tAnswer\nbo@example.org\t{fix}\n").into_bytes()),
+    ] {
+        assert_eq!(scores(exercise, name, content).0, ["bo@example.org,,1"], "{name}");
+    }
 }
 
 #[test]
