@@ -132,14 +132,13 @@ fn no_statement(cursor: Cursor, names: &Names) -> Failure {
     let known = STATEMENTS.join(", ");
     let unknown = Problem::UnknownAction { word: first.text.into(), known: known.as_str().into() };
     let unknown = Diagnostic::shared(unknown, first);
+    let habit = Habit::of_line(cursor);
     let mistake = match of_timelines(first.text) {
         Some(mistake) => mistake,
         None if keyword(first.text, &TRIES).is_some() => {
             return unknown.meaning(Some("try acquire")).into();
         }
-        None if !goes_on && Habit::of_line(cursor).is_some() => {
-            return unknown.because(Habit::of_line(cursor)).into();
-        }
+        None if !goes_on && habit.is_some() => return unknown.because(habit).into(),
         None if goes_on
             && (names.is_client(first.text)
                 || first.text == "await"

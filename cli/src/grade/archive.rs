@@ -107,10 +107,10 @@ fn open<R: Read + Seek>(
     limit: Limit,
     lang: Lang,
 ) -> Result<ZipArchive<R>, String> {
-    let archive = ZipArchive::new(reader).map_err(|_| is_damaged(lang))?;
+    let archive = ZipArchive::new(reader).map_err(|_| damaged_message(lang))?;
     let mut declared = Used { entries: archive.len(), bytes: 0 };
     for index in 0..archive.len() {
-        let entry = archive.by_index_data(index).map_err(|_| is_damaged(lang))?;
+        let entry = archive.by_index_data(index).map_err(|_| damaged_message(lang))?;
         if entry.encrypted() {
             return Err(say!(lang,
                 zh: "压缩包有密码，请先解压。",
@@ -133,7 +133,7 @@ fn uploads<R: Read + Seek>(
 ) -> Result<Vec<Upload>, String> {
     let mut all = Vec::new();
     for index in 0..archive.len() {
-        let entry = archive.by_index(index).map_err(|_| is_damaged(lang))?;
+        let entry = archive.by_index(index).map_err(|_| damaged_message(lang))?;
         let name = name_of(&entry);
         let parts = name.split(['/', '\\']).filter(|part| !["", ".", ".."].contains(part));
         let has_junk = parts.clone().any(upload::is_junk);
@@ -144,10 +144,10 @@ fn uploads<R: Read + Seek>(
         if has_junk || entry.is_dir() {
             all.push(Upload::folder(&path));
         } else if entry.is_symlink() {
-            all.push(Upload { path, text: Err(upload::is_special(lang)) });
+            all.push(Upload { path, text: Err(upload::special_file_message(lang)) });
         } else if !upload::is_zip(&name) {
-            let text =
-                upload::text(&name, entry.take(size + 1), lang).map_err(|_| is_damaged(lang))?;
+            let text = upload::text(&name, entry.take(size + 1), lang)
+                .map_err(|_| damaged_message(lang))?;
             all.push(Upload { path, text });
         } else if let Err(why) =
             Used::default().add(Used { entries: 0, bytes: size }, STUDENT, lang)
@@ -155,7 +155,7 @@ fn uploads<R: Read + Seek>(
             all.push(Upload { path, text: Err(why) });
         } else {
             let mut bytes = Vec::new();
-            entry.take(size + 1).read_to_end(&mut bytes).map_err(|_| is_damaged(lang))?;
+            entry.take(size + 1).read_to_end(&mut bytes).map_err(|_| damaged_message(lang))?;
             all.extend(unpack(&path, bytes)?);
         }
     }
@@ -169,7 +169,7 @@ fn name_of<R: Read>(entry: &ZipFile<R>) -> String {
     name.unwrap_or_else(|| entry.name().unwrap_or(String::from_utf8_lossy(raw)).into_owned())
 }
 
-fn is_damaged(lang: Lang) -> String {
+fn damaged_message(lang: Lang) -> String {
     say!(lang,
         zh: "压缩包已损坏，或者用了不支持的压缩方式。请重新下载，或者先解压。",
         en: "The zip is damaged, or uses a compression that we can't read. Download it again, or unpack it first.")

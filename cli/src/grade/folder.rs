@@ -47,7 +47,7 @@ impl Walk<'_> {
         }
         let name = entry.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let path = [folders, std::slice::from_ref(&name)].concat();
-        let unreadable = |error| upload::cannot_be_read(&files::reason(&error, lang), lang);
+        let unreadable = |error| upload::io_error_message(&error, lang);
         let text = match entry.symlink_metadata() {
             Ok(kind) if kind.is_dir() => match entries(entry, lang) {
                 Ok(inner) => {
@@ -56,7 +56,7 @@ impl Walk<'_> {
                 }
                 Err(why) => Err(why),
             },
-            Ok(kind) if !kind.is_file() => Err(upload::is_special(lang)),
+            Ok(kind) if !kind.is_file() => Err(upload::special_file_message(lang)),
             _ if self.is_own(entry) => return Ok(()),
             _ => match File::open(entry) {
                 Ok(file) if upload::is_zip(&name) => {

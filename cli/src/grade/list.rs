@@ -33,7 +33,7 @@ const OTHERS: &[&str] = &[
     "网址",
 ];
 
-pub fn is_table(file: &Path) -> bool {
+pub fn is_csv_or_tsv(file: &Path) -> bool {
     ["csv", "tsv"].contains(&&*files::extension(file))
 }
 
@@ -46,7 +46,7 @@ pub fn is_list(file: &Path, text: &str) -> bool {
     // Excel's "Unicode Text" has tabs, and ends in `.txt`.
     let headings = text.lines().next().unwrap_or_default().split('\t');
     let has_header = headings.filter(|cell| cell.len() < 40 && is_heading(cell)).count() > 1;
-    is_table(file) || !is_answer && (has_header || links > 1 && links * 2 >= lines.count())
+    is_csv_or_tsv(file) || !is_answer && (has_header || links > 1 && links * 2 >= lines.count())
 }
 
 /// What each record holds, except the header and the titles above it.

@@ -72,7 +72,7 @@ pub fn collect(
             Content::Files(Ok(uploads)) => match &uploads[..] {
                 // Google Forms zips its export.
                 [Upload { path: name, text: Ok(text) }]
-                    if !path.is_dir() && list::is_table(Path::new(&name.concat())) =>
+                    if !path.is_dir() && list::is_csv_or_tsv(Path::new(&name.concat())) =>
                 {
                     (list::read(text, start, lang), ": ")
                 }
@@ -129,7 +129,7 @@ enum Content {
 
 fn read(path: &Path, own: &[&Path], lang: Lang) -> Content {
     let name = path.to_string_lossy();
-    let unreadable = |error: io::Error| upload::cannot_be_read(&files::reason(&error, lang), lang);
+    let unreadable = |error: io::Error| upload::io_error_message(&error, lang);
     if path.is_dir() {
         return Content::Files(folder::uploads(path, own, lang));
     }
@@ -137,7 +137,7 @@ fn read(path: &Path, own: &[&Path], lang: Lang) -> Content {
         let file = File::open(path).map_err(unreadable);
         return Content::Files(file.and_then(|file| archive::of_class(BufReader::new(file), lang)));
     }
-    let size_max = if list::is_table(path) { LIST_BYTES_MAX } else { TEXT_BYTES_MAX };
+    let size_max = if list::is_csv_or_tsv(path) { LIST_BYTES_MAX } else { TEXT_BYTES_MAX };
     let text = if files::is_standard_input(path) {
         upload::text(&name, io::stdin().lock(), lang)
     } else {

@@ -102,16 +102,20 @@ pub fn text_up_to(
             Err(say!(lang, zh: "这不是文本文件。", en: "This isn't a text file."))
         }
         Ok(text) => Ok(unix(&text)),
-        Err(why) => Err(cannot_be_read(&why, lang)),
+        Err(why) => Err(unreadable_message(&why, lang)),
     })
 }
 
-pub fn cannot_be_read(why: &str, lang: Lang) -> String {
+pub fn io_error_message(error: &io::Error, lang: Lang) -> String {
+    unreadable_message(&files::reason(error, lang), lang)
+}
+
+fn unreadable_message(why: &str, lang: Lang) -> String {
     say!(lang, zh: "文件读不了：{why}。", en: "The file can't be read: {why}.")
 }
 
 /// A symbolic link could lead to somebody else's answer, and a pipe may never end.
-pub fn is_special(lang: Lang) -> String {
+pub fn special_file_message(lang: Lang) -> String {
     say!(lang,
         zh: "这是符号链接或特殊文件，没有读取。",
         en: "This is a symbolic link or a special file, so it wasn't read.")

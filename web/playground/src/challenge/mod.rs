@@ -16,6 +16,7 @@ use crate::ui::{
     listing,
     note::note,
     onward::Onward,
+    props::IslandProps,
     share::{announce_answer, tell},
     spans::with_code,
     stars::Stars,
@@ -30,7 +31,6 @@ use fencelab_lesson::{
     level::{progress_key, question_id},
 };
 use state::{Act, Stage, State};
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -68,18 +68,8 @@ impl ChallengeData {
     }
 }
 
-/// The properties of a challenge. They never change, so comparing pointers is enough.
-#[derive(Clone, Properties)]
-pub struct ChallengeProps {
-    /// The content.
-    pub data: Rc<ChallengeData>,
-}
-
-impl PartialEq for ChallengeProps {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.data, &other.data)
-    }
-}
+/// The properties of a challenge.
+pub type ChallengeProps = IslandProps<ChallengeData>;
 
 /// What each part of the view needs.
 struct Parts<'a> {

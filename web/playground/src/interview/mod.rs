@@ -6,7 +6,7 @@ pub mod props;
 mod state;
 
 use crate::ui::{
-    cards, list::each, note::note, share::tell, spans::with_code, storage,
+    cards, list::each, note::note, props::IslandProps, share::tell, spans::with_code, storage,
     translatable::translatable, words::words,
 };
 use fencelab::{say, wording::Lang};
@@ -37,18 +37,8 @@ impl InterviewData {
     }
 }
 
-/// The properties of the interview. They never change, so comparing pointers is enough.
-#[derive(Clone, Properties)]
-pub struct InterviewProps {
-    /// The content.
-    pub data: Rc<InterviewData>,
-}
-
-impl PartialEq for InterviewProps {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.data, &other.data)
-    }
-}
+/// The properties of the interview.
+pub type InterviewProps = IslandProps<InterviewData>;
 
 /// What each screen needs.
 struct Parts<'a> {

@@ -29,6 +29,7 @@ use crate::{
         list::each,
         note::note,
         onward::Onward,
+        props::IslandProps,
         share::{announce_answer, tell},
         stars::Stars,
         storage,
@@ -70,18 +71,8 @@ pub struct LevelData {
     pub still: bool,
 }
 
-/// The properties of a level. They never change, so comparing pointers is enough.
-#[derive(Clone, Properties)]
-pub struct LevelProps {
-    /// The content.
-    pub data: Rc<LevelData>,
-}
-
-impl PartialEq for LevelProps {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.data, &other.data)
-    }
-}
+/// The properties of a level.
+pub type LevelProps = IslandProps<LevelData>;
 
 /// What each part of the view needs.
 struct Parts<'a> {

@@ -9,6 +9,7 @@ pub mod markup;
 pub mod note;
 pub mod onward;
 pub mod phrases;
+pub mod props;
 pub mod share;
 pub mod spans;
 pub mod stars;
