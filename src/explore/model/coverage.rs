@@ -3,21 +3,23 @@
 use super::moves::{Kind, Move};
 use crate::{
     explore::scenario::Scenario,
+    order,
     sim::{Event, EventKind},
 };
-use std::collections::BTreeSet;
 
 #[derive(Default)]
 pub(crate) struct Coverage {
     /// The lines of the text that some order has run.
-    reached: BTreeSet<u32>,
+    reached: Vec<u32>,
     has_accepted_write: bool,
 }
 
 impl Coverage {
     pub(super) fn note(&mut self, scenario: &Scenario, made: Move, events: &[Event]) {
-        if let (Kind::Step, Some(step)) = (made.kind, made.step) {
-            self.reached.insert(scenario.steps[step].line);
+        if let (Kind::Step, Some(step)) = (made.kind, made.step)
+            && !self.has_reached(scenario.steps[step].line)
+        {
+            self.reached.push(scenario.steps[step].line);
         }
         let is_accepted = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
         self.has_accepted_write |= events.iter().any(is_accepted);
@@ -33,12 +35,15 @@ impl Coverage {
             return Vec::new();
         }
         let steps = &scenario.steps[..scenario.own_steps];
-        let all: BTreeSet<u32> = steps.iter().map(|step| step.line).collect();
-        all.difference(&self.reached_by_any_twin(scenario)).copied().collect()
+        let reached = self.reached_by_any_twin(scenario);
+        let mut lines: Vec<u32> = steps.iter().map(|step| step.line).collect();
+        lines.retain(|line| !reached.contains(line));
+        order::unique(&mut lines, |line| (*line).into());
+        lines
     }
 
     /// The search starts workers that do the same in one order only, so each could reach what another has.
-    fn reached_by_any_twin(&self, scenario: &Scenario) -> BTreeSet<u32> {
+    fn reached_by_any_twin(&self, scenario: &Scenario) -> Vec<u32> {
         let mut pairs = Vec::new();
         for script in &scenario.scripts {
             let Some(twin) = script.twin else { continue };

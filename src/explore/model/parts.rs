@@ -8,6 +8,7 @@ use crate::{
     },
     ids::LockId,
     lease::LockImage,
+    order,
     program::{Op, RunningWorker},
     sim::{ClientPart, EventId, LockPart, StorePart, Task},
     time::Ms,
@@ -152,12 +153,16 @@ impl Actor {
     /// Brings it into the one form that all equal actors have.
     pub(super) fn settle(&mut self, Rules { scenario, options, reductions, .. }: Rules) {
         let job = |task: &Pending| match *task {
-            Task::EndJob { line, .. } => Some((line, false)),
-            Task::RenewForJob(line) => Some((line, true)),
+            Task::EndJob { line, .. } => Some((line, 0)),
+            Task::RenewForJob(line) => Some((line, 1)),
             _ => None,
         };
         self.pending.retain(|task| job(task).is_none_or(|(line, _)| self.client.works_on(line)));
-        self.pending.sort_by_key(job);
+        let place = |task: &Pending| job(task).map_or(0, |(line, rank)| 1 + 2 * line as u64 + rank);
+        // Sorting allocates, and this runs for each move.
+        if !self.pending.is_sorted_by_key(place) {
+            order::by_key(&mut self.pending, place);
+        }
         let asked =
             |step: usize| scenario.steps[step].acquires().map(|it| scenario.timeline.whole(it));
         self.queued.retain(|step| asked(*step).is_some_and(|lock| self.client.waits_for(lock)));

@@ -192,7 +192,7 @@ impl Reader<'_> {
     }
 
     fn code(&mut self, mut timed: Vec<Timed>) -> Vec<Op> {
-        timed.sort_by_key(|it| order::pair(it.begun.0.0, it.begun.1.0));
+        order::by_key(&mut timed, |it| order::pair(it.begun.0.0, it.begun.1.0));
         for (at, it) in timed.iter().enumerate() {
             let Op::Do(index) = it.op else { continue };
             for index in [&self.steps[index].implied[..], &[index]].concat() {
