@@ -2,17 +2,13 @@
 
 mod answer;
 mod archive;
-mod assignment;
 mod code;
 mod encoding;
 mod folder;
 mod html;
-mod level;
 mod link;
 mod list;
 mod output;
-mod program;
-mod question;
 mod records;
 mod sql;
 mod sql_lines;
@@ -20,18 +16,16 @@ mod start;
 mod student;
 mod submissions;
 mod table;
-mod text;
-mod timeline;
-mod unlocked;
 mod upload;
-mod work;
 
 use crate::{Answer, UNMET, check, explore, files};
-use assignment::Assignment;
 use fencelab::{program::Document, say, wording::Lang};
-use fencelab_lesson::ItemView;
+use fencelab_lesson::{
+    ItemView,
+    grader::{Assignment, Outcome, first_error},
+    holds,
+};
 use fencelab_site::LevelExercise;
-use level::LevelRules;
 use sql::SqlAssignment;
 use start::Start;
 use std::{
@@ -79,6 +73,16 @@ enum Grade {
     Stopped(String),
 }
 
+impl From<Outcome> for Grade {
+    fn from(outcome: Outcome) -> Self {
+        match outcome {
+            Outcome::Pass(why) => Self::Pass(why),
+            Outcome::Fail(why) => Self::Fail(why),
+            Outcome::Stopped(why) => Self::Stopped(why),
+        }
+    }
+}
+
 /// What students were asked to do.
 enum Exercise {
     Question(Box<ItemView>),
@@ -105,7 +109,10 @@ impl Exercise {
             Some(item) => {
                 let item = item.map_err(|problem| check::list(&[problem], lang))?;
                 as_on_its_page()?;
-                Self::Question(Box::new(question::checked(&item, lang).map_err(refuse)?))
+                let item = item.in_lang(lang);
+                holds(&item.timeline, &item.goal)
+                    .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
+                Self::Question(Box::new(item))
             }
             None if fencelab_site::is_level_file(path) => {
                 let level = fencelab_site::level_exercise(path)
@@ -116,11 +123,8 @@ impl Exercise {
                         Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
                     }
                     LevelExercise::Review(level, result) => {
-                        let text = &level.versions[0].program;
-                        let mut assignment =
-                            Assignment::new(text, &[], explorer, lang).map_err(refuse)?;
-                        assignment.level = Some(LevelRules { level, result });
-                        Self::File(Box::new(assignment))
+                        let assignment = Assignment::of_level(level, result, explorer, lang);
+                        Self::File(Box::new(assignment.map_err(refuse)?))
                     }
                 }
             }
@@ -152,19 +156,19 @@ impl Exercise {
     fn start(&self) -> Start<'_> {
         match self {
             Self::Question(item) => Start::Document(&item.timeline),
-            Self::File(assignment) => Start::Document(assignment.document.parsed.text()),
+            Self::File(assignment) => Start::Document(assignment.text()),
             Self::Sql(assignment) => Start::Sql(&assignment.text),
         }
     }
 
     fn judge(&self, text: &str, lang: Lang) -> Grade {
-        let if_readable = |grade: &dyn Fn(&Document) -> Grade| {
+        let if_readable = |grade: &dyn Fn(&Document) -> Outcome| {
             let document = Document::parse(text);
-            first_error(&document, lang).map_or_else(|| grade(&document), Grade::Fail)
+            first_error(&document, lang).map_or_else(|| grade(&document).into(), Grade::Fail)
         };
         match self {
-            Self::Question(item) => if_readable(&|answer| question::grade(item, answer, lang)),
-            Self::File(assignment) => if_readable(&|answer| assignment.grade(answer, lang)),
+            Self::Question(item) => if_readable(&|answer| item.outcome(answer, lang)),
+            Self::File(assignment) => if_readable(&|answer| assignment.outcome(answer, lang)),
             Self::Sql(assignment) => assignment.grade(text, lang),
         }
     }
@@ -251,11 +255,4 @@ fn in_parallel<'t>(
         }
     });
     slots.into_iter().filter_map(|(text, slot)| Some((text, slot.into_inner()?))).collect()
-}
-
-/// The first error of a text, with its line.
-fn first_error(document: &Document, lang: Lang) -> Option<String> {
-    let error = document.errors().next()?;
-    let (line, what) = (error.line + 1, error.message(lang));
-    Some(say!(lang, zh: "第{line}行读不懂：{what}", en: "Line {line} can't be read: {what}"))
 }

@@ -1,6 +1,6 @@
 //! Takes a student's answer out of what they handed in: code or a link, among other words or in HTML.
 
-use super::{Grade, code, html, link, start::Start, text::unix};
+use super::{Grade, code, encoding::unix, html, link, start::Start};
 use fencelab::{say, wording::Lang};
 use std::collections::BTreeSet;
 
@@ -52,7 +52,7 @@ pub fn choose(
 ) -> Result<String, Grade> {
     // Notes, screenshots and a copy of the exercise may come with an answer.
     let rank = |candidate: &Result<String, String>| match candidate {
-        Ok(text) if start.words(text).is_empty() => 5,
+        Ok(text) if start.statements(text).is_empty() => 5,
         Ok(text) if start.is_same(text) => 3,
         Ok(text) if code::is_prose(text, start) => 4,
         Ok(text) if start.can_read(text) => 0,
@@ -62,7 +62,7 @@ pub fn choose(
     if candidates.len() > 1 {
         candidates.sort_by_cached_key(rank);
         let answers = candidates.iter().take_while(|it| rank(it) == 0).flatten();
-        let count = answers.map(|it| start.words(it)).collect::<BTreeSet<_>>().len();
+        let count = answers.map(|it| start.statements(it)).collect::<BTreeSet<_>>().len();
         if count > 1 {
             return Err(Grade::Fail(say!(lang,
                 zh: "这里有{count}份不同的答案。只留一份，再评一次。",
@@ -70,7 +70,7 @@ pub fn choose(
         }
     }
     match candidates.into_iter().next() {
-        Some(Ok(text)) if !start.words(&text).is_empty() => Ok(text),
+        Some(Ok(text)) if !start.statements(&text).is_empty() => Ok(text),
         Some(Err(why)) => Err(Grade::Unread(why)),
         _ => Err(Grade::Unread(say!(lang, zh: "作业是空的。", en: "The submission is empty."))),
     }

@@ -21,8 +21,8 @@ pub fn pieces(text: &str, start: Start) -> Vec<String> {
         blocks.filter(|block| start.resembles(block)).take(BLOCKS_MAX).collect();
     // An explanation may quote a few lines of the answer.
     let words: Vec<_> =
-        blocks.iter().map(|block| BTreeSet::from_iter(start.words(block))).collect();
-    let is_quote = |own: &BTreeSet<Vec<String>>| {
+        blocks.iter().map(|block| BTreeSet::from_iter(start.statements(block))).collect();
+    let is_quote = |own: &BTreeSet<String>| {
         words.iter().any(|other| other.len() > 2 * own.len() && own.is_subset(other))
     };
     let (mut pieces, mut migration) = (Vec::new(), String::new());
@@ -48,7 +48,7 @@ pub fn is_whole(text: &str, start: Start) -> bool {
         let is_sql = sql_lines::of(&lines);
         is_sql.first() == Some(&true) && is_sql.last() == Some(&true)
     };
-    !start.words(text).is_empty()
+    !start.statements(text).is_empty()
         && start.can_read(text)
         && (matches!(start, Start::Document(_)) || has_no_prose())
 }

@@ -25,6 +25,11 @@ pub fn chinese(bytes: &[u8]) -> Option<String> {
     has_common_character.then(|| text.into_owned())
 }
 
+/// A text as a browser's text field has it, which is what the page grades.
+pub fn unix(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

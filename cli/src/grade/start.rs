@@ -1,7 +1,8 @@
 //! The text that students start with. Its language says what looks like an answer.
 
-use super::{sql_lines, text};
+use super::sql_lines;
 use fencelab::program::Document;
+use fencelab_lesson::meanings;
 use fencelab_sql::Script;
 
 /// The exercise's text.
@@ -18,21 +19,20 @@ impl<'t> Start<'t> {
         text
     }
 
-    /// The words of a text in this language, without comments. Those of SQL are in small letters.
-    pub fn words(self, other: &str) -> Vec<Vec<String>> {
+    /// The statements of a text in this language, in plain spelling and without comments.
+    pub fn statements(self, other: &str) -> Vec<String> {
         let script = matches!(self, Self::Sql(_)).then(|| Script::parse(&other.to_lowercase()));
         match script {
-            Some(Ok(script)) => script.words(),
-            _ => text::words(other),
+            Some(Ok(script)) => script.words().iter().map(|words| words.join(" ")).collect(),
+            _ => meanings(other),
         }
     }
 
     /// Whether a text differs from this one only in spacing and comments.
     pub fn is_same(self, other: &str) -> bool {
-        match self {
-            Self::Document(start) => text::is_same(other, start),
-            Self::Sql(start) => self.words(other) == self.words(start),
-        }
+        let is_sql = matches!(self, Self::Sql(_));
+        self.statements(other) == self.statements(self.text())
+            && (is_sql || indents(other) == indents(self.text()))
     }
 
     /// Whether a text is in this language, and has no errors.
@@ -46,10 +46,17 @@ impl<'t> Start<'t> {
     /// Whether a text with errors was meant to be in this language.
     pub fn resembles(self, other: &str) -> bool {
         match self {
-            Self::Document(_) => text::words(other)
-                .iter()
-                .any(|words| ["lock", "store", "worker"].contains(&&*words[0])),
+            Self::Document(_) => meanings(other).iter().any(|line| {
+                ["lock", "store", "worker"].contains(&line.split(' ').next().unwrap_or_default())
+            }),
             Self::Sql(_) => sql_lines::has_statement(other),
         }
     }
+}
+
+/// A program's indentation has a meaning, and formatting keeps that.
+fn indents(text: &str) -> Vec<usize> {
+    let formatted = Document::format(text);
+    let lines = formatted.lines().filter(|line| !meanings(line).is_empty());
+    lines.map(|line| line.len() - line.trim_start().len()).collect()
 }

@@ -1,6 +1,11 @@
 //! The table of grades: CSV in which no cell is a formula.
 
-use super::{Grade, encoding, records, student::Student, text::unix};
+use super::{
+    Grade,
+    encoding::{self, unix},
+    records,
+    student::Student,
+};
 use fencelab::{printable::visible, wording::Lang};
 use std::{fs, path::Path};
 

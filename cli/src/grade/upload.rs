@@ -1,6 +1,6 @@
 //! A file that a student has handed in, from a folder or a zip.
 
-use super::{encoding, text::unix};
+use super::encoding::{self, unix};
 use crate::files;
 use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::{

@@ -1,16 +1,22 @@
 //! Checks a quiz by running it: exactly one right answer, and a timeline that refutes each wrong
 //! one.
 
-pub mod orders;
-
 use super::{
-    grade::{holds, says_holds},
+    claim::{final_claims, holds},
+    grader::{
+        Objection,
+        orders::{Unproved, unproved},
+    },
     lines::lines,
-    objection::Objection,
     quiz::{Change, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Task},
     words::Words,
 };
-use fencelab::{say, timeline::parse, wording::Lang};
+use fencelab::{
+    explore::{Explorer, Options},
+    say,
+    timeline::parse,
+    wording::{self, Lang},
+};
 use std::ops::RangeInclusive;
 
 /// The kinds of problems in a quiz.
@@ -253,15 +259,19 @@ impl Problems<'_> {
     }
 
     fn orders(&mut self, path: &str, timeline: &str, claim: &str) {
-        // Most claims are about one run.
-        if !says_holds(timeline, claim) {
+        let explorer = Explorer::new(Options::default());
+        let Some(found) = unproved(timeline, &final_claims(timeline, claim), explorer) else {
             return;
-        }
-        if let Some((code, what)) =
-            orders::unproved(timeline, claim, fencelab::explore::Options::default())
-        {
-            self.add(code, path, &what);
-        }
+        };
+        let code = match found {
+            Unproved::Happens(_) => ProblemCode::InOneOrderOnly,
+            Unproved::Stopped(..) => ProblemCode::Unexplored,
+        };
+        self.add(
+            code,
+            path,
+            &Words::of(|lang| wording::property(found.property(), lang).to_owned()),
+        );
     }
 
     fn order(&mut self, path: &str, item: &Item, order: &Order) {

@@ -69,7 +69,7 @@ impl Drag {
         match self.kind {
             HandleKind::Start => from.statement() == to.statement(),
             _ => {
-                from.text.split(' ').next() == to.text.split(' ').next()
+                from.meaning.split(' ').next() == to.meaning.split(' ').next()
                     && from.untimed() == to.untimed()
             }
         }
@@ -106,7 +106,7 @@ impl<T> Controls<T> {
         self.versions.len() > 1 && self.versions.iter().all(|it| it.drag.is_none())
     }
 
-    /// Which version a text is, apart from spacing, comments and the dragged number; and that number's place in this text.
+    /// Which version a text is, apart from spacing, comments, expectations and the dragged number; and that number's place in this text.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<(usize, Option<Drag>)> {
         let own = lines(text);
@@ -130,7 +130,7 @@ fn without(lines: &[Bare], number: Option<u32>) -> impl Iterator<Item = &str> {
     // An `expect` line changes nothing in a run.
     let counts =
         move |line: &&Bare| Some(line.number) != number && !line.text.starts_with("expect ");
-    lines.iter().filter(counts).map(|line| &*line.text)
+    lines.iter().filter(counts).map(|line| &*line.meaning)
 }
 
 fn handles_of(text: &str) -> Vec<Handle> {

@@ -3,17 +3,17 @@
 
 pub mod challenge;
 mod check;
+mod claim;
 mod colours;
 mod comment;
 mod controls;
 mod denied;
 mod fact;
-mod grade;
+pub mod grader;
 mod hint;
 pub mod interview;
 pub mod level;
 mod lines;
-mod objection;
 mod phrases;
 mod quiz;
 mod review;
@@ -22,15 +22,15 @@ mod view;
 mod words;
 
 pub use check::{Problem, ProblemCode, check};
+pub use claim::{ClaimError, holds};
 pub use colours::{ColouredLine, Colours};
 pub use comment::comment_start;
 pub use controls::{Controls, Drag, Dragged, Offer, Version, axis_end, plan};
 pub use denied::denied_writes;
 pub use fact::{fact, handle};
-pub use grade::{ClaimError, Goal, Grade, holds};
+pub use grader::{Goal, Grade, Objection};
 pub use hint::Hint;
-pub use lines::lines_changed;
-pub use objection::Objection;
+pub use lines::{lines_changed, meanings};
 pub use phrases::phrases;
 pub use quiz::{
     Change, ChangeKind, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Step, Task,

@@ -1,8 +1,13 @@
 //! Compares lines of timelines by their words, ignoring spelling, spacing and comments.
 
 use fencelab::{
+    ids::StoreId,
     time::Ms,
-    timeline::{PieceKind, parse, with_plain_line_ends},
+    timeline::{
+        Parsed, Piece, PieceKind,
+        ast::{Claim, Line, Span},
+        parse,
+    },
 };
 
 /// A line that isn't empty, without its comment, and with single spaces.
@@ -12,27 +17,24 @@ pub struct Bare {
     pub number: u32,
     /// Its text, in plain spelling.
     pub text: String,
+    /// What it does in a run: its text without what it expects behind an arrow, but with the writes that this implies.
+    pub meaning: String,
     /// As it was typed, since an author may quote it that way.
     typed: String,
 }
 
 impl Bare {
-    /// Its text without its time or label.
+    /// Its meaning without its time or label.
     pub fn statement(&self) -> &str {
         let is_label = |word: &str| {
             word.strip_prefix(['t', '+'])
                 .unwrap_or(word)
                 .starts_with(|it: char| it.is_ascii_digit())
         };
-        self.text
+        self.meaning
             .split_once(' ')
             .filter(|(first, _)| is_label(first))
-            .map_or(&self.text, |(_, rest)| rest)
-    }
-
-    /// Who does what: the first two words of its statement.
-    pub fn topic(&self) -> impl Iterator<Item = &str> {
-        self.statement().split(' ').take(2)
+            .map_or(&self.meaning, |(_, rest)| rest)
     }
 
     /// Its statement without any times and lengths.
@@ -43,10 +45,10 @@ impl Bare {
 
     /// Whether it starts with these words, with or without its time or label.
     pub fn begins(&self, with: &str) -> bool {
-        let with = spaced(with);
+        let with = spaced(&parse(with).pieces, with);
         let begins = |text: &str| {
             let rest = text.strip_prefix(with.as_str());
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ',']))
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ',', ':']))
         };
         let fits = |text: &str| begins(text) || text.split_once(' ').is_some_and(|it| begins(it.1));
         !with.is_empty() && (fits(&self.text) || fits(&self.typed))
@@ -55,18 +57,47 @@ impl Bare {
 
 /// All lines of a text that hold more than a comment.
 pub fn lines(text: &str) -> Vec<Bare> {
-    let (plain, typed) = (parse(text).plain_text(), with_plain_line_ends(text));
-    let numbered = (0..).zip(plain.lines().zip(typed.lines()));
-    let bare = numbered.map(|(number, (plain, typed))| Bare {
-        number,
-        text: spaced(plain),
-        typed: spaced(typed),
-    });
-    bare.filter(|line| !line.text.is_empty()).collect()
+    let typed = parse(text);
+    let plain = parse(&typed.plain_text());
+    let mut statements = plain.timeline.lines.iter().peekable();
+    let mut all = Vec::new();
+    for (number, (pieces, typed_pieces)) in (0..).zip(by_line(&plain).zip(by_line(&typed))) {
+        let arrow = pieces.iter().take_while(|piece| piece.kind != PieceKind::Arrow).count();
+        let mut meaning = spaced(&pieces[..arrow], plain.text());
+        while let Some(line) = statements.next_if(|line| line.number <= number) {
+            for (place, (_, store)) in implied_writes(line).enumerate() {
+                let gap = if place == 0 { " -> " } else { ", " };
+                meaning.extend([gap, plain.timeline.cast.store(store).raw(), " accepts"]);
+            }
+        }
+        let (text, typed) = (spaced(pieces, plain.text()), spaced(typed_pieces, text));
+        all.extend((!text.is_empty()).then_some(Bare { number, text, meaning, typed }));
+    }
+    all
+}
+
+fn by_line(parsed: &Parsed) -> impl Iterator<Item = &[Piece]> {
+    parsed.pieces.split(|piece| piece.kind == PieceKind::Newline)
+}
+
+/// The writes that `-> storage accepts` implies: where it's written, and the store.
+pub fn implied_writes(line: &Line) -> impl Iterator<Item = (Span, StoreId)> {
+    line.expected.iter().filter_map(|expected| match expected.kind {
+        Claim::Accepted { implied } | Claim::Rejected { implied, .. } => {
+            Some((expected.span, implied?))
+        }
+        _ => None,
+    })
+}
+
+/// What each line of a text does, in plain words. Texts with the same meanings differ only in how they're typed.
+#[must_use]
+pub fn meanings(text: &str) -> Vec<String> {
+    lines(text).into_iter().map(|line| line.meaning).collect()
 }
 
 /// How many lines of `after` are new, or of `before` are gone, whichever is more: a changed line
-/// counts once. Spacing, comments and empty lines don't count.
+/// counts once. Spacing, comments, empty lines and what an arrow expects don't count.
 #[must_use]
 pub fn lines_changed(before: &str, after: &str) -> usize {
     let [gone, added] = differing(before, after);
@@ -77,29 +108,25 @@ pub fn lines_changed(before: &str, after: &str) -> usize {
 pub fn differing(before: &str, after: &str) -> [Vec<Bare>; 2] {
     let (mut gone, mut added) = (lines(before), lines(after));
     gone.retain(|line| {
-        let there = added.iter().position(|other| other.text == line.text);
+        let there = added.iter().position(|other| other.meaning == line.meaning);
         there.map(|place| added.remove(place)).is_none()
     });
     [gone, added]
 }
 
-/// The words of a line with single spaces between them, without its comment.
-fn spaced(line: &str) -> String {
-    let mut text = String::new();
-    let mut end = 0;
-    for piece in parse(line).pieces {
-        let is_silent = [PieceKind::Space, PieceKind::Newline, PieceKind::Comment];
-        if is_silent.contains(&piece.kind) {
-            continue;
+/// These pieces of a text with single spaces between them, without comments.
+fn spaced(pieces: &[Piece], text: &str) -> String {
+    let mut spaced = String::new();
+    for piece in pieces {
+        match piece.kind {
+            PieceKind::Space | PieceKind::Newline | PieceKind::Comment => continue,
+            PieceKind::Comma | PieceKind::Mark => {}
+            _ if spaced.is_empty() => {}
+            _ => spaced.push(' '),
         }
-        // Pieces without a space between them are one word: `token=42`.
-        if !text.is_empty() && piece.span.start > end {
-            text.push(' ');
-        }
-        text.push_str(piece.span.of(line).trim_end());
-        end = piece.span.end;
+        spaced.push_str(piece.span.of(text).trim_end());
     }
-    text
+    spaced
 }
 
 #[cfg(test)]
@@ -112,7 +139,10 @@ mod tests {
             "# header\nlock  L   lease 10s\n\n13s   A write \"a  b\"  # late\nt4 A resumes -> token=41\n",
         );
         let texts: Vec<&str> = found.iter().map(|line| line.text.as_str()).collect();
-        assert_eq!(texts, ["lock L lease 10s", "13s A write \"a  b\"", "t4 A resumes -> token=41"]);
+        assert_eq!(
+            texts,
+            ["lock L lease 10s", "13s A write \"a  b\"", "t4 A resumes -> token = 41"]
+        );
         assert_eq!(found[1].number, 3);
         assert!(found[0].begins("lock L") && found[1].begins("A  write"));
         assert!(found[1].begins("13s A") && found[2].begins("A resumes"));
@@ -127,6 +157,14 @@ mod tests {
         assert_eq!(lines_changed(before, "lock L\nA acquire\nA pause 5s\nA write\n"), 2);
         assert_eq!(lines_changed(before, "A pause 30s\n"), 2);
         assert_eq!(lines_changed(before, "Lock L\u{2028}A: acquires\nA pauses 30 秒"), 0);
+        assert_eq!(
+            lines_changed("store S accepts token>seen", "store S  accepts token ＞ seen"),
+            0
+        );
+        assert_eq!(lines_changed(before, &before.replace("acquire", "acquire -> granted")), 0);
+        let writes = "lock L\nstore S\nA acquire -> storage accepts";
+        assert_eq!(lines_changed(writes, &writes.replace("storage accepts", "S rejects")), 0);
+        assert_eq!(lines_changed(writes, &writes.replace(" -> storage accepts", "")), 1);
         assert_eq!(lines_changed("A write\n", "A write\nA write\n"), 1);
     }
 }

@@ -2,9 +2,9 @@
 
 use super::{Controls, Drag, Version, axis_end, handles_of};
 use crate::{
-    check::orders::unproved,
+    claim::{final_claims, holds},
     fact::handle,
-    grade::{holds, says_holds},
+    grader::orders::unproved,
     lines::{differing, lines_changed},
     quiz::{Change, ChangeKind},
     words::Words,
@@ -14,12 +14,12 @@ use fencelab::{
         drag::{Handle, HandleKind},
         insert,
     },
-    explore::Options,
+    explore::{Explorer, Options},
     ids::StoreId,
     say,
     store::Policy,
     time::Ms,
-    timeline::{parse, set_policy},
+    timeline::{ast::FinalClaim, parse, set_policy},
     wording::{self, Lang},
 };
 
@@ -68,13 +68,18 @@ pub fn plan(
         }
         false => derived(start, &change.solution),
     };
+    let claims = final_claims(start, &change.goal);
     // Other goals are about one run.
-    for version in versions.iter_mut().filter(|it| says_holds(&it.timeline, &change.goal)) {
+    let says_holds = claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)));
+    for version in versions.iter_mut().filter(|_| says_holds) {
         // The explorer tries all times, so one value of a dragged number stands for all.
         let mut all = version.timelines().into_iter();
         let met = all.find(|text| holds(text, &change.goal) == Ok(true));
-        let found = met.and_then(|text| unproved(&text, &change.goal, Options::default()));
-        version.unproved = found.map(|(_, what)| what).unwrap_or_default();
+        let explorer = Explorer::new(Options::default());
+        if let Some(found) = met.and_then(|text| unproved(&text, &claims, explorer)) {
+            version.unproved =
+                Words::of(|lang| wording::property(found.property(), lang).to_owned());
+        }
     }
     let end = versions.iter().flat_map(Version::timelines).map(|text| end_of(&text)).max();
     // One run proves that a design breaks, whoever thought of it. It can't prove a fix.

@@ -42,7 +42,7 @@ fn a_fix_counts_only_if_it_works_in_every_order() -> Result<(), Words> {
     assert!(item.grade(&format!("# mine\n{}", with(FENCE)), Lang::En).is_right());
     let lucky = item.grade(&with(SHORTER), Lang::En);
     assert!(lucky.is_met() && matches!(lucky.objection, Some(Objection::Unproved(_))));
-    assert_eq!(item.objection(&with(["15s", "4s"])), Some(Objection::NotOffered));
+    assert_eq!(item.grade(&with(["15s", "4s"]), Lang::En).objection, Some(Objection::NotOffered));
     Ok(())
 }
 
@@ -50,11 +50,56 @@ fn a_fix_counts_only_if_it_works_in_every_order() -> Result<(), Words> {
 fn without_options_it_does_not_count_to_remove_or_retime_lines() -> Result<(), Words> {
     let item = exercise(ChangeKind::Fix, FENCE, None, &[])?;
     assert!(item.grade(&with(["any", "token >= seen"]), Lang::En).is_right());
-    assert_eq!(item.objection(&with(SHORTER)), Some(Objection::OnlyTimes));
+    assert_eq!(item.grade(&with(SHORTER), Lang::En).objection, Some(Objection::OnlyTimes));
     for line in LATE.lines().skip(2) {
-        assert_eq!(item.objection(&with([line, ""])), Some(Objection::NotKept(line.to_owned())));
+        assert_eq!(
+            item.grade(&with([line, ""]), Lang::En).objection,
+            Some(Objection::NotKept(line.to_owned()))
+        );
     }
     assert!(item.was_right(&with(SHORTER)), "an answer that was stored stays right");
+    Ok(())
+}
+
+#[test]
+fn a_typed_fix_has_to_work_in_every_order_too() -> Result<(), Words> {
+    let item = exercise(ChangeKind::Fix, FENCE, None, &[])?;
+    let lucky = with(["A write", "A check then write"]);
+    let grade = item.grade(&lucky, Lang::En);
+    assert!(grade.is_met() && matches!(grade.objection, Some(Objection::Unproved(_))), "{grade:?}");
+    assert!(item.was_right(&lucky), "an answer that was stored stays right");
+    Ok(())
+}
+
+#[test]
+fn spacing_and_what_an_arrow_expects_are_no_change() -> Result<(), Words> {
+    let item = exercise(ChangeKind::Fix, FENCE, None, &[SHORTER, FENCE])?;
+    let is_right = |old, new| item.grade(&with(FENCE).replace(old, new), Lang::En).is_right();
+    assert!(is_right("write \"B\"", "write \"B\" -> accepted"));
+    assert!(is_right("B acquire", "B acquire → token=7"));
+    assert!(is_right("token > seen", "token＞seen"));
+    assert!(!is_right("B acquire", "B acquire -> storage accepts"), "this one is a write");
+    Ok(())
+}
+
+#[test]
+fn a_design_is_not_broken_by_ignoring_the_lock() -> Result<(), Words> {
+    let mut item = exercise(ChangeKind::Break, SHORTER, None, &[])?;
+    let objection = |item: &ItemView, change| item.grade(&with(change), Lang::En).objection;
+    let late_acquire =
+        ["0s A acquire\n1s A pause 15s\n2s A write \"A\"", "0s A write \"A\"\n1s A acquire"];
+    item.timeline = item.timeline.replace("1s A pause 15s\n", "");
+    for (change, why) in
+        [(late_acquire, "before its own client's"), (["1s A pause 15s", "1s A release"], "knows")]
+    {
+        let found = objection(&item, change);
+        assert!(
+            matches!(&found, Some(Objection::IgnoresLock(said)) if said.contains(why)),
+            "{found:?}"
+        );
+    }
+    item.solution = with(late_acquire);
+    assert_eq!(objection(&item, late_acquire), None, "the author wants to show that");
     Ok(())
 }
 
@@ -65,7 +110,7 @@ fn a_line_to_move_may_stand_anywhere_but_says_the_same() -> Result<(), Words> {
     let moved = with(["1s A pause 15s\n", ""]) + "20s A pause 15s";
     assert!(item.grade(&moved, Lang::En).is_right());
     assert_eq!(item.controls.find(&moved).and_then(|it| it.1).map(|it| it.line), Some(6));
-    assert_eq!(item.objection(&with(SHORTER)), Some(Objection::NotOffered));
+    assert_eq!(item.grade(&with(SHORTER), Lang::En).objection, Some(Objection::NotOffered));
     Ok(())
 }
 

@@ -44,7 +44,8 @@ pub fn Change(props: &QuestionProps) -> Html {
     let earlier = use_memo((), |()| is_kept.then(|| storage::load(&props.kept_as())).flatten());
     let earlier = earlier.as_deref().map(|it| it.rsplit_once('\t').map_or(it, |(text, _)| text));
     let text = exercise.text();
-    let grade = item.grade(text, lang);
+    // Grading a typed repair tries its other orders.
+    let grade = use_memo((text.to_owned(), item.id.clone()), |_| item.grade(text, lang));
     let is_right = grade.is_right() || (earlier == Some(text) && item.was_right(text));
     let needs_help = use_tries(&exercise, is_right) == TRIES;
     let (give_up, is_lost) = use_record(props, &exercise, earlier.is_some(), is_right, needs_help);

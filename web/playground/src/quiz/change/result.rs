@@ -39,6 +39,7 @@ pub fn unsolved(props: &QuestionProps, exercise: &Exercise, grade: &Grade) -> [S
         (Some(Objection::Unproved(what)), true) => {
             [say(Word::ThisRun), feedback.unwrap_or_else(|| say(Word::Unproved) + what)]
         }
+        (Some(Objection::IgnoresLock(why)), true) => [say(Word::ThisRun), why.clone()],
         (None, _) | (_, false) => [say(Word::NotYet), feedback.unwrap_or(outcome)],
     }
 }

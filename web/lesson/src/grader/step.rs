@@ -1,5 +1,6 @@
 //! What the clients of a text do, in a form that can be compared with another text: names instead of ids.
 
+use crate::lines::implied_writes;
 use fencelab::{
     ids::{RowId, StoreId},
     say,
@@ -7,21 +8,22 @@ use fencelab::{
     timeline::{
         Parsed,
         ast::{
-            Action, AskKind, Claim, ClientFault, Line, LockFault, Span, Spanned, Statement,
-            StoreFault, Timeline, TokenChoice, Travel, Write,
+            Action, AskKind, ClientFault, LockFault, Peer, Spanned, Statement, StoreFault,
+            Timeline, TokenChoice, Travel, Write,
         },
     },
     wording::Lang,
 };
 use std::iter::successors;
 
-/// A statement that students can't simply add or remove.
+/// Something that a statement does. `check then write` has two steps.
 pub struct Step {
     /// Its index among the timeline's lines.
     pub line: usize,
     /// The statement, as it's written.
     pub text: String,
-    pub client: String,
+    /// The client that does it, or the lock or store that it happens to.
+    pub subject: String,
     pub what: What,
     /// How long after its start it ends, or reaches its store.
     pub length: Ms,
@@ -41,6 +43,8 @@ pub enum What {
     Retry,
     /// A pause or a fault, in words, without the settings that may repair it.
     Trouble(String),
+    /// A release, or a wait for something that happens anyway.
+    Other(&'static str),
 }
 
 /// A row in those stores, of all that a request passes, that hold results.
@@ -81,7 +85,7 @@ impl From<Travel> for Mishaps {
 impl Step {
     /// Whether a student's step does the work of this one. It may have gained a guard, a key or a minimum.
     pub fn is_done_by(&self, own: &Self) -> bool {
-        self.client == own.client
+        self.subject == own.subject
             && match (&self.what, &own.what) {
                 (What::Write(given), What::Write(own)) => {
                     (&given.target, &given.value, given.adds, given.undoing)
@@ -93,6 +97,20 @@ impl Step {
                 }
                 (given, own) => given == own,
             }
+    }
+
+    /// Who does what, whatever the details.
+    pub fn topic(&self) -> [&str; 2] {
+        let verb = match &self.what {
+            What::Write(_) => "write",
+            What::Read(_) => "read",
+            What::Job(..) => "work",
+            What::Acquire => "acquire",
+            What::Retry => "retry",
+            What::Guard(verb) | What::Other(verb) => verb,
+            What::Trouble(words) => words.split(' ').next().unwrap_or_default(),
+        };
+        [&self.subject, verb]
     }
 
     /// The write, if it is one.
@@ -146,6 +164,7 @@ pub fn steps(parsed: &Parsed, stores: &[String]) -> Vec<Step> {
     };
     let plain = |what, length| Some((what, length, Mishaps::default()));
     let guard = |word| (What::Guard(word), Ms::ZERO, Mishaps::default());
+    let other = |word| plain(What::Other(word), Ms::ZERO);
     let trouble = |words: String, length| plain(What::Trouble(words), length);
     let step = |statement: &Statement| match statement {
         Statement::Do(_, action) => match action {
@@ -161,34 +180,61 @@ pub fn steps(parsed: &Parsed, stores: &[String]) -> Vec<Step> {
             Action::Ask(ask) if ask.kind == AskKind::Renew => Some(guard("renew")),
             Action::Raise { .. } => Some(guard("raise")),
             Action::Mint(_) => Some(guard("mint")),
-            Action::Ask(_) => None,
+            Action::Ask(_) => other("release"),
         },
         Statement::ClientFault(_, ClientFault::Crash { length, .. }) => {
             trouble(format!("crash {}", length.value), length.value)
         }
-        Statement::ClientFault(_, fault) => trouble(format!("{fault:?}"), Ms::ZERO),
-        Statement::LockFault(lock, fault, _) => {
+        Statement::ClientFault(_, ClientFault::Partition { from, keeps_messages }) => {
+            let mut words = format!("partition {keeps_messages}");
+            for peer in from {
+                let name = match *peer {
+                    Peer::Lock(lock) => cast.lock(lock),
+                    Peer::Store(store) => cast.store(store),
+                };
+                words.extend([" ", name.raw()]);
+            }
+            trouble(words, Ms::ZERO)
+        }
+        Statement::ClientFault(_, ClientFault::Heal) => trouble("heal".to_owned(), Ms::ZERO),
+        Statement::ClientFault(_, ClientFault::Clock { by_ms }) => {
+            trouble(format!("clock {by_ms}"), Ms::ZERO)
+        }
+        Statement::LockFault(_, fault, _) => {
             let fault = match fault {
                 LockFault::Restore { .. } => LockFault::Restore { bump: 0 },
                 other => *other,
             };
-            trouble(format!("{} {}", cast.lock(*lock), fault.to_text()), Ms::ZERO)
+            trouble(fault.to_text(), Ms::ZERO)
         }
-        Statement::StoreFault(store, fault) => {
+        Statement::StoreFault(_, fault) => {
             let fault = match fault {
                 StoreFault::Restore { .. } => StoreFault::Restore { raising: false },
                 other => *other,
             };
-            trouble(format!("{} {}", cast.store(*store), fault.to_text(cast)), Ms::ZERO)
+            trouble(fault.to_text(cast), Ms::ZERO)
         }
-        Statement::LeaseExpires(_) | Statement::Resumes(_) | Statement::Restarts(_) => None,
+        Statement::LeaseExpires(_) => other("expires"),
+        Statement::Resumes(_) => other("resumes"),
+        Statement::Restarts(_) => other("restarts"),
     };
     let mut all = Vec::new();
     for (index, line) in lines.iter().enumerate() {
-        let client = line.statement.subject().map_or("", |it| cast.client(it).raw());
+        let subject = match line.statement {
+            Statement::LockFault(lock, ..) => cast.lock(lock).raw(),
+            Statement::StoreFault(store, _) => cast.store(store).raw(),
+            _ => line.statement.subject().map_or("", |client| cast.client(client).raw()),
+        };
         let text = line.span.of(parsed.text());
         let mut add = |text: String, (what, length, mishaps)| {
-            all.push(Step { line: index, text, client: client.to_owned(), what, length, mishaps });
+            all.push(Step {
+                line: index,
+                text,
+                subject: subject.to_owned(),
+                what,
+                length,
+                mishaps,
+            });
         };
         step(&line.statement).into_iter().for_each(|it| add(text.to_owned(), it));
         match line.statement {
@@ -196,12 +242,12 @@ pub fn steps(parsed: &Parsed, stores: &[String]) -> Vec<Step> {
             Statement::Do(_, Action::RenewThenWrite(_)) => add(text.to_owned(), guard("renew")),
             _ => {}
         }
-        for (claim, store) in implied(line) {
+        for (claim, store) in implied_writes(line) {
             let text = format!("{text} -> {}", claim.of(parsed.text()));
             if let Some(target) = target(store, RowId(0)) {
                 let written = Written {
                     target,
-                    value: client.to_owned(),
+                    value: subject.to_owned(),
                     adds: None,
                     from_read: false,
                     undoing: false,
@@ -213,19 +259,6 @@ pub fn steps(parsed: &Parsed, stores: &[String]) -> Vec<Step> {
         }
     }
     all
-}
-
-/// The writes that `-> storage accepts` implies: where it's written, and the store.
-fn implied(line: &Line) -> impl Iterator<Item = (Span, StoreId)> {
-    line.expected.iter().filter_map(|it| match it.kind {
-        Claim::Accepted { implied } | Claim::Rejected { implied, .. } => Some((it.span, implied?)),
-        _ => None,
-    })
-}
-
-/// Why an answer without this line fails.
-pub fn has_to_stay(line: &str, lang: Lang) -> String {
-    say!(lang, zh: "这一行要保留：{line}", en: "This line has to stay: {line}")
 }
 
 /// Checks that an answer has the exercise's clients, and no others.

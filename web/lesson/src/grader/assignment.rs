@@ -1,44 +1,46 @@
 //! An exercise that is a file: its goals replace the student's, and its stores have to stay.
 
 use super::{
-    Grade, first_error,
     level::LevelRules,
+    outcome::{Outcome, first_error},
     program,
-    text::{self, unix, words},
+    story::check_lines_stay,
+    terms::Terms,
     timeline,
-    work::has_to_stay,
+};
+use crate::{
+    level::Level,
+    lines::{Bare, lines},
 };
 use fencelab::{
-    explore::{Explorer, game::Stake},
+    explore::Explorer,
     ids::{Cast, RowId},
     program::Document,
     say,
-    timeline::{Parsed, ast::StoreSpec},
+    timeline::{Parsed, ast::StoreSpec, with_plain_line_ends},
     wording::Lang,
 };
 use std::collections::BTreeSet;
 
 /// A program or a timeline that students change until it meets its goals.
 pub struct Assignment {
-    pub document: Document,
-    pub explorer: Explorer,
-    /// If it's a level's program. Then these decide, and not the explorer.
-    pub level: Option<LevelRules>,
-    /// The stores that hold the results of the work. Students may replace the others.
-    pub stores: Vec<String>,
-    /// The words of each line that has to stay.
-    kept: Vec<Vec<String>>,
+    terms: Terms,
+    /// The lines that have to stay.
+    kept: Vec<Bare>,
 }
 
 impl Assignment {
-    /// Reads the instructor's text, or says why it's no exercise.
+    /// Reads the instructor's text. Lines that begin with the words of an entry of `keep` have to stay.
+    ///
+    /// # Errors
+    /// Why it's no exercise.
     pub fn new(
         text: &str,
         keep: &[String],
         explorer: Explorer,
         lang: Lang,
     ) -> Result<Self, String> {
-        let document = Document::parse(&unix(text));
+        let document = Document::parse(&with_plain_line_ends(text.trim_start_matches('\u{feff}')));
         if let Some(error) = first_error(&document, lang) {
             return Err(error);
         }
@@ -46,85 +48,93 @@ impl Assignment {
             Some(code) => program::result_stores(code),
             None => timeline::result_stores(&document.parsed, lang)?,
         };
-        let (lines, mut kept) = (words(&Document::format(text)), Vec::new());
-        for start in keep {
-            let begin = words(start).concat();
-            // A timeline's line may have a time in front.
-            let begins = |line: &&Vec<String>| {
-                let after_time = &line[usize::from(!document.is_program)..];
-                !begin.is_empty() && (line.starts_with(&begin) || after_time.starts_with(&begin))
-            };
-            if !lines.iter().any(|line| begins(&line)) {
-                return Err(say!(lang,
-                    zh: "--keep：没有以“{start}”开头的行",
-                    en: "--keep: no line begins with `{start}`"));
-            }
-            kept.extend(lines.iter().filter(begins).cloned());
+        let mut kept = lines(&Document::format(text));
+        if let Some(start) = keep.iter().find(|start| !kept.iter().any(|line| line.begins(start))) {
+            return Err(say!(lang,
+                zh: "--keep：没有以“{start}”开头的行",
+                en: "--keep: no line begins with `{start}`"));
         }
-        if timeline::is_to_break(&document.parsed) {
-            let is_scene = |line: &&Vec<String>| ["lock", "store", "client"].contains(&&*line[0]);
-            kept.extend(lines.iter().filter(is_scene).cloned());
-        }
-        Ok(Self { document, explorer, level: None, stores, kept })
+        let is_to_break = timeline::is_to_break(&document.parsed);
+        kept.retain(|line| {
+            let is_scene =
+                ["lock ", "store ", "client "].iter().any(|word| line.text.starts_with(word));
+            is_to_break && is_scene || keep.iter().any(|start| line.begins(start))
+        });
+        Ok(Self { terms: Terms { document, explorer, level: None, stores }, kept })
     }
 
-    /// What a program must not break. `None` if that's any harm.
-    pub fn stake(&self) -> Option<Stake> {
-        match &self.level {
-            Some(rules) => Stake::named(&rules.level.property),
-            None => (!self.document.parsed.goals().is_empty()).then_some(Stake::Goals),
-        }
+    /// A level's program as an exercise. `result` has the `expect` lines for a run of the workers in turn.
+    ///
+    /// # Errors
+    /// Why it's no exercise.
+    pub fn of_level(
+        level: Box<Level>,
+        result: String,
+        explorer: Explorer,
+        lang: Lang,
+    ) -> Result<Self, String> {
+        let mut assignment = Self::new(&level.versions[0].program, &[], explorer, lang)?;
+        assignment.terms.level = Some(LevelRules { level, result });
+        Ok(assignment)
+    }
+
+    /// The text that students start with.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        self.terms.document.parsed.text()
     }
 
     /// Grades a text without errors.
-    pub fn grade(&self, answer: &Document, lang: Lang) -> Grade {
-        let graded = self.with_goals(answer, lang).and_then(|answer| {
-            match (&self.document.program, &answer.program) {
-                (Some(given), Some(own)) => {
-                    program::grade(self, given, (&answer.parsed, own), lang)
-                }
-                _ => timeline::grade(self, &answer.parsed, lang),
-            }
-        });
-        graded.unwrap_or_else(Grade::Fail)
-    }
-
-    /// The student's text with the instructor's goals instead of their own.
-    fn with_goals(&self, answer: &Document, lang: Lang) -> Result<Document, String> {
-        match (self.document.is_program, answer.is_program) {
-            (false, true) => return Err(timeline::is_a_program(lang)),
+    #[must_use]
+    pub fn outcome(&self, answer: &Document, lang: Lang) -> Outcome {
+        match (self.terms.document.is_program, answer.is_program) {
+            (false, true) => return Outcome::not_a_timeline(lang),
             (true, false) => {
-                return Err(say!(lang,
+                return Outcome::Fail(say!(lang,
                     zh: "交上来的是时间线，题目要的是程序。",
                     en: "This is a timeline, and the exercise asks for a program."));
             }
             _ => {}
         }
-        let (given, own) = (&self.document.parsed, &answer.parsed);
+        let graded = self.with_goals(answer, lang).and_then(|answer| {
+            match (&self.terms.document.program, &answer.program) {
+                (Some(given), Some(own)) => {
+                    program::grade(&self.terms, given, (&answer.parsed, own), lang)
+                }
+                _ => timeline::grade(&self.terms, answer.parsed, lang),
+            }
+        });
+        graded.unwrap_or_else(Outcome::Fail)
+    }
+
+    /// The student's text with the instructor's goals instead of their own.
+    fn with_goals(&self, answer: &Document, lang: Lang) -> Result<Document, String> {
+        let (given, own) = (&self.terms.document.parsed, &answer.parsed);
         self.keeps_scene(own, lang)?;
         // Lines are emptied, so that the others keep their numbers.
         let theirs = goal_lines(own);
-        let lines = (0..).zip(text::lines(own));
-        let lines = lines.map(|(number, line)| if theirs.contains(&number) { "" } else { line });
+        let text = with_plain_line_ends(own.text());
+        let own_lines = (0..).zip(text.split('\n'));
+        let own_lines =
+            own_lines.map(|(number, line)| if theirs.contains(&number) { "" } else { line });
         let goals = goal_lines(given).into_iter().map(|number| line(given, number));
-        let document = Document::parse(&lines.chain(goals).collect::<Vec<_>>().join("\n"));
+        let document = Document::parse(&own_lines.chain(goals).collect::<Vec<_>>().join("\n"));
         if let Some(error) = document.errors().next() {
             let (goal, why) = (line(&document.parsed, error.line), error.message(lang));
             return Err(say!(lang,
                 zh: "没法检查“{goal}”：{why}",
                 en: "`{goal}` can't be checked: {why}"));
         }
-        let lines = words(&Document::format(document.parsed.text()));
-        match self.kept.iter().find(|line| !lines.contains(line)) {
-            Some(line) => Err(has_to_stay(&line.join(" "), lang)),
-            None => Ok(document),
-        }
+        let own_lines = lines(&Document::format(document.parsed.text()));
+        check_lines_stay(self.kept.iter(), &own_lines)
+            .map_err(|objection| objection.message(lang))?;
+        Ok(document)
     }
 
     /// Checks that stores start as they did, and that no clock was corrected.
     fn keeps_scene(&self, answer: &Parsed, lang: Lang) -> Result<(), String> {
-        let (given, own) = (&self.document.parsed.timeline, &answer.timeline);
-        for name in &self.stores {
+        let (given, own) = (&self.terms.document.parsed.timeline, &answer.timeline);
+        for name in &self.terms.stores {
             let [before, after] = [given, own].map(|it| {
                 let spec = it.stores.get(it.cast.stores.iter().position(|it| it == name)?)?;
                 Some(contents(spec, &it.cast))
@@ -171,5 +181,5 @@ fn goal_lines(parsed: &Parsed) -> BTreeSet<u32> {
 }
 
 fn line(parsed: &Parsed, number: u32) -> &str {
-    text::lines(parsed).nth(number as usize).unwrap_or_default().trim()
+    parsed.whole_line(number).of(parsed.text()).trim()
 }

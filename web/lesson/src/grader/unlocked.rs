@@ -1,8 +1,13 @@
 //! Finds writes that are sent without the lock. Harm is defined by grants, so such writes make a design look safe, or
 //! break it, for no good reason.
 
+use super::{
+    objection::Objection,
+    step::{Step, What},
+    story::Story,
+};
 use fencelab::{
-    Run, say,
+    Run, order, say,
     sim::{EventKind, Request},
     timeline::Parsed,
     wording::Lang,
@@ -43,10 +48,48 @@ pub fn sent_writes(parsed: &Parsed, run: &Run) -> Vec<Sent> {
 }
 
 /// The first client that writes without the lock in the answer, but never does in the exercise.
-pub fn newly_unlocked<'s>(given: &[Sent], own: &'s [Sent]) -> Option<&'s str> {
+fn newly_unlocked<'s>(given: &[Sent], own: &'s [Sent]) -> Option<&'s str> {
     let did_before =
         |client: &str| given.iter().any(|sent| sent.client == client && !sent.has_lock);
     own.iter().find(|sent| !sent.has_lock && !did_before(&sent.client)).map(|sent| &*sent.client)
+}
+
+/// Checks that an answer breaks a design with clients that use the lock as the exercise's do.
+pub fn breaks_with_the_lock(given: &Story, own: &Story, lang: Lang) -> Result<(), Objection> {
+    for client in &own.parsed.timeline.cast.clients {
+        let mut pairs =
+            last_writes_first(given, client).into_iter().zip(last_writes_first(own, client));
+        if let Some(((write, _), _)) = pairs.find(|((_, before), (_, after))| after < before) {
+            let write = &write.text;
+            return Err(Objection::IgnoresLock(say!(lang,
+                zh: "“{write}”被挪到了它自己的acquire前面，那样什么设计都会出错。",
+                en: "`{write}` was moved before its own client's `acquire`. That would break any design.")));
+        }
+    }
+    let [before, after] = [given, own].map(|story| sent_writes(&story.parsed, &story.run));
+    match newly_unlocked(&before, &after) {
+        Some(name) => Err(Objection::IgnoresLock(say!(lang,
+            zh: "{name}明知没有锁还写入，那样什么设计都会出错。",
+            en: "{name} writes although it knows that it has no lock. That would break any design."))),
+        None => Ok(()),
+    }
+}
+
+/// Each write of a client, with how often the client has asked for a lock before it.
+fn last_writes_first<'s>(story: &'s Story, client: &str) -> Vec<(&'s Step, usize)> {
+    let mut steps: Vec<&Step> = story.steps.iter().filter(|step| step.subject == client).collect();
+    order::by_key(&mut steps, |step| story.start_of(step).0.0.into());
+    let mut acquires = 0;
+    let mut writes = Vec::new();
+    for step in steps {
+        match step.what {
+            What::Acquire => acquires += 1,
+            What::Write(_) => writes.push((step, acquires)),
+            _ => {}
+        }
+    }
+    writes.reverse();
+    writes
 }
 
 /// Checks that these writes of a repair are under the lock, as the exercise's are.

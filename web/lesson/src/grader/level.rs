@@ -1,12 +1,12 @@
 //! A level as an exercise: an answer is judged like one of its patches.
 
-use super::Grade;
+use super::outcome::Outcome;
+use crate::{claim::holds, level::Level};
 use fencelab::{
     explore::{Answer, game::Game},
     say,
     wording::Lang,
 };
-use fencelab_lesson::{holds, level::Level};
 
 /// What a level asks of its program.
 pub struct LevelRules {
@@ -17,9 +17,9 @@ pub struct LevelRules {
 
 impl LevelRules {
     /// Grades a program without errors by the level's property, with its faults.
-    pub fn grade(&self, text: &str, lang: Lang) -> Grade {
+    pub fn grade(&self, text: &str, lang: Lang) -> Outcome {
         let undecided = || {
-            Grade::Stopped(say!(lang,
+            Outcome::Stopped(say!(lang,
                 zh: "没能按这一关的规则试完所有顺序，没有结论。",
                 en: "Not all orders could be tried by the level's rules, so there's no answer."))
         };
@@ -30,7 +30,7 @@ impl LevelRules {
         match game.answer() {
             Answer::Safe => {}
             Answer::Broken => {
-                return Grade::Fail(say!(lang,
+                return Outcome::Fail(say!(lang,
                     zh: "换个顺序，这一条仍会被违反：{must}",
                     en: "Some order still breaks this: {must}"));
             }
@@ -39,12 +39,12 @@ impl LevelRules {
         let Some((in_turn, _)) = game.timeline(&game.in_turn()) else { return undecided() };
         if holds(&in_turn, &self.result) != Ok(true) {
             let result = self.result.trim().replace('\n', "; ");
-            return Grade::Fail(say!(lang,
+            return Outcome::Fail(say!(lang,
                 zh: "安全，但worker依次运行时得不到应有的结果：{result}",
                 en: "It's safe, but when the workers run in turn, it misses the result: {result}"));
         }
         let condition = self.level.condition(lang);
-        Grade::Pass(say!(lang,
+        Outcome::Pass(say!(lang,
             zh: "只要{condition}，任何顺序都满足这一条：{must}",
             en: "As long as {condition}, this holds in every order: {must}"))
     }

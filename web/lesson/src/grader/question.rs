@@ -1,72 +1,28 @@
-//! Grades answers by running them: a changed timeline is right if its run meets the goal.
+//! Grades the answers to a lesson's questions, for the page and for the command.
 
 use super::{
-    lines::{lines, lines_changed},
     objection::Objection,
-    view::{ChoiceView, ItemView},
-    words::Words,
+    orders::{self, Unproved},
+    outcome::Outcome,
+    story::{Story, check_lines_stay},
+    unlocked::breaks_with_the_lock,
+};
+use crate::{
+    claim::{checked, final_claims, holds},
+    lines::{Bare, lines, lines_changed},
+    view::{ChoiceView, ItemView, Kind},
 };
 use fencelab::{
+    explore::{Explorer, Options},
+    program::Document,
     say,
-    timeline::{Parsed, ast::FinalClaim, parse},
+    timeline::ast::FinalClaim,
     verdict::Checked,
     wording::{self, Lang},
 };
-use std::{error::Error, fmt};
 
-/// Why a claim couldn't be checked: the timeline or the claim can't be parsed.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ClaimError {
-    /// The first error, in Chinese and English.
-    pub message: Words,
-}
-
-impl fmt::Display for ClaimError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message.en)
-    }
-}
-
-impl Error for ClaimError {}
-
-/// Runs a timeline and checks whether a claim about it, one or more `expect` lines, is true.
-///
-/// # Errors
-/// When timeline and claim together can't be parsed, or the claim has no `expect` line.
-pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
-    Ok(checked(timeline, claim)?.1.iter().all(|claim| claim.passed))
-}
-
-/// Whether a claim says that something can't happen: `expect … holds`, however it's typed.
-pub(crate) fn says_holds(timeline: &str, claim: &str) -> bool {
-    let parsed = parse(&[timeline, "\n", claim].concat());
-    let mut all = parsed.timeline.expects.iter();
-    all.any(|it| it.span.start as usize > timeline.len() && matches!(it.kind, FinalClaim::Holds(_)))
-}
-
-/// Runs a timeline and checks each line of a claim about it.
-pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimError> {
-    let text = [timeline.trim_end(), "\n", claim.trim()].concat();
-    let parsed = parse(&text);
-    if let Some(first) = parsed.diagnostics.iter().find(|_| !parsed.is_readable()) {
-        let message = |lang| {
-            // The author knows neither text as one.
-            let line = text.lines().nth(first.line as usize).unwrap_or_default().trim();
-            let what = first.message(lang);
-            say!(lang, zh: "“{line}”：{what}", en: "`{line}`: {what}")
-        };
-        return Err(ClaimError { message: Words { zh: message(Lang::Zh), en: message(Lang::En) } });
-    }
-    let first_line_of_claim =
-        parsed.line_of(u32::try_from(timeline.trim_end().len()).unwrap_or(0)) + 1;
-    let mut claims = fencelab::run(&parsed.timeline).expectations;
-    claims.retain(|it| it.line >= first_line_of_claim);
-    if claims.is_empty() {
-        let (zh, en) = ("没有expect行".to_owned(), "there is no expect line".to_owned());
-        return Err(ClaimError { message: Words { zh, en } });
-    }
-    Ok((parsed, claims))
-}
+/// A page searches between two key presses, so it can't wait for more.
+const TYPED_STATES_MAX: u32 = 20_000;
 
 /// How far a changed timeline has come.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -124,12 +80,40 @@ impl ItemView {
             Some(claims.iter().map(goal).collect())
         };
         // A text that can't be parsed together with the goals meets none of them.
-        let goals = goals(text, true).or_else(|| goals(&self.timeline, false));
+        let goals: Vec<Goal> =
+            goals(text, true).or_else(|| goals(&self.timeline, false)).unwrap_or_default();
+        let is_met = goals.iter().all(|goal| goal.is_met);
         Grade {
-            goals: goals.unwrap_or_default(),
-            objection: self.objection(text),
+            goals,
+            objection: self.check_change(text, is_met, lang).err(),
             is_smallest: lines_changed(&self.timeline, text)
                 <= lines_changed(&self.timeline, &self.solution),
+        }
+    }
+
+    /// Grades a text without errors, and says why in a sentence.
+    #[must_use]
+    pub fn outcome(&self, answer: &Document, lang: Lang) -> Outcome {
+        if answer.is_program {
+            return Outcome::not_a_timeline(lang);
+        }
+        let grade = self.grade(answer.parsed.text(), lang);
+        let goals = |is_met: bool| -> Vec<String> {
+            let goals = grade.goals.iter().filter(|goal| goal.is_met == is_met);
+            goals.map(|goal| goal.text.clone()).collect()
+        };
+        match (&grade.objection, grade.is_met()) {
+            (Some(objection @ Objection::NotKept(_)), _) | (Some(objection), true) => {
+                Outcome::Fail(objection.message(lang))
+            }
+            (_, false) => {
+                let unmet = goals(false).join(&say!(lang, zh: "；", en: "; "));
+                Outcome::Fail(
+                    say!(lang, zh: "没有达到目标：{unmet}。", en: "Goal not met: {unmet}."),
+                )
+            }
+            (None, true) if fencelab::run(&answer.parsed.timeline).cut => Outcome::cut(lang),
+            (None, true) => Outcome::met(&goals(true), lang),
         }
     }
 
@@ -137,8 +121,93 @@ impl ItemView {
     /// goal and the lines of `keep`, and what they accepted stays solved.
     #[must_use]
     pub fn was_right(&self, text: &str) -> bool {
-        let is_kept = self.not_kept(&lines(&self.timeline), &lines(text)).is_none();
-        holds(text, &self.goal) == Ok(true) && (is_kept || self.objection(text).is_none())
+        let is_kept = self.check_kept(&lines(&self.timeline), &lines(text)).is_ok();
+        let is_offered = || matches!(self.check_offered(text), Some(Ok(())));
+        holds(text, &self.goal) == Ok(true) && (is_kept || is_offered())
+    }
+
+    /// Checks that a change counts. Of one that misses the goal, only the lines that have to stay are checked.
+    fn check_change(&self, text: &str, is_met: bool, lang: Lang) -> Result<(), Objection> {
+        let claims = final_claims(&self.timeline, &self.goal);
+        let is_to_break = self.kind == Kind::Break || claims.iter().any(orders::asks_for_harm);
+        let offered = self.check_offered(text);
+        if let Some(offered) = &offered
+            && (!is_met || !is_to_break || offered.is_err())
+        {
+            return offered.clone();
+        }
+        let [start, solution, own] = [&*self.timeline, &self.solution, text].map(Story::of_text);
+        if offered.is_none() {
+            self.check_kept(&start.lines, &own.lines)?;
+            own.check_removes_only(&start, &solution)?;
+            if self.controls.closed {
+                return Err(Objection::NotOffered);
+            }
+        }
+        if !is_met || self.kind == Kind::Order {
+            Ok(())
+        } else if is_to_break {
+            self.check_break(&start, &solution, own, offered.is_some(), lang)
+        } else {
+            self.check_repair(&start, &solution, &own, &claims, lang)
+        }
+    }
+
+    /// The build's verdict on a text that the controls lead to. `None` for any other text.
+    fn check_offered(&self, text: &str) -> Option<Result<(), Objection>> {
+        let (place, _) = self.controls.find(text)?;
+        let what = &self.controls.versions.get(place)?.unproved;
+        Some(if what.is_empty() { Ok(()) } else { Err(Objection::Unproved(what.clone())) })
+    }
+
+    fn check_kept(&self, start: &[Bare], own: &[Bare]) -> Result<(), Objection> {
+        let has_to_stay = |line: &&Bare| self.keep.iter().any(|begin| line.begins(begin));
+        check_lines_stay(start.iter().filter(has_to_stay), own)
+    }
+
+    /// Anybody can overwrite a store with a write of their own, or with one that ignores the lock.
+    fn check_break(
+        &self,
+        start: &Story,
+        solution: &Story,
+        mut own: Story,
+        is_offered: bool,
+        lang: Lang,
+    ) -> Result<(), Objection> {
+        if !is_offered && self.kind == Kind::Break {
+            let rest = own.without_added_work([start, solution]);
+            if holds(&rest, &self.goal) != Ok(true) {
+                return Err(Objection::NotOffered);
+            }
+            own = Story::of_text(&rest);
+        }
+        // An author may want to show just that.
+        match breaks_with_the_lock(start, solution, lang) {
+            Ok(()) => breaks_with_the_lock(start, &own, lang),
+            Err(_) => Ok(()),
+        }
+    }
+
+    /// `expect … holds` is about more than this run.
+    fn check_repair(
+        &self,
+        start: &Story,
+        solution: &Story,
+        own: &Story,
+        claims: &[FinalClaim],
+        lang: Lang,
+    ) -> Result<(), Objection> {
+        let says_holds = claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)));
+        let needs_more = self.kind == Kind::Fix && says_holds && !solution.is_retimed(start);
+        if needs_more && own.is_retimed(start) {
+            return Err(Objection::OnlyTimes);
+        }
+        let explorer =
+            Explorer::new(Options { states_max: TYPED_STATES_MAX, ..Options::default() });
+        match orders::unproved(own.parsed.text(), claims, explorer) {
+            Some(Unproved::Happens(property)) => Err(Objection::in_another_order(property, lang)),
+            Some(Unproved::Stopped(..)) | None => Ok(()),
+        }
     }
 
     /// The timeline with its steps in this order, given as indexes into `steps`.
@@ -184,9 +253,12 @@ fn orders_of(places: &[usize]) -> Vec<Vec<usize>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::quiz::{Change, ChangeKind, Item, Order, Step, Task};
+    use crate::{
+        ClaimError, Words,
+        quiz::{Change, ChangeKind, Item, Order, Step, Task},
+    };
 
-    const STALE: &str = include_str!("../../../tests/timelines/ok/seed.tl");
+    const STALE: &str = include_str!("../../../../tests/timelines/ok/seed.tl");
 
     fn item(timeline: &str, task: Task) -> ItemView {
         let (id, misconception) = ("late".to_owned(), "expiry".to_owned());

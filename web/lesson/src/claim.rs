@@ -1,0 +1,64 @@
+//! Checks a claim about a timeline, one or more `expect` lines, by running it.
+
+use crate::words::Words;
+use fencelab::{
+    say,
+    timeline::{Parsed, ast::FinalClaim, parse},
+    verdict::Checked,
+    wording::Lang,
+};
+use std::{error::Error, fmt};
+
+/// Why a claim couldn't be checked: the timeline or the claim can't be parsed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ClaimError {
+    /// The first error, in Chinese and English.
+    pub message: Words,
+}
+
+impl fmt::Display for ClaimError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message.en)
+    }
+}
+
+impl Error for ClaimError {}
+
+/// Runs a timeline and checks whether a claim about it, one or more `expect` lines, is true.
+///
+/// # Errors
+/// When timeline and claim together can't be parsed, or the claim has no `expect` line.
+pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
+    Ok(checked(timeline, claim)?.1.iter().all(|claim| claim.passed))
+}
+
+/// The `expect` lines of a claim about a timeline, parsed.
+pub(crate) fn final_claims(timeline: &str, claim: &str) -> Vec<FinalClaim> {
+    let expects = parse(&[timeline, "\n", claim].concat()).timeline.expects.into_iter();
+    let own = expects.filter(|expect| expect.span.start as usize > timeline.len());
+    own.map(|expect| expect.kind).collect()
+}
+
+/// Runs a timeline and checks each line of a claim about it.
+pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimError> {
+    let text = [timeline.trim_end(), "\n", claim.trim()].concat();
+    let parsed = parse(&text);
+    if let Some(first) = parsed.diagnostics.iter().find(|_| !parsed.is_readable()) {
+        let message = |lang| {
+            // The author knows neither text as one.
+            let line = text.lines().nth(first.line as usize).unwrap_or_default().trim();
+            let what = first.message(lang);
+            say!(lang, zh: "“{line}”：{what}", en: "`{line}`: {what}")
+        };
+        return Err(ClaimError { message: Words { zh: message(Lang::Zh), en: message(Lang::En) } });
+    }
+    let first_line_of_claim =
+        parsed.line_of(u32::try_from(timeline.trim_end().len()).unwrap_or(0)) + 1;
+    let mut claims = fencelab::run(&parsed.timeline).expectations;
+    claims.retain(|it| it.line >= first_line_of_claim);
+    if claims.is_empty() {
+        let (zh, en) = ("没有expect行".to_owned(), "there is no expect line".to_owned());
+        return Err(ClaimError { message: Words { zh, en } });
+    }
+    Ok((parsed, claims))
+}

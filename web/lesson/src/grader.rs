@@ -1,0 +1,23 @@
+//! The one grader, which the page and `fencelab grade` both use.
+//!
+//! An answer passes if it meets the goals and still tells its exercise's story. A lesson's question says with `keep`, its
+//! controls and its solution what may change. A file or a level has none of these, so all of its work has to stay.
+
+mod assignment;
+mod level;
+mod objection;
+pub(crate) mod orders;
+mod outcome;
+mod program;
+mod question;
+mod step;
+mod story;
+mod terms;
+mod timeline;
+mod trial;
+mod unlocked;
+
+pub use assignment::Assignment;
+pub use objection::Objection;
+pub use outcome::{Outcome, first_error};
+pub use question::{Goal, Grade};

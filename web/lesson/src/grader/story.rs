@@ -1,0 +1,132 @@
+//! A timeline as a story: who does what. Says how an answer departs from the story of its exercise.
+
+use super::{
+    objection::Objection,
+    step::{Step, What, steps},
+};
+use crate::lines::{Bare, lines};
+use fencelab::{
+    Run,
+    time::Ms,
+    timeline::{Parsed, parse},
+};
+
+/// A timeline, ready to be compared with another.
+pub struct Story {
+    pub parsed: Parsed,
+    pub run: Run,
+    pub lines: Vec<Bare>,
+    pub steps: Vec<Step>,
+}
+
+/// Who does what, whatever the details: `A write`, `lock L`.
+type Topic<'s> = [&'s str; 2];
+
+impl Story {
+    /// Of its writes and reads, only those count that reach one of these stores.
+    pub fn new(parsed: Parsed, stores: &[String]) -> Self {
+        Self {
+            run: fencelab::run(&parsed.timeline),
+            lines: lines(parsed.text()),
+            steps: steps(&parsed, stores),
+            parsed,
+        }
+    }
+
+    /// The story of a text, in which all stores count.
+    pub fn of_text(text: &str) -> Self {
+        let parsed = parse(text);
+        let stores = parsed.timeline.cast.stores.clone();
+        Self::new(parsed, &stores)
+    }
+
+    /// When a step starts. Of two at the same time, the upper line is first.
+    pub fn start_of(&self, step: &Step) -> (Ms, usize) {
+        (self.run.starts.get(step.line).copied().unwrap_or(self.run.end), step.line)
+    }
+
+    /// Checks that it lacks nothing of the start, except what the solution lacks, too. Without the fault, the client or
+    /// the write, it would be another story.
+    pub fn check_removes_only(&self, start: &Self, solution: &Self) -> Result<(), Objection> {
+        let all = [self, start, solution].map(Self::all_topics);
+        let is_lacking = |topic: &Topic| {
+            let [own, start, solution] = all.each_ref().map(|topics| count(topics, *topic));
+            own < start.min(solution)
+        };
+        let is_removed = |line: &&Bare| start.topics(line).iter().any(is_lacking);
+        match start.lines.iter().find(is_removed) {
+            Some(line) => Err(Objection::NotKept(line.text.clone())),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether it differs from another story in no more than times and lengths.
+    pub fn is_retimed(&self, other: &Self) -> bool {
+        let [own, old] = [self, other].map(|story| {
+            let lines = story.lines.iter().filter(|line| !story.topics(line).is_empty());
+            lines.map(Bare::untimed).collect::<Vec<_>>()
+        });
+        own.len() == old.len() && own.iter().all(|line| old.contains(line))
+    }
+
+    /// Its text without the writes and jobs that none of the given stories has.
+    pub fn without_added_work(&self, given: [&Self; 2]) -> String {
+        let own = self.all_topics();
+        let given = given.map(|story| (story, story.all_topics()));
+        let mut rest = String::new();
+        for line in &self.lines {
+            let is_added = |step: &Step| {
+                let lacks = |(story, topics): &(&Self, Vec<Topic>)| {
+                    count(&own, step.topic()) > count(topics, step.topic())
+                        && story.lines.iter().all(|other| other.meaning != line.meaning)
+                };
+                matches!(step.what, What::Write(_) | What::Job(..)) && given.iter().all(lacks)
+            };
+            let kept = match self.steps_of(line).position(is_added) {
+                None => &line.meaning,
+                Some(0) => "",
+                // Only the write behind its arrow is added.
+                Some(_) => line.meaning.split_once(" -> ").map_or("", |(before, _)| before),
+            };
+            rest.extend([kept, "\n"]);
+        }
+        rest
+    }
+
+    fn steps_of(&self, line: &Bare) -> impl Iterator<Item = &Step> {
+        let number = |step: &Step| self.parsed.timeline.lines[step.line].number;
+        let first = self.steps.partition_point(|step| number(step) < line.number);
+        let end = self.steps.partition_point(|step| number(step) <= line.number);
+        self.steps[first..end].iter()
+    }
+
+    /// What a line is about. An `expect` line is no part of the story.
+    fn topics<'s>(&'s self, line: &'s Bare) -> Vec<Topic<'s>> {
+        let mut topics: Vec<Topic> = self.steps_of(line).map(Step::topic).collect();
+        let mut words = line.statement().split(' ');
+        let setting = [(); 2].map(|()| words.next().unwrap_or_default());
+        if topics.is_empty() && setting[0] != "expect" {
+            topics.push(setting);
+        }
+        topics
+    }
+
+    fn all_topics(&self) -> Vec<Topic<'_>> {
+        self.lines.iter().flat_map(|line| self.topics(line)).collect()
+    }
+}
+
+fn count(topics: &[Topic], topic: Topic) -> usize {
+    topics.iter().filter(|other| **other == topic).count()
+}
+
+/// Checks that an answer still has these lines, unchanged.
+pub fn check_lines_stay<'l>(
+    mut kept: impl Iterator<Item = &'l Bare>,
+    own: &[Bare],
+) -> Result<(), Objection> {
+    match kept.find(|line| own.iter().all(|other| other.meaning != line.meaning)) {
+        Some(line) => Err(Objection::NotKept(line.text.clone())),
+        None => Ok(()),
+    }
+}
