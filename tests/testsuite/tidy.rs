@@ -205,6 +205,30 @@ fn the_site_generator_flows_one_way() {
         uses.insert(module, used);
     }
     assert!(uses.values().flatten().count() > 100, "are imports still found?");
+    assert_no_cycle(uses);
+}
+
+#[test]
+fn the_files_that_grade_do_not_import_each_other() {
+    for folder in ["cli/src/grade", "web/lesson/src/grader"] {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+        let mut uses = BTreeMap::new();
+        for (path, text) in sources(&["rs"]).iter().filter(|(path, _)| path.starts_with(&folder)) {
+            let code = text.split("#[cfg(test)]").next().unwrap_or_default();
+            let used: BTreeSet<_> =
+                paths_from("super", code).iter().map(|path| path[1].to_owned()).collect();
+            for name in &used {
+                assert!(folder.join(name).with_extension("rs").is_file(), "{name} is the parent's");
+            }
+            uses.insert(path.file_stem().unwrap_or_default().to_string_lossy().into_owned(), used);
+        }
+        assert!(uses.values().flatten().count() > 20, "are imports still found?");
+        assert_no_cycle(uses);
+    }
+}
+
+/// Takes each file with the files that it imports.
+fn assert_no_cycle(mut uses: BTreeMap<String, BTreeSet<String>>) {
     // Without a cycle, some file always imports none of those that are left.
     while let Some(leaf) = uses.keys().find(|it| uses[*it].iter().all(|it| !uses.contains_key(it)))
     {

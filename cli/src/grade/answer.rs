@@ -1,37 +1,95 @@
 //! Takes a student's answer out of what they handed in: code or a link, among other words or in HTML.
 
-use super::{Grade, code, encoding::unix, html, link, start::Start};
+use super::{code, encoding::unix, html, link, result::Grade, sql_code, start::Start};
 use fencelab::{say, wording::Lang};
 use std::collections::BTreeSet;
 
-/// Links beyond this number aren't unpacked. A student hands in one.
-const LINKS_MAX: usize = 50;
+/// Links and pieces of code beyond this number aren't read. A student hands in one.
+const PIECES_MAX: usize = 50;
 
-/// All that may be an answer in a text: the text itself, or else its pieces of code and its links.
-pub fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Result<String, String>> {
+/// What a file holds. Of a student's files, the earliest kind here counts.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    Code,
+    CodeWithErrors,
+    Unreadable,
+    Exercise,
+    Prose,
+}
+
+/// The one answer in a student's texts, each of which may be a reason why a file has none. Notes, screenshots and a copy of
+/// the exercise may come with it, but handing in every possible answer doesn't pass.
+///
+/// # Errors
+/// The grade of a student who has no answer, or several.
+pub fn find(texts: &[Result<String, String>], start: Start, lang: Lang) -> Result<String, Grade> {
+    let mut all = Vec::new();
+    for text in texts {
+        match text {
+            Ok(text) => all.extend(candidates(text, start, lang)),
+            Err(why) => all.push((Kind::Unreadable, why.clone())),
+        }
+    }
+    all.sort_by(|one, other| one.0.cmp(&other.0));
+    let answers = all.iter().filter(|(kind, _)| *kind == Kind::Code);
+    let count = answers.map(|(_, code)| start.statements(code)).collect::<BTreeSet<_>>().len();
+    if count > 1 {
+        return Err(Grade::Fail(say!(lang,
+            zh: "这里有{count}份不同的答案。只留一份，再评一次。",
+            en: "There are {count} different answers here. Keep one, and grade again.")));
+    }
+    match all.into_iter().next() {
+        Some((Kind::Code | Kind::CodeWithErrors | Kind::Exercise, code)) => Ok(code),
+        Some((Kind::Unreadable | Kind::Prose, why)) => Err(Grade::Unread(why)),
+        None => Err(Grade::Unread(say!(lang, zh: "作业是空的。", en: "The submission is empty."))),
+    }
+}
+
+/// The pieces of code in a text, also those with errors. None if it's all prose.
+pub fn pieces(text: &str, start: Start) -> Vec<String> {
+    match start {
+        Start::Document(_) => code::pieces(text, start, PIECES_MAX),
+        Start::Sql(_) => sql_code::pieces(text, start, PIECES_MAX),
+    }
+}
+
+/// The code in a text and in its links, or why there's none.
+fn candidates(text: &str, start: Start, lang: Lang) -> Vec<(Kind, String)> {
     let is_html = html::is_html(text);
     let plain = if is_html { html::text(text) } else { text.to_owned() };
-    if code::is_whole(&plain, start) {
-        return vec![Ok(plain)];
-    }
-    let mut found: Vec<_> = code::pieces(&plain, start).into_iter().map(Ok).collect();
+    let with_kind = |code: String| {
+        if start.is_same(&code) {
+            (Kind::Exercise, code)
+        } else if start.can_read(&code) {
+            (Kind::Code, code)
+        } else {
+            (Kind::CodeWithErrors, code)
+        }
+    };
+    let mut found: Vec<_> = pieces(&plain, start).into_iter().map(with_kind).collect();
     // No link holds SQL.
-    if matches!(start, Start::Sql(_)) {
-        return if found.is_empty() { vec![Ok(plain)] } else { found };
-    }
+    let may_link = matches!(start, Start::Document(_));
     // In HTML, a link may be an attribute, or be split by tags.
     let lines = plain.lines().chain(text.lines().filter(|_| is_html));
-    let links = lines.filter(|it| !is_comment(it)).flat_map(link::find).take(LINKS_MAX);
-    found.extend(links.map(|(_, it)| it.map(|text| unix(&text)).map_err(|it| it.why(lang))));
-    if !found.is_empty() {
+    let links = lines.filter(|line| may_link && !is_comment(line)).flat_map(link::find);
+    for (_, link) in links.take(PIECES_MAX) {
+        match link {
+            Ok(code) if start.statements(&code).is_empty() => {}
+            Ok(code) => found.push(with_kind(unix(&code))),
+            Err(damage) => found.push((Kind::Unreadable, damage.why(lang))),
+        }
+    }
+    if !found.is_empty() || start.statements(&plain).is_empty() {
         return found;
     }
-    if plain.lines().any(|it| !is_comment(it) && it.contains("://")) {
-        return vec![Err(say!(lang,
+    if may_link && plain.lines().any(|line| !is_comment(line) && line.contains("://")) {
+        let why = say!(lang,
             zh: "链接里没有作业的内容。学生要用页面上的“复制链接”，不能复制地址栏。",
-            en: "The link doesn't contain the student's work. They need “Copy link” on the page, not the address bar."))];
+            en: "The link doesn't contain the student's work. They need “Copy link” on the page, not the address bar.");
+        return vec![(Kind::Unreadable, why)];
     }
-    vec![Ok(plain)]
+    let why = say!(lang, zh: "这段文字里没有找到代码或链接。", en: "There's no code and no link in this text.");
+    vec![(Kind::Prose, why)]
 }
 
 /// A comment may cite the exercise's own link.
@@ -39,39 +97,4 @@ fn is_comment(line: &str) -> bool {
     let line = line.trim_start();
     ["#", "＃", "//"].iter().any(|it| line.starts_with(it))
         && link::find(line).next().is_none_or(|(start, _)| start > 0)
-}
-
-/// The one answer among a student's candidates. Handing in every possible answer doesn't pass.
-///
-/// # Errors
-/// The grade of a student who has no answer, or several.
-pub fn choose(
-    mut candidates: Vec<Result<String, String>>,
-    start: Start,
-    lang: Lang,
-) -> Result<String, Grade> {
-    // Notes, screenshots and a copy of the exercise may come with an answer.
-    let rank = |candidate: &Result<String, String>| match candidate {
-        Ok(text) if start.statements(text).is_empty() => 5,
-        Ok(text) if start.is_same(text) => 3,
-        Ok(text) if code::is_prose(text, start) => 4,
-        Ok(text) if start.can_read(text) => 0,
-        Ok(_) => 1,
-        Err(_) => 2,
-    };
-    if candidates.len() > 1 {
-        candidates.sort_by_cached_key(rank);
-        let answers = candidates.iter().take_while(|it| rank(it) == 0).flatten();
-        let count = answers.map(|it| start.statements(it)).collect::<BTreeSet<_>>().len();
-        if count > 1 {
-            return Err(Grade::Fail(say!(lang,
-                zh: "这里有{count}份不同的答案。只留一份，再评一次。",
-                en: "There are {count} different answers here. Keep one, and grade again.")));
-        }
-    }
-    match candidates.into_iter().next() {
-        Some(Ok(text)) if !start.statements(&text).is_empty() => Ok(text),
-        Some(Err(why)) => Err(Grade::Unread(why)),
-        _ => Err(Grade::Unread(say!(lang, zh: "作业是空的。", en: "The submission is empty."))),
-    }
 }

@@ -1,71 +1,45 @@
-//! Finds the code in a message: between fences, or between a greeting and a signature.
+//! Finds a program or a timeline in a message: between fences, or between a greeting and a signature.
 
-use super::{sql_lines, start::Start};
+use super::start::Start;
 use fencelab::program::Document;
 use std::collections::BTreeSet;
 
-/// Blocks beyond this number aren't read. A student hands in one.
-const BLOCKS_MAX: usize = 50;
-
 /// Lines that begin so are meant as code, even if they have an error.
-const DOCUMENT_WORDS: [&str; 7] =
-    ["always", "client", "expect", "finally", "lock", "store", "worker"];
+const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
+/// So are these, but they're no answer by themselves.
+const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 
-/// The pieces of code in a text, also those with errors. None if it's all prose.
-pub fn pieces(text: &str, start: Start) -> Vec<String> {
+/// The text itself if it has no errors, or else its first blocks of code.
+pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<String> {
+    if start.can_read(text) && !start.statements(text).is_empty() {
+        return vec![text.to_owned()];
+    }
     let lines: Vec<&str> = text.lines().collect();
-    let blocks = lines
-        .split(|line| is_fence(line) || is_caption(line, start))
-        .map(|block| without_prose(&dedent(block), start));
-    let blocks: Vec<String> =
-        blocks.filter(|block| start.resembles(block)).take(BLOCKS_MAX).collect();
+    let blocks = lines.split(|line| is_fence(line) || is_caption(line)).map(|block| {
+        let code = without_prose(&dedent(block));
+        (BTreeSet::from_iter(start.statements(&code)), code)
+    });
+    let sets_scene =
+        |line: &String| SCENE_WORDS.contains(&line.split(' ').next().unwrap_or_default());
+    let blocks: Vec<_> =
+        blocks.filter(|(lines, _)| lines.iter().any(sets_scene)).take(count_max).collect();
     // An explanation may quote a few lines of the answer.
-    let words: Vec<_> =
-        blocks.iter().map(|block| BTreeSet::from_iter(start.statements(block))).collect();
     let is_quote = |own: &BTreeSet<String>| {
-        words.iter().any(|other| other.len() > 2 * own.len() && own.is_subset(other))
+        blocks.iter().any(|(other, _)| other.len() > 2 * own.len() && own.is_subset(other))
     };
-    let (mut pieces, mut migration) = (Vec::new(), String::new());
-    for (block, own) in blocks.iter().zip(&words) {
-        if is_migration(block, start) {
-            migration.extend([block.trim_end().trim_end_matches(';'), ";\n"]);
-        } else if start.is_same(block) || !is_quote(own) {
-            pieces.push([&*std::mem::take(&mut migration), block].concat());
-        }
-    }
-    match pieces.last_mut() {
-        Some(last) => last.insert_str(0, &migration),
-        None if migration.is_empty() => {}
-        None => pieces.push(migration),
-    }
-    pieces
+    let answers = blocks.iter().filter(|(lines, code)| start.is_same(code) || !is_quote(lines));
+    answers.map(|(_, code)| code.clone()).collect()
 }
 
-/// Whether a text is code from its first line to its last, and has no errors.
-pub fn is_whole(text: &str, start: Start) -> bool {
-    let lines: Vec<&str> = text.trim().lines().collect();
-    let has_no_prose = || {
-        let is_sql = sql_lines::of(&lines);
-        is_sql.first() == Some(&true) && is_sql.last() == Some(&true)
-    };
-    !start.statements(text).is_empty()
-        && start.can_read(text)
-        && (matches!(start, Start::Document(_)) || has_no_prose())
-}
-
-/// Whether a text has no code, not even with errors.
-pub fn is_prose(text: &str, start: Start) -> bool {
-    !start.resembles(text) && !is_whole(text, start)
-}
-
-/// `After:` between two programs. Between two SQL statements, such a line may also join the steps of one answer.
-fn is_caption(line: &str, start: Start) -> bool {
+/// `After:` between two programs.
+fn is_caption(line: &str) -> bool {
     let is_code = line.starts_with([' ', '\t', '#'])
         || ["else", "if", "repeat", "worker", "workers"].contains(&&*first_word(line));
-    matches!(start, Start::Document(_)) && line.trim_end().ends_with([':', '：']) && !is_code
+    line.trim_end().ends_with([':', '：']) && !is_code
 }
 
-fn is_fence(line: &str) -> bool {
+/// Whether a line opens or closes a code block of Markdown.
+pub fn is_fence(line: &str) -> bool {
     ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
 
@@ -81,28 +55,20 @@ fn first_word(line: &str) -> String {
     words.next().unwrap_or_default().to_lowercase()
 }
 
-/// Whether a block only changes the tables, and so belongs to the statements in another one.
-fn is_migration(block: &str, start: Start) -> bool {
-    let mut statements = block.split(';').filter(|statement| !statement.trim().is_empty());
-    matches!(start, Start::Sql(_))
-        && statements.all(|statement| ["alter", "create"].contains(&&*first_word(statement)))
-}
-
 /// A block without the prose above and below its code. Prose within the code stays an error.
-fn without_prose(lines: &[&str], start: Start) -> String {
-    let is_code: Vec<bool> = match start {
-        Start::Document(_) => document_lines(lines),
-        Start::Sql(_) => sql_lines::of(lines),
-    };
+fn without_prose(lines: &[&str]) -> String {
+    let is_code = code_lines(lines);
     let first = is_code.iter().position(|is_code| *is_code).unwrap_or(lines.len());
     let end = is_code.iter().rposition(|is_code| *is_code).map_or(first, |last| last + 1);
     lines[first..end].join("\n")
 }
 
-/// For each line, whether it's code of a program or a timeline.
-fn document_lines(lines: &[&str]) -> Vec<bool> {
-    let begins_code =
-        |line: &&str| DOCUMENT_WORDS.contains(&line.split_whitespace().next().unwrap_or_default());
+/// For each line, whether it's code.
+fn code_lines(lines: &[&str]) -> Vec<bool> {
+    let begins_code = |line: &&str| {
+        let word = line.split_whitespace().next().unwrap_or_default();
+        SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word)
+    };
     let Some(first) = lines.iter().position(begins_code) else { return vec![false; lines.len()] };
     let document = Document::parse(&lines[first..].join("\n"));
     let mut is_code = vec![false; first];
@@ -120,11 +86,10 @@ mod tests {
     use super::*;
 
     const PROGRAM: &str = "lock L\nstore S\nworker A, B:\n  acquire\n  write \"a\"";
-    const UPDATE: &str = "UPDATE t SET a = 1\nWHERE id = :id;";
 
     #[test]
     fn a_program_is_found_among_other_words() {
-        let found = |text: String| pieces(&text, Start::Document("store Other"));
+        let found = |text: String| pieces(&text, Start::Document("store Other"), 9);
         assert_eq!(found(format!("Dear teacher,\n\n{PROGRAM}\n\nThanks!\nAna")), [PROGRAM]);
         assert_eq!(
             found(format!("老师好：\n```text\n{PROGRAM}\n```\n关键是\n```\nstore S\n```")),
@@ -141,29 +106,5 @@ mod tests {
         let mistyped = format!("{PROGRAM}\n  relase");
         assert_eq!(found(format!("Hi\n{mistyped}\nBye")), [mistyped], "a wrong line stays");
         assert!(found("See the file.".to_owned()).is_empty());
-    }
-
-    #[test]
-    fn sql_is_found_among_other_words() {
-        let found = |text: String| pieces(&text, Start::Sql("SELECT 1"));
-        assert_eq!(found(format!("Hi, here's mine:\n{UPDATE}\nThanks, I'm done")), [UPDATE]);
-        let open = UPDATE.trim_end_matches(';');
-        for around in [
-            "Update the fence, too:",
-            "With this change it's safe.",
-            "Kind regards,\nAna",
-            "谢谢老师",
-            "Select a.sql.",
-        ] {
-            assert_eq!(found(format!("{around}\n{open}\n{around}")), [open]);
-            assert!(found(around.to_owned()).is_empty());
-        }
-        let long = "UPDATE\n  t\nSET\n  a = 1\n\nWHERE id IN (\n7\n)\nRETURNING a";
-        assert_eq!(found(format!("Hi\n{long}\nBye")), [long]);
-        let column = "ALTER TABLE t ADD fence int";
-        let steps = format!("First:\n```sql\n{column}\n```\nThen:\n```sql\n{UPDATE}\n```");
-        assert_eq!(found(steps), [format!("{column};\n{UPDATE}")]);
-        let locked = format!("LOCK TABLES t WRITE;\n{UPDATE}\nUNLOCK TABLES");
-        assert_eq!(found(format!("Hi\n{locked}")), [locked], "no statement is dropped");
     }
 }

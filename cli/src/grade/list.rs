@@ -1,11 +1,10 @@
 //! Reads a list: a form's export, or a text with a link on each line and perhaps a name in front of it.
 
 use super::{
-    link,
+    answer, link,
     records::{self, Record},
     start::Start,
-    student::Student,
-    submissions::HandedIn,
+    student::{HandedIn, Student},
 };
 use crate::files;
 use fencelab::{say, wording::Lang};
@@ -74,14 +73,39 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
 
 /// The place of the header. A line without an answer may also be a title, or a student who has handed in nothing.
 fn header(records: &[Record], start: Start) -> Option<usize> {
-    let top = records
-        .iter()
-        .take_while(|record| !record.cells.iter().any(|cell| holds_answer(cell, start)));
+    // A form's heading is its question, which may quote the exercise.
+    let is_answer = |cell: &String| {
+        has_address(cell) || answer::pieces(cell, start).iter().any(|code| !start.is_same(code))
+    };
+    let top = records.iter().take_while(|record| !record.cells.iter().any(is_answer));
     let counts = top.map(|record| record.cells.iter().filter(|cell| is_heading(cell)).count());
     let counts: Vec<usize> = counts.collect();
     let most = *counts.iter().max()?;
     let place = counts.iter().position(|count| *count == most)?;
-    (most > 1 || most == 1 && place == 0).then_some(place)
+    if most > 1 {
+        return Some(place);
+    }
+    let has_code = records[0].cells.iter().any(|cell| holds_answer(cell, start));
+    (!has_code && (counts[0] == 1 || is_foreign_header(records))).then_some(0)
+}
+
+/// Whether the first record is a header in another language: it has a word where each student has a number or an address.
+fn is_foreign_header(records: &[Record]) -> bool {
+    let [first, others @ ..] = records else { return false };
+    let identifies =
+        |cell: &String| cell.contains(|sign: char| sign.is_ascii_digit() || sign == '@');
+    let is_column_of_ids = |place: usize| {
+        others.iter().all(|record| {
+            record
+                .cells
+                .get(place)
+                .is_some_and(|cell| identifies(cell) && !cell.contains(' ') && !has_address(cell))
+        })
+    };
+    !others.is_empty()
+        && first.cells.iter().all(|cell| !cell.is_empty())
+        && (0..first.cells.len())
+            .any(|place| !identifies(&first.cells[place]) && is_column_of_ids(place))
 }
 
 fn is_heading(cell: &str) -> bool {
@@ -135,7 +159,8 @@ fn has_address(text: &str) -> bool {
 }
 
 fn holds_answer(cell: &str, start: Start) -> bool {
-    has_address(cell) || start.resembles(cell) && cell.trim().contains(char::is_whitespace)
+    has_address(cell)
+        || cell.trim().contains(char::is_whitespace) && !answer::pieces(cell, start).is_empty()
 }
 
 /// A record's `who`, and its texts.

@@ -1,15 +1,12 @@
 //! Saves the table without losing what an instructor has changed in the old one, and sums it up.
 
 use super::{
-    Grade,
+    result::Grade,
     table::{self, Row, Saved},
 };
 use crate::files;
 use fencelab::{say, wording::Lang};
-use std::{
-    fs,
-    path::{Path, PathBuf},
-};
+use std::{fs, path::Path};
 
 /// How many students a sentence names.
 const NAMES_MAX: usize = 10;
@@ -78,10 +75,8 @@ fn back_up(path: &Path, old: &Saved, rows: &[Row], lang: Lang) -> Result<String,
     if changed.is_empty() && !old.has_other_cells {
         return Ok(String::new());
     }
-    let copy = unused_name(path);
-    fs::copy(path, &copy)
-        .map_err(|error| files::about(&copy, &files::reason(&error, lang), lang))?;
-    let (copy, names) = (files::name(&copy), names(&changed, lang));
+    let copy = copy_aside(path, lang)?;
+    let names = names(&changed, lang);
     let mut said = say!(lang, zh: "旧表另存为{copy}。", en: "The old table is now {copy}.");
     if !changed.is_empty() {
         said += &say!(lang, zh: "这些行和新表不同：{names}。", en: " These rows differ from the new one: {names}.");
@@ -93,10 +88,16 @@ fn back_up(path: &Path, old: &Saved, rows: &[Row], lang: Lang) -> Result<String,
     Ok(said + "\n")
 }
 
-/// `grades.old-1.csv`, or the next number that's free.
-fn unused_name(path: &Path) -> PathBuf {
+/// Copies `grades.csv` to `grades.old-1.csv`, or the next number that's free. Returns that name.
+///
+/// # Errors
+/// Names the file that can't be written.
+pub fn copy_aside(path: &Path, lang: Lang) -> Result<String, String> {
     let mut names = (1..u32::MAX).map(|number| path.with_extension(format!("old-{number}.csv")));
-    names.find(|name| name.symlink_metadata().is_err()).unwrap_or_default()
+    let copy = names.find(|name| name.symlink_metadata().is_err()).unwrap_or_default();
+    fs::copy(path, &copy)
+        .map_err(|error| files::about(&copy, &files::reason(&error, lang), lang))?;
+    Ok(files::name(&copy))
 }
 
 /// Counts the grades, and names the rows that have no score.
@@ -121,7 +122,8 @@ pub fn summary(grades: &[Grade], rows: &[Row], lang: Lang) -> String {
         en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n")
 }
 
-fn names(all: &[String], lang: Lang) -> String {
+/// The first few of these students, in a sentence.
+pub fn names(all: &[String], lang: Lang) -> String {
     let first = all[..all.len().min(NAMES_MAX)].join(&say!(lang, zh: "、", en: ", "));
     match all.len().saturating_sub(NAMES_MAX) {
         0 => first,

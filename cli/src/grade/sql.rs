@@ -1,6 +1,6 @@
 //! An exercise that is an SQL script: students hand in the statements that replace its own.
 
-use super::Grade;
+use super::result::Grade;
 use crate::sql::{check, on_one_line};
 use fencelab::{explore::Answer, say, wording::Lang};
 use fencelab_sql::{DoubtKind, Exercise, Script, Settings, wording};

@@ -1,6 +1,5 @@
 //! The text that students start with. Its language says what looks like an answer.
 
-use super::sql_lines;
 use fencelab::program::Document;
 use fencelab_lesson::meanings;
 use fencelab_sql::Script;
@@ -43,14 +42,17 @@ impl<'t> Start<'t> {
         }
     }
 
-    /// Whether a text with errors was meant to be in this language.
-    pub fn resembles(self, other: &str) -> bool {
-        match self {
-            Self::Document(_) => meanings(other).iter().any(|line| {
-                ["lock", "store", "worker"].contains(&line.split(' ').next().unwrap_or_default())
-            }),
-            Self::Sql(_) => sql_lines::has_statement(other),
+    /// An answer that has only a program's workers, with the locks and stores that it takes for granted.
+    pub fn with_settings(self, answer: &str) -> String {
+        let is_setting = |line: &String| {
+            ["lock ", "store ", "client "].iter().any(|word| line.starts_with(word))
+        };
+        if !Document::parse(answer).is_program || meanings(answer).iter().any(is_setting) {
+            return answer.to_owned();
         }
+        // They go below, so that its lines keep their numbers.
+        let settings = meanings(self.text()).into_iter().filter(is_setting);
+        [answer.to_owned()].into_iter().chain(settings).collect::<Vec<_>>().join("\n")
     }
 }
 

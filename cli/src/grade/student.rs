@@ -5,6 +5,10 @@ use super::upload::stem;
 /// A word with fewer digits is no student number, but a year or the number of an exercise.
 const NUMBER_DIGITS_MIN: usize = 5;
 
+/// A number after one of these is the exercise's: `hw_3_2026001_ana.tl`.
+const HOMEWORK: [&str; 8] =
+    ["assignment", "ex", "exercise", "homework", "hw", "lab", "作业", "实验"];
+
 const SEPARATORS: [char; 5] = ['-', '_', ' ', '+', '－'];
 
 /// Either may be empty.
@@ -12,6 +16,14 @@ const SEPARATORS: [char; 5] = ['-', '_', ' ', '+', '－'];
 pub struct Student {
     pub id: String,
     pub name: String,
+}
+
+/// What a student has handed in, in one place or several.
+pub struct HandedIn {
+    pub who: String,
+    pub student: Student,
+    /// Each text, or why a file has none.
+    pub texts: Vec<Result<String, String>>,
 }
 
 impl Student {
@@ -51,8 +63,10 @@ fn is_number(word: &str) -> bool {
 fn of_canvas(file: &str) -> Option<Student> {
     let parts: Vec<&str> =
         file.split('_').filter(|part| !["LATE", "late"].contains(part)).collect();
-    // A single digit is more likely the number of an exercise: `hw_3_2026001_ana.tl`.
-    let is_id = |part: &&str| is_number(part) && part.len() > 1 && !part.starts_with('0');
+    if HOMEWORK.contains(&&*parts.first()?.to_lowercase()) {
+        return None;
+    }
+    let is_id = |part: &&str| is_number(part) && !part.starts_with('0');
     let place = if parts.first() == Some(&"anon") { 1 } else { parts.iter().position(is_id)? };
     let fits = match parts.get(place + 1..)? {
         ["text.html" | "link.html"] => true,
@@ -88,6 +102,7 @@ mod tests {
             ("Ana_101_assignsubmission_file_Bo_102_assignsubmission_a.tl", "101", "Ana"),
             ("ruizana_201_9001_hw_33_4444_a.tl", "201", "ruizana"),
             ("ruizana_LATE_201_text.html", "201", "ruizana"),
+            ("ruizana_7_9001_a.tl", "7", "ruizana"),
             ("anon_Xy3Zq_9001_a.tl", "Xy3Zq", "anon"),
             ("2026001-张三.zip", "2026001", "张三"),
             ("某大学-计科202601班-B20260017-张三(1).zip", "B20260017", "张三"),

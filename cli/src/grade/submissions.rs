@@ -1,9 +1,10 @@
 //! Turns the command's arguments into one submission for each student, in a stable order.
 
 use super::{
-    Grade, answer, archive, folder, link, list,
+    answer, archive, folder, link, list,
+    result::Grade,
     start::Start,
-    student::Student,
+    student::{HandedIn, Student},
     upload::{self, Upload},
 };
 use crate::files;
@@ -20,14 +21,6 @@ const FILES_MAX: usize = 100;
 
 /// A list has the answers of a whole class.
 const LIST_BYTES_MAX: usize = 64 << 20;
-
-/// What a student has handed in, in one place or several.
-pub struct HandedIn {
-    pub who: String,
-    pub student: Student,
-    /// Each text, or why a file has none.
-    pub texts: Vec<Result<String, String>>,
-}
 
 /// A student's answer.
 pub struct Submission {
@@ -109,7 +102,7 @@ pub fn collect(
             add(&mut all, handed_in, first);
         }
     }
-    Ok(all.into_iter().map(|handed_in| handed_in.answer(start, lang)).collect())
+    Ok(all.into_iter().map(|handed_in| submission(handed_in, start, lang)).collect())
 }
 
 /// Adds a row, unless a student with this id has one among those from `first` on.
@@ -165,7 +158,15 @@ fn students(uploads: Vec<Upload>, is_zip: bool) -> Vec<HandedIn> {
             None => all.push(HandedIn { who, student, texts: texts.collect() }),
         }
     }
+    forget_shared_id(&mut all);
     all
+}
+
+/// A number in everybody's file name is a date or the class's, and nobody's id.
+fn forget_shared_id(all: &mut [HandedIn]) {
+    if all.len() > 1 && all.iter().all(|other| other.student.id == all[0].student.id) {
+        all.iter_mut().for_each(|handed_in| handed_in.student.id.clear());
+    }
 }
 
 /// Whether the only folder in a download is the class's, and not its only student's.
@@ -177,20 +178,15 @@ fn has_class(name: &str, inner: &[Upload], is_in_zip: bool) -> bool {
         && names.any(|name| is_in_zip && id.is_empty() || is_another_student(name))
 }
 
-impl HandedIn {
-    fn answer(self, start: Start, lang: Lang) -> Submission {
-        let Self { who, student, mut texts } = self;
-        texts.retain(|text| text.as_deref() != Ok(""));
-        if texts.len() > FILES_MAX {
-            let why = say!(lang,
-                zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
-                en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead.");
-            return Submission { who, student, text: Err(Grade::Unread(why)) };
-        }
-        let candidates = texts.into_iter().flat_map(|text| match text {
-            Ok(text) => answer::candidates(&text, start, lang),
-            Err(why) => vec![Err(why)],
-        });
-        Submission { who, student, text: answer::choose(candidates.collect(), start, lang) }
+/// The answer in all that a student has handed in.
+fn submission(handed_in: HandedIn, start: Start, lang: Lang) -> Submission {
+    let HandedIn { who, student, mut texts } = handed_in;
+    texts.retain(|text| text.as_deref() != Ok(""));
+    if texts.len() > FILES_MAX {
+        let why = say!(lang,
+            zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
+            en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead.");
+        return Submission { who, student, text: Err(Grade::Unread(why)) };
     }
+    Submission { who, student, text: answer::find(&texts, start, lang) }
 }

@@ -1,9 +1,9 @@
 //! The table of grades: CSV in which no cell is a formula.
 
 use super::{
-    Grade,
     encoding::{self, unix},
     records,
+    result::Grade,
     student::Student,
 };
 use fencelab::{printable::visible, wording::Lang};

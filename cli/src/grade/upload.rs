@@ -1,6 +1,9 @@
 //! A file that a student has handed in, from a folder or a zip.
 
-use super::encoding::{self, unix};
+use super::{
+    encoding::{self, unix},
+    html,
+};
 use crate::files;
 use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::{
@@ -11,7 +14,7 @@ use std::{
 /// Archives that we can't unpack.
 const OTHER_ARCHIVES: [&str; 5] = ["7z", "gz", "rar", "tar", "tgz"];
 
-/// Documents and pictures. They aren't read at all, so their size doesn't matter.
+/// Documents and pictures. Their size doesn't matter.
 const NO_TEXTS: [&str; 21] = [
     "bmp", "doc", "docx", "gif", "heic", "jpeg", "jpg", "mov", "mp4", "odt", "pages", "pdf", "png",
     "ppt", "pptx", "rtf", "tiff", "webp", "wps", "xls", "xlsx",
@@ -85,13 +88,17 @@ pub fn text_up_to(
             zh: "读不了.{extension}文件。如果是名单，请另存为CSV。",
             en: "A .{extension} file can't be read. If it's a list, save it as CSV.")));
     }
-    if NO_TEXTS.contains(&&*extension) {
+    let is_no_text = NO_TEXTS.contains(&&*extension);
+    let mut bytes = Vec::new();
+    // Platforms export typed answers as HTML under this extension.
+    if !is_no_text || extension == "doc" {
+        reader.take(size_max as u64 + 1).read_to_end(&mut bytes)?;
+    }
+    if is_no_text && !html::is_html(&unix(&String::from_utf8_lossy(&bytes))) {
         return Ok(Err(say!(lang,
             zh: "读不了.{extension}文件，需要链接或纯文本。",
             en: "A .{extension} file can't be read. It has to be a link or plain text.")));
     }
-    let mut bytes = Vec::new();
-    reader.take(size_max as u64 + 1).read_to_end(&mut bytes)?;
     if bytes.len() > size_max {
         return Ok(Err(say!(lang,
             zh: "文件太长，最多{size_max}字节。",

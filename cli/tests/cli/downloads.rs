@@ -10,11 +10,11 @@ use std::{
 };
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-fn right() -> String {
+pub fn right() -> String {
     STOCK.replace("  read", "  raise\n  read")
 }
 
-fn wrong() -> String {
+pub fn wrong() -> String {
     STOCK.replace("10s", "60s")
 }
 
@@ -26,7 +26,7 @@ fn escaped(code: &str) -> String {
     code.replace('>', "&gt;")
 }
 
-fn zip(files: &[(&str, &dyn AsRef<[u8]>)]) -> Vec<u8> {
+pub fn zip(files: &[(&str, &dyn AsRef<[u8]>)]) -> Vec<u8> {
     let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in files {
         writer.start_file(*name, SimpleFileOptions::default()).expect("the name is new");
@@ -81,6 +81,10 @@ fn moodle_has_a_folder_for_files_and_one_for_text() {
         ("Ed_15_assignsubmission_file/a.tl", &[b"# caf\xe9\n", wrong().as_bytes()].concat()),
         ("Fay_16_assignsubmission_file/photo.JPG", &b"\xff\xd8"),
         ("Gus_17_assignsubmission_onlinetext/onlinetext.html", &html("<p>I was ill.</p>")),
+        (
+            "Ida_19_assignsubmission_file/a.tl",
+            &right().split("\n\n").nth(1).map(str::to_owned).expect("it has workers"),
+        ),
         ("Hal_18_assignsubmission_file/a.tl", &right().replace("raise", "rise")),
         ("__MACOSX/._a.tl", &b"\0"),
     ]);
@@ -94,10 +98,11 @@ fn moodle_has_a_folder_for_files_and_one_for_text() {
         "16,Fay,",
         "17,Gus,",
         "18,Hal,0",
+        "19,Ida,1",
     ];
     assert_eq!(rows, wanted);
     assert!(
-        summary.starts_with("4 passed, 2 failed, 0 stopped, 2 unreadable\n2 couldn't"),
+        summary.starts_with("5 passed, 2 failed, 0 stopped, 2 unreadable\n2 couldn't"),
         "{summary}"
     );
 }
@@ -135,6 +140,11 @@ fn xuexitong_has_a_zip_for_each_student_and_a_bad_one_spoils_no_other() {
         ("2026003-damaged.zip", &answer[..40].to_vec()),
         ("2026004-deep.zip", &around(around(around(answer.clone())))),
         ("2026005-empty.zip", &zip(&[])),
+        (
+            "2026007-typed.zip",
+            &zip(&[("a.doc", &html(&format!("<pre>{}</pre>", escaped(&right()))))]),
+        ),
+        ("2026008-word.doc", &b"\xd0\xcf\x11\xe0"),
         ("2026006-large.zip", &declaring(100 << 20)),
     ]);
     let in_gbk = patched(download, b"NAME", b"\xd5\xc5\xc8\xfd");
@@ -145,6 +155,8 @@ fn xuexitong_has_a_zip_for_each_student_and_a_bad_one_spoils_no_other() {
         "2026004,deep,",
         "2026005,empty,",
         "2026006,large,",
+        "2026007,typed,1",
+        "2026008,word,",
     ];
     assert_eq!(scores(STOCK, "xuexitong.zip", in_gbk).0, wanted);
 }
@@ -160,6 +172,22 @@ fn a_form_has_titles_its_own_order_of_columns_and_cells_with_several_lines() {
         scores(STOCK, "form.csv", list).0,
         ["31,Ruiz, Ana,1", "32,Bo,0", "33,Cy,", "34,Di,0"]
     );
+}
+
+#[test]
+fn a_header_is_no_student_and_a_date_is_no_id() {
+    let [start, right] = [STOCK.to_owned(), right()].map(|code| code.replace('"', "\"\""));
+    for (name, list) in [
+        ("german.csv", format!("Matrikelnummer;Vorname;Antwort\n2026001;Ana;\"{right}\"\n")),
+        (
+            "question.csv",
+            format!("Student ID,Name,\"Fix this:\n{start}\"\n2026001,Ana,\"{right}\"\n"),
+        ),
+    ] {
+        assert_eq!(scores(STOCK, name, list).0, ["2026001,Ana,1"], "{name}");
+    }
+    let dated = zip(&[("Ana_20261227.tl", &wrong()), ("Bo_20261227.tl", &wrong())]);
+    assert_eq!(scores(STOCK, "dated.zip", dated).0, [",Ana,0", ",Bo,0"]);
 }
 
 #[test]

@@ -7,5 +7,6 @@ mod downloads;
 mod explore;
 mod files;
 mod grade;
+mod gradebook;
 mod lessons;
 mod sql;
