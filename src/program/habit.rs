@@ -4,7 +4,7 @@ use crate::{
     lang::{Lang, say},
     timeline::{
         PieceKind,
-        parts::{Cursor, initial, keyword},
+        parts::{Cursor, Names, initial, keyword},
     },
 };
 
@@ -39,14 +39,14 @@ impl Habit {
         first.contains('.').then_some(Self::Method)
     }
 
-    /// The habit in a `write` with a word in place of its value, and a value behind that.
-    pub(super) fn of_write(mut cursor: Cursor) -> Option<Self> {
+    /// The habit in a `write` with a word in place of its value: a store's name, or any word with a value behind it.
+    pub(super) fn of_write(mut cursor: Cursor, names: &Names) -> Option<Self> {
         cursor.take();
         let is_name = initial(cursor.here().text).is_alphabetic();
         let name = cursor.take().text;
         cursor.eat_kind(PieceKind::Comma);
         let habit = if name == "value" { Self::Variable } else { Self::StoreFirst };
-        (is_name && cursor.is_value()).then_some(habit)
+        (is_name && (cursor.is_value() || names.is_store(name))).then_some(habit)
     }
 
     /// What is wrong, and what to write instead.

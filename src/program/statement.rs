@@ -56,7 +56,7 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, F
     if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.second(), &["then"]) {
         return Err(Diagnostic::new(Mistake::ThenWrite, first).into());
     }
-    if let Some(habit) = Habit::of_write(*cursor).filter(|_| first.text == "write") {
+    if let Some(habit) = Habit::of_write(*cursor, names).filter(|_| first.text == "write") {
         let name = cursor.behind_name().here();
         return Err(Diagnostic::shared(Problem::WrongQuotes, name).because(Some(habit)).into());
     }

@@ -132,7 +132,7 @@ impl Names {
     }
 
     /// Whether there's a declared store with this name.
-    pub(super) fn is_store(&self, name: &str) -> bool {
+    pub(crate) fn is_store(&self, name: &str) -> bool {
         matches!(self.kind(name), Some((Kind::Store, _)))
     }
 

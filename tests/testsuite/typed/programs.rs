@@ -67,6 +67,7 @@ fn another_language_s_habit_is_named_and_gets_no_fix() {
         ("if value > 0:", "while value > 0:", "fixed number of rounds"),
         ("release", "elif empty: stop", "a line each"),
         ("write -1", "write Stock -1", "value first"),
+        ("write -1", "write Stock", "value first"),
         ("write -1", "write(Stock, \"0\")", "value first"),
         ("A, B", "A or B", "each of the workers"),
     ] {

@@ -33,7 +33,9 @@ pub fn check(book: &Book, report: &mut Report) {
                     Target::Computer | Target::Other => Some(nowhere(to)),
                 };
                 if let Some(problem) = problem {
-                    let is_warning = problem.is_warning() || prose.is_html_link(line, to);
+                    let is_warning = problem.is_warning()
+                        || prose.is_html_link(line, to)
+                        || prose.indented.contains(&line);
                     report.problems.push(problem.warning_if(is_warning).at(prose.place(line)));
                 }
             }

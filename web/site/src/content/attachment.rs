@@ -58,7 +58,8 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
         };
         *address = to
             .unwrap_or_else(|problem| {
-                problems.push((*line, problem.warning_if(is_html)));
+                problems
+                    .push((*line, problem.warning_if(is_html || prose.indented.contains(line))));
                 String::new()
             })
             .into();

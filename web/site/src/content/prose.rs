@@ -34,6 +34,8 @@ pub struct Prose {
     marks: Vec<Mark>,
     /// Formulas and other tools' templates, as they were typed.
     foreign: Vec<String>,
+    /// The lines in callouts of MkDocs. Plain Markdown takes them for code, so folders with dead links there have always built.
+    pub indented: Vec<usize>,
     /// What was wrong or doubtful when it was read.
     pub problems: Vec<Problem>,
 }

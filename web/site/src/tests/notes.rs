@@ -238,14 +238,14 @@ fn a_site_with_such_notes_is_built() {
     append(
         &folder.join("lessons/01-first/zh.md"),
         &format!(
-            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n\n<p><img src=\"../above.png\" alt=\"上面\"></p>\n"
+            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n\n<p><img src=\"../above.png\" alt=\"上面\"></p>\n\n!!! tip\n\n    [e](gone.md) ![f](gone.png)\n"
         ),
     );
     let told = told(&folder);
     assert!(
         told.contains(&remote)
-            && told.matches("warning: ").count() == 3
-            && told.lines().count() == 3,
+            && told.matches("warning: ").count() == 5
+            && told.lines().count() == 5,
         "{told}"
     );
     let site = built(&folder);

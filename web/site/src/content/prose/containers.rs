@@ -16,8 +16,8 @@ pub fn joined(lines: &[Numbered]) -> String {
     lines.iter().map(|(_, line)| line.as_str()).collect::<Vec<_>>().join("\n")
 }
 
-/// The lines, with those paragraphs in place of the other tools' signs.
-pub fn marked(lines: &[Numbered]) -> Vec<Numbered> {
+/// The lines, with those paragraphs in place of the other tools' signs. Adds the numbers of MkDocs' lines to `indented`.
+pub fn marked(lines: &[Numbered], indented: &mut Vec<usize>) -> Vec<Numbered> {
     let code = Code::of(&joined(lines));
     let mut out = Vec::new();
     // The indent of each `:::` that's still open.
@@ -47,7 +47,8 @@ pub fn marked(lines: &[Numbered]) -> Vec<Numbered> {
             let body = indented_body(&lines[at + 1..], indent);
             body_end = at + 1 + body.len();
             out.extend(paragraph(format!("{indent}{OPEN}{head}")));
-            out.extend(marked(&body));
+            indented.extend(body.iter().map(|(number, _)| *number));
+            out.extend(marked(&body, indented));
             out.extend(paragraph(format!("{indent}{CLOSE}")));
         } else {
             out.push((*number, line.clone()));

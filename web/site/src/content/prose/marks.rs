@@ -85,7 +85,8 @@ pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
     let first = text[..skipped].matches('\n').count() + 1;
     let mut lines = Vec::new();
     let numbered: Vec<_> = (first..).zip(text[skipped..].split('\n').map(str::to_owned)).collect();
-    for mut line in scan(&containers::marked(&numbered), prose) {
+    let marked = containers::marked(&numbered, &mut prose.indented);
+    for mut line in scan(&marked, prose) {
         let alone = only_mark(&line.text).and_then(|mark| prose.marks.get_mut(mark));
         if let Some(mark) = alone.filter(|it| !FACTS.contains(&&*facts::split(&it.asked).0)) {
             mark.is_directive = true;
