@@ -15,6 +15,7 @@ mod records;
 mod result;
 mod sheet;
 mod sql;
+mod sql_blocks;
 mod sql_code;
 mod start;
 mod student;
@@ -45,7 +46,7 @@ use table::Row;
 // Lower than for `explore`: it applies to each submission.
 #[command(mut_arg("states", |it| it.default_value("100000").help("Stop after this many states, in each submission")))]
 pub struct Arguments {
-    /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge, a program or timeline, or an SQL script
+    /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge (its file, or one of our ids, such as sql-price), a program or timeline, or an SQL script
     exercise: PathBuf,
     /// The zip from Moodle, Canvas or Xuexitong; or folders, lists, files and links
     #[arg(required = true)]
@@ -90,11 +91,15 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
         let ids: Vec<&str> = submissions.iter().map(|submission| &*submission.student.id).collect();
         gradebook.check(&ids, output, lang)?;
     }
-    let texts = submissions.iter().filter_map(|it| it.text.as_deref().ok());
+    let texts = submissions.iter().filter_map(|it| Some(&*it.answer.as_ref().ok()?.code));
     let by_text = in_parallel(texts, |text| exercise.grade(text, lang));
     let (mut grades, mut rows) = (Vec::new(), Vec::new());
-    for Submission { who, student, text } in &submissions {
-        let grade = text.as_deref().map_or_else(Grade::clone, |text| by_text[text].clone());
+    for Submission { who, student, answer } in &submissions {
+        let grade = match answer {
+            Ok(piece) if piece.is_guess => by_text[&*piece.code].clone().of_guess(lang),
+            Ok(piece) => by_text[&*piece.code].clone(),
+            Err(grade) => grade.clone(),
+        };
         rows.push(Row::new(who, student, &grade));
         grades.push(grade);
     }

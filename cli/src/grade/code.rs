@@ -9,6 +9,19 @@ const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 /// So are these, but they're no answer by themselves.
 const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 
+/// Code from a student's message.
+pub struct Piece {
+    pub code: String,
+    /// Whether the student may have meant other code: it's put together from several blocks, or may be an example.
+    pub is_guess: bool,
+}
+
+impl From<String> for Piece {
+    fn from(code: String) -> Self {
+        Self { code, is_guess: false }
+    }
+}
+
 /// The text itself if it has no errors, or else its first blocks of code.
 pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<String> {
     if start.can_read(text) && !start.statements(text).is_empty() {
@@ -76,7 +89,10 @@ fn code_lines(lines: &[&str]) -> Vec<bool> {
         let has_error = || document.errors().any(|error| error.line == number);
         let is_step =
             line.starts_with([' ', '\t']) || line.starts_with(|sign: char| sign.is_ascii_digit());
-        is_code.push(!line.trim().is_empty() && (is_step || begins_code(line) || !has_error()));
+        // "always check in the store."
+        let is_sentence = line.trim_end().ends_with(['.', '!', '?', '。', '！']);
+        let is_meant = (is_step || begins_code(line)) && !is_sentence;
+        is_code.push(!line.trim().is_empty() && (is_meant || !has_error()));
     }
     is_code
 }
@@ -105,6 +121,7 @@ mod tests {
         );
         let mistyped = format!("{PROGRAM}\n  relase");
         assert_eq!(found(format!("Hi\n{mistyped}\nBye")), [mistyped], "a wrong line stays");
+        assert_eq!(found(format!("{PROGRAM}\nalways check in the store.")), [PROGRAM]);
         assert!(found("See the file.".to_owned()).is_empty());
     }
 }

@@ -41,8 +41,16 @@ impl Exercise {
             }
             Ok(())
         };
-        let exercise = match fencelab_site::exercise(path) {
-            Some(item) => {
+        let level = if fencelab_site::is_level_file(path) && !path.ends_with("lesson.toml") {
+            Some(fencelab_site::level_exercise(path))
+        } else if path.is_file() || path.join("lesson.toml").is_file() {
+            None
+        } else {
+            fencelab_site::course_level_exercise(&path.to_string_lossy())
+        };
+        let question = if level.is_none() { fencelab_site::exercise(path) } else { None };
+        let exercise = match (question, level) {
+            (Some(item), _) => {
                 let item = item.map_err(|problem| check::list(&[problem], lang))?;
                 as_on_its_page()?;
                 let item = item.in_lang(lang);
@@ -50,9 +58,8 @@ impl Exercise {
                     .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
                 Self::Question(Box::new(item))
             }
-            None if fencelab_site::is_level_file(path) => {
-                let level = fencelab_site::level_exercise(path)
-                    .map_err(|problem| check::list(&[problem], lang))?;
+            (None, Some(level)) => {
+                let level = level.map_err(|problem| check::list(&[problem], lang))?;
                 as_on_its_page()?;
                 match level {
                     LevelExercise::Sql(text, settings) => {
@@ -64,7 +71,7 @@ impl Exercise {
                     }
                 }
             }
-            None => {
+            (None, None) => {
                 let text = files::read(path, lang)?;
                 if !crate::sql::is_sql(path, &text) {
                     Self::File(Box::new(
@@ -99,7 +106,7 @@ impl Exercise {
 
     fn judge(&self, text: &str, lang: Lang) -> Grade {
         let if_readable = |grade: &dyn Fn(&Document) -> Outcome| {
-            let document = Document::parse(&self.start().with_settings(text));
+            let document = Document::parse(&self.start().completed(text));
             first_error(&document, lang).map_or_else(|| grade(&document).into(), Grade::Fail)
         };
         match self {

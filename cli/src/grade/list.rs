@@ -75,7 +75,8 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
 fn header(records: &[Record], start: Start) -> Option<usize> {
     // A form's heading is its question, which may quote the exercise.
     let is_answer = |cell: &String| {
-        has_address(cell) || answer::pieces(cell, start).iter().any(|code| !start.is_same(code))
+        has_address(cell)
+            || answer::pieces(cell, start).iter().any(|piece| !start.is_same(&piece.code))
     };
     let top = records.iter().take_while(|record| !record.cells.iter().any(is_answer));
     let counts = top.map(|record| record.cells.iter().filter(|cell| is_heading(cell)).count());

@@ -60,8 +60,14 @@ fn keep_corrections(rows: &mut [Row], old_rows: &[Row]) -> Vec<String> {
         let mut same = old_rows.iter().filter(|old| old.who == row.who && old.why == row.why);
         let (Some(old), None) = (same.next(), same.next()) else { continue };
         if old.result != row.result || !old.score.is_empty() && old.score != row.score {
+            let score = match &*old.result.to_lowercase() {
+                // Only the result was changed.
+                "pass" if old.score == row.score => "1",
+                "fail" if old.score == row.score => "0",
+                _ => &old.score,
+            };
+            score.clone_into(&mut row.score);
             row.result.clone_from(&old.result);
-            row.score.clone_from(&old.score);
             corrected.push(row.who.clone());
         }
     }
@@ -70,16 +76,23 @@ fn keep_corrections(rows: &mut [Row], old_rows: &[Row]) -> Vec<String> {
 
 /// Copies the old table if it has anything that the new one hasn't, and says so.
 fn back_up(path: &Path, old: &Saved, rows: &[Row], lang: Lang) -> Result<String, String> {
-    let changed: Vec<String> =
-        old.rows.iter().filter(|old| !rows.contains(old)).map(|old| old.who.clone()).collect();
-    if changed.is_empty() && !old.has_other_cells {
+    if old.rows.iter().all(|old| rows.contains(old)) && !old.has_other_cells {
         return Ok(String::new());
     }
+    let is_kept = |old: &Row| {
+        rows.iter().any(|row| {
+            row.who == old.who
+                && row.result == old.result
+                && (row.score == old.score || row.why == old.why)
+        })
+    };
+    let changed: Vec<String> =
+        old.rows.iter().filter(|old| !is_kept(old)).map(|old| old.who.clone()).collect();
     let copy = copy_aside(path, lang)?;
     let names = names(&changed, lang);
     let mut said = say!(lang, zh: "旧表另存为{copy}。", en: "The old table is now {copy}.");
     if !changed.is_empty() {
-        said += &say!(lang, zh: "这些行和新表不同：{names}。", en: " These rows differ from the new one: {names}.");
+        said += &say!(lang, zh: "这些行的成绩和新表不同，你改过的分数没有保留：{names}。", en: " These rows differ from the new one: {names}. Any corrections in them weren't kept.");
     }
     if old.has_other_cells {
         said +=

@@ -42,18 +42,33 @@ impl<'t> Start<'t> {
         }
     }
 
-    /// An answer that has only a program's workers, with the locks and stores that it takes for granted.
-    pub fn with_settings(self, answer: &str) -> String {
-        let is_setting = |line: &String| {
-            ["lock ", "store ", "client "].iter().any(|word| line.starts_with(word))
-        };
-        if !Document::parse(answer).is_program || meanings(answer).iter().any(is_setting) {
-            return answer.to_owned();
+    /// The whole text of an answer that has only a program's workers, or only the `lock` or `store` line that it changes.
+    pub fn completed(self, answer: &str) -> String {
+        let own = meanings(answer);
+        if own.iter().all(|line| setting(line).is_some()) && self.can_read(answer) {
+            let is_replaced = |line: &&str| {
+                let old = meanings(line).concat();
+                own.iter().any(|new| setting(new) == setting(&old))
+            };
+            let kept = self.text().lines().filter(|line| !is_replaced(line));
+            return answer.lines().chain(kept).collect::<Vec<_>>().join("\n");
         }
-        // They go below, so that its lines keep their numbers.
-        let settings = meanings(self.text()).into_iter().filter(is_setting);
-        [answer.to_owned()].into_iter().chain(settings).collect::<Vec<_>>().join("\n")
+        let mut whole = answer.to_owned();
+        if Document::parse(answer).is_program && own.iter().all(|line| setting(line).is_none()) {
+            // They go below, so that its lines keep their numbers.
+            for line in meanings(self.text()).iter().filter(|line| setting(line).is_some()) {
+                whole.extend(["\n", line]);
+            }
+        }
+        whole
     }
+}
+
+/// What a line sets up, such as `store S`. `None` for any other line.
+fn setting(line: &str) -> Option<[&str; 2]> {
+    let mut words = line.split(' ');
+    let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
+    Some([kind, words.next()?])
 }
 
 /// A program's indentation has a meaning, and formatting keeps that.

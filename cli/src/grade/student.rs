@@ -59,6 +59,14 @@ fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
+/// `20261005`
+fn is_date(word: &str) -> bool {
+    let date: u32 = word.parse().unwrap_or(0);
+    (2000..2100).contains(&(date / 10_000))
+        && (1..=12).contains(&(date / 100 % 100))
+        && (1..=31).contains(&(date % 100))
+}
+
 /// `NAME_ID_FILEID_…`, `NAME_ID_text.html` or `NAME_ID_link.html`, perhaps with `LATE` before the id.
 fn of_canvas(file: &str) -> Option<Student> {
     let parts: Vec<&str> =
@@ -85,7 +93,10 @@ fn with_number(stem: &str) -> Option<Student> {
     let stem = copy.map_or(stem, |(first, _)| first);
     let digits = |word: &&str| word.bytes().filter(u8::is_ascii_digit).count();
     let words = stem.split(|sign: char| !sign.is_ascii_alphanumeric());
-    let id = words.max_by_key(digits).filter(|word| digits(word) >= NUMBER_DIGITS_MIN)?;
+    let is_class = |word: &str| stem.contains(&format!("{word}班"));
+    let numbers = words.filter(|word| digits(word) >= NUMBER_DIGITS_MIN);
+    // A student number may look like a date, too, so that counts only beside another number.
+    let id = numbers.max_by_key(|word| (!is_class(word), !is_date(word), digits(word)))?;
     let (before, after) = stem.rsplit_once(id)?;
     let [before, after] = [before, after].map(|part| part.trim_matches(SEPARATORS));
     Some(Student::new(id, if after.is_empty() { before } else { after }))
@@ -106,6 +117,8 @@ mod tests {
             ("anon_Xy3Zq_9001_a.tl", "Xy3Zq", "anon"),
             ("2026001-张三.zip", "2026001", "张三"),
             ("某大学-计科202601班-B20260017-张三(1).zip", "B20260017", "张三"),
+            ("2026001-张三-20261005.zip", "2026001", "张三-20261005"),
+            ("202601班-20260105-张三.zip", "20260105", "张三"),
             ("张三2026001.tl.txt", "2026001", "张三"),
             ("hw_3_2026001_ana.tl", "2026001", "ana"),
             ("ana_2026_12_01.tl", "", "ana_2026_12_01"),

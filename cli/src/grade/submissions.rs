@@ -1,7 +1,9 @@
 //! Turns the command's arguments into one submission for each student, in a stable order.
 
 use super::{
-    answer, archive, folder, link, list,
+    answer, archive,
+    code::Piece,
+    folder, link, list,
     result::Grade,
     start::Start,
     student::{HandedIn, Student},
@@ -27,7 +29,7 @@ pub struct Submission {
     pub who: String,
     pub student: Student,
     /// Their answer, or their grade if there's none.
-    pub text: Result<String, Grade>,
+    pub answer: Result<Piece, Grade>,
 }
 
 /// All submissions. `own` are the instructor's files, which may lie among them, and `start` is the exercise's text.
@@ -186,7 +188,7 @@ fn submission(handed_in: HandedIn, start: Start, lang: Lang) -> Submission {
         let why = say!(lang,
             zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
             en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead.");
-        return Submission { who, student, text: Err(Grade::Unread(why)) };
+        return Submission { who, student, answer: Err(Grade::Unread(why)) };
     }
-    Submission { who, student, text: answer::find(&texts, start, lang) }
+    Submission { who, student, answer: answer::find(&texts, start, lang) }
 }

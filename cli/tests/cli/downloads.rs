@@ -85,6 +85,7 @@ fn moodle_has_a_folder_for_files_and_one_for_text() {
             "Ida_19_assignsubmission_file/a.tl",
             &right().split("\n\n").nth(1).map(str::to_owned).expect("it has workers"),
         ),
+        ("Jo_20_assignsubmission_file/a.txt", &"Hi,\nstore Stock = \"1\" accepts token = holder"),
         ("Hal_18_assignsubmission_file/a.tl", &right().replace("raise", "rise")),
         ("__MACOSX/._a.tl", &b"\0"),
     ]);
@@ -99,10 +100,11 @@ fn moodle_has_a_folder_for_files_and_one_for_text() {
         "17,Gus,",
         "18,Hal,0",
         "19,Ida,1",
+        "20,Jo,1",
     ];
     assert_eq!(rows, wanted);
     assert!(
-        summary.starts_with("5 passed, 2 failed, 0 stopped, 2 unreadable\n2 couldn't"),
+        summary.starts_with("6 passed, 2 failed, 0 stopped, 2 unreadable\n2 couldn't"),
         "{summary}"
     );
 }
@@ -219,6 +221,25 @@ fn sql_is_found_in_a_download_and_in_a_list() {
 }
 
 #[test]
+fn sql_that_may_be_a_remark_costs_no_score_and_gains_none() {
+    let old = "UPDATE product SET price = :price WHERE id = :id;";
+    let fix =
+        "UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :token;";
+    let folder = folder("download-remarks");
+    for (text, score) in [
+        (format!("Before:\n{old}\nAfter:\n{fix}"), "1"),
+        (format!("First:\n{fix}\nThen, as before:\n{old}"), ""),
+        (format!("{fix}\nNever run `UPDATE product SET fence = 0;` afterwards."), ""),
+        (format!("{fix}\nSo A runs: UPDATE product SET price = 90;"), ""),
+        (format!("{fix}\nOr this:\n{}", fix.replace('<', "<>")), "0"),
+        (format!("Mine: {}", fix.replace('<', "<>")), "0"),
+    ] {
+        let (_, out, err) = fencelab(&["grade", "sql-price", &put(&folder, "a.txt", &text)], "");
+        assert!(out.ends_with(&format!(",a,{score}\n")), "{text}: {out}{err}");
+    }
+}
+
+#[test]
 fn a_bad_zip_is_refused_and_the_old_table_stays() {
     let folder = folder("download-refused");
     let (exercise, old) = (put(&folder, "stock.tl", STOCK), "who,result,why\nAna,pass,Safe\n");
@@ -267,10 +288,16 @@ fn corrections_outlast_another_run() {
     assert!(saved().contains(",Ana,0.5\n") && saved().ends_with(",Bo,1\n"), "{}", saved());
     assert_eq!(fs::read_to_string(&copy).expect("it's there"), corrected);
 
+    put(&class, "Cy.tl", wrong());
+    run();
+    fs::write(&table, saved().replace("Cy.tl,fail", "Cy.tl,pass")).expect("it's written");
+    run();
+    assert!(saved().ends_with(",Cy,1\n"), "the score follows the result: {}", saved());
+
     // As Excel saves it in much of Europe, with a column of the instructor's.
     fs::write(&table, "who;result;why;id;name;score;note\r\nAna.jpg;fail;x;;Ana;;ill\r\n")
         .expect("it's written");
     let said = run();
-    assert!(said.contains("grades.old-2.csv") && said.contains("columns that you added"), "{said}");
-    assert_eq!(saved().lines().count(), 3, "the copies are no submissions");
+    assert!(said.contains("grades.old-3.csv") && said.contains("columns that you added"), "{said}");
+    assert_eq!(saved().lines().count(), 4, "the copies are no submissions");
 }

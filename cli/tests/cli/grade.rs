@@ -1,7 +1,7 @@
 //! `fencelab grade`: right answers pass, cheats don't, and a bad submission fails alone.
 
 use crate::support::{fencelab, folder};
-use std::{fs, path::Path};
+use std::{fs, mem::discriminant, path::Path};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
@@ -391,6 +391,25 @@ fn own_expectations_do_not_spoil_an_answer_and_own_writes_do_not_make_one() {
         let text = fs::read_to_string(format!("{lesson}/{file}")).expect("it is there");
         let answer = put(&folder("grade-own"), "a.tl", [text.trim_end(), more].concat());
         assert_eq!(grade(&[&format!("{lesson}/{question}"), &answer]).1[0][1], result, "{more}");
+    }
+}
+
+/// The grader compares these words, and runs them.
+#[test]
+fn the_meanings_of_its_lines_run_as_a_timeline_does() {
+    let events = |text: &str| {
+        let parsed = fencelab::timeline::parse(text);
+        assert!(parsed.is_readable(), "{text}");
+        let events = fencelab::run(&parsed.timeline).events.into_iter();
+        events.map(|event| (event.at, discriminant(&event.kind))).collect::<Vec<_>>()
+    };
+    let files = fs::read_dir(format!("{ROOT}/tests/timelines/ok")).expect("it is there");
+    let mut files: Vec<_> = files.flatten().map(|file| file.path()).collect();
+    files.retain(|file| file.extension().is_some_and(|extension| extension == "tl"));
+    assert!(files.len() > 50, "are they still found?");
+    for file in files {
+        let text = fs::read_to_string(&file).expect("it is text");
+        assert_eq!(events(&fencelab_lesson::meanings(&text).join("\n")), events(&text), "{file:?}");
     }
 }
 

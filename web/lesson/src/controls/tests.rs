@@ -104,6 +104,20 @@ fn a_design_is_not_broken_by_ignoring_the_lock() -> Result<(), Words> {
 }
 
 #[test]
+fn a_text_that_is_half_typed_is_graded_too() -> Result<(), Words> {
+    for (kind, solution) in [(ChangeKind::Fix, FENCE), (ChangeKind::Break, SHORTER)] {
+        let item = exercise(kind, solution, None, &[])?;
+        let text = with(solution);
+        let last_line = text.trim_end().rfind('\n').unwrap_or(0);
+        for end in 0..last_line {
+            assert!(!item.grade(&text[..end], Lang::En).is_right(), "{}", &text[..end]);
+            assert_eq!(item.grade(&text[end..], Lang::En).goals.len(), 1);
+        }
+    }
+    Ok(())
+}
+
+#[test]
 fn a_line_to_move_may_stand_anywhere_but_says_the_same() -> Result<(), Words> {
     let drag = Some(Dragged::Start("A pause".to_owned()));
     let item = exercise(ChangeKind::Place, ["1s A", "3s A"], drag, &[])?;

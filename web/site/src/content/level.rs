@@ -213,9 +213,19 @@ pub enum LevelExercise {
 /// # Errors
 /// The first mistake in it.
 pub fn level_exercise(file: &Path) -> Result<LevelExercise, Problem> {
-    Ok(match read_alone(file)? {
+    exercise_in(file, &root_of(file)?)
+}
+
+/// The same for a level of our course. `None` if none has this id.
+#[must_use]
+pub fn course_level_exercise(id: &str) -> Option<Result<LevelExercise, Problem>> {
+    in_course(id).map(|file| exercise_in(&file, &Root::course()))
+}
+
+fn exercise_in(file: &Path, root: &Root) -> Result<LevelExercise, Problem> {
+    Ok(match read(file.to_owned(), root)?.kind {
         LevelKind::Review(level) => {
-            let written: LevelFile = root_of(file)?.data(file)?;
+            let written: LevelFile = root.data(file)?;
             LevelExercise::Review(level, written.result)
         }
         LevelKind::Challenge(challenge) => {
