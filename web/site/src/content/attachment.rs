@@ -58,8 +58,8 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
         };
         *address = to
             .unwrap_or_else(|problem| {
-                problems
-                    .push((*line, problem.warning_if(is_html || prose.indented.contains(line))));
+                let is_warning = problem.is_warning() || is_html || prose.indented.contains(line);
+                problems.push((*line, problem.warning_if(is_warning)));
                 String::new()
             })
             .into();
@@ -107,6 +107,17 @@ fn linked(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Prob
     let is_file = !path.ends_with(".md") && root.join(&path).is_file();
     if let Some(page) = link::to_page(link).filter(|_| !is_file) {
         return Ok(page);
+    }
+    // Notes from another tool link to their neighbours, which didn't come along.
+    let is_note = ["md", "markdown", "mdx", "htm", "html"].contains(&&*ending(&path));
+    if is_note
+        && (path.starts_with(['/', '~']) || path.contains("..") || !root.join(&path).is_file())
+    {
+        return Err(Problem::new(
+            format!("`{path}` is no page of this site, so only the link's text stays: write its whole address, or link to a lesson"),
+            format!("“{path}”不是本站的页面，只保留链接的文字：请写完整的网址，或者链接到某一课"),
+        )
+        .warning_if(true));
     }
     let (name, bytes) = read(link, root, DOWNLOAD_BYTES_MAX)?;
     let own = ending(&name);

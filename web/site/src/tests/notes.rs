@@ -238,14 +238,14 @@ fn a_site_with_such_notes_is_built() {
     append(
         &folder.join("lessons/01-first/zh.md"),
         &format!(
-            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n\n<p><img src=\"../above.png\" alt=\"上面\"></p>\n\n!!! tip\n\n    [e](gone.md) ![f](gone.png)\n"
+            "\n!!! warning\n    {{{{lease late L}}}}\n\n<div align=\"center\">\n  <img src=\"a.png\" alt=\"图\" width=\"300\">\n</div>\n\n![c]({remote})\n\n<a href=\"old.html\">d</a>\n\n<p><img src=\"../above.png\" alt=\"上面\"></p>\n\n!!! tip\n\n    [e](gone.pdf) ![f](gone.png)\n\n[g](other.md) [h](/2015/a.html)\n\n=== \"Java\"\n\n    *i*\n"
         ),
     );
     let told = told(&folder);
     assert!(
         told.contains(&remote)
-            && told.matches("warning: ").count() == 5
-            && told.lines().count() == 5,
+            && told.matches("warning: ").count() == 7
+            && told.lines().count() == 7,
         "{told}"
     );
     let site = built(&folder);
@@ -254,6 +254,8 @@ fn a_site_with_such_notes_is_built() {
     for part in [
         ">警告</p>\n<p>10",
         "<p>上面</p>",
+        "<p>g h</p>",
+        ">Java</summary>\n<p><em>i</em>",
         "data-align=\"center\">\n  <img src=\"pictures/a-",
         "alt=\"图\" width=\"300\" loading",
     ] {

@@ -68,8 +68,13 @@ fn vuepress_head(text: &str) -> Option<String> {
     Some(format!("[!{kind}] {title}"))
 }
 
-/// `!!! tip "Title"`. `???` is folded, and `???+` can be folded.
+/// `!!! tip "Title"`. `???` is folded, and `???+` can be folded. So can a tab, `=== "Title"`.
 fn mkdocs_head(text: &str) -> Option<String> {
+    if let Some(title) =
+        text.strip_prefix("=== \"").and_then(|rest| rest.trim_end().strip_suffix('"'))
+    {
+        return Some(format!("[!details]+ {title}"));
+    }
     let (rest, fold) = [("!!!", ""), ("???+", "+"), ("???", "-")]
         .into_iter()
         .find_map(|(sign, fold)| Some((text.strip_prefix(sign)?, fold)))?;
