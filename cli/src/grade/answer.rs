@@ -97,8 +97,9 @@ fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Candidate> {
     let plain = if is_html { html::text(text) } else { text.to_owned() };
     let mut found: Vec<_> =
         pieces(&plain, start).into_iter().map(|piece| Candidate::of(piece, start)).collect();
-    // No link holds SQL.
-    let may_link = matches!(start, Start::Document(_));
+    // No link holds SQL, and one in a text without errors is in a comment.
+    let may_link =
+        matches!(start, Start::Document(_)) && (found.is_empty() || !start.can_read(&plain));
     // In HTML, a link may be an attribute, or be split by tags.
     let lines = plain.lines().chain(text.lines().filter(|_| is_html));
     let links = lines.filter(|line| may_link && !is_comment(line)).flat_map(link::find);

@@ -104,6 +104,7 @@ fn is_foreign_header(records: &[Record]) -> bool {
         })
     };
     !others.is_empty()
+        && others.iter().all(|record| record.cells.len() <= first.cells.len())
         && first.cells.iter().all(|cell| !cell.is_empty())
         && (0..first.cells.len())
             .any(|place| !identifies(&first.cells[place]) && is_column_of_ids(place))

@@ -150,7 +150,8 @@ fn after_prose<'t>(line: &'t str, below: &[&str]) -> Option<&'t str> {
 
 /// The SQL at the start of a line, and the prose after its semicolon or full stop.
 fn before_prose(line: &str) -> (&str, Option<&str>) {
-    let code = line.split("--").next().unwrap_or_default();
+    let comment = ["--", "/*"].iter().filter_map(|start| line.find(start)).min();
+    let code = &line[..comment.unwrap_or(line.len())];
     let mut is_in_string = false;
     for (at, sign) in code.char_indices() {
         let end = at + sign.len_utf8();
@@ -175,10 +176,7 @@ fn before_prose(line: &str) -> (&str, Option<&str>) {
 fn is_more_sql(rest: &str) -> bool {
     let is_in_capitals =
         rest.starts_with(|sign: char| sign.is_ascii_uppercase()) && rest == rest.to_uppercase();
-    begins_statement(rest, &[])
-        || rest.starts_with("/*")
-        || rest.ends_with(';')
-        || is_in_capitals && rest.is_ascii()
+    begins_statement(rest, &[]) || rest.ends_with(';') || is_in_capitals && rest.is_ascii()
 }
 
 /// Also one that we can't run: without it, the answer would be another.

@@ -120,6 +120,7 @@ mod tests {
             "UPDATE t SET a = 'x; y'",
             "BEGIN; UPDATE t SET a = 1; COMMIT",
             "UPDATE t SET a = 1; -- done; bye",
+            "UPDATE t SET a = 1 /* Mine. Really; */ WHERE b = 2;",
         ] {
             assert_eq!(codes(whole), [whole]);
         }

@@ -109,7 +109,7 @@ impl ItemView {
             (_, false) => {
                 let unmet = goals(false).join(&say!(lang, zh: "；", en: "; "));
                 Outcome::Fail(
-                    say!(lang, zh: "没有达到目标。应该是：{unmet}。", en: "Goal not met. The run has to show: {unmet}."),
+                    say!(lang, zh: "没有达到目标：{unmet}。", en: "Goal not met: {unmet}."),
                 )
             }
             (None, true) if fencelab::run(&answer.parsed.timeline).cut => Outcome::cut(lang),
