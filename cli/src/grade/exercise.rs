@@ -2,13 +2,13 @@
 
 use super::{result::Grade, sql::SqlAssignment, start::Start};
 use crate::{check, explore::Assumptions, files};
-use fencelab::{program::Document, say, wording::Lang};
+use fencelab::{explore::Explorer, program::Document, say, wording::Lang};
 use fencelab_lesson::{
     ItemView,
     grader::{Assignment, Outcome, first_error},
     holds,
 };
-use fencelab_site::LevelExercise;
+use fencelab_site::{LevelExercise, Problem};
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
     path::Path,
@@ -41,51 +41,20 @@ impl Exercise {
             }
             Ok(())
         };
-        let level = if fencelab_site::is_level_file(path) && !path.ends_with("lesson.toml") {
-            Some(fencelab_site::level_exercise(path))
-        } else if path.is_file() || path.join("lesson.toml").is_file() {
-            None
+        let list = |problem| check::list(&[problem], lang);
+        let exercise = if let Some(level) = level_at(path) {
+            let level = level.map_err(list)?;
+            as_on_its_page()?;
+            Self::of_level(level, explorer, lang).map_err(refuse)?
+        } else if let Some(item) = fencelab_site::exercise(path) {
+            let item = item.map_err(list)?.in_lang(lang);
+            as_on_its_page()?;
+            holds(&item.timeline, &item.goal)
+                .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
+            Self::Question(Box::new(item))
         } else {
-            fencelab_site::course_level_exercise(&path.to_string_lossy())
-        };
-        let question = if level.is_none() { fencelab_site::exercise(path) } else { None };
-        let exercise = match (question, level) {
-            (Some(item), _) => {
-                let item = item.map_err(|problem| check::list(&[problem], lang))?;
-                as_on_its_page()?;
-                let item = item.in_lang(lang);
-                holds(&item.timeline, &item.goal)
-                    .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
-                Self::Question(Box::new(item))
-            }
-            (None, Some(level)) => {
-                let level = level.map_err(|problem| check::list(&[problem], lang))?;
-                as_on_its_page()?;
-                match level {
-                    LevelExercise::Sql(text, settings) => {
-                        Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
-                    }
-                    LevelExercise::Review(level, result) => {
-                        let assignment = Assignment::of_level(level, result, explorer, lang);
-                        Self::File(Box::new(assignment.map_err(refuse)?))
-                    }
-                }
-            }
-            (None, None) => {
-                let text = files::read(path, lang)?;
-                if !crate::sql::is_sql(path, &text) {
-                    Self::File(Box::new(
-                        Assignment::new(&text, keep, explorer, lang).map_err(refuse)?,
-                    ))
-                } else if keep.is_empty() {
-                    let settings = assumptions.for_sql(lang).map_err(refuse)?;
-                    Self::Sql(SqlAssignment::new(text, settings, lang).map_err(refuse)?)
-                } else {
-                    return Err(refuse(say!(lang,
-                        zh: "--keep不能用于SQL脚本：建表语句、worker和结果总是用题目的",
-                        en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's")));
-                }
-            }
+            let text = files::read(path, lang)?;
+            Self::of_file(path, text, keep, assumptions, lang).map_err(refuse)?
         };
         match exercise.judge(exercise.start().text(), lang) {
             Grade::Pass(_) => Err(refuse(say!(lang,
@@ -93,6 +62,36 @@ impl Exercise {
                 en: "the exercise meets its goals already, so an unchanged copy would pass: name the version that students got"))),
             Grade::Fail(_) | Grade::Unread(_) | Grade::Stopped(_) => Ok(exercise),
         }
+    }
+
+    fn of_level(level: LevelExercise, explorer: Explorer, lang: Lang) -> Result<Self, String> {
+        Ok(match level {
+            LevelExercise::Sql(text, settings) => {
+                Self::Sql(SqlAssignment::new(text, settings, lang)?)
+            }
+            LevelExercise::Review(level, result) => {
+                Self::File(Box::new(Assignment::of_level(level, result, explorer, lang)?))
+            }
+        })
+    }
+
+    fn of_file(
+        path: &Path,
+        text: String,
+        keep: &[String],
+        assumptions: &Assumptions,
+        lang: Lang,
+    ) -> Result<Self, String> {
+        if !crate::sql::is_sql(path, &text) {
+            let assignment = Assignment::new(&text, keep, assumptions.explorer(), lang)?;
+            return Ok(Self::File(Box::new(assignment)));
+        }
+        if !keep.is_empty() {
+            return Err(say!(lang,
+                zh: "--keep不能用于SQL脚本：建表语句、worker和结果总是用题目的",
+                en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's"));
+        }
+        Ok(Self::Sql(SqlAssignment::new(text, assumptions.for_sql(lang)?, lang)?))
     }
 
     /// The text that students start with.
@@ -134,4 +133,15 @@ impl Exercise {
                 en: "Fencelab had an internal error on this submission. Look at it yourself.")),
         }
     }
+}
+
+/// The level in this file, or ours with this id. A file or a lesson of that name comes first.
+fn level_at(path: &Path) -> Option<Result<LevelExercise, Problem>> {
+    if fencelab_site::is_level_file(path) && !path.ends_with("lesson.toml") {
+        return Some(fencelab_site::level_exercise(path));
+    }
+    if path.is_file() || path.join("lesson.toml").is_file() {
+        return None;
+    }
+    fencelab_site::course_level_exercise(&path.to_string_lossy())
 }

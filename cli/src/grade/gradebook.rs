@@ -3,6 +3,7 @@
 use super::{
     encoding,
     output::{copy_aside, names},
+    records,
     sheet::{Sheet, number},
     table::{OTHER_FORMATS, Row},
 };
@@ -59,7 +60,7 @@ impl Gradebook {
             say!(lang,
                 zh: "-o用了这张表填好后的文件名，请换一个",
                 en: "-o names the filled copy of this sheet; choose another name")
-        } else if self.students(ids).is_empty() {
+        } else if self.rows_by_id(ids).is_empty() {
             say!(lang,
                 zh: "这些作业的id都不在里面。请确认它和作业来自同一门课的同一份作业",
                 en: "it has none of the submissions' ids. Check that both are from the same course and assignment")
@@ -71,7 +72,7 @@ impl Gradebook {
 
     /// The sheet's row for each of these ids that it has. A form may have asked for the student number or the email
     /// address, so the ids are those of the column that has the most.
-    fn students(&self, ids: &[&str]) -> BTreeMap<String, usize> {
+    fn rows_by_id(&self, ids: &[&str]) -> BTreeMap<String, usize> {
         let sheet = &self.sheet;
         let ids: Vec<String> = ids.iter().map(|id| id.to_lowercase()).collect();
         let in_column = |column: usize| {
@@ -79,7 +80,7 @@ impl Gradebook {
             let all = rows.map(|row| (sheet.id(row, column).to_lowercase(), row));
             all.filter(|(id, _)| !id.is_empty() && ids.contains(id)).collect::<BTreeMap<_, _>>()
         };
-        // Of equals, the last one wins.
+        // The platform's own ids are last, so that they win a tie.
         let columns = (0..sheet.column).chain([sheet.id_column]);
         columns.map(in_column).max_by_key(BTreeMap::len).unwrap_or_default()
     }
@@ -90,12 +91,12 @@ impl Gradebook {
     /// Names the file that can't be written.
     pub fn fill(mut self, rows: &[Row], lang: Lang) -> Result<String, String> {
         let ids: Vec<&str> = rows.iter().map(|row| &*row.id).collect();
-        let students = self.students(&ids);
+        let rows_by_id = self.rows_by_id(&ids);
         let [mut unknown, mut out_of_range, mut graded]: [Vec<String>; 3] = Default::default();
         let mut count = 0;
         for row in rows.iter().filter(|row| !row.score.is_empty()) {
             let is_unique = ids.iter().filter(|id| id.eq_ignore_ascii_case(&row.id)).count() == 1;
-            let Some(&place) = students.get(&row.id.to_lowercase()).filter(|_| is_unique) else {
+            let Some(&place) = rows_by_id.get(&row.id.to_lowercase()).filter(|_| is_unique) else {
                 unknown.push(row.who.clone());
                 continue;
             };
@@ -103,7 +104,7 @@ impl Gradebook {
                 out_of_range.push(row.who.clone());
                 continue;
             };
-            let points = self.sheet.written(score * self.sheet.points_max);
+            let points = self.sheet.format_points(score * self.sheet.points_max);
             let old = &self.sheet.rows[place][self.sheet.column];
             if old.trim().is_empty() || number(old) == number(&points) {
                 self.sheet.rows[place][self.sheet.column] = points;
@@ -141,15 +142,8 @@ impl Gradebook {
 
     /// Writes the copy, and says what became of an earlier one, which the instructor may have changed.
     fn save(&self, lang: Lang) -> Result<String, String> {
-        let mut writer =
-            csv::WriterBuilder::new().delimiter(self.sheet.delimiter).from_writer(Vec::new());
-        for row in &self.sheet.rows {
-            // Writing rows of one length to memory never fails.
-            let _ = writer.write_record(row);
-        }
         let mark = if self.has_mark { BYTE_ORDER_MARK } else { "" };
-        let text =
-            [mark, &String::from_utf8_lossy(&writer.into_inner().unwrap_or_default())].concat();
+        let text = [mark, &records::write(&self.sheet.rows, self.sheet.delimiter)].concat();
         let mut said = String::new();
         if fs::read(&self.copy).is_ok_and(|old| old != text.as_bytes()) {
             let old = copy_aside(&self.copy, lang)?;

@@ -1,4 +1,4 @@
-//! Splits a list into records. A form's export has quoted cells with several lines, and a typed list has stray quotes.
+//! Splits a list into records, and joins them. A form's export has quoted cells with several lines, and a typed list has stray quotes.
 
 const DELIMITERS: [u8; 3] = [b'\t', b',', b';'];
 
@@ -69,4 +69,17 @@ pub fn cells(record: &str, delimiter: u8) -> Vec<String> {
         .from_reader(record.as_bytes());
     let cells = reader.records().flatten().next().unwrap_or_default();
     cells.iter().map(str::to_owned).collect()
+}
+
+/// CSV with these records, which all have the same number of cells.
+pub fn write<Cell: AsRef<[u8]>>(
+    records: impl IntoIterator<Item = impl IntoIterator<Item = Cell>>,
+    delimiter: u8,
+) -> String {
+    let mut writer = csv::WriterBuilder::new().delimiter(delimiter).from_writer(Vec::new());
+    for record in records {
+        // Writing records of one length to memory never fails.
+        let _ = writer.write_record(record);
+    }
+    String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }

@@ -61,7 +61,7 @@ impl Sheet {
     }
 
     /// Points, as this sheet writes numbers.
-    pub fn written(&self, points: f64) -> String {
+    pub fn format_points(&self, points: f64) -> String {
         let text = format!("{points:.2}");
         if self.has_comma { text.replace('.', ",") } else { text }
     }

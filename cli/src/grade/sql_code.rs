@@ -17,7 +17,8 @@ pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<Piece> {
     let mut answers: Vec<Piece> = Vec::new();
     for (place, Block { code, is_inline }) in blocks.iter().enumerate() {
         let is_copy = start.is_same(code);
-        let clashes = |other: &str| !writes(other).is_disjoint(&writes(code));
+        let own_writes = writes(code);
+        let clashes = |other: &str| !writes(other).is_disjoint(&own_writes);
         // "Before:" and "After:". Below the answer, the exercise's statement may be a step of it.
         if is_copy && blocks[place + 1..].iter().any(|later| clashes(&later.code)) {
             continue;

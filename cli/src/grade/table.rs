@@ -44,14 +44,9 @@ impl Row {
 
 /// The header and the rows.
 pub fn csv(rows: &[Row]) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
     let rows =
         rows.iter().map(|row| [&*row.who, &row.result, &row.why, &row.id, &row.name, &row.score]);
-    for row in [HEADER].into_iter().chain(rows) {
-        // Writing rows of one length to memory never fails.
-        let _ = writer.write_record(row);
-    }
-    String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+    records::write([HEADER].into_iter().chain(rows), b',')
 }
 
 /// A text on one line, with an apostrophe wherever a spreadsheet could see the start of a formula.

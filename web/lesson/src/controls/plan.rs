@@ -4,7 +4,7 @@ use super::{Controls, Drag, Version, axis_end, handles_of};
 use crate::{
     claim::{final_claims, holds},
     fact::handle,
-    grader::orders::unproved,
+    grader::orders::{says_holds, unproved},
     lines::{differing, lines_changed},
     quiz::{Change, ChangeKind},
     words::Words,
@@ -19,7 +19,7 @@ use fencelab::{
     say,
     store::Policy,
     time::Ms,
-    timeline::{ast::FinalClaim, parse, set_policy},
+    timeline::{parse, set_policy},
     wording::{self, Lang},
 };
 
@@ -70,8 +70,7 @@ pub fn plan(
     };
     let claims = final_claims(start, &change.goal);
     // Other goals are about one run.
-    let says_holds = claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)));
-    for version in versions.iter_mut().filter(|_| says_holds) {
+    for version in versions.iter_mut().filter(|_| says_holds(&claims)) {
         // The explorer tries all times, so one value of a dragged number stands for all.
         let mut all = version.timelines().into_iter();
         let met = all.find(|text| holds(text, &change.goal) == Ok(true));

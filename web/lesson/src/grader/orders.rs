@@ -31,6 +31,11 @@ pub fn asks_for_harm(claim: &FinalClaim) -> bool {
     matches!(claim, FinalClaim::Violated(_) | FinalClaim::ViolatedAt(..))
 }
 
+/// Whether one of these claims says that something can't happen: `expect … holds`.
+pub fn says_holds(claims: &[FinalClaim]) -> bool {
+    claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)))
+}
+
 /// Checks each `expect … holds` among these claims in every order of a timeline. `None` if all are true.
 pub fn unproved(timeline: &str, claims: &[FinalClaim], explorer: Explorer) -> Option<Unproved> {
     let mut properties = claims.iter().filter_map(|claim| match claim {

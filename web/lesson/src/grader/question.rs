@@ -197,8 +197,8 @@ impl ItemView {
         claims: &[FinalClaim],
         lang: Lang,
     ) -> Result<(), Objection> {
-        let says_holds = claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)));
-        let needs_more = self.kind == Kind::Fix && says_holds && !solution.is_retimed(start);
+        let needs_more =
+            self.kind == Kind::Fix && orders::says_holds(claims) && !solution.is_retimed(start);
         if needs_more && own.is_retimed(start) {
             return Err(Objection::OnlyTimes);
         }

@@ -100,13 +100,13 @@ impl Story {
         self.steps[first..end].iter()
     }
 
-    /// What a line is about. An `expect` line is no part of the story.
+    /// The topics of a line's steps, or else its first two words. An `expect` line is no part of the story.
     fn topics<'s>(&'s self, line: &'s Bare) -> Vec<Topic<'s>> {
         let mut topics: Vec<Topic> = self.steps_of(line).map(Step::topic).collect();
         let mut words = line.statement().split(' ');
-        let setting = [(); 2].map(|()| words.next().unwrap_or_default());
-        if topics.is_empty() && setting[0] != "expect" {
-            topics.push(setting);
+        let first = words.next().unwrap_or_default();
+        if topics.is_empty() && first != "expect" {
+            topics.push([first, words.next().unwrap_or_default()]);
         }
         topics
     }
