@@ -1,6 +1,6 @@
 // The `test` of all specs. A new tab needs a new process, which compiles our modules and Playwright's scripts again, and
 // that takes longer than most tests. So a test gets the tab of an earlier one, with nothing of that test left in it.
-import { type Browser, type BrowserContext, test as base, type CDPSession, type Page } from "@playwright/test";
+import { type Browser, type BrowserContext, test as base, type CDPSession, type Page, type ViewportSize } from "@playwright/test";
 
 // The effects of these methods stay in a tab. After a test has called one, the next test gets a new tab. Routes are
 // among them, because the browser caches what they answer.
@@ -26,6 +26,8 @@ function pausePulse(): void {
 
 // A browser context with one page.
 export class Tab {
+  // The running test's. The context still has that of the test which opened it.
+  viewport: ViewportSize | null = null;
   #hasLastingChange = false;
   #hasAddedTouch = false;
   readonly #initScripts: { dispose(): Promise<void> }[] = [];
@@ -51,6 +53,12 @@ export class Tab {
     page.setViewportSize = async (size) => {
       await setViewportSize(size);
       if (!hasTouch) await devtools.send("Emulation.setVisibleSize", DRAWN);
+    };
+    const newPage = context.newPage.bind(context);
+    context.newPage = async () => {
+      const other = await newPage();
+      if (this.viewport) await other.setViewportSize(this.viewport);
+      return other;
     };
     context.on("framenavigated", (frame) => {
       if (frame.url().startsWith("http")) this.#origins.add(new URL(frame.url()).origin);
@@ -123,6 +131,7 @@ export const test = base.extend<{ tab: Tab; tabKind: string }, { idleTabs: Map<s
     idleTabs.delete(tabKind);
     const { forcedColors = "none", reducedMotion = "no-preference" } = contextOptions;
     await tab.page.emulateMedia({ media: null, colorScheme, forcedColors, reducedMotion });
+    tab.viewport = viewport;
     if (viewport) await tab.page.setViewportSize(viewport);
     await use(tab);
     if (tab.isReusable && serviceWorkers === "block") {
