@@ -37,7 +37,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db", "aae5069"]) {
+for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -62,7 +62,7 @@ for (const release of ["8885458", "b0b87db", "aae5069"]) {
   }
 }
 
-for (const release of ["b0b87db", "aae5069"]) {
+for (const release of ["b0b87db", "aae5069", "c7b2835c"]) {
   for (const { call, args, fields } of json(`${release}/calls.json`)) {
     test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
   }
@@ -91,5 +91,27 @@ for (const { line, status, header, rows } of json("aae5069/grades.json")) {
     const [columns, ...graded] = result.stdout.trim().split("\n").map((row) => row.split(","));
     assert.deepEqual(columns.slice(0, header.length), header);
     assert.deepEqual(graded.map((cells) => cells.slice(0, 2)), rows);
+  });
+}
+
+// The rows of a CSV text. A quoted cell keeps its quotes.
+function table(csv) {
+  const rows = [[]];
+  for (const [, cell, end] of csv.matchAll(/((?:"[^"]*")+|[^,\r\n]*)(,|\r?\n)/g)) {
+    rows.at(-1).push(cell);
+    if (end !== ",") rows.push([]);
+  }
+  return rows.slice(0, -1);
+}
+
+// Since c7b2835c, a row has every frozen column but `why`.
+for (const { line, status, header, rows, filled } of json("c7b2835c/grades.json")) {
+  test(`c7b2835c: the table of fencelab ${line}`, () => {
+    const result = fencelab("c7b2835c", line);
+    assert.equal(result.status, status, result.stdout + result.stderr);
+    const [columns, ...graded] = table(result.stdout);
+    assert.deepEqual(columns.slice(0, header.length), header);
+    assert.deepEqual(graded.map(([who, result, _why, id, name, score]) => [who, result, id, name, score]), rows);
+    if (filled) assert.equal(text(`c7b2835c/${filled.file}`), filled.text);
   });
 }

@@ -7,3 +7,5 @@ mod release_8885458;
 mod release_aae5069;
 #[path = "../compat/b0b87db/program.rs"]
 mod release_b0b87db;
+#[path = "../compat/c7b2835c/program.rs"]
+mod release_c7b2835c;

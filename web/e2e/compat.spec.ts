@@ -12,6 +12,11 @@ import levelLinks from "../../tests/compat/aae5069/links.json" with { type: "jso
 import levelScorm from "../../tests/compat/aae5069/scorm.json" with { type: "json" };
 import levelSplice from "../../tests/compat/aae5069/splice.json" with { type: "json" };
 import levelStorage from "../../tests/compat/aae5069/storage.json" with { type: "json" };
+import sqlLinks from "../../tests/compat/c7b2835c/links.json" with { type: "json" };
+import sqlScorm from "../../tests/compat/c7b2835c/scorm.json" with { type: "json" };
+import sqlSplice from "../../tests/compat/c7b2835c/splice.json" with { type: "json" };
+import sqlStorage from "../../tests/compat/c7b2835c/storage.json" with { type: "json" };
+import { check } from "./challenge";
 import { test } from "./course";
 import { LANGS, Timeline } from "./lesson";
 import { play, press } from "./level";
@@ -270,6 +275,134 @@ test.describe("aae5069", () => {
     await expect.poll(() => page.evaluate("heard")).toMatchObject({
       answer: [{ ...answer, correct: false }, { ...answer, correct: true }],
       score: [{ score: 0 }, { score: 0 }],
+    });
+  });
+});
+
+test.describe("c7b2835c", () => {
+  // That release's checker accepted this script for `sql-price`. A stored win stays a win, so no test checks it again.
+  const WON_WITH = "UPDATE product SET price = :price WHERE id = :id;\nUPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :token;";
+  const MARKS = { "sql-price": "★", "sql-two-writes": "☆", "sql-withdraw": "✓", sync: "★" };
+
+  async function wakeChallenge(page: Page | FrameLocator): Promise<Locator> {
+    await wake(page.locator("fencelab-level"));
+    return page.locator(".fl-challenge");
+  }
+
+  async function expectMarks(page: Page): Promise<void> {
+    await page.goto("/en/levels/");
+    await expect(page.locator("li:has(.mark-solved)")).toHaveCount(Object.keys(MARKS).length);
+    for (const [id, mark] of Object.entries(MARKS)) await expect(page.locator(`li[data-level=${id}] .mark-solved`)).toContainText(mark);
+    await expect(page.locator("li[data-level=sql-null] .mark-started")).toBeAttached();
+  }
+
+  // What the student did in both `scorm.json` and `splice.json`. A frame has no list of levels, so the marks are read from its storage.
+  async function expectAttempt(frame: FrameLocator): Promise<void> {
+    await expectAnswers(frame, [{ question: "which-zero", right: true }]);
+    const challenge = await wakeChallenge(frame);
+    await expect(challenge.locator("textarea")).toHaveValue(WON_WITH);
+    expect(await challenge.evaluate(() => ({ ...localStorage }))).toMatchObject({
+      "fencelab:1:level:sql-price": expect.stringMatching(/^solved\t/),
+      "fencelab:1:level:sql-price:stars": expect.stringMatching(/^first\t/),
+    });
+  }
+
+  // Only an answer has the page work out the score anew, and report it.
+  async function answerAgain(frame: FrameLocator): Promise<void> {
+    const asked = frame.locator('[data-item="which-zero"]');
+    const choice = await asked.locator(".fl-choices input:checked").inputValue();
+    await asked.getByRole("button", { name: "Try again" }).click();
+    await asked.locator(`input[value="${choice}"]`).check();
+    await asked.locator("button[type=submit]").click();
+    await expect(asked.locator("[data-right=true]")).toBeVisible();
+  }
+
+  test("challenges keep their drafts, wins and stars", async ({ page }) => {
+    await store(page, sqlStorage);
+    for (const id of ["sql-null", "sql-two-writes", "sql-withdraw"] as const) {
+      await page.goto(`/en/levels/${id}/`);
+      const [, draft = ""] = sqlStorage[`fencelab:1:level:${id}`].split("\t");
+      await expect((await wakeChallenge(page)).locator("textarea")).toHaveValue(draft);
+    }
+    for (const path of ["levels/sql-price", "04-checking"]) {
+      await page.goto(`/en/${path}/`);
+      await expect((await wakeChallenge(page)).locator("textarea")).toHaveValue(WON_WITH);
+    }
+    await expectMarks(page);
+    await page.goto("/en/");
+    await expect(page.locator('[data-lesson="04-checking"] progress')).toHaveJSProperty("value", 1);
+    expect(await stored(page)).toMatchObject(sqlStorage);
+  });
+
+  test("“Check my SQL” has its draft, and the interview goes on", async ({ page }) => {
+    await store(page, sqlStorage);
+    await page.goto("/en/lab/sql/");
+    await expect(page.locator("#sql-text")).toHaveValue(readFileSync(frozen("c7b2835c/sql/pay-key.sql"), "utf8"));
+    await expect(page.locator("[name=faults]")).toBeChecked();
+    await expect(page.locator("[name=short-pauses]")).toBeChecked();
+
+    await page.goto("/en/08-remember/");
+    await wake(page.locator("fencelab-interview"));
+    const interview = page.locator(".fl-interview");
+    await expect(interview).toHaveAttribute("data-stage", "tick");
+    await expect(interview).toContainText("A is paused, and B gets a higher token.");
+    await expect(interview.locator("input:checked")).toHaveCount(2);
+    for (const point of ["pause", "token"]) await expect(interview.locator(`input[value=${point}]`)).toBeChecked();
+  });
+
+  test("a progress file brings back challenges, stars, the draft and the interview", async ({ page }) => {
+    await page.goto("/en/review/");
+    await page.locator("[data-progress] input").setInputFiles(frozen("c7b2835c/progress.json"));
+    await expect.poll(() => stored(page)).toMatchObject(sqlStorage);
+    await expectMarks(page);
+  });
+
+  test("links open a script with its assumptions, and a challenge's script", async ({ page }) => {
+    for (const { link, file, faults, shortPauses, answer } of sqlLinks.lab) {
+      await page.goto(link);
+      await expect(page.locator("#sql-text")).toHaveValue(readFileSync(frozen(`c7b2835c/${file}`), "utf8"));
+      await expect(page.locator("[name=faults]")).toBeChecked({ checked: faults });
+      await expect(page.locator("[name=short-pauses]")).toBeChecked({ checked: shortPauses });
+      await expect(page.locator(".sql-verdict p")).toHaveAttribute("data-answer", answer);
+    }
+    await page.goto(sqlLinks.challenge.link);
+    const challenge = await wakeChallenge(page);
+    await expect(challenge.locator("textarea")).toHaveValue(sqlLinks.challenge.text);
+    await check(challenge, "safe");
+  });
+
+  test("a won challenge keeps its star and its score in an LMS", async ({ page, course }) => {
+    const record = sqlScorm["04-checking"];
+    const frame = await course.open(await lmsPage(page, "04-checking", record), "here");
+    await expectAttempt(frame);
+    await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+    await answerAgain(frame);
+    expect(await page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+    expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
+  });
+
+  test("a won challenge keeps its star and its score with a SPLICE host", async ({ page, course, baseURL }) => {
+    const { state, score } = sqlSplice["04-checking"];
+    const listener = `<script>
+      scores = [];
+      addEventListener("message", ({ data }) => data.subject === "SPLICE.reportScoreAndState" && scores.push(data.score));
+    </script>`;
+    const frame = await course.open(listener + spliceHost(`${baseURL}/en/04-checking/`, state));
+    await expectAttempt(frame);
+    await answerAgain(frame);
+    await expect.poll(() => page.evaluate("scores.at(-1)")).toBe(score);
+  });
+
+  test("an embedded challenge keeps its events, and scores after a wrong answer", async ({ page, course, baseURL }) => {
+    const html = readFileSync(frozen("c7b2835c/embed.html"), "utf8");
+    const challenge = await wakeChallenge(await course.open(html.replace("https://example.org", baseURL ?? "")));
+    await check(challenge, "broken", readFileSync(frozen("c7b2835c/prices/Bo.sql"), "utf8"));
+    await press(challenge, "edit");
+    await check(challenge, "safe", readFileSync(frozen("c7b2835c/prices/Ana.sql"), "utf8"));
+    const answer = { lesson: "levels", question: "level-sql-price", kind: "challenge" };
+    await expect.poll(() => page.evaluate("heard")).toMatchObject({
+      answer: [{ ...answer, correct: false }, { ...answer, correct: true }],
+      score: [{ score: 0 }, { score: 1 }],
     });
   });
 });

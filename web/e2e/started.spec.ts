@@ -2,6 +2,7 @@
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
 import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "json" };
+import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
 import { pack } from "../loader/codec";
 import { test as inCourse } from "./course";
 import { test as inLms, type TestLms, type Values } from "./lms";
@@ -56,6 +57,18 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
       expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(score), [STATUS]: "incomplete" });
     });
   }
+}
+
+// Some of these lessons have only one question, and most have two.
+for (const [lesson, ids] of Object.entries(c7b2835c)) {
+  test(`c7b2835c, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({ page, lms }) => {
+    lms.files = await download(page, `/en/scorm/${lesson}.zip`);
+    const first = ids.slice(0, 1);
+    const status = ids.length === 1 ? "completed" : "incomplete";
+    lms.records["ada"] = { ...record(state(first, first, ids), 0, status), [SCORE]: "" };
+    await expectShown(await lms.launch(page), ids);
+    expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(Math.round(100 / ids.length)), [STATUS]: status });
+  });
 }
 
 test("a wrong answer to a question that has moved can be put right, over two sessions", async ({ page, lms }) => {

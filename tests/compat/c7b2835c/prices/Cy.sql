@@ -1,0 +1,1 @@
+UPDATE product SET price = :price, fence = :token WHERE fence < :token;

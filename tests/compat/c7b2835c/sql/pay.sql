@@ -1,0 +1,9 @@
+CREATE TABLE account (id int PRIMARY KEY, balance int);
+INSERT INTO account VALUES (7, 100), (8, 500);
+
+-- worker A: id = 7, amount = 30, request = 'r1'
+-- worker B: id = 7, amount = 50, request = 'r2'
+UPDATE account SET balance = balance - :amount WHERE id = :id;
+
+-- result
+SELECT id, balance FROM account;
