@@ -54,7 +54,7 @@ pub fn check(
 }
 
 fn check_text(text: &str, settings: Settings) -> Result<Report, Mistake> {
-    check(&Exercise::parse(text)?, None, settings)
+    check(&Exercise::read(text), None, settings)
 }
 
 /// The answer, with an example if there is one.
@@ -64,7 +64,10 @@ pub fn explore(file: &Path, text: &str, settings: Settings, as_json: bool, lang:
         Err(mistake) if as_json => {
             return Answer::new(json::unreadable(&mistake, lang), UNREADABLE);
         }
-        Err(mistake) => return Answer::new(diagnostic(&mistake, file, lang), UNREADABLE),
+        Err(mistake) => {
+            let all: Vec<_> = mistake.all().map(|one| diagnostic(one, file, lang)).collect();
+            return Answer::new(all.join("\n"), UNREADABLE);
+        }
     };
     let status = explore::status(report.answer);
     if as_json {
@@ -72,11 +75,14 @@ pub fn explore(file: &Path, text: &str, settings: Settings, as_json: bool, lang:
     }
     let mut paragraphs = vec![wording::answer(&report, lang) + "\n"];
     if let Some(example) = &report.example {
-        paragraphs.push(table::events(example, lang));
-        paragraphs.push(table::results(example, lang));
-        paragraphs.extend(wording::other_order(example, lang).map(|note| note + "\n"));
+        if !example.events.is_empty() {
+            paragraphs.push(table::events(example, lang));
+        }
+        let titles = wording::result_titles(example, report.has_lock, lang);
+        paragraphs.extend(titles.map(|titles| table::results(example, titles)));
+        paragraphs.extend(wording::note(example, lang).map(|note| note + "\n"));
     }
-    paragraphs.push(wording::rules(lang) + "\n");
+    paragraphs.push(wording::rules(report.has_lock, lang) + "\n");
     Answer::new(paragraphs.join("\n"), status)
 }
 
@@ -88,11 +94,14 @@ pub fn check_line(text: &str, settings: Settings, lang: Lang) -> (u8, String) {
     }
 }
 
-/// A mistake's line, its cause and the way out.
+/// Each mistake's line, its cause and the way out.
 pub fn on_one_line(mistake: &Mistake, lang: Lang) -> String {
-    let (line, message, help) = (mistake.line, mistake.message(lang), mistake.help(lang));
-    say!(lang, zh: "第{line}行：{message}（{help}）", en: "line {line}: {message} ({help})")
-        .replace('\n', "␊")
+    let mut all = Vec::new();
+    for one in mistake.all() {
+        let (line, message, help) = (one.line, one.message(lang), one.help(lang));
+        all.push(say!(lang, zh: "第{line}行：{message}（{help}）", en: "line {line}: {message} ({help})"));
+    }
+    all.join(&say!(lang, zh: "；", en: "; ")).replace('\n', "␊")
 }
 
 /// One of the [`EXAMPLES`], with its mistake.

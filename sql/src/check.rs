@@ -1,16 +1,18 @@
 //! Checks a script against an exercise, and decides what the answer is.
 
 use crate::{
-    clue::{Clue, clue},
-    contents::{Contents, Halt, START, run_once, save},
-    database::{Database, Limit},
+    compile::compile,
+    contents::{Contents, Halt, START},
+    database::{Database, Limit, is_same},
     doubt::{Doubt, DoubtKind},
     example::{Example, example},
     file::{Exercise, Script},
+    list::inspect,
     mistake::Mistake,
-    model::{Trouble, WRONG, Workers, is_same},
-    plan::Plan,
-    serial::serials,
+    model::{Trouble, Violation, WRONG, Workers},
+    rule::{Judge, Rule},
+    runner::{RejectingLines, Runner},
+    serial::{Queries, Serial, serials},
 };
 use fencelab::explore::{Answer, search::search};
 use std::ops::ControlFlow;
@@ -42,7 +44,15 @@ impl Default for Settings {
     }
 }
 
+/// A run of a statement takes about as long as so many states.
+const STATES_PER_RUN: u32 = 80;
+
 impl Settings {
+    /// For [`Limit::Statements`]. It grows with the limit on states.
+    pub(crate) fn runs_max(self) -> usize {
+        (self.states_max.max(Self::default().states_max) / STATES_PER_RUN) as usize
+    }
+
     /// With one fault of these kinds, or with none if the list is empty. `None` unless each is `crash` or `reply-lost`.
     #[must_use]
     pub fn with_one_fault(self, kinds: &[String]) -> Option<Self> {
@@ -64,36 +74,30 @@ impl Settings {
 pub struct Report {
     /// [`Answer::NothingToBreak`] means "not proved".
     pub answer: Answer,
-    /// How many different states the last search had.
+    /// How many different states the last search had, added up for all data.
     pub states: u32,
     /// If it's broken: an order that needs no pause and no fault, if possible.
     pub example: Option<Example>,
-    /// The slip that the example points to.
-    pub clue: Option<Clue>,
     /// It's broken, but only if a lease expires while its worker is running.
     pub needs_long_pause: bool,
     /// Why it's not proved.
     pub doubt: Option<Doubt>,
     /// What has stopped it, and the line of the statement that reached that limit.
     pub limit: Option<(Limit, Option<u32>)>,
+    /// If it's safe: where the user's own code has to stop.
+    pub rejecting_lines: RejectingLines,
     /// If it's safe, and there's no order in which all workers succeed that could: the most that do.
     pub successes_max: Option<usize>,
     /// It's safe, and the result is always what it was at the start.
     pub result_never_changes: bool,
+    /// The exercise doesn't say `-- no lock`.
+    pub has_lock: bool,
     /// What was assumed.
     pub settings: Settings,
 }
 
-impl Report {
-    fn break_with(&mut self, example: Example, plan: &Plan) {
-        self.answer = Answer::Broken;
-        self.clue = clue(&example, plan);
-        self.example = Some(example);
-    }
-}
-
-/// Tries every order of the exercise's workers. They run `answer` or, without one, the exercise's own script. `database` has
-/// to be empty.
+/// Tries every order of the exercise's workers, also with its further data. They run `answer` or,
+/// without one, the exercise's own script. `database` has to be empty.
 ///
 /// # Errors
 /// If SQLite can't run a statement, or we don't let it.
@@ -107,17 +111,20 @@ pub fn check(
         answer: Answer::Stopped,
         states: 0,
         example: None,
-        clue: None,
         needs_long_pause: false,
         doubt: None,
         limit: None,
+        rejecting_lines: RejectingLines::default(),
         successes_max: None,
         result_never_changes: false,
+        has_lock: exercise.has_lock(),
         settings,
     };
-    match fill(&mut report, database, exercise, answer) {
+    match check_all_data(&mut report, database, exercise, answer) {
         Ok(()) => Ok(report),
-        Err(Halt::Limit(limit, line)) => Ok(Report { limit: Some((limit, line)), ..report }),
+        Err(Halt::Limit(limit, line)) => {
+            Ok(Report { limit: Some((limit, line)), doubt: None, ..report })
+        }
         Err(Halt::Mistake(mut mistake)) => {
             mistake.is_in_exercise &= answer.is_some();
             Err(mistake)
@@ -125,42 +132,115 @@ pub fn check(
     }
 }
 
-fn fill(
+fn check_all_data(
     report: &mut Report,
     database: &mut dyn Database,
     exercise: &Exercise,
     answer: Option<&Script>,
 ) -> Result<(), Halt> {
-    let of_exercise = |halt: Halt| if answer.is_some() { halt.in_exercise() } else { halt };
-    run_once(database, &exercise.setup).map_err(of_exercise)?;
-    let image = save(database)?;
-    let setup = (&exercise.setup[..], &image[..]);
-    let mut contents = Contents::new(database, setup, &exercise.script).map_err(of_exercise)?;
-    let (serials, queries) = serials(exercise, &mut contents).map_err(of_exercise)?;
-    let script = answer.unwrap_or(&exercise.script);
-    if answer.is_some() {
-        contents = Contents::new(database, setup, script)?;
-    }
-    let plan = contents.plan(script, &exercise.workers)?;
-    let mut model = Workers::new(contents, plan, &exercise.workers, &serials, &queries);
-    if let Some((way, serial)) = model.wrong_in_turn()? {
-        report.break_with(example(&mut model, &way, Some(serial))?, &model.plan);
-        return Ok(());
-    }
-    for trouble in troubles(report.settings) {
-        model.trouble = trouble;
-        let mut wrong = None;
-        let go_on = &mut |_| ControlFlow::Continue(());
-        let searched =
-            search(&mut model, (WRONG, report.settings.states_max), go_on, |_, marks, way| {
-                wrong = Some(way.to_vec());
-                marks
-            });
-        report.states = searched.states;
-        if let Some(way) = wrong {
-            report.break_with(example(&mut model, &way, None)?, &model.plan);
-            report.needs_long_pause = trouble.long_pauses;
+    let empty = database.save()?;
+    let runs_max = report.settings.runs_max();
+    for (place, data) in [exercise].into_iter().chain(&exercise.further).enumerate() {
+        let mut right = None;
+        if answer.is_some() {
+            database.load(&empty)?;
+            right = Some(what_is_right(database, data, runs_max).map_err(Halt::in_exercise)?);
+        }
+        database.load(&empty)?;
+        let (schema, plan) = compile(database, data, answer)?;
+        let watch = inspect(data, &schema, &plan, answer.is_none());
+        let mut runner =
+            Runner::new(data, &plan, Contents::new(database, &schema, runs_max)?, watch);
+        let (serials, result) = match right {
+            Some(right) => right,
+            None => run_serially(&mut runner)?,
+        };
+        let judge = Judge::new(&runner, serials, result);
+        let mut model = Workers::new(runner, judge);
+        check_data(report, &mut model, place.checked_sub(1), answer.is_some())?;
+        if report.example.is_some() {
+            report.answer = Answer::Broken;
+            report.doubt = None;
             return Ok(());
+        }
+    }
+    report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
+    Ok(())
+}
+
+/// Adds what one set of data shows. `further_data` is its place, unless it's the exercise's own.
+fn check_data(
+    report: &mut Report,
+    model: &mut Workers,
+    further_data: Option<usize>,
+    is_answer: bool,
+) -> Result<(), Halt> {
+    let Some(violation) = find_violation(report, model, is_answer)? else {
+        report.doubt = report.doubt.take().or_else(|| doubt(model));
+        report.rejecting_lines.no_row.append(&mut model.runner.rejecting_lines.no_row);
+        report.rejecting_lines.violation.append(&mut model.runner.rejecting_lines.violation);
+        if further_data.is_none() {
+            note_unexercised(report, model, is_answer)?;
+        }
+        return Ok(());
+    };
+    // If SQLite has computed what a server wouldn't, that order proves nothing.
+    if let Some(difference) = &model.runner.watch.doubts.difference {
+        report.doubt.get_or_insert_with(|| difference.clone());
+    } else {
+        report.example = Some(Example { further_data, ..example(model, &violation)? });
+        report.needs_long_pause = model.trouble.long_pauses && report.has_lock;
+    }
+    Ok(())
+}
+
+/// The exercise's own script in every order, and the queries that their results come from.
+fn run_serially(runner: &mut Runner) -> Result<(Vec<Serial>, Queries), Halt> {
+    let given = &runner.exercise.result;
+    let mut result =
+        if given.is_empty() { Queries::of_all_tables(runner)? } else { Queries::of(given) };
+    Ok((serials(runner, &mut result)?, result))
+}
+
+/// The same for an answer, which gets tables of its own.
+fn what_is_right(
+    database: &mut dyn Database,
+    exercise: &Exercise,
+    runs_max: usize,
+) -> Result<(Vec<Serial>, Queries), Halt> {
+    let (schema, plan) = compile(database, exercise, None)?;
+    let watch = inspect(exercise, &schema, &plan, true);
+    let mut runner =
+        Runner::new(exercise, &plan, Contents::new(database, &schema, runs_max)?, watch);
+    let (serials, result) = run_serially(&mut runner)?;
+    Ok((serials, result.reset()))
+}
+
+/// Looks for the gentlest way to violate the rule.
+fn find_violation(
+    report: &mut Report,
+    model: &mut Workers,
+    is_answer: bool,
+) -> Result<Option<Violation>, Halt> {
+    if model.judge.is_forbidden(&mut model.runner, START)? {
+        return Ok(Some(Violation { way: Vec::new(), rule: Rule::Never }));
+    }
+    if is_answer && let Some(violation) = model.wrong_in_turn()? {
+        return Ok(Some(violation));
+    }
+    let earlier_states = report.states;
+    for trouble in troubles(report.settings, report.has_lock) {
+        model.trouble = trouble;
+        let mut violation = None;
+        let go_on = &mut |_| ControlFlow::Continue(());
+        let wanted = (WRONG, report.settings.states_max);
+        let searched = search(model, wanted, go_on, |model, marks, way| {
+            violation = model.violated.map(|rule| Violation { way: way.to_vec(), rule });
+            marks
+        });
+        report.states = earlier_states.saturating_add(searched.states);
+        if violation.is_some() {
+            return Ok(violation);
         }
         if let Some(halt) = model.halt.take() {
             return Err(halt);
@@ -169,26 +249,14 @@ fn fill(
             return Err(Halt::Limit(Limit::States, None));
         }
     }
-    let line = model.contents.last_rejected_line;
-    let untested =
-        (model.most_successes == 0).then_some(Doubt { line, kind: DoubtKind::NobodySucceeds });
-    // An answer isn't to blame for the workers that its exercise rejects.
-    let possible = serials.iter().map(|serial| serial.succeeded.len()).max();
-    let expected = possible.filter(|_| answer.is_some()).unwrap_or(exercise.workers.len());
-    report.successes_max = Some(model.most_successes).filter(|most| *most < expected);
-    let at_start = model.result(START)?;
-    report.result_never_changes = serials.iter().all(|serial| is_same(&serial.result, at_start));
-    report.doubt = untested.or(model.plan.doubt).or(model.contents.watch.doubt);
-    report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
-    Ok(())
+    Ok(None)
 }
 
 /// What to try, the gentlest first. The last one has all that the settings allow.
-fn troubles(
-    Settings { short_pauses, faults, crashes, lost_answers, .. }: Settings,
-) -> Vec<Trouble> {
+fn troubles(settings: Settings, has_lock: bool) -> Vec<Trouble> {
+    let Settings { short_pauses, faults, crashes, lost_answers, .. } = settings;
     let mut all = Vec::new();
-    for long_pauses in [false, !short_pauses] {
+    for long_pauses in [false, !short_pauses || !has_lock] {
         for faults in [0, faults] {
             let trouble = Trouble { long_pauses, faults, crashes, lost_answers };
             if !all.contains(&trouble) {
@@ -197,4 +265,26 @@ fn troubles(
         }
     }
     all
+}
+
+/// Why a script that no order breaks isn't safe.
+fn doubt(model: &Workers) -> Option<Doubt> {
+    let doubts = &model.runner.watch.doubts;
+    if model.most_successes > 0 || doubts.difference.is_some() {
+        return doubts.unlisted.clone();
+    }
+    let RejectingLines { no_row, violation } = &model.runner.rejecting_lines;
+    Some(DoubtKind::NobodySucceeds.at(no_row.union(violation).max().copied().unwrap_or(1)))
+}
+
+/// Notes what makes a safe answer say less than it seems to.
+fn note_unexercised(report: &mut Report, model: &mut Workers, is_answer: bool) -> Result<(), Halt> {
+    let at_start = model.judge.result(&mut model.runner, START)?;
+    let serials = &model.judge.serials;
+    report.result_never_changes = serials.iter().all(|serial| is_same(serial.result(), &at_start));
+    // An answer isn't to blame for the workers that its exercise rejects.
+    let possible = serials.iter().map(|serial| serial.succeeded.len()).max();
+    let expected = possible.filter(|_| is_answer).unwrap_or(model.runner.exercise.workers.len());
+    report.successes_max = Some(model.most_successes).filter(|most| *most < expected);
+    Ok(())
 }

@@ -1,56 +1,240 @@
-//! Finds the usual slips with a fence in an order that goes wrong.
+//! Finds the usual slips in an order that goes wrong.
 
 use crate::{
+    cause::{AfterFault, Cause},
+    damage::{Damage, NamedCells},
     database::Table,
-    example::{Cause, Event, EventKind, Example},
-    plan::Plan,
-    statement::Statement,
+    lex::{Kind, Token},
+    model::Workers,
+    plan::Query,
+    replay::{Executed, Replay},
     value::{TOKEN, Value},
 };
 
 /// A usual slip that the rows point to.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Clue {
-    /// The late write uses its token, but no row ever gets one.
+    /// The late write compares no token.
+    TokenNotCompared,
+    /// It compares its token, but no row ever gets one.
     TokenNotStored,
+    /// Its condition holds for this token, while that column has that value.
+    ConditionHolds {
+        /// The late worker's.
+        token: Value,
+        /// It's in the condition.
+        column: String,
+        /// What the row had in it.
+        value: Value,
+    },
     /// The rejected statement compares this column, which has a NULL.
     NullColumn(String),
+    /// It compares its token with this column, which has that token already.
+    OwnToken(String),
+    /// It violates a constraint. This is SQLite's message.
+    Violation(String),
+    /// The stale read has `FOR UPDATE`, but no transaction.
+    ForUpdateWithoutTransaction,
+    /// It has `FOR UPDATE`, but its transaction ends before the write.
+    CommitBeforeWrite,
+    /// It's a plain `SELECT` in a transaction.
+    PlainReadInTransaction,
+    /// The write after it compares the token.
+    FenceAfterRead,
+    /// The line that takes effect twice compares the token, and the retry has a new one.
+    NewToken,
+    /// The worker goes on after 0 rows on this line.
+    ZeroRowsAllowed(u32),
+    /// Its write on this line matches a row, and changes nothing.
+    NothingChanged(u32),
+    /// The statement's condition is false for a row with these cells.
+    ConditionFails(NamedCells),
+    /// The exercise's script uses this value, and the answer doesn't.
+    UnusedValue(String),
+    /// The statement has this value's name in quotes.
+    QuotedValue(String),
+    /// Its `WHERE` has `AND` and `OR` without parentheses.
+    OrBesideAnd,
+    /// Its `SET` has an `AND` where a comma belongs.
+    AndInSet,
 }
 
-pub(crate) fn clue(Example { cause, tables, events, .. }: &Example, plan: &Plan) -> Option<Clue> {
-    let (Cause::LateWrite(_, line) | Cause::AlwaysRejected(_, line)) = cause else { return None };
-    let mut statements = plan.steps.iter().flatten().map(|query| query.statement);
-    let statement =
-        statements.find(|statement| statement.line() == *line && compares_token(statement))?;
-    if matches!(cause, Cause::LateWrite(..)) {
-        return (!stores_token(events)).then_some(Clue::TokenNotStored);
+/// `blamed` is the place of the statement that the cause is about.
+pub(crate) fn clue(
+    model: &Workers,
+    replay: &Replay,
+    cause: &Cause,
+    damage: Option<&Damage>,
+    blamed: usize,
+) -> Option<Clue> {
+    let executed = &replay.executed[blamed];
+    let query = &model.runner.plan.queries[executed.run.query];
+    match cause {
+        Cause::StaleRead(stale) => {
+            let queries = &model.runner.plan.queries[executed.run.query..];
+            let write = queries.iter().find(|own| own.writes && own.line() == stale.write_line)?;
+            about_stale_read(query, write)
+        }
+        Cause::LateWrite(_) => {
+            misspelling(query).or_else(|| about_late_write(model, replay, executed, query))
+        }
+        Cause::AlwaysRejected(_) => misspelling(query)
+            .or_else(|| about_rejection(model, executed, query))
+            .or_else(|| unused_value(model, executed))
+            .or_else(|| failed_condition(model, executed, damage?)),
+        Cause::WrongWrite(_) => misspelling(query).or_else(|| unused_value(model, executed)),
+        Cause::MissingWrite(_) => {
+            unused_value(model, executed).or_else(|| idle_write(model, replay, executed.worker))
+        }
+        Cause::WrongSuccess(_) => idle_write(model, replay, executed.worker),
+        Cause::Crash(fault) | Cause::LostAnswer(fault) => {
+            let is_new_try = matches!(fault.after, AfterFault::Twice(_)) && executed.is_retry;
+            let uses_token = model.runner.plan.needed_values[0].contains(TOKEN);
+            if is_new_try && uses_token && model.runner.exercise.has_lock() {
+                return Some(Clue::NewToken);
+            }
+            idle_write(model, replay, executed.worker)
+        }
+        Cause::NoStatement => None,
     }
-    let handles_null = ["NULL", "COALESCE", "IFNULL"].iter().any(|word| statement.has(word));
-    let is_compared = |column: &&String| {
-        statement.condition().iter().any(|token| token.name() == Some(column.to_lowercase()))
-    };
-    let column = tables.iter().flat_map(columns_with_null).find(is_compared)?;
-    (!handles_null).then(|| Clue::NullColumn(column.clone()))
 }
 
-fn compares_token(statement: &Statement) -> bool {
-    statement.condition().iter().any(|token| token.written() == format!(":{TOKEN}"))
+/// A slip that makes a statement say something else than it seems to.
+fn misspelling(query: &Query) -> Option<Clue> {
+    let tokens = &query.statement.tokens;
+    let strings = tokens.iter().filter(|token| token.kind == Kind::String);
+    let mut names = strings.filter_map(|token| token.text.strip_prefix(':'));
+    if let Some(name) = names.find(|name| name.starts_with(char::is_alphabetic)) {
+        return Some(Clue::QuotedValue(name.to_owned()));
+    }
+    let condition = query.statement.condition();
+    let assignments = &tokens[..tokens.len() - condition.len()];
+    if tokens[0].is("UPDATE") && has_at_top(assignments, "AND") {
+        return Some(Clue::AndInSet);
+    }
+    (has_at_top(condition, "AND") && has_at_top(condition, "OR")).then_some(Clue::OrBesideAnd)
 }
 
-fn stores_token(events: &[Event]) -> bool {
-    let tokens = events.iter().filter_map(|event| match event.kind {
-        EventKind::Granted { token, .. } => Some(token),
-        _ => None,
-    });
-    let tokens: Vec<_> = tokens
-        .flat_map(|token| [Value::Integer(token.into()), Value::Text(token.to_string())])
-        .collect();
-    let tables = events.iter().flat_map(|event| &event.tables).flatten();
+/// Whether this word stands outside of all parentheses and every `CASE`.
+fn has_at_top(tokens: &[Token], word: &str) -> bool {
+    let mut depth = 0;
+    tokens.iter().any(|token| {
+        depth += i32::from(token.is_any(&["(", "CASE"])) - i32::from(token.is_any(&[")", "END"]));
+        depth == 0 && token.is(word)
+    })
+}
+
+fn unused_value(model: &Workers, executed: &Executed) -> Option<Clue> {
+    let exercise = model.runner.exercise;
+    let used = &model.runner.plan.needed_values[0];
+    let mut unused =
+        exercise.workers[executed.worker].values.keys().filter(|name| !used.contains(&***name));
+    let statements = &exercise.script.statements;
+    let name = unused.find(|name| statements.iter().any(|statement| statement.uses_value(name)))?;
+    Some(Clue::UnusedValue(name.clone()))
+}
+
+/// What the rejected statement compares in the row that is wrong.
+fn failed_condition(model: &Workers, rejected: &Executed, damage: &Damage) -> Option<Clue> {
+    let statement = model.runner.plan.queries[rejected.run.query].statement;
+    let (key, id) = damage.row.first()?;
+    let tables = model.runner.contents.tables(rejected.run.before);
+    let table = &tables.iter().find(|table| statement.names(&table.name.to_lowercase()))?.rows;
+    let place = table.place_of(&key.to_lowercase())?;
+    let row = table.rows.iter().find(|row| row[place] == *id)?;
+    let mut cells: NamedCells = table.columns.iter().cloned().zip(row.iter().cloned()).collect();
+    cells.retain(|(column, _)| is_compared(&model.runner.plan.queries[rejected.run.query], column));
+    (!cells.is_empty()).then_some(Clue::ConditionFails(cells))
+}
+
+fn about_stale_read(read: &Query, write: &Query) -> Option<Clue> {
+    match (read.statement.has("FOR UPDATE"), read.transaction) {
+        (true, None) => Some(Clue::ForUpdateWithoutTransaction),
+        (true, Some(_)) => Some(Clue::CommitBeforeWrite),
+        (false, Some(_)) if !read.writes => Some(Clue::PlainReadInTransaction),
+        _ => compares_token(write).then_some(Clue::FenceAfterRead),
+    }
+}
+
+fn about_late_write(
+    model: &Workers,
+    replay: &Replay,
+    write: &Executed,
+    query: &Query,
+) -> Option<Clue> {
+    let plan = model.runner.plan;
+    if !compares_token(query) {
+        // The bare write is the problem as it's given, and no slip.
+        let has_tried = plan.queries.len() > 1 || plan.needed_values[0].contains(TOKEN);
+        let sets_with_token = query.statement.has("CASE") && query.statement.uses_value(TOKEN);
+        return (has_tried && !sets_with_token).then_some(Clue::TokenNotCompared);
+    }
+    if !stores_token(model, replay) {
+        return Some(Clue::TokenNotStored);
+    }
+    let contents = &model.runner.contents;
+    let tables = contents.tables(write.run.before);
+    let mut pairs = tables.iter().zip(contents.tables(write.run.effect.content));
+    let (before, after) = pairs.find(|(before, after)| *before != after)?;
+    let row = *before.rows.missing_in(&after.rows).first()?;
+    // The key usually comes first, and the fence last.
+    let place = before.rows.columns.iter().rposition(|column| is_compared(query, column))?;
+    Some(Clue::ConditionHolds {
+        token: write.run.values.get(TOKEN)?.clone(),
+        column: before.rows.columns[place].clone(),
+        value: row[place].clone(),
+    })
+}
+
+fn about_rejection(model: &Workers, rejected: &Executed, query: &Query) -> Option<Clue> {
+    if let Err(violation) = &rejected.run.effect.outcome {
+        return Some(Clue::Violation(violation.clone()));
+    }
+    let tables = model.runner.contents.tables(rejected.run.before);
+    let token = rejected.run.values.get(TOKEN).filter(|_| compares_token(query));
+    if let Some(column) = token.and_then(|token| compared_column_with(&tables, query, token)) {
+        return Some(Clue::OwnToken(column));
+    }
+    let null_tests = ["IS NULL", "COALESCE", "IFNULL"];
+    let handles_null = null_tests.iter().any(|words| query.statement.has(words));
+    let column = compared_column_with(&tables, query, &Value::Null)?;
+    (!handles_null).then_some(Clue::NullColumn(column))
+}
+
+/// A statement of this worker that has had no effect, and hasn't stopped it.
+fn idle_write(model: &Workers, replay: &Replay, worker: usize) -> Option<Clue> {
+    let own = replay.executed.iter().filter(|executed| executed.worker == worker);
+    own.filter(|executed| executed.is_committed).find_map(|executed| {
+        let query = &model.runner.plan.queries[executed.run.query];
+        if query.count(executed.run.effect.outcome.as_ref().ok()?) == 0 {
+            return Some(Clue::ZeroRowsAllowed(query.line()));
+        }
+        (query.writes && !executed.is_change()).then(|| Clue::NothingChanged(query.line()))
+    })
+}
+
+fn compares_token(query: &Query) -> bool {
+    query.statement.condition().iter().any(|token| token.written() == format!(":{TOKEN}"))
+}
+
+fn is_compared(query: &Query, column: &str) -> bool {
+    query.statement.condition().iter().any(|token| token.name() == Some(column.to_lowercase()))
+}
+
+/// A column of the query's condition in which some row has this value.
+fn compared_column_with(tables: &[Table], query: &Query, value: &Value) -> Option<String> {
+    tables.iter().find_map(|Table { rows, .. }| {
+        let mut compared = rows.columns.iter().filter(|column| is_compared(query, column));
+        compared
+            .find(|column| rows.cells(&column.to_lowercase()).any(|cell| cell == value))
+            .cloned()
+    })
+}
+
+fn stores_token(model: &Workers, replay: &Replay) -> bool {
+    let tokens = model.runner.exercise.tokens.into_iter().flatten();
+    let tokens: Vec<_> =
+        tokens.flat_map(|token| [Value::Integer(token), Value::Text(token.to_string())]).collect();
+    let tables = replay.events.iter().flat_map(|event| &event.tables).flatten();
     tables.flat_map(|table| &table.rows.rows).flatten().any(|cell| tokens.contains(cell))
-}
-
-fn columns_with_null(Table { rows, .. }: &Table) -> impl Iterator<Item = &String> {
-    let has_null = |place: usize| rows.rows.iter().any(|row| row[place] == Value::Null);
-    let columns = rows.columns.iter().enumerate();
-    columns.filter(move |(place, _)| has_null(*place)).map(|(_, column)| column)
 }

@@ -1,16 +1,18 @@
-//! Runs statements on the tables. Each content that they ever have gets a number, and a step runs once for each content and
-//! values.
+//! Runs statements on the tables. Each content that they ever have gets a number.
 
 use crate::{
-    database::{Database, Description, Failure, Limit, Rows, Table},
-    doubt::RowWatch,
-    file::{Script, Worker},
+    column::ColumnType,
+    database::{Access, Database, Failure, Limit, Rows, Table},
     mistake::{Mistake, Problem},
-    plan::{Plan, Query, check_accesses},
-    statement::{Role, Statement},
-    value::{Value, Values},
+    plan::Query,
+    schema::Schema,
+    statement::Statement,
+    value::Value,
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::{collections::HashMap, rc::Rc};
+
+/// A run on an image of this size counts twice against [`Limit::Statements`].
+const BYTES_PER_RUN: usize = 4_096;
 
 /// Why a check ends without a verdict.
 #[derive(Clone, Debug)]
@@ -26,9 +28,15 @@ impl From<Mistake> for Halt {
     }
 }
 
+impl From<Failure> for Halt {
+    fn from(failure: Failure) -> Self {
+        Self::of(failure, None)
+    }
+}
+
 impl Halt {
     /// For a statement of the text, or for one of our own.
-    fn of(failure: Failure, statement: Option<&Statement>) -> Self {
+    pub(crate) fn of(failure: Failure, statement: Option<&Statement>) -> Self {
         match (failure, statement) {
             (Failure::Limit(limit), _) => Self::Limit(limit, statement.map(Statement::line)),
             (Failure::Constraint(message) | Failure::Error(message), Some(statement)) => {
@@ -43,10 +51,7 @@ impl Halt {
     /// The same, about a line of the exercise.
     pub(crate) fn in_exercise(self) -> Self {
         match self {
-            Self::Mistake(mut mistake) => {
-                mistake.is_in_exercise = true;
-                mistake.into()
-            }
+            Self::Mistake(mistake) => mistake.in_exercise().into(),
             Self::Limit(limit, _) => Self::Limit(limit, None),
         }
     }
@@ -55,139 +60,101 @@ impl Halt {
 /// The number of a content.
 pub(crate) type Content = u32;
 
-/// What came of one step.
-pub(crate) struct Stepped {
-    /// If it was rejected: as it was before.
+/// The content after the setup and the migration.
+pub(crate) const START: Content = 0;
+
+/// What came of one statement.
+pub(crate) struct Effect {
+    /// Afterwards, as its own transaction sees it.
     pub(crate) content: Content,
-    /// What the worker knows afterwards. `None` if it was rejected.
-    pub(crate) values: Option<Values>,
-    /// Each statement that ran, with its values, and its rows or the constraint that it violated.
-    pub(crate) ran: Vec<(Values, Result<Rows, String>)>,
+    /// Its rows, or the constraint that it has violated.
+    pub(crate) outcome: Result<Rows, String>,
+    /// A `decimal` column got a value halfway between two that it can hold.
+    pub(crate) rounding_tie: bool,
+}
+
+/// SQLite has no `decimal`, so we round such a column after each write, as a server does.
+struct Rounding {
+    find_tie: String,
+    round: String,
 }
 
 /// The tables of one script, and every content that they've had.
 pub(crate) struct Contents<'d> {
     database: &'d mut dyn Database,
-    pub(crate) tables: Vec<String>,
-    roundings: Vec<String>,
-    /// By the sorted rows of each table.
-    numbers: BTreeMap<Vec<Rows>, Content>,
+    pub(crate) table_names: Vec<String>,
+    roundings: Vec<Rounding>,
+    /// For each content: the sorted rows of each table. Contents share the tables that are alike.
+    rows: Vec<Vec<Rc<Rows>>>,
     images: Vec<Vec<u8>>,
-    bytes: usize,
+    numbers: HashMap<Vec<Rc<Rows>>, Content>,
     /// What the database holds, unless that has no number.
     loaded: Option<Content>,
-    stepped: BTreeMap<(usize, Content, Values), Rc<Stepped>>,
-    pub(crate) watch: RowWatch,
-    /// The last line on which a worker has been rejected.
-    pub(crate) last_rejected_line: u32,
+    bytes: usize,
+    runs_left: usize,
 }
-
-/// The content after the setup and the migration.
-pub(crate) const START: Content = 0;
 
 /// A name as SQL.
 pub(crate) fn quoted(name: &str) -> String {
     format!("\"{}\"", name.replace('"', "\"\""))
 }
 
-/// Runs statements that have no values, and can't be rejected.
-pub(crate) fn run_once(database: &mut dyn Database, statements: &[Statement]) -> Result<(), Halt> {
-    for statement in statements {
-        no_values(statement)?;
-        if statement.role == Role::Rows {
-            describe(database, statement)?;
-        }
-        database
-            .run(&statement.for_sqlite(), &[])
-            .map_err(|failure| Halt::of(failure, Some(statement)))?;
-    }
-    Ok(())
-}
-
-/// The database's image, unless that's too large.
-pub(crate) fn save(database: &mut dyn Database) -> Result<Vec<u8>, Failure> {
-    let image = database.save()?;
-    if image.len() > Limit::DATABASE_BYTES { Err(Failure::Limit(Limit::Memory)) } else { Ok(image) }
-}
-
-pub(crate) fn no_values(statement: &Statement) -> Result<(), Mistake> {
-    let first = statement.values().next();
-    first.map_or(Ok(()), |value| {
-        Err(Problem::UnknownValue(value.text.clone(), Vec::new()).at(value.line))
-    })
-}
-
-fn describe(database: &mut dyn Database, statement: &Statement) -> Result<Description, Halt> {
-    let tables = tables(database)?;
-    let description = database.describe(&statement.for_sqlite());
-    let description = description.map_err(|failure| Halt::of(failure, Some(statement)))?;
-    check_accesses(statement, &description, &tables)?;
-    Ok(description)
-}
-
 /// Among them is the one in which SQLite counts for `AUTOINCREMENT`.
-fn tables(database: &mut dyn Database) -> Result<Vec<String>, Halt> {
-    let names = database
-        .run("SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY rowid", &[])?
-        .rows;
-    let name = |value| if let Value::Text(name) = value { Some(name) } else { None };
-    Ok(names.into_iter().flatten().filter_map(name).collect())
+pub(crate) fn table_names(database: &mut dyn Database) -> Result<Vec<String>, Halt> {
+    let query = "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY rowid";
+    let mut names = Vec::new();
+    for cell in database.run(query, &[])?.rows.into_iter().flatten() {
+        if let Value::Text(name) = cell {
+            names.push(name);
+        }
+    }
+    Ok(names)
 }
 
-impl From<Failure> for Halt {
-    fn from(failure: Failure) -> Self {
-        Self::of(failure, None)
+fn roundings(schema: &Schema) -> Vec<Rounding> {
+    let mut all = Vec::new();
+    for table in &schema.tables {
+        for column in &table.columns {
+            let ColumnType::Decimal { decimals, .. } = column.kind else { continue };
+            let table = quoted(&table.name);
+            let cell = quoted(&column.name);
+            let rounded = format!("round({cell}, {decimals})");
+            let is_tie = format!("abs({cell} - {rounded}) * 1e{decimals} > 0.4999");
+            all.push(Rounding {
+                find_tie: format!("SELECT 1 FROM {table} WHERE {is_tie} LIMIT 1"),
+                round: format!("UPDATE {table} SET {cell} = {rounded}"),
+            });
+        }
     }
+    all
 }
 
 impl<'d> Contents<'d> {
-    /// Migrates the image of the setup.
+    /// What the database holds now is [`START`].
     pub(crate) fn new(
         database: &'d mut dyn Database,
-        (setup, image): (&[Statement], &[u8]),
-        script: &Script,
+        schema: &Schema,
+        runs_max: usize,
     ) -> Result<Self, Halt> {
-        database.load(image)?;
-        run_once(database, &script.migration)?;
         let mut contents = Self {
-            tables: tables(database)?,
+            table_names: table_names(database)?,
             database,
-            roundings: setup
-                .iter()
-                .chain(&script.migration)
-                .flat_map(|statement| statement.roundings.clone())
-                .collect(),
-            numbers: BTreeMap::new(),
+            roundings: roundings(schema),
+            rows: Vec::new(),
             images: Vec::new(),
-            bytes: 0,
+            numbers: HashMap::new(),
             loaded: None,
-            stepped: BTreeMap::new(),
-            watch: RowWatch::default(),
-            last_rejected_line: 1,
+            bytes: 0,
+            runs_left: runs_max,
         };
         contents.round()?;
-        contents.number()?;
+        let tables = 0..contents.table_names.len();
+        let rows = tables.map(|table| contents.read_table(table)).collect::<Result<_, _>>()?;
+        contents.number(rows)?;
         Ok(contents)
     }
 
-    pub(crate) fn describe(&mut self, statement: &Statement) -> Result<Description, Halt> {
-        describe(self.database, statement)
-    }
-
-    pub(crate) fn plan<'s>(
-        &mut self,
-        script: &'s Script,
-        workers: &[Worker],
-    ) -> Result<Plan<'s>, Halt> {
-        let mut described = Vec::new();
-        for statement in &script.statements {
-            let description = (statement.role == Role::Rows).then(|| self.describe(statement));
-            described.push((statement, description.transpose()?));
-        }
-        Ok(Plan::new(&described, workers)?)
-    }
-
-    /// The sorted rows that a query returns for this content. `statement` is where it stands in the text.
+    /// The sorted rows that a query returns. `statement` is where it stands in the text.
     pub(crate) fn query(
         &mut self,
         content: Content,
@@ -201,148 +168,119 @@ impl<'d> Contents<'d> {
         Ok(rows)
     }
 
+    /// The rows of the table with this name, which is in small letters.
+    pub(crate) fn table(&self, content: Content, name: &str) -> Option<&Rows> {
+        let place = self.table_names.iter().position(|own| own.to_lowercase() == name)?;
+        Some(&self.rows[content as usize][place])
+    }
+
     /// The user's tables with this content.
-    pub(crate) fn rows(&self, content: Content) -> Vec<Table> {
-        let all = self.numbers.iter().filter(|(_, number)| **number == content);
-        let named = self.tables.iter().zip(all.flat_map(|(rows, _)| rows));
+    pub(crate) fn tables(&self, content: Content) -> Vec<Table> {
+        let named = self.table_names.iter().zip(&self.rows[content as usize]);
         named
             .filter(|(name, _)| !name.starts_with("sqlite_"))
-            .map(|(name, rows)| Table { name: name.clone(), rows: rows.clone() })
+            .map(|(name, rows)| Table { name: name.clone(), rows: Rows::clone(rows) })
             .collect()
     }
 
-    /// The content after one statement of a step, as its own transaction sees it.
-    pub(crate) fn after(
+    /// Runs `text`, which is this query or another spelling of it.
+    pub(crate) fn run(
         &mut self,
         query: &Query,
+        text: &str,
         content: Content,
-        values: &Values,
-    ) -> Result<Content, Halt> {
-        Ok(self.run(std::slice::from_ref(query), content, values.clone())?.content)
+        values: &[Value],
+    ) -> Result<Effect, Halt> {
+        self.load(content)?;
+        let outcome = match self.database.run(text, values) {
+            Ok(rows) => Ok(rows),
+            Err(Failure::Constraint(message)) => Err(message),
+            Err(failure) => return Err(Halt::of(failure, Some(query.statement))),
+        };
+        let mut effect = Effect { content, outcome, rounding_tie: false };
+        match &effect.outcome {
+            Ok(rows) if rows.changed == 0 => {}
+            Ok(_) => {
+                self.loaded = None;
+                effect.rounding_tie = self.round()?;
+                effect.content = self.number_after(query, content)?;
+            }
+            // With `OR FAIL`, some rows stay changed.
+            Err(_) => self.loaded = None,
+        }
+        Ok(effect)
     }
 
-    fn load(&mut self, content: Content) -> Result<(), Failure> {
+    /// Counts memory against [`Limit::ALL_BYTES`].
+    pub(crate) fn spend(&mut self, bytes: usize) -> Result<(), Halt> {
+        self.bytes += bytes;
+        if self.bytes > Limit::ALL_BYTES {
+            return Err(Halt::Limit(Limit::TotalMemory, None));
+        }
+        Ok(())
+    }
+
+    /// Prepares for a run, and counts it.
+    fn load(&mut self, content: Content) -> Result<(), Halt> {
+        let image = &self.images[content as usize];
+        let runs_left = self.runs_left.checked_sub(1 + image.len() / BYTES_PER_RUN);
+        self.runs_left = runs_left.ok_or(Halt::Limit(Limit::Statements, None))?;
         if self.loaded != Some(content) {
-            self.database.load(&self.images[content as usize])?;
+            self.database.load(image)?;
             self.loaded = Some(content);
         }
         Ok(())
     }
 
-    /// Rounds each `decimal`. One that was renamed or dropped is left out.
-    fn round(&mut self) -> Result<(), Failure> {
-        for rounding in &self.roundings {
-            if let Err(limit @ Failure::Limit(_)) = self.database.run(rounding, &[]) {
+    /// Rounds each `decimal`, and returns whether there was a tie. A renamed one is left out.
+    fn round(&mut self) -> Result<bool, Failure> {
+        let mut has_tie = false;
+        for Rounding { find_tie, round } in &self.roundings {
+            has_tie |= self.database.run(find_tie, &[]).is_ok_and(|found| !found.rows.is_empty());
+            if let Err(limit @ Failure::Limit(_)) = self.database.run(round, &[]) {
                 return Err(limit);
             }
         }
-        Ok(())
+        Ok(has_tie)
     }
 
-    /// The number of what the database holds now.
-    fn number(&mut self) -> Result<Content, Halt> {
-        let mut all = Vec::new();
-        for table in &self.tables {
-            let mut rows = self.database.run(&format!("SELECT * FROM {}", quoted(table)), &[])?;
-            rows.rows.sort();
-            all.push(rows);
+    fn read_table(&mut self, table: usize) -> Result<Rc<Rows>, Halt> {
+        let query = format!("SELECT * FROM {}", quoted(&self.table_names[table]));
+        let mut rows = self.database.run(&query, &[])?;
+        rows.rows.sort();
+        Ok(Rc::new(rows))
+    }
+
+    /// The number of what the database holds, now that this query has changed `before`.
+    fn number_after(&mut self, query: &Query, before: Content) -> Result<Content, Halt> {
+        let mut rows = self.rows[before as usize].clone();
+        for (table, rows) in rows.iter_mut().enumerate() {
+            let name = &self.table_names[table];
+            let is_written = query.description.accesses.contains(&Access::Write(name.clone()));
+            if is_written || name.starts_with("sqlite_") {
+                *rows = self.read_table(table)?;
+            }
         }
-        if let Some(known) = self.numbers.get(&all) {
-            return Ok(*known);
+        self.number(rows)
+    }
+
+    /// The number of what the database holds now, which is these rows.
+    fn number(&mut self, rows: Vec<Rc<Rows>>) -> Result<Content, Halt> {
+        if let Some(&known) = self.numbers.get(&rows) {
+            self.loaded = Some(known);
+            return Ok(known);
         }
-        let image = save(self.database)?;
-        let cells: usize = all.iter().map(|table| table.rows.len() * table.columns.len()).sum();
-        self.spend(2 * image.len() + cells * size_of::<Value>())?;
+        let image = self.database.save()?;
+        if image.len() > Limit::DATABASE_BYTES {
+            return Err(Halt::Limit(Limit::Memory, None));
+        }
+        let new_tables = rows.iter().filter(|table| Rc::strong_count(table) == 1);
+        self.spend(image.len() + new_tables.map(|table| table.bytes()).sum::<usize>())?;
         let content = Content::try_from(self.images.len()).unwrap_or(Content::MAX);
         self.images.push(image);
-        self.numbers.insert(all, content);
+        self.rows.push(rows.clone());
+        self.numbers.insert(rows, content);
         self.loaded = Some(content);
         Ok(content)
     }
-
-    fn spend(&mut self, bytes: usize) -> Result<(), Failure> {
-        self.bytes += bytes;
-        if self.bytes > Limit::ALL_BYTES { Err(Failure::Limit(Limit::Memory)) } else { Ok(()) }
-    }
-
-    /// Runs a step of the plan with a worker's values.
-    pub(crate) fn step(
-        &mut self,
-        plan: &Plan,
-        step: usize,
-        content: Content,
-        values: &Values,
-    ) -> Result<Rc<Stepped>, Halt> {
-        let needed = plan.values_from(step);
-        let mut values = values.clone();
-        values.retain(|name, _| needed.contains(&**name));
-        let key = (step, content, values);
-        if let Some(known) = self.stepped.get(&key) {
-            return Ok(Rc::clone(known));
-        }
-        let stepped = Rc::new(self.run(&plan.steps[step], content, key.2.clone())?);
-        self.stepped.insert(key, Rc::clone(&stepped));
-        Ok(stepped)
-    }
-
-    fn run(
-        &mut self,
-        queries: &[Query],
-        content: Content,
-        mut values: Values,
-    ) -> Result<Stepped, Halt> {
-        self.load(content)?;
-        let writes = queries.iter().any(|query| query.writes);
-        if writes {
-            // To roll back, the content is loaded again.
-            self.loaded = None;
-        }
-        let mut ran = Vec::new();
-        for query in queries {
-            let bound: Vec<_> = query
-                .statement
-                .values()
-                .filter_map(|value| values.get(&value.text).cloned())
-                .collect();
-            let outcome = match self.database.run(&query.text, &bound) {
-                Ok(rows) => Ok(rows),
-                Err(Failure::Constraint(message)) => Err(message),
-                Err(failure) => return Err(Halt::of(failure, Some(query.statement))),
-            };
-            let before = values.clone();
-            let accepted = outcome.as_ref().ok().filter(|rows| query.count(rows) > 0);
-            let is_rejected = accepted.is_none();
-            if let Some(rows) = accepted {
-                self.spend(rows.rows.iter().flatten().chain(before.values()).map(bytes_of).sum())?;
-                self.watch.note(query, bound, rows);
-                values.extend(learned(query, rows));
-            }
-            ran.push((before, outcome));
-            if is_rejected {
-                self.last_rejected_line = self.last_rejected_line.max(query.statement.line());
-                return Ok(Stepped { content, values: None, ran });
-            }
-            if query.writes {
-                self.round()?;
-            }
-        }
-        let content = if writes { self.number()? } else { content };
-        Ok(Stepped { content, values: Some(values), ran })
-    }
-}
-
-/// The columns of the first returned row become values.
-fn learned(query: &Query, rows: &Rows) -> Values {
-    let names = rows.columns.iter().map(|name| name.to_lowercase());
-    let cells = rows.rows.first().into_iter().flatten().cloned();
-    names.zip(cells).filter(|(name, _)| query.used_columns.contains(name)).collect()
-}
-
-fn bytes_of(value: &Value) -> usize {
-    let own = match value {
-        Value::Text(text) => text.len(),
-        Value::Blob(bytes) => bytes.len(),
-        Value::Null | Value::Integer(_) | Value::Real(_) => 0,
-    };
-    size_of::<Value>() + own
 }

@@ -53,7 +53,7 @@ pub enum Access {
 }
 
 /// What a statement has returned, and how much it has changed.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Rows {
     /// Their names.
     pub columns: Vec<String>,
@@ -64,6 +64,30 @@ pub struct Rows {
 }
 
 impl Rows {
+    /// The place of the column with this name, which is in small letters.
+    pub(crate) fn place_of(&self, name: &str) -> Option<usize> {
+        self.columns.iter().position(|column| column.to_lowercase() == name)
+    }
+
+    /// The cells of that column, if there is one.
+    pub(crate) fn cells(&self, name: &str) -> impl Iterator<Item = &Value> + use<'_> {
+        let place = self.place_of(name);
+        self.rows.iter().filter_map(move |row| row.get(place?))
+    }
+
+    /// About how much memory it takes.
+    pub(crate) fn bytes(&self) -> usize {
+        let names: usize = self.columns.iter().map(|name| size_of::<String>() + name.len()).sum();
+        let cells: usize = self.rows.iter().flatten().map(Value::bytes).sum();
+        size_of::<Self>() + names + self.rows.len() * size_of::<Vec<Value>>() + cells
+    }
+
+    /// The rows that the other table lacks.
+    pub(crate) fn missing_in(&self, other: &Self) -> Vec<&Vec<Value>> {
+        let rows = self.rows.iter().zip(self.differs_from(other));
+        rows.filter(|(_, differs)| *differs).map(|(row, _)| row).collect()
+    }
+
     /// For each row, whether the other table lacks it. A row that is there twice needs two.
     #[must_use]
     pub fn differs_from(&self, other: &Self) -> Vec<bool> {
@@ -77,8 +101,7 @@ impl Rows {
     /// same first cell. Without one, all of it is new.
     #[must_use]
     pub fn new_cells(&self, other: &Self) -> Vec<Vec<bool>> {
-        let changed = other.rows.iter().zip(other.differs_from(self));
-        let changed: Vec<_> = changed.filter_map(|(row, differs)| differs.then_some(row)).collect();
+        let changed = other.missing_in(self);
         let cells = |(row, differs): (&Vec<Value>, bool)| {
             let counterpart = changed.iter().find(|other| other.first() == row.first());
             let is_new = |(column, cell)| {
@@ -88,6 +111,11 @@ impl Rows {
         };
         self.rows.iter().zip(self.differs_from(other)).map(cells).collect()
     }
+}
+
+/// Whether two results have the same rows.
+pub(crate) fn is_same(one: &[Rows], other: &[Rows]) -> bool {
+    one.iter().map(|table| &table.rows).eq(other.iter().map(|table| &table.rows))
 }
 
 /// A table with all its rows, sorted.
@@ -117,6 +145,10 @@ pub enum Limit {
     Instructions,
     /// The size of a value, of a statement or of the database.
     Memory,
+    /// The size of all that a check remembers.
+    TotalMemory,
+    /// How often SQLite has run a statement of the script.
+    Statements,
     /// In one table or one query's result.
     Rows,
     /// Of one statement.
@@ -137,7 +169,7 @@ impl Limit {
     /// Of a value or a row.
     pub const VALUE_BYTES: i32 = 4_000;
     pub(crate) const DATABASE_BYTES: usize = 262_144;
-    /// Of all the databases that a check remembers.
+    /// Of all the databases and steps that a check remembers.
     pub(crate) const ALL_BYTES: usize = 64_000_000;
 
     /// As in JSON.
@@ -145,7 +177,8 @@ impl Limit {
     pub fn as_text(self) -> &'static str {
         match self {
             Self::Instructions => "instructions",
-            Self::Memory => "memory",
+            Self::Memory | Self::TotalMemory => "memory",
+            Self::Statements => "statements",
             Self::Rows => "rows",
             Self::Time => "time",
             Self::States => "states",

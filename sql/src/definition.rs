@@ -1,6 +1,10 @@
-//! Turns a table's definition, as MySQL or PostgreSQL prints it, into one that means the same to SQLite.
+//! Turns a table's definition, as MySQL or PostgreSQL prints it, into one that means the same to
+//! SQLite.
 
-use crate::lex::{Kind, Token, tokens};
+use crate::{
+    ddl::{Alteration, Index, alterations, clock_length, table_parts},
+    lex::{Kind, Token, after, length_of_parentheses, own_tokens, split_at_commas},
+};
 
 /// What may follow the columns in MySQL. It's dropped, so a table's collation doesn't reach its columns.
 const TABLE_OPTIONS: [&str; 8] = [
@@ -17,74 +21,113 @@ const TABLE_OPTIONS: [&str; 8] = [
 const STATEMENTS: [&str; 9] =
     ["ALTER", "CREATE", "DELETE", "DROP", "INSERT", "REPLACE", "SELECT", "UPDATE", "WITH"];
 
-/// For a `decimal` that doesn't say. That's enough to hide the errors of floating point.
-const DECIMALS_MAX: &str = "9";
+/// In place of the clock, so that each order can be repeated.
+const FIXED_TIME: &str = "'2000-01-01 00:00:00'";
 
-/// A `CREATE` or an `ALTER` for SQLite.
-#[derive(Default)]
-pub(crate) struct Definition {
-    pub(crate) tokens: Vec<Token>,
-    /// SQLite has no `decimal`. Each of these statements rounds such a column, as a server does whenever it's written.
-    pub(crate) roundings: Vec<String>,
+/// What it doesn't know stays as it is. Semicolons separate the statements that an `ALTER` becomes.
+pub(crate) fn for_sqlite(written: &[Token]) -> Vec<Token> {
+    let mut definition = Definition { tokens: Vec::new(), written };
+    if let Some((table, alterations)) = alterations(written) {
+        for alteration in alterations {
+            definition.add_alteration(table, alteration);
+        }
+    } else if let Some(parts) = table_parts(written) {
+        definition.add_table(parts);
+    } else {
+        return written.to_vec();
+    }
+    definition.tokens
 }
 
-impl Definition {
-    /// What it doesn't know stays as it is.
-    pub(crate) fn of(written: &[Token]) -> Self {
-        let mut definition = Self::default();
-        match written {
-            [alter, _, table, add, rest @ ..] if alter.is("ALTER") && add.is("ADD") => {
-                let skipped = usize::from(rest.first().is_some_and(|word| word.is("COLUMN")));
-                definition.tokens.extend_from_slice(&written[..4 + skipped]);
-                definition.add_item(table, &rest[skipped..], written);
-            }
-            [create, table, ..] if create.is("CREATE") && table.is("TABLE") => {
-                definition.add_table(written)
-            }
-            _ => definition.tokens.extend_from_slice(written),
-        }
-        definition
-    }
+struct Definition<'w> {
+    tokens: Vec<Token>,
+    /// The whole statement.
+    written: &'w [Token],
+}
 
-    fn add_table(&mut self, written: &[Token]) {
-        let open = written.iter().position(|token| token.is_any(&["(", "AS"])).unwrap_or(0);
-        let length = length_of_parentheses(&written[open..]);
-        if length == 0 {
-            self.tokens.extend_from_slice(written);
-            return;
-        }
-        let close = open + length - 1;
-        self.tokens.extend_from_slice(&written[..=open]);
-        let mut depth = 0;
-        let items = written[open + 1..close].split(|token| {
-            depth += i32::from(token.is("(")) - i32::from(token.is(")"));
-            depth == 0 && token.is(",")
-        });
-        for (place, item) in items.filter(|item| !is_plain_index(item)).enumerate() {
+impl Definition<'_> {
+    fn add_table(&mut self, [head, items, options]: [&[Token]; 3]) {
+        self.tokens.extend_from_slice(head);
+        self.add_text("(", &head[0]);
+        for (place, item) in split_at_commas(items).filter(|item| !is_plain_index(item)).enumerate()
+        {
             if place > 0 {
-                self.add_text(",", &written[open]);
+                self.add_text(",", &head[0]);
             }
-            self.add_item(&written[open - 1], item, written);
+            self.add_item(item);
         }
-        self.tokens.push(written[close].clone());
-        let rest = &written[close + 1..];
+        self.add_text(")", items.last().unwrap_or(&head[0]));
         // Without a semicolon, the next statement follows the options. SQLite has to see that.
-        let is_option = |word: &&Token| rest[0].is_any(&TABLE_OPTIONS) && !word.is_any(&STATEMENTS);
-        self.tokens.extend(rest.iter().skip_while(is_option).cloned());
+        let has_options = options.first().is_some_and(|word| word.is_any(&TABLE_OPTIONS));
+        let rest = options.iter().skip_while(|word| has_options && !word.is_any(&STATEMENTS));
+        self.tokens.extend(rest.cloned());
     }
 
-    /// Adds a column or a constraint. `all` is the whole statement.
-    fn add_item(&mut self, table: &Token, item: &[Token], all: &[Token]) {
+    fn add_alteration(&mut self, table: &Token, alteration: Alteration) {
+        match alteration {
+            Alteration::AddIndex(index) => self.add_index(table, &index),
+            Alteration::AddCheck(check) => {
+                self.start_alter(table);
+                self.add_text("ADD", table);
+                self.tokens.extend_from_slice(check);
+            }
+            Alteration::AddColumn(column) => {
+                self.start_alter(table);
+                self.add_text("ADD", table);
+                // SQLite adds no column that is a key.
+                let key_words = ["UNIQUE", "PRIMARY", "KEY"];
+                let attributes = column[1..].iter().filter(|word| !word.is_any(&key_words));
+                let plain: Vec<_> = column[..1].iter().chain(attributes).cloned().collect();
+                self.add_item(&plain);
+                if let Some(index) = Index::of_column(column) {
+                    self.add_index(table, &index);
+                }
+            }
+            Alteration::MakeKey(_, index) => self.add_index(table, &index),
+            Alteration::Other(words) => {
+                self.start_alter(table);
+                self.tokens.extend_from_slice(words);
+            }
+        }
+    }
+
+    fn start_statement(&mut self, words: &str, beside: &Token) {
+        if !self.tokens.is_empty() {
+            self.add_text(";", beside);
+        }
+        self.add_text(words, beside);
+    }
+
+    fn start_alter(&mut self, table: &Token) {
+        self.start_statement("ALTER TABLE", table);
+        self.tokens.push(table.clone());
+    }
+
+    fn add_index(&mut self, table: &Token, index: &Index) {
+        let kind = if index.is_unique { "UNIQUE INDEX" } else { "INDEX" };
+        // On MySQL, an index can have the name of a table or of another table's index.
+        let names: Vec<_> =
+            [table].into_iter().chain(index.columns).flat_map(Token::name).collect();
+        let name = format!("\"{kind} {}\"", names.join(" ").replace('"', ""));
+        self.start_statement(&format!("CREATE {kind} IF NOT EXISTS {name} ON"), table);
+        self.tokens.push(table.clone());
+        self.add_text("(", table);
+        self.tokens.extend_from_slice(index.columns);
+        self.add_text(")", table);
+        self.add_attributes(index.rest, false);
+    }
+
+    /// Adds a column or a constraint.
+    fn add_item(&mut self, item: &[Token]) {
         let [name, kind, rest @ ..] = item else {
             self.tokens.extend_from_slice(item);
             return;
         };
-        self.tokens.push(name.clone());
-        let (size, after_size) = rest.split_at(length_of_parentheses(rest));
+        self.tokens.push(Token { has_space_before: true, ..name.clone() });
         let counts = kind.is_any(&["SERIAL", "BIGSERIAL"])
             || rest.iter().any(|word| word.is("AUTO_INCREMENT"));
-        let is_row_number = counts && is_primary_key(item, all);
-        let mut attributes = after_size;
+        let is_row_number = counts && is_primary_key(item, self.written);
+        let mut attributes = &rest[length_of_parentheses(rest)..];
         if name.is("UNIQUE") && kind.is_any(&["KEY", "INDEX"]) {
             attributes = &rest[rest.iter().position(|token| token.is("(")).unwrap_or(0)..];
         } else if is_row_number {
@@ -93,14 +136,6 @@ impl Definition {
             self.add_text("TEXT", kind);
         } else if kind.is_any(&["DECIMAL", "NUMERIC"]) {
             self.add_text("REAL", kind);
-            let decimals = match size {
-                [] => DECIMALS_MAX,
-                [_, _, _, decimals, _] if decimals.text.parse::<u8>().is_ok() => &decimals.text,
-                _ => "0",
-            };
-            let (table, column) = (table.written(), name.written());
-            self.roundings
-                .push(format!("UPDATE {table} SET {column} = round({column}, {decimals})"));
         } else {
             self.tokens.push(kind.clone());
             attributes = rest;
@@ -119,6 +154,19 @@ impl Definition {
                     if word.is_any(&["UNSIGNED", "ZEROFILL"])
                         || is_row_number && word.is("AUTO_INCREMENT") =>
                 {
+                    rest
+                }
+                [word, rest @ ..] if word.is("DEFAULT") && clock_length(rest) > 0 => {
+                    self.add_text(&format!("DEFAULT {FIXED_TIME}"), word);
+                    &rest[clock_length(rest)..]
+                }
+                [_, _, rest @ ..]
+                    if after(attributes, "ON UPDATE").is_some() && clock_length(rest) > 0 =>
+                {
+                    &rest[clock_length(rest)..]
+                }
+                [word, key, rest @ ..] if word.is("UNIQUE") && key.is("KEY") => {
+                    self.tokens.push(word.clone());
                     rest
                 }
                 [word, text, rest @ ..] if word.is("COMMENT") && text.kind == Kind::String => rest,
@@ -140,29 +188,13 @@ impl Definition {
         }
     }
 
-    /// Adds words of our own, on the line of `beside`.
     fn add_text(&mut self, text: &str, beside: &Token) {
-        self.tokens.extend(tokens(&format!(" {text}"), beside.line).unwrap_or_default());
+        self.tokens.extend(own_tokens(text, beside));
     }
 }
 
-/// How many tokens the parentheses at the start have, with both ends. 0 if there are none, or they're never closed.
-fn length_of_parentheses(tokens: &[Token]) -> usize {
-    let mut depth = 0;
-    let close = tokens.iter().position(|token| {
-        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
-        depth <= 0
-    });
-    close.filter(|close| *close > 0).map_or(0, |close| close + 1)
-}
-
-/// `KEY by_name (name)`, but not the column `key varchar(40)`.
 fn is_plain_index(item: &[Token]) -> bool {
-    let inside = item.iter().take(4).skip_while(|token| !token.is("(")).nth(1);
-    let starts_with_digit =
-        |token: &Token| token.text.starts_with(|letter: char| letter.is_ascii_digit());
-    item.first().is_some_and(|word| word.is_any(&["KEY", "INDEX"]))
-        && inside.is_some_and(|token| !starts_with_digit(token))
+    Index::of_item(item).is_some_and(|index| !index.is_unique)
 }
 
 /// Whether this column alone is the primary key.

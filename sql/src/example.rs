@@ -1,328 +1,222 @@
-//! An order that goes wrong, statement by statement.
+//! An order that goes wrong, beside the right result that comes closest.
 
 use crate::{
-    contents::{Content, Halt, START},
-    database::{Rows, Table},
-    model::{Action, WorkerState, Workers, content, is_same, next_token},
-    serial::{Serial, with_token},
-    value::{Value, Values},
+    cause::{Cause, Evidence, cause},
+    clue::{Clue, clue},
+    contents::{Halt, START},
+    damage::Damage,
+    database::{Rows, Table, is_same},
+    model::{Action, Violation, Workers, content, first_tries, succeeded},
+    replay::{Event, Replay},
+    rule::{Rule, Turn, keeps_grants},
+    serial::{Found, Serial},
+    worker::Worker,
 };
-use fencelab::explore::search::Model;
 
 /// An order that doesn't end as if the lock had held.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Example {
+    /// Which of the exercise's further data it has, from 0.
+    pub further_data: Option<usize>,
     /// After the setup and the migration.
     pub tables: Vec<Table>,
+    /// The requests.
+    pub workers: Vec<Worker>,
     /// In order.
     pub events: Vec<Event>,
-    /// What each query for the result returns at the end.
+    /// What it violates.
+    pub rule: Rule,
+    /// What each query for the result returns at the end. For [`Rule::Never`], each of its queries.
     pub result: Vec<Rows>,
-    /// What it returns if the exercise's script is run in `right_order`.
+    /// What they should return.
     pub right: Vec<Rows>,
-    /// The workers' names, in the order that comes closest.
-    pub right_order: Vec<String>,
+    /// The run that gives `right`: of the checked script for [`Rule::FirstTries`], and otherwise of
+    /// the exercise's.
+    pub right_run: Vec<RightTurn>,
     /// An order in which the result would be right, if the lock had been granted in it.
     pub other_order: Option<Vec<String>>,
+    /// Only generated ids make the result wrong.
+    pub differs_only_in_ids: bool,
+    /// A worker starts while another one is running.
+    pub has_overlap: bool,
     /// What to tell first.
     pub cause: Cause,
+    /// The slip that it points to.
+    pub clue: Option<Clue>,
+    /// The first wrong row. `None` if the rows are right.
+    pub damage: Option<Damage>,
 }
 
-/// Something that a worker does, or that happens to it.
+/// A worker's part in a run with one worker after the other.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Event {
+pub struct RightTurn {
     /// Its name.
     pub worker: String,
-    /// What happens.
-    pub kind: EventKind,
-    /// All tables afterwards, if it changes any.
-    pub tables: Option<Vec<Table>>,
+    /// Its token, if there's a lock.
+    pub token: Option<i64>,
+    /// It stops before the statement with this place among those that read or write rows.
+    pub stops_before: Option<usize>,
 }
 
-/// What happens to a worker.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum EventKind {
-    /// It gets the lock.
-    Granted {
-        /// Its token.
-        token: u32,
-        /// This is its second try, which nothing disturbs.
-        is_again: bool,
-    },
-    /// Its lease expires while it's paused.
-    Expired,
-    /// It runs a statement.
-    Ran {
-        /// From 1.
-        line: u32,
-        /// Where it ends.
-        last_line: u32,
-        /// The statement, with its values filled in.
-        text: String,
-        /// It inserts, updates or deletes. Otherwise, it only reads.
-        writes: bool,
-        /// How many rows it has changed or found.
-        rows: u64,
-        /// The columns of the first row that it has returned.
-        returned: Vec<(String, Value)>,
-        /// SQLite's message, if it has violated a constraint.
-        violated: Option<String>,
-    },
-    /// It stops, because that statement has found or changed no row.
-    Rejected {
-        /// That undoes what its transaction had changed.
-        rolls_back: bool,
-    },
-    /// It has reached the end of the script.
-    Succeeded,
-    /// It never hears of that step, and will send it again.
-    AnswerLost,
-    /// It crashes.
-    Crashed,
-}
-
-/// Why an order goes wrong. Each has a worker's name and a line.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Cause {
-    /// It sends that line again.
-    LostAnswer(String, u32),
-    /// It crashes after that line, and runs again.
-    Crash(String, u32),
-    /// That line changes rows after its lease has expired.
-    LateWrite(String, u32),
-    /// It's rejected on that line even when nothing disturbs it, although the exercise's script lets it succeed.
-    AlwaysRejected(String, u32),
-    /// The result could be right, but this worker shouldn't have succeeded.
-    WrongSuccess(String),
-    /// A lease expires, and none of the above happens.
-    Pause,
-    /// Nobody is even paused.
-    Script,
-}
-
-/// Replays a way to a wrong end. If nobody is disturbed in it, `in_turn` is the order that it should have ended like.
-pub(crate) fn example(
-    model: &mut Workers,
-    way: &[Action],
-    in_turn: Option<&Serial>,
-) -> Result<Example, Halt> {
-    let mut replay = Replay {
-        state: model.start(),
-        model,
-        events: Vec::new(),
-        holder: None,
-        content: START,
-        changes_result: Vec::new(),
-    };
-    for action in way {
-        replay.note(*action)?;
-        replay.model.perform(&mut replay.state, *action)?;
+impl Example {
+    /// The names of the workers in the right run.
+    #[must_use]
+    pub fn right_order(&self) -> Vec<&str> {
+        self.right_run.iter().map(|turn| &*turn.worker).collect()
     }
-    let Replay { model, state, events, changes_result, .. } = replay;
-    let result = model.result(content(&state))?.to_vec();
-    let names = |workers: &[usize]| -> Vec<_> {
-        workers.iter().map(|worker| model.workers[*worker].name.clone()).collect()
-    };
-    let granted = last_grants(&events);
-    let distance = |serial: &&Serial| {
-        (
-            !Workers::keeps_grants(&state, serial),
-            !is_same(&serial.result, &result),
-            names(&serial.order) != granted,
-        )
-    };
-    let closest =
-        in_turn.or(model.serials.iter().min_by_key(distance)).unwrap_or(&model.serials[0]);
-    let wrong_success = names(&model.unexplained_successes(&state, closest)).into_iter().next();
-    let cause = match wrong_success.filter(|_| is_same(&closest.result, &result)) {
-        Some(worker) => Cause::WrongSuccess(worker),
-        None => cause(&events, &changes_result, &names(&closest.succeeded), in_turn.is_some()),
-    };
-    let fits = |serial: &&Serial| {
-        is_same(&serial.result, &result) && model.unexplained_successes(&state, serial).is_empty()
-    };
-    let other_order = model
-        .serials
-        .iter()
-        .find(fits)
-        .filter(|_| in_turn.is_none())
-        .map(|serial| names(&serial.order));
-    Ok(Example {
-        tables: model.contents.rows(START),
-        other_order,
-        events,
-        result,
-        right: closest.result.clone(),
-        right_order: names(&closest.order),
-        cause,
-    })
 }
 
-/// The workers in the order of their last grants.
-fn last_grants(events: &[Event]) -> Vec<String> {
-    let mut workers = Vec::new();
-    for event in events.iter().filter(|event| matches!(event.kind, EventKind::Granted { .. })) {
-        workers.retain(|worker| *worker != event.worker);
-        workers.push(event.worker.clone());
-    }
-    workers
+/// What a result is compared with.
+struct Reference {
+    result: Found,
+    turns: Vec<Turn>,
+    /// The workers that the exercise's script lets succeed, if it's a run of that.
+    succeeded: Option<Vec<usize>>,
 }
 
-/// A fault says most, and then a late write: if possible, one that changes the result. `should_succeed` are the workers that the
-/// exercise's script lets succeed.
-fn cause(
-    events: &[Event],
-    changes_result: &[bool],
-    should_succeed: &[String],
-    is_in_turn: bool,
-) -> Cause {
-    let mut late_write = None;
-    let mut harmful_write = None;
-    let mut always_rejected = None;
-    let mut expired = Vec::new();
-    let mut is_second_try = false;
-    let mut last_line = 0;
-    for (Event { worker, kind, .. }, changes_result) in events.iter().zip(changes_result) {
-        match *kind {
-            EventKind::AnswerLost => return Cause::LostAnswer(worker.clone(), last_line),
-            EventKind::Crashed => return Cause::Crash(worker.clone(), last_line),
-            EventKind::Granted { is_again, .. } => is_second_try = is_again,
-            EventKind::Expired => expired.push(worker),
-            EventKind::Ran { line, writes, rows, .. } => {
-                last_line = line;
-                if writes && rows > 0 && !is_second_try && expired.contains(&worker) {
-                    let write = if *changes_result { &mut harmful_write } else { &mut late_write };
-                    *write = Some(Cause::LateWrite(worker.clone(), line));
-                }
-            }
-            EventKind::Rejected { .. }
-                if (is_in_turn || is_second_try) && should_succeed.contains(worker) =>
-            {
-                always_rejected.get_or_insert(Cause::AlwaysRejected(worker.clone(), last_line));
-            }
-            EventKind::Rejected { .. } | EventKind::Succeeded => {}
-        }
-    }
-    harmful_write.or(late_write).or(always_rejected).unwrap_or(if expired.is_empty() {
-        Cause::Script
+pub(crate) fn example(model: &mut Workers, violation: &Violation) -> Result<Example, Halt> {
+    let rule = violation.rule;
+    let replay = Replay::of(model, &violation.way)?;
+    let end = content(&replay.state);
+    let result = if rule == Rule::Never {
+        model.judge.never(&mut model.runner, end)?
     } else {
-        Cause::Pause
+        model.judge.result(&mut model.runner, end)?
+    };
+    let right = match rule {
+        Rule::Never => nothing_found(&result),
+        Rule::InTurn => in_turn(model, &violation.way),
+        Rule::FirstTries => closest_allowed(model, &replay.state, &result)?,
+        Rule::Retries => closest_serial(model, &replay, &result),
+    };
+    let damage = if rule == Rule::Never {
+        Damage::forbidden(&result)
+    } else {
+        Damage::between(&result, &right.result)
+    };
+    let evidence =
+        Evidence { replay: &replay, rule, damage: damage.as_ref(), succeeded: right.succeeded };
+    let (cause, blamed) = cause(model, &evidence)?;
+    Ok(Example {
+        further_data: None,
+        tables: model.runner.contents.tables(START),
+        workers: model.runner.exercise.workers.clone(),
+        rule,
+        right_run: right_run(model, &right.turns),
+        other_order: other_order(model, &replay, rule, &result),
+        differs_only_in_ids: damage.is_some() && differs_only_in_ids(model, &result, &right.result),
+        has_overlap: replay.has_overlap,
+        clue: blamed.and_then(|blamed| clue(model, &replay, &cause, damage.as_ref(), blamed)),
+        cause,
+        damage,
+        result: result.to_vec(),
+        right: right.result.to_vec(),
+        events: replay.events,
     })
 }
 
-struct Replay<'r, 'w> {
-    model: &'r mut Workers<'w>,
-    state: Vec<u32>,
-    events: Vec<Event>,
-    /// The worker that was granted the lock last.
-    holder: Option<usize>,
-    /// After the last event.
-    content: Content,
-    /// For each event.
-    changes_result: Vec<bool>,
+fn nothing_found(found: &[Rows]) -> Reference {
+    let empty = found.iter().map(|rows| Rows { rows: Vec::new(), ..rows.clone() });
+    Reference { result: empty.collect(), turns: Vec::new(), succeeded: None }
 }
 
-impl Replay<'_, '_> {
-    fn add(&mut self, worker: usize, kind: EventKind) {
-        self.changes_result.push(false);
-        let worker = self.model.workers[worker].name.clone();
-        self.events.push(Event { worker, kind, tables: None });
+/// The first `count` turns of a serial run.
+fn serial_reference(serial: &Serial, count: usize) -> Reference {
+    let turns = serial.order[..count].iter().enumerate();
+    Reference {
+        result: Found::clone(&serial.results[count - 1]),
+        turns: turns.map(|(grant, &worker)| Turn { worker, grant, steps: usize::MAX }).collect(),
+        succeeded: Some(serial.succeeded.clone()),
     }
+}
 
-    /// Adds an event after which the tables have this content.
-    fn add_change(&mut self, worker: usize, kind: EventKind, content: Content) -> Result<(), Halt> {
-        let before = self.model.result(self.content)?.to_vec();
-        self.changes_result.push(!is_same(&before, self.model.result(content)?));
-        let tables = (content != self.content).then(|| self.model.contents.rows(content));
-        self.content = content;
-        self.events.push(Event { worker: self.model.workers[worker].name.clone(), kind, tables });
-        Ok(())
-    }
+/// The exercise's script, with the workers in the order in which they've run.
+fn in_turn(model: &Workers, way: &[Action]) -> Reference {
+    let starts = way.iter().filter(|action| matches!(action, Action::Acquire(_)));
+    let order: Vec<_> = starts.map(|action| action.worker()).collect();
+    let serials = &model.judge.serials;
+    let serial = serials.iter().find(|serial| serial.order.starts_with(&order));
+    serial_reference(serial.unwrap_or(&serials[0]), order.len())
+}
 
-    /// Adds the events of an action that is about to be performed.
-    fn note(&mut self, action: Action) -> Result<(), Halt> {
-        let token = next_token(&self.state);
-        let steps = self.model.plan.steps.len();
-        match action {
-            Action::Acquire(worker) => {
-                let running = self
-                    .holder
-                    .replace(worker)
-                    .filter(|holder| WorkerState::of(&self.state, *holder).step().is_some());
-                if let Some(holder) = running {
-                    self.add(holder, EventKind::Expired);
-                }
-                self.add(worker, EventKind::Granted { token, is_again: false });
-            }
-            Action::RunAgain(worker) => {
-                self.add(worker, EventKind::Granted { token, is_again: true });
-                let mut next =
-                    Some((content(&self.state), with_token(&self.model.workers[worker], token)));
-                for step in 0..steps {
-                    let Some((content, values)) = next else { break };
-                    next = self.step(worker, step, content, &values, None)?;
-                }
-            }
-            Action::Step(worker) | Action::LoseAnswer(worker) | Action::Crash(worker) => {
-                let own = WorkerState::of(&self.state, worker);
-                let fault = match action {
-                    Action::LoseAnswer(_) => Some(EventKind::AnswerLost),
-                    Action::Crash(_) => Some(EventKind::Crashed),
-                    _ => None,
-                };
-                let values = self.model.values(own).clone();
-                self.step(worker, own.step().unwrap_or(0), content(&self.state), &values, fault)?;
-            }
-        }
-        Ok(())
+fn closest_allowed(model: &mut Workers, state: &[u32], result: &[Rows]) -> Result<Reference, Halt> {
+    let mut all = Vec::new();
+    for allowed in model.judge.allowed(&mut model.runner, first_tries(state))?.iter() {
+        let result = model.judge.result(&mut model.runner, allowed.content)?;
+        all.push(Reference { result, turns: allowed.turns.clone(), succeeded: None });
     }
+    let closest = all.into_iter().min_by_key(|right| wrong_cells(result, &right.result));
+    Ok(closest.unwrap_or_else(|| nothing_found(result)))
+}
 
-    /// Adds the statements of a step, and how it ends. Returns the content and the values afterwards, unless it was rejected.
-    fn step(
-        &mut self,
-        worker: usize,
-        step: usize,
-        content: Content,
-        values: &Values,
-        fault: Option<EventKind>,
-    ) -> Result<Option<(Content, Values)>, Halt> {
-        let Workers { contents, plan, .. } = &mut *self.model;
-        let stepped = contents.step(plan, step, content, values)?;
-        let mut kinds = Vec::new();
-        let mut afterwards = Vec::new();
-        let mut seen = content;
-        for (query, (values, outcome)) in plan.steps[step].iter().zip(&stepped.ran) {
-            let rows = outcome.clone().unwrap_or_default();
-            if query.writes {
-                seen = contents.after(query, seen, values)?;
-            }
-            afterwards.push(seen);
-            kinds.push(EventKind::Ran {
-                line: query.statement.line(),
-                last_line: query.statement.last_line(),
-                text: query.statement.with_values(values),
-                writes: query.writes,
-                rows: query.count(&rows),
-                returned: rows
-                    .columns
-                    .into_iter()
-                    .zip(rows.rows.into_iter().next().unwrap_or_default())
-                    .collect(),
-                violated: outcome.clone().err(),
-            });
-        }
-        let rolls_back =
-            kinds.iter().any(|kind| matches!(kind, EventKind::Ran { writes: true, rows: 1.., .. }));
-        let ending = match stepped.values {
-            None => Some(EventKind::Rejected { rolls_back }),
-            Some(_) => (step + 1 == plan.steps.len()).then_some(EventKind::Succeeded),
-        };
-        for (kind, content) in kinds.into_iter().zip(afterwards) {
-            self.add_change(worker, kind, content)?;
-        }
-        if let Some(kind) = fault.or(ending) {
-            self.add_change(worker, kind, stepped.content)?;
-        }
-        Ok(stepped.values.clone().map(|values| (stepped.content, values)))
+fn wrong_cells(result: &[Rows], right: &[Rows]) -> usize {
+    let cells = result.iter().zip(right).flat_map(|(result, right)| result.new_cells(right));
+    cells.flatten().filter(|is_new| *is_new).count()
+}
+
+fn closest_serial(model: &Workers, replay: &Replay, result: &[Rows]) -> Reference {
+    let tries = first_tries(&replay.state);
+    let mut last_turns = Vec::new();
+    for executed in &replay.executed {
+        last_turns.retain(|worker| *worker != executed.worker);
+        last_turns.push(executed.worker);
     }
+    let has_lock = model.runner.exercise.has_lock();
+    let serials = &model.judge.serials;
+    let closest = serials.iter().min_by_key(|serial| {
+        let breaks_grants = has_lock && !keeps_grants(serial, &tries);
+        (breaks_grants, !is_same(serial.result(), result), serial.order != last_turns)
+    });
+    serial_reference(closest.unwrap_or(&serials[0]), tries.len())
+}
+
+fn right_run(model: &Workers, turns: &[Turn]) -> Vec<RightTurn> {
+    let exercise = model.runner.exercise;
+    let mut run = Vec::new();
+    for turn in turns.iter().filter(|turn| turn.steps > 0) {
+        run.push(RightTurn {
+            worker: exercise.workers[turn.worker].name.clone(),
+            token: exercise.token(turn.grant),
+            stops_before: model.runner.plan.steps.get(turn.steps).map(|step| step.start),
+        });
+    }
+    run
+}
+
+fn other_order(
+    model: &Workers,
+    replay: &Replay,
+    rule: Rule,
+    result: &[Rows],
+) -> Option<Vec<String>> {
+    let workers = &model.runner.exercise.workers;
+    let succeeded = succeeded(&replay.state);
+    let have_all_ended = rule == Rule::Retries || succeeded.len() == workers.len();
+    if !have_all_ended || !replay.has_overlap || rule == Rule::Never {
+        return None;
+    }
+    let serial = model.judge.serials.iter().find(|serial| {
+        is_same(serial.result(), result)
+            && succeeded.iter().all(|worker| serial.succeeded.contains(worker))
+    })?;
+    Some(serial.order.iter().map(|worker| workers[*worker].name.clone()).collect())
+}
+
+fn differs_only_in_ids(model: &Workers, result: &[Rows], right: &[Rows]) -> bool {
+    let ids = model.runner.watch.generated_columns();
+    let [result, right] = [result, right].map(|tables| without_columns(tables, &ids));
+    is_same(&result, &right)
+}
+
+/// Only in a table that has other columns: alone, an id is all that the result cares about.
+fn without_columns(tables: &[Rows], names: &[&str]) -> Vec<Rows> {
+    let mut tables = tables.to_vec();
+    for table in tables.iter_mut().filter(|table| table.columns.len() > 1) {
+        let Some(place) = names.iter().find_map(|name| table.place_of(name)) else { continue };
+        for row in &mut table.rows {
+            row.remove(place);
+        }
+        table.rows.sort();
+    }
+    tables
 }

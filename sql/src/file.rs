@@ -1,17 +1,35 @@
-//! The parts of a file: the setup, the workers, their script with its migration, and the query for the result.
+//! The parts of a file: the setup, the workers, their script with its migration, and the queries
+//! that judge it.
 
 use crate::{
-    lex::{Kind, Token, tokens},
+    lex::Token,
     mistake::{Mistake, Problem},
+    parts::{Parts, WORKERS, ZERO_ROWS},
     statement::{Role, Statement},
     value::{TOKEN, Value, Values},
+    worker::Worker,
 };
-use std::{mem::take, ops::RangeInclusive};
+use std::mem::take;
 
-pub(crate) const TEXT_BYTES_MAX: usize = 65_536;
-pub(crate) const WORKERS: RangeInclusive<usize> = 2..=4;
 /// Of a script, with its migration.
 pub(crate) const STATEMENTS_MAX: usize = 20;
+
+/// The token of each grant. A worker gets at most two.
+type Tokens = [i64; 2 * *WORKERS.end()];
+
+const USUAL_TOKENS: Tokens = [41, 42, 43, 44, 45, 46, 47, 48];
+
+/// For further data. They fit no `int` and have gaps, as those of real lock services do.
+const LARGE_TOKENS: Tokens = [
+    5_000_000_010,
+    5_000_000_025,
+    6_000_000_000,
+    6_000_000_001,
+    6_000_000_200,
+    6_000_000_203,
+    6_000_000_350,
+    6_000_000_400,
+];
 
 /// A whole file. Its own script, run by one worker after the other, says what's right.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,15 +42,16 @@ pub struct Exercise {
     pub script: Script,
     /// The queries for what matters. Without any, all tables do.
     pub result: Vec<Statement>,
-}
-
-/// A request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Worker {
-    /// As in the text.
-    pub name: String,
-    /// Its values.
-    pub values: Values,
+    /// The queries that must never find a row.
+    pub never: Vec<Statement>,
+    /// The token of each grant, in order. `None` after `-- no lock`.
+    pub tokens: Option<Tokens>,
+    /// The result has to be right after every step, and not only when the first tries have ended.
+    pub is_judged_at_every_step: bool,
+    /// The same exercise with other rows and requests. An answer has to survive each.
+    pub further: Vec<Exercise>,
+    /// Those that can be seen without SQLite.
+    pub(crate) mistakes: Vec<Mistake>,
 }
 
 /// What a worker runs. An answer to an exercise is only this.
@@ -42,220 +61,176 @@ pub struct Script {
     pub migration: Vec<Statement>,
     /// Each `BEGIN` has its `COMMIT`.
     pub statements: Vec<Statement>,
+    /// Those of an answer that can be seen without SQLite.
+    pub(crate) mistakes: Vec<Mistake>,
 }
 
 impl Exercise {
+    /// Reads a whole file. It keeps its mistakes, so that [`crate::check`] can tell them together
+    /// with those that SQLite finds.
+    #[must_use]
+    pub fn read(text: &str) -> Self {
+        let mut parts = Parts::of(text);
+        parts.check_workers();
+        let has_work = parts.script.iter().any(|own| [Role::Rows, Role::Other].contains(&own.role));
+        if !has_work && parts.mistakes.is_empty() {
+            parts.mistakes.push(Problem::NoScript.at(parts.last_worker_line));
+        }
+        let mut script = Script::new(take(&mut parts.script));
+        parts.mistakes.append(&mut script.mistakes);
+        Self {
+            setup: parts.setup,
+            workers: parts.workers,
+            script,
+            result: parts.result,
+            never: parts.never,
+            tokens: (!parts.has_no_lock).then_some(USUAL_TOKENS),
+            is_judged_at_every_step: false,
+            further: Vec::new(),
+            mistakes: parts.mistakes,
+        }
+    }
+
     /// Reads a whole file.
     ///
     /// # Errors
-    /// The first mistake that can be seen without SQLite.
+    /// The mistakes that can be seen without SQLite.
     pub fn parse(text: &str) -> Result<Self, Mistake> {
-        let Parts { mut setup, workers, script, result, last_worker_line, .. } = Parts::of(text)?;
-        if !WORKERS.contains(&workers.len()) {
-            return Err(Problem::WorkerCount(workers.len()).at(last_worker_line.max(1)));
+        let exercise = Self::read(text);
+        Mistake::any(exercise.mistakes.clone())?;
+        Ok(exercise)
+    }
+
+    /// Adds other rows and workers for the same tables and script. A `-- result` or a `-- never` in
+    /// `text` replaces the exercise's.
+    ///
+    /// # Errors
+    /// The mistakes in `text` that can be seen without SQLite.
+    pub fn add_further_data(&mut self, text: &str) -> Result<(), Mistake> {
+        let mut parts = Parts::of(text);
+        parts.check_workers();
+        if let Some(statement) = parts.script.first() {
+            parts.mistakes.push(Problem::ScriptInFurtherData.at(statement.line()));
         }
-        if let Some(statement) = result.iter().find(|statement| statement.role != Role::Rows) {
-            return Err(Problem::ResultIsNoQuery.at(statement.line()));
+        Mistake::any(parts.mistakes)?;
+        let tables = self.setup.iter().filter(|statement| statement.role == Role::Schema);
+        self.further.push(Self {
+            setup: tables.cloned().chain(parts.setup).collect(),
+            workers: parts.workers,
+            script: self.script.clone(),
+            result: if parts.result.is_empty() { self.result.clone() } else { parts.result },
+            never: if parts.never.is_empty() { self.never.clone() } else { parts.never },
+            tokens: self.tokens.map(|_| LARGE_TOKENS),
+            is_judged_at_every_step: self.is_judged_at_every_step,
+            further: Vec::new(),
+            mistakes: Vec::new(),
+        });
+        Ok(())
+    }
+
+    pub(crate) fn has_lock(&self) -> bool {
+        self.tokens.is_some()
+    }
+
+    /// The token of a grant. They count from 0.
+    #[must_use]
+    pub fn token(&self, grant: usize) -> Option<i64> {
+        self.tokens.map(|tokens| tokens[grant])
+    }
+
+    /// What a worker knows when it starts with this grant.
+    pub(crate) fn first_values(&self, worker: usize, grant: usize) -> Values {
+        let mut values = self.workers[worker].values.clone();
+        if let Some(token) = self.token(grant) {
+            values.insert(TOKEN.to_owned(), Value::Integer(token));
         }
-        // The setup is one thing anyway.
-        setup.retain(|statement| !matches!(statement.role, Role::Begin | Role::Commit));
-        let script = Script::new(script)?;
-        if script.statements.iter().all(|statement| statement.role != Role::Rows) {
-            return Err(Problem::NoScript.at(last_worker_line));
-        }
-        Ok(Self { setup, workers, script, result })
+        values
     }
 }
 
 impl Script {
-    /// Reads an answer. Of a whole file, only the script counts.
-    ///
-    /// # Errors
-    /// The first mistake that can be seen without SQLite.
-    pub fn parse(text: &str) -> Result<Self, Mistake> {
-        let parts = Parts::of(text)?;
-        Self::new(if parts.workers.is_empty() { parts.setup } else { parts.script })
+    /// Reads an answer, and keeps its mistakes as [`Exercise::read`] does. Of a whole file, only
+    /// the script counts.
+    #[must_use]
+    pub fn read(text: &str) -> Self {
+        let mut parts = Parts::of(text);
+        let mut script =
+            Self::new(if parts.workers.is_empty() { parts.setup } else { parts.script });
+        parts.mistakes.append(&mut script.mistakes);
+        Self { mistakes: parts.mistakes, ..script }
     }
 
-    fn new(all: Vec<Statement>) -> Result<Self, Mistake> {
+    /// Reads an answer.
+    ///
+    /// # Errors
+    /// The mistakes that can be seen without SQLite.
+    pub fn parse(text: &str) -> Result<Self, Mistake> {
+        let script = Self::read(text);
+        Mistake::any(script.mistakes.clone())?;
+        Ok(script)
+    }
+
+    fn new(mut all: Vec<Statement>) -> Self {
+        let mut mistakes = transaction_mistakes(&all);
         if let Some(statement) = all.get(STATEMENTS_MAX) {
-            return Err(Problem::TooManyStatements.at(statement.line()));
-        }
-        let mut open = None;
-        for statement in &all {
-            match (statement.role, open) {
-                (Role::Begin, None) => open = Some(statement.line()),
-                (Role::Commit, Some(_)) => open = None,
-                (Role::Begin, Some(line)) => return Err(Problem::NoCommit.at(line)),
-                (Role::Commit, None) => return Err(Problem::NoBegin.at(statement.line())),
-                (Role::Rows | Role::Schema, _) => {}
-            }
-        }
-        if let Some(line) = open {
-            return Err(Problem::NoCommit.at(line));
+            mistakes.push(Problem::TooManyStatements.at(statement.line()));
+            all.truncate(STATEMENTS_MAX);
         }
         let (migration, statements) =
             all.into_iter().partition(|statement| statement.role == Role::Schema);
-        Ok(Self { migration, statements })
+        Self { migration, statements, mistakes }
     }
 
-    /// The words and signs of each statement, without spacing and comments.
+    /// The words and signs of each statement, without spacing and without the comments that mean
+    /// nothing.
     #[must_use]
     pub fn words(&self) -> Vec<Vec<String>> {
-        let words = |statement: &Statement| statement.written.iter().map(Token::written).collect();
         self.migration.iter().chain(&self.statements).map(words).collect()
     }
 }
 
-/// The lines above a file's workers, and those of its script, as they're written. `None` if it can't be read, or if two of its
-/// parts share a line.
+fn words(statement: &Statement) -> Vec<String> {
+    let mut words: Vec<_> = statement.written.iter().map(Token::written).collect();
+    if statement.allows_zero_rows {
+        words.push(format!("-- {ZERO_ROWS}"));
+    }
+    words
+}
+
+fn transaction_mistakes(statements: &[Statement]) -> Vec<Mistake> {
+    let mut mistakes = Vec::new();
+    let mut open = None;
+    for statement in statements {
+        let line = statement.line();
+        match statement.role {
+            Role::Begin => {
+                mistakes.extend(open.map(|begin| Problem::NoCommit.at(begin)));
+                open = Some(line);
+            }
+            Role::Commit if open.is_none() => mistakes.push(Problem::NoBegin.at(line)),
+            Role::Commit => open = None,
+            // It may be meant to begin or end a transaction.
+            Role::Other => return mistakes,
+            Role::Rows | Role::Schema => {}
+        }
+    }
+    mistakes.extend(open.map(|begin| Problem::NoCommit.at(begin)));
+    mistakes
+}
+
+/// The lines above a file's workers, and those of its script, as they're written. `None` if it
+/// can't be read, or if two of its parts share a line.
 #[must_use]
 pub fn setup_and_script(text: &str) -> Option<[String; 2]> {
-    let parts = Parts::of(text).ok()?;
-    let between = |above: u32, below: u32| {
-        let lines = text.lines().zip(1..).filter(|(_, line)| above < *line && *line < below);
-        lines.map(|(text, _)| text).collect::<Vec<_>>().join("\n").trim().to_owned()
-    };
-    let setup = between(0, parts.first_worker_line?);
-    let script = between(parts.last_worker_line, parts.result_line.unwrap_or(u32::MAX));
-    let is_whole = Script::parse(&script).ok()?.words() == Script::new(parts.script).ok()?.words();
+    let parts = Parts::of(text);
+    let setup = lines_between(text, 0, parts.first_worker_line?);
+    let script_end = parts.first_queries_line.unwrap_or(u32::MAX);
+    let script = lines_between(text, parts.last_worker_line, script_end);
+    let is_whole = Script::parse(&script).ok()?.words() == Script::parse(text).ok()?.words();
     is_whole.then_some([setup, script])
 }
 
-#[derive(Default)]
-struct Parts {
-    setup: Vec<Statement>,
-    workers: Vec<Worker>,
-    first_worker_line: Option<u32>,
-    last_worker_line: u32,
-    script: Vec<Statement>,
-    result_line: Option<u32>,
-    result: Vec<Statement>,
-}
-
-impl Parts {
-    fn of(text: &str) -> Result<Self, Mistake> {
-        if text.len() > TEXT_BYTES_MAX {
-            return Err(Problem::TextTooLong.at(1));
-        }
-        let mut parts = Self::default();
-        let mut statement = Vec::new();
-        let mut follows_comment = false;
-        for mut token in tokens(text, 1)? {
-            token.has_space_before |= follows_comment;
-            follows_comment = token.kind == Kind::Comment;
-            if token.is(";") {
-                parts.add(take(&mut statement))?;
-            } else if token.kind != Kind::Comment {
-                statement.push(token);
-            } else if is_result_line(&token.text) {
-                parts.add(take(&mut statement))?;
-                parts.result_line.get_or_insert(token.line);
-            } else if let Some(workers) = workers(&token)? {
-                parts.add(take(&mut statement))?;
-                if parts.result_line.is_some() || !parts.script.is_empty() {
-                    return Err(Problem::LateWorker.at(token.line));
-                }
-                parts.add_workers(workers, token.line)?;
-            }
-        }
-        parts.add(statement)?;
-        Ok(parts)
-    }
-
-    fn add(&mut self, tokens: Vec<Token>) -> Result<(), Mistake> {
-        let part = if self.result_line.is_some() {
-            &mut self.result
-        } else if self.workers.is_empty() {
-            &mut self.setup
-        } else {
-            &mut self.script
-        };
-        if !tokens.is_empty() {
-            part.push(Statement::new(tokens)?);
-        }
-        Ok(())
-    }
-
-    fn add_workers(&mut self, workers: Vec<Worker>, line: u32) -> Result<(), Mistake> {
-        for worker in workers {
-            if self.workers.iter().any(|other| other.name == worker.name) {
-                return Err(Problem::Twice(worker.name).at(line));
-            }
-            self.workers.push(worker);
-        }
-        self.first_worker_line.get_or_insert(line);
-        self.last_worker_line = line;
-        Ok(())
-    }
-}
-
-fn is_result_line(comment: &str) -> bool {
-    comment.trim().trim_end_matches([':', '：']).eq_ignore_ascii_case("result")
-}
-
-/// The workers of `-- worker A, B: id = 7`. `None` for any other comment.
-fn workers(comment: &Token) -> Result<Option<Vec<Worker>>, Mistake> {
-    let Some((keyword, rest)) = comment.text.trim().split_once(char::is_whitespace) else {
-        return Ok(None);
-    };
-    let (names, values) = rest.split_once([':', '：']).unwrap_or((rest, ""));
-    let names: Vec<_> = names.split([',', '，', '、']).map(str::trim).collect();
-    let is_name = |name: &&str| {
-        !name.is_empty()
-            && name.chars().all(|letter| letter.is_alphanumeric() || "_-".contains(letter))
-    };
-    let malformed = Problem::WorkerLine.at(comment.line);
-    if !keyword.eq_ignore_ascii_case("worker") {
-        return Ok(None);
-    }
-    if !names.iter().all(is_name) {
-        // Without a value, it may be a sentence about workers.
-        return if rest.contains(['=', '＝']) { Err(malformed) } else { Ok(None) };
-    }
-    let mut all = Values::new();
-    let mut tokens = tokens(values, comment.line)?;
-    tokens.retain(|token| token.kind != Kind::Comment);
-    for assignment in
-        tokens.split(|token| token.is_any(&[",", ";"])).filter(|tokens| !tokens.is_empty())
-    {
-        let (name, value) = assigned(assignment).ok_or_else(|| malformed.clone())?;
-        if name == TOKEN {
-            return Err(Problem::TokenIsTaken.at(comment.line));
-        }
-        if all.insert(name.clone(), value).is_some() {
-            return Err(Problem::Twice(name).at(comment.line));
-        }
-    }
-    Ok(Some(
-        names
-            .into_iter()
-            .map(|name| Worker { name: name.to_owned(), values: all.clone() })
-            .collect(),
-    ))
-}
-
-/// `id = 7`
-fn assigned(tokens: &[Token]) -> Option<(String, Value)> {
-    let [name, equals, literal @ ..] = tokens else { return None };
-    let name = if name.kind == Kind::Value { name.text.clone() } else { name.name()? };
-    let value = match literal {
-        _ if !equals.is("=") => return None,
-        [text] if text.kind == Kind::String => Value::Text(text.text.clone()),
-        [text] if text.text.starts_with('"') => Value::Text(text.text.trim_matches('"').to_owned()),
-        [word] if word.is("NULL") => Value::Null,
-        [word] if word.is_any(&["TRUE", "FALSE"]) => Value::Integer(word.is("TRUE").into()),
-        [_, more @ ..] if more.iter().all(|token| !token.has_space_before) => {
-            number(&literal.iter().map(|token| &*token.text).collect::<String>())?
-        }
-        _ => return None,
-    };
-    Some((name, value))
-}
-
-fn number(text: &str) -> Option<Value> {
-    if text.contains('.') {
-        return text.parse().ok().map(|number: f64| Value::Real(number.to_bits()));
-    }
-    text.parse().ok().map(Value::Integer)
+fn lines_between(text: &str, above: u32, below: u32) -> String {
+    let lines = text.lines().zip(1..).filter(|(_, line)| above < *line && *line < below);
+    lines.map(|(text, _)| text).collect::<Vec<_>>().join("\n").trim().to_owned()
 }

@@ -1,8 +1,9 @@
 //! The answer as JSON, for the command and for pages. As in all our JSON, lines count from 0, and tokens are decimal strings.
 
 use crate::{Event, EventKind, Example, Mistake, Report, Rows, Table, Value, wording};
-use fencelab::{JSON_VERSION, wording::Lang};
+use fencelab::{JSON_VERSION, explore::Answer, wording::Lang};
 use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
 
 /// The answer, with its example.
 #[must_use]
@@ -20,29 +21,44 @@ pub fn report(report: &Report, lang: Lang) -> String {
         "says": wording::answer(report, lang),
         "states": report.states,
         "needsLongPause": report.needs_long_pause,
-        "example": report.example.as_ref().map(|found| example(found, lang)),
+        "example": report.example.as_ref().map(|found| example(found, report.has_lock, lang)),
         "doubt": doubt,
         "limit": limit,
-        "rules": wording::rules(lang),
+        "rules": wording::rules(report.has_lock, lang),
+        "stopsAt": (report.answer == Answer::Safe).then(|| json!({
+            "zeroRows": from_zero(&report.rejecting_lines.no_row),
+            "violation": from_zero(&report.rejecting_lines.violation),
+        })),
     });
     format!("{json:#}\n")
+}
+
+fn from_zero(lines: &BTreeSet<u32>) -> Json {
+    lines.iter().map(|line| line - 1).collect()
 }
 
 /// Why there's no answer.
 #[must_use]
 pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
-    let diagnostic = json!({
+    let diagnostics: Json = mistake.all().map(|mistake| diagnostic(mistake, lang)).collect();
+    format!("{:#}\n", json!({ "version": JSON_VERSION, "diagnostics": diagnostics }))
+}
+
+fn diagnostic(mistake: &Mistake, lang: Lang) -> Json {
+    json!({
         "code": mistake.code(),
         "severity": "error",
         "line": mistake.line - 1,
         "message": mistake.message(lang),
         "help": mistake.help(lang),
         "inExercise": mistake.is_in_exercise,
-    });
-    format!("{:#}\n", json!({ "version": JSON_VERSION, "diagnostics": [diagnostic] }))
+    })
 }
 
-fn example(example: &Example, lang: Lang) -> Json {
+fn example(example: &Example, has_lock: bool, lang: Lang) -> Json {
+    let workers = example.workers.iter();
+    let requests =
+        workers.map(|worker| json!({ "worker": worker.name, "values": wording::request(worker) }));
     let mut before = &example.tables;
     let mut events = Vec::new();
     for one in &example.events {
@@ -58,14 +74,21 @@ fn example(example: &Example, lang: Lang) -> Json {
         "events": events,
         "result": example.result.iter().zip(&example.right).map(table).collect::<Json>(),
         "right": example.right.iter().zip(&example.result).map(table).collect::<Json>(),
-        "rightOrder": example.right_order,
-        "note": wording::other_order(example, lang),
+        "rightOrder": example.right_order(),
+        "note": wording::note(example, lang),
+        "titles": wording::result_titles(example, has_lock, lang),
+        "violates": example.rule.as_text(),
+        "furtherData": example.further_data,
+        "requests": requests.collect::<Json>(),
     })
 }
 
 fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> Json {
     let mut json = match kind {
-        EventKind::Granted { token, is_again } => {
+        EventKind::Started { token: None, is_again } => {
+            json!({ "kind": "started", "again": is_again })
+        }
+        EventKind::Started { token: Some(token), is_again } => {
             json!({ "kind": "granted", "token": token.to_string(), "again": is_again })
         }
         EventKind::Expired => json!({ "kind": "expired" }),

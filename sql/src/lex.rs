@@ -18,6 +18,8 @@ pub(crate) enum Kind {
     Sign,
     /// What follows `--`, up to the end of the line.
     Comment,
+    /// What couldn't be read. There's a mistake for it.
+    Invalid,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -54,7 +56,7 @@ impl Token {
             Kind::Word | Kind::QuotedName => {
                 Some(self.text.trim_matches(['`', '"', '[', ']']).to_lowercase())
             }
-            Kind::String | Kind::Value | Kind::Sign | Kind::Comment => None,
+            Kind::String | Kind::Value | Kind::Sign | Kind::Comment | Kind::Invalid => None,
         }
     }
 }
@@ -84,20 +86,66 @@ fn is_in_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
-/// `first_line` is the number of the text's first line.
-pub(crate) fn tokens(text: &str, first_line: u32) -> Result<Vec<Token>, Mistake> {
+/// All tokens, and a mistake for each invalid one. `first_line` is the number of the first line.
+pub(crate) fn tokens(text: &str, first_line: u32) -> (Vec<Token>, Vec<Mistake>) {
     let characters: Vec<char> = text.replace("\r\n", "\n").replace('\r', "\n").chars().collect();
     let mut lexer = Lexer { rest: &characters, line: first_line };
     let mut tokens = Vec::new();
+    let mut mistakes = Vec::new();
     loop {
-        let has_space_before = lexer.skip_space()?;
-        if lexer.rest.is_empty() {
-            return Ok(tokens);
+        match lexer.next_token() {
+            Ok(Some(token)) => tokens.push(token),
+            Ok(None) => return (tokens, mistakes),
+            Err(mistake) => {
+                let line = mistake.line;
+                let text = String::new();
+                tokens.push(Token { kind: Kind::Invalid, text, line, has_space_before: true });
+                mistakes.push(mistake);
+            }
         }
-        let line = lexer.line;
-        let (kind, text) = lexer.token().map_err(|problem| problem.at(line))?;
-        tokens.push(Token { kind, text, line, has_space_before });
     }
+}
+
+/// Words of our own, on the line of `beside`.
+pub(crate) fn own_tokens(text: &str, beside: &Token) -> Vec<Token> {
+    tokens(&format!(" {text}"), beside.line).0
+}
+
+/// How many tokens the parentheses at the start have, with both ends. 0 if there are none, or
+/// they're never closed.
+pub(crate) fn length_of_parentheses(tokens: &[Token]) -> usize {
+    let mut depth = 0;
+    let close = tokens.iter().position(|token| {
+        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+        depth <= 0
+    });
+    close.filter(|close| *close > 0).map_or(0, |close| close + 1)
+}
+
+/// The parts between the commas that aren't in parentheses.
+pub(crate) fn split_at_commas(tokens: &[Token]) -> impl Iterator<Item = &[Token]> {
+    let mut depth = 0;
+    tokens.split(move |token| {
+        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+        depth == 0 && token.is(",")
+    })
+}
+
+/// Where these keywords stand in a row.
+pub(crate) fn find(tokens: &[Token], words: &str) -> Option<usize> {
+    (0..tokens.len()).find(|place| after(&tokens[*place..], words).is_some())
+}
+
+/// What follows these keywords, if the tokens start with them.
+pub(crate) fn after<'t>(mut tokens: &'t [Token], words: &str) -> Option<&'t [Token]> {
+    for word in words.split(' ') {
+        let (first, rest) = tokens.split_first()?;
+        if !first.is(word) {
+            return None;
+        }
+        tokens = rest;
+    }
+    Some(tokens)
 }
 
 /// The same text, with the signs that a server expects in place of a Chinese keyboard's. Strings and comments keep theirs.
@@ -122,7 +170,9 @@ pub fn with_plain_signs(text: &str) -> Result<String, Mistake> {
         let written = lexer.taken_since(before);
         match kind {
             Kind::Comment => result += &format!("--{text}"),
-            Kind::Word | Kind::Value => result.extend(written.iter().copied().map(plain)),
+            Kind::Word | Kind::Value | Kind::Invalid => {
+                result.extend(written.iter().copied().map(plain))
+            }
             Kind::Sign | Kind::String | Kind::QuotedName if first.is_ascii() => {
                 result.extend(written)
             }
@@ -190,6 +240,17 @@ impl Lexer<'_> {
         }
     }
 
+    /// After a mistake, it has moved on.
+    fn next_token(&mut self) -> Result<Option<Token>, Mistake> {
+        let has_space_before = self.skip_space()?;
+        if self.rest.is_empty() {
+            return Ok(None);
+        }
+        let line = self.line;
+        let (kind, text) = self.token().map_err(|problem| problem.at(line))?;
+        Ok(Some(Token { kind, text, line, has_space_before }))
+    }
+
     fn token(&mut self) -> Result<(Kind, String), Problem> {
         if self.eat("--") {
             return Ok((Kind::Comment, self.take_while(|next| next != '\n')));
@@ -221,7 +282,7 @@ impl Lexer<'_> {
 
     /// The name of a value, if one is next.
     fn value(&mut self) -> Result<Option<String>, Problem> {
-        if self.sees("::") {
+        if self.eat("::") {
             return Err(Problem::unsupported("::"));
         }
         let starts_name = |next: &char| plain(*next).is_alphabetic() || plain(*next) == '_';
@@ -229,6 +290,7 @@ impl Lexer<'_> {
             return Ok(Some(self.word()));
         }
         if self.sees("%s") && !self.rest.get(2).is_some_and(|next| is_in_word(*next)) {
+            self.eat("%s");
             return Err(Problem::Placeholder("%s".into()));
         }
         if self.eat("#{") {

@@ -1,39 +1,60 @@
-//! Tries every order of an SQL script's workers, and says whether it ends as if the lock had held. `docs/sql.md` is the
-//! reference for users.
+//! Tries every order of an SQL script's workers, and says whether it ends as if the lock had held.
+//! `docs/sql.md` is the reference for users.
 //!
-//! A text becomes an [`Exercise`] (`lex`, `statement`, `file`). A [`Database`] says what its statements do, and they're
-//! grouped into steps (`plan`). The explorer's search tries their orders (`model`), and compares each result with those of
-//! workers that run one after the other (`serial`).
+//! 1. A text becomes an [`Exercise`] (`lex`, `statement`, `parts`, `file`).
+//! 2. A [`Database`] compiles its statements (`compile`), and they're grouped into steps (`plan`).
+//! 3. The explorer's search tries their orders (`model`, `runner`), and `rule` compares the results
+//!    with those of workers that run one after the other (`serial`).
+//! 4. An order that goes wrong becomes an [`Example`] with its [`Cause`]. If there's none, the script
+//!    is safe only if it's on the `list` of what all servers do alike.
 
+mod cause;
 mod check;
 mod clue;
+mod column;
+mod compile;
 mod contents;
+mod damage;
 mod database;
+mod ddl;
 mod definition;
 mod doubt;
 mod example;
 mod file;
 pub mod json;
 mod lex;
+mod list;
 mod mistake;
 mod model;
+mod parts;
 mod plan;
+mod replay;
+mod rule;
+mod runner;
+mod schema;
 mod serial;
 #[cfg(not(target_arch = "wasm32"))]
 mod sqlite;
 mod statement;
 mod value;
 pub mod wording;
+mod worker;
 
+pub use cause::{AfterFault, Cause, Fault, Place, StaleRead};
 pub use check::{Report, Settings, check};
 pub use clue::Clue;
+pub use damage::{Damage, DamageKind, NamedCells};
 pub use database::{Access, Database, Description, Failure, Limit, Rows, Table};
 pub use doubt::{Doubt, DoubtKind};
-pub use example::{Cause, Event, EventKind, Example};
-pub use file::{Exercise, Script, Worker, setup_and_script};
+pub use example::{Example, RightTurn};
+pub use file::{Exercise, Script, setup_and_script};
 pub use lex::with_plain_signs;
 pub use mistake::Mistake;
+pub use replay::{Event, EventKind};
+pub use rule::Rule;
+pub use runner::RejectingLines;
 #[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;
 pub use statement::{Role, Statement};
 pub use value::{Value, Values};
+pub use worker::Worker;

@@ -1,19 +1,24 @@
 //! What keeps a text from being checked: its line, its cause and a way out, in both languages.
 
 use crate::{
-    file::{STATEMENTS_MAX, TEXT_BYTES_MAX},
+    file::STATEMENTS_MAX,
+    parts::TEXT_BYTES_MAX,
     statement::{Statement, UNREPEATABLE},
 };
 use fencelab::{printable::visible, say, wording::Lang};
 
-/// A mistake in a text. It's never a verdict.
+/// A text with more is probably no SQL.
+const MISTAKES_MAX: usize = 20;
+
+/// The first mistake in a text, with those that follow it. It's never a verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Mistake {
     /// From 1.
     pub line: u32,
     /// An answer was checked, and the line is one of its exercise.
     pub is_in_exercise: bool,
-    problem: Problem,
+    pub(crate) problem: Problem,
+    later: Vec<Mistake>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -32,8 +37,14 @@ pub(crate) enum Problem {
     NoScript,
     NoCommit,
     NoBegin,
-    ResultIsNoQuery,
+    /// Below this comment.
+    NoQuery(&'static str),
+    StrayZeroRows,
+    ScriptInFurtherData,
     TokenIsTaken,
+    TokenWithoutLock,
+    /// A returned column has the name of this value of the request.
+    HiddenValue(String),
     /// Its name, and those that there are.
     UnknownValue(String, Vec<String>),
     UnknownColumn(String),
@@ -48,11 +59,38 @@ impl Problem {
     }
 
     pub(crate) fn at(self, line: u32) -> Mistake {
-        Mistake { line, is_in_exercise: false, problem: self }
+        Mistake { line, is_in_exercise: false, problem: self, later: Vec::new() }
     }
 }
 
 impl Mistake {
+    /// Fails if there's a mistake. They're sorted by line, and each is told once.
+    pub(crate) fn any(mut all: Vec<Self>) -> Result<(), Self> {
+        all.sort_by_key(|mistake| (mistake.is_in_exercise, mistake.line));
+        let mut distinct = Vec::new();
+        for mistake in all {
+            if distinct.len() < MISTAKES_MAX && !distinct.contains(&mistake) {
+                distinct.push(mistake);
+            }
+        }
+        let mut distinct = distinct.into_iter();
+        match distinct.next() {
+            Some(first) => Err(Self { later: distinct.collect(), ..first }),
+            None => Ok(()),
+        }
+    }
+
+    /// This mistake, and the later ones of its text.
+    pub fn all(&self) -> impl Iterator<Item = &Self> {
+        [self].into_iter().chain(&self.later)
+    }
+
+    /// The same, about lines of the exercise.
+    pub(crate) fn in_exercise(self) -> Self {
+        let later = self.later.into_iter().map(Self::in_exercise).collect();
+        Self { is_in_exercise: true, later, ..self }
+    }
+
     /// What SQLite's message about this statement means.
     pub(crate) fn of_sqlite(message: &str, statement: &Statement) -> Self {
         let after = |words| message.split_once(words).map(|(_, rest): (_, &str)| rest.to_owned());
@@ -83,16 +121,20 @@ impl Mistake {
             Problem::Unclosed(_) | Problem::Syntax(_) | Problem::NoCommit | Problem::NoBegin => {
                 "sql-syntax"
             }
-            Problem::Placeholder(_) | Problem::UnknownValue(..) | Problem::TokenIsTaken => {
-                "sql-value"
-            }
+            Problem::Placeholder(_)
+            | Problem::UnknownValue(..)
+            | Problem::TokenIsTaken
+            | Problem::TokenWithoutLock
+            | Problem::HiddenValue(_) => "sql-value",
             Problem::Unsupported(_) => "sql-unsupported",
             Problem::WorkerLine
             | Problem::WorkerCount(_)
             | Problem::LateWorker
             | Problem::Twice(_)
             | Problem::NoScript
-            | Problem::ResultIsNoQuery => "sql-format",
+            | Problem::NoQuery(_)
+            | Problem::StrayZeroRows
+            | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
             Problem::Other(_) => "sql-error",
         }
@@ -144,9 +186,21 @@ impl Mistake {
             Problem::NoBegin => {
                 say!(lang, zh: "这里没有可提交的事务", en: "there's no transaction to commit")
             }
-            Problem::ResultIsNoQuery => {
-                say!(lang, zh: "`-- result`后面只能写查询", en: "only queries can follow `-- result`")
+            Problem::NoQuery(comment) => {
+                say!(lang, zh: "`-- {comment}`后面只能写查询", en: "only queries can follow `-- {comment}`")
             }
+            Problem::StrayZeroRows => say!(lang,
+                zh: "看不出`-- 0 rows is fine`说的是哪条语句",
+                en: "it's unclear which statement `-- 0 rows is fine` is about"),
+            Problem::ScriptInFurtherData => {
+                say!(lang, zh: "其他数据里不能有脚本", en: "further data can't have a script")
+            }
+            Problem::TokenWithoutLock => say!(lang,
+                zh: "写了`-- no lock`，就没有`:token`",
+                en: "with `-- no lock`, there's no `:token`"),
+            Problem::HiddenValue(name) => say!(lang,
+                zh: "这条语句返回`{name}`列，请求里也有`:{name}`，看不出后面指的是哪一个",
+                en: "this returns a column `{name}`, and the request has a `:{name}`, so it's unclear which one is meant later"),
             Problem::TokenIsTaken => {
                 say!(lang, zh: "`token`这个名字是锁的令牌", en: "the name `token` belongs to the lock's token")
             }
@@ -177,8 +231,8 @@ impl Mistake {
             }
             Problem::Syntax(word) if ["LIMIT", "ORDER"].contains(&&*word.to_uppercase()) => {
                 say!(lang,
-                zh: "UPDATE和DELETE不能带ORDER BY或LIMIT：先用SELECT查出id。表名order要加反引号",
-                en: "UPDATE and DELETE take no ORDER BY or LIMIT here, so select the id first; a table named order needs backticks")
+                zh: "UPDATE和DELETE不能带ORDER BY或LIMIT：WHERE里有主键就删掉它们，否则先用SELECT查出id。表名order要加反引号",
+                en: "UPDATE and DELETE take no ORDER BY or LIMIT here: leave them out if WHERE has a key, or else select the id first; a table named order needs backticks")
             }
             Problem::Syntax(word)
                 if ["INSERT", "UPDATE", "SELECT", "CREATE"].contains(&&*word.to_uppercase()) =>
@@ -191,8 +245,17 @@ impl Mistake {
                 en: "look just before it for a semicolon or a comma too many, or a missing value")
             }
             Problem::Syntax(word) if word.eq_ignore_ascii_case("ISNULL") => {
-                say!(lang, zh: "写成`列 IS NULL`", en: "write `column IS NULL`")
+                say!(lang, zh: "改用`IS NULL`，例如`fence IS NULL`", en: "write `column IS NULL`")
             }
+            Problem::Syntax(word) if word.eq_ignore_ascii_case("VALUE") => {
+                say!(lang, zh: "写成`VALUES`", en: "write `VALUES`")
+            }
+            Problem::Syntax(word) if word.eq_ignore_ascii_case("MODIFY") => {
+                instead_of("MODIFY COLUMN", lang)
+            }
+            Problem::Syntax(word) if word == "." => say!(lang,
+                zh: "SET后面只写列名，不带表名",
+                en: "after SET, write the column without its table's name"),
             Problem::Syntax(word) if word == "<" => {
                 say!(lang, zh: "如果这是MyBatis的XML，删掉标签，只留SQL", en: "if this is MyBatis' XML, remove the tags and keep the SQL")
             }
@@ -224,9 +287,21 @@ impl Mistake {
             Problem::NoBegin => {
                 say!(lang, zh: "在前面加上`BEGIN;`，或者删掉这一行", en: "add `BEGIN;` above, or remove this line")
             }
-            Problem::ResultIsNoQuery => {
-                say!(lang, zh: "把这条语句移到`-- result`前面", en: "move this statement above `-- result`")
+            Problem::NoQuery(comment) => {
+                say!(lang, zh: "把这条语句移到`-- {comment}`前面", en: "move this statement above `-- {comment}`")
             }
+            Problem::StrayZeroRows => say!(lang,
+                zh: "把它写在那条语句的分号后面，不要换行",
+                en: "put it right after that statement's semicolon, on the same line"),
+            Problem::ScriptInFurtherData => say!(lang,
+                zh: "先写INSERT，再写worker；worker执行的是题目的脚本",
+                en: "write the INSERTs first and the workers after them; they run the challenge's script"),
+            Problem::TokenWithoutLock => say!(lang,
+                zh: "令牌是随锁发的：删掉`-- no lock`，或者不用`:token`",
+                en: "a token comes with a lock: remove `-- no lock`, or do without `:token`"),
+            Problem::HiddenValue(name) => say!(lang,
+                zh: "只查需要的列，或者给它改名，例如`{name} AS old_{name}`",
+                en: "select only the columns that you need, or rename it, as in `{name} AS old_{name}`"),
             Problem::TokenIsTaken => {
                 say!(lang, zh: "换个名字，例如`SELECT token AS stored`", en: "choose another name, as in `SELECT token AS stored`")
             }
@@ -242,8 +317,8 @@ impl Mistake {
                 say!(lang, zh: "字符串用单引号", en: "a string needs single quotes")
             }
             Problem::UnknownColumn(name) => say!(lang,
-                zh: "如果是值，写:{name}。要加一列，写`ALTER TABLE … ADD {name} bigint NOT NULL DEFAULT 0;`",
-                en: "for a value, write :{name}; for a new column, `ALTER TABLE … ADD {name} bigint NOT NULL DEFAULT 0;`"),
+                zh: "先检查拼写。如果是值，写:{name}。要加一列，写`ALTER TABLE … ADD {name} bigint NOT NULL DEFAULT 0;`",
+                en: "check its spelling; for a value, write :{name}; for a new column, `ALTER TABLE … ADD {name} bigint NOT NULL DEFAULT 0;`"),
             Problem::UnknownTable(name) => {
                 say!(lang, zh: "检查拼写，或者加上`CREATE TABLE {name} (…);`", en: "check its spelling, or add `CREATE TABLE {name} (…);`")
             }
@@ -255,9 +330,9 @@ impl Mistake {
             {
                 say!(lang, zh: "已经有这个名字了：删掉这条语句，或者换个名字", en: "it's there already: remove this statement, or choose another name")
             }
-            Problem::Other(message) if message.contains("add a UNIQUE") => {
-                instead_of("ADD UNIQUE", lang)
-            }
+            Problem::Other(message) if message.contains("constraint failed") => say!(lang,
+                zh: "对照表里的行看一看：已有的行也要满足每个约束",
+                en: "compare it with the table's rows: those that are there have to meet each constraint, too"),
             Problem::Other(message) if message.contains("unknown database") => {
                 say!(lang, zh: "删掉表名前面的库名或schema名", en: "remove the schema's name in front of the table's")
             }
@@ -275,14 +350,14 @@ fn instead_of(words: &str, lang: Lang) -> String {
     match words {
         _ if is_unrepeatable || words.starts_with("CURRENT_") || words == "LOCALTIMESTAMP" => {
             say!(lang,
-            zh: "每种顺序都要能重放，所以没有时钟和随机数。建表语句里用到它的列，整列删掉；脚本里的，换成worker那一行给的值，例如now = 100",
-            en: "each order has to be repeatable, so there's no clock and no chance: in a table, remove the whole column; in the script, give each worker a value such as now = 100")
+            zh: "每种顺序都要能重放，所以没有时钟和随机数。请直接写出值，或者在worker那一行给一个，例如now = 100。列的默认值可以是当前时间",
+            en: "each order has to be repeatable, so there's no clock and no chance: write the value out, or give each worker one such as now = 100; only a column's default may be the current time")
         }
         "ON DUPLICATE KEY UPDATE" => say!(lang,
             zh: "只想跳过重复的行，用`INSERT IGNORE`；要更新它，写`ON CONFLICT (唯一的列) DO UPDATE SET … WHERE …`",
             en: "to skip a duplicate, use `INSERT IGNORE`; to update it, write `ON CONFLICT (key) DO UPDATE SET … WHERE …`"),
         "::" => {
-            say!(lang, zh: "删掉这个类型转换，或者写`CAST(… AS 类型)`", en: "leave the cast out, or write `CAST(… AS type)`")
+            say!(lang, zh: "删掉这个类型转换：这里的值自带类型", en: "leave the cast out: values have their types here")
         }
         "SKIP LOCKED" | "FOR UPDATE NOWAIT" | "FOR SHARE" | "FOR NO KEY UPDATE"
         | "LOCK IN SHARE MODE" | "LOCK" => {
@@ -291,17 +366,20 @@ fn instead_of(words: &str, lang: Lang) -> String {
         "AUTO_INCREMENT" | "BIGSERIAL" | "AS IDENTITY" => {
             say!(lang, zh: "写`id INTEGER PRIMARY KEY`，它会自动编号", en: "write `id INTEGER PRIMARY KEY`, which numbers its rows by itself")
         }
-        "ADD CONSTRAINT" | "ADD UNIQUE" | "ADD PRIMARY KEY" => {
-            say!(lang, zh: "唯一约束写成`CREATE UNIQUE INDEX 名字 ON 表 (列);`。其他约束写进CREATE TABLE，或者把条件写进WHERE", en: "for a unique key, write `CREATE UNIQUE INDEX name ON table (column)`; put any other constraint into CREATE TABLE, or its condition into WHERE")
-        }
+        "ADD CONSTRAINT" | "ADD FOREIGN KEY" => say!(lang,
+            zh: "ALTER可以加UNIQUE、PRIMARY KEY和CHECK。外键请写进CREATE TABLE",
+            en: "ALTER can add UNIQUE, PRIMARY KEY and CHECK; put a foreign key into CREATE TABLE"),
+        "INDEX CONCURRENTLY" | "ON CONFLICT ON CONSTRAINT" => say!(lang,
+            zh: "删掉`CONCURRENTLY`或`ON CONSTRAINT 名字`，不影响检查",
+            en: "leave out `CONCURRENTLY` or `ON CONSTRAINT name`, which the check doesn't need"),
         "ALTER COLUMN" | "MODIFY COLUMN" => {
-            say!(lang, zh: "加一个新列，或者用COALESCE处理NULL", en: "add a new column, or handle NULL with COALESCE")
+            say!(lang, zh: "加一个新列，用`ADD CHECK (…)`限制取值，或者用COALESCE处理NULL", en: "add a new column, limit its values with `ADD CHECK (…)`, or handle NULL with COALESCE")
         }
         "ROLLBACK" | "IF" | "SAVEPOINT" => say!(lang,
             zh: "条件写在WHERE里：语句没有找到或没有改动任何行，worker就自动回滚并停止",
             en: "put the condition into WHERE: if a statement finds or changes no row, its worker rolls back and stops"),
         _ if words.starts_with("BEGIN") || words.starts_with("START") => {
-            say!(lang, zh: "只写`BEGIN;`：检查的是默认隔离级别", en: "write just `BEGIN;`: the check is about the default isolation level")
+            say!(lang, zh: "只写`BEGIN;`，并用`FOR UPDATE`锁住要读的行：检查的是默认隔离级别", en: "write just `BEGIN;`, and lock what you read with `FOR UPDATE`: the check is about the default isolation level")
         }
         _ if words.ends_with("()") => {
             say!(lang, zh: "用CASE、COALESCE、GREATEST或LEAST，或者在worker那一行给一个值", en: "use CASE, COALESCE, GREATEST or LEAST, or give each worker a value")

@@ -1,17 +1,14 @@
 //! What can happen next among a script's workers. The explorer's search tries it all.
 
 use crate::{
-    contents::{Content, Contents, Halt, START},
-    database::Rows,
-    file::Worker,
-    plan::Plan,
-    serial::{FIRST_TOKEN, ResultQueries, Serial, run_alone, with_token},
-    value::Values,
+    contents::{Content, Halt, START},
+    database::is_same,
+    rule::{FirstTry, Judge, Rule},
+    runner::{Runner, ValuesId},
 };
 use fencelab::explore::search::{Marks, Model};
-use std::collections::BTreeMap;
 
-/// The mark of an end that no serial order explains.
+/// The mark of an action that violates the rule.
 pub(crate) const WRONG: Marks = 1;
 
 /// Workers are given by their index.
@@ -28,17 +25,28 @@ pub(crate) enum Action {
     RunAgain(usize),
 }
 
+impl Action {
+    pub(crate) fn worker(self) -> usize {
+        let (Self::Acquire(worker)
+        | Self::Step(worker)
+        | Self::LoseAnswer(worker)
+        | Self::Crash(worker)
+        | Self::RunAgain(worker)) = self;
+        worker
+    }
+}
+
 /// What may happen besides steps.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(crate) struct Trouble {
-    /// A lease can expire while its worker is running.
+    /// A worker can start while another one is running.
     pub(crate) long_pauses: bool,
     pub(crate) faults: u8,
     pub(crate) crashes: bool,
     pub(crate) lost_answers: bool,
 }
 
-/// How far a worker is. In a state, that's a word: a step's number comes after these.
+/// How far a worker is. A step's number comes after these.
 mod stage {
     pub(super) const WAITING: u32 = 0;
     pub(super) const SUCCEEDED: u32 = 1;
@@ -49,29 +57,32 @@ mod stage {
     pub(super) const FIRST_STEP: u32 = 5;
 }
 
-/// The words of a state. Each worker has three: its stage, its token, and the number of its values.
+/// The words of a state. Each worker has two: its stage with its grant, and its values.
 const CONTENT: usize = 0;
 const FAULTS: usize = 1;
-const NEXT_TOKEN: usize = 2;
+const GRANTS: usize = 2;
 const WORKERS: usize = 3;
+const GRANT_BITS: u32 = 8;
 
 /// A worker's words.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct WorkerState {
     stage: u32,
-    /// While it runs, and once it has succeeded at its first try.
-    token: u32,
-    values: u32,
+    /// Of its first try, from 0. Without a lock, no grants are counted.
+    grant: u32,
+    pub(crate) values: ValuesId,
 }
 
 impl WorkerState {
     pub(crate) fn of(state: &[u32], worker: usize) -> Self {
-        let words = &state[WORKERS + 3 * worker..];
-        Self { stage: words[0], token: words[1], values: words[2] }
+        let words = &state[WORKERS + 2 * worker..];
+        let grant = words[0] & ((1 << GRANT_BITS) - 1);
+        Self { stage: words[0] >> GRANT_BITS, grant, values: words[1] }
     }
 
     fn put(self, state: &mut [u32], worker: usize) {
-        state[WORKERS + 3 * worker..][..3].copy_from_slice(&[self.stage, self.token, self.values]);
+        state[WORKERS + 2 * worker] = self.stage << GRANT_BITS | self.grant;
+        state[WORKERS + 2 * worker + 1] = self.values;
     }
 
     /// The step that it runs next, if it's running.
@@ -79,8 +90,12 @@ impl WorkerState {
         self.stage.checked_sub(stage::FIRST_STEP).map(|step| step as usize)
     }
 
-    pub(crate) fn has_succeeded(self) -> bool {
+    fn has_succeeded(self) -> bool {
         [stage::SUCCEEDED, stage::SUCCEEDED_AGAIN].contains(&self.stage)
+    }
+
+    fn has_ended_first_try(self) -> bool {
+        self.stage != stage::WAITING && self.step().is_none()
     }
 }
 
@@ -88,197 +103,195 @@ pub(crate) fn content(state: &[u32]) -> Content {
     state[CONTENT]
 }
 
-pub(crate) fn next_token(state: &[u32]) -> u32 {
-    state[NEXT_TOKEN]
+pub(crate) fn next_grant(state: &[u32]) -> usize {
+    state[GRANTS] as usize
 }
 
-/// The workers of one script, and what's right for them.
+fn workers(state: &[u32]) -> impl Iterator<Item = (usize, WorkerState)> {
+    let count = (state.len() - WORKERS) / 2;
+    (0..count).map(|worker| (worker, WorkerState::of(state, worker)))
+}
+
+fn workers_at(state: &[u32], stage: u32) -> impl Iterator<Item = usize> {
+    workers(state).filter(move |(_, own)| own.stage == stage).map(|(worker, _)| worker)
+}
+
+/// The running workers, the newest holder first. The first example is then one in which that
+/// holder goes on undisturbed.
+fn running(state: &[u32]) -> impl Iterator<Item = usize> {
+    (0..=state[GRANTS]).rev().flat_map(move |grant| {
+        let found = workers(state).filter(move |(_, own)| own.grant == grant);
+        found.filter(|(_, own)| own.step().is_some()).map(|(worker, _)| worker)
+    })
+}
+
+/// Of the workers that have started, in the order of their grants.
+pub(crate) fn first_tries(state: &[u32]) -> Vec<FirstTry> {
+    let mut started: Vec<_> =
+        workers(state).filter(|(_, own)| own.stage != stage::WAITING).collect();
+    started.sort_by_key(|(_, own)| own.grant);
+    let tries = started.into_iter();
+    tries
+        .map(|(worker, own)| FirstTry { worker, has_succeeded: own.stage == stage::SUCCEEDED })
+        .collect()
+}
+
+/// The workers that have got to the end at any try.
+pub(crate) fn succeeded(state: &[u32]) -> Vec<usize> {
+    workers(state).filter(|(_, own)| own.has_succeeded()).map(|(worker, _)| worker).collect()
+}
+
+/// A way to a violation of the rule.
+pub(crate) struct Violation {
+    pub(crate) way: Vec<Action>,
+    pub(crate) rule: Rule,
+}
+
+/// The workers of one script.
 pub(crate) struct Workers<'w> {
-    pub(crate) contents: Contents<'w>,
-    pub(crate) plan: Plan<'w>,
-    pub(crate) workers: &'w [Worker],
-    pub(crate) serials: &'w [Serial],
-    queries: &'w ResultQueries<'w>,
+    pub(crate) runner: Runner<'w>,
+    pub(crate) judge: Judge,
     pub(crate) trouble: Trouble,
     /// Once there is one, nothing more happens.
     pub(crate) halt: Option<Halt>,
+    /// What the last action has violated.
+    pub(crate) violated: Option<Rule>,
     /// The most workers that have got to the end in one order.
     pub(crate) most_successes: usize,
-    values: Vec<Values>,
-    numbers: BTreeMap<Values, u32>,
-    results: BTreeMap<Content, Vec<Rows>>,
 }
 
 impl<'w> Workers<'w> {
-    pub(crate) fn new(
-        contents: Contents<'w>,
-        plan: Plan<'w>,
-        workers: &'w [Worker],
-        serials: &'w [Serial],
-        queries: &'w ResultQueries<'w>,
-    ) -> Self {
-        Self {
-            contents,
-            plan,
-            workers,
-            serials,
-            queries,
-            trouble: Trouble { long_pauses: false, faults: 0, crashes: false, lost_answers: false },
-            halt: None,
-            most_successes: 0,
-            values: Vec::new(),
-            numbers: BTreeMap::new(),
-            results: BTreeMap::new(),
-        }
+    pub(crate) fn new(runner: Runner<'w>, judge: Judge) -> Self {
+        let trouble = Trouble::default();
+        Self { runner, judge, trouble, halt: None, violated: None, most_successes: 0 }
     }
 
-    pub(crate) fn values(&self, worker: WorkerState) -> &Values {
-        &self.values[worker.values as usize]
-    }
-
-    fn states<'s>(
-        &self,
-        state: &'s [u32],
-    ) -> impl Iterator<Item = (usize, WorkerState)> + Clone + use<'s> {
-        (0..self.workers.len()).map(|worker| (worker, WorkerState::of(state, worker)))
-    }
-
-    /// A worker before this step, or one that has succeeded if there's none. It forgets the values that it no longer needs.
-    fn before_step(&mut self, step: usize, token: u32, mut values: Values) -> WorkerState {
-        if step == self.plan.steps.len() {
-            return WorkerState { stage: stage::SUCCEEDED, token, values: 0 };
+    /// The stage of a worker before this step, or of one that has succeeded if there's none.
+    fn stage_before(&self, step: usize) -> u32 {
+        if step == self.runner.plan.steps.len() {
+            return stage::SUCCEEDED;
         }
-        let needed = self.plan.values_from(step);
-        values.retain(|name, _| needed.contains(&**name));
-        let number = *self.numbers.entry(values).or_insert_with_key(|values| {
-            self.values.push(values.clone());
-            u32::try_from(self.values.len() - 1).unwrap_or(u32::MAX)
-        });
-        WorkerState {
-            stage: stage::FIRST_STEP + u32::try_from(step).unwrap_or(0),
-            token,
-            values: number,
-        }
+        stage::FIRST_STEP + u32::try_from(step).unwrap_or(0)
     }
 
     pub(crate) fn perform(&mut self, state: &mut [u32], action: Action) -> Result<(), Halt> {
-        let (Action::Acquire(worker)
-        | Action::Step(worker)
-        | Action::LoseAnswer(worker)
-        | Action::Crash(worker)
-        | Action::RunAgain(worker)) = action;
-        let own = WorkerState::of(state, worker);
-        let after = match own.step() {
-            Some(step) => {
-                let values = &self.values[own.values as usize];
-                let stepped = self.contents.step(&self.plan, step, state[CONTENT], values)?;
+        match action {
+            Action::Acquire(worker) => {
+                let grant = state[GRANTS];
+                let values = self.grant(state, worker)?;
+                WorkerState { stage: self.stage_before(0), grant, values }.put(state, worker);
+            }
+            Action::RunAgain(worker) => self.run_again(state, worker)?,
+            Action::Step(worker) | Action::LoseAnswer(worker) | Action::Crash(worker) => {
+                let own = WorkerState::of(state, worker);
+                let step = own.step().unwrap_or(0);
+                let stepped = self.runner.step(step, state[CONTENT], own.values)?;
                 state[CONTENT] = stepped.content;
                 state[FAULTS] += u32::from(self.is_fault(action));
-                match (action, &stepped.values) {
+                let after = match (action, stepped.values) {
                     (Action::LoseAnswer(_), _) => own,
                     (Action::Step(_), Some(values)) => {
-                        self.before_step(step + 1, own.token, values.clone())
+                        WorkerState { stage: self.stage_before(step + 1), values, ..own }
                     }
-                    _ => WorkerState { stage: stage::FAILED, ..WorkerState::default() },
-                }
+                    _ => WorkerState { stage: stage::FAILED, values: 0, ..own },
+                };
+                after.put(state, worker);
             }
-            None => {
-                let token = state[NEXT_TOKEN];
-                state[NEXT_TOKEN] += 1;
-                let values = with_token(&self.workers[worker], token);
-                if action == Action::RunAgain(worker) {
-                    self.run_again(state, values)?
-                } else {
-                    self.before_step(0, token, values)
-                }
-            }
-        };
-        after.put(state, worker);
-        let successes = self.states(state).filter(|(_, own)| own.has_succeeded()).count();
+        }
+        let successes = workers(state).filter(|(_, own)| own.has_succeeded()).count();
         self.most_successes = self.most_successes.max(successes);
         Ok(())
     }
 
-    fn run_again(&mut self, state: &mut [u32], values: Values) -> Result<WorkerState, Halt> {
-        let (content, has_succeeded) =
-            run_alone(&mut self.contents, &self.plan, state[CONTENT], values)?;
-        state[CONTENT] = content;
-        let stage = if has_succeeded { stage::SUCCEEDED_AGAIN } else { stage::FAILED_AGAIN };
-        Ok(WorkerState { stage, ..WorkerState::default() })
+    /// Returns the values that the worker starts with.
+    fn grant(&mut self, state: &mut [u32], worker: usize) -> Result<ValuesId, Halt> {
+        let values = self.runner.first_values(worker, next_grant(state))?;
+        state[GRANTS] += u32::from(self.runner.exercise.has_lock());
+        Ok(values)
     }
 
-    pub(crate) fn result(&mut self, content: Content) -> Result<&[Rows], Halt> {
-        if !self.results.contains_key(&content) {
-            let result =
-                self.queries.run(&mut self.contents, content).map_err(Halt::in_exercise)?;
-            self.results.insert(content, result);
+    /// It stops at a forbidden content, so that this is what gets judged.
+    fn run_again(&mut self, state: &mut [u32], worker: usize) -> Result<(), Halt> {
+        let values = self.grant(state, worker)?;
+        let contents = self.runner.run_alone(state[CONTENT], values)?;
+        for &content in &contents {
+            state[CONTENT] = content;
+            if self.judge.is_forbidden(&mut self.runner, content)? {
+                break;
+            }
         }
-        Ok(&self.results[&content])
+        let has_succeeded = contents.len() == self.runner.plan.steps.len();
+        let stage = if has_succeeded { stage::SUCCEEDED_AGAIN } else { stage::FAILED_AGAIN };
+        WorkerState { stage, ..WorkerState::default() }.put(state, worker);
+        Ok(())
     }
 
-    /// Whether those that succeeded at their first try stand in this order as their grants do.
-    pub(crate) fn keeps_grants(state: &[u32], serial: &Serial) -> bool {
-        let workers = serial.order.iter().map(|worker| WorkerState::of(state, *worker));
-        workers
-            .filter(|worker| worker.stage == stage::SUCCEEDED)
-            .is_sorted_by_key(|worker| worker.token)
+    /// The point of the rule that the state after this action violates.
+    fn judge(&mut self, state: &[u32], action: Action) -> Result<Option<Rule>, Halt> {
+        let Self { runner, judge, .. } = self;
+        let content = state[CONTENT];
+        if judge.is_forbidden(runner, content)? {
+            return Ok(Some(Rule::Never));
+        }
+        let have_all_ended = workers(state).all(|(_, own)| own.has_ended_first_try());
+        let is_retry = matches!(action, Action::RunAgain(_));
+        if !is_retry
+            && (have_all_ended || runner.exercise.is_judged_at_every_step)
+            && !judge.is_right_before_retries(runner, content, first_tries(state))?
+        {
+            return Ok(Some(Rule::FirstTries));
+        }
+        if have_all_ended
+            && workers_at(state, stage::FAILED).next().is_none()
+            && !judge.is_right_after_retries(
+                runner,
+                content,
+                &first_tries(state),
+                &succeeded(state),
+            )?
+        {
+            return Ok(Some(Rule::Retries));
+        }
+        Ok(None)
     }
 
-    /// The workers that have succeeded, and wouldn't in this order.
-    pub(crate) fn unexplained_successes(&self, state: &[u32], serial: &Serial) -> Vec<usize> {
-        let succeeded =
-            self.states(state).filter(|(_, own)| own.has_succeeded()).map(|(worker, _)| worker);
-        succeeded.filter(|worker| !serial.succeeded.contains(worker)).collect()
-    }
-
-    /// A way in which nobody is disturbed, and whose first tries don't end as the exercise's script does in that order. The
-    /// search alone would pass a script that lets only the first worker write: that looks as if it had come last.
-    pub(crate) fn wrong_in_turn(&mut self) -> Result<Option<(Vec<Action>, &'w Serial)>, Halt> {
-        for serial in self.serials {
+    /// A way in which nobody is disturbed, and whose last worker doesn't do what it does in the
+    /// exercise. The search alone would pass a script that lets only the first worker write: that
+    /// looks as if it had come last.
+    pub(crate) fn wrong_in_turn(&mut self) -> Result<Option<Violation>, Halt> {
+        for serial in 0..self.judge.serials.len() {
             let mut state = self.start();
             let mut way = Vec::new();
-            for &worker in &serial.order {
+            for (turn, worker) in self.judge.serials[serial].order.clone().into_iter().enumerate() {
+                let before = self.judge.result(&mut self.runner, state[CONTENT])?;
                 let mut next = Some(Action::Acquire(worker));
                 while let Some(action) = next {
                     self.perform(&mut state, action)?;
                     way.push(action);
                     next = WorkerState::of(&state, worker).step().map(|_| Action::Step(worker));
                 }
-            }
-            if !is_same(self.result(state[CONTENT])?, &serial.result) {
-                return Ok(Some((way, serial)));
+                let after = self.judge.result(&mut self.runner, state[CONTENT])?;
+                let right = &self.judge.serials[serial];
+                let should_succeed = right.succeeded.contains(&worker);
+                // A worker whose work was done already may be rejected.
+                let is_told_right = WorkerState::of(&state, worker).has_succeeded()
+                    == should_succeed
+                    || should_succeed && is_same(&before, &after);
+                if !is_told_right || !is_same(&after, &right.results[turn]) {
+                    return Ok(Some(Violation { way, rule: Rule::InTurn }));
+                }
             }
         }
         Ok(None)
     }
-
-    /// Judges the end of an order.
-    fn is_right(&mut self, state: &[u32]) -> Result<bool, Halt> {
-        let result = self.result(state[CONTENT])?.to_vec();
-        Ok(self.serials.iter().any(|serial| {
-            is_same(&serial.result, &result)
-                && Self::keeps_grants(state, serial)
-                && self.unexplained_successes(state, serial).is_empty()
-        }))
-    }
-
-    fn is_end(&self, state: &[u32]) -> bool {
-        self.states(state).all(|(_, own)| own.has_succeeded() || own.stage == stage::FAILED_AGAIN)
-    }
-}
-
-/// Whether two results have the same rows.
-pub(crate) fn is_same(one: &[Rows], other: &[Rows]) -> bool {
-    one.iter().map(|table| &table.rows).eq(other.iter().map(|table| &table.rows))
 }
 
 impl Model for Workers<'_> {
     type Action = Action;
 
     fn start(&self) -> Vec<u32> {
-        let mut state = vec![0; WORKERS + 3 * self.workers.len()];
+        let mut state = vec![0; WORKERS + 2 * self.runner.exercise.workers.len()];
         state[CONTENT] = START;
-        state[NEXT_TOKEN] = FIRST_TOKEN;
         state
     }
 
@@ -286,22 +299,15 @@ impl Model for Workers<'_> {
         if self.halt.is_some() {
             return;
         }
-        let at = |wanted| {
-            self.states(state).filter(move |(_, own)| own.stage == wanted).map(|(worker, _)| worker)
-        };
-        let mut running: Vec<_> =
-            self.states(state).filter(|(_, own)| own.step().is_some()).collect();
-        // The first example is then one in which the newest holder goes on undisturbed.
-        running.sort_by_key(|(_, own)| std::cmp::Reverse(own.token));
-        actions.extend(running.iter().map(|(worker, _)| Action::Step(*worker)));
-        if running.is_empty() || self.trouble.long_pauses {
-            actions.extend(at(stage::WAITING).map(Action::Acquire));
+        actions.extend(running(state).map(Action::Step));
+        if actions.is_empty() || self.trouble.long_pauses {
+            actions.extend(workers_at(state, stage::WAITING).map(Action::Acquire));
         }
         if actions.is_empty() {
-            actions.extend(at(stage::FAILED).map(Action::RunAgain));
+            actions.extend(workers_at(state, stage::FAILED).map(Action::RunAgain));
         }
         if state[FAULTS] < self.trouble.faults.into() {
-            for (worker, _) in running {
+            for worker in running(state) {
                 actions.extend(self.trouble.lost_answers.then_some(Action::LoseAnswer(worker)));
                 actions.extend(self.trouble.crashes.then_some(Action::Crash(worker)));
             }
@@ -309,11 +315,11 @@ impl Model for Workers<'_> {
     }
 
     fn next(&mut self, state: &mut [u32], action: Action) -> Option<Marks> {
-        let is_wrong = self
-            .perform(state, action)
-            .and_then(|()| Ok(self.is_end(state) && !self.is_right(state)?));
-        match is_wrong {
-            Ok(is_wrong) => Some(if is_wrong { WRONG } else { 0 }),
+        match self.perform(state, action).and_then(|()| self.judge(state, action)) {
+            Ok(violated) => {
+                self.violated = violated;
+                Some(if violated.is_some() { WRONG } else { 0 })
+            }
             Err(halt) => {
                 self.halt.get_or_insert(halt);
                 None
@@ -325,7 +331,7 @@ impl Model for Workers<'_> {
         matches!(action, Action::LoseAnswer(_) | Action::Crash(_))
     }
 
-    /// An end is judged by the action that reaches it, since that takes a query.
+    /// A state is judged by the action that reaches it, since that takes a query.
     fn marks(&self, _: &[u32], _: bool) -> Marks {
         0
     }

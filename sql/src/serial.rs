@@ -1,189 +1,177 @@
-//! What's right: the results of the exercise's own script, run by one worker after the other in every order.
+//! What's right: the results of the exercise's own script, run by one worker after the other in
+//! every order.
 
 use crate::{
-    contents::{Content, Contents, Halt, START, no_values, quoted},
-    database::{Access, Rows},
-    file::{Exercise, Worker},
-    mistake::Problem,
-    plan::Plan,
-    statement::Statement,
-    value::{TOKEN, Value, Values},
+    contents::{Content, Contents, Halt, START, quoted},
+    database::Rows,
+    runner::Runner,
+    statement::{Statement, sqlite_text},
+    value::{TOKEN, Value},
 };
-
-/// The token of the first grant.
-pub(crate) const FIRST_TOKEN: u32 = 41;
+use rustc_hash::FxHashMap;
+use std::rc::Rc;
 
 /// With tokens that are higher by this much, only the cells that hold a token change.
-const OTHER_TOKENS: u32 = 1_000;
+const OTHER_TOKENS: i64 = 1_000;
+
+/// What each of some queries returns.
+pub(crate) type Found = Rc<[Rows]>;
 
 /// One order of the workers, and what comes of it.
 pub(crate) struct Serial {
     pub(crate) order: Vec<usize>,
     /// The workers that get to the end.
     pub(crate) succeeded: Vec<usize>,
-    pub(crate) result: Vec<Rows>,
+    /// The result after each worker.
+    pub(crate) results: Vec<Found>,
 }
 
-/// The queries for what matters, each with its statement if the text has one.
-pub(crate) struct ResultQueries<'e>(Vec<(String, Option<&'e Statement>)>);
-
-impl ResultQueries<'_> {
-    pub(crate) fn run(&self, contents: &mut Contents, content: Content) -> Result<Vec<Rows>, Halt> {
-        self.0.iter().map(|(query, statement)| contents.query(content, query, *statement)).collect()
+impl Serial {
+    pub(crate) fn result(&self) -> &Found {
+        &self.results[self.results.len() - 1]
     }
 }
 
-/// What a worker knows when it has got the lock.
-pub(crate) fn with_token(worker: &Worker, token: u32) -> Values {
-    let mut values = worker.values.clone();
-    values.insert(TOKEN.to_owned(), Value::Integer(token.into()));
-    values
+/// Some queries, and what they've returned for each content.
+pub(crate) struct Queries {
+    /// Each with its statement, if the text has one.
+    texts: Vec<(String, Option<Statement>)>,
+    found: FxHashMap<Content, Found>,
 }
 
-/// Runs the whole script for one worker. Returns the content afterwards, and whether it has succeeded.
-pub(crate) fn run_alone(
-    contents: &mut Contents,
-    plan: &Plan,
-    mut content: Content,
-    mut values: Values,
-) -> Result<(Content, bool), Halt> {
-    for step in 0..plan.steps.len() {
-        let stepped = contents.step(plan, step, content, &values)?;
-        content = stepped.content;
-        let Some(after) = &stepped.values else { return Ok((content, false)) };
-        values.clone_from(after);
+impl Queries {
+    pub(crate) fn of(statements: &[Statement]) -> Self {
+        let texts =
+            statements.iter().map(|own| (sqlite_text(&own.tokens), Some(own.clone()))).collect();
+        Self { texts, found: FxHashMap::default() }
     }
-    Ok((content, true))
+
+    /// The same queries, for contents that are numbered anew.
+    pub(crate) fn reset(self) -> Self {
+        Self { found: FxHashMap::default(), ..self }
+    }
+
+    pub(crate) fn run(&mut self, contents: &mut Contents, content: Content) -> Result<Found, Halt> {
+        if let Some(known) = self.found.get(&content) {
+            return Ok(Rc::clone(known));
+        }
+        let found =
+            self.texts.iter().map(|(text, own)| contents.query(content, text, own.as_ref()));
+        let found: Found = found.collect::<Result<_, _>>().map_err(Halt::in_exercise)?;
+        contents.spend(found.iter().map(Rows::bytes).sum())?;
+        self.found.insert(content, Rc::clone(&found));
+        Ok(found)
+    }
+
+    /// All tables, less the columns that only ever get tokens.
+    pub(crate) fn of_all_tables(runner: &mut Runner) -> Result<Self, Halt> {
+        let mut ends = Vec::new();
+        for order in orders(runner.exercise.workers.len()) {
+            let own = run_in_order(runner, &order, 0)?;
+            let other = run_in_order(runner, &order, OTHER_TOKENS)?;
+            ends.extend(own.last().zip(other.last()).map(|(own, other)| [own.0, other.0]));
+        }
+        let tokens = runner.exercise.tokens.unwrap_or_default().map(|token| token + OTHER_TOKENS);
+        let mut texts = Vec::new();
+        for table in runner.contents.tables(START) {
+            let mut kept = Vec::new();
+            for column in &table.rows.columns {
+                if !only_gets_tokens(&runner.contents, [&table.name, column], &ends, &tokens) {
+                    kept.push(quoted(column));
+                }
+            }
+            if !kept.is_empty() {
+                let text = format!("SELECT {} FROM {}", kept.join(", "), quoted(&table.name));
+                texts.push((text, None));
+            }
+        }
+        Ok(Self { texts, found: FxHashMap::default() })
+    }
 }
 
-/// Every order of the exercise's workers, and the queries that their results come from.
-pub(crate) fn serials<'e>(
-    exercise: &'e Exercise,
-    contents: &mut Contents,
-) -> Result<(Vec<Serial>, ResultQueries<'e>), Halt> {
-    let plan = contents.plan(&exercise.script, &exercise.workers)?;
-    let orders = orders(exercise.workers.len());
-    let ends = |contents: &mut Contents, first_token| -> Result<Vec<_>, Halt> {
-        orders
-            .iter()
-            .map(|order| run_in_order(contents, &plan, &exercise.workers, order, first_token))
-            .collect()
-    };
-    let own = ends(contents, FIRST_TOKEN)?;
-    let queries = if exercise.result.is_empty() {
-        let other = ends(contents, FIRST_TOKEN + OTHER_TOKENS)?;
-        let pairs: Vec<_> =
-            own.iter().zip(&other).map(|((own, _), (other, _))| [*own, *other]).collect();
-        all_tables(contents, &pairs)?
-    } else {
-        given(&exercise.result, contents)?
-    };
+/// Every order of the exercise's workers. The runner has the exercise's own script.
+pub(crate) fn serials(runner: &mut Runner, result: &mut Queries) -> Result<Vec<Serial>, Halt> {
     let mut serials = Vec::new();
-    for (order, (content, succeeded)) in orders.iter().cloned().zip(own) {
-        serials.push(Serial { order, succeeded, result: queries.run(contents, content)? });
+    for order in orders(runner.exercise.workers.len()) {
+        let mut succeeded = Vec::new();
+        let mut results = Vec::new();
+        for (worker, (content, has_succeeded)) in order.iter().zip(run_in_order(runner, &order, 0)?)
+        {
+            results.push(result.run(&mut runner.contents, content)?);
+            if has_succeeded {
+                succeeded.push(*worker);
+            }
+        }
+        serials.push(Serial { order, succeeded, results });
     }
-    Ok((serials, queries))
+    Ok(serials)
 }
 
-fn orders(count: usize) -> Vec<Vec<usize>> {
+/// Every order of the numbers below `count`.
+pub(crate) fn orders(count: usize) -> Vec<Vec<usize>> {
     let mut orders = vec![Vec::new()];
     for _ in 0..count {
-        let longer = |order: &Vec<usize>| -> Vec<_> {
-            (0..count)
-                .filter(|next| !order.contains(next))
-                .map(|next| [&order[..], &[next]].concat())
-                .collect()
-        };
-        orders = orders.iter().flat_map(longer).collect();
+        let mut longer = Vec::new();
+        for order in &orders {
+            let unused = (0..count).filter(|next| !order.contains(next));
+            longer.extend(unused.map(|next| [&order[..], &[next]].concat()));
+        }
+        orders = longer;
     }
     orders
 }
 
-/// Returns the content at the end, and who has succeeded.
+/// For each worker: the content after it, and whether it has succeeded.
 fn run_in_order(
-    contents: &mut Contents,
-    plan: &Plan,
-    workers: &[Worker],
+    runner: &mut Runner,
     order: &[usize],
-    first_token: u32,
-) -> Result<(Content, Vec<usize>), Halt> {
+    token_offset: i64,
+) -> Result<Vec<(Content, bool)>, Halt> {
     let mut content = START;
-    let mut succeeded = Vec::new();
-    for (token, &worker) in (first_token..).zip(order) {
-        let (after, has_succeeded) =
-            run_alone(contents, plan, content, with_token(&workers[worker], token))?;
-        content = after;
-        succeeded.extend(has_succeeded.then_some(worker));
+    let mut turns = Vec::new();
+    for (grant, &worker) in order.iter().enumerate() {
+        let mut values = runner.exercise.workers[worker].values.clone();
+        if let Some(token) = runner.exercise.token(grant) {
+            values.insert(TOKEN.to_owned(), Value::Integer(token + token_offset));
+        }
+        let values = runner.keep_for(0, values)?;
+        let contents = runner.run_alone(content, values)?;
+        content = contents.last().copied().unwrap_or(content);
+        turns.push((content, contents.len() == runner.plan.steps.len()));
     }
-    Ok((content, succeeded))
+    Ok(turns)
 }
 
-fn given<'e>(
-    statements: &'e [Statement],
-    contents: &mut Contents,
-) -> Result<ResultQueries<'e>, Halt> {
-    for statement in statements {
-        no_values(statement)?;
-        if contents
-            .describe(statement)?
-            .accesses
-            .iter()
-            .any(|access| matches!(access, Access::Write(_)))
-        {
-            return Err(Problem::ResultIsNoQuery.at(statement.line()).into());
-        }
-    }
-    Ok(ResultQueries(
-        statements.iter().map(|statement| (statement.for_sqlite(), Some(statement))).collect(),
-    ))
-}
-
-/// Every table, less the columns that only ever get tokens. `ends` has the end of each order, with the usual tokens and with others.
-fn all_tables(
-    contents: &mut Contents,
-    ends: &[[Content; 2]],
-) -> Result<ResultQueries<'static>, Halt> {
-    let mut queries = Vec::new();
-    for table in contents.tables.clone().iter().filter(|table| !table.starts_with("sqlite_")) {
-        let table = quoted(table);
-        let mut kept = Vec::new();
-        for column in contents.query(START, &format!("SELECT * FROM {table}"), None)?.columns {
-            let column = quoted(&column);
-            if !only_gets_tokens(contents, &format!("SELECT {column} FROM {table}"), ends)? {
-                kept.push(column);
-            }
-        }
-        if !kept.is_empty() {
-            queries.push((format!("SELECT {} FROM {table}", kept.join(", ")), None));
-        }
-    }
-    Ok(ResultQueries(queries))
-}
-
+/// `ends` has the end of each order, with the usual tokens and with `other_tokens`.
 fn only_gets_tokens(
-    contents: &mut Contents,
-    query: &str,
+    contents: &Contents,
+    names: [&String; 2],
     ends: &[[Content; 2]],
-) -> Result<bool, Halt> {
-    let mut cells = |content| -> Result<Vec<Value>, Halt> {
-        Ok(contents.query(content, query, None)?.rows.concat())
-    };
-    let mut untouched = cells(START)?;
-    untouched.extend([Value::Null, Value::Integer(0)]);
-    let is_token = |cell: &Value, first: u32| {
-        let mut tokens = (first..).take(ends.len()).map(i64::from);
-        tokens
-            .any(|token| *cell == Value::Integer(token) || *cell == Value::Text(token.to_string()))
-    };
+    other_tokens: &[i64],
+) -> bool {
+    let mut explained = sorted_cells(contents, START, names);
+    explained.extend([Value::Null, Value::Integer(0)]);
+    for token in other_tokens {
+        explained.extend([Value::Integer(*token), Value::Text(token.to_string())]);
+    }
     let mut has_token = false;
     for &[own, other] in ends {
-        let (own, other) = (cells(own)?, cells(other)?);
-        let is_explained =
-            |cell: &Value| untouched.contains(cell) || is_token(cell, FIRST_TOKEN + OTHER_TOKENS);
-        if !other.iter().all(is_explained) {
-            return Ok(false);
+        let other = sorted_cells(contents, other, names);
+        if !other.iter().all(|cell| explained.contains(cell)) {
+            return false;
         }
-        has_token |= own != other;
+        has_token |= sorted_cells(contents, own, names) != other;
     }
-    Ok(has_token)
+    has_token
+}
+
+fn sorted_cells(
+    contents: &Contents,
+    content: Content,
+    [table, column]: [&String; 2],
+) -> Vec<Value> {
+    let Some(rows) = contents.table(content, &table.to_lowercase()) else { return Vec::new() };
+    let mut cells: Vec<_> = rows.cells(&column.to_lowercase()).cloned().collect();
+    cells.sort();
+    cells
 }

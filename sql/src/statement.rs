@@ -1,9 +1,8 @@
-//! One statement: its role, its text for SQLite, and what is refused before SQLite sees it. This isn't a parser: it knows
-//! single words only.
+//! One statement: its role, its text for SQLite, and what is refused before SQLite sees it.
 
 use crate::{
-    definition::Definition,
-    lex::{Kind, Token},
+    definition,
+    lex::{Kind, Token, find},
     mistake::{Mistake, Problem},
     value::Values,
 };
@@ -19,6 +18,8 @@ pub enum Role {
     Begin,
     /// It commits one.
     Commit,
+    /// We don't run it, so it's a mistake.
+    Other,
 }
 
 /// A statement without its semicolon.
@@ -26,12 +27,14 @@ pub enum Role {
 pub struct Statement {
     /// What it's for.
     pub role: Role,
+    /// Its worker goes on if it finds or changes no row.
+    pub allows_zero_rows: bool,
     /// There's at least one, and none is a comment.
     pub(crate) written: Vec<Token>,
     /// The same, but with tables defined in SQLite's words.
     pub(crate) tokens: Vec<Token>,
-    /// As in [`Definition`].
-    pub(crate) roundings: Vec<String>,
+    /// It has a mistake, so SQLite doesn't get it.
+    pub(crate) is_faulty: bool,
 }
 
 /// Statements that exist, and that we don't run.
@@ -63,8 +66,10 @@ const OTHER_STATEMENTS: [&str; 24] = [
 ];
 
 /// Words in a row that SQLite would refuse without saying why, or read as something else than a server does.
-const UNSUPPORTED: [&str; 20] = [
+const UNSUPPORTED: [&str; 21] = [
     "ON DUPLICATE KEY UPDATE",
+    "ON CONFLICT ON CONSTRAINT",
+    "INDEX CONCURRENTLY",
     "SKIP LOCKED",
     "FOR UPDATE NOWAIT",
     "FOR SHARE",
@@ -76,8 +81,7 @@ const UNSUPPORTED: [&str; 20] = [
     "AS IDENTITY",
     "INITIALLY DEFERRED",
     "ADD CONSTRAINT",
-    "ADD UNIQUE",
-    "ADD PRIMARY KEY",
+    "ADD FOREIGN KEY",
     "ALTER COLUMN",
     "MODIFY COLUMN",
     "CURRENT_TIMESTAMP",
@@ -110,36 +114,42 @@ pub(crate) const UNREPEATABLE: [&str; 19] = [
 ];
 
 impl Statement {
-    /// `written` isn't empty.
-    pub(crate) fn new(written: Vec<Token>) -> Result<Self, Mistake> {
-        let Definition { tokens, roundings } = Definition::of(&written);
-        let statement = Self { role: role(&written)?, written, tokens, roundings };
+    /// `written` isn't empty. Adds to `mistakes` what can be seen without SQLite.
+    pub(crate) fn new(written: Vec<Token>, mistakes: &mut Vec<Mistake>) -> Self {
+        let (role, refusal) = role(&written);
+        let is_faulty = written.iter().any(|token| token.kind == Kind::Invalid);
+        let tokens = definition::for_sqlite(&written);
+        let mut statement = Self { role, allows_zero_rows: false, written, tokens, is_faulty };
+        let own = refusal.map_or_else(|| statement.refused_words(), |refusal| vec![refusal]);
+        statement.is_faulty |= !own.is_empty();
+        mistakes.extend(own);
+        statement
+    }
+
+    fn refused_words(&self) -> Vec<Mistake> {
+        let mut mistakes = Vec::new();
         for words in UNSUPPORTED {
-            if let Some(place) = statement.find(words) {
-                return Err(Problem::unsupported(words).at(statement.tokens[place].line));
+            if let Some(place) = self.find(words) {
+                mistakes.push(Problem::unsupported(words).at(self.tokens[place].line));
             }
         }
-        for (place, token) in statement.tokens.iter().enumerate() {
+        for (place, token) in self.tokens.iter().enumerate() {
             let Some(name) = token.name() else { continue };
             if name.starts_with("sqlite_") || name.starts_with("pragma_") {
-                return Err(Problem::unsupported(&name).at(token.line));
+                mistakes.push(Problem::unsupported(&name).at(token.line));
             }
-            if UNREPEATABLE.contains(&&*name)
-                && statement.is_call(place)
-                && !statement.is_type(place)
-            {
-                return Err(
-                    Problem::unsupported(&format!("{}()", name.to_uppercase())).at(token.line)
-                );
+            if UNREPEATABLE.contains(&&*name) && self.is_call(place) && !self.is_type(place) {
+                let call = format!("{}()", name.to_uppercase());
+                mistakes.push(Problem::unsupported(&call).at(token.line));
             }
         }
-        Ok(statement)
+        mistakes
     }
 
     /// The line on which it starts, from 1.
     #[must_use]
     pub fn line(&self) -> u32 {
-        self.tokens[0].line
+        self.written[0].line
     }
 
     /// The line on which it ends.
@@ -155,13 +165,21 @@ impl Statement {
 
     /// Where it has these keywords in a row.
     pub(crate) fn find(&self, words: &str) -> Option<usize> {
-        let words: Vec<_> = words.split(' ').collect();
-        let mut windows = self.tokens.windows(words.len());
-        windows.position(|window| window.iter().zip(&words).all(|(token, word)| token.is(word)))
+        find(&self.tokens, words)
     }
 
     pub(crate) fn has(&self, words: &str) -> bool {
         self.find(words).is_some()
+    }
+
+    /// Whether it has this name, which is in small letters.
+    pub(crate) fn names(&self, name: &str) -> bool {
+        self.tokens.iter().any(|token| token.name().as_deref() == Some(name))
+    }
+
+    /// Whether it selects all columns of a table.
+    pub(crate) fn has_star(&self) -> bool {
+        ["SELECT *", ", *", ". *"].iter().any(|words| self.has(words))
     }
 
     /// Its first `WHERE`, and all that follows.
@@ -190,30 +208,14 @@ impl Statement {
         self.tokens.iter().filter(|token| token.kind == Kind::Value)
     }
 
-    /// As SQLite runs it, with a `?` for each value.
+    pub(crate) fn uses_value(&self, name: &str) -> bool {
+        self.values().any(|value| value.text == name)
+    }
+
+    /// As SQLite runs it, with a `?` for each value. Only an `ALTER` can become several statements.
     #[must_use]
-    pub fn for_sqlite(&self) -> String {
-        text(&self.tokens, |place, token| {
-            let is_beside = |other: Option<usize>, word| {
-                other.and_then(|other| self.tokens.get(other)).is_some_and(|other| other.is(word))
-            };
-            let (before, after) = (place.checked_sub(1), Some(place + 1));
-            Some(
-                match token.kind {
-                    Kind::Value => "? ",
-                    // SQLite does one thing at a time, so it has nothing to lock.
-                    _ if token.is("FOR") && is_beside(after, "UPDATE") => "",
-                    _ if token.is("UPDATE") && is_beside(before, "FOR") => "",
-                    _ if token.is("FROM") && is_beside(after, "DUAL") => "",
-                    _ if token.is("DUAL") && is_beside(before, "FROM") => "",
-                    _ if token.is("IGNORE") && is_beside(before, "INSERT") => "OR IGNORE",
-                    _ if token.is("GREATEST") && self.is_call(place) => "max",
-                    _ if token.is("LEAST") && self.is_call(place) => "min",
-                    _ => return None,
-                }
-                .to_owned(),
-            )
-        })
+    pub fn for_sqlite(&self) -> Vec<String> {
+        self.tokens.split(|token| token.is(";")).map(sqlite_text).collect()
     }
 
     /// As it's written, on one line, with these values filled in.
@@ -226,30 +228,28 @@ impl Statement {
             Some(if literal.starts_with('-') { format!("({literal})") } else { literal })
         })
     }
+}
 
-    /// A column that its `SET` assigns, and then uses in a later assignment.
-    pub(crate) fn reused_column(&self) -> Option<String> {
-        let list = &self.tokens[self.find("SET")? + 1..];
-        let mut assigned = Vec::new();
-        let mut target = None;
-        let mut is_value = false;
-        let mut depth = 0;
-        for token in list {
-            depth += i32::from(token.is("(")) - i32::from(token.is(")"));
-            if depth == 0 && token.is_any(&["WHERE", "FROM", "RETURNING"]) {
-                break;
-            } else if depth == 0 && token.is(",") {
-                assigned.extend(target.take());
-                is_value = false;
-            } else if !is_value {
-                is_value = token.is("=");
-                target = token.name().or(target);
-            } else if let Some(name) = token.name().filter(|name| assigned.contains(name)) {
-                return Some(name);
-            }
-        }
-        None
-    }
+/// One statement as SQLite runs it, with a `?` for each value.
+pub(crate) fn sqlite_text(tokens: &[Token]) -> String {
+    text(tokens, |place, token| {
+        let before = tokens[..place].last();
+        let follows = |word| before.is_some_and(|other| other.is(word));
+        let precedes = |word| tokens.get(place + 1).is_some_and(|other| other.is(word));
+        let replacement = match token.kind {
+            Kind::Value => "? ",
+            // SQLite does one thing at a time, so it has nothing to lock.
+            _ if token.is("FOR") && precedes("UPDATE") => "",
+            _ if token.is("UPDATE") && follows("FOR") => "",
+            _ if token.is("FROM") && precedes("DUAL") => "",
+            _ if token.is("DUAL") && follows("FROM") => "",
+            _ if token.is("IGNORE") && follows("INSERT") => "OR IGNORE",
+            _ if token.is("GREATEST") && precedes("(") => "max",
+            _ if token.is("LEAST") && precedes("(") => "min",
+            _ => return None,
+        };
+        Some(replacement.to_owned())
+    })
 }
 
 fn text(tokens: &[Token], replace: impl Fn(usize, &Token) -> Option<String>) -> String {
@@ -263,34 +263,40 @@ fn text(tokens: &[Token], replace: impl Fn(usize, &Token) -> Option<String>) -> 
     text
 }
 
-fn role(tokens: &[Token]) -> Result<Role, Mistake> {
+/// Its role, and why we refuse it, if we do.
+fn role(tokens: &[Token]) -> (Role, Option<Mistake>) {
     let first = &tokens[0];
-    let word =
-        |place: usize| tokens.get(place).map(|token| token.text.to_uppercase()).unwrap_or_default();
-    let unsupported = |words: &str| Err(Problem::unsupported(words).at(first.line));
-    let role = match (&*word(0), &*word(1)) {
-        _ if first.kind != Kind::Word => {
-            return Err(Problem::Syntax(first.text.clone()).at(first.line));
-        }
+    let verb = first.text.to_uppercase();
+    let object = tokens.get(1).map(|token| token.text.to_uppercase()).unwrap_or_default();
+    let role = match (&*verb, &*object) {
+        _ if first.kind == Kind::Invalid => return (Role::Other, None),
+        _ if first.kind != Kind::Word => Err(Problem::Syntax(first.text.clone())),
         ("SELECT" | "INSERT" | "UPDATE" | "DELETE" | "REPLACE" | "WITH" | "VALUES", _) => {
-            return Ok(Role::Rows);
+            Ok(Role::Rows)
         }
-        ("CREATE" | "DROP", "TABLE" | "INDEX" | "UNIQUE") | ("ALTER", "TABLE") => {
-            return Ok(Role::Schema);
+        ("CREATE" | "DROP", "TABLE" | "INDEX" | "UNIQUE") | ("ALTER", "TABLE") => Ok(Role::Schema),
+        ("CREATE" | "ALTER" | "DROP", _) => {
+            Err(Problem::unsupported(format!("{verb} {object}").trim_end()))
         }
-        (verb @ ("CREATE" | "ALTER" | "DROP"), what) => {
-            return unsupported(format!("{verb} {what}").trim_end());
-        }
-        ("BEGIN", _) | ("START", "TRANSACTION") => Role::Begin,
-        ("COMMIT" | "END", _) => Role::Commit,
-        (verb, _) if OTHER_STATEMENTS.contains(&verb) => return unsupported(verb),
-        _ => return Err(Problem::Syntax(first.text.clone()).at(first.line)),
+        ("BEGIN", _) | ("START", "TRANSACTION") => return (Role::Begin, extra_word(tokens)),
+        ("COMMIT" | "END", _) => return (Role::Commit, extra_word(tokens)),
+        _ if OTHER_STATEMENTS.contains(&&*verb) => Err(Problem::unsupported(&verb)),
+        _ => Err(Problem::Syntax(first.text.clone())),
     };
-    match tokens[1..].iter().find(|token| !token.is_any(&["TRANSACTION", "WORK"])) {
-        None => Ok(role),
-        Some(more) if more.line == first.line => {
-            unsupported(&format!("{} … {}", word(0), more.text.to_uppercase()))
-        }
-        Some(more) => Err(Problem::Syntax(more.text.clone()).at(more.line)),
+    match role {
+        Ok(role) => (role, None),
+        Err(problem) => (Role::Other, Some(problem.at(first.line))),
     }
+}
+
+/// The mistake of a `BEGIN` or a `COMMIT` that goes on.
+fn extra_word(tokens: &[Token]) -> Option<Mistake> {
+    let first = &tokens[0];
+    let extra = tokens[1..].iter().find(|token| !token.is_any(&["TRANSACTION", "WORK"]))?;
+    let problem = if extra.line == first.line {
+        Problem::unsupported(&format!("{} … {}", first.text, extra.text).to_uppercase())
+    } else {
+        Problem::Syntax(extra.text.clone())
+    };
+    Some(problem.at(extra.line))
 }

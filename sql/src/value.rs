@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fmt};
 
 /// A value as SQLite has it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {
     /// `NULL`
     Null,
@@ -37,5 +37,17 @@ impl fmt::Display for Value {
                 formatter.write_str("'")
             }
         }
+    }
+}
+
+impl Value {
+    /// About how much memory it takes.
+    pub(crate) fn bytes(&self) -> usize {
+        let own = match self {
+            Self::Text(text) => text.len(),
+            Self::Blob(bytes) => bytes.len(),
+            Self::Null | Self::Integer(_) | Self::Real(_) => 0,
+        };
+        size_of::<Self>() + own
     }
 }

@@ -12,7 +12,7 @@ import type { Question } from "./sql-worker";
 export interface ChallengeProps {
   lang: Lang;
   home: string | undefined;
-  challenge: Pick<Question, "exercise" | "faults"> & { id: string };
+  challenge: Pick<Question, "exercise" | "furtherData" | "atEveryStep" | "faults"> & { id: string };
 }
 
 const WORDS = {
@@ -51,9 +51,10 @@ export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, prop
   };
 }
 
-function offerChecks(root: HTMLElement, client: Client, { lang, challenge: { exercise, faults } }: ChallengeProps): void {
+function offerChecks(root: HTMLElement, client: Client, { lang, challenge }: ChallengeProps): void {
+  const { exercise, furtherData = [], atEveryStep = false, faults } = challenge;
   root.addEventListener("fencelab-challenge-check", ({ detail: { script, hear } }) => {
-    client.ask({ exercise, answer: script, faults, shortPauses: false, lang }, (reply) => hear(verdictOf(reply, lang)));
+    client.ask({ exercise, furtherData, atEveryStep, answer: script, faults, shortPauses: false, lang }, (reply) => hear(verdictOf(reply, lang)));
   });
   // "Stop" and "Restart" are news, too.
   root.addEventListener("fencelab-challenge-news", () => client.stop());

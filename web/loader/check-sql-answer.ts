@@ -5,30 +5,22 @@ import type { Lang } from "./notes";
 import type { Example, Table } from "./sql-worker";
 
 const WORDS = {
-  zh: {
-    order: "出错的顺序",
-    headers: ["谁", "行", "发生了什么"],
-    result: "结果",
-    right: (order: string[]): string => `锁一直有效时（先${order.join("，再")}）`,
-  },
-  en: {
-    order: "The order that goes wrong",
-    headers: ["Who", "Line", "What happens"],
-    result: "Result",
-    right: (order: string[]): string => `If the lock had held (${order.join(", then ")})`,
-  },
+  zh: { order: "出错的顺序", headers: ["谁", "行", "发生了什么"] },
+  en: { order: "The order that goes wrong", headers: ["Who", "Line", "What happens"] },
 };
 
-export function showExample({ events, result, right, rightOrder, note }: Example, lang: Lang): HTMLElement[] {
+export function showExample({ events, result, right, titles, note }: Example, lang: Lang): HTMLElement[] {
   const words = WORDS[lang];
   const rows = events.map(({ worker, kind, says, line }) => {
     const row = make("tr", "", make("td", "", worker), make("td", "", line === undefined ? "" : String(line + 1)), make("td", "", says));
     row.dataset["kind"] = kind;
     return row;
   });
-  const order = make("table", "sql-order", make("caption", "", words.order), header(words.headers), make("tbody", "", ...rows));
-  const results = make("div", "sql-results", side(words.result, result), side(words.right(rightOrder), right));
-  return note === null ? [order, results] : [order, results, make("p", "sql-rules", ...marked(note))];
+  const parts: HTMLElement[] = [];
+  if (rows.length > 0) parts.push(make("table", "sql-order", make("caption", "", words.order), header(words.headers), make("tbody", "", ...rows)));
+  if (titles) parts.push(make("div", "sql-results", side(titles[0], result), side(titles[1], right)));
+  if (note !== null) parts.push(make("p", "sql-rules", ...marked(note)));
+  return parts;
 }
 
 function header(names: string[]): HTMLElement {

@@ -3,7 +3,7 @@
 import { showExample } from "./check-sql-answer";
 import { Client } from "./check-sql-client";
 import { type Draft, fromHash, isLink, keep, kept, toHash } from "./check-sql-draft";
-import { verdictOf } from "./check-sql-verdict";
+import { type Remark, verdictOf } from "./check-sql-verdict";
 import { copy } from "./copy-link";
 import { type Content, make, marked } from "./explore-dom";
 import type { Lang, Tools } from "./notes";
@@ -38,6 +38,12 @@ const WORDS = {
 
 export function open(root: HTMLElement, tools: Tools): void {
   new CheckSql(root, tools).start();
+}
+
+function headline(answer: string, sentence: string): HTMLElement {
+  const paragraph = make("p", "fl-tried", ...marked(sentence));
+  paragraph.dataset["answer"] = answer;
+  return paragraph;
 }
 
 class CheckSql {
@@ -146,22 +152,28 @@ class CheckSql {
   }
 
   #hear(reply: Reply): void {
-    const { answer, says, help, rules, line, example } = verdictOf(reply, this.#lang);
-    const details: Content = [];
-    if (help) details.push(make("p", "", ...marked(help)));
-    if (line !== null) details.push(this.#wayTo(line));
+    const verdict = verdictOf(reply, this.#lang);
+    const { answer, says, later, rules, example } = verdict;
+    const details = this.#wayOut(verdict);
+    for (const mistake of later) details.push(headline(answer, mistake.says), ...this.#wayOut(mistake));
     if (example) details.push(...showExample(example, this.#lang));
     if (rules) details.push(make("p", "sql-rules", rules));
     this.#tell(answer, says, ...details);
   }
 
+  #wayOut({ help, line }: Remark): Content {
+    const parts: Content = [];
+    if (help) parts.push(make("p", "", ...marked(help)));
+    if (line !== null) parts.push(this.#wayTo(line));
+    return parts;
+  }
+
   #tell(answer: string, sentence: string, ...details: Content): void {
-    const headline = make("p", "fl-tried", ...marked(sentence));
-    headline.dataset["answer"] = answer;
-    this.#verdict.replaceChildren(headline);
+    const said = headline(answer, sentence);
+    this.#verdict.replaceChildren(said);
     this.#details.replaceChildren(...details);
     delete this.#details.dataset["outdated"];
-    headline.scrollIntoView({ block: "nearest" });
+    said.scrollIntoView({ block: "nearest" });
   }
 
   // A button that selects this line, which counts from 0.

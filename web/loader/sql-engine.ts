@@ -9,11 +9,11 @@ import { Sqlite, startSqlite } from "./sqlite";
 export async function startEngine(): Promise<(question: Question) => Checked> {
   const [library] = await Promise.all([startSqlite(), start({ module_or_path: fetch(new URL(address, import.meta.url)) })]);
   const allowed = limits();
-  return ({ exercise, answer, faults, shortPauses, lang }) => {
+  return (question) => {
     const sqlite = new Sqlite(library, allowed);
     try {
-      const checked = JSON.parse(check(sqlite, exercise, answer, faults, shortPauses, lang)) as Checked;
-      return answer === undefined ? checked : { ...checked, runnable: runnable(answer) };
+      const checked = JSON.parse(check(sqlite, JSON.stringify(question))) as Checked;
+      return question.answer === undefined ? checked : { ...checked, runnable: runnable(question.answer) };
     } finally {
       sqlite.close();
     }

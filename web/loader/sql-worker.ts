@@ -4,6 +4,9 @@ import type { Lang } from "./notes";
 
 export interface Question {
   exercise: string;
+  // A challenge's, as in docs/challenges.md.
+  furtherData?: string[];
+  atEveryStep?: boolean;
   // Without one, the exercise's own script is checked.
   answer?: string;
   // One fault of these kinds may happen.
@@ -22,7 +25,8 @@ export interface Example {
   events: { worker: string; kind: string; says: string; line?: number }[];
   result: Table[];
   right: Table[];
-  rightOrder: string[];
+  // Of those two. Without titles, they aren't worth showing.
+  titles: [string, string] | null;
   note: string | null;
 }
 export interface Report {
@@ -42,7 +46,7 @@ export interface Mistake {
   // The line is one of the exercise, not of the answer.
   inExercise: boolean;
 }
-export type Checked = Report | { diagnostics: [Mistake] };
+export type Checked = Report | { diagnostics: [Mistake, ...Mistake[]] };
 export type Reply = Checked | { error: string };
 
 export const start = (): Worker => new Worker(import.meta.url, { type: "module" });

@@ -66,8 +66,8 @@ impl Exercise {
 
     fn of_level(level: LevelExercise, explorer: Explorer, lang: Lang) -> Result<Self, String> {
         Ok(match level {
-            LevelExercise::Sql(text, settings) => {
-                Self::Sql(SqlAssignment::new(text, settings, lang)?)
+            LevelExercise::Sql(text, exercise, settings) => {
+                Self::Sql(SqlAssignment::new(text, exercise, settings, lang)?)
             }
             LevelExercise::Review(level, result) => {
                 Self::File(Box::new(Assignment::of_level(level, result, explorer, lang)?))
@@ -91,7 +91,8 @@ impl Exercise {
                 zh: "--keep不能用于SQL脚本：建表语句、worker和结果总是用题目的",
                 en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's"));
         }
-        Ok(Self::Sql(SqlAssignment::new(text, assumptions.for_sql(lang)?, lang)?))
+        let exercise = Box::new(fencelab_sql::Exercise::read(&text));
+        Ok(Self::Sql(SqlAssignment::new(text, exercise, assumptions.for_sql(lang)?, lang)?))
     }
 
     /// The text that students start with.

@@ -3,19 +3,23 @@
 use super::result::Grade;
 use crate::sql::{check, on_one_line};
 use fencelab::{explore::Answer, say, wording::Lang};
-use fencelab_sql::{DoubtKind, Exercise, Script, Settings, wording};
+use fencelab_sql::{DoubtKind, Exercise, Report, Script, Settings, wording};
 
 /// A script that students change until it's safe.
 pub struct SqlAssignment {
     pub text: String,
-    exercise: Exercise,
+    exercise: Box<Exercise>,
     settings: Settings,
 }
 
 impl SqlAssignment {
-    /// Reads the instructor's text, or says why it's no exercise.
-    pub fn new(text: String, settings: Settings, lang: Lang) -> Result<Self, String> {
-        let exercise = Exercise::parse(&text).map_err(|mistake| on_one_line(&mistake, lang))?;
+    /// Takes the instructor's text and what was read of it, or says why it's no exercise.
+    pub fn new(
+        text: String,
+        exercise: Box<Exercise>,
+        settings: Settings,
+        lang: Lang,
+    ) -> Result<Self, String> {
         let own =
             check(&exercise, None, settings).map_err(|mistake| on_one_line(&mistake, lang))?;
         if own.limit.is_some()
@@ -28,11 +32,9 @@ impl SqlAssignment {
 
     /// What SQLite can't run may be right on another server, so it doesn't fail.
     pub fn grade(&self, text: &str, lang: Lang) -> Grade {
-        let checked = Script::parse(text)
-            .and_then(|answer| check(&self.exercise, Some(&answer), self.settings));
-        match checked {
+        match check(&self.exercise, Some(&Script::read(text)), self.settings) {
             Ok(report) => {
-                let why = wording::answer(&report, lang);
+                let why = wording::answer(&report, lang) + &further_requests(&report, lang);
                 match report.answer {
                     Answer::Safe => Grade::Pass(why),
                     Answer::Broken => Grade::Fail(why),
@@ -53,4 +55,16 @@ impl SqlAssignment {
             }
         }
     }
+}
+
+/// A table of grades has no replay, so its sentence names requests that students haven't seen.
+fn further_requests(report: &Report, lang: Lang) -> String {
+    let Some(example) = report.example.as_ref().filter(|example| example.further_data.is_some())
+    else {
+        return String::new();
+    };
+    let workers = example.workers.iter();
+    let requests = workers.map(|worker| format!("{} ({})", worker.name, wording::request(worker)));
+    let requests = requests.collect::<Vec<_>>().join(", ");
+    say!(lang, zh: "这组请求是{requests}。", en: " The requests were {requests}.")
 }

@@ -21,8 +21,8 @@ pub fn events(example: &Example, lang: Lang) -> String {
 }
 
 /// The result beside the right one. Rows that the other side lacks are marked.
-pub fn results(example: &Example, lang: Lang) -> String {
-    let mut rows = vec![wording::result_titles(example, lang).to_vec()];
+pub fn results(example: &Example, titles: [String; 2]) -> String {
+    let mut rows = vec![titles.to_vec()];
     for (result, right) in example.result.iter().zip(&example.right) {
         if rows.len() > 1 {
             rows.push(vec![String::new(); 2]);

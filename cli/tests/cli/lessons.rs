@@ -91,6 +91,18 @@ fn a_mistake_is_told_with_its_file_and_line() {
 }
 
 #[test]
+fn a_challenge_with_an_unproved_fix_is_still_built() {
+    let folder = lessons("unproved-fix");
+    fs::create_dir(folder.join("levels")).expect("made");
+    let file = folder.join("levels/01-mine.toml");
+    fs::write(&file, include_str!("../../../lessons/levels/13-sql-price.toml")).expect("written");
+    replace(&file, "fence < :token", "fence < CAST(:token AS bigint)");
+    let (code, out, _) = fencelab(&["check", path(&folder), "--lang", "en"], "");
+    assert_eq!(code, Some(0), "{out}");
+    assert!(out.contains("(fixes): warning: the fix") && out.contains("Not proved safe"), "{out}");
+}
+
+#[test]
 fn a_rule_of_style_is_only_a_warning() {
     for (place, (file, piece, by, told)) in [
         (

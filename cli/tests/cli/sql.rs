@@ -25,6 +25,7 @@ fn every_case_gives_its_labelled_result() {
         let (status, result) = match path.rsplit('.').nth(1) {
             Some("safe") => (0, ",pass,"),
             Some("broken") => (1, ",fail,"),
+            Some("mistake") => (2, ",stopped,"),
             _ => (4, ",stopped,"),
         };
         if let Some(exercise) = header("-- fixes: ") {
@@ -42,7 +43,51 @@ fn every_case_gives_its_labelled_result() {
         }
         count += 1;
     }
-    assert!(count >= 21);
+    assert!(count >= 29);
+}
+
+/// The path of each file in a folder beside the scripts' own, and the parts of its name.
+fn labelled(folder: &str) -> Vec<(String, Vec<String>)> {
+    let files = fs::read_dir(format!("{CASES}/../{folder}")).expect("there are cases");
+    let mut all = Vec::new();
+    for file in files.map(|file| file.expect("it's listed")) {
+        let parts = file.file_name().to_string_lossy().split('.').map(str::to_owned).collect();
+        all.push((file.path().display().to_string(), parts));
+    }
+    assert!(all.len() >= 14);
+    all
+}
+
+#[test]
+fn without_a_server_no_verdict_contradicts_one() {
+    for (path, name) in labelled("servers") {
+        let contradiction = if name[2] == "broken" { 0 } else { 1 };
+        assert_ne!(fencelab(&["explore", &path], "").0, Some(contradiction), "{path}");
+    }
+}
+
+#[test]
+fn every_answer_to_a_challenge_gets_its_labelled_result() {
+    for (path, name) in labelled("challenges") {
+        let (_, out, err) = fencelab(&["grade", &name[0], &path], "");
+        assert!(out.contains(&format!(",{},", name[2])), "{out}{err}");
+    }
+}
+
+#[test]
+fn a_grade_names_the_requests_of_further_data() {
+    let answer = format!("{CASES}/../challenges/sql-price.id7.fail.sql");
+    let (_, out, _) = fencelab(&["grade", "sql-price", &answer], "");
+    assert!(out.contains("with other data") && out.contains("A (:id = 3, :price = 40)"), "{out}");
+}
+
+#[test]
+fn every_mistake_is_printed() {
+    let text = text("price.broken").replace(":id", "?").replace("SELECT id", "SELECT di");
+    assert_eq!(fencelab(&["explore", "-"], &text).1.matches("error[sql-").count(), 2);
+    let (_, json, _) = fencelab(&["explore", "-", "--json"], &text);
+    assert_eq!(json.matches("\"code\"").count(), 2);
+    assert!(fencelab(&["check", "-"], &text).1.contains("; line 9: there's no column `di`"));
 }
 
 #[test]
@@ -222,6 +267,7 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
     let unfenced = "SET price = :price\nWHERE id = :id;";
     for (old, new, told) in [
         ("AND fence < :token", "", ["isn't safe. It can go wrong", "这个改法不安全"]),
+        ("fence < :token", "fence < CAST(:token AS bigint)", ["Not proved safe", "CAST"]),
         ("AND fence < :token", "AND fense < :token", ["no column `fense`", "没有`fense`这一列"]),
         (
             unfenced,
@@ -235,6 +281,16 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
             ["(faults): a challenge's faults", "faults只能是"],
         ),
         ("-- worker B", "-- worker B, D, E", ["two to four workers", "需要2到4个worker"]),
+        (
+            "(3, 60, 4999999990)",
+            "(3, 60)",
+            ["(further_data): with further data 1", "用第1组数据时"],
+        ),
+        (
+            "id = :id AND fence < :token",
+            "id = 7 AND fence < :token",
+            ["with other data", "换一组数据"],
+        ),
     ] {
         for (lang, told) in ["en", "zh"].into_iter().zip(told) {
             let (status, out) = check(&challenge.replacen(old, new, 1), lang);

@@ -1,6 +1,6 @@
 //! A stranger's SQL reaches no file, and is stopped at a limit that has a name.
 
-use crate::{PRICE, WITHDRAW, checked, graded, says};
+use crate::{PRICE, WITHDRAW, checked, explored, graded, says};
 use fencelab::explore::Answer;
 use fencelab_sql::{Database, Limit, Settings, Sqlite};
 use std::path::Path;
@@ -63,6 +63,38 @@ fn the_search_has_a_limit() {
     let report = checked(WITHDRAW, None, Settings { states_max: 10, ..Settings::default() })
         .expect("it's readable");
     assert_eq!((report.answer, report.limit), (Answer::Stopped, Some((Limit::States, None))));
+}
+
+#[test]
+fn so_have_the_runs_of_statements_and_all_memory_together() {
+    let large =
+        "CREATE TABLE large AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)
+                 SELECT zeroblob(2000) FROM n LIMIT 100;";
+    let many_values: String = (0..1_000).map(|number| format!(", :text AS c{number}")).collect();
+    for (script, limit, words) in [
+        (
+            large.to_owned() + &"UPDATE t SET n = n + :token WHERE id = 1;".repeat(19),
+            Limit::Statements,
+            "limit on statements was reached (12500 runs",
+        ),
+        (
+            format!("UPDATE t SET n = n + :token WHERE id = 1; SELECT n{many_values} FROM t;")
+                .repeat(2),
+            Limit::TotalMemory,
+            "limit on total memory was reached (64 MB",
+        ),
+    ] {
+        let text = "x".repeat(3_000);
+        let report = explored(&format!(
+            "CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, 0);
+             -- worker A, B, C, D: text = '{text}'
+             {script}
+             -- result
+             SELECT 1"
+        ));
+        assert_eq!(report.limit, Some((limit, None)));
+        assert!(says(&report).contains(words), "{}", says(&report));
+    }
 }
 
 #[test]

@@ -1,10 +1,13 @@
 //! The checker's tests. The labelled cases run through the command (`cli/tests`) and on real servers (`real/tests`).
 
-mod doubts;
+mod advice;
+mod causes;
 mod limits;
+mod list;
 mod mistakes;
 mod random;
 mod rows;
+mod rule;
 mod typed;
 mod verdicts;
 
@@ -17,8 +20,12 @@ const PRICE: &str = include_str!("../../../tests/cases/sql/price.broken.sql");
 const WITHDRAW: &str = include_str!("../../../tests/cases/sql/withdraw.broken.sql");
 
 fn checked(exercise: &str, answer: Option<&str>, settings: Settings) -> Result<Report, Mistake> {
-    let answer = answer.map(Script::parse).transpose()?;
-    check(&mut Sqlite::new()?, &Exercise::parse(exercise)?, answer.as_ref(), settings)
+    check(
+        &mut Sqlite::new()?,
+        &Exercise::read(exercise),
+        answer.map(Script::read).as_ref(),
+        settings,
+    )
 }
 
 /// The report about a whole file.

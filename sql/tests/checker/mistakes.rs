@@ -32,9 +32,13 @@ fn in_an_answer() {
         ("price = CURRENT_TIMESTAMP", "`CURRENT_TIMESTAMP`", "no clock"),
         ("price = random()", "`RANDOM()`", "no chance"),
         ("price = nextval('s')", "`NEXTVAL()`", "give each worker a value"),
-        ("price = :price::int", "`::`", "CAST"),
+        ("price = :price::int", "`::`", "leave the cast out"),
         ("price = 1 WHER id = 1", "near `WHER`", "spelling"),
         ("price = 1 LIMIT 1", "near `LIMIT`", "select the id first"),
+        ("product.price = 1", "near `.`", "without its table"),
+        ("price = 1; INSERT INTO product VALUE (1, 1)", "near `VALUE`", "`VALUES`"),
+        ("price = 1; ALTER TABLE product MODIFY price int unsigned", "`MODIFY`", "ADD CHECK"),
+        ("price = 1; CREATE INDEX CONCURRENTLY i ON product (id)", "CONCURRENTLY", "leave out"),
         ("price = 'open", "never closed", "twice"),
         (
             "price = 1; INSERT INTO product VALUES (1, 1) ON DUPLICATE KEY UPDATE price = 1",
@@ -49,9 +53,16 @@ fn in_an_answer() {
         ("price = 1; SELECT 1 FROM product FOR UPDATE SKIP LOCKED", "`SKIP LOCKED`", "plain"),
         ("price = 1; ALTER TABLE product ADD fence int NOT NULL", "NOT NULL", "DEFAULT 0"),
         (
-            "price = 1; ALTER TABLE product ADD UNIQUE (price)",
-            "`ADD UNIQUE`",
-            "CREATE UNIQUE INDEX",
+            "price = 1; ALTER TABLE product ADD CONSTRAINT f FOREIGN KEY (id) REFERENCES product",
+            "`ADD CONSTRAINT`",
+            "into CREATE TABLE",
+        ),
+        ("price = 1; ALTER TABLE product ADD CHECK (price < 200)", "constraint", "each constraint"),
+        ("price = 1; SELECT * FROM product; SELECT :price", "column `price`", "AS old_price"),
+        (
+            "price = 1; SELECT price FROM product WHERE price <> :price; SELECT :price",
+            "column `price`",
+            "AS old_price",
         ),
         ("price = 1; SELECT 5 AS token; SELECT :token", "lock's token", "another name"),
         (
@@ -85,6 +96,9 @@ fn in_a_file() {
             "list the workers first",
         ),
         ("SELECT id, price", "DELETE", 9, "only queries", "above"),
+        ("-- result\nSELECT id, price", "-- never\nDELETE", 9, "`-- never`", "above"),
+        ("\n\n-- result", "\n-- 0 rows is fine\n-- result", 7, "which statement", "same line"),
+        (":id;", ":token; -- no lock", 6, "no `:token`", "remove `-- no lock`"),
         ("(8, 500)", "(7, 500)", 2, "UNIQUE", "compare"),
         ("(8, 500)", "(:id, 500)", 2, "`:id`", "write it out"),
         ("price int)", "price int AUTO_INCREMENT)", 1, "`AUTO_INCREMENT`", "INTEGER PRIMARY KEY"),
@@ -107,4 +121,49 @@ fn an_answer_that_takes_the_result_away() {
         .expect_err("it has no result");
     assert!(mistake.is_in_exercise);
     assert_eq!(mistake.line, 9);
+}
+
+fn lines_and_codes(text: &str) -> Vec<(u32, &'static str)> {
+    let mistake = checked(text, None, Settings::default()).expect_err(text);
+    mistake.all().map(|one| (one.line, one.code())).collect()
+}
+
+#[test]
+fn all_mistakes_are_told_at_once() {
+    let script = "UPDATE product SET price = ? WHERE id = $1;
+        UPDATE product SET prize = 1;
+        SELECT NOW() FROM product
+            FOR UPDATE SKIP LOCKED;
+        DELETE FROM produkt;
+        BEGIN;";
+    assert_eq!(
+        lines_and_codes(
+            &PRICE.replace("UPDATE product SET price = :price WHERE id = :id;", script)
+        ),
+        [
+            (6, "sql-value"),
+            (6, "sql-value"),
+            (7, "sql-name"),
+            (8, "sql-unsupported"),
+            (9, "sql-unsupported"),
+            (10, "sql-name"),
+            (11, "sql-syntax"),
+        ]
+    );
+}
+
+#[test]
+fn what_follows_from_a_mistake_is_none() {
+    for (old, new) in [
+        ("price int)", "price int,)"),
+        (
+            "UPDATE product SET price = :price",
+            "SELECT prize AS p FROM product; UPDATE product SET price = :p",
+        ),
+        ("price = 95", "price 95"),
+        ("-- worker", "-- werker"),
+        ("UPDATE", "BEGIN; ROLLBACK; UPDATE"),
+    ] {
+        assert_eq!(lines_and_codes(&PRICE.replace(old, new)).len(), 1, "{new}");
+    }
 }

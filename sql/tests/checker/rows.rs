@@ -1,4 +1,4 @@
-//! What a challenge shows: the rows during an example, clues, and the parts of a text.
+//! What a challenge shows: the rows during an example, and the parts of a text.
 
 use crate::{COUPON, PRICE, WITHDRAW, explored, graded, says};
 use fencelab::wording::Lang;
@@ -52,21 +52,6 @@ fn a_script_is_cut_out_as_it_is_written() {
         ["CREATE TABLE t (a int);", "-- why\nUPDATE t\n  SET a = 1;"]
     );
     assert_eq!(setup_and_script(&file("UPDATE t SET a = 1; -- result\nSELECT a FROM t")), None);
-}
-
-#[test]
-fn the_usual_slips_with_a_fence_are_named() {
-    let said = |column: &str, script: &str| {
-        says(&graded(PRICE, &format!("ALTER TABLE product ADD fence {column};\n{script}")))
-    };
-    let unstored = "UPDATE product SET price = :price WHERE id = :id AND fence < :token;";
-    let fenced = unstored.replace(":price", ":price, fence = :token");
-    assert!(said("int DEFAULT 0", unstored).ends_with("no row ever stores one."));
-    assert!(said("int", &fenced).contains("`fence` is NULL in some row"));
-    assert!(said("int DEFAULT 0", &fenced.replace('<', "<>")).ends_with("still gets through."));
-    assert!(said("int DEFAULT 0", &fenced.replace('<', ">")).ends_with("its work isn't done."));
-    let stored_later = format!("{unstored}\nUPDATE product SET fence = :token WHERE id = :id");
-    assert!(said("int DEFAULT 0", &stored_later).ends_with("line 2 still gets through."));
 }
 
 #[test]

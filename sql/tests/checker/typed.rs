@@ -1,7 +1,7 @@
 //! SQL as it's typed for other databases, drivers and keyboards reads like the clean text.
 
 use crate::{COUPON, PRICE, WITHDRAW, assert_safe, explored, graded};
-use fencelab_sql::{Exercise, Value};
+use fencelab_sql::{Exercise, Report, Value};
 
 #[test]
 fn spellings_of_the_fence() {
@@ -33,7 +33,10 @@ UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :to
         ("ADD", "ADD COLUMN"),
         ("fence = :token", "fence = GREATEST(fence, LEAST(:token, 99))"),
     ] {
-        assert_eq!(graded(PRICE, &clean.replace(plain, typed)), right, "{typed}");
+        // Some spellings add a line.
+        let rejecting_lines = right.rejecting_lines.clone();
+        let report = graded(PRICE, &clean.replace(plain, typed));
+        assert_eq!(Report { rejecting_lines, ..report }, right, "{typed}");
     }
 }
 
@@ -58,6 +61,64 @@ fn insert_ignore_is_rejected_by_a_duplicate() {
         COUPON,
         "CREATE UNIQUE INDEX once ON coupon (customer); INSERT IGNORE INTO coupon VALUES (:customer)",
     ));
+}
+
+#[test]
+fn ways_to_add_a_unique_key() {
+    for words in [
+        "ADD UNIQUE (customer)",
+        "add unique(`customer`)",
+        "ADD UNIQUE KEY (customer)",
+        "ADD UNIQUE KEY coupon (customer) USING BTREE",
+        "ADD UNIQUE INDEX once (customer)",
+        "ADD CONSTRAINT once UNIQUE (customer)",
+        "ADD CONSTRAINT once UNIQUE KEY (customer)",
+        "ADD PRIMARY KEY (customer)",
+        "ADD CONSTRAINT once PRIMARY KEY (customer)",
+        "MODIFY customer int NOT NULL UNIQUE",
+        "MODIFY COLUMN customer int PRIMARY KEY",
+        "CHANGE customer customer int UNIQUE",
+        "ADD INDEX fast (customer), ADD UNIQUE (customer)",
+    ] {
+        let answer = format!("ALTER TABLE coupon {words}; INSERT INTO coupon VALUES (:customer)");
+        assert_safe(&graded(COUPON, &answer));
+    }
+    let insert = "SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM coupon WHERE customer = :customer);
+                  INSERT INTO coupon VALUES (:customer, :customer)";
+    assert_safe(&graded(COUPON, &format!("ALTER TABLE coupon ADD copy int UNIQUE; {insert}")));
+    let no_key = "ALTER TABLE coupon ADD KEY (customer); INSERT INTO coupon VALUES (:customer)";
+    assert!(graded(COUPON, no_key).example.is_some());
+}
+
+#[test]
+fn ways_to_add_a_check() {
+    for words in ["ADD CHECK (balance >= 0)", "ADD CONSTRAINT covered CHECK (balance >= 0)"] {
+        let answer = format!(
+            "ALTER TABLE account {words}; UPDATE account SET balance = balance - :amount WHERE id = :id"
+        );
+        assert_safe(&graded(WITHDRAW, &answer));
+    }
+}
+
+#[test]
+fn a_column_may_default_to_the_clock() {
+    for column in [
+        "timestamp DEFAULT CURRENT_TIMESTAMP",
+        "datetime(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3) ON UPDATE CURRENT_TIMESTAMP(3)",
+        "datetime NULL DEFAULT NULL ON UPDATE CURRENT_TIMESTAMP COMMENT '更新时间'",
+        "timestamp with time zone NOT NULL DEFAULT now()",
+        "timestamptz DEFAULT (now())",
+    ] {
+        let file = format!(
+            "CREATE TABLE t (id int PRIMARY KEY, n int, update_time {column});
+             INSERT INTO t (id, n) VALUES (1, 0);
+             -- worker A, B
+             SELECT * FROM t WHERE id = 1; UPDATE t SET n = n + 1 WHERE id = 1;"
+        );
+        assert_safe(&explored(&file));
+        let in_result = explored(&format!("{file}\n-- result\nSELECT update_time FROM t"));
+        assert!(in_result.doubt.is_some(), "{column}");
+    }
 }
 
 #[test]

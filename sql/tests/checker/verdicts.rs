@@ -2,7 +2,7 @@
 
 use crate::{COUPON, PAY, PRICE, WITHDRAW, assert_safe, checked, explored, graded, says};
 use fencelab::explore::Answer;
-use fencelab_sql::{Cause, EventKind, Report, Settings, Value};
+use fencelab_sql::{Cause, EventKind, Place, Report, Settings, Value};
 
 const FENCE: &str = "ALTER TABLE product ADD fence bigint NOT NULL DEFAULT 0;";
 
@@ -22,7 +22,7 @@ fn the_example_is_the_late_write() {
         .map(|event| &event.worker)
         .collect();
     assert_eq!(expired, ["A"]);
-    assert_eq!(example.cause, Cause::LateWrite("A".into(), 6));
+    assert_eq!(example.cause, Cause::LateWrite(Place { worker: "A".into(), line: 6 }));
     assert_eq!(example.result[0].rows[0], [Value::Integer(7), Value::Integer(90)]);
     assert_eq!(example.right[0].rows[0], [Value::Integer(7), Value::Integer(95)]);
 }
@@ -31,7 +31,7 @@ fn the_example_is_the_late_write() {
 fn an_example_has_no_pause_if_it_needs_none() {
     let report = graded(PRICE, "UPDATE product SET price = :price");
     assert!(!report.needs_long_pause);
-    assert_eq!(cause(report), Cause::Script);
+    assert_eq!(cause(report), Cause::WrongWrite(Place { worker: "A".into(), line: 1 }));
 }
 
 #[test]
@@ -107,7 +107,9 @@ fn for_update_locks_nothing_outside_a_transaction() {
 
 #[test]
 fn a_success_has_to_be_one_that_the_exercise_allows() {
-    assert_eq!(cause(explored(WITHDRAW)), Cause::WrongSuccess("C".into()));
+    let answer = "UPDATE account SET balance = balance - :amount WHERE id = :id AND balance >= :amount; -- 0 rows is fine";
+    let last = Place { worker: "C".into(), line: 1 };
+    assert_eq!(cause(graded(WITHDRAW, answer)), Cause::WrongSuccess(last));
 }
 
 #[test]
@@ -125,8 +127,10 @@ fn faults_need_more_than_a_fence() {
     };
     let plain = "UPDATE account SET balance = balance - :amount WHERE id = :id";
     assert_safe(&graded(PAY, plain));
-    assert!(matches!(cause(by(plain, false, true)), Cause::LostAnswer(_, 1)));
-    assert!(matches!(cause(by(plain, true, false)), Cause::Crash(_, 1)));
+    assert!(
+        matches!(cause(by(plain, false, true)), Cause::LostAnswer(fault) if fault.place.line == 1)
+    );
+    assert!(matches!(cause(by(plain, true, false)), Cause::Crash(fault) if fault.place.line == 1));
     // The resent step is rejected, so its worker starts over.
     let fenced = format!(
         "ALTER TABLE account ADD fence int DEFAULT 0; {} AND fence < :token",
@@ -150,7 +154,7 @@ fn without_a_result_all_columns_count_but_those_for_tokens() {
         )
     };
     let fenced = "UPDATE product SET price = :price, fence = :token";
-    assert_safe(&explored(&file(&format!("{fenced} WHERE fence < :token"))));
+    assert_safe(&explored(&file(&format!("{fenced} WHERE id = 7 AND fence < :token"))));
     let example = explored(&file(fenced)).example.expect("it's broken");
     assert_eq!(example.result[0].columns, ["id", "price"]);
 }

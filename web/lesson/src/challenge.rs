@@ -2,7 +2,7 @@
 
 /// A challenge whose script is broken, and whose fixes are safe.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "camelCase"))]
 pub struct ChallengeView {
     /// Its name in addresses and in storage.
     pub id: String,
@@ -18,6 +18,10 @@ pub struct ChallengeView {
     pub hints: Vec<String>,
     /// The whole SQL file, which answers are checked against.
     pub exercise: String,
+    /// Other rows and requests, which an answer has to survive too.
+    pub further_data: Vec<String>,
+    /// The result has to be right after every step.
+    pub at_every_step: bool,
     /// One fault of these kinds may happen.
     pub faults: Vec<String>,
     /// The statements that make the tables.

@@ -4,15 +4,15 @@ mod cases;
 mod worker;
 
 use crate::{MYSQL, POSTGRESQL};
-use cases::Case;
+use cases::{Case, Prepared};
 use fencelab::explore::Answer;
 use fencelab_real::system::{postgresql, sql::Client};
-use fencelab_sql::{Cause, DoubtKind, EventKind, Example, Rows, Statement, Values};
+use fencelab_sql::{DoubtKind, EventKind, Example, RightTurn, Role, Rows, Rule, Statement, Values};
 use proptest::{
     prelude::RngExt,
     test_runner::{RngAlgorithm, TestRng},
 };
-use std::time::Duration;
+use std::{mem::take, time::Duration};
 use worker::{Connection, Flavor, Worker};
 
 /// For each safe script.
@@ -21,7 +21,8 @@ const SCHEDULES: usize = 12;
 /// A statement that takes longer is probably waiting for a lock, so others go on. If it isn't, that's a schedule, too.
 const PATIENCE: Duration = Duration::from_millis(10);
 
-const FIRST_TOKEN: u32 = 41;
+const ONLY_POSTGRESQL: [&str; 2] = ["ON CONFLICT", "RETURNING"];
+const ONLY_MYSQL: [&str; 5] = ["ENGINE=", "UNIQUE KEY", "INSERT IGNORE", "IFNULL", "MODIFY"];
 
 #[test]
 fn postgresql_agrees() {
@@ -40,11 +41,10 @@ fn agrees(flavor: Flavor, port: &str) {
     };
     let mut random = TestRng::from_seed(RngAlgorithm::ChaCha, &[45; 32]);
     let mut waits = 0;
-    // MySQL has no `ON CONFLICT`.
-    for case in cases::all()
-        .iter()
-        .filter(|case| flavor == Flavor::Postgresql || !case.text.contains("ON CONFLICT"))
-    {
+    let foreign: &[&str] = if flavor == Flavor::Mysql { &ONLY_POSTGRESQL } else { &ONLY_MYSQL };
+    let mut cases: Vec<_> = cases::all().iter().collect();
+    cases.retain(|case| !foreign.iter().any(|words| case.text.contains(words)));
+    for case in cases {
         if let Some(example) = &case.report.example {
             server.replay(case, example);
             continue;
@@ -55,9 +55,14 @@ fn agrees(flavor: Flavor, port: &str) {
             .collect();
         if case.report.answer == Answer::Safe {
             for _ in 0..SCHEDULES {
-                let end = server.at_random(case, &mut random, &mut waits);
+                let [first_tries, end] = server.at_random(case, &mut random, &mut waits);
+                // If all have succeeded, that's the end.
+                if first_tries.succeeded.len() < first_tries.order.len() {
+                    let is_right = server.explains_first_tries(case, &first_tries);
+                    assert!(is_right, "{}\n{first_tries:?}", case.text);
+                }
                 assert!(
-                    serials.iter().any(|serial| serial.explains(&end)),
+                    serials.iter().any(|serial| serial.explains(&end, case)),
                     "{}\n{end:?}",
                     case.text
                 );
@@ -105,13 +110,13 @@ struct End {
 }
 
 impl End {
-    /// The rule of `docs/sql.md`, for an end of the exercise's script with one worker after the other.
-    fn explains(&self, other: &Self) -> bool {
+    /// The rule of `docs/sql.md` after the retries, for an end of the exercise's script with one worker after the other.
+    fn explains(&self, other: &Self, case: &Case) -> bool {
         let in_own_order = self.order.iter().filter(|worker| other.at_first_try.contains(worker));
         let in_its_order = other.order.iter().filter(|worker| other.at_first_try.contains(worker));
         self.result == other.result
             && other.succeeded.iter().all(|worker| self.succeeded.contains(worker))
-            && in_own_order.eq(in_its_order)
+            && (case.exercise.tokens.is_none() || in_own_order.eq(in_its_order))
     }
 }
 
@@ -146,30 +151,71 @@ impl Server {
         }
     }
 
+    fn rows(&mut self, queries: &[String]) -> Vec<Vec<String>> {
+        let mut rows: Vec<_> =
+            queries.iter().flat_map(|query| self.admin.ask(query).rows).collect();
+        rows.sort();
+        rows
+    }
+
+    /// What the queries below `-- never` find among the committed rows.
+    fn forbidden(&mut self, case: &Case) -> Vec<Vec<String>> {
+        let never = case.exercise.never.iter().map(|query| query.with_values(&Values::new()));
+        self.rows(&never.collect::<Vec<_>>())
+    }
+
     fn end(&mut self, case: &Case, order: Vec<usize>, at_first_try: Vec<usize>) -> End {
-        let queries = case.exercise.result.iter().map(|query| query.with_values(&Values::new()));
-        let mut result: Vec<_> = queries.flat_map(|query| self.admin.ask(&query).rows).collect();
-        result.sort();
-        End { succeeded: self.succeeded(&order), order, at_first_try, result }
+        End {
+            succeeded: self.succeeded(&order),
+            order,
+            at_first_try,
+            result: self.rows(&case.result),
+        }
     }
 
     fn succeeded(&self, workers: &[usize]) -> Vec<usize> {
         workers.iter().copied().filter(|worker| self.workers[*worker].has_succeeded).collect()
     }
 
-    fn in_turn(&mut self, case: &Case, script: &cases::Prepared, order: &[usize]) -> End {
+    /// Runs one worker after the other, and returns the result.
+    fn run(&mut self, case: &Case, script: &Prepared, turns: &[RightTurn]) -> Vec<Vec<String>> {
         self.reset(case, &script.migration);
-        for (token, &index) in (FIRST_TOKEN..).zip(order) {
-            self.workers[index].grant(script, &case.exercise.workers[index], token);
-            self.workers[index].finish();
+        for turn in turns {
+            let index = index_of(case, &turn.worker);
+            self.workers[index].grant(script, &case.exercise.workers[index], turn.token);
+            self.workers[index].run_until(turn.stops_before);
         }
+        self.rows(&case.result)
+    }
+
+    fn in_turn(&mut self, case: &Case, script: &Prepared, order: &[usize]) -> End {
+        self.run(case, script, &whole_turns(case, order));
         self.end(case, order.to_vec(), self.succeeded(order))
     }
 
-    fn at_random(&mut self, case: &Case, random: &mut TestRng, waits: &mut u32) -> End {
+    /// The rule before the retries: a worker that hasn't succeeded may stop anywhere.
+    fn explains_first_tries(&mut self, case: &Case, end: &End) -> bool {
+        let statements = case.answer.statements.iter().filter(|(own, _)| own.role == Role::Rows);
+        let stops = 0..=statements.count();
+        let mut runs = vec![whole_turns(case, &end.order)];
+        for (place, worker) in end.order.iter().enumerate() {
+            if end.at_first_try.contains(worker) {
+                continue;
+            }
+            for mut run in take(&mut runs) {
+                for stop in stops.clone() {
+                    run[place].stops_before = Some(stop);
+                    runs.push(run.clone());
+                }
+            }
+        }
+        runs.iter().any(|run| self.run(case, &case.answer, run) == end.result)
+    }
+
+    /// How it stands before the retries, and after them.
+    fn at_random(&mut self, case: &Case, random: &mut TestRng, waits: &mut u32) -> [End; 2] {
         self.reset(case, &case.answer.migration);
         let count = case.exercise.workers.len();
-        let mut tokens = FIRST_TOKEN..;
         let mut order = Vec::new();
         let mut faults = case.report.settings.faults;
         loop {
@@ -182,46 +228,40 @@ impl Server {
             let index = open[random.random_range(0..open.len())];
             let worker = &mut self.workers[index];
             if !order.contains(&index) {
+                let token = case.exercise.token(order.len());
+                worker.grant(&case.answer, &case.exercise.workers[index], token);
                 order.push(index);
-                worker.grant(
-                    &case.answer,
-                    &case.exercise.workers[index],
-                    tokens.next().expect("they never end"),
-                );
             } else if worker.step(PATIENCE).is_none() {
                 *waits += 1;
             } else if faults > 0 && random.random_ratio(1, 4) {
                 faults -= 1;
                 if random.random() { worker.crash() } else { worker.lose_answer() }
             }
+            assert!(self.forbidden(case).is_empty(), "{}", case.text);
         }
         let at_first_try = self.succeeded(&order);
-        for (&index, token) in
-            order.iter().filter(|index| !at_first_try.contains(index)).zip(tokens)
-        {
+        let first_tries = self.end(case, order.clone(), at_first_try.clone());
+        let failed = order.iter().filter(|index| !at_first_try.contains(index));
+        for (&index, grant) in failed.zip(count..) {
+            let token = case.exercise.token(grant);
             self.workers[index].grant(&case.answer, &case.exercise.workers[index], token);
-            self.workers[index].finish();
+            self.workers[index].run_until(None);
         }
-        self.end(case, order, at_first_try)
+        [first_tries, self.end(case, order, at_first_try)]
     }
 
     /// Each statement finds or changes as many rows as the example says, and the damage is the same.
     fn replay(&mut self, case: &Case, example: &Example) {
-        let index_of = |name: &String| {
-            case.exercise
-                .workers
-                .iter()
-                .position(|worker| worker.name == *name)
-                .expect("it's a worker")
-        };
-        let right_order: Vec<_> = example.right_order.iter().map(index_of).collect();
-        let right = self.in_turn(case, &case.own, &right_order);
+        let script = if example.rule == Rule::FirstTries { &case.answer } else { &case.own };
+        let right = self.run(case, script, &example.right_run);
+        let ran: Vec<_> = example.right_order().iter().map(|name| index_of(case, name)).collect();
+        let should_succeed = self.succeeded(&ran);
         self.reset(case, &case.answer.migration);
         for event in &example.events {
-            let index = index_of(&event.worker);
+            let index = index_of(case, &event.worker);
             let worker = &mut self.workers[index];
             match &event.kind {
-                EventKind::Granted { token, .. } => {
+                EventKind::Started { token, .. } => {
                     worker.grant(&case.answer, &case.exercise.workers[index], *token)
                 }
                 EventKind::Ran { line, rows, .. } => {
@@ -236,19 +276,30 @@ impl Server {
                 EventKind::Expired => {}
             }
         }
-        let end = self.end(case, right_order, Vec::new());
-        assert_eq!(
-            (&end.result, &right.result),
-            (&cells(&example.result), &cells(&example.right)),
-            "{}",
-            case.text
-        );
-        match &example.cause {
-            Cause::WrongSuccess(name) => assert!(
-                end.succeeded.contains(&index_of(name))
-                    && !right.succeeded.contains(&index_of(name))
-            ),
-            _ => assert_ne!(end.result, right.result, "{}", case.text),
+        if example.rule == Rule::Never {
+            assert_eq!(self.forbidden(case), cells(&example.result), "{}", case.text);
+        } else {
+            let result = self.rows(&case.result);
+            let expected = (&cells(&example.result), &cells(&example.right));
+            assert_eq!((&result, &right), expected, "{}", case.text);
+            assert!(result != right || self.succeeded(&ran) != should_succeed, "{}", case.text);
+        }
+        // An example may end while some workers are within a transaction.
+        for worker in &mut self.workers {
+            worker.crash();
         }
     }
+}
+
+fn index_of(case: &Case, name: &str) -> usize {
+    case.exercise.workers.iter().position(|worker| worker.name == name).expect("it's a worker")
+}
+
+fn whole_turns(case: &Case, order: &[usize]) -> Vec<RightTurn> {
+    let turn = |(grant, index): (usize, &usize)| RightTurn {
+        worker: case.exercise.workers[*index].name.clone(),
+        token: case.exercise.token(grant),
+        stops_before: None,
+    };
+    order.iter().enumerate().map(turn).collect()
 }

@@ -25,6 +25,7 @@ pub struct Connection {
 pub struct Outcome {
     /// The rows that it has found or matched. None, if it has violated a constraint.
     count: u64,
+    has_failed: bool,
     pub rows: Vec<Vec<String>>,
 }
 
@@ -72,8 +73,9 @@ impl Connection {
     fn outcome(&mut self, patience: Duration) -> Option<Outcome> {
         let answer = self.session.answer_within(patience)?;
         if answer.contains("ERROR") {
-            assert!(answer.to_lowercase().contains("duplicate"), "{answer}");
-            return Some(Outcome::default());
+            let lower = answer.to_lowercase();
+            assert!(lower.contains("duplicate") || lower.contains("check constraint"), "{answer}");
+            return Some(Outcome { has_failed: true, ..Outcome::default() });
         }
         let (count, rows) = match self.flavor {
             Flavor::Postgresql => {
@@ -83,7 +85,7 @@ impl Connection {
         };
         let rows =
             rows.lines().map(|row| row.split([' ', '\t']).map(str::to_owned).collect()).collect();
-        Some(Outcome { count: count.parse().expect(&answer), rows })
+        Some(Outcome { count: count.parse().expect(&answer), has_failed: false, rows })
     }
 }
 
@@ -127,10 +129,10 @@ impl Worker {
     }
 
     /// Starts the script.
-    pub fn grant(&mut self, script: &Prepared, request: &fencelab_sql::Worker, token: u32) {
+    pub fn grant(&mut self, script: &Prepared, request: &fencelab_sql::Worker, token: Option<i64>) {
         self.statements.clone_from(&script.statements);
         self.values.clone_from(&request.values);
-        self.values.insert("token".to_owned(), Value::Integer(token.into()));
+        self.values.extend(token.map(|token| ("token".to_owned(), Value::Integer(token))));
         self.next = Some(0);
         self.has_succeeded = false;
     }
@@ -139,8 +141,14 @@ impl Worker {
         self.next.is_some()
     }
 
-    pub fn finish(&mut self) {
-        while self.is_running() {
+    /// Runs to the end, or stops before the statement with this place among those that read or
+    /// write rows.
+    pub fn run_until(&mut self, stops_before: Option<usize>) {
+        while let Some(next) = self.next {
+            let done = self.statements[..next].iter().filter(|(own, _)| own.role == Role::Rows);
+            if self.statements[next].0.role == Role::Rows && Some(done.count()) == stops_before {
+                return self.crash();
+            }
             self.step(LONG).expect("nobody else runs");
         }
     }
@@ -154,17 +162,17 @@ impl Worker {
         }
         let outcome = self.connection.outcome(patience);
         self.is_waiting = outcome.is_none();
-        let Outcome { count, rows } = outcome?;
+        let Outcome { count, has_failed, rows } = outcome?;
         if !self.in_transaction {
             self.step_start = place;
         }
         for (name, cell) in columns.iter().zip(rows.into_iter().next().unwrap_or_default()) {
-            self.values
-                .insert(name.clone(), cell.parse().map_or(Value::Text(cell), Value::Integer));
+            let other = if cell == "NULL" { Value::Null } else { Value::Text(cell.clone()) };
+            self.values.insert(name.clone(), cell.parse().map_or(other, Value::Integer));
         }
         if statement.role != Role::Rows {
             self.in_transaction = statement.role == Role::Begin;
-        } else if count == 0 {
+        } else if has_failed || count == 0 && !statement.allows_zero_rows {
             self.crash();
             return Some(0);
         }

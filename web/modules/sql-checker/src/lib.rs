@@ -6,7 +6,8 @@ mod database;
 
 use database::{Browser, Sqlite};
 use fencelab::wording::Lang;
-use fencelab_sql::{Exercise, Limit, Script, Settings, json, with_plain_signs};
+use fencelab_sql::{Exercise, Limit, Mistake, Report, Script, Settings, json, with_plain_signs};
+use serde::Deserialize;
 use wasm_bindgen::prelude::*;
 
 /// What `sqlite.ts` has to enforce.
@@ -40,31 +41,46 @@ pub fn limits() -> Limits {
     }
 }
 
-/// Checks an answer or, without one, the exercise's own script, on an empty database. One fault of the kinds in `faults` may
-/// happen. Returns the JSON of `explore --json`.
-///
-/// # Errors
-/// If there's no such kind of fault.
-#[wasm_bindgen]
-pub fn check(
-    sqlite: Sqlite,
-    exercise: &str,
+/// `Question` of `web/loader/sql-worker.ts`.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Question {
+    exercise: String,
+    #[serde(default)]
+    further_data: Vec<String>,
+    #[serde(default)]
+    at_every_step: bool,
     answer: Option<String>,
     faults: Vec<String>,
     short_pauses: bool,
-    lang: &str,
-) -> Result<String, JsError> {
-    let lang = lang.parse().unwrap_or(Lang::En);
-    let settings = Settings { short_pauses, ..Settings::default() }.with_one_fault(&faults);
+    lang: String,
+}
+
+/// Answers a question, which is JSON, on an empty database. Returns the JSON of `explore --json`.
+///
+/// # Errors
+/// If that's no question.
+#[wasm_bindgen]
+pub fn check(sqlite: Sqlite, question: &str) -> Result<String, JsError> {
+    let question: Question = serde_json::from_str(question)?;
+    let lang = question.lang.parse().unwrap_or(Lang::En);
+    let settings = Settings { short_pauses: question.short_pauses, ..Settings::default() };
+    let settings = settings.with_one_fault(&question.faults);
     let settings = settings.ok_or_else(|| JsError::new("unknown kind of fault"))?;
-    let checked = Exercise::parse(exercise).and_then(|exercise| {
-        let answer = answer.as_deref().map(Script::parse).transpose()?;
-        fencelab_sql::check(&mut Browser(sqlite), &exercise, answer.as_ref(), settings)
-    });
-    Ok(match checked {
+    Ok(match report(sqlite, &question, settings) {
         Ok(report) => json::report(&report, lang),
         Err(mistake) => json::unreadable(&mistake, lang),
     })
+}
+
+fn report(sqlite: Sqlite, question: &Question, settings: Settings) -> Result<Report, Mistake> {
+    let mut exercise = Exercise::read(&question.exercise);
+    exercise.is_judged_at_every_step = question.at_every_step;
+    for text in &question.further_data {
+        exercise.add_further_data(text)?;
+    }
+    let answer = question.answer.as_deref().map(Script::read);
+    fencelab_sql::check(&mut Browser(sqlite), &exercise, answer.as_ref(), settings)
 }
 
 /// A script as it can be copied to a server. One that can't be read stays as it is.

@@ -17,9 +17,10 @@ use yew::prelude::*;
 /// A copy of the lines lies under the field. It numbers them, and sets the field's height.
 pub fn view(Parts { state, data, lang, act, field, .. }: &Parts) -> Html {
     let verdict = state.verdict.as_ref().filter(|_| !state.is_outdated);
-    let faulty = verdict.and_then(|verdict| verdict.line);
+    let remarks = verdict.into_iter().flat_map(|verdict| &verdict.remarks);
+    let faulty: Vec<_> = remarks.filter_map(|remark| remark.line).collect();
     let lines = state.script.split('\n').enumerate().map(|(number, text)| {
-        html! { <li class={(faulty == Some(number)).then_some("fl-removed")}>{ text }</li> }
+        html! { <li class={faulty.contains(&number).then_some("fl-removed")}>{ text }</li> }
     });
     let oninput = act.reform(|event: InputEvent| {
         Act::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value())

@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
-    let text = state.verdict.as_ref().map(|verdict| copied(data, &verdict.says, &verdict.runnable));
+    let verdict = state.verdict.as_ref();
+    let text = verdict.map(|verdict| copied(data, &verdict.remarks[0].says, &verdict.runnable));
     let label = say!(lang, zh: "复制脚本", en: "Copy the script");
     let copy = parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default());
     html! { <>{ copy }{ data.onward.view(data.home.as_deref(), "fl-onward") }</> }
@@ -41,8 +42,8 @@ fn is_same(one: &str, other: &str) -> bool {
 
 fn row_counts(lang: Lang) -> String {
     say!(lang,
-        zh: "只试了这一关的行和请求。你的代码要检查每条语句的行数：是0行，或者违反了约束，就回滚并停止，不要报告成功。MySQL要数匹配的行：Java驱动默认如此，其他驱动要设置`CLIENT_FOUND_ROWS`。",
-        en: "Only this level's rows and requests were tried. Your code has to check each statement's row count. At 0 rows or a violated constraint, roll back and stop, and don't report success. On MySQL, count matched rows: Java's driver does, and others need `CLIENT_FOUND_ROWS`.")
+        zh: "只试了这一关的几组行和请求。语句的行数是0，或者违反了约束，就要回滚，不要报告成功。MySQL要数匹配的行：Java驱动默认如此，其他驱动要设置`CLIENT_FOUND_ROWS`。",
+        en: "Only this level's sets of rows and requests were tried. At a row count of 0 or a violated constraint, roll back, and don't report success. On MySQL, count matched rows: Java's driver does, and others need `CLIENT_FOUND_ROWS`.")
 }
 
 /// The script, below a comment on what was checked and what it assumes.

@@ -6,7 +6,7 @@ use crate::ui::{
     listing::read_colours,
     onward::Onward,
 };
-use fencelab_lesson::challenge::{ChallengeView, Fix, Request};
+use fencelab_lesson::challenge::{ChallengeView, Fix};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
@@ -34,19 +34,17 @@ fn challenge(object: &JsValue) -> Read<ChallengeView> {
         explain: text(object, "explain")?,
         hints: list(object, "hints", string)?,
         exercise: text(object, "exercise")?,
+        further_data: list(object, "furtherData", string)?,
+        at_every_step: field(object, "atEveryStep")?.is_truthy(),
         faults: list(object, "faults", string)?,
         setup: text(object, "setup")?,
         tables: list(object, "tables", tables::read)?,
-        requests: list(object, "requests", request)?,
+        requests: list(object, "requests", tables::read_request)?,
         script: text(object, "script")?,
         names: list(object, "names", string)?,
         keywords: list(object, "keywords", string)?,
         fixes: list(object, "fixes", fix)?,
     })
-}
-
-fn request(object: &JsValue) -> Read<Request> {
-    Ok(Request { worker: text(object, "worker")?, values: text(object, "values")? })
 }
 
 fn fix(object: &JsValue) -> Read<Fix> {

@@ -7,14 +7,18 @@ use super::{
     verdict::{Event, Example},
 };
 use crate::ui::{list::each, listing::line};
-use fencelab::say;
+use fencelab::{say, wording::Lang};
 use fencelab_lesson::{Colours, challenge::Table};
 use yew::prelude::*;
 
-/// The example that is being replayed, and its events so far.
+/// The example that is being replayed.
+pub fn example(state: &State) -> Option<&Example> {
+    state.verdict.as_ref().filter(|_| state.stage == Stage::Replay)?.example.as_ref()
+}
+
+/// The same, and its events so far.
 fn so_far(state: &State) -> Option<(&Example, &[Event])> {
-    let verdict = state.verdict.as_ref().filter(|_| state.stage == Stage::Replay)?;
-    let example = verdict.example.as_ref()?;
+    let example = example(state)?;
     Some((example, example.events.get(..state.replayed)?))
 }
 
@@ -26,17 +30,27 @@ pub fn tables(state: &State) -> Option<(&[Table], bool)> {
     Some((tables.unwrap_or(&example.tables), events.last().is_some_and(changes)))
 }
 
+/// Where a worker has run its last statement. Once it's done and another one acts, it's nowhere.
+fn last_line(events: &[Event], worker: &str) -> Option<usize> {
+    let is_acting = events.last()?.worker == worker;
+    for event in events.iter().rev().filter(|event| event.worker == worker) {
+        match &*event.kind {
+            "granted" | "started" => return None,
+            "succeeded" | "rejected" | "crashed" if !is_acting => return None,
+            _ if event.lines.is_some() => return event.lines.map(|(first, _)| first),
+            _ => {}
+        }
+    }
+    None
+}
+
 /// The script, with each worker's marker at the statement that it has run last.
 pub fn listing(parts: &Parts) -> Html {
     let Some((_, events)) = so_far(parts.state) else { return html! { <span /> } };
     let running = events.last().and_then(|event| event.lines);
-    let last_line = |worker: &str| {
-        let own = events.iter().rev().filter(|event| event.worker == worker);
-        own.take_while(|event| event.kind != "granted").find_map(|event| Some(event.lines?.0))
-    };
     let lines = parts.state.script.lines().enumerate().map(|(number, text)| {
-        let workers = parts.data.challenge.requests.iter().map(|request| &request.worker);
-        let here = workers.filter(|worker| last_line(worker) == Some(number));
+        let workers = tables::requests(parts).iter().map(|request| &request.worker);
+        let here = workers.filter(|worker| last_line(events, worker) == Some(number));
         let is_running = running.is_some_and(|(first, last)| (first..=last).contains(&number));
         let class = if is_running { "fl-running" } else { "" };
         line(class, each(here.map(|worker| marker(parts, worker))), text, &Colours::default())
@@ -70,29 +84,28 @@ pub fn order(parts: &Parts) -> Html {
         let current = (place + 1 == events.len()).then_some("step");
         html! { <li data-kind={event.kind.clone()} aria-current={current}>{ told(event) }</li> }
     });
-    let side = |title: String, result: &[Table]| {
-        let shown = telling(example).map(|place| tables::view(&result[place..=place], true));
-        html! { <div><b>{ title }</b>{ each(shown) }</div> }
-    };
     html! {
         <>
             <p class="fl-level-said" role="status" data-over={(events.len() == example.events.len()).then_some("")}>{ now }</p>
-            <div class="fl-sql-results">
-                { side(say!(lang, zh: "最后的结果", en: "How it ends"), &example.result) }
-                { side(say!(lang, zh: "正确的结果", en: "How it should end"), &example.right) }
-            </div>
+            { results(example, lang) }
             <ol class="fl-sql-order">{ each(all) }</ol>
         </>
     }
 }
 
-/// The places of the result's tables that are wrong or, if none is, of the first.
-fn telling(Example { result, right, .. }: &Example) -> impl Iterator<Item = usize> {
-    let is_right = result.iter().zip(right).all(|(result, right)| result.rows == right.rows);
-    let pairs = result.iter().zip(right).enumerate();
-    pairs
-        .filter(move |(place, (result, right))| {
-            result.rows != right.rows || is_right && *place == 0
-        })
-        .map(|(place, _)| place)
+/// The tables that are wrong, beside the right ones. If none is, a note says what's wrong instead.
+fn results(example: &Example, lang: Lang) -> Html {
+    if !example.has_right_result {
+        return html! { <p>{ &example.note }</p> };
+    }
+    let pairs = example.result.iter().zip(&example.right);
+    let wrong = pairs.filter(|(result, right)| result.rows != right.rows);
+    let (result, right): (Vec<_>, Vec<_>) =
+        wrong.map(|(one, other)| (one.clone(), other.clone())).unzip();
+    html! {
+        <div class="fl-sql-results">
+            <div><b>{ say!(lang, zh: "最后的结果", en: "How it ends") }</b>{ tables::view(&result, true) }</div>
+            <div><b>{ say!(lang, zh: "正确的结果", en: "How it should end") }</b>{ tables::view(&right, true) }</div>
+        </div>
+    }
 }

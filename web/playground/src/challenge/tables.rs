@@ -5,7 +5,8 @@ use crate::ui::{
     fields::{Read, items, list, string, text},
     list::each,
 };
-use fencelab_lesson::challenge::Table;
+use fencelab::say;
+use fencelab_lesson::challenge::{Request, Table};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -18,24 +19,41 @@ pub fn read(object: &JsValue) -> Read<Table> {
     })
 }
 
+pub fn read_request(object: &JsValue) -> Read<Request> {
+    Ok(Request { worker: text(object, "worker")?, values: text(object, "values")? })
+}
+
+/// Those of the order that is being replayed, or else the challenge's own.
+pub fn requests<'p>(parts: &Parts<'p>) -> &'p [Request] {
+    let example = replay::example(parts.state);
+    example.map_or(&parts.data.challenge.requests, |example| &example.requests)
+}
+
 /// Above the script: the rows as they are now, and what each worker is asked to do.
 pub fn at_hand(parts: &Parts) -> Html {
-    let challenge = &parts.data.challenge;
-    let (tables, are_new) = replay::tables(parts.state).unwrap_or((&challenge.tables, false));
-    let requests = challenge.requests.iter().map(|request| {
+    let Parts { state, data, lang, .. } = *parts;
+    let (tables, are_new) = replay::tables(state).unwrap_or((&data.challenge.tables, false));
+    let requests = requests(parts).iter().map(|request| {
         html! { <li>{ marker(parts, &request.worker) }{ &request.values }</li> }
     });
+    let about = replay::example(state).filter(|example| example.has_further_data).map(|_| {
+        let text = say!(lang, zh: "换了一组数据，令牌也更大：", en: "Other rows and requests, with larger tokens:");
+        html! { <p class="fl-further">{ text }</p> }
+    });
     html! {
-        <div class="fl-at-hand" translate="no">
-            { view(tables, are_new) }
-            <ul>{ each(requests) }</ul>
-        </div>
+        <>
+            <div>{ about }</div>
+            <div class="fl-at-hand" translate="no">
+                { view(tables, are_new) }
+                <ul>{ each(requests) }</ul>
+            </div>
+        </>
     }
 }
 
 /// A worker's name in its colour.
 pub fn marker(parts: &Parts, worker: &str) -> Html {
-    let place = parts.data.challenge.requests.iter().position(|request| request.worker == worker);
+    let place = requests(parts).iter().position(|request| request.worker == worker);
     html! { <b class="fl-marker" data-worker={place.unwrap_or(0).to_string()}>{ worker }</b> }
 }
 

@@ -20,6 +20,10 @@ pub fn check(book: &Book, report: &mut Report) {
                 for (path, words) in challenge.written.texts() {
                     check_text(words, (file, path), book, report);
                 }
+                // A stricter check mustn't stop lessons that an earlier release built.
+                for problem in challenge.unproved_fixes() {
+                    report.problems.push(problem.warning_if(true).at(spot::of(file, "fixes")));
+                }
             }
         }
         let id = filed.question_id();

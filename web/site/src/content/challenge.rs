@@ -29,7 +29,11 @@ pub struct ChallengeFile {
     hints: Vec<Words>,
     #[serde(default)]
     faults: Vec<String>,
+    #[serde(default)]
+    at_every_step: bool,
     sql: String,
+    #[serde(default)]
+    further_data: Vec<String>,
     fixes: Vec<FixFile>,
 }
 
@@ -40,7 +44,7 @@ struct FixFile {
     script: String,
 }
 
-/// A challenge whose script is broken, and whose fixes are safe.
+/// A challenge whose script is broken, and whose fixes aren't.
 #[derive(Clone)]
 pub struct Challenge {
     pub id: String,
@@ -74,16 +78,18 @@ impl ChallengeFile {
     pub fn judge(self, id: &str, file: &Path) -> Result<Challenge, Problem> {
         let at = |path: &'static str| move |problem: Problem| problem.at(spot::of(file, path));
         let settings = self.settings().map_err(at("faults"))?;
-        let exercise = Exercise::parse(&self.sql)
+        let mut exercise = Exercise::parse(&self.sql)
             .map_err(|mistake| unreadable(&mistake, &self.sql))
             .map_err(at("sql"))?;
+        exercise.is_judged_at_every_step = self.at_every_step;
         let setup_and_script = self.setup_and_script().map_err(at("sql"))?;
         let report = self.broken(&exercise, settings).map_err(at("sql"))?;
         let tables = report.example.iter().flat_map(|example| &example.tables).map(shown).collect();
+        self.add_further_data(&mut exercise, settings).map_err(at("further_data"))?;
         let mut reports = vec![report];
         let mut words: BTreeSet<_> = exercise.script.words().into_iter().flatten().collect();
         for fix in &self.fixes {
-            let (script, report) = self.safe(fix, &exercise, settings).map_err(at("fixes"))?;
+            let (script, report) = self.unbroken(fix, &exercise, settings).map_err(at("fixes"))?;
             words.extend(script.words().into_iter().flatten());
             reports.push(report);
         }
@@ -129,7 +135,25 @@ impl ChallengeFile {
         }))
     }
 
-    fn safe(
+    /// Runs the challenge's script on each, so that a mistake in it isn't blamed on a fix.
+    fn add_further_data(&self, exercise: &mut Exercise, settings: Settings) -> Result<(), Problem> {
+        for (number, text) in (1..).zip(&self.further_data) {
+            exercise.add_further_data(text).map_err(|mistake| unreadable(&mistake, text))?;
+            let further = &exercise.further[exercise.further.len() - 1];
+            check(further, None, settings).map_err(|mistake| {
+                problem(|lang| {
+                    let (message, help) = (mistake.message(lang), mistake.help(lang));
+                    say!(lang,
+                        zh: "用第{number}组数据时：{message}：{help}",
+                        en: "with further data {number}: {message}: {help}")
+                })
+            })?;
+        }
+        Ok(())
+    }
+
+    /// One that isn't proved only gets a warning, since earlier releases have called more scripts safe.
+    fn unbroken(
         &self,
         fix: &FixFile,
         exercise: &Exercise,
@@ -140,13 +164,10 @@ impl ChallengeFile {
         };
         let script = Script::parse(&fix.script).map_err(explain)?;
         let report = check(exercise, Some(&script), settings).map_err(explain)?;
-        if report.answer == Answer::Safe {
+        if [Answer::Safe, Answer::NothingToBreak].contains(&report.answer) {
             return Ok((script, report));
         }
-        Err(problem(|lang| {
-            let (title, answer) = (fix.title.in_lang(lang), wording::answer(&report, lang));
-            say!(lang, zh: "“{title}”这个改法不安全。{answer}", en: "the fix “{title}” isn't safe. {answer}")
-        }))
+        Err(not_safe(fix, &report))
     }
 
     /// Each text for readers, with the key that leads to it.
@@ -161,6 +182,13 @@ impl ChallengeFile {
         texts.extend(self.fixes.iter().map(|fix| ("fixes", &fix.title)));
         texts
     }
+}
+
+fn not_safe(fix: &FixFile, report: &Report) -> Problem {
+    problem(|lang| {
+        let (title, answer) = (fix.title.in_lang(lang), wording::answer(report, lang));
+        say!(lang, zh: "“{title}”这个改法不安全。{answer}", en: "the fix “{title}” isn't safe. {answer}")
+    })
 }
 
 fn check(
@@ -181,9 +209,8 @@ fn shown(fencelab_sql::Table { name, rows }: &fencelab_sql::Table) -> Table {
     }
 }
 
-fn request(Worker { name, values }: &Worker) -> Request {
-    let values: Vec<_> = values.iter().map(|(name, value)| format!(":{name} = {value}")).collect();
-    Request { worker: name.clone(), values: values.join(", ") }
+fn request(worker: &Worker) -> Request {
+    Request { worker: worker.name.clone(), values: wording::request(worker) }
 }
 
 impl Challenge {
@@ -202,6 +229,8 @@ impl Challenge {
             explain: text(&written.explain),
             hints: written.hints.iter().map(text).collect(),
             exercise: written.sql.clone(),
+            further_data: written.further_data.clone(),
+            at_every_step: written.at_every_step,
             faults: written.faults.clone(),
             setup,
             tables: self.tables.clone(),
@@ -235,9 +264,16 @@ impl Challenge {
         COMMON_KEYS.into_iter().chain([";"]).chain(others).map(str::to_owned).collect()
     }
 
-    /// Its SQL file, and what its check assumes.
-    pub fn exercise(&self) -> (String, Settings) {
-        (self.written.sql.clone(), self.reports[0].settings)
+    /// Its SQL file, the same with its further data, and what its check assumes.
+    pub fn exercise(&self) -> (String, Exercise, Settings) {
+        (self.written.sql.clone(), self.exercise.clone(), self.reports[0].settings)
+    }
+
+    /// One for each fix that isn't proved. Readers can't win with it.
+    pub fn unproved_fixes(&self) -> impl Iterator<Item = Problem> {
+        let fixes = self.written.fixes.iter().zip(&self.reports[1..]);
+        let unproved = fixes.filter(|(_, report)| report.answer != Answer::Safe);
+        unproved.map(|(fix, report)| not_safe(fix, report))
     }
 
     /// A line about the script, and one about each fix, for authors.

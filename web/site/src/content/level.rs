@@ -15,7 +15,7 @@ use fencelab_lesson::{
     Words,
     level::{Level, LevelFile, question_id},
 };
-use fencelab_sql::Settings;
+use fencelab_sql::{Exercise, Settings};
 use serde::{Deserialize, de::IgnoredAny};
 use std::path::{Path, PathBuf};
 
@@ -196,14 +196,19 @@ pub fn former_of<'l>(
 pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     Ok(match read_alone(file)? {
         LevelKind::Review(level) => level.summaries(lang),
-        LevelKind::Challenge(challenge) => challenge.summaries(lang),
+        LevelKind::Challenge(challenge) => {
+            if let Some(problem) = challenge.unproved_fixes().next() {
+                return Err(problem.at(spot::of(file, "fixes")));
+            }
+            challenge.summaries(lang)
+        }
     })
 }
 
 /// What students get to repair when a level is their homework, and how it's checked.
 pub enum LevelExercise {
-    /// A challenge's SQL file.
-    Sql(String, Settings),
+    /// A challenge's SQL file, as text and with its further data.
+    Sql(String, Box<Exercise>, Settings),
     /// A level with code to review, and its `result`.
     Review(Box<Level>, String),
 }
@@ -229,8 +234,8 @@ fn exercise_in(file: &Path, root: &Root) -> Result<LevelExercise, Problem> {
             LevelExercise::Review(level, written.result)
         }
         LevelKind::Challenge(challenge) => {
-            let (text, settings) = challenge.exercise();
-            LevelExercise::Sql(text, settings)
+            let (text, exercise, settings) = challenge.exercise();
+            LevelExercise::Sql(text, Box::new(exercise), settings)
         }
     })
 }

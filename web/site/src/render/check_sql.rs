@@ -46,7 +46,7 @@ pub fn body(lang: Lang) -> Markup {
             p.sql-link {}
             // Until the script has put the reader's draft in.
             fieldset disabled {
-                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行worker，最后是它们都要执行的语句：", "First the tables, then a “-- worker” line for each request, and then the statements that they all run:")) }
+                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行“-- worker”，最后是它们都要执行的语句：", "First the tables, then a “-- worker” line for each request, and then the statements that they all run:")) }
                 textarea #sql-text rows="16" placeholder=(EXAMPLE) dir="ltr" translate="no" spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" { (EXAMPLE) }
                 label { input type="checkbox" name="faults" autocomplete="off"; (pick(lang, "可能有一次崩溃或响应丢失", "One crash or lost answer can happen")) }
                 label { input type="checkbox" name="short-pauses" autocomplete="off"; (pick(lang, "假设暂停不会超过租约", "Assume that no pause outlasts a lease")) }
@@ -93,6 +93,21 @@ fn format(lang: Lang) -> Markup {
             "-- result",
             "可以不写。在它后面写查询，就只比较查询的结果。否则比较所有的表，只存令牌的列除外。",
             "Optional. Only the queries after this line are compared. Without it, all tables are, except for columns that only hold tokens.",
+        ),
+        (
+            "-- never",
+            "可以不写。在它后面写查询，任何时候查到一行都算出错，例如负的余额。",
+            "Optional. The queries after this line must never find a row, such as a negative balance.",
+        ),
+        (
+            "-- no lock",
+            "脚本外面没有锁。worker谁先谁后都对，也没有:token。",
+            "Nothing locks the script. Any order of the workers is right, and there's no :token.",
+        ),
+        (
+            "…; -- 0 rows is fine",
+            "你的代码不检查这条语句的行数，0行也继续执行。",
+            "Your code doesn't check this statement's row count, and goes on at 0 rows.",
         ),
     ];
     html! {
