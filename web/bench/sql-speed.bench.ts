@@ -1,6 +1,8 @@
-// How long the SQL checker takes: for each labelled case and each challenge in a browser, and for a class in the command.
+// How long the SQL checker takes: for each labelled case and each challenge in a browser, and in the command for a class
+// and for the largest scripts.
 import { expect, test } from "@playwright/test";
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Challenge } from "../e2e/challenge";
@@ -42,8 +44,9 @@ test("j: challenges, slowed down 4 times", async ({ page }) => {
   const table = new Table("(j) challenges, slowed down 4 times");
   for (const id of readdirSync(new URL("en/levels/", SITE)).filter((name) => name.startsWith("sql-"))) {
     const data = /<script type="application\/json">(.*?)<\/script>/.exec(readFileSync(new URL(`en/levels/${id}/index.html`, SITE), "utf8"))?.[1];
-    const { exercise, faults, script, fixes } = (JSON.parse(data ?? "") as { challenge: Challenge }).challenge;
-    const questions = [{ script }, ...fixes].map(({ script }): Question => ({ exercise, answer: script, faults, shortPauses: false, lang: "en" }));
+    const { exercise, furtherData, atEveryStep, faults, script, fixes } = (JSON.parse(data ?? "") as { challenge: Challenge }).challenge;
+    const asked = { exercise, furtherData, atEveryStep, faults, shortPauses: false, lang: "en" } as const;
+    const questions = [{ script }, ...fixes].map(({ script }): Question => ({ ...asked, answer: script }));
     await page.goto(`/en/levels/${id}/`);
     const root = page.locator("[data-awake] .fl-challenge");
     await root.locator("textarea").fill(fixes[0].script);
@@ -57,6 +60,43 @@ test("j: challenges, slowed down 4 times", async ({ page }) => {
   }
   table.print();
 });
+
+// Each is repeated until the script has 20 statements.
+const LARGEST = {
+  "no table": ["SELECT :token;"],
+  "one counter": ["UPDATE t SET n = n + 1 WHERE id = 1;"],
+  "a row each": ["UPDATE t SET n = n + :token WHERE id = :id;"],
+  "fenced writes": ["UPDATE t SET n = :id, fence = :token WHERE id = 1 AND fence <= :token;"],
+  "reads and writes": ["SELECT n FROM t WHERE id = :id;", "UPDATE t SET n = :n + 1 WHERE id = :id;"],
+};
+
+test("k: four workers with 20 statements", async () => {
+  const table = new Table("(k) four workers with 20 statements");
+  const setup = "CREATE TABLE t (id int PRIMARY KEY, n bigint, fence bigint); INSERT INTO t VALUES (1, 0, 0), (2, 0, 0), (3, 0, 0), (4, 0, 0);";
+  const workers = ["A", "B", "C", "D"].map((name, place) => `-- worker ${name}: id = ${place + 1}`);
+  for (const [name, statements] of Object.entries(LARGEST)) {
+    const { time, megabytes } = await timeCommand([setup, ...workers, statements.join("").repeat(20 / statements.length)].join("\n"));
+    table.figure(name, time);
+    table.figure("  its memory", megabytes, "MB");
+  }
+  table.print();
+});
+
+// Linux tells a process' highest memory only while it runs.
+async function timeCommand(script: string): Promise<{ time: number; megabytes: number }> {
+  const from = performance.now();
+  const command = spawn(process.env["FENCELAB_CLI"] ?? "", ["explore", "-"], { stdio: ["pipe", "ignore", "inherit"] });
+  command.stdin.end(script);
+  let megabytes = Number.NaN;
+  const watch = setInterval(() => {
+    const highest = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${command.pid}/status`, "utf8"));
+    if (highest) megabytes = Number(highest[1]) / 1000;
+  }, 10);
+  await once(command, "exit");
+  clearInterval(watch);
+  expect(command.exitCode, "it reaches a limit").toBe(3);
+  return { time: performance.now() - from, megabytes };
+}
 
 async function timeButton(root: HTMLElement): Promise<number> {
   const shown = new Promise((resolve) => root.parentElement?.addEventListener("fencelab-challenge-news", resolve));

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import type { Question } from "../loader/sql-worker";
 import { press } from "./level";
 
-export interface Challenge extends Pick<Question, "exercise" | "faults"> {
+export interface Challenge extends Required<Pick<Question, "exercise" | "furtherData" | "atEveryStep" | "faults">> {
   script: string;
   names: string[];
   keywords: string[];

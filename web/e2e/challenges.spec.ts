@@ -1,10 +1,12 @@
 // Challenges: write the fix in SQL.
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, mergeTests } from "@playwright/test";
 import { check, FENCED, openChallenge, verdict } from "./challenge";
 import { test as inCourse } from "./course";
 import { CHALLENGES, press } from "./level";
 import { test as inLms } from "./lms";
 import { download } from "./scorm-package";
+import { ANSWERS } from "./sql";
 
 const test = mergeTests(inCourse, inLms);
 
@@ -35,13 +37,13 @@ test.describe("on a phone", () => {
     await expect(field(root)).toHaveValue("UPDATE product\nSET price = :price\nWHERE id = :id AND fence < :token;");
     await check(root, "broken");
     await expect(verdict(root)).toContainText("its write on line 1 still gets through. It compares the token, but no row ever stores one.");
-    for (const [presses, row] of [[0, "100"], [2, "90"], [5, "99"], [2, "95"]] as const) {
+    for (const [presses, row] of [[0, "100"], [4, "95"], [2, "90"]] as const) {
       for (let count = 0; count < presses; count += 1) await press(root, "next");
       await expect(firstRow(root)).toHaveText(["7", row, "0"]);
       await expect(root.locator(".fl-at-hand mark")).toHaveCount(presses > 0 ? 1 : 0);
     }
     await expect(root.locator(".fl-running")).toHaveCount(3);
-    await expect(root.locator(".fl-level-said")).toContainText("UPDATE product SET price = 95 WHERE id = 7 AND fence < 42");
+    await expect(root.locator(".fl-level-said")).toContainText("UPDATE product SET price = 90 WHERE id = 7 AND fence < 41");
     for (const part of [".fl-at-hand", ".fl-level-said"]) await expect(root.locator(part)).toBeInViewport({ ratio: 1 });
     await press(root, "edit");
     await putCaretAfter(root, ":price");
@@ -63,7 +65,9 @@ test.describe("on a phone", () => {
       const { root, challenge } = await openChallenge(page, "zh", id);
       await check(root, "broken");
       await expect(verdict(root)).toBeInViewport({ ratio: 1 });
-      await expect(root.locator(".fl-sql-results mark").first()).toBeAttached();
+      // A second coupon is forbidden at any time, so the sentence names it.
+      if (id === "sql-coupon") await expect(verdict(root)).toContainText("count(*) = 2");
+      else await expect(root.locator(".fl-sql-results mark").first()).toBeAttached();
       await press(root, "edit");
       for (let hint = 0; hint < 3; hint += 1) await press(root, "hint");
       const solution = (await root.locator(".fl-sql-hints .fl-listing li").allTextContents()).join("\n");
@@ -89,12 +93,39 @@ test.describe("on a phone", () => {
   });
 });
 
-test("by keyboard: a mistake gets its line, and what isn't proved doesn't win", async ({ page }) => {
+test("each labelled answer gets its result", async ({ page }) => {
+  const answers: Record<string, string> = { pass: "safe", fail: "broken", stopped: "unproved" };
+  for (const id of CHALLENGES) {
+    const { root } = await openChallenge(page, "en", id);
+    for (const name of readdirSync(ANSWERS).filter((name) => name.startsWith(`${id}.`))) {
+      const answer = answers[name.split(".")[2] ?? ""] ?? name;
+      await test.step(name, () => check(root, answer, readFileSync(new URL(name, ANSWERS), "utf8")));
+      if (answer === "broken") await press(root, "edit");
+    }
+  }
+});
+
+test("a replay shows the further data that breaks an answer, and no two equal results", async ({ page }) => {
+  const { root } = await openChallenge(page, "en", "sql-withdraw");
+  const subtract = "UPDATE account SET balance = balance - :amount WHERE id = :id AND balance >= :amount;";
+  await check(root, "broken", subtract.replace(":id", "7"));
+  await expect(verdict(root)).toContainText("with other data");
+  await expect(root.locator(".fl-further")).toBeVisible();
+  await expect(firstRow(root)).toHaveText(["3", "50", "4999999990"]);
+  await expect(root.locator(".fl-at-hand li").first()).toContainText(":amount = 25, :id = 3");
+  await press(root, "edit");
+  await expect(firstRow(root)).toHaveText(["7", "100", "0"]);
+  await check(root, "broken", `${subtract} -- 0 rows is fine`);
+  await expect(root.locator(".fl-further, .fl-sql-results")).toHaveCount(0);
+  await expect(root.locator(".fl-level-side")).toContainText("The rows end up right.");
+});
+
+test("by keyboard: each mistake gets its line, and what isn't proved doesn't win", async ({ page }) => {
   const { root } = await openChallenge(page, "en", "sql-coupon");
-  await field(root).fill("INSERT INTO coupon\nVALUES (?)");
+  await field(root).fill("INSERT INTO coupon\nVALUES (?);\nSELECT nothing");
   await page.keyboard.press("Control+Enter");
-  await expect(verdict(root)).toContainText("Line 2: ");
-  await expect(root.locator(".fl-sql-field .fl-removed")).toHaveText("VALUES (?)");
+  await expect(verdict(root)).toContainText(["There are 2 mistakes. Line 2: ", "Line 3: "]);
+  await expect(root.locator(".fl-sql-field .fl-removed")).toHaveText(["VALUES (?);", "SELECT nothing"]);
   await field(root).fill("");
   for (const name of ["Tab", "ArrowRight", "Enter"]) await page.keyboard.press(name);
   await expect(field(root)).toHaveValue("customer");

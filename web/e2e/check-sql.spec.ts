@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { LANGS, paste, Timeline } from "./lesson";
-import { askWorker, CASES, labelledCases } from "./sql";
+import { answerOf, askWorker, CASES, labelledCases } from "./sql";
 
 const read = (name: string): string => readFileSync(new URL(name, CASES), "utf8");
 const PRICE = read("price.broken.sql");
@@ -22,9 +22,9 @@ async function check(page: Page, text: string, answer: string): Promise<void> {
 
 test("every case gives its labelled result", async ({ page }) => {
   const cases = labelledCases();
-  expect(cases.length).toBeGreaterThanOrEqual(21);
+  expect(cases.length).toBeGreaterThanOrEqual(29);
   const replies = await askWorker(page, cases.map(({ question }) => question));
-  const found = replies.map(({ reply }, place) => `${cases[place]?.name} ${"answer" in reply ? reply.answer : JSON.stringify(reply)}`);
+  const found = replies.map(({ reply }, place) => `${cases[place]?.name} ${answerOf(reply)}`);
   expect(found).toEqual(cases.map(({ name, answer }) => `${name} ${answer}`));
 });
 
@@ -37,7 +37,9 @@ test("the browser's SQLite gives the command's JSON, also for odd values, mistak
     "CREATE TABLE child (id int REFERENCES product); INSERT INTO child VALUES (1)",
     "INSERT INTO product SELECT 9, 0 WHERE NOT EXISTS (SELECT 1 FROM product WHERE id = 9)",
     "ALTER TABLE product ADD sum decimal(5, 1) unsigned DEFAULT 0; UPDATE product SET price = :price, sum = :price / 7.0",
-    'UPDATE product SET price = "a"',
+    "ALTER TABLE product ADD CHECK (price > 90), ADD UNIQUE (price); UPDATE product SET price = :price WHERE id = :id",
+    "UPDATE product SET price = GREATEST(:price, NULL) WHERE id = :id",
+    'UPDATE product SET price = "a"; SELECT NOW()',
     "UPDATE product SET price = 1 WHER id = 1",
     "UPDATE product SET price = typeof(1)",
     "SELECT * FROM dbstat",
@@ -67,10 +69,15 @@ for (const lang of LANGS) {
     await expect(page.locator("[data-kind=expired]")).toContainText({ zh: "租约过期", en: "lease expires" }[lang]);
     await expect(page.locator(".sql-results mark")).toHaveText(["70", "20"]);
 
-    await check(page, FENCED.replace(":id", "?"), "mistake");
-    await page.locator(".sql-details button").click();
+    await check(page, FENCED.replace(":id", "?").replace("SELECT id", "SELECT di"), "mistake");
+    await expect(page.locator(".sql-details [data-answer=mistake]")).toContainText("di");
+    await page.locator(".sql-details button").first().click();
     await expect(field(page)).toBeFocused();
     expect(await field(page).evaluate((area: HTMLTextAreaElement) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/^UPDATE.*\?.*;$/);
+
+    await check(page, read("voucher-never.broken.sql"), "broken");
+    await expect(page.locator(".sql-order")).toBeVisible();
+    await expect(page.locator(".sql-results"), "no result is the right one").toHaveCount(0);
 
     await check(page, FENCED, "safe");
     await expect(page.locator(".sql-order")).toHaveCount(0);
@@ -120,8 +127,9 @@ test("the lab leads here from a fix, and from code in its editor", async ({ page
 
 test("a long check can be stopped, and a failed download tried again", async ({ page }) => {
   await page.goto("/en/lab/sql/");
-  const long = PRICE.replace("worker B", "worker B, C, D").replace(/UPDATE.*/, "SELECT :token;".repeat(20));
-  await check(page, long, "checking");
+  // Every check ends within seconds, so this one waits for a download that never comes.
+  await page.route("**/assets/sqlite3*", () => undefined);
+  await check(page, PRICE, "checking");
   await page.getByRole("button", { name: "Stop" }).click();
   await expect(verdict(page)).toHaveText("Stopped, so there's no verdict.");
   await expect(page.locator("[name=check]")).toBeFocused();

@@ -5,6 +5,14 @@ import type { Question, Reply } from "../loader/sql-worker";
 
 export const CASES = new URL("../../tests/cases/sql/", import.meta.url);
 
+export const ANSWERS = new URL("../challenges/", CASES);
+
+// As in JSON, or `mistake`.
+export function answerOf(reply: Reply | undefined): string {
+  if (reply && "diagnostics" in reply) return "mistake";
+  return reply && "answer" in reply ? reply.answer : JSON.stringify(reply);
+}
+
 export function labelledCases(): { name: string; question: Question; answer: string }[] {
   const read = (name: string): string => readFileSync(new URL(name, CASES), "utf8");
   return readdirSync(CASES).map((name) => {
