@@ -224,7 +224,11 @@ fn stale_read(
     write: usize,
 ) -> Result<Option<(usize, StaleRead)>, Halt> {
     let writer = &all[write];
-    if !writer.is_change() || writer.is_retry {
+    // A lost update may write the very value that the other worker has left.
+    let write_query = query(model, writer);
+    let has_written =
+        write_query.writes && writer.is_committed && finds_row(write_query, &writer.run.effect);
+    if !has_written || writer.is_retry {
         return Ok(None);
     }
     for read in (0..write).rev().filter(|read| all[*read].worker == writer.worker) {
@@ -244,7 +248,7 @@ fn stale_read(
                     name,
                     value,
                     change: place(model, change),
-                    write_line: query(model, writer).line(),
+                    write_line: write_query.line(),
                 };
                 return Ok(Some((read, stale)));
             }

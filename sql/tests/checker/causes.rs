@@ -38,6 +38,17 @@ fn a_stale_read_is_named_with_the_write_that_has_changed_it() {
 }
 
 #[test]
+fn a_lost_update_is_a_stale_read_even_if_both_write_the_same_value() {
+    let report = explored(
+        "CREATE TABLE item (id int PRIMARY KEY, stock int); INSERT INTO item VALUES (7, 2);
+        -- worker A, B, C: id = 7
+        SELECT stock FROM item WHERE id = :id AND stock > 0;
+        UPDATE item SET stock = :stock - 1 WHERE id = :id;",
+    );
+    assert_says(&report, "B reads `stock` = 1 on line 3, C then changes it on line 4");
+}
+
+#[test]
 fn what_fails_to_protect_a_read_is_named() {
     let fenced = WRITE.replace(" WHERE", ", fence = :token WHERE fence < :token AND");
     for (script, clue) in [
