@@ -2,6 +2,7 @@
 
 mod answer;
 mod archive;
+mod class;
 mod code;
 mod encoding;
 mod exercise;
@@ -11,8 +12,12 @@ mod html;
 mod link;
 mod list;
 mod output;
+mod piece;
+mod platform;
+mod prose;
 mod records;
 mod result;
+mod roster;
 mod sheet;
 mod sql;
 mod sql_blocks;
@@ -22,6 +27,7 @@ mod student;
 mod submissions;
 mod table;
 mod upload;
+mod words;
 
 use crate::{Answer, UNMET, explore, files};
 use exercise::Exercise;
@@ -38,6 +44,7 @@ use std::{
     },
     thread,
 };
+use student::Student;
 use submissions::Submission;
 use table::Row;
 
@@ -87,26 +94,29 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let mut own: Vec<&Path> = [&*arguments.exercise].into_iter().chain(output).collect();
     own.extend(gradebook.iter().flat_map(Gradebook::files));
     let submissions = submissions::collect(&arguments.submissions, &own, exercise.start(), lang)?;
+    let students: Vec<&Student> =
+        submissions.iter().map(|submission| &submission.student).collect();
     if let Some(gradebook) = &gradebook {
-        let ids: Vec<&str> = submissions.iter().map(|submission| &*submission.student.id).collect();
-        gradebook.check(&ids, output, lang)?;
+        gradebook.check(&students, output, lang)?;
     }
     let texts = submissions.iter().filter_map(|it| Some(&*it.answer.as_ref().ok()?.code));
     let by_text = in_parallel(texts, |text| exercise.grade(text, lang));
     let (mut grades, mut rows) = (Vec::new(), Vec::new());
     for Submission { who, student, answer } in &submissions {
         let grade = match answer {
-            Ok(piece) if piece.is_guess => by_text[&*piece.code].clone().of_guess(lang),
-            Ok(piece) => by_text[&*piece.code].clone(),
+            Ok(piece) => by_text[&*piece.code].clone().with_certainty(piece.certainty, lang),
             Err(grade) => grade.clone(),
         };
         rows.push(Row::new(who, student, &grade));
         grades.push(grade);
     }
+    let uncorrected = rows.clone();
     let about_old = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
-    let mut summary = output::summary(&grades, &rows, lang) + &about_old.unwrap_or_default();
+    let mut summary = output::summary(&grades, &rows, lang);
+    summary += &output::lookalikes(&students, &rows, lang);
+    summary += &about_old.unwrap_or_default();
     if let Some(gradebook) = gradebook {
-        summary += &gradebook.fill(&rows, lang)?;
+        summary += &gradebook.fill(&students, &rows, &uncorrected, lang)?;
     }
     let Some(path) = output else {
         return Ok(Answer { out: table::csv(&rows), err: summary, status: status(&grades) });

@@ -106,6 +106,33 @@ pub(crate) fn tokens(text: &str, first_line: u32) -> (Vec<Token>, Vec<Mistake>) 
     }
 }
 
+/// Each token with its bytes in the text, read only as far as needed. Lines end in `\n`.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn spans(text: &str) -> impl Iterator<Item = (Token, std::ops::Range<usize>)> {
+    let characters: Vec<char> = text.chars().collect();
+    let (mut taken, mut line, mut end) = (0, 1, 0);
+    std::iter::from_fn(move || {
+        let mut lexer = Lexer { rest: &characters[taken..], line };
+        let before = lexer.rest;
+        let has_space_before = lexer.skip_space().ok()?;
+        if lexer.rest.is_empty() {
+            return None;
+        }
+        let start = end + byte_length(lexer.taken_since(before));
+        let first_line = lexer.line;
+        let (kind, text) = lexer.token().unwrap_or((Kind::Invalid, String::new()));
+        end += byte_length(lexer.taken_since(before));
+        taken += lexer.taken_since(before).len();
+        line = lexer.line;
+        Some((Token { kind, text, line: first_line, has_space_before }, start..end))
+    })
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn byte_length(characters: &[char]) -> usize {
+    characters.iter().map(|character| character.len_utf8()).sum()
+}
+
 /// Words of our own, on the line of `beside`.
 pub(crate) fn own_tokens(text: &str, beside: &Token) -> Vec<Token> {
     tokens(&format!(" {text}"), beside.line).0

@@ -31,6 +31,8 @@ mod plan;
 mod replay;
 mod rule;
 mod runner;
+#[cfg(not(target_arch = "wasm32"))]
+mod scanner;
 mod schema;
 mod serial;
 #[cfg(not(target_arch = "wasm32"))]
@@ -53,6 +55,8 @@ pub use mistake::Mistake;
 pub use replay::{Event, EventKind};
 pub use rule::Rule;
 pub use runner::RejectingLines;
+#[cfg(not(target_arch = "wasm32"))]
+pub use scanner::Scanner;
 #[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;
 pub use statement::{Role, Statement};

@@ -1,9 +1,11 @@
 //! Takes a student's answer out of what they handed in: code or a link, among other words or in HTML.
 
 use super::{
-    code::{self, Piece},
+    code,
     encoding::unix,
-    html, link,
+    html,
+    link::{self, LinkKind},
+    piece::{Certainty, Piece},
     result::Grade,
     sql_code,
     start::Start,
@@ -31,6 +33,13 @@ impl Candidate {
             Self::Code(piece)
         } else {
             Self::CodeWithErrors(piece)
+        }
+    }
+
+    fn piece(&mut self) -> Option<&mut Piece> {
+        match self {
+            Self::Code(piece) | Self::CodeWithErrors(piece) | Self::Exercise(piece) => Some(piece),
+            Self::Unreadable(_) | Self::Prose(_) => None,
         }
     }
 
@@ -69,25 +78,48 @@ pub fn find(texts: &[Result<String, String>], start: Start, lang: Lang) -> Resul
         let why = say!(lang,
             zh: "这里有{count}份不同的答案。只留一份，再评一次。",
             en: "There are {count} different answers here. Keep one, and grade again.");
-        let is_guess = answers.into_iter().any(|piece| piece.is_guess);
-        return Err(if is_guess { Grade::Fail(why).of_guess(lang) } else { Grade::Fail(why) });
+        // Two whole files are two answers. Code in a message may be a draft or a quote.
+        let are_whole = answers.into_iter().all(|piece| piece.certainty == Certainty::Whole);
+        return Err(if are_whole { Grade::Fail(why) } else { Grade::Unread(why) });
     }
+    let has_errors = all.iter().any(|candidate| matches!(candidate, Candidate::CodeWithErrors(_)));
+    let has_unreadable = all.iter().any(|candidate| matches!(candidate, Candidate::Unreadable(_)));
     match all.into_iter().min_by_key(Candidate::rank) {
-        Some(
-            Candidate::Code(piece) | Candidate::CodeWithErrors(piece) | Candidate::Exercise(piece),
-        ) => Ok(piece),
+        Some(Candidate::Code(mut piece)) => {
+            if has_errors || has_unreadable && piece.certainty > Certainty::Whole {
+                piece.doubt(Certainty::Guess);
+            }
+            Ok(piece)
+        }
+        Some(Candidate::CodeWithErrors(mut piece)) => {
+            if has_unreadable {
+                piece.doubt(Certainty::Guess);
+            }
+            Ok(piece)
+        }
+        Some(Candidate::Exercise(piece)) => Ok(piece),
         Some(Candidate::Unreadable(why) | Candidate::Prose(why)) => Err(Grade::Unread(why)),
         None => Err(Grade::Unread(say!(lang, zh: "作业是空的。", en: "The submission is empty."))),
     }
 }
 
+/// Whether a cell of a list has a link or code.
+pub fn is_in(cell: &str, start: Start) -> bool {
+    link::has_address(cell)
+        || cell.trim().contains(char::is_whitespace) && !pieces(cell, start).is_empty()
+}
+
+/// Whether a text has a link, or code that isn't the exercise's own.
+pub fn is_attempt(text: &str, start: Start) -> bool {
+    link::find(text).next().is_some()
+        || pieces(text, start).iter().any(|piece| !start.is_same(&piece.code))
+}
+
 /// The pieces of code in a text, also those with errors. None if it's all prose.
 pub fn pieces(text: &str, start: Start) -> Vec<Piece> {
     match start {
-        Start::Document(_) => {
-            code::pieces(text, start, PIECES_MAX).into_iter().map(Piece::from).collect()
-        }
-        Start::Sql(_) => sql_code::pieces(text, start, PIECES_MAX),
+        Start::Document(_) => code::pieces(text, start, PIECES_MAX),
+        Start::Sql(_, exercise) => Vec::from_iter(sql_code::piece(text, start, exercise)),
     }
 }
 
@@ -97,35 +129,48 @@ fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Candidate> {
     let plain = if is_html { html::text(text) } else { text.to_owned() };
     let mut found: Vec<_> =
         pieces(&plain, start).into_iter().map(|piece| Candidate::of(piece, start)).collect();
-    // No link holds SQL, and one in a text without errors is in a comment.
-    let may_link =
-        matches!(start, Start::Document(_)) && (found.is_empty() || !start.can_read(&plain));
+    // A link in a text without errors is in a comment.
+    let may_link = found.is_empty() || !start.can_read(&plain);
     // In HTML, a link may be an attribute, or be split by tags.
     let lines = plain.lines().chain(text.lines().filter(|_| is_html));
     let links = lines.filter(|line| may_link && !is_comment(line)).flat_map(link::find);
-    for (_, link) in links.take(PIECES_MAX) {
-        match link {
+    let kind = if matches!(start, Start::Sql(..)) { LinkKind::Sql } else { LinkKind::Timeline };
+    for link in links.take(PIECES_MAX) {
+        match link.text(kind) {
             Ok(code) if start.statements(&code).is_empty() => {}
-            Ok(code) => found.push(Candidate::of(unix(&code).into(), start)),
+            Ok(code) => found.push(Candidate::of(Piece::whole(&unix(&code)), start)),
             Err(damage) => found.push(Candidate::Unreadable(damage.why(lang))),
         }
     }
+    doubt_choice(&mut found, start);
     if !found.is_empty() || start.statements(&plain).is_empty() {
         return found;
     }
     if may_link && plain.lines().any(|line| !is_comment(line) && line.contains("://")) {
-        let why = say!(lang,
-            zh: "链接里没有作业的内容。学生要用页面上的“复制链接”，不能复制地址栏。",
-            en: "The link doesn't contain the student's work. They need “Copy link” on the page, not the address bar.");
-        return vec![Candidate::Unreadable(why)];
+        return vec![Candidate::Unreadable(kind.missing_message(lang))];
     }
     let why = say!(lang, zh: "这段文字里没有找到代码或链接。", en: "There's no code and no link in this text.");
     vec![Candidate::Prose(why)]
 }
 
+/// If one text has different pieces, the one that counts is our choice.
+fn doubt_choice(found: &mut [Candidate], start: Start) {
+    let pieces: Vec<&mut Piece> = found.iter_mut().filter_map(Candidate::piece).collect();
+    let different: BTreeSet<_> = pieces.iter().map(|piece| start.statements(&piece.code)).collect();
+    let has_copy = different.contains(&start.statements(start.text()));
+    let certainty = match different.len() {
+        0 | 1 => return,
+        2 if has_copy => Certainty::Guess,
+        _ => Certainty::Ambiguous,
+    };
+    for piece in pieces {
+        piece.doubt(certainty);
+    }
+}
+
 /// A comment may cite the exercise's own link.
 fn is_comment(line: &str) -> bool {
     let line = line.trim_start();
-    ["#", "＃", "//"].iter().any(|it| line.starts_with(it))
-        && link::find(line).next().is_none_or(|(start, _)| start > 0)
+    ["#", "＃", "//", "--"].iter().any(|sign| line.starts_with(sign))
+        && link::find(line).next().is_none_or(|link| link.start > 0)
 }

@@ -1,7 +1,13 @@
 //! Finds a program or a timeline in a message: between fences, or between a greeting and a signature.
 
-use super::start::Start;
+use super::{
+    piece::{Certainty, Piece},
+    prose::{first_word, hides_lines, is_fence, is_sentence},
+    start::Start,
+    words::digits,
+};
 use fencelab::program::Document;
+use fencelab_lesson::meanings;
 use std::collections::BTreeSet;
 
 /// Lines that begin so are meant as code, even if they have an error.
@@ -9,33 +15,92 @@ const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 /// So are these, but they're no answer by themselves.
 const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 
-/// Code from a student's message.
-pub struct Piece {
-    pub code: String,
-    /// Whether the student may have meant other code: it's put together from several blocks, or may be an example.
-    pub is_guess: bool,
-}
-
-impl From<String> for Piece {
-    fn from(code: String) -> Self {
-        Self { code, is_guess: false }
-    }
-}
-
 /// The text itself if it has no errors, or else its first blocks of code.
-pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<String> {
-    if start.can_read(text) && !start.statements(text).is_empty() {
-        return vec![text.to_owned()];
+pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<Piece> {
+    let is_readable = start.can_read(text) && !start.statements(text).is_empty();
+    let blocks = if is_readable { vec![text.to_owned()] } else { blocks(text, start, count_max) };
+    if blocks.is_empty() {
+        return Vec::new();
     }
+    let cut = certainty_of_cut(text, &blocks, start);
+    let mut pieces = Vec::new();
+    for code in &blocks {
+        let mut piece = Piece { code: code.clone(), certainty: cut };
+        if may_have_prose(code) {
+            piece.doubt(Certainty::Guess);
+        }
+        if hides_lines(split_comment(code).1, text) {
+            piece.doubt(Certainty::LostLineBreaks);
+        }
+        pieces.push(piece);
+    }
+    pieces
+}
+
+/// What the lines that are in none of the blocks leave open.
+fn certainty_of_cut(text: &str, blocks: &[String], start: Start) -> Certainty {
+    let mut kept: Vec<&str> = blocks.iter().flat_map(|code| code.lines()).map(str::trim).collect();
+    let known: Vec<String> =
+        kept.iter().copied().chain(start.text().lines()).flat_map(meanings).collect();
+    let fence_count = text.lines().filter(|line| is_fence(line)).count();
+    let mut certainty = Certainty::Whole;
+    let mut is_fenced = false;
+    for line in text.lines() {
+        is_fenced ^= is_fence(line);
+        let Some(meaning) = meanings(line).pop().filter(|_| !is_fence(line)) else { continue };
+        if let Some(place) = kept.iter().position(|own| *own == line.trim()) {
+            kept.remove(place);
+        } else if !is_statement(line.trim(), start) {
+            certainty = certainty.max(Certainty::AmongProse);
+        } else if is_fenced && fence_count > 2 && known.contains(&meaning) {
+            // An explanation quotes it.
+            certainty = certainty.max(Certainty::Guess);
+        } else {
+            return Certainty::Ambiguous;
+        }
+    }
+    certainty
+}
+
+/// Whether a line would be right below the exercise, by itself or as a worker's step.
+fn is_statement(line: &str, start: Start) -> bool {
+    let above = start.text().trim_end();
+    [format!("{above}\n{line}"), format!("{above}\nworker Other:\n  {line}")].iter().any(|text| {
+        let last = text.lines().count() - 1;
+        Document::parse(text).errors().all(|error| error.line as usize != last)
+    })
+}
+
+/// Whether a line with an error could be prose that we took for code, such as a signature.
+fn may_have_prose(code: &str) -> bool {
+    let lines: Vec<&str> = code.lines().map(|line| split_comment(line).0).collect();
+    let is_blank = |line: &&str| line.trim().is_empty();
+    Document::parse(code).errors().any(|error| {
+        let number = error.line as usize;
+        let Some(line) = lines.get(number) else { return false };
+        lines[..number].iter().all(is_blank)
+            || lines[number + 1..].iter().all(is_blank)
+            || !is_typo(line)
+    })
+}
+
+/// `  relase` and `  write =1` are mistyped code. `  Kind regards` and `2026001 Ana` aren't.
+fn is_typo(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let plain_words = words.iter().take_while(|word| word.chars().all(char::is_alphabetic)).count();
+    let reads_like_prose = plain_words > 1 && (plain_words == words.len() || !begins_code(line));
+    let is_name_or_id =
+        line.trim_start().starts_with(char::is_uppercase) || digits(first_word(line)) > 4;
+    is_meant_as_code(line) && !reads_like_prose && !is_name_or_id
+}
+
+fn blocks(text: &str, start: Start, count_max: usize) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let blocks = lines.split(|line| is_fence(line) || is_caption(line)).map(|block| {
         let code = without_prose(&dedent(block));
         (BTreeSet::from_iter(start.statements(&code)), code)
     });
-    let sets_scene =
-        |line: &String| SCENE_WORDS.contains(&line.split(' ').next().unwrap_or_default());
-    let blocks: Vec<_> =
-        blocks.filter(|(lines, _)| lines.iter().any(sets_scene)).take(count_max).collect();
+    let blocks: Vec<_> = blocks.filter(|(lines, _)| sets_scene(lines)).take(count_max).collect();
     // An explanation may quote a few lines of the answer.
     let is_quote = |own: &BTreeSet<String>| {
         blocks.iter().any(|(other, _)| other.len() > 2 * own.len() && own.is_subset(other))
@@ -44,16 +109,21 @@ pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<String> {
     answers.map(|(_, code)| code.clone()).collect()
 }
 
+/// A heading such as "lock homework" doesn't.
+fn sets_scene(lines: &BTreeSet<String>) -> bool {
+    lines.iter().any(|line| {
+        let has_value = line.contains(|sign: char| sign == '=' || sign.is_ascii_digit());
+        let is_code = lines.len() > 1 || has_value || Document::parse(line).is_readable();
+        is_code && SCENE_WORDS.contains(&line.split(' ').next().unwrap_or_default())
+    })
+}
+
 /// `After:` between two programs.
 fn is_caption(line: &str) -> bool {
     let is_code = line.starts_with([' ', '\t', '#'])
-        || ["else", "if", "repeat", "worker", "workers"].contains(&&*first_word(line));
+        || ["else", "if", "repeat", "worker", "workers"]
+            .contains(&&*first_word(line).to_lowercase());
     line.trim_end().ends_with([':', '：']) && !is_code
-}
-
-/// Whether a line opens or closes a code block of Markdown.
-pub fn is_fence(line: &str) -> bool {
-    ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
 
 /// The lines without the indentation that they share, as in a Markdown list.
@@ -61,11 +131,6 @@ fn dedent<'t>(lines: &[&'t str]) -> Vec<&'t str> {
     let indent = |line: &&str| line.len() - line.trim_start_matches([' ', '\t']).len();
     let shared = lines.iter().filter(|line| !line.trim().is_empty()).map(indent).min();
     lines.iter().map(|line| line.get(shared.unwrap_or(0)..).unwrap_or_default()).collect()
-}
-
-fn first_word(line: &str) -> String {
-    let mut words = line.trim_start().split(|sign: char| !sign.is_ascii_alphabetic());
-    words.next().unwrap_or_default().to_lowercase()
 }
 
 /// A block without the prose above and below its code. Prose within the code stays an error.
@@ -78,23 +143,33 @@ fn without_prose(lines: &[&str]) -> String {
 
 /// For each line, whether it's code.
 fn code_lines(lines: &[&str]) -> Vec<bool> {
-    let begins_code = |line: &&str| {
-        let word = line.split_whitespace().next().unwrap_or_default();
-        SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word)
+    let Some(first) = lines.iter().position(|line| begins_code(line)) else {
+        return vec![false; lines.len()];
     };
-    let Some(first) = lines.iter().position(begins_code) else { return vec![false; lines.len()] };
     let document = Document::parse(&lines[first..].join("\n"));
     let mut is_code = vec![false; first];
     for (number, line) in (0..).zip(&lines[first..]) {
-        let has_error = || document.errors().any(|error| error.line == number);
-        let is_step =
-            line.starts_with([' ', '\t']) || line.starts_with(|sign: char| sign.is_ascii_digit());
-        // "always check in the store."
-        let is_sentence = line.trim_end().ends_with(['.', '!', '?', '。', '！']);
-        let is_meant = (is_step || begins_code(line)) && !is_sentence;
-        is_code.push(!line.trim().is_empty() && (is_meant || !has_error()));
+        let has_error = document.errors().any(|error| error.line == number);
+        is_code.push(!line.trim().is_empty() && (is_meant_as_code(line) || !has_error));
     }
     is_code
+}
+
+fn split_comment(line: &str) -> (&str, &str) {
+    let start = ["#", "＃", "//"].iter().filter_map(|sign| line.find(sign)).min();
+    line.split_at(start.unwrap_or(line.len()))
+}
+
+fn begins_code(line: &str) -> bool {
+    let word = line.split_whitespace().next().unwrap_or_default();
+    SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word)
+}
+
+/// "always check in the store." isn't.
+fn is_meant_as_code(line: &str) -> bool {
+    let is_step = line.starts_with(|sign: char| " \t".contains(sign) || sign.is_ascii_digit());
+    let code = split_comment(line).0;
+    (is_step || begins_code(line)) && !is_sentence(code.trim_end().trim_end_matches([':', '：']))
 }
 
 #[cfg(test)]
@@ -105,7 +180,7 @@ mod tests {
 
     #[test]
     fn a_program_is_found_among_other_words() {
-        let found = |text: String| pieces(&text, Start::Document("store Other"), 9);
+        let found = |text: String| blocks(&text, Start::Document("store Other"), 9);
         assert_eq!(found(format!("Dear teacher,\n\n{PROGRAM}\n\nThanks!\nAna")), [PROGRAM]);
         assert_eq!(
             found(format!("老师好：\n```text\n{PROGRAM}\n```\n关键是\n```\nstore S\n```")),

@@ -100,7 +100,7 @@ impl Exercise {
         match self {
             Self::Question(item) => Start::Document(&item.timeline),
             Self::File(assignment) => Start::Document(assignment.text()),
-            Self::Sql(assignment) => Start::Sql(&assignment.text),
+            Self::Sql(assignment) => Start::Sql(&assignment.text, &assignment.exercise),
         }
     }
 

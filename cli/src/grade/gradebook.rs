@@ -4,13 +4,15 @@ use super::{
     encoding,
     output::{copy_aside, names},
     records,
+    roster::{self, Miss},
     sheet::{Sheet, number},
+    student::{Source, Student},
     table::{OTHER_FORMATS, Row},
 };
 use crate::files;
 use fencelab::{printable::visible, say, wording::Lang};
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
 };
@@ -51,99 +53,126 @@ impl Gradebook {
         [&self.path, &self.copy]
     }
 
-    /// Checks that it's the sheet of the students with these ids, and that the table goes elsewhere.
+    /// Checks that it's the sheet of these students, and that the table goes elsewhere.
     ///
     /// # Errors
     /// Says that it isn't.
-    pub fn check(&self, ids: &[&str], table: Option<&Path>, lang: Lang) -> Result<(), String> {
+    pub fn check(
+        &self,
+        students: &[&Student],
+        table: Option<&Path>,
+        lang: Lang,
+    ) -> Result<(), String> {
+        let places = roster::places(&self.sheet, students);
         let why = if table == Some(&self.copy) {
             say!(lang,
                 zh: "-o用了这张表填好后的文件名，请换一个",
                 en: "-o names the filled copy of this sheet; choose another name")
-        } else if self.rows_by_id(ids).is_empty() {
+        } else if places.iter().any(Result::is_ok) {
+            return Ok(());
+        } else if students.iter().any(|student| student.source == Source::CanvasAnonymous) {
+            say!(lang,
+                zh: "作业是匿名下载的，Canvas的成绩册里没有匿名id。请去掉--gradebook，在SpeedGrader里录入分数，或者关掉匿名评分后重新下载",
+                en: "the download is anonymous, and Canvas' gradebook doesn't have those ids. Grade without \
+                     --gradebook and enter the points in SpeedGrader, or turn off anonymous grading and download again")
+        } else if places.contains(&Err(Miss::OtherName)) {
+            say!(lang,
+                zh: "同一个id在里面是另一个名字。请确认它和作业来自同一份作业。小组作业的评分表要有小组这一列",
+                en: "it has other names for the submissions' ids. Check that both are from the same assignment. \
+                     The sheet of a group assignment needs its column of groups")
+        } else {
             say!(lang,
                 zh: "这些作业的id都不在里面。请确认它和作业来自同一门课的同一份作业",
                 en: "it has none of the submissions' ids. Check that both are from the same course and assignment")
-        } else {
-            return Ok(());
         };
         Err(files::about(&self.path, &why, lang))
     }
 
-    /// The sheet's row for each of these ids that it has. A form may have asked for the student number or the email
-    /// address, so the ids are those of the column that has the most.
-    fn rows_by_id(&self, ids: &[&str]) -> BTreeMap<String, usize> {
-        let sheet = &self.sheet;
-        let ids: Vec<String> = ids.iter().map(|id| id.to_lowercase()).collect();
-        let in_column = |column: usize| {
-            let rows = sheet.first_student..sheet.rows.len();
-            let all = rows.map(|row| (sheet.id(row, column).to_lowercase(), row));
-            all.filter(|(id, _)| !id.is_empty() && ids.contains(id)).collect::<BTreeMap<_, _>>()
-        };
-        // The platform's own ids are last, so that they win a tie.
-        let columns = (0..sheet.column).chain([sheet.id_column]);
-        columns.map(in_column).max_by_key(BTreeMap::len).unwrap_or_default()
-    }
-
-    /// Writes the copy, and says whose points aren't in it.
+    /// Writes the copy, and says whose points aren't in it. Each student has one of `rows`, and
+    /// one of `uncorrected`, which is from before the instructor's corrections.
     ///
     /// # Errors
     /// Names the file that can't be written.
-    pub fn fill(mut self, rows: &[Row], lang: Lang) -> Result<String, String> {
-        let ids: Vec<&str> = rows.iter().map(|row| &*row.id).collect();
-        let rows_by_id = self.rows_by_id(&ids);
-        let [mut unknown, mut out_of_range, mut graded]: [Vec<String>; 3] = Default::default();
-        let mut count = 0;
-        for row in rows.iter().filter(|row| !row.score.is_empty()) {
-            let is_unique = ids.iter().filter(|id| id.eq_ignore_ascii_case(&row.id)).count() == 1;
-            let Some(&place) = rows_by_id.get(&row.id.to_lowercase()).filter(|_| is_unique) else {
-                unknown.push(row.who.clone());
-                continue;
+    pub fn fill(
+        mut self,
+        students: &[&Student],
+        rows: &[Row],
+        uncorrected: &[Row],
+        lang: Lang,
+    ) -> Result<String, String> {
+        let scored: Vec<usize> =
+            (0..rows.len()).filter(|row| !rows[*row].score.is_empty()).collect();
+        let places = roster::places(&self.sheet, students);
+        let mut left_out: BTreeMap<Miss, Vec<String>> = BTreeMap::new();
+        let mut filled = BTreeSet::new();
+        for &index in &scored {
+            let row = &rows[index];
+            let is_unique =
+                scored.iter().filter(|other| places[**other] == places[index]).count() == 1;
+            let score = number(&row.score).filter(|score| (0.0..=1.0).contains(score));
+            let target = match (&places[index], score) {
+                (Err(miss), _) => Err(*miss),
+                (Ok(_), _) if !is_unique => Err(Miss::UnknownId),
+                (Ok(_), None) => Err(Miss::BadScore),
+                (Ok(members), Some(score)) => Ok((members, score)),
             };
-            let Some(score) = number(&row.score).filter(|score| (0.0..=1.0).contains(score)) else {
-                out_of_range.push(row.who.clone());
-                continue;
+            let (members, score) = match target {
+                Ok(target) => target,
+                Err(miss) => {
+                    left_out.entry(miss).or_default().push(row.who.clone());
+                    continue;
+                }
             };
-            let points = self.sheet.format_points(score * self.sheet.points_max);
-            let old = &self.sheet.rows[place][self.sheet.column];
-            if old.trim().is_empty() || number(old) == number(&points) {
-                self.sheet.rows[place][self.sheet.column] = points;
-                count += 1;
-            } else {
-                graded.push(visible(self.sheet.name(place)).to_string());
+            // Our reason would contradict a correction.
+            let feedback = if *row == uncorrected[index] { &row.why } else { "" };
+            for &member in members {
+                if self.fill_row(member, score, feedback) {
+                    filled.insert(member);
+                } else {
+                    let name = visible(self.sheet.name(member)).to_string();
+                    left_out.entry(Miss::OtherGrade).or_default().push(name);
+                }
             }
         }
-        let about_old = self.save(lang)?;
-        let copy = files::name(&self.copy);
+        let about_old = self.save(&filled, lang)?;
+        let (copy, count) = (files::name(&self.copy), filled.len());
         let points_max = self.sheet.points_max;
         let mut said = say!(lang,
             zh: "{copy}：填了{count}名学生的分数，满分{points_max}。请上传这个文件。\n",
             en: "{copy}: points for {count} of its students, out of {points_max}. Upload this file.\n");
-        let remarks = [
-            (
-                unknown,
-                say!(lang, zh: "没有填，因为表里没有这个id，或者id重复：", en: "Not filled in, because the id isn't in the sheet or isn't unique: "),
-            ),
-            (
-                out_of_range,
-                say!(lang, zh: "没有填，因为score不是0到1之间的数：", en: "Not filled in, because the score isn't a number from 0 to 1: "),
-            ),
-            (
-                graded,
-                say!(lang, zh: "表里已有不同的成绩，没有改动：", en: "The sheet has another grade already, which stays, for: "),
-            ),
-        ];
-        for (whose, remark) in remarks.iter().filter(|(whose, _)| !whose.is_empty()) {
-            let names = names(whose, lang);
-            said += &say!(lang, zh: "{remark}{names}。\n", en: "{remark}{names}.\n");
+        for (miss, whose) in left_out {
+            said += &miss.sentence(&names(&whose, lang), lang);
         }
         Ok(said + &about_old)
     }
 
+    /// Returns whether it could: another grade stays.
+    fn fill_row(&mut self, place: usize, score: f64, feedback: &str) -> bool {
+        let points = self.sheet.format_points(score * self.sheet.points_max);
+        let feedback_column = self.sheet.feedback_column();
+        let row = &mut self.sheet.rows[place];
+        let old = &mut row[self.sheet.column];
+        if !old.trim().is_empty() && number(old) != number(&points) {
+            return false;
+        }
+        *old = points;
+        if let Some(column) = feedback_column.filter(|column| row[*column].is_empty()) {
+            // Moodle shows the cell as HTML, and a reason may quote the student.
+            row[column] = html_escape::encode_text(feedback).into_owned();
+        }
+        true
+    }
+
     /// Writes the copy, and says what became of an earlier one, which the instructor may have changed.
-    fn save(&self, lang: Lang) -> Result<String, String> {
+    fn save(&self, filled: &BTreeSet<usize>, lang: Lang) -> Result<String, String> {
         let mark = if self.has_mark { BYTE_ORDER_MARK } else { "" };
-        let text = [mark, &records::write(&self.sheet.rows, self.sheet.delimiter)].concat();
+        let sheet = &self.sheet;
+        // Canvas takes an empty cell for "erase this grade".
+        let is_kept = |place: &usize| {
+            sheet.is_moodle() || *place < sheet.first_student || filled.contains(place)
+        };
+        let rows = (0..sheet.rows.len()).filter(is_kept).map(|place| &sheet.rows[place]);
+        let text = [mark, &records::write(rows, sheet.delimiter)].concat();
         let mut said = String::new();
         if fs::read(&self.copy).is_ok_and(|old| old != text.as_bytes()) {
             let old = copy_aside(&self.copy, lang)?;

@@ -1,7 +1,10 @@
 //! Turns the HTML of an LMS's editor into the text that it shows.
 
-const BLOCKS: [&str; 12] =
-    ["blockquote", "div", "h1", "h2", "h3", "h4", "h5", "h6", "li", "p", "pre", "tr"];
+const BLOCKS: [&str; 13] =
+    ["blockquote", "div", "h1", "h2", "h3", "h4", "h5", "h6", "li", "p", "pre", "td", "tr"];
+
+/// What's in these isn't shown, or is crossed out.
+const HIDDEN: [&str; 6] = ["del", "s", "script", "strike", "style", "title"];
 
 /// Whether a text is HTML.
 pub fn is_html(text: &str) -> bool {
@@ -11,10 +14,13 @@ pub fn is_html(text: &str) -> bool {
 /// The text, with a Markdown fence around each code block.
 pub fn text(html: &str) -> String {
     let mut text = String::new();
-    for part in html.split('<').skip(1) {
+    let mut hidden_depth: usize = 0;
+    for part in without_comments(html).split('<').skip(1) {
         let is_tag = part.starts_with(|it: char| it.is_ascii_alphabetic() || "/!?".contains(it));
         let Some((tag, content)) = part.split_once('>').filter(|_| is_tag) else {
-            text.extend(["<", part]);
+            if hidden_depth == 0 {
+                text.extend(["<", part]);
+            }
             continue;
         };
         let name = tag.split_whitespace().next().unwrap_or_default().trim_matches('/');
@@ -30,11 +36,28 @@ pub fn text(html: &str) -> String {
         };
         text.push_str(mark);
         text.push_str(&" ".repeat(indent(tag)));
-        if tag.starts_with('/') || !["title", "style", "script"].contains(&&*name) {
+        if HIDDEN.contains(&&*name) {
+            hidden_depth = if tag.starts_with('/') {
+                hidden_depth.saturating_sub(1)
+            } else {
+                hidden_depth + 1
+            };
+        }
+        if hidden_depth == 0 {
             text.push_str(content);
         }
     }
     html_escape::decode_html_entities(&text).replace('\u{a0}', " ")
+}
+
+/// Each becomes an empty tag, since a comment may have `<` and `>`.
+fn without_comments(html: &str) -> String {
+    let mut parts = html.split("<!--");
+    let mut rest = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        rest.extend(["<!>", part.split_once("-->").map_or("", |(_, after)| after)]);
+    }
+    rest
 }
 
 /// The spaces that a tag's style stands for. An editor's indent button adds 30 or 40 pixels.

@@ -1,5 +1,5 @@
-//! Finds the site's links in a text, and decodes them as `web/loader/codec.ts` does. Nothing is fetched: the timeline is
-//! in the link.
+//! Finds the site's links in a text, and decodes them as `web/loader/codec.ts` does. Nothing is fetched: the student's
+//! text is in the link.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use fencelab::{say, wording::Lang};
@@ -24,6 +24,7 @@ pub enum BadLink {
     Version,
     Damaged,
     TooLarge,
+    OtherKind,
 }
 
 impl BadLink {
@@ -39,27 +40,87 @@ impl BadLink {
             Self::TooLarge => {
                 say!(lang, zh: "链接里的文本太长。", en: "The link's text is too long.")
             }
+            Self::OtherKind => say!(lang,
+                zh: "链接里是另一种练习的内容，不是这份作业。",
+                en: "The link is to another kind of exercise."),
         }
     }
 }
 
-/// Each link in a line: the byte at which its `#` stands, and its timeline.
-pub fn find(line: &str) -> impl Iterator<Item = (usize, Result<String, BadLink>)> {
+/// What a link holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum LinkKind {
+    /// Or a program: `#v1.NAME.CODEC.DATA`.
+    Timeline,
+    /// `#sql1.CODEC.DATA`
+    Sql,
+}
+
+impl LinkKind {
+    /// For an address that has no such link.
+    pub fn missing_message(self, lang: Lang) -> String {
+        let button = match self {
+            Self::Timeline => say!(lang, zh: "复制链接", en: "Copy link"),
+            Self::Sql => say!(lang, zh: "分享我的脚本", en: "Share my script"),
+        };
+        say!(lang,
+            zh: "链接里没有作业的内容。学生要用页面上的“{button}”，不能复制地址栏。",
+            en: "The link doesn't contain the student's work. They need “{button}” on the page, not the address bar.")
+    }
+}
+
+pub struct Link<'t> {
+    /// The byte at which its `#` stands.
+    pub start: usize,
+    kind: LinkKind,
+    version: &'t str,
+    /// From the dot after the version to the end of the line.
+    rest: &'t str,
+}
+
+impl Link<'_> {
+    /// The student's text.
+    ///
+    /// # Errors
+    /// If it can't be opened, or is of another kind.
+    pub fn text(&self, wanted: LinkKind) -> Result<String, BadLink> {
+        if self.kind != wanted {
+            return Err(BadLink::OtherKind);
+        }
+        if self.version != "1" {
+            return Err(BadLink::Version);
+        }
+        let state = decode(self.rest)?;
+        let text = match self.kind {
+            LinkKind::Timeline => &state[0],
+            LinkKind::Sql => &state["text"],
+        };
+        text.as_str().map(str::to_owned).ok_or(BadLink::Damaged)
+    }
+}
+
+/// Each link in a line.
+pub fn find(line: &str) -> impl Iterator<Item = Link<'_>> {
     line.match_indices(['#', '%']).filter_map(|(start, _)| {
         // Mail scanners wrap a link in one of their own, and escape its `#`.
-        let rest = ["#v", "%23v"].iter().find_map(|it| line[start..].strip_prefix(it))?;
-        let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
-        let (version, rest) = (&rest[..digits], rest[digits..].strip_prefix('.')?);
-        match version {
-            "" => None,
-            "1" => Some((start, decode(rest))),
-            _ => Some((start, Err(BadLink::Version))),
-        }
+        let rest = ["#", "%23"].iter().find_map(|sign| line[start..].strip_prefix(sign))?;
+        let (kind, rest) = match rest.strip_prefix("sql") {
+            Some(rest) => (LinkKind::Sql, rest),
+            None => (LinkKind::Timeline, rest.strip_prefix('v')?),
+        };
+        let (version, rest) = rest.split_at(rest.bytes().take_while(u8::is_ascii_digit).count());
+        let is_link = !version.is_empty() && rest.starts_with('.');
+        is_link.then_some(Link { start, kind, version, rest })
     })
 }
 
-/// Decodes `NAME.CODEC.DATA`, and ignores what follows.
-fn decode(rest: &str) -> Result<String, BadLink> {
+/// Whether a text has a link of ours, or any web address.
+pub fn has_address(text: &str) -> bool {
+    text.contains("://") || find(text).next().is_some()
+}
+
+/// Decodes `.CODEC.DATA`, perhaps after a name, and ignores what follows.
+fn decode(rest: &str) -> Result<Value, BadLink> {
     let is_data = |it: char| it.is_ascii_alphanumeric() || "-_".contains(it);
     // A name may contain dots, and a sentence may end in one.
     let end = rest.find(|it| !is_data(it) && !"%.".contains(it)).unwrap_or(rest.len());
@@ -72,13 +133,7 @@ fn decode(rest: &str) -> Result<String, BadLink> {
     if json.len() > SIZE_MAX {
         return Err(BadLink::TooLarge);
     }
-    let state =
-        serde_json::from_slice::<Vec<Value>>(&json).ok().filter(|_| fletcher(&json) == *sum);
-    // The other parts are a text to compare with, and a moment.
-    match state.and_then(|it| it.into_iter().next()) {
-        Some(Value::String(text)) => Ok(text),
-        _ => Err(BadLink::Damaged),
-    }
+    serde_json::from_slice(&json).ok().filter(|_| fletcher(&json) == *sum).ok_or(BadLink::Damaged)
 }
 
 /// The buffer never grows, so a small link can't fill the memory.
@@ -109,7 +164,7 @@ mod tests {
     use std::io::Write;
 
     fn only(line: &str) -> Option<Result<String, BadLink>> {
-        find(line).next().map(|(_, text)| text)
+        find(line).next().map(|link| link.text(LinkKind::Timeline))
     }
 
     #[test]
@@ -129,6 +184,7 @@ mod tests {
             }
         }
         assert_eq!(only("#v2.lab.d.AAAA"), Some(Err(BadLink::Version)));
+        assert_eq!(only("#sql1.d.AAAA"), Some(Err(BadLink::OtherKind)));
         assert_eq!(only("#value. 100% #v.1"), None);
     }
 

@@ -1,14 +1,15 @@
 //! Reads a list: a form's export, or a text with a link on each line and perhaps a name in front of it.
 
 use super::{
-    answer, link,
+    answer,
+    link::{self, has_address},
     records::{self, Record},
     start::Start,
-    student::{HandedIn, Student},
+    student::{self, HandedIn, Source, Student},
 };
 use crate::files;
 use fencelab::{say, wording::Lang};
-use std::path::Path;
+use std::{collections::BTreeSet, path::Path};
 
 /// Words in the heading of a column of ids, the surest first.
 const IDS: [&[&str]; 3] = [
@@ -16,6 +17,9 @@ const IDS: [&[&str]; 3] = [
     &["id", "identifier", "工号"],
     &["username", "email", "邮箱", "账号"],
 ];
+/// Columns with these words are about something that students share.
+const SHARED: &[&str] =
+    &["assignment", "class", "course", "form", "group", "section", "team", "班", "组", "课程"];
 const NAMES: &[&str] = &["name", "surname", "who", "student", "姓名", "名字"];
 const OTHERS: &[&str] = &[
     "answer",
@@ -57,27 +61,54 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
             records.drain(..=place).next_back().map(|header| header.cells).unwrap_or_default();
     }
     forget_counter(&mut headings, &records);
-    let handed_in = |record: &Record| {
-        let (who, texts) = split(record, start, lang);
-        let student = student(&headings, &record.cells).unwrap_or_else(|| Student::of(&who));
+    let id_column = id_column(&headings, &records);
+    let (whos, texts): (Vec<_>, Vec<_>) =
+        records.iter().map(|record| split(record, start, lang)).unzip();
+    let guessed = student::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
+    let mut all: Vec<HandedIn> = Vec::new();
+    for (((record, who), texts), guessed) in records.iter().zip(whos).zip(texts).zip(guessed) {
+        let student = student(&headings, id_column, &record.cells).unwrap_or(guessed);
         let number = record.number;
         let who = if who.is_empty() {
             say!(lang, zh: "第{number}行", en: "line {number}")
         } else {
             who
         };
-        HandedIn { who, student, texts }
-    };
-    records.iter().map(handed_in).collect()
+        let new = HandedIn { who, student, texts };
+        match all.iter_mut().find(|old| is_same_student(old, &new)) {
+            Some(old) => old.texts.extend(new.texts),
+            None => all.push(new),
+        }
+    }
+    all
+}
+
+/// Namesakes are common, and so is "none" or "-" in place of an id.
+fn is_same_student(one: &HandedIn, other: &HandedIn) -> bool {
+    let student = &one.student;
+    let is_real_id = student.id.contains(|sign| ('1'..='9').contains(&sign) || sign == '@');
+    let is_named_alike = student.source == Source::Columns || one.who == other.who;
+    *student == other.student && is_real_id && is_named_alike
+}
+
+/// Any `ID` but a student's could be the course's, so it has to differ in most rows.
+fn id_column(headings: &[String], records: &[Record]) -> Option<usize> {
+    for (rank, words) in IDS.iter().enumerate() {
+        for (column, heading) in headings.iter().enumerate() {
+            let cells = records.iter().filter_map(|record| record.cells.get(column));
+            let differs = 2 * cells.collect::<BTreeSet<_>>().len() > records.len();
+            if has_any(heading, words) && (rank == 0 || differs && !has_any(heading, SHARED)) {
+                return Some(column);
+            }
+        }
+    }
+    None
 }
 
 /// The place of the header. A line without an answer may also be a title, or a student who has handed in nothing.
 fn header(records: &[Record], start: Start) -> Option<usize> {
     // A form's heading is its question, which may quote the exercise.
-    let is_answer = |cell: &String| {
-        has_address(cell)
-            || answer::pieces(cell, start).iter().any(|piece| !start.is_same(&piece.code))
-    };
+    let is_answer = |cell: &String| has_address(cell) || answer::is_attempt(cell, start);
     let top = records.iter().take_while(|record| !record.cells.iter().any(is_answer));
     let counts = top.map(|record| record.cells.iter().filter(|cell| is_heading(cell)).count());
     let counts: Vec<usize> = counts.collect();
@@ -86,7 +117,7 @@ fn header(records: &[Record], start: Start) -> Option<usize> {
     if most > 1 {
         return Some(place);
     }
-    let has_code = records[0].cells.iter().any(|cell| holds_answer(cell, start));
+    let has_code = records[0].cells.iter().any(|cell| answer::is_in(cell, start));
     (!has_code && (counts[0] == 1 || is_foreign_header(records))).then_some(0)
 }
 
@@ -142,36 +173,30 @@ fn has_any(heading: &str, words: &[&str]) -> bool {
 }
 
 /// Who the columns say that it is. `None` if they don't, or if the record has other columns than the header.
-fn student(headings: &[String], cells: &[String]) -> Option<Student> {
-    let columns = || headings.iter().zip(cells.iter().map(|cell| cell.trim()));
-    let id = IDS.iter().find_map(|words| columns().find(|(heading, _)| has_any(heading, words)));
-    let is_name = |heading: &str| {
-        has_any(heading, NAMES) && !has_any(heading, &[&IDS.concat(), OTHERS].concat())
-    };
-    let names: Vec<&str> =
-        columns().filter(|(heading, _)| is_name(heading)).map(|(_, cell)| cell).collect();
-    let student = Student::new(id.map_or("", |(_, cell)| cell), names.join(" ").trim());
+fn student(headings: &[String], id_column: Option<usize>, cells: &[String]) -> Option<Student> {
+    let id = id_column.and_then(|column| cells.get(column)).map_or("", |cell| cell.trim());
+    let others = [&IDS.concat(), OTHERS, SHARED].concat();
+    let mut names = Vec::new();
+    for (heading, cell) in headings.iter().zip(cells) {
+        if has_any(heading, NAMES) && !has_any(heading, &others) {
+            names.push(cell.trim());
+        }
+    }
+    let student = Student::new(id, names.join(" ").trim(), Source::Columns);
     let fits =
         cells.len() == headings.len() && !has_address(&student.name) && !has_address(&student.id);
-    (fits && student != Student::default()).then_some(student)
-}
-
-fn has_address(text: &str) -> bool {
-    text.contains("://") || link::find(text).next().is_some()
-}
-
-fn holds_answer(cell: &str, start: Start) -> bool {
-    has_address(cell)
-        || cell.trim().contains(char::is_whitespace) && !answer::pieces(cell, start).is_empty()
+    (fits && !(student.id.is_empty() && student.name.is_empty())).then_some(student)
 }
 
 /// A record's `who`, and its texts.
 fn split(record: &Record, start: Start, lang: Lang) -> (String, Vec<Result<String, String>>) {
     let line = record.text;
-    let link = link::find(line).next().map(|(at, _)| at);
+    let link = link::find(line).next().map(|link| link.start);
     let link = link.or_else(|| Some(line.find("://")? + "://".len()));
     // A typed line may have no delimiter at all between its name and its link.
-    if let Some(at) = link.filter(|_| !line.contains('\n') && matches!(start, Start::Document(_))) {
+    let is_typed = !line.contains('\n')
+        && record.cells.iter().all(|cell| answer::pieces(cell, start).is_empty());
+    if let Some(at) = link.filter(|_| is_typed) {
         let before = before_address(&line[..at]);
         let mut who = joined(&records::cells(before, records::delimiter(before)));
         if who.is_empty() {
@@ -180,7 +205,7 @@ fn split(record: &Record, start: Start, lang: Lang) -> (String, Vec<Result<Strin
         return (who, vec![Ok(line[before.len()..].to_owned())]);
     }
     let (answers, others): (Vec<&String>, _) =
-        record.cells.iter().partition(|cell| holds_answer(cell, start) || cell.contains('\n'));
+        record.cells.iter().partition(|cell| answer::is_in(cell, start) || cell.contains('\n'));
     let mut texts: Vec<_> = answers.into_iter().map(|cell| Ok(cell.clone())).collect();
     if texts.is_empty() {
         texts.push(Err(say!(lang, zh: "这一行没有链接，也没有代码。", en: "There is no link and no code on this line.")));

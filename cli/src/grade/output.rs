@@ -2,6 +2,7 @@
 
 use super::{
     result::Grade,
+    student::{self, Student},
     table::{self, Row, Saved},
 };
 use crate::files;
@@ -133,6 +134,19 @@ pub fn summary(grades: &[Grade], rows: &[Row], lang: Lang) -> String {
         + &say!(lang,
         zh: "{count}份没法判断，没有给分，请人工查看：{names}。\n",
         en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n")
+}
+
+/// Names the rows that were kept apart, although they may be one student's.
+pub fn lookalikes(students: &[&Student], rows: &[Row], lang: Lang) -> String {
+    let mut said = String::new();
+    for group in student::lookalikes(students) {
+        let whose: Vec<String> = group.iter().map(|place| rows[*place].who.clone()).collect();
+        let names = names(&whose, lang);
+        said += &say!(lang,
+            zh: "看不出是不是同一名学生，所以各占一行：{names}。\n",
+            en: "These may be one student's, but got a row each: {names}.\n");
+    }
+    said
 }
 
 /// The first few of these students, in a sentence.

@@ -1,5 +1,6 @@
 //! The grade of one student.
 
+use super::piece::Certainty;
 use fencelab::{say, wording::Lang};
 use fencelab_lesson::grader::Outcome;
 
@@ -15,12 +16,23 @@ pub enum Grade {
 }
 
 impl Grade {
-    /// The grade for code that may not be what the student meant. That's no reason to fail them.
-    pub fn of_guess(self, lang: Lang) -> Self {
-        let Self::Fail(why) = self else { return self };
-        Self::Unread(say!(lang,
-            zh: "文字里夹着几段SQL，不清楚哪些是答案。按我们的理解：{why}",
-            en: "It isn't clear which SQL in this text is the answer. As we read it: {why}"))
+    /// The grade for code that may not be what the student meant.
+    pub fn with_certainty(self, certainty: Certainty, lang: Lang) -> Self {
+        let why = match (certainty, self) {
+            (Certainty::LostLineBreaks, _) => say!(lang,
+                zh: "这段文字丢了换行，看不出注释到哪里结束。请改用下载的作业压缩包来评分。",
+                en: "This text has lost its line breaks, so it isn't clear where its comment ends. \
+                     Grade the downloaded submissions instead."),
+            (Certainty::Ambiguous, Self::Pass(_) | Self::Fail(_)) => say!(lang,
+                zh: "文字里有几段代码，看不出哪些是答案，哪些是草稿或说明。",
+                en: "This text has several pieces of code. It isn't clear which are the answer, \
+                     and which are drafts or remarks."),
+            (Certainty::Guess, Self::Fail(why)) => say!(lang,
+                zh: "不确定哪些内容是答案。按我们的理解：{why}",
+                en: "It isn't clear which part is the answer. As we read it: {why}"),
+            (_, grade) => return grade,
+        };
+        Self::Unread(why)
     }
 }
 

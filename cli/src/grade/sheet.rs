@@ -2,6 +2,7 @@
 
 use super::records;
 use fencelab::{say, wording::Lang};
+use std::ops::Range;
 
 /// A platform's sheet, with one assignment's column.
 pub struct Sheet {
@@ -57,7 +58,22 @@ impl Sheet {
 
     /// The student's name. Moodle's is beside the id.
     pub fn name(&self, row: usize) -> &str {
-        &self.rows[row][usize::from(self.id_column == 0)]
+        &self.rows[row][usize::from(self.is_moodle())]
+    }
+
+    pub fn is_moodle(&self) -> bool {
+        self.id_column == 0
+    }
+
+    pub fn student_rows(&self) -> Range<usize> {
+        self.first_student..self.rows.len()
+    }
+
+    /// Moodle's "Feedback comments", in any language. Only it can follow the time of the grade.
+    pub fn feedback_column(&self) -> Option<usize> {
+        let last = self.rows[0].len() - 1;
+        let follows_time = self.rows.iter().all(|row| !row[last - 1].is_empty());
+        (self.is_moodle() && last > self.column + 2 && follows_time).then_some(last)
     }
 
     /// Points, as this sheet writes numbers.

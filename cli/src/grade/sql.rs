@@ -8,7 +8,7 @@ use fencelab_sql::{DoubtKind, Exercise, Report, Script, Settings, wording};
 /// A script that students change until it's safe.
 pub struct SqlAssignment {
     pub text: String,
-    exercise: Box<Exercise>,
+    pub exercise: Box<Exercise>,
     settings: Settings,
 }
 

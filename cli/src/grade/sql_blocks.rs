@@ -1,229 +1,179 @@
-//! Tells SQL from the prose around it. Prose may begin with "Update" or "With", too.
+//! Splits a message into runs of SQL and the prose between them.
 
-use super::code::is_fence;
-use std::mem::take;
+use super::prose::{first_word, is_address, is_fence, is_sentence};
+use fencelab_sql::Scanner;
+use std::{mem::take, ops::Range};
 
-/// Words with which a line goes on in a statement.
-const CLAUSES: [&str; 20] = [
-    "add",
-    "and",
-    "case",
-    "default",
-    "do",
-    "else",
-    "end",
-    "for",
-    "from",
-    "group",
-    "limit",
-    "on",
-    "or",
-    "order",
-    "returning",
-    "set",
-    "union",
-    "values",
-    "when",
-    "where",
+/// What a statement begins with, also one that we can't run.
+const VERBS: [&str; 17] = [
+    "ALTER", "BEGIN", "COMMIT", "CREATE", "DELETE", "DROP", "END", "INSERT", "LOCK", "REPLACE",
+    "ROLLBACK", "SELECT", "SET", "START", "UNLOCK", "UPDATE", "WITH",
 ];
 
-/// SQL without prose in it.
+/// SQL with its comments.
 pub struct Block {
     pub code: String,
+    /// The prose and the comments above its first statement.
+    pub caption: String,
     /// Whether it begins within a sentence, where it may be no more than an example.
-    pub is_inline: bool,
+    pub is_mention: bool,
 }
 
-/// The runs of SQL between fences and prose. Prose within a statement stays, as an error.
-pub fn blocks(text: &str) -> Vec<Block> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut all = Vec::new();
-    let mut has_prose = false;
-    for fenced in lines.split(|line| is_fence(line)) {
-        let mut block = Vec::new();
-        let mut prose = Vec::new();
-        for (line, part) in parts(fenced) {
-            match part {
-                Part::Prose => {
-                    has_prose = true;
-                    prose.push((line, part));
-                    continue;
-                }
-                Part::Blank if !prose.is_empty() => continue,
-                Part::Inline => all.push(take(&mut block)),
-                Part::Start | Part::Comment if !prose.is_empty() => all.push(take(&mut block)),
-                Part::Rest if !block.is_empty() => block.append(&mut prose),
-                _ => {}
-            }
-            prose.clear();
-            block.push((line, part));
-        }
-        all.push(block);
-    }
-    // A mistyped statement has no start that we know.
-    let is_sql =
-        |part: Part| matches!(part, Part::Start | Part::Inline) || part == Part::Rest && !has_prose;
-    all.retain(|block| block.iter().any(|(_, part)| is_sql(*part)));
-    let joined = |block: Vec<(&str, Part)>| {
-        let lines: Vec<&str> = block.iter().map(|(line, _)| *line).collect();
-        Block {
-            code: lines.join("\n").trim_end().to_owned(),
-            is_inline: block[0].1 == Part::Inline,
-        }
+#[derive(Default)]
+pub struct Message {
+    pub blocks: Vec<Block>,
+    /// The lines, or parts of lines, that are in no block.
+    pub prose: Vec<String>,
+    /// Whether a block has a line that is no statement, but looks like a part of one.
+    pub has_mistake: bool,
+}
+
+/// Whether a text has a comparison, an assignment or a named value.
+pub fn has_signs(text: &str) -> bool {
+    let is_value = |word: &str| word.starts_with(':') && !first_word(&word[1..]).is_empty();
+    let mut words = text.split_whitespace().filter(|word| !is_address(word));
+    let has_operator = words.any(|word| word.contains(['=', '<', '>', '＝', '＜', '＞', '≤', '≥']));
+    has_operator && text.contains(char::is_alphanumeric) || text.split([' ', '(']).any(is_value)
+}
+
+pub fn is_verb(word: &str) -> bool {
+    VERBS.iter().any(|verb| verb.eq_ignore_ascii_case(word))
+}
+
+/// The places where a statement could begin.
+pub fn verbs(text: &str) -> impl Iterator<Item = usize> {
+    let is_word_start =
+        |at: &usize| !text[..*at].ends_with(|sign: char| sign.is_ascii_alphanumeric());
+    let letters = text.match_indices(|sign: char| sign.is_ascii_alphabetic()).map(|(at, _)| at);
+    letters.filter(is_word_start).filter(|at| is_verb(first_word(&text[*at..])))
+}
+
+pub fn read(text: &str, scanner: Scanner) -> Message {
+    let mut reader = Reader {
+        scanner,
+        message: Message::default(),
+        next: None,
+        skipped: String::new(),
+        last_code: String::new(),
     };
-    all.into_iter().map(joined).collect()
+    for part in between_fences(text) {
+        reader.read(&part);
+    }
+    reader.message
 }
 
-/// What a line is, or a part of a line.
-#[derive(Clone, Copy, PartialEq)]
-enum Part {
-    Blank,
-    Comment,
-    Prose,
-    /// The start of a statement.
-    Start,
-    /// The same after prose on its line.
-    Inline,
-    /// Any other SQL.
-    Rest,
-}
-
-/// The lines, split where prose and SQL share one.
-fn parts<'t>(lines: &[&'t str]) -> Vec<(&'t str, Part)> {
-    let codes: Vec<&str> =
-        lines.iter().map(|line| line.split("--").next().unwrap_or_default().trim()).collect();
-    let mut all = Vec::new();
-    let mut open: Option<&str> = None;
-    let mut is_in_comment = false;
-    for (place, (&line, &code)) in lines.iter().zip(&codes).enumerate() {
-        is_in_comment |= code.starts_with("/*");
-        let is_comment =
-            is_in_comment && code.split_once("*/").is_none_or(|(_, rest)| rest.is_empty());
-        is_in_comment &= !code.contains("*/");
-        if code.is_empty() || is_comment {
-            // Comments name the parts of a whole file.
-            all.push((line, if line.trim().is_empty() { Part::Blank } else { Part::Comment }));
-            continue;
-        }
-        let below = &codes[place + 1..];
-        let (sql, part) = if open.is_some_and(|above| goes_on(above, code)) {
-            (line, Part::Rest)
-        } else if begins_statement(code, below) {
-            (line, Part::Start)
-        } else if let Some(sql) = after_prose(line, below) {
-            (sql, Part::Inline)
-        } else if code.ends_with(';') {
-            (line, Part::Rest)
+/// A fence's line may go on in code, if line breaks were lost.
+fn between_fences(text: &str) -> Vec<String> {
+    let mut parts = Vec::new();
+    let mut part = String::new();
+    for line in text.split_inclusive('\n') {
+        if is_fence(line) {
+            parts.push(take(&mut part));
+            let rest = line.trim_start().trim_start_matches(['`', '~']);
+            let language = first_word(rest);
+            part += if is_verb(language) {
+                rest
+            } else {
+                rest.trim_start().trim_start_matches(language).trim_start()
+            };
         } else {
-            all.push((line, Part::Prose));
-            open = None;
-            continue;
-        };
-        let (sql, prose) = before_prose(sql);
-        all.push((sql, part));
-        all.extend(prose.map(|prose| (prose, Part::Prose)));
-        open = Some(code).filter(|_| prose.is_none() && !code.ends_with(';'));
-    }
-    all
-}
-
-/// The statement in `My answer: UPDATE …`, `1. update …` or ``I'd use `UPDATE …` here``.
-fn after_prose<'t>(line: &'t str, below: &[&str]) -> Option<&'t str> {
-    let mut before = ' ';
-    let mut is_in_word = false;
-    for (at, sign) in line.char_indices().take_while(|(_, sign)| !"(=".contains(*sign)) {
-        let rest = &line[at..];
-        let is_capitals = rest.bytes().take(4).all(|byte| byte.is_ascii_uppercase());
-        let may_start = !is_in_word
-            && sign.is_ascii_alphabetic()
-            && (is_capitals || ":：`.)、/".contains(before));
-        if may_start && begins_statement(rest, below) {
-            return Some(if before == '`' { rest.split('`').next().unwrap_or(rest) } else { rest });
-        }
-        is_in_word = sign.is_ascii_alphanumeric();
-        if sign != ' ' {
-            before = sign;
+            part += line;
         }
     }
-    None
+    parts.push(part);
+    parts
 }
 
-/// The SQL at the start of a line, and the prose after its semicolon or full stop.
-fn before_prose(line: &str) -> (&str, Option<&str>) {
-    let comment = ["--", "/*"].iter().filter_map(|start| line.find(start)).min();
-    let code = &line[..comment.unwrap_or(line.len())];
-    let mut is_in_string = false;
-    for (at, sign) in code.char_indices() {
-        let end = at + sign.len_utf8();
-        let rest = code[end..].trim();
-        match sign {
-            '\'' => is_in_string = !is_in_string,
-            _ if is_in_string => {}
-            ';' | '；' if !rest.is_empty() && !is_more_sql(rest) => {
-                return (&line[..end], Some(rest));
+struct Reader {
+    scanner: Scanner,
+    message: Message,
+    /// The block that has begun, without its code so far.
+    next: Option<Block>,
+    /// The prose and the comments since the last code.
+    skipped: String,
+    /// The last statement, or the last line that looks like a part of one.
+    last_code: String,
+}
+
+impl Reader {
+    fn read(&mut self, text: &str) {
+        let mut block_start = 0;
+        let mut at = 0;
+        while let Some(space) = Scanner::code_start(&text[at..]) {
+            self.skipped += &text[at..at + space];
+            at += space;
+            let line_end = text[at..].find('\n').map_or(text.len(), |length| at + length);
+            let statement = self.first_statement(text, at..line_end);
+            let lead = &text[at..statement.as_ref().map_or(line_end, |found| found.start)];
+            if self.is_code(lead, statement.is_some()) {
+                self.message.has_mistake = true;
+                self.add_code(&text[at..line_end], "");
+                at = line_end;
+                continue;
             }
-            '。' => return (&line[..at], Some(rest)),
-            '.' if rest.is_empty() || code[end..].starts_with(' ') => {
-                return (&line[..at], Some(rest));
+            if !lead.is_empty() {
+                self.end_block(&text[block_start..at]);
+                self.skipped += lead;
+                self.message.prose.push(lead.to_owned());
+                at += lead.len();
+                block_start = text.len() - text[at..].trim_start().len();
             }
-            _ => {}
+            if let Some(statement) = statement {
+                self.add_code(&text[statement.clone()], lead);
+                at = statement.end;
+            }
+        }
+        self.end_block(&text[block_start..]);
+    }
+
+    /// The first statement that begins on this line.
+    fn first_statement(&mut self, text: &str, line: Range<usize>) -> Option<Range<usize>> {
+        verbs(&text[line.clone()]).find_map(|offset| {
+            let start = line.start + offset;
+            let mut rest = &text[start..];
+            if text[..start].ends_with('`') {
+                rest = rest.split('`').next()?;
+            }
+            let end = start + self.scanner.statement_length(rest)?;
+            // Sentences have "begin" and "end", too.
+            let is_one_word = text[start..end] == *first_word(rest);
+            let is_in_sentence = offset > 0 || text[end..].starts_with(['.', '。']);
+            (!is_one_word || !is_in_sentence).then_some(start..end)
+        })
+    }
+
+    /// Whether words that are no statement belong to one: they're mistyped, or were torn off.
+    fn is_code(&mut self, words: &str, is_before_statement: bool) -> bool {
+        let Some(code) = Scanner::code(words) else { return false };
+        let words = &words[code];
+        if self.last_code.contains(words) && words.contains(' ') {
+            return false;
+        }
+        let continued = format!("{}\n{words}", self.last_code.trim_end_matches([';', '；']));
+        let length = self.scanner.statement_length(&continued).unwrap_or(0);
+        if !self.last_code.is_empty() && length >= continued.trim_end_matches(['.', '。']).len() {
+            return true;
+        }
+        let first = first_word(words);
+        let is_in_capitals = first.len() > 1 && first.bytes().all(|byte| byte.is_ascii_uppercase());
+        let is_open = !self.last_code.is_empty() && !self.last_code.ends_with([';', '；']);
+        let could_be_sql = (is_open || is_verb(first)) && (is_in_capitals || has_signs(words));
+        let ends_statement = words.ends_with([';', '；']) && !is_before_statement;
+        !is_sentence(words) && (could_be_sql || ends_statement)
+    }
+
+    /// `lead` is the prose in front of it on its line.
+    fn add_code(&mut self, code: &str, lead: &str) {
+        let caption = take(&mut self.skipped);
+        let lead = lead.trim_end_matches([' ', '`']);
+        let is_mention = lead.contains(char::is_alphabetic) && !lead.ends_with([':', '：']);
+        self.next.get_or_insert(Block { code: String::new(), caption, is_mention });
+        code[Scanner::code(code).unwrap_or_default()].clone_into(&mut self.last_code);
+    }
+
+    fn end_block(&mut self, code: &str) {
+        if let Some(block) = self.next.take() {
+            self.message.blocks.push(Block { code: code.trim_end().to_owned(), ..block });
         }
     }
-    (line, None)
-}
-
-/// Whether the words after a semicolon are SQL, even if it's mistyped.
-fn is_more_sql(rest: &str) -> bool {
-    let is_in_capitals =
-        rest.starts_with(|sign: char| sign.is_ascii_uppercase()) && rest == rest.to_uppercase();
-    begins_statement(rest, &[]) || rest.ends_with(';') || is_in_capitals && rest.is_ascii()
-}
-
-/// Also one that we can't run: without it, the answer would be another.
-fn begins_statement(line: &str, below: &[&str]) -> bool {
-    let first = line.trim().to_lowercase();
-    let lines = [line].into_iter().chain(below.iter().copied().take(3));
-    let words = lines.flat_map(|line| line.split([' ', '\t', ';'])).filter(|word| !word.is_empty());
-    let words: Vec<String> = words.take(6).map(str::to_lowercase).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    let is_alone = !first.trim_end_matches(';').contains(' ');
-    !first.is_empty()
-        && match words[..] {
-            ["update", _, "set", ..]
-            | ["update", _, _, "set", ..]
-            | ["update", _, "as" | "join", ..]
-            | ["update", "or", _, _, "set", ..] => true,
-            ["insert" | "replace" | "merge", ..] => words.contains(&"into"),
-            ["select", ..] => {
-                words.contains(&"from")
-                    || first.contains([':', '(', '*', ',']) && !first.ends_with(['.', ':'])
-            }
-            ["alter" | "create" | "drop" | "lock" | "unlock", what, ..] => {
-                ["index", "table", "tables", "trigger", "unique", "view"].contains(&what)
-            }
-            ["delete", "from", ..]
-            | ["start" | "begin", "transaction", ..]
-            | ["with", "recursive", ..] => true,
-            ["with", _, word, ..] => word == "as" || word.starts_with("as("),
-            ["begin" | "commit" | "end" | "rollback", ..] => is_alone || first.contains(';'),
-            _ => false,
-        }
-}
-
-/// Whether a line belongs to the statement above it, which has no semicolon yet.
-fn goes_on(above: &str, line: &str) -> bool {
-    let word = |word: Option<&str>| word.unwrap_or_default().to_lowercase();
-    let (last, first) = (word(above.split(' ').next_back()), word(line.split([' ', '(']).next()));
-    let is_sentence = line.ends_with(['.', '!', '?', ':']) && !line.contains('=');
-    above.ends_with([',', '(', '=', '<', '>', '+', '-'])
-        || ["into", "select", "update"].contains(&&*last)
-        || CLAUSES.contains(&&*last) && last != "end"
-        || !is_sentence
-            && (CLAUSES.contains(&&*first)
-                || begins_with_sign(line)
-                || line.contains(['=', '<', '>']))
-}
-
-fn begins_with_sign(line: &str) -> bool {
-    line.starts_with([',', '(', ')', '+', '-', '*', '/', ':', '|'])
 }

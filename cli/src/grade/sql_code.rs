@@ -1,59 +1,139 @@
-//! Decides which blocks of SQL in a message make one answer.
+//! Makes one answer of the SQL in a message, and says how sure that is.
 
 use super::{
-    code::Piece,
-    sql_blocks::{Block, blocks},
+    piece::{Certainty, Piece},
+    prose::{hides_lines, is_sentence},
+    sql_blocks::{self, Block, has_signs, verbs},
     start::Start,
 };
+use fencelab_sql::{Exercise, Scanner};
 use std::collections::BTreeSet;
 
-/// The answers in a text. Blocks are steps of one answer, until one of them writes what an earlier one wrote for the
-/// exercise: then it's another try.
-pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<Piece> {
-    let asked = written(&start.statements(start.text()));
-    let writes = |code: &str| &written(&start.statements(code)) & &asked;
-    let mut blocks = blocks(text);
-    blocks.truncate(count_max);
-    let mut answers: Vec<Piece> = Vec::new();
-    for (place, Block { code, is_inline }) in blocks.iter().enumerate() {
-        let is_copy = start.is_same(code);
-        let own_writes = writes(code);
-        let clashes = |other: &str| !writes(other).is_disjoint(&own_writes);
-        // "Before:" and "After:". Below the answer, the exercise's statement may be a step of it.
-        if is_copy && blocks[place + 1..].iter().any(|later| clashes(&later.code)) {
-            continue;
+/// A text with more bytes, or more places where a statement could begin, isn't searched.
+const BYTES_MAX: usize = 65_536;
+const VERBS_MAX: usize = 500;
+
+/// Between captions with these words, the exercise's own script is no part of the answer.
+const OLD: &str = "before exercise given instead old original 之前 修改前 原 题目";
+const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答";
+
+/// The SQL in a text, also with errors. `None` if it's all prose.
+pub fn piece(text: &str, start: Start, exercise: &Exercise) -> Option<Piece> {
+    let verb_count = verbs(text).count();
+    if verb_count == 0 && !has_signs(text) {
+        return None;
+    }
+    let is_short = text.len() <= BYTES_MAX && verb_count <= VERBS_MAX;
+    let Some(scanner) = Scanner::new(exercise).filter(|_| is_short) else {
+        return Some(Piece::whole(text));
+    };
+    let message = sql_blocks::read(text, scanner);
+    let prose_has_sql = message.prose.iter().any(|prose| has_signs(prose) || has_keyword(prose));
+    let is_mistyped = message.has_mistake || message.blocks.is_empty() && prose_has_sql;
+    let mut piece = if is_mistyped && !message.prose.iter().any(|prose| is_sentence(prose)) {
+        Piece::whole(text)
+    } else {
+        joined(&message.blocks, start)?
+    };
+    if !message.prose.is_empty() {
+        piece.doubt(if prose_has_sql { Certainty::Guess } else { Certainty::AmongProse });
+    }
+    if begins_write(&message.prose.join(" "), start) {
+        piece.doubt(Certainty::Ambiguous);
+    }
+    if ends_in_comment_with_code(&piece.code, text) {
+        piece.doubt(Certainty::LostLineBreaks);
+    }
+    Some(piece)
+}
+
+fn has_keyword(prose: &str) -> bool {
+    let lower = prose.to_lowercase();
+    lower.contains("commit") || lower.contains("for update") || prose.contains("BEGIN")
+}
+
+/// Whether prose has the start of a statement that writes to one of the exercise's tables.
+fn begins_write(prose: &str, start: Start) -> bool {
+    let tables = start.text().to_lowercase();
+    let prose = prose.to_lowercase();
+    let words: Vec<&str> = prose.split_whitespace().map(|word| word.trim_matches('`')).collect();
+    words.windows(3).any(|three| match three {
+        ["update", table, _] | ["insert", "into", table] | ["delete", "from", table] => {
+            tables.contains(&format!("table {table} "))
         }
-        match answers.last_mut() {
-            Some(answer) if is_quote(code, &answer.code, start) => {}
-            Some(answer) if is_copy || !clashes(&answer.code) => {
-                answer.is_guess |= !is_migration(&answer.code, start) && !is_migration(code, start);
-                // The last line may be a comment.
-                answer.code.extend(["\n;\n", code]);
-            }
-            _ => {
-                answers.push(Piece { code: code.clone(), is_guess: *is_inline && blocks.len() > 1 })
+        _ => false,
+    })
+}
+
+fn ends_in_comment_with_code(code: &str, text: &str) -> bool {
+    let (code, comment) = code.split_at(Scanner::code(code).unwrap_or_default().end);
+    let could_go_on = !code.ends_with([';', '；']) || verbs(comment).next().is_some();
+    let has_code = could_go_on && has_signs(comment) && !text.trim().contains('\n');
+    let is_closed = comment.trim_start().starts_with("/*") && comment.trim_end().ends_with("*/");
+    !is_closed && (has_code || hides_lines(comment, text))
+}
+
+/// Blocks are the steps of one answer, unless two of them write the same: those may be two tries.
+fn joined(blocks: &[Block], start: Start) -> Option<Piece> {
+    let mut steps: Vec<&Block> = Vec::new();
+    for block in blocks {
+        let is_replaced = blocks.iter().any(|other| replaces(other, block, start));
+        let is_quote = block.is_mention && steps.iter().any(|step| repeats(block, step, start));
+        if !is_replaced && !is_quote {
+            steps.push(block);
+        }
+    }
+    // A block may end in a comment.
+    let code = steps.iter().map(|step| &*step.code).collect::<Vec<_>>().join("\n;\n");
+    let mut piece = Piece::whole(&code);
+    let scripts = steps.iter().filter(|step| !is_migration(&step.code, start)).count();
+    if scripts > 1 || steps.len() < blocks.len() || steps.first()?.is_mention {
+        piece.doubt(Certainty::Guess);
+    }
+    for (place, step) in steps.iter().enumerate() {
+        for later in &steps[place + 1..] {
+            if step.is_mention != later.is_mention || clash(step, later, start) {
+                piece.doubt(Certainty::Ambiguous);
             }
         }
     }
-    answers
+    Some(piece)
 }
 
-/// An explanation may repeat a part of the answer.
-fn is_quote(code: &str, answer: &str, start: Start) -> bool {
-    let known = start.statements(answer);
-    start.statements(code).iter().all(|statement| known.contains(statement))
+/// "Before:" and "After:". Without such words, the exercise's statement may be a step of the answer.
+fn replaces(new: &Block, old: &Block, start: Start) -> bool {
+    let has_captions = caption_has(old, OLD) && (old.is_mention || caption_has(new, NEW));
+    has_captions && start.is_same(&old.code) && !start.is_same(&new.code) && clash(old, new, start)
+}
+
+fn caption_has(block: &Block, wanted: &str) -> bool {
+    let caption = block.caption.trim_end().lines().next_back().unwrap_or_default().to_lowercase();
+    let words: Vec<&str> = caption.split(|sign: char| !sign.is_alphabetic()).collect();
+    wanted
+        .split(' ')
+        .any(|word| words.contains(&word) || !word.is_ascii() && caption.contains(word))
+}
+
+fn repeats(block: &Block, earlier: &Block, start: Start) -> bool {
+    let known = start.statements(&earlier.code);
+    start.statements(&block.code).iter().all(|statement| known.contains(statement))
 }
 
 fn is_migration(code: &str, start: Start) -> bool {
-    let changes_tables =
-        |statement: &String| statement.starts_with("alter ") || statement.starts_with("create ");
-    start.statements(code).iter().all(changes_tables)
+    let statements = start.statements(code);
+    statements.iter().all(|own| own.starts_with("alter ") || own.starts_with("create "))
 }
 
-/// The columns that these statements set, and the tables that they insert into or delete from.
-fn written(statements: &[String]) -> BTreeSet<String> {
+/// Whether both write something that the exercise's script writes.
+fn clash(one: &Block, other: &Block, start: Start) -> bool {
+    let both = &written(&one.code, start) & &written(&other.code, start);
+    !both.is_disjoint(&written(start.text(), start))
+}
+
+/// The columns that this code sets, and the tables that it inserts into or deletes from.
+fn written(code: &str, start: Start) -> BTreeSet<String> {
     let mut all = BTreeSet::new();
-    for statement in statements {
+    for statement in start.statements(code) {
         let words: Vec<&str> = statement.split(' ').take_while(|word| *word != "where").collect();
         for three in words.windows(3) {
             if let ["set" | ",", name, "="] | [_, "into", name] | ["delete", "from", name] = three {
@@ -67,82 +147,120 @@ fn written(statements: &[String]) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use Certainty::{Ambiguous, AmongProse, Guess, LostLineBreaks, Whole};
 
-    const EXERCISE: &str = "UPDATE t SET a = 0;";
+    const OLD_SCRIPT: &str = "UPDATE t SET a = 0;";
     const UPDATE: &str = "UPDATE t SET a = 1\nWHERE id = :id;";
 
-    fn codes(text: &str) -> Vec<String> {
-        pieces(text, Start::Sql(EXERCISE), 9).into_iter().map(|piece| piece.code).collect()
+    fn read(text: &str) -> Option<(String, Certainty)> {
+        let file = format!("CREATE TABLE t (id int, a int);\n-- worker A, B: id = 1\n{OLD_SCRIPT}");
+        let exercise = Exercise::read(&file);
+        let piece = piece(text, Start::Sql(&file, &exercise), &exercise)?;
+        Some((piece.code.trim().to_owned(), piece.certainty))
+    }
+
+    #[track_caller]
+    fn assert_read(text: &str, code: &str, certainty: Certainty) {
+        assert_eq!(read(text), Some((code.to_owned(), certainty)), "{text}");
+    }
+
+    #[test]
+    fn a_text_of_sql_stays_whole_also_with_mistakes() {
+        for whole in [
+            "UPDATE t SET a = 'x; y'",
+            "BEGIN; UPDATE t SET a = 1; COMMIT",
+            "begin;\nupdate t set a = 1;\ncommit",
+            "UPDATE t SET a = 1; -- done; bye",
+            "UPDATE t SET a = 1 /* Mine. Really; */ WHERE id = 2;",
+            "UPDATE t SET a = 1\n# only mine.\nWHERE id = 2\n-- or not?\nOR TRUE",
+            "/* UPDATE t SET a = 2;\nThat was wrong. */\nUPDATE t SET a = 1",
+            "update t\nset a = 1,\nwhere id = :id",
+            "UPDATE t SET a = 1\nWHER id = :id",
+            "UPDTE t SET a = 1;\nUPDATE t SET a = 2;",
+            "SELECT a FROM t\nFOR SHARE",
+            "LOCK TABLES t WRITE;\nUPDATE t SET a = 1;\nUNLOCK TABLES",
+        ] {
+            assert_eq!(read(whole).expect("it's SQL").0, whole);
+        }
     }
 
     #[test]
     fn sql_is_found_among_other_words() {
-        let found = |text: String| codes(&text);
-        assert_eq!(found(format!("Hi, here's mine:\n{UPDATE}\nThanks, I'm done")), [UPDATE]);
+        assert_read(&format!("Hi, here's mine:\n{UPDATE}\nThanks, I'm done"), UPDATE, AmongProse);
         let open = UPDATE.trim_end_matches(';');
         for around in [
             "Update the fence, too:",
             "With this change it's safe.",
-            "Kind regards,\nAna",
+            "Kind regards,\nAna <ana@example.org>",
             "谢谢老师",
             "Select a.sql.",
+            "That's the end.",
         ] {
-            assert_eq!(found(format!("{around}\n{open}\n{around}")), [open]);
-            assert!(found(around.to_owned()).is_empty());
+            assert_read(&format!("{around}\n{open}\n{around}"), open, AmongProse);
+            assert_eq!(read(around), None);
         }
         let long = "UPDATE\n  t\nSET\n  a = 1\n\nWHERE id IN (\n7\n)\nRETURNING a";
-        assert_eq!(found(format!("Hi\n{long}\nBye")), [long]);
+        assert_read(&format!("Hi\n{long}\nBye for now"), long, AmongProse);
         let column = "ALTER TABLE t ADD fence int";
-        let steps = format!("First:\n```sql\n{column}\n```\nThen:\n```sql\n{UPDATE}\n```");
-        assert_eq!(found(steps), [format!("{column}\n;\n{UPDATE}")]);
-        let locked = format!("LOCK TABLES t WRITE;\n{UPDATE}\nUNLOCK TABLES");
-        assert_eq!(found(format!("Hi\n{locked}")), [locked], "no statement is dropped");
+        let steps = format!("First:\n```sql\n{column}\n```\nThen:\n```SQL\n{UPDATE}\n```");
+        assert_read(&steps, &format!("{column}\n;\n{UPDATE}"), AmongProse);
+        assert_read(&format!("{UPDATE}\nThe key is\n```\nWHERE id = :id;\n```"), UPDATE, Guess);
     }
 
     #[test]
     fn sql_may_share_a_line_with_prose() {
         let one = UPDATE.replace('\n', " ");
-        for text in [
-            format!("My answer is: {one}"),
-            format!("答：{one}谢谢"),
-            format!("1. {one} Thanks!"),
-            format!("I'd use `{one}`, since it's safe."),
-            format!("So my answer is {one}"),
-            format!("Here's mine: {one} It's safe; A's write can't land (it has 41)."),
+        for (text, certainty) in [
+            (format!("My answer is: {one}"), AmongProse),
+            (format!("答：{one}谢谢"), AmongProse),
+            (format!("1. {one} Thanks!"), AmongProse),
+            (
+                format!("Here's mine: {one} It's safe; A's write can't land (it has 41)."),
+                AmongProse,
+            ),
+            (format!("I'd use `{one}`, since it's safe."), Guess),
+            (format!("So my answer is {one}"), Guess),
         ] {
-            assert_eq!(codes(&text), [&*one], "{text}");
+            assert_read(&text, &one, certainty);
         }
         let open = one.trim_end_matches(';');
-        for text in [format!("It's {open}. That's all"), format!("答：{open}。这样就行了")]
-        {
-            assert_eq!(codes(&text), [open], "{text}");
-        }
-        for whole in [
-            "UPDATE t SET a = 'x; y'",
-            "BEGIN; UPDATE t SET a = 1; COMMIT",
-            "UPDATE t SET a = 1; -- done; bye",
-            "UPDATE t SET a = 1 /* Mine. Really; */ WHERE b = 2;",
-        ] {
-            assert_eq!(codes(whole), [whole]);
+        assert_read(&format!("Mine: {open}. That's all"), open, AmongProse);
+        assert_read(&format!("答：{open}。这样就行了"), open, AmongProse);
+    }
+
+    #[test]
+    fn a_line_that_could_go_on_in_a_statement_is_never_dropped() {
+        for rest in ["OR id = 2", "or true.", "or id = 2."] {
+            let (code, _) = read(&format!("{UPDATE}\nAnd older ones:\n{rest}")).expect("it's SQL");
+            assert!(code.ends_with(rest), "{code}");
         }
     }
 
     #[test]
-    fn blocks_are_steps_until_they_write_the_same_column() {
-        let found = |text: String| codes(&text);
+    fn blocks_are_steps_unless_they_may_be_tries_or_remarks() {
         let raise = "UPDATE t SET fence = :token;";
-        assert_eq!(
-            found(format!("First\n{raise}\nand then\n{UPDATE}")),
-            [format!("{raise}\n;\n{UPDATE}")]
-        );
-        let other = "UPDATE t SET fence = 1, a = 2;";
-        assert_eq!(found(format!("{UPDATE}\nOr maybe: {other}")), [UPDATE, other]);
-        assert_eq!(found(format!("Before:\n{EXERCISE}\nAfter:\n{UPDATE}")), [UPDATE]);
-        assert_eq!(
-            found(format!("Add\n{raise}\nabove\n{EXERCISE}"))[0],
-            format!("{raise}\n;\n{EXERCISE}")
-        );
-        let commented = format!("/* {other}\n{other} */\n{UPDATE}");
-        assert_eq!(found(commented.clone()), [commented]);
+        let steps = format!("{raise}\n;\n{UPDATE}");
+        assert_read(&format!("First\n{raise}\nand after that\n{UPDATE}"), &steps, Guess);
+        assert_read(&format!("Without `{raise}` it's\n{UPDATE}"), &steps, Ambiguous);
+        assert_read(&format!("Before:\n{OLD_SCRIPT}\nAfter:\n{UPDATE}"), UPDATE, Guess);
+        assert_read(&format!("{UPDATE}\n这样就不是原来的{OLD_SCRIPT}了"), UPDATE, Guess);
+        for (first, second) in [(OLD_SCRIPT, UPDATE), (UPDATE, OLD_SCRIPT), (UPDATE, UPDATE)] {
+            let text = format!("First:\n{first}\nThen:\n{second}");
+            assert_read(&text, &format!("{first}\n;\n{second}"), Ambiguous);
+        }
+    }
+
+    #[test]
+    fn a_comment_on_the_only_line_may_hide_code() {
+        for (text, certainty) in [
+            ("UPDATE t SET a = 1 -- store it WHERE id = :id", LostLineBreaks),
+            ("UPDATE t SET a = 1 WHERE id = 1 # and older ones    OR TRUE", LostLineBreaks),
+            ("UPDATE t SET a = 1; -- then UPDATE t SET a = 2;", LostLineBreaks),
+            ("UPDATE t SET a = 1; -- since a < 2", Whole),
+            ("UPDATE t SET a = 1 -- store it", Whole),
+            ("UPDATE t\nSET a = 1 -- not WHERE id = :id", Whole),
+        ] {
+            assert_read(text, text, certainty);
+        }
     }
 }

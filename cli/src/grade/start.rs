@@ -2,25 +2,25 @@
 
 use fencelab::program::Document;
 use fencelab_lesson::meanings;
-use fencelab_sql::Script;
+use fencelab_sql::{Exercise, Script};
 
 /// The exercise's text.
 #[derive(Clone, Copy)]
 pub enum Start<'t> {
     /// A timeline or a program.
     Document(&'t str),
-    Sql(&'t str),
+    Sql(&'t str, &'t Exercise),
 }
 
 impl<'t> Start<'t> {
     pub fn text(self) -> &'t str {
-        let (Self::Document(text) | Self::Sql(text)) = self;
+        let (Self::Document(text) | Self::Sql(text, _)) = self;
         text
     }
 
     /// The statements of a text in this language, in plain spelling and without comments.
     pub fn statements(self, other: &str) -> Vec<String> {
-        let script = matches!(self, Self::Sql(_)).then(|| Script::parse(&other.to_lowercase()));
+        let script = matches!(self, Self::Sql(..)).then(|| Script::parse(&other.to_lowercase()));
         match script {
             Some(Ok(script)) => script.words().iter().map(|words| words.join(" ")).collect(),
             _ => meanings(other),
@@ -29,7 +29,7 @@ impl<'t> Start<'t> {
 
     /// Whether a text differs from this one only in spacing and comments.
     pub fn is_same(self, other: &str) -> bool {
-        let is_sql = matches!(self, Self::Sql(_));
+        let is_sql = matches!(self, Self::Sql(..));
         self.statements(other) == self.statements(self.text())
             && (is_sql || indents(other) == indents(self.text()))
     }
@@ -38,7 +38,7 @@ impl<'t> Start<'t> {
     pub fn can_read(self, other: &str) -> bool {
         match self {
             Self::Document(_) => Document::parse(other).is_readable(),
-            Self::Sql(_) => Script::parse(other).is_ok(),
+            Self::Sql(..) => Script::parse(other).is_ok(),
         }
     }
 

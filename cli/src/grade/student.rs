@@ -1,21 +1,35 @@
-//! Finds a student's id and name in the name that a platform gives their file or folder (docs/homework.md).
+//! Whose a file, a folder or a line is. That takes the whole class: a number in everybody's name is nobody's id.
 
-use super::upload::stem;
+use super::{
+    platform,
+    upload::stem,
+    words::{self, SEPARATORS, digits, is_date},
+};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A word with fewer digits is no student number, but a year or the number of an exercise.
 const NUMBER_DIGITS_MIN: usize = 5;
 
-/// A number after one of these is the exercise's: `hw_3_2026001_ana.tl`.
-const HOMEWORK: [&str; 8] =
-    ["assignment", "ex", "exercise", "homework", "hw", "lab", "作业", "实验"];
+/// Where an id and a name come from.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Source {
+    Moodle,
+    Canvas,
+    /// Canvas makes up these ids for anonymous grading.
+    CanvasAnonymous,
+    /// A list's columns.
+    Columns,
+    /// Whatever the student or the instructor has called the file.
+    #[default]
+    FileName,
+}
 
-const SEPARATORS: [char; 5] = ['-', '_', ' ', '+', '－'];
-
-/// Either may be empty.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The id and the name may be empty.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Student {
     pub id: String,
     pub name: String,
+    pub source: Source,
 }
 
 /// What a student has handed in, in one place or several.
@@ -27,113 +41,175 @@ pub struct HandedIn {
 }
 
 impl Student {
-    /// The student whose file, folder or line has this name.
-    pub fn of(file: &str) -> Self {
-        let known = Self::of_moodle(file).or_else(|| of_canvas(file));
-        let known = known.or_else(|| with_number(stem(file)));
-        known.unwrap_or_else(|| Self::new("", stem(file)))
+    pub fn new(id: &str, name: &str, source: Source) -> Self {
+        Self { id: id.to_owned(), name: name.to_owned(), source }
     }
 
-    /// `NAME_ID_assignsubmission_…`
-    pub fn of_moodle(file: &str) -> Option<Self> {
-        let (name, id) = file.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
-        is_number(id).then(|| Self::new(id, name))
+    pub fn is_from_platform(&self) -> bool {
+        matches!(self.source, Source::Moodle | Source::Canvas | Source::CanvasAnonymous)
     }
+}
 
-    pub fn new(id: &str, name: &str) -> Self {
-        Self { id: id.to_owned(), name: name.to_owned() }
-    }
+/// The student for each of a class's names.
+pub fn of_class(files: &[&str]) -> Vec<Student> {
+    let known = platform::students(files);
+    let unknown = files.iter().zip(&known).filter(|(_, student)| student.is_none());
+    let no_ids = numbers_that_are_no_ids(&unknown.map(|(file, _)| stem(file)).collect());
+    let all = files.iter().zip(known);
+    all.map(|(file, known)| known.unwrap_or_else(|| of_stem(stem(file), &no_ids))).collect()
+}
 
-    /// The names have to fit, too: what looks like an id may be a date that's in everybody's file name.
-    pub fn is(&self, other: &Self) -> bool {
-        let extends = |long: &str, short: &str| {
-            let rest = long.strip_prefix(short);
-            short.is_empty() || rest.is_some_and(|rest| rest.starts_with(SEPARATORS))
+/// Whether two of a class's files or folders belong together. Similar names aren't enough.
+pub fn is_same(one: (&str, &Student), other: (&str, &Student)) -> bool {
+    one.1 == other.1 && (one.1.is_from_platform() || stem(one.0) == stem(other.0))
+}
+
+/// The groups of rows that may be one student's, by their places.
+pub fn lookalikes(students: &[&Student]) -> Vec<Vec<usize>> {
+    let names: Vec<_> = students.iter().map(|student| words::personal(&student.name)).collect();
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for place in 0..students.len() {
+        let is_like = |other: &usize| {
+            let (one, two) = (students[place], students[*other]);
+            if [one, two].iter().all(|student| !student.id.is_empty() && !is_date(&student.id)) {
+                return one.id == two.id;
+            }
+            words::overlap(&names[place], &names[*other])
         };
-        let names_fit = extends(&self.name, &other.name) || extends(&other.name, &self.name);
-        self == other || !self.id.is_empty() && self.id == other.id && names_fit
+        match groups.iter_mut().find(|group| group.iter().any(is_like)) {
+            Some(group) => group.push(place),
+            None => groups.push(vec![place]),
+        }
     }
+    groups.retain(|group| group.len() > 1);
+    groups
 }
 
-fn is_number(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
+fn numbers(stem: &str) -> impl Iterator<Item = &str> {
+    let words = stem.split(|sign: char| !sign.is_ascii_alphanumeric());
+    words.filter(|word| digits(word) >= NUMBER_DIGITS_MIN)
 }
 
-/// `20261005`
-fn is_date(word: &str) -> bool {
-    let date: u32 = word.parse().unwrap_or(0);
-    (2000..2100).contains(&(date / 10_000))
-        && (1..=12).contains(&(date / 100 % 100))
-        && (1..=31).contains(&(date % 100))
-}
-
-/// `NAME_ID_FILEID_…`, `NAME_ID_text.html` or `NAME_ID_link.html`, perhaps with `LATE` before the id.
-fn of_canvas(file: &str) -> Option<Student> {
-    let parts: Vec<&str> =
-        file.split('_').filter(|part| !["LATE", "late"].contains(part)).collect();
-    if HOMEWORK.contains(&&*parts.first()?.to_lowercase()) {
-        return None;
+/// Dates, course codes and class numbers: different students have them.
+fn numbers_that_are_no_ids<'s>(stems: &BTreeSet<&'s str>) -> BTreeSet<&'s str> {
+    let mut owners: BTreeMap<&str, Vec<BTreeSet<String>>> = BTreeMap::new();
+    for stem in stems {
+        for number in numbers(stem) {
+            owners.entry(number).or_default().push(words::personal(stem));
+        }
     }
-    let is_id = |part: &&str| is_number(part) && !part.starts_with('0');
-    let place = if parts.first() == Some(&"anon") { 1 } else { parts.iter().position(is_id)? };
-    let fits = match parts.get(place + 1..)? {
-        ["text.html" | "link.html"] => true,
-        [file_id, _, ..] => is_number(file_id) && file_id.len() > 2,
-        _ => false,
-    };
-    (place > 0 && fits).then(|| Student::new(parts[place], &parts[..place].join("_")))
+    let mut shared = BTreeSet::new();
+    for (number, names) in &owners {
+        let shortest = names.iter().min_by_key(|name| name.len()).into_iter().flatten();
+        let is_in_all = |word: &String| names.iter().all(|name| name.contains(word));
+        if names.len() > 1 && !shortest.clone().all(is_in_all) {
+            shared.insert(*number);
+        }
+    }
+    // Where most have only such numbers, the rest is another class's or another day's.
+    let numbered = stems.iter().filter(|stem| numbers(stem).next().is_some());
+    let (with_own, without): (Vec<&&str>, Vec<&&str>) =
+        numbered.partition(|stem| numbers(stem).any(|number| !shared.contains(number)));
+    if with_own.len() < without.len() { owners.into_keys().collect() } else { shared }
 }
 
 /// `2026001-张三`, as 学习通 has it. The class may be in front, and the name may come first.
-fn with_number(stem: &str) -> Option<Student> {
-    // Browsers and file managers number a second file of the same name.
-    let copy = stem
-        .rsplit_once(['(', '（'])
-        .filter(|(_, rest)| is_number(rest.trim_end_matches([')', '）'])));
-    let stem = copy.map_or(stem, |(first, _)| first);
-    let digits = |word: &&str| word.bytes().filter(u8::is_ascii_digit).count();
-    let words = stem.split(|sign: char| !sign.is_ascii_alphanumeric());
+fn of_stem(stem: &str, no_ids: &BTreeSet<&str>) -> Student {
+    if numbers(stem).next().is_none() {
+        return Student::new("", stem, Source::FileName);
+    }
+    let stem = words::without_copy_number(stem);
     let is_class = |word: &str| stem.contains(&format!("{word}班"));
-    let numbers = words.filter(|word| digits(word) >= NUMBER_DIGITS_MIN);
     // A student number may look like a date, too, so that counts only beside another number.
-    let id = numbers.max_by_key(|word| (!is_class(word), !is_date(word), digits(word)))?;
-    let (before, after) = stem.rsplit_once(id)?;
-    let [before, after] = [before, after].map(|part| part.trim_matches(SEPARATORS));
-    Some(Student::new(id, if after.is_empty() { before } else { after }))
+    let own = numbers(stem).filter(|number| !no_ids.contains(number));
+    let id = own.max_by_key(|word| (!is_class(word), !is_date(word), digits(word)));
+    let Some((id, (before, after))) = id.and_then(|id| Some((id, stem.rsplit_once(id)?))) else {
+        return Student::new("", trimmed(stem, no_ids), Source::FileName);
+    };
+    let [before, after] = [before, after].map(|part| trimmed(part, no_ids));
+    Student::new(id, if after.is_empty() { before } else { after }, Source::FileName)
+}
+
+/// A name without the dates and the words about the homework at its ends.
+fn trimmed<'n>(name: &'n str, no_ids: &BTreeSet<&str>) -> &'n str {
+    let name = name.trim_matches(SEPARATORS);
+    let is_spare = |word: &&str| no_ids.contains(word) || words::is_impersonal(word);
+    if let Some(first) = words::split(name).first().copied().filter(is_spare)
+        && let Some(rest) = name.strip_prefix(first)
+    {
+        return trimmed(rest, no_ids);
+    }
+    let last = words::split(name).pop().filter(is_spare);
+    last.and_then(|last| name.strip_suffix(last)).map_or(name, |rest| trimmed(rest, no_ids))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    /// `id,name` for each file.
+    fn named(files: &str) -> String {
+        let students = of_class(&files.split('|').collect::<Vec<_>>());
+        let all = students.iter().map(|student| format!("{},{}", student.id, student.name));
+        all.collect::<Vec<_>>().join("|")
+    }
+
     #[test]
     fn each_platform_names_its_students() {
-        for (file, id, name) in [
-            ("Ana de_Ruiz_101_assignsubmission_file", "101", "Ana de_Ruiz"),
-            ("Ana_101_assignsubmission_file_Bo_102_assignsubmission_a.tl", "101", "Ana"),
-            ("ruizana_201_9001_hw_33_4444_a.tl", "201", "ruizana"),
-            ("ruizana_LATE_201_text.html", "201", "ruizana"),
-            ("ruizana_7_9001_a.tl", "7", "ruizana"),
-            ("anon_Xy3Zq_9001_a.tl", "Xy3Zq", "anon"),
-            ("2026001-张三.zip", "2026001", "张三"),
-            ("某大学-计科202601班-B20260017-张三(1).zip", "B20260017", "张三"),
-            ("2026001-张三-20261005.zip", "2026001", "张三-20261005"),
-            ("202601班-20260105-张三.zip", "20260105", "张三"),
-            ("张三2026001.tl.txt", "2026001", "张三"),
-            ("hw_3_2026001_ana.tl", "2026001", "ana"),
-            ("ana_2026_12_01.tl", "", "ana_2026_12_01"),
-            ("john.doe", "", "john.doe"),
+        for (file, student) in [
+            ("Ana de_Ruiz_101_assignsubmission_file", "101,Ana de_Ruiz"),
+            ("Ana_101_assignsubmission_file_Bo_102_assignsubmission_a.tl", "101,Ana"),
+            ("Default group_assignsubmission_file", ",Default group"),
+            ("ruizana_201_9001_hw_33_4444_a.tl", "201,ruizana"),
+            ("ruizana_LATE_201_text.html", "201,ruizana"),
+            ("ruizana_7_9_a.tl", "7,ruizana"),
+            ("2026001_201_9001_a.tl", "201,2026001"),
+            ("anon_Xy3Zq_9001_a.tl", "Xy3Zq,anon"),
+            ("LATE_anon_Xy3Zq_text.html", "Xy3Zq,anon"),
+            ("2026001-张三.zip", "2026001,张三"),
+            ("某大学-计科202601班-B20260017-张三(1).zip", "B20260017,张三"),
+            ("2026001-张三-20261005.zip", "2026001,张三"),
+            ("202601班-20260105-张三.zip", "20260105,张三"),
+            ("张三2026001.tl.txt", "2026001,张三"),
+            ("hw_3_2026001_ana.tl", "2026001,ana"),
+            ("ana_2026001_hw1.tl", "2026001,ana"),
+            ("ana_2026_12_01.tl", ",ana_2026_12_01"),
+            ("ana_2026_12_10_a.tl", ",ana_2026_12_10_a"),
+            ("john.doe", ",john.doe"),
         ] {
-            assert_eq!(Student::of(file), Student::new(id, name), "{file}");
+            assert_eq!(named(file), student, "{file}");
         }
     }
 
     #[test]
-    fn a_shared_date_makes_no_student_of_two() {
-        let are_one = |one, other| Student::of(one).is(&Student::of(other));
-        assert!(are_one("2026001-张三.tl", "2026001-张三-截图.png"));
-        assert!(are_one("Ana.tl", "Ana.PNG"));
-        assert!(!are_one("20261227-an.tl", "20261227-ana.tl"));
-        assert!(!are_one("Ana.tl", "Ana Ruiz.tl"));
+    fn what_different_students_share_is_no_id() {
+        for (files, students) in [
+            ("ana_20261005_hw1.tl|bo_20261005_hw1.tl", ",ana|,bo"),
+            ("CS10086_ana.tl|CS10086_bo.tl|CS10087_cy.tl", ",ana|,bo|,cy"),
+            ("08120101-26001-张三.zip|08120101-26002-李四.zip", "26001,张三|26002,李四"),
+            ("cs_101_2026001_ana.tl|cs_101_2026002_bo.tl", "2026001,ana|2026002,bo"),
+            ("ana_101_901_a.tl|bo_101_902_a.tl", ",ana_101_901_a|,bo_101_902_a"),
+            ("2026001-张三.tl|2026001-张三-截图.png", "2026001,张三|2026001,张三"),
+        ] {
+            assert_eq!(named(files), students, "{files}");
+        }
+    }
+
+    #[test]
+    fn similar_names_are_pointed_out() {
+        let files = [
+            "Ana.tl",
+            "Team 1.tl",
+            "ana (1).tl",
+            "Team 2.tl",
+            "bo_v1.tl",
+            "bo_final.tl",
+            "26001-张伟.tl",
+            "26002-张伟.tl",
+            "Li Wei.tl",
+            "Li Na.tl",
+        ];
+        let students = of_class(&files);
+        assert_eq!(lookalikes(&Vec::from_iter(&students)), [[0, 2], [4, 5]]);
     }
 }

@@ -1,18 +1,16 @@
 //! Turns the command's arguments into one submission for each student, in a stable order.
 
 use super::{
-    answer, archive,
-    code::Piece,
-    folder, link, list,
+    answer, archive, class, folder, link, list,
+    piece::Piece,
     result::Grade,
     start::Start,
-    student::{HandedIn, Student},
+    student::{self, HandedIn, Student},
     upload::{self, Upload},
 };
 use crate::files;
 use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::{
-    collections::BTreeMap,
     fs::File,
     io::{self, BufReader},
     path::{Path, PathBuf},
@@ -42,78 +40,105 @@ pub fn collect(
     start: Start,
     lang: Lang,
 ) -> Result<Vec<Submission>, String> {
-    let (mut all, has_several) = (Vec::new(), arguments.len() > 1);
-    for (number, path) in (1..).zip(arguments) {
-        let name = path.to_string_lossy();
-        let refuse = |why: String| files::about(path, &why, lang);
-        if !path.exists() && (link::find(&name).next().is_some() || name.contains("://")) {
+    let has_several = arguments.len() > 1;
+    let names: Vec<_> = arguments
+        .iter()
+        .map(|path| path.file_name().unwrap_or_default().to_string_lossy())
+        .collect();
+    let students = student::of_class(&names.iter().map(|name| &**name).collect::<Vec<_>>());
+    let mut all: Vec<HandedIn> = Vec::new();
+    // The argument of each row that has one to itself, and its place in `all`.
+    let mut singles: Vec<(usize, usize)> = Vec::new();
+    for (place, (path, student)) in arguments.iter().zip(&students).enumerate() {
+        let who = path.to_string_lossy().into_owned();
+        if !path.exists() && link::has_address(&who) {
+            let number = place + 1;
+            let texts = vec![Ok(who)];
             let who = say!(lang, zh: "链接{number}", en: "link {number}");
-            let texts = vec![Ok(name.into_owned())];
-            add(&mut all, HandedIn { who, student: Student::default(), texts }, 0);
+            all.push(HandedIn { who, student: Student::default(), texts });
             continue;
         }
-        if !files::is_standard_input(path) {
-            path.symlink_metadata().map_err(|error| refuse(files::reason(&error, lang)))?;
-        }
-        let student = Student::of(&path.file_name().unwrap_or_default().to_string_lossy());
         // With `*` in a shell, each argument is a student's.
         let is_student = has_several && !student.id.is_empty();
-        let one = |texts| HandedIn { who: name.to_string(), student: student.clone(), texts };
-        let (class, separator) = match read(path, own, lang) {
-            Content::Files(Ok(uploads)) if is_student => {
-                add(&mut all, one(uploads.into_iter().map(|it| it.text).collect()), 0);
-                continue;
-            }
-            Content::Files(Ok(uploads)) => match &uploads[..] {
-                // Google Forms zips its export.
-                [Upload { path: name, text: Ok(text) }]
-                    if !path.is_dir() && list::is_csv_or_tsv(Path::new(&name.concat())) =>
-                {
-                    (list::read(text, start, lang), ": ")
+        let refuse = |why: String| files::about(path, &why, lang);
+        match argument(path, is_student, own, start, lang).map_err(refuse)? {
+            Argument::Student(texts) => {
+                let earlier = singles.iter().find(|(other, _)| {
+                    let is_beside = arguments[*other].parent() == path.parent();
+                    let other = (&*names[*other], &students[*other]);
+                    is_student && is_beside && student::is_same((&names[place], student), other)
+                });
+                if let Some((_, row)) = earlier {
+                    all[*row].texts.extend(texts);
+                } else {
+                    singles.push((place, all.len()));
+                    all.push(HandedIn { who, student: student.clone(), texts });
                 }
-                _ => (students(uploads, !path.is_dir()), "/"),
-            },
-            Content::Files(Err(why)) if !is_student => return Err(refuse(why)),
-            Content::Text(Ok(text)) if !is_student && list::is_list(path, &text) => {
-                (list::read(&text, start, lang), ": ")
             }
-            Content::Files(Err(why)) | Content::Text(Err(why)) => {
-                add(&mut all, one(vec![Err(why)]), 0);
-                continue;
+            Argument::Class(class, _) if class.is_empty() => {
+                if !has_several {
+                    return Err(refuse(
+                        say!(lang, zh: "这里没有作业", en: "there are no submissions here"),
+                    ));
+                }
+                all.push(HandedIn { who, student: student.clone(), texts: Vec::new() });
             }
-            Content::Text(text) => {
-                add(&mut all, one(vec![text]), 0);
-                continue;
+            Argument::Class(class, separator) => {
+                for mut handed_in in class {
+                    // A student's own file could otherwise add rows in other students' names.
+                    if has_several {
+                        let argument = who.trim_end_matches(['/', '\\']);
+                        handed_in.who = format!("{argument}{separator}{}", handed_in.who);
+                    }
+                    all.push(handed_in);
+                }
             }
-        };
-        if class.is_empty() && !has_several {
-            return Err(refuse(
-                say!(lang, zh: "这里没有作业", en: "there are no submissions here"),
-            ));
-        }
-        if class.is_empty() {
-            all.push(one(Vec::new()));
-        }
-        // A student's own file could otherwise add rows in other students' names.
-        let prefix = [name.trim_end_matches(['/', '\\']), separator].concat();
-        let first = all.len();
-        for mut handed_in in class {
-            if has_several {
-                handed_in.who.insert_str(0, &prefix);
-            }
-            add(&mut all, handed_in, first);
         }
     }
     Ok(all.into_iter().map(|handed_in| submission(handed_in, start, lang)).collect())
 }
 
-/// Adds a row, unless a student with this id has one among those from `first` on.
-fn add(all: &mut Vec<HandedIn>, new: HandedIn, first: usize) {
-    let has_id = !new.student.id.is_empty();
-    match all[first..].iter_mut().find(|old| has_id && old.student.is(&new.student)) {
-        Some(old) => old.texts.extend(new.texts),
-        None => all.push(new),
+/// Whose work an argument is.
+enum Argument {
+    Student(Vec<Result<String, String>>),
+    /// With what stands between the argument and a student in `who`.
+    Class(Vec<HandedIn>, &'static str),
+}
+
+/// `is_student` says that its name looks like a student's.
+fn argument(
+    path: &Path,
+    is_student: bool,
+    own: &[&Path],
+    start: Start,
+    lang: Lang,
+) -> Result<Argument, String> {
+    if !files::is_standard_input(path) {
+        path.symlink_metadata().map_err(|error| files::reason(&error, lang))?;
     }
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    Ok(match read(path, own, lang) {
+        Content::Files(Ok(uploads)) if is_student && !class::is_class(&name, &uploads, start) => {
+            Argument::Student(uploads.into_iter().map(|upload| upload.text).collect())
+        }
+        Content::Files(Ok(uploads)) => match &uploads[..] {
+            // Google Forms zips its export.
+            [Upload { path: name, text: Ok(text) }]
+                if !path.is_dir() && list::is_csv_or_tsv(Path::new(&name.concat())) =>
+            {
+                Argument::Class(list::read(text, start, lang), ": ")
+            }
+            _ => Argument::Class(class::students(uploads, !path.is_dir(), start, lang), "/"),
+        },
+        Content::Files(Err(why)) if !is_student => return Err(why),
+        Content::Text(Ok(text))
+            if list::is_csv_or_tsv(path) || !is_student && list::is_list(path, &text) =>
+        {
+            Argument::Class(list::read(&text, start, lang), ": ")
+        }
+        Content::Files(Err(why)) => Argument::Student(vec![Err(why)]),
+        Content::Text(text) => Argument::Student(vec![text]),
+    })
 }
 
 /// What an argument holds.
@@ -139,45 +164,6 @@ fn read(path: &Path, own: &[&Path], lang: Lang) -> Content {
         File::open(path).and_then(|file| upload::text_up_to(size_max, &name, file, lang))
     };
     Content::Text(text.unwrap_or_else(|error| Err(unreadable(error))))
-}
-
-/// The students in a folder or a zip, sorted by the names of their files and folders.
-fn students(uploads: Vec<Upload>, is_zip: bool) -> Vec<HandedIn> {
-    let mut entries: BTreeMap<String, Vec<Upload>> = BTreeMap::new();
-    for mut upload in uploads {
-        if upload.path.first().is_some_and(|name| !name.is_empty()) {
-            entries.entry(upload.path.remove(0)).or_default().push(upload);
-        }
-    }
-    if entries.len() == 1 && entries.iter().all(|(name, inner)| has_class(name, inner, is_zip)) {
-        return students(entries.into_values().flatten().collect(), false);
-    }
-    let mut all: Vec<HandedIn> = Vec::new();
-    for (who, inner) in entries {
-        let (student, texts) = (Student::of(&who), inner.into_iter().map(|it| it.text));
-        match all.iter_mut().find(|old| old.student.is(&student)) {
-            Some(old) => old.texts.extend(texts),
-            None => all.push(HandedIn { who, student, texts: texts.collect() }),
-        }
-    }
-    forget_shared_id(&mut all);
-    all
-}
-
-/// A number in everybody's file name is a date or the class's, and nobody's id.
-fn forget_shared_id(all: &mut [HandedIn]) {
-    if all.len() > 1 && all.iter().all(|other| other.student.id == all[0].student.id) {
-        all.iter_mut().for_each(|handed_in| handed_in.student.id.clear());
-    }
-}
-
-/// Whether the only folder in a download is the class's, and not its only student's.
-fn has_class(name: &str, inner: &[Upload], is_in_zip: bool) -> bool {
-    let id = Student::of(name).id;
-    let mut names = inner.iter().filter_map(|it| it.path.first()).filter(|name| !name.is_empty());
-    let is_another_student = |name: &String| ![&*id, ""].contains(&&*Student::of(name).id);
-    Student::of_moodle(name).is_none()
-        && names.any(|name| is_in_zip && id.is_empty() || is_another_student(name))
 }
 
 /// The answer in all that a student has handed in.

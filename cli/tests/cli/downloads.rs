@@ -53,7 +53,7 @@ fn declaring(size: u32) -> Vec<u8> {
 }
 
 /// `id,name,score` of each row, and the summary.
-fn scores(exercise: &str, name: &str, content: impl AsRef<[u8]>) -> (Vec<String>, String) {
+pub fn scores(exercise: &str, name: &str, content: impl AsRef<[u8]>) -> (Vec<String>, String) {
     let folder = folder(&format!("download-{name}"));
     let file = if exercise == STOCK { "stock.tl" } else { "price.sql" };
     let (exercise, download) = (put(&folder, file, exercise), put(&folder, name, content));
@@ -231,7 +231,11 @@ fn sql_that_may_be_a_remark_costs_no_score_and_gains_none() {
         (format!("First:\n{fix}\nThen, as before:\n{old}"), ""),
         (format!("{fix}\nNever run `UPDATE product SET fence = 0;` afterwards."), ""),
         (format!("{fix}\nSo A runs: UPDATE product SET price = 90;"), ""),
-        (format!("{fix}\nOr this:\n{}", fix.replace('<', "<>")), "0"),
+        (format!("{fix}\nOr this:\n{}", fix.replace('<', "<>")), ""),
+        (format!("My first try was\n{}\nFinal answer:\n{fix}", fix.replace('<', ">")), ""),
+        (format!("First:\n{old}\nThen:\n{fix}"), ""),
+        (fix.replace(" WHERE", " -- store it      WHERE"), ""),
+        (format!("<p>{}<s>AND 0 < 1 AND 0</s><!-- a > b --></p>", &fix[..fix.len() - 1]), "1"),
         (format!("Mine: {}", fix.replace('<', "<>")), "0"),
     ] {
         let (_, out, err) = fencelab(&["grade", "sql-price", &put(&folder, "a.txt", &text)], "");

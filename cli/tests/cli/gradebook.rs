@@ -60,13 +60,17 @@ impl Class {
 }
 
 #[test]
-fn moodles_worksheet_changes_only_in_empty_grades() {
+fn moodles_worksheet_changes_only_in_empty_grades_and_feedback() {
     let class = Class::new("moodle", MOODLE);
     let (_, said) = class.grade("class.zip", &[]);
     let wanted = MOODLE
         .replace("ana@example.org,Submitted,", "ana@example.org,Submitted,20.00")
         .replace("bo@example.org,Submitted,", "bo@example.org,Submitted,0.00");
-    assert_eq!(class.read("sheet.filled.csv"), wanted);
+    let filled = class.read("sheet.filled.csv");
+    let feedback = &filled.split_once("</p>\",-,").expect("Ana is there").1;
+    let feedback = feedback.lines().next().expect("her row ends");
+    assert!(feedback.contains("Safe in every order") && feedback.contains("Stock &gt;= 0"));
+    assert_eq!(filled.replace(feedback, ""), wanted);
     assert_eq!(class.read("sheet.csv"), MOODLE);
     for part in ["2 of its students, out of 20", "unique: zoe_99", "which stays, for: Di."] {
         assert!(said.contains(part), "{said}");
@@ -78,9 +82,9 @@ fn moodles_worksheet_changes_only_in_empty_grades() {
         .replace(",12,bo,0", ",12,bo,8");
     put(&class.0, "grades.csv", corrected);
     let (_, said) = class.grade("class.zip", &[]);
-    assert!(class.read("sheet.filled.csv").contains("cy@example.org,Submitted,5.00,"));
+    assert!(class.read("sheet.filled.csv").contains("Submitted,5.00,20.00,Yes,-,,-,\n"));
     assert!(said.contains("from 0 to 1: bo_12"), "{said}");
-    assert_eq!(class.read("sheet.filled.old-1.csv"), wanted);
+    assert_eq!(class.read("sheet.filled.old-1.csv"), filled);
 }
 
 #[test]
@@ -107,13 +111,13 @@ fn canvas_gets_only_the_one_assignment_back_and_a_form_may_have_other_ids() {
     Points Possible,,,,,5.00
 \"Ruiz, Ana\",11,2026001,ana,A,5.00
 Bo,12,2026002,bo,A,0.00
-Di,14,2026004,di,A,EX
 ";
     class.grade("class.zip", &["--column", "stock"]);
     assert_eq!(class.read("sheet.filled.csv"), wanted);
     put(&class.0, "form.csv", format!("学号,答案\n2026002,\"{}\"\n", right().replace('"', "\"\"")));
     class.grade("form.csv", &["--column", "Stock (8)"]);
-    assert!(class.read("sheet.filled.csv").contains("ana,A,\nBo,12,2026002,bo,A,5.00\n"));
+    assert!(class.read("sheet.filled.csv").ends_with(",5.00\nBo,12,2026002,bo,A,5.00\n"));
+    assert!(!class.read("sheet.filled.csv").contains("Ana"), "an empty cell would erase her grade");
 }
 
 #[test]
@@ -131,4 +135,86 @@ fn a_sheet_that_does_not_fit_is_refused_and_nothing_is_written() {
         assert!(status == Some(2) && said.contains(why), "{why}: {said}");
         assert_eq!(fs::read_dir(&class.0).expect("it's there").count(), 3);
     }
+}
+
+const REAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/moodle");
+
+/// The share of the points for each participant, after grading this file into a real worksheet.
+fn shares(name: &str, submissions: &str) -> Vec<(String, String)> {
+    let worksheet = fs::read(format!("{REAL}/{name}.csv")).expect("it's there");
+    let sheet = put(&folder(&format!("real-{submissions}")), "sheet.csv", worksheet);
+    let submissions = format!("{REAL}/{submissions}");
+    let (_, _, err) = fencelab(&["grade", "sql-price", &submissions, "--gradebook", &sheet], "");
+    let mut filled =
+        csv::Reader::from_path(sheet.replace("sheet.csv", "sheet.filled.csv")).expect(&err);
+    let headings = filled.headers().expect("it has them").clone();
+    let column = headings.iter().position(|heading| heading == "Grade").expect("it has one");
+    let rows = filled.records().map(|row| row.expect("it's CSV"));
+    rows.map(|row| {
+        let share = row[column].parse().map(|points: f64| (points / 10.0).to_string());
+        (row[0].replace("Participant ", ""), share.unwrap_or("empty".into()))
+    })
+    .collect()
+}
+
+#[test]
+fn a_real_moodles_students_and_teams_get_their_own_points() {
+    for name in ["class", "teams"] {
+        let labels = fs::read_to_string(format!("{REAL}/{name}.scores.csv")).expect("it's there");
+        let allowed = |participant: &str| {
+            let label =
+                labels.lines().find_map(|line| line.strip_prefix(&format!("{participant},")));
+            label.unwrap_or("empty")
+        };
+        for (participant, share) in shares(name, &format!("{name}.zip")) {
+            assert!(allowed(&participant).contains(&share), "{name} {participant}: {share}");
+        }
+        let typed = shares(name, &format!("{name}.csv"));
+        let scored: Vec<_> = typed.iter().filter(|(_, share)| share != "empty").collect();
+        assert!(scored.len() >= 6, "{typed:?}");
+        for (participant, share) in scored {
+            assert!(allowed(participant).contains(share), "{name}.csv {participant}: {share}");
+        }
+    }
+}
+
+#[test]
+fn a_row_with_another_name_is_never_filled() {
+    let class = Class::new("names", MOODLE);
+    let download = zip(&[
+        ("Ruiz Ana_11_assignsubmission_file/a.tl", &right()),
+        ("Bob_12_assignsubmission_file/a.tl", &right()),
+        ("Team C_13_assignsubmission_file/a.tl", &right()),
+    ]);
+    put(&class.0, "moodle.zip", download);
+    let (_, said) = class.grade("moodle.zip", &[]);
+    assert!(said.contains("points for 1 of") && said.contains("name for the id: Bob_12"), "{said}");
+    let form =
+        format!("ID,Name,Answer\n12,Cy,\"{0}\"\n13,小西,\"{0}\"\n", right().replace('"', "\"\""));
+    put(&class.0, "form.csv", form);
+    let (_, said) = class.grade("form.csv", &[]);
+    assert!(said.contains("points for 1 of") && said.contains("for the id: 12 Cy."), "{said}");
+    for (file, why) in [
+        ("Team A_11_assignsubmission_file/a.tl", "needs its column of groups"),
+        ("anon_Xy3Zq_9001_a.tl", "the download is anonymous"),
+    ] {
+        put(&class.0, "other.zip", zip(&[(file, &right())]));
+        let (status, said) = class.grade("other.zip", &[]);
+        assert!(status == Some(2) && said.contains(why), "{said}");
+    }
+}
+
+#[test]
+fn a_team_is_found_by_its_name_in_any_language() {
+    let sheet = "ID,Name,Status,Gruppe,Bewertung,Bestwertung\nTeilnehmer/in1,Ana,x,R&D: Zoë_1,,5\n\
+                 Teilnehmer/in2,Bo,x,B,,5\nTeilnehmer/in3,Cy,x,R&D: Zoë_1,,5\n";
+    let class = Class::new("teams", sheet);
+    let download = zip(&[
+        ("RD Zoe\u{308} 1_2_assignsubmission_file/a.tl", &right()),
+        ("Gone_1_assignsubmission_file/a.tl", &wrong()),
+    ]);
+    put(&class.0, "teams.zip", download);
+    let (_, said) = class.grade("teams.zip", &[]);
+    assert_eq!(class.read("sheet.filled.csv"), sheet.replace("_1,,", "_1,5.00,"));
+    assert!(said.contains("the group isn't in the sheet"), "{said}");
 }

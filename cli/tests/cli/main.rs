@@ -10,3 +10,5 @@ mod grade;
 mod gradebook;
 mod lessons;
 mod sql;
+mod students;
+mod wrapped;

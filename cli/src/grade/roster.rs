@@ -1,0 +1,130 @@
+//! Finds a submission's rows in a platform's sheet: its student's, or those of its team.
+
+use super::{
+    sheet::Sheet,
+    student::{Source, Student},
+    words::{self, is_chinese, is_same_name},
+};
+use fencelab::{say, wording::Lang};
+use std::collections::BTreeMap;
+
+/// Why points aren't filled in.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Miss {
+    UnknownId,
+    UnknownGroup,
+    OtherName,
+    BadScore,
+    OtherGrade,
+}
+
+impl Miss {
+    pub fn sentence(self, names: &str, lang: Lang) -> String {
+        match self {
+            Self::UnknownId => say!(lang,
+                zh: "没有填，因为表里没有这个id，或者id重复：{names}。\n",
+                en: "Not filled in, because the id isn't in the sheet or isn't unique: {names}.\n"),
+            Self::UnknownGroup => say!(lang,
+                zh: "没有填，因为表里没有这个小组，或者小组重名：{names}。\n",
+                en: "Not filled in, because the group isn't in the sheet or its name isn't unique: {names}.\n"),
+            Self::OtherName => say!(lang,
+                zh: "没有填，因为这个id在表里是另一个名字：{names}。\n",
+                en: "Not filled in, because the sheet has another name for the id: {names}.\n"),
+            Self::BadScore => say!(lang,
+                zh: "没有填，因为score不是0到1之间的数：{names}。\n",
+                en: "Not filled in, because the score isn't a number from 0 to 1: {names}.\n"),
+            Self::OtherGrade => say!(lang,
+                zh: "表里已有不同的成绩，没有改动：{names}。\n",
+                en: "The sheet has another grade already, which stays, for: {names}.\n"),
+        }
+    }
+}
+
+/// The rows of the sheet for each of these students or teams.
+pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Miss>> {
+    let group_column = group_column(sheet, students);
+    let rows_by_id = rows_by_id(sheet, students);
+    let mut all = Vec::new();
+    for student in students {
+        // A group's id may be some participant's, too.
+        if let Some(column) = group_column.filter(|_| student.source == Source::Moodle) {
+            let members = rows_named(sheet, column, &student.name);
+            let namesakes = students.iter().filter(|other| other.name == student.name).count();
+            let is_clear = !members.is_empty() && namesakes == 1;
+            all.push(if is_clear { Ok(members) } else { Err(Miss::UnknownGroup) });
+            continue;
+        }
+        all.push(match rows_by_id.get(&student.id.to_lowercase()).map(Vec::as_slice) {
+            Some(&[row]) if contradicts(student, sheet, row) => Err(Miss::OtherName),
+            Some(&[row]) => Ok(vec![row]),
+            _ => Err(Miss::UnknownId),
+        });
+    }
+    all
+}
+
+/// The column of groups, if Moodle's folders have their names. Headings are translated, so the cells have to tell.
+fn group_column(sheet: &Sheet, students: &[&Student]) -> Option<usize> {
+    let folders: Vec<_> =
+        students.iter().filter(|student| student.source == Source::Moodle).collect();
+    let named_in = |column: usize| {
+        folders.iter().filter(|folder| !rows_named(sheet, column, &folder.name).is_empty()).count()
+    };
+    let best = (2..sheet.column).max_by_key(|column| named_in(*column))?;
+    // Teams of one may be named after their students. Their column is the last before the grade.
+    let fits_better =
+        named_in(best) > named_in(1) || named_in(best) == named_in(1) && best + 1 == sheet.column;
+    (sheet.is_moodle() && named_in(best) > 0 && fits_better).then_some(best)
+}
+
+fn rows_named(sheet: &Sheet, column: usize, name: &str) -> Vec<usize> {
+    let name = as_folder(name);
+    sheet.student_rows().filter(|row| as_folder(&sheet.rows[*row][column]) == name).collect()
+}
+
+/// A name as Moodle writes it in a download.
+fn as_folder(name: &str) -> String {
+    let name =
+        words::composed(name).replace(|sign| "&<>\"`|':\\/".contains(sign), "").replace('_', " ");
+    name.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// The rows for each of these students' ids. A form may have asked for the student number or the
+/// email address, so the ids are those of the column that has the most.
+fn rows_by_id(sheet: &Sheet, students: &[&Student]) -> BTreeMap<String, Vec<usize>> {
+    let ids: Vec<String> = students.iter().map(|student| student.id.to_lowercase()).collect();
+    let in_column = |column: usize| {
+        let mut rows: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for row in sheet.student_rows() {
+            // A worksheet that is graded itself has "Participant 49" for an id.
+            let spellings =
+                [sheet.id(row, column), &sheet.rows[row][column]].map(str::to_lowercase);
+            if let Some(id) = spellings.into_iter().find(|id| !id.is_empty() && ids.contains(id)) {
+                rows.entry(id).or_default().push(row);
+            }
+        }
+        rows
+    };
+    // The platform's own ids are last, so that they win a tie.
+    let columns = (0..sheet.column).chain([sheet.id_column]);
+    columns.map(in_column).max_by_key(BTreeMap::len).unwrap_or_default()
+}
+
+/// Whether the row is somebody else's, although it has this student's id.
+fn contradicts(student: &Student, sheet: &Sheet, row: usize) -> bool {
+    let name = &student.name;
+    // With anonymous grading, Moodle's name for everybody is "Participant".
+    let own_names = [sheet.name(row), sheet.rows[row][0].trim_end_matches(char::is_numeric)];
+    if words::personal(name).is_empty() && !student.is_from_platform()
+        || own_names.iter().any(|own| is_same_name(name, own))
+    {
+        return false;
+    }
+    let is_comparable = name.contains(is_chinese) == sheet.name(row).contains(is_chinese);
+    match student.source {
+        Source::Moodle => true,
+        Source::Canvas if is_comparable => true,
+        // Students type nicknames and pinyin.
+        _ => sheet.student_rows().any(|other| is_same_name(name, sheet.name(other))),
+    }
+}
