@@ -101,7 +101,8 @@ pub(crate) fn cause(
         return Ok(fault_cause(model, executed, fault, damaging));
     }
     // A late write that relies on no read needs no other explanation.
-    let is_explained = damaging.is_some_and(|write| executed[write].is_late);
+    let is_explained = damaging.is_some_and(|write| executed[write].is_late)
+        && skipped_write(model, evidence).is_none_or(|skipped| Some(skipped) < damaging);
     let others = (0..executed.len()).rev().filter(|_| !is_explained);
     for write in damaging.into_iter().chain(others) {
         if let Some((read, stale)) = stale_read(model, executed, write)? {
@@ -109,9 +110,10 @@ pub(crate) fn cause(
         }
     }
     let late_write = executed.iter().rposition(|own| own.is_late && own.is_change());
-    let candidates: [Candidate; 6] = [
+    let candidates: [Candidate; 7] = [
         (damaging.filter(|_| is_explained), Cause::LateWrite),
         (wrong_rejection(evidence), Cause::AlwaysRejected),
+        (skipped_write(model, evidence), Cause::MissingWrite),
         (late_write.filter(|_| evidence.damage.is_some()), Cause::LateWrite),
         (damaging, Cause::WrongWrite),
         (wrong_success(evidence), Cause::WrongSuccess),
@@ -207,6 +209,17 @@ fn wrong_rejection(evidence: &Evidence) -> Option<usize> {
         })?
     };
     (all[place].rejects && should_succeed.contains(&all[place].worker)).then_some(place)
+}
+
+/// A write that finds no row as the last statement of a worker that still succeeds.
+fn skipped_write(model: &Workers, evidence: &Evidence) -> Option<usize> {
+    evidence.damage?;
+    evidence.replay.executed.iter().rposition(|executed| {
+        let own = query(model, executed);
+        let is_last = executed.run.query + 1 == model.runner.plan.queries.len();
+        let goes_on = executed.is_committed && !executed.rejects;
+        is_last && goes_on && own.writes && !finds_row(own, &executed.run.effect)
+    })
 }
 
 /// The last statement of a worker that should have been rejected.

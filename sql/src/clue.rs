@@ -2,6 +2,7 @@
 
 use crate::{
     cause::{AfterFault, Cause},
+    contents::Content,
     damage::{Damage, NamedCells},
     database::Table,
     lex::{Kind, Token},
@@ -27,6 +28,8 @@ pub enum Clue {
         /// What the row had in it.
         value: Value,
     },
+    /// An earlier write on this line has lowered that column, which the late write compares.
+    FenceLowered(u32, String),
     /// The rejected statement compares this column, which has a NULL.
     NullColumn(String),
     /// It compares its token with this column, which has that token already.
@@ -179,11 +182,32 @@ fn about_late_write(
     let row = *before.rows.missing_in(&after.rows).first()?;
     // The key usually comes first, and the fence last.
     let place = before.rows.columns.iter().rposition(|column| is_compared(query, column))?;
+    let column = &before.rows.columns[place];
+    if let Some(line) = lowering_line(model, replay, write, &column.to_lowercase()) {
+        return Some(Clue::FenceLowered(line, column.clone()));
+    }
     Some(Clue::ConditionHolds {
         token: write.run.values.get(TOKEN)?.clone(),
-        column: before.rows.columns[place].clone(),
+        column: column.clone(),
         value: row[place].clone(),
     })
+}
+
+/// The line of the last write before `late` that has taken the highest token out of this column.
+fn lowering_line(model: &Workers, replay: &Replay, late: &Executed, column: &str) -> Option<u32> {
+    let earlier = replay.executed.iter().take_while(|executed| !std::ptr::eq(*executed, late));
+    let lowering = earlier.filter(|executed| executed.is_change()).filter(|executed| {
+        let before = highest_token(model, executed.run.before, column);
+        highest_token(model, executed.run.effect.content, column) < before
+    });
+    Some(model.runner.plan.queries[lowering.last()?.run.query].line())
+}
+
+fn highest_token(model: &Workers, content: Content, column: &str) -> Option<i64> {
+    let tables = model.runner.contents.tables(content);
+    let cells: Vec<_> = tables.iter().flat_map(|table| table.rows.cells(column)).collect();
+    let tokens = model.runner.exercise.tokens.into_iter().flatten();
+    tokens.filter(|token| cells.contains(&&Value::Integer(*token))).max()
 }
 
 fn about_rejection(model: &Workers, rejected: &Executed, query: &Query) -> Option<Clue> {
@@ -191,7 +215,7 @@ fn about_rejection(model: &Workers, rejected: &Executed, query: &Query) -> Optio
         return Some(Clue::Violation(violation.clone()));
     }
     let tables = model.runner.contents.tables(rejected.run.before);
-    let token = rejected.run.values.get(TOKEN).filter(|_| compares_token(query));
+    let token = rejected.run.values.get(TOKEN).filter(|_| refuses_equal_token(query));
     if let Some(column) = token.and_then(|token| compared_column_with(&tables, query, token)) {
         return Some(Clue::OwnToken(column));
     }
@@ -215,6 +239,14 @@ fn idle_write(model: &Workers, replay: &Replay, worker: usize) -> Option<Clue> {
 
 fn compares_token(query: &Query) -> bool {
     query.statement.condition().iter().any(|token| token.written() == format!(":{TOKEN}"))
+}
+
+fn refuses_equal_token(query: &Query) -> bool {
+    let words: Vec<String> = query.statement.condition().iter().map(Token::written).collect();
+    let condition = words.concat().replace("!=", "<>");
+    let allows_equal =
+        ["=:token", ":token=", ":token>="].iter().any(|form| condition.contains(form));
+    compares_token(query) && !allows_equal
 }
 
 fn is_compared(query: &Query, column: &str) -> bool {

@@ -263,7 +263,7 @@ impl Mistake {
                 zh: "检查逗号和括号。在ON CONFLICT后面，VALUES(列)写成excluded.列",
                 en: "check the commas and parentheses; after ON CONFLICT, write excluded.column for VALUES(column)"),
             Problem::Syntax(_) => {
-                say!(lang, zh: "检查拼写、逗号和括号。语句之间用分号隔开，UPDATE的表不要起别名", en: "check the spelling, commas, parentheses and semicolons, and give an UPDATE's table no alias")
+                say!(lang, zh: "检查拼写、逗号和括号。语句之间用分号隔开，UPDATE的表要起别名，得写AS", en: "check the spelling, commas, parentheses and semicolons, and write AS before an alias in an UPDATE")
             }
             Problem::Placeholder(_) => {
                 say!(lang, zh: "写出值的名字，例如:id、#{{id}}或%(id)s", en: "name the value, as in :id, #{{id}} or %(id)s")

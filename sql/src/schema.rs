@@ -7,6 +7,9 @@ use crate::{
     statement::Statement,
 };
 
+/// How much of an unknown option a sentence shows.
+const OPTION_WORDS_MAX: usize = 6;
+
 pub(crate) struct ForeignKey {
     pub(crate) parent: String,
     /// It's an attribute of a column. MySQL 8.4 ignores those.
@@ -145,8 +148,11 @@ impl TableSchema {
 
     /// Names an option by its first words.
     fn note_unknown(&mut self, words: &[Token]) {
-        let words: Vec<_> = words.iter().take(3).map(Token::written).collect();
-        self.unknown_option.get_or_insert(words.join(" "));
+        let mut shown: Vec<_> = words.iter().take(OPTION_WORDS_MAX).map(Token::written).collect();
+        if words.len() > OPTION_WORDS_MAX {
+            shown.push("…".to_owned());
+        }
+        self.unknown_option.get_or_insert(shown.join(" "));
     }
 
     fn add_key(&mut self, index: &Index) {

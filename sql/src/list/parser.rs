@@ -87,6 +87,7 @@ impl<'p, 's> Parser<'p, 's> {
         let word = self.peek().or(self.tokens.last()).map(Token::written).unwrap_or_default();
         DoubtKind::Unlisted(match self.tokens[..self.place].last() {
             _ if self.sees("| |") => "||".to_owned(),
+            _ if self.sees(",") => "(…, …)".to_owned(),
             Some(before) if self.sees("(") => format!("{} (", before.written()),
             _ => word,
         })

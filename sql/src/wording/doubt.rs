@@ -9,8 +9,8 @@ use fencelab::{say, wording::Lang};
 pub(super) fn sentences(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
     match kind {
         DoubtKind::NotAtomic => say!(lang,
-            zh: "第{line}行带有子查询、连接或聚合。在PostgreSQL和MySQL上，它读到的行可能在它写入前就变了。去掉它：要防重复，用唯一索引加普通的INSERT … VALUES；或者把要检查的数存在一行里，在事务里按主键用SELECT … FOR UPDATE读它。",
-            en: "line {line} has a subquery, a join or an aggregate. On PostgreSQL and MySQL, the rows that it reads can change before it writes. Take that out. Against duplicates, use a unique index and a plain INSERT … VALUES. Or keep what you check in one row, and read that by its key with SELECT … FOR UPDATE in a transaction."),
+            zh: "第{line}行带有子查询、连接或聚合。在PostgreSQL和MySQL上，它读到的行可能在它写入前就变了。去掉它：要防重复，有唯一索引就够了，写普通的INSERT … VALUES；或者把要检查的数存在一行里，在事务里按主键用SELECT … FOR UPDATE读它。",
+            en: "line {line} has a subquery, a join or an aggregate. On PostgreSQL and MySQL, the rows that it reads can change before it writes. Take that out. Against duplicates, a unique index is enough, with a plain INSERT … VALUES. Or keep what you check in one row, and read that by its key with SELECT … FOR UPDATE in a transaction."),
         DoubtKind::UnlockedRead => say!(lang,
             zh: "第{line}行是事务加锁之后的普通SELECT。在PostgreSQL和MySQL上，它不加锁，读到的也可能是旧值。如果它按主键读一行，加上FOR UPDATE。如果是计数或连接，加了也没用：改用唯一索引，或者把数存在被锁住的那一行里。",
             en: "line {line} is a plain SELECT after its transaction's first lock. On PostgreSQL and MySQL, it locks nothing, and may see older rows. If it reads one row by its key, add FOR UPDATE. That won't help a count or a join: use a unique index instead, or keep the count in the locked row."),

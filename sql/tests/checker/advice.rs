@@ -34,7 +34,7 @@ fn examples() -> Vec<(String, &'static str, String)> {
     vec![
         (
             "INSERT INTO log SELECT :name WHERE NOT EXISTS (SELECT 1 FROM log WHERE name = :name);".into(),
-            "a unique index and a plain INSERT … VALUES",
+            "a unique index is enough, with a plain INSERT … VALUES",
             "CREATE UNIQUE INDEX once ON log (name); INSERT INTO log VALUES (:name);".into(),
         ),
         (

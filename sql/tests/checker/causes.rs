@@ -186,3 +186,14 @@ fn only_generated_ids_may_be_left_out_of_the_result() {
     assert!(note(&explored(log)).contains("`-- result`"));
     assert_eq!(note(&explored(COUPON)), "");
 }
+
+#[test]
+fn a_clue_is_about_what_went_wrong_in_this_order() {
+    let resets = format!("{FENCED}\nUPDATE product SET fence = 0 WHERE id = :id;");
+    assert_says(&with_fence(&resets), "line 2 has lowered `fence`");
+    let compares = WRITE.replace(';', " AND balance = :balance; -- 0 rows is fine");
+    assert_says(&graded(WITHDRAW, &format!("{READ};\n{compares}")), "Line 2 matches no row, but");
+    let raises = "UPDATE product SET fence = :token WHERE id = :id AND fence < :token;
+        UPDATE product SET price = :price WHERE id = :id AND fence = :token AND price < 0;";
+    assert_says(&with_fence(raises), "Its WHERE isn't true for the row");
+}
