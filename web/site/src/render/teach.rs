@@ -1,4 +1,4 @@
-//! The page for instructors: what a course page can embed, a class, and other questions for each student.
+//! The page for instructors: what a course page can embed, a class, homework, and other questions for each student.
 
 use crate::{
     content::{book::Book, class, lesson::Lesson, prose::Directive, variants::Variants},
@@ -36,6 +36,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         div.short { p { (about) } }
         (embeds(book, lang))
         @if let Some(class) = &book.class { (plan(class, lang)) }
+        (homework(lang))
         @if let Some(variants) = &book.variants { (questions(variants, lang)) }
     }
 }
@@ -109,6 +110,39 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                         ul { @for (lesson, _) in &lessons { li { a href={ "../" (attempts.path(lesson)) } download { (lesson.title.in_lang(lang)) } } } }
                     }
                 }
+            }
+        }
+    }
+}
+
+fn homework(lang: Lang) -> Markup {
+    let command = pick(
+        lang,
+        "fencelab grade sql-price 作业.zip \\\n  -o 成绩.csv --lang zh",
+        "fencelab grade sql-price class.zip \\\n  -o grades.csv",
+    );
+    html! {
+        section #homework {
+            h2 { (pick(lang, "布置作业，自动评分", "Set homework, and have it graded")) }
+            p {
+                (pick(lang,
+                    "让学生修好一段SQL、一个程序或一条时间线，交文件、文字或页面上分享的链接。从Moodle、Canvas或学习通下载全班的压缩包，交给fencelab命令。下面的作业是SQL关卡“发布价格”：",
+                    "Have students repair an SQL script, a program or a timeline, and hand in a file, a text or the link that the page shares. Download the class's zip from Moodle, Canvas or Xuexitong, and give it to the fencelab command. Here, the homework is the SQL challenge “Publish a price”:"))
+            }
+            pre { code translate="no" { (command) } }
+            p {
+                (pick(lang,
+                    "每名学生一行，有分数，也有原因。看不出是谁的作业、哪一段是答案，就不给分，列出来请你查看。加上",
+                    "Each student gets a row with a score and its reason. Where it isn't clear whose work it is or which part is the answer, there's no score, and you're told where to look. With "))
+                code translate="no" { "--gradebook" }
+                (pick(lang,
+                    "和Moodle或Canvas导出的评分表，分数就会填进去，可以直接上传。",
+                    " and the sheet that Moodle or Canvas exports, you get that sheet back with the points, ready to upload."))
+            }
+            p.hint {
+                (pick(lang,
+                    "关卡的页面里有答案，所以正式的作业请自己出题。做法在随命令附带的docs/homework.md里。",
+                    "A level's page has its solution, so write your own exercise for marks that matter. docs/homework.md, which comes with the command, says how."))
             }
         }
     }
