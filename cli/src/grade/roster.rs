@@ -42,16 +42,15 @@ impl Miss {
 
 /// The rows of the sheet for each of these students or teams.
 pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Miss>> {
-    let group_column = group_column(sheet, students);
+    let groups = group_column(sheet, students).map(|column| rows_by_name(sheet, column));
     let rows_by_id = rows_by_id(sheet, students);
     let mut all = Vec::new();
     for student in students {
         // A group's id may be some participant's, too.
-        if let Some(column) = group_column.filter(|_| student.source == Source::Moodle) {
-            let members = rows_named(sheet, column, &student.name);
+        if let Some(groups) = groups.as_ref().filter(|_| student.source == Source::Moodle) {
+            let members = groups.get(&as_folder(&student.name)).cloned();
             let namesakes = students.iter().filter(|other| other.name == student.name).count();
-            let is_clear = !members.is_empty() && namesakes == 1;
-            all.push(if is_clear { Ok(members) } else { Err(Miss::UnknownGroup) });
+            all.push(members.filter(|_| namesakes == 1).ok_or(Miss::UnknownGroup));
             continue;
         }
         all.push(match rows_by_id.get(&student.id.to_lowercase()).map(Vec::as_slice) {
@@ -65,21 +64,26 @@ pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Mi
 
 /// The column of groups, if Moodle's folders have their names. Headings are translated, so the cells have to tell.
 fn group_column(sheet: &Sheet, students: &[&Student]) -> Option<usize> {
-    let folders: Vec<_> =
-        students.iter().filter(|student| student.source == Source::Moodle).collect();
-    let named_in = |column: usize| {
-        folders.iter().filter(|folder| !rows_named(sheet, column, &folder.name).is_empty()).count()
-    };
-    let best = (2..sheet.column).max_by_key(|column| named_in(*column))?;
+    let folders = students.iter().filter(|student| student.source == Source::Moodle);
+    let names: Vec<String> = folders.map(|folder| as_folder(&folder.name)).collect();
+    let mut counts = Vec::new();
+    for column in 0..sheet.column {
+        let rows = rows_by_name(sheet, column);
+        counts.push(names.iter().filter(|name| rows.contains_key(*name)).count());
+    }
+    let best = (2..sheet.column).max_by_key(|column| counts[*column])?;
     // Teams of one may be named after their students. Their column is the last before the grade.
     let fits_better =
-        named_in(best) > named_in(1) || named_in(best) == named_in(1) && best + 1 == sheet.column;
-    (sheet.is_moodle() && named_in(best) > 0 && fits_better).then_some(best)
+        counts[best] > counts[1] || counts[best] == counts[1] && best + 1 == sheet.column;
+    (sheet.is_moodle() && counts[best] > 0 && fits_better).then_some(best)
 }
 
-fn rows_named(sheet: &Sheet, column: usize, name: &str) -> Vec<usize> {
-    let name = as_folder(name);
-    sheet.student_rows().filter(|row| as_folder(&sheet.rows[*row][column]) == name).collect()
+fn rows_by_name(sheet: &Sheet, column: usize) -> BTreeMap<String, Vec<usize>> {
+    let mut rows: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for row in sheet.student_rows() {
+        rows.entry(as_folder(&sheet.rows[row][column])).or_default().push(row);
+    }
+    rows
 }
 
 /// A name as Moodle writes it in a download.
