@@ -6,6 +6,19 @@ use std::path::{Component, Path};
 /// The text files of `lessons/`, `recipes/` and `tests/timelines/`, sorted by their paths in the repository.
 static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
 
+/// The former and the present path of each file that has moved since a release let lessons borrow it.
+const RENAMED: [(&str, &str); 3] = [
+    ("tests/timelines/ok/split-brain-owner.tl", "tests/timelines/ok/split-brain-operation.tl"),
+    (
+        "tests/timelines/questions/18-interview.fixed.tl",
+        "tests/timelines/questions/20-interview.fixed.tl",
+    ),
+    (
+        "tests/timelines/questions/18-interview.problem.tl",
+        "tests/timelines/questions/20-interview.problem.tl",
+    ),
+];
+
 /// Each file's path and text.
 pub fn files() -> &'static [(&'static str, &'static str)] {
     FILES
@@ -13,7 +26,9 @@ pub fn files() -> &'static [(&'static str, &'static str)] {
 
 /// The text of a file.
 pub fn text(path: &Path) -> Option<&'static str> {
-    let path = key(path)?;
+    let asked = key(path)?;
+    let renamed = RENAMED.iter().find(|(former, _)| *former == asked);
+    let path = renamed.map_or(asked.as_str(), |(_, present)| present);
     FILES.iter().find(|(name, _)| *name == path).map(|(_, text)| *text)
 }
 

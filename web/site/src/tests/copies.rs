@@ -1,7 +1,11 @@
 //! This project's lessons in an author's folder.
 
 use super::{assert_links_work, built, copy, put, scratch, starter, told};
-use crate::{Author, content::course, copy_lesson};
+use crate::{
+    Author,
+    content::{book, course, files::Root, level, recipe},
+    copy_lesson,
+};
 use fencelab::wording::Lang;
 use std::{
     fs,
@@ -81,4 +85,45 @@ fn only_the_repositorys_own_folder_is_held_to_its_rules() {
     for other in ["levels", "../tests/compat/b0b87db/lessons", "../tests", "missing"] {
         assert_eq!(Author::of(&ours().join(other)), Author::Anybody, "{other}");
     }
+}
+
+/// Each release's `borrowed.txt` has the names that it added.
+#[test]
+fn every_name_that_a_release_let_lessons_borrow_still_works() {
+    let terms = book::terms(Path::new("lessons"), &Root::course()).expect("they can be read");
+    let mut names = String::new();
+    for entry in fs::read_dir(ours().join("../tests/compat")).expect("it is there").flatten() {
+        if entry.path().is_dir() {
+            names += &fs::read_to_string(entry.path().join("borrowed.txt")).expect("each has one");
+        }
+    }
+    assert!(names.lines().count() > 400);
+    for name in names.lines() {
+        let works = match name.split_once(' ') {
+            Some(("level", id)) => level::in_course(id).is_some(),
+            Some(("term", id)) => terms.iter().any(|term| term.id == id),
+            Some(("results", system)) => recipe::results(system, &Root::course()).is_ok(),
+            Some(("lesson", id)) => course::lessons().contains(&id),
+            _ => Root::course().has(Path::new(name.trim_start_matches('/'))),
+        };
+        assert!(works, "{name}");
+    }
+}
+
+#[test]
+fn a_lesson_finds_either_name_of_a_renamed_timeline() {
+    let folder = starter("renamed", "en");
+    let file = folder.join("lessons/01-first/lesson.toml");
+    let data = fs::read_to_string(&file).expect("it is there");
+    let own = "late = \"late.tl\"";
+    assert!(data.contains(own));
+    for name in ["18-interview.problem", "18-interview.fixed", "20-interview.problem"] {
+        let borrowed = format!("late = \"/tests/timelines/questions/{name}.tl\"");
+        put(&file, data.replace(own, &borrowed));
+        let told = told(&folder);
+        assert!(!told.contains("no such file"), "{told}");
+    }
+    put(&file, data.replace(own, "late = \"/tests/timelines/questions/19-interview.fixed.tl\""));
+    assert!(told(&folder).contains("no such file"));
+    fs::remove_dir_all(folder).expect("removed");
 }
