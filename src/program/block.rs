@@ -4,6 +4,7 @@ use super::{
     code::Condition,
     detect::is_colon,
     diagnostic::{Diagnostic, Failure, Findings},
+    habit::Habit,
     limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
     mistake::Mistake,
     outline::{Line, OUTER, Section},
@@ -12,8 +13,8 @@ use super::{
 use crate::{
     ids::ClientId,
     timeline::{
-        PieceKind, Problem,
-        parts::{Cursor, Names, Word, keyword, spells},
+        PieceKind, Problem, Severity,
+        parts::{ACTIONS, Cursor, Names, WORK_OPTIONS, WRITE_OPTIONS, Word, keyword, spells},
     },
 };
 use std::cmp::Ordering;
@@ -64,6 +65,7 @@ impl<'t> Blocks<'_, 't> {
 
     /// `A, B`
     fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Failure> {
+        let first = self.workers.len();
         loop {
             let name = cursor.new_name("client")?;
             if self.workers.iter().any(|(known, _)| *known == name.text) {
@@ -78,7 +80,13 @@ impl<'t> Blocks<'_, 't> {
             // As in the other lists of names, the comma is optional.
             let is_name =
                 cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&cursor.here().text);
-            if !cursor.eat_kind(PieceKind::Comma) && !is_name {
+            let is_last = !cursor.eat_kind(PieceKind::Comma) && !is_name;
+            let is_alone = is_last && self.workers.len() == first + 1;
+            let repeats_worker = is_name && spells(name.text, "worker");
+            if !is_alone && (is_keyword(name.text) || repeats_worker) {
+                self.findings.add(keyword_as_worker(name));
+            }
+            if is_last {
                 return Ok(());
             }
         }
@@ -184,6 +192,24 @@ impl<'t> Blocks<'_, 't> {
         }
         Some(Node { at, kind: Kind::Simple(simple) })
     }
+}
+
+/// Words of a sentence such as "workers A and B each run". They aren't keywords, but nobody means them as names.
+const FILLERS: [&str; 9] = ["and", "both", "each", "all", "do", "does", "run", "in", "parallel"];
+
+/// Whether the word spells a keyword or a filler. With a capital, as in `Read`, it's meant as a name.
+fn is_keyword(word: &str) -> bool {
+    let lists =
+        [&STATEMENTS[..], &CONDITIONS, &OUTER, &ACTIONS, &WRITE_OPTIONS, &WORK_OPTIONS, &FILLERS];
+    !word.starts_with(char::is_uppercase)
+        && lists.iter().any(|keywords| keyword(word, keywords).is_some())
+}
+
+/// Only a warning, because programs with such a worker have to keep their meaning.
+fn keyword_as_worker(name: Word) -> Diagnostic {
+    let mut warning = Diagnostic::shared(Problem::BadName { word: name.text.into() }, name);
+    warning.severity = Severity::Warning;
+    warning.because(Some(Habit::KeywordAsWorker))
 }
 
 /// Offers the statements that can go here.

@@ -18,6 +18,7 @@ pub(super) enum Habit {
     ElseIf,
     StoreFirst,
     EitherWorker,
+    KeywordAsWorker,
 }
 
 impl Habit {
@@ -55,6 +56,12 @@ impl Habit {
             Self::Braces => [
                 say!(lang, zh: "程序不用花括号", en: "a program has no braces"),
                 say!(lang, zh: "行尾写冒号，下面的语句缩进", en: "end the line with a colon, and indent the block below it"),
+            ],
+            Self::KeywordAsWorker => [
+                say!(lang, zh: "这个关键字被当成了一个worker的名字", en: "this keyword counts as the name of a worker"),
+                say!(lang,
+                    zh: "冒号前面只写名字，例如“worker A, B:”。如果它确实是一个worker，请换个名字",
+                    en: "write only names before the colon, as in `worker A, B:`; if it is a worker, give it another name"),
             ],
             Self::TwoStatements => [
                 say!(lang, zh: "一行只能写一条语句", en: "a line has only one statement"),

@@ -55,7 +55,7 @@ pub(crate) mod parts {
         lines,
         names::{Names, is_ordinal},
         spelling::{folded, initial, is_invisible, keyword, spells},
-        statement::{ACTIONS, action_reader, is_subject, lock},
+        statement::{ACTIONS, WORK_OPTIONS, WRITE_OPTIONS, action_reader, is_subject, lock},
         suggest::nearest,
         too_much,
         wanted::Wanted,

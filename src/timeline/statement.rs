@@ -6,6 +6,7 @@ mod write;
 
 pub(super) use action::asks_a_store;
 pub(crate) use action::{ACTIONS, lock, reader as action_reader};
+pub(crate) use write::{WORK_OPTIONS, WRITE_OPTIONS};
 
 use super::{
     ast::{Line, Span, Spanned, Statement, When},

@@ -17,7 +17,7 @@ use crate::{
 
 /// The options of a write, in any order. Only an addition has `min`, and only a guarded write has
 /// `after`.
-const WRITE_OPTIONS: [&str; 16] = [
+pub(crate) const WRITE_OPTIONS: [&str; 16] = [
     "min",
     "to",
     "row",
@@ -49,7 +49,7 @@ pub(super) const ASK_OPTIONS: [&str; 5] = ["delay", "lost", "reply", "copy", "un
 const RETRY_OPTIONS: [&str; 4] = ["delay", "lost", "reply", "copy"];
 
 /// The options of `work`, after its length.
-const WORK_OPTIONS: [&str; 5] = ["task", "under", "renewing", "while", "then"];
+pub(crate) const WORK_OPTIONS: [&str; 5] = ["task", "under", "renewing", "while", "then"];
 
 /// `"x" to S row R under L delay 2s with token 41`, `-1 min 0`
 pub(super) fn write(

@@ -123,3 +123,20 @@ fn each_limit_is_exact_and_far_beyond_it_is_no_slower() {
     }
     assert_eq!(codes(&workers(19_000)).len(), 100);
 }
+
+#[test]
+fn a_keyword_among_workers_gets_a_warning() {
+    let statements =
+        ["A, B, acquire", "A, B，ａｃｑｕｉｒｅ", "A, reads", "stop, A", "A, if", "A, finally"];
+    let others =
+        ["A, worker B", "A, Worker B", "A, B renewing", "A, B do", "each A, B", "A, B and"];
+    for names in statements.into_iter().chain(others) {
+        let parsed = parse(&format!("lock L\nworker {names}:\n  acquire\n"));
+        assert!(parsed.program().is_some(), "{names}");
+        let messages: Vec<_> = parsed.diagnostics.iter().map(|it| it.message(Lang::En)).collect();
+        assert_eq!(messages, ["this keyword counts as the name of a worker"], "{names}");
+    }
+    for names in ["retry", "Read, Write", "A and B", "Worker1, Worker2"] {
+        assert_eq!(codes(&format!("lock L\nworker {names}:\n  acquire\n")), [""; 0], "{names}");
+    }
+}
