@@ -113,7 +113,7 @@ pub enum Bound {
     Gap,
     /// Some orders were left out because they don't fit the lengths of leases, jobs, gaps and outages.
     Lengths,
-    /// Harm was found in an order that no timeline could show. The answer isn't "safe" then.
+    /// Harm was found in an order that no timeline could show. If that harm would decide, the answer isn't "safe".
     Unconfirmed,
     /// The examples have all times of the text multiplied by one factor, to fit between a millisecond and a day.
     Scaled,
@@ -132,6 +132,8 @@ pub struct Report {
     /// What makes it broken: a violated goal or, without goals, harm. Workers that wait in vain are harm. The first
     /// example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
     pub broken: Vec<Finding>,
+    /// The worst of `broken`, however much bad luck it needs.
+    pub worst: Option<Finding>,
     /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
     pub harm: Vec<Finding>,
     /// Causes, such as tokens that go backward. They explain harm, but do none by themselves.

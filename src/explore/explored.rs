@@ -30,7 +30,7 @@ pub struct Explored {
     pub orders: u64,
     /// Number of different states that occurred.
     pub states: u32,
-    /// A shortest example for each property that can be violated, the worst one first.
+    /// An example for each property that can be violated. The first needs the least bad luck: [`Report::worst`] is the worst.
     pub broken: Vec<Example>,
     /// Next to the first of them, an order that works.
     pub near: Option<Near>,

@@ -6,6 +6,7 @@ use super::{
     model::{Choice, World},
     pace::Pace,
     search::{Marks, Searched, search},
+    simplest::with_times,
     timed::Timed,
 };
 use std::ops::ControlFlow;
@@ -15,6 +16,9 @@ const TRIES: [u32; 2] = [12, 300];
 
 /// How many states the search with timers may visit for what doesn't decide the answer.
 const SPARE_STATES: u32 = 300;
+
+/// How many it may then visit for each kind of harm that still has no example.
+const HARM_STATES: u32 = 20_000;
 
 /// An order with a mark.
 #[derive(Clone)]
@@ -49,6 +53,26 @@ impl Examples {
         world.ignore(marks::when(world.rules.reductions.forget, !self.wanted | self.confirmed));
     }
 
+    fn add(&mut self, ways: impl IntoIterator<Item = Way>) {
+        for way in ways {
+            self.confirmed |= way.mark;
+            self.ways.push(way);
+        }
+    }
+
+    /// Tries only the orders that fit their timers. `limits` are the marks to look for, and the most states.
+    fn search_with_timers(
+        &mut self,
+        world: &mut World,
+        limits: (Marks, u32),
+        tries_max: u32,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Searched {
+        search(&mut Timed::new(world, Pace::Any), limits, progress, |timed, marks, way| {
+            self.try_way(timed.world, marks, way, tries_max)
+        })
+    }
+
     /// Returns the marks that need no more tries.
     fn try_way(
         &mut self,
@@ -67,8 +91,7 @@ impl Examples {
             *tries += 1;
             given_up |= marks::when(*tries >= tries_max, mark);
             if example.is_some() || !needs_example {
-                self.confirmed |= mark;
-                self.ways.push(Way { mark, choices: way.to_vec(), example });
+                self.add([Way { mark, choices: way.to_vec(), example }]);
             }
         }
         self.ignore_the_rest(world);
@@ -93,20 +116,29 @@ pub(super) fn find(
     if doubtful != 0 && searched.complete {
         let decides = doubtful & decisive != 0 && (examples.confirmed | known) & decisive == 0;
         // A state with timers takes much longer.
+        let timed_max = states_max / 10;
         let limits =
-            if decides { (doubtful & decisive, states_max / 10) } else { (doubtful, SPARE_STATES) };
+            if decides { (doubtful & decisive, timed_max) } else { (doubtful, SPARE_STATES) };
+        let tries_max = if decides { TRIES[1] } else { 2 * TRIES[0] };
         let progress = &mut |states: u32| progress(states.saturating_add(searched.states));
-        let timed =
-            search(&mut Timed::new(world, Pace::Any), limits, progress, |timed, marks, way| {
-                examples.try_way(
-                    timed.world,
-                    marks,
-                    way,
-                    if decides { TRIES[1] } else { 2 * TRIES[0] },
-                )
-            });
+        let timed = examples.search_with_timers(world, limits, tries_max, progress);
         ruled_out = marks::when(timed.complete, limits.0 & !timed.marks);
         tried_out = marks::when(timed.complete, limits.0);
+        // Harm is listed even where it doesn't decide, so it's worth more states than a cause.
+        let listed = doubtful & (decisive | marks::HARM | marks::WAITING);
+        let searched_in_full = tried_out | marks::when(decides, decisive);
+        for mark in each(listed & !examples.confirmed & !searched_in_full) {
+            let mut alone = Examples { wanted: mark, ..Examples::default() };
+            alone.ignore_the_rest(world);
+            let limits = (mark, timed_max.min(HARM_STATES));
+            let timed = alone.search_with_timers(world, limits, TRIES[1], progress);
+            ruled_out |= marks::when(timed.complete, mark & !timed.marks);
+            tried_out |= marks::when(timed.complete, mark);
+            examples.add(alone.ways);
+        }
+        for mark in each(listed & !examples.confirmed & !ruled_out) {
+            examples.add(with_times(world, mark));
+        }
     }
     world.ignore(0);
     let undecided = doubtful & !examples.confirmed & !ruled_out;

@@ -50,16 +50,22 @@ pub(super) fn gentlest(
         }
         // Under these assumptions, an example wouldn't show a long pause as one.
         let slowest = if options.lasts() { Pace::Brief } else { Pace::Any };
-        let best = best(&mut gentler, &found.ways, decisive, slowest);
+        let best = best(&mut gentler, &found.ways, decisive, slowest, asked);
         if best.way.is_some() {
             return Gentlest { needs_long_pause, ..best };
         }
     }
-    Gentlest { needs_long_pause, ..best(world, ways, decisive, Pace::Any) }
+    Gentlest { needs_long_pause, ..best(world, ways, decisive, Pace::Any, asked) }
 }
 
 /// Of the decisive ways at the strictest pace, the one with the worst mark, told as simply as possible.
-fn best(world: &mut World, ways: &[Way], decisive: Marks, slowest: Pace) -> Gentlest {
+fn best(
+    world: &mut World,
+    ways: &[Way],
+    decisive: Marks,
+    slowest: Pace,
+    asked: Options,
+) -> Gentlest {
     // An example is easier to follow without the steps that can't matter.
     world.rules.reductions.futile_first = false;
     let mut ways: Vec<_> = ways.iter().filter(|way| way.mark & decisive != 0).collect();
@@ -71,6 +77,6 @@ fn best(world: &mut World, ways: &[Way], decisive: Marks, slowest: Pace) -> Gent
         })
     });
     let of_timeline = way.as_ref().filter(|_| !world.rules.scenario.is_program);
-    let near = of_timeline.and_then(|way| near(world, &way.choices));
+    let near = of_timeline.and_then(|way| near(world, &way.choices, asked));
     Gentlest { way, near, needs_long_pause: false }
 }

@@ -41,6 +41,7 @@ pub mod search;
 mod simplest;
 mod subject;
 mod timed;
+mod timed_coverage;
 mod timers;
 
 pub use answer::{Answer, Bound, Finding, Near, OpenLine, Problem, Reason, Report};

@@ -13,6 +13,7 @@ use super::{
     scenario::{Scenario, Step},
     search::{Marks, search},
     subject::Subject,
+    timed_coverage::narrow_coverage,
 };
 use crate::{
     run::{Run, run},
@@ -68,9 +69,8 @@ impl Explorer {
                 let mut other = answer(&subject, self, progress);
                 if other.answer == Answer::Broken {
                     other.bounds.push(Bound::Scaled);
-                    for finding in
-                        other.broken.iter_mut().chain(&mut other.harm).chain(&mut other.possible)
-                    {
+                    let broken = other.broken.iter_mut().chain(&mut other.worst);
+                    for finding in broken.chain(&mut other.harm).chain(&mut other.possible) {
                         finding.text.insert_str(0, &format!("# all times {factor}\n"));
                     }
                     return Some(Report { near: None, ..other });
@@ -143,17 +143,24 @@ fn answer(
         () => (Answer::Safe, None),
     };
     let is_safe = answer == Answer::Safe;
+    if is_safe {
+        let progress = &mut |states: u32| progress(states.saturating_add(found.searched.states));
+        narrow_coverage(&mut world, progress);
+    }
     let skips_time = each(all).filter_map(example).any(|shown| shown.skips_time);
+    let unlisted = when(answer != Answer::Stopped, found.undecided & needs_attention & !all);
+    let unconfirmed = found.unconfirmed & decisive & !first_mark | unlisted;
     let is_own_harm_slow = own_marks & decisive == 0 || harms_by_being_slow(run);
     Report {
         answer,
         reason,
         broken: findings(decisive),
+        worst: each(all & decisive).next().and_then(|mark| findings(mark).pop()),
         harm,
         possible: findings(!(needs_attention | decisive)),
         near: first.near.clone(),
         open: open.filter(|_| reason.is_some()),
-        bounds: bounds(scenario, &found, decisive & !first_mark, skips_time),
+        bounds: bounds(scenario, &found, unconfirmed, skips_time),
         orders: found.searched.orders,
         states: found.searched.states,
         complete,
@@ -237,12 +244,13 @@ fn collides(scenario: &Scenario) -> bool {
     })
 }
 
-fn bounds(scenario: &Scenario, found: &Found, decisive: Marks, skips_time: bool) -> Vec<Bound> {
+/// `unconfirmed` is what may be possible and would be listed, but has no example.
+fn bounds(scenario: &Scenario, found: &Found, unconfirmed: Marks, skips_time: bool) -> Vec<Bound> {
     let all = [
         (Bound::ClockValues, scenario.has_clock_tokens()),
         (Bound::Gap, scenario.timeline.stores.iter().any(|it| it.gap.is_some())),
         (Bound::Lengths, found.ruled_out != 0),
-        (Bound::Unconfirmed, found.unconfirmed & decisive != 0),
+        (Bound::Unconfirmed, unconfirmed != 0),
         (Bound::SkippedTime, skips_time),
     ];
     all.into_iter().filter(|it| it.1).map(|it| it.0).collect()

@@ -23,6 +23,11 @@ pub trait Model {
     /// Whether the action is a fault. Those need not happen, so a run can end although one is possible.
     fn is_fault(&self, action: Self::Action) -> bool;
 
+    /// Whether a run ends in this state, in which nothing but faults is possible. Otherwise, no run gets there.
+    fn can_end(&mut self, _state: &[u32]) -> bool {
+        true
+    }
+
     /// The marks of a state. With `is_end`, nothing but faults is possible in it.
     fn marks(&self, state: &[u32], is_end: bool) -> Marks;
 
@@ -146,6 +151,7 @@ pub fn search<M: Model>(
             *count = count.saturating_add(ways);
             is_end = is_end && model.is_fault(action);
         }
+        is_end = is_end && model.can_end(visited.state(index));
         let marks = model.marks(visited.state(index), is_end);
         note(model, &visited, marks, None);
         if is_end {

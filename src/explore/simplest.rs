@@ -1,9 +1,8 @@
 //! Finds the order that tells a problem best. The shortest one often has a lease that expires for no reason.
 
 use super::{
-    example::example,
+    example::{example, has_times},
     find::Way,
-    intern::Interned,
     model::{Choice, Kind, Move, World},
     pace::Pace,
     scenario::Step,
@@ -11,7 +10,10 @@ use super::{
     timed::Timed,
 };
 use crate::{sim::Task, time::Ms};
-use std::{cmp::Reverse, collections::BinaryHeap};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeSet, BinaryHeap},
+};
 
 /// Beyond this many states or tries, the shortest order has to do.
 const STATES_MAX: u32 = 2_000;
@@ -82,31 +84,57 @@ struct Candidate {
     parent: Option<(usize, Choice)>,
 }
 
+/// Which orders are dropped on the way. Each step down this list makes a move much slower.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pruning {
+    Nothing,
+    /// Those that don't fit the zones, which know only roughly when a watchdog has renewed.
+    ByZones,
+    /// Also those that an example can't give times.
+    ByTimes,
+}
+
 /// The cheapest order with this mark that makes an example at this pace.
 pub(super) fn simplest(world: &mut World, mark: Marks, pace: Pace) -> Option<Way> {
+    // Timers are worth it where they rule out most orders.
+    let has_timers =
+        pace == Pace::Steady && world.rules.scenario.steps.iter().any(Step::takes_time);
+    let pruning = if has_timers { Pruning::ByZones } else { Pruning::Nothing };
     world.ignore(!mark);
-    let way = cheapest(&mut Timed::new(world, pace), mark, pace);
+    let way = cheapest(&mut Timed::new(world, pace), mark, pace, pruning);
     world.ignore(0);
     way
 }
 
-fn cheapest(timed: &mut Timed, mark: Marks, pace: Pace) -> Option<Way> {
-    // Timers make each move much slower. They're worth it where they rule out most orders.
-    let has_timers =
-        pace == Pace::Steady && timed.world.rules.scenario.steps.iter().any(Step::takes_time);
+/// An order with this mark, where the shortest ones make no example. A search keeps one way to each state, so a way
+/// without times would hide those that have some.
+pub(super) fn with_times(world: &mut World, mark: Marks) -> Option<Way> {
+    world.ignore(!mark);
+    let way = cheapest(&mut Timed::new(world, Pace::Any), mark, Pace::Any, Pruning::ByTimes);
+    world.ignore(0);
+    way
+}
+
+fn cheapest(timed: &mut Timed, mark: Marks, pace: Pace, pruning: Pruning) -> Option<Way> {
     let mut candidates =
         vec![Candidate { state: timed.start(), last: None, marks: 0, parent: None }];
     let mut queue = BinaryHeap::from([Reverse((0, 0))]);
-    let mut visited = Interned::default();
+    let mut visited = BTreeSet::new();
     let mut choices = Vec::new();
     let (mut count, mut tries) = (0, 0);
     while count < STATES_MAX && tries < TRIES_MAX {
         let Reverse((spent, index)) = queue.pop()?;
         let state = std::mem::take(&mut candidates[index].state);
         let Candidate { last, marks, .. } = candidates[index];
-        if visited.number((state.clone(), last, marks & mark)) < count {
+        let key = (state.clone(), last, marks & mark);
+        if visited.contains(&key) {
             continue;
         }
+        if pruning == Pruning::ByTimes && !has_times(timed.world, &way_to(&candidates, index), pace)
+        {
+            continue;
+        }
+        visited.insert(key);
         count += 1;
         let mut is_end = true;
         timed.actions(&state, &mut choices);
@@ -115,7 +143,7 @@ fn cheapest(timed: &mut Timed, mark: Marks, pace: Pace) -> Option<Way> {
             let moved = timed.world.next(&mut after[1..], choice);
             let Some(marks) = moved.filter(|_| after != state) else { continue };
             is_end = is_end && timed.is_fault(choice);
-            if has_timers {
+            if pruning != Pruning::Nothing {
                 after.clone_from(&state);
                 if timed.next(&mut after, choice).is_none() {
                     continue;

@@ -13,6 +13,7 @@ use super::{
 use crate::{
     ids::LockId,
     lease::Deadline,
+    time::Ms,
     timeline::ast::{LockFault, Statement},
 };
 
@@ -27,6 +28,10 @@ struct Zone {
 }
 
 impl Zone {
+    fn point(&self, timer: Timer) -> Option<usize> {
+        self.timers.iter().position(|known| *known == timer)
+    }
+
     /// `None` if no times are left.
     fn limit(&mut self, later: usize, earlier: usize, most: i64) -> Option<()> {
         (most + self.most[earlier][later] >= 0).then_some(())?;
@@ -38,6 +43,14 @@ impl Zone {
             }
         }
         Some(())
+    }
+
+    /// How much later than the first timer the second one has started, at least.
+    fn least_between(&self, first: Timer, second: Timer) -> i64 {
+        match (self.point(first), self.point(second)) {
+            (Some(first), Some(second)) => -self.most[first][second],
+            _ => -ANY,
+        }
     }
 
     /// The timer that began at this point may have started over at any time since.
@@ -60,6 +73,48 @@ impl<'w, 's> Timed<'w, 's> {
         let mut zones = Interned::default();
         zones.number(Zone { timers: Vec::new(), most: vec![vec![0]] });
         Self { world, pace, zones }
+    }
+
+    /// Makes a move, if it fits the timers.
+    pub(super) fn advance(&mut self, state: &mut [u32], choice: Choice) -> Option<Beat> {
+        let beat = Beat::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
+        let mut zone = self.zones[state[0]].clone();
+        let (now, running) = (zone.timers.len(), timers(self.world, &beat.before));
+        let mut actors = 0..self.world.rules.scenario.scripts.len();
+        if self.pace != Pace::Steady || !actors.any(|actor| is_due(self.world, &beat.before, actor))
+        {
+            zone.most[now][..now].fill(ANY);
+        }
+        for &(timer, length) in &running {
+            if let Some(start) = zone.point(timer)
+                && self.is_watched(&beat.before, timer, length, &zone)
+            {
+                zone.may_restart(start);
+            }
+        }
+        for (timer, length) in &running {
+            if let Some(start) = zone.point(*timer) {
+                let (least, most) = beat.elapsed(*timer, *length, self.pace);
+                zone.limit(start, now, -least)?;
+                most.map_or(Some(()), |most| zone.limit(now, start, most))?;
+            }
+        }
+        let start = |timer: Timer| match beat.starts(timer, running.iter().all(|it| it.0 != timer))
+        {
+            true => Some((timer, now)),
+            false => Some((timer, zone.point(timer)?)),
+        };
+        let left = timers(self.world, &beat.after).into_iter().map(|it| it.0);
+        let (timers, mut points): (_, Vec<_>) =
+            left.filter(|it| self.is_certain(*it, &beat)).filter_map(start).unzip();
+        points.push(now);
+        let most = points
+            .iter()
+            .map(|row| points.iter().map(|it| zone.most[*row][*it]).collect())
+            .collect();
+        state[0] = self.zones.number(Zone { timers, most });
+        state[1..].copy_from_slice(&beat.after);
+        Some(beat)
     }
 
     /// Whether its start and its length are still certain after this move. Leaving out the others only allows more orders.
@@ -93,16 +148,21 @@ impl<'w, 's> Timed<'w, 's> {
     }
 
     /// Whether a watchdog may be renewing this lease. A renewal that changes nothing else is no move.
-    fn is_watched(&self, state: &[u32], lock: LockId, deadline: Deadline) -> bool {
-        let Deadline::Lease { grant, .. } = deadline else { return false };
+    fn is_watched(&self, state: &[u32], lease: Timer, length: Ms, zone: &Zone) -> bool {
+        let Timer::Lock(lock, Deadline::Lease { grant, .. }) = lease else { return false };
         let scenario = self.world.rules.scenario;
         let actors = (0..scenario.scripts.len()).map(|it| self.world.actor(state, it));
-        let pending = actors
+        let mut pending = actors
             .filter(|it| it.client.machine.belief(lock).is_some_and(|it| it.grant == grant))
             .flat_map(|it| &it.pending);
-        let jobs = pending.filter_map(|it| scenario.steps[it.line()].job());
-        let mut intervals = jobs.filter(|it| it.lock == Some(lock)).filter_map(|it| it.renewing);
-        intervals.any(|every| !scenario.is_program || every.value < scenario.lease(lock))
+        pending.any(|task| {
+            let job = scenario.steps[task.line()].job().filter(|job| job.lock == Some(lock));
+            let Some(every) = job.and_then(|job| job.renewing) else { return false };
+            // The part of the lease that is used up when the job starts, at least.
+            let used = zone.least_between(lease, Timer::Job(task.line()));
+            let first_renewal = used.max(0) + i64::from(every.value.0);
+            !scenario.is_program || first_renewal < i64::from(length.0)
+        })
     }
 }
 
@@ -118,44 +178,20 @@ impl Model for Timed<'_, '_> {
     }
 
     fn next(&mut self, state: &mut [u32], choice: Choice) -> Option<Marks> {
-        let beat = Beat::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
-        let mut zone = self.zones[state[0]].clone();
-        let (now, running) = (zone.timers.len(), timers(self.world, &beat.before));
-        let mut actors = 0..self.world.rules.scenario.scripts.len();
-        if self.pace != Pace::Steady || !actors.any(|actor| is_due(self.world, &beat.before, actor))
-        {
-            zone.most[now][..now].fill(ANY);
-        }
-        for start in 0..now {
-            if let Timer::Lock(lock, deadline) = zone.timers[start]
-                && self.is_watched(&beat.before, lock, deadline)
-            {
-                zone.may_restart(start);
-            }
-        }
-        for (timer, length) in &running {
-            if let Some(start) = zone.timers.iter().position(|it| it == timer) {
-                let (least, most) = beat.elapsed(*timer, *length, self.pace);
-                zone.limit(start, now, -least)?;
-                most.map_or(Some(()), |most| zone.limit(now, start, most))?;
-            }
-        }
-        let start = |timer: Timer| match beat.starts(timer, running.iter().all(|it| it.0 != timer))
-        {
-            true => Some((timer, now)),
-            false => Some((timer, zone.timers.iter().position(|it| *it == timer)?)),
-        };
-        let left = timers(self.world, &beat.after).into_iter().map(|it| it.0);
-        let (timers, mut points): (_, Vec<_>) =
-            left.filter(|it| self.is_certain(*it, &beat)).filter_map(start).unzip();
-        points.push(now);
-        let most = points
-            .iter()
-            .map(|row| points.iter().map(|it| zone.most[*row][*it]).collect())
-            .collect();
-        state[0] = self.zones.number(Zone { timers, most });
-        state[1..].copy_from_slice(&beat.after);
-        Some(beat.marks)
+        self.advance(state, choice).map(|beat| beat.marks)
+    }
+
+    /// With short pauses, a holder that has waited until the end of its lease can't move, and its lease can't expire.
+    /// That order breaks the assumption, so it has no end at which a goal could be missed.
+    fn can_end(&mut self, state: &[u32]) -> bool {
+        let before = &state[1..];
+        let mut choices = Vec::new();
+        self.world.actions(before, &mut choices);
+        choices.retain(|choice| !self.world.is_fault(*choice));
+        choices.into_iter().all(|choice| {
+            let mut after = before.to_vec();
+            self.world.next(&mut after, choice).is_none() || after == before
+        })
     }
 
     fn is_fault(&self, choice: Choice) -> bool {

@@ -62,6 +62,8 @@ pub struct Client {
     /// By lock: the number of the latest request that was answered, or that released the lock.
     settled: LiteMap<LockId, u32>,
     memory: Rows<Memory>,
+    /// For the rows that a store has added to for it since: what it knew of them before.
+    before_adding: Rows<Memory>,
 }
 
 impl Client {
@@ -110,6 +112,7 @@ impl Client {
     pub fn crash(&mut self, until: Ms, keeps_token: bool) {
         self.state = State::Crashed(until);
         self.memory.clear();
+        self.before_adding.clear();
         if keeps_token {
             self.beliefs.iter_mut().map(|(_, it)| it).for_each(|belief| belief.holds = false);
         } else {
@@ -199,7 +202,8 @@ impl Client {
         rows: impl Fn(StoreId, RowId) -> bool,
         locks: impl Fn(LockId) -> bool,
     ) {
-        self.memory.retain(rows);
+        self.memory.retain(&rows);
+        self.before_adding.retain(&rows);
         self.beliefs.retain(|lock, _| locks(*lock));
     }
 
@@ -216,6 +220,27 @@ impl Client {
     /// Caches what it read or wrote.
     pub fn remember(&mut self, store: StoreId, row: RowId, memory: Memory) {
         self.memory.insert(store, row, memory);
+        self.before_adding.remove(store, row);
+    }
+
+    /// Notes that its write was accepted. A sum that the store has computed is no read, so no later write builds on it.
+    pub(crate) fn note_accepted(&mut self, store: StoreId, row: RowId, is_sum: bool) {
+        if is_sum {
+            let basis = self.basis(store, row).unwrap_or_default();
+            self.before_adding.insert(store, row, basis);
+        } else {
+            self.before_adding.remove(store, row);
+        }
+    }
+
+    /// Caches the state of the row after its write.
+    pub(crate) fn remember_written(&mut self, store: StoreId, row: RowId, memory: Memory) {
+        self.memory.insert(store, row, memory);
+    }
+
+    /// What a write `from read` builds on: the last value of this row that it has read, or has sent itself.
+    pub(crate) fn basis(&self, store: StoreId, row: RowId) -> Option<Memory> {
+        self.before_adding.get(store, row).copied().or_else(|| self.memory(store, row))
     }
 }
 

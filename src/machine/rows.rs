@@ -23,6 +23,15 @@ impl<V> Rows<V> {
         self.0.entry(store).or_default().insert(row, value);
     }
 
+    pub(crate) fn remove(&mut self, store: StoreId, row: RowId) {
+        let Some(rows) = self.0.get_mut(&store) else { return };
+        rows.remove(&row);
+        // Equal contents have to be equal states.
+        if rows.is_empty() {
+            self.0.remove(&store);
+        }
+    }
+
     /// The entry for a row, created if it's missing.
     pub(crate) fn entry(&mut self, store: StoreId, row: RowId) -> &mut V
     where

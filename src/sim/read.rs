@@ -36,6 +36,8 @@ impl<R: Recorder> Simulation<'_, R> {
         let remembered =
             self.state.clients.get(client.index()).and_then(|state| state.memory(store, row));
         if let (ReadHow::Cache, Some(memory)) = (how, remembered) {
+            // A sum in its cache now counts as read.
+            self.state.clients[client.index()].remember(store, row, memory);
             self.serve(line, client, served(memory, None, true), &[]);
             return;
         }

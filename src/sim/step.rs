@@ -54,7 +54,7 @@ impl<R: Recorder> Simulation<'_, R> {
                 if self.is_running(client, task)
                     && let Some(state) = self.state.clients.get_mut(client.index())
                 {
-                    state.remember(store, row, memory);
+                    state.remember_written(store, row, memory);
                 }
             }
             Task::Learn { client, lock, grant, from } => {

@@ -114,7 +114,7 @@ impl<R: Recorder> Simulation<'_, R> {
         self.state.writes += 1;
         let belief = self.belief(client, write.lock);
         let state = self.state.clients.get(client.index());
-        let memory = state.and_then(|state| state.memory(write.store, write.row));
+        let memory = state.and_then(|state| state.basis(write.store, write.row));
         let read = write.from_read.then(|| memory.map_or_else(Read::default, |memory| memory.read));
         let (value, adds) = match read {
             // The client adds to what it has read, and sends the result.
@@ -256,6 +256,9 @@ impl<R: Recorder> Simulation<'_, R> {
         if self.reply(request, id, line) {
             let read = Read { version: state.version, value: state.value };
             let memory = Memory { read, write: state.write };
+            if let Some(writer) = self.state.clients.get_mut(client.index()) {
+                writer.note_accepted(store, row, request.adds);
+            }
             self.perform(Task::Remember { client, store, row, memory });
         }
         self.forward(request, id, line);

@@ -44,9 +44,9 @@ pub(super) fn tried(most: u8, kinds: &[FaultKind], is_program: bool, lang: Lang)
     if kinds.is_empty() {
         return say!(
             lang,
-            zh: "没有试文本里没写的故障：崩溃、丢失的响应、重复的消息、故障转移、重启和恢复备份。",
-            en: "Not tried: faults that your text doesn't have, such as crashes, lost replies, duplicates, failovers, \
-                 restarts and restored backups."
+            zh: "没有试文本里没写的故障：崩溃、丢失的响应、超时后才生效的写入、重复的消息、故障转移、重启和恢复备份。",
+            en: "Not tried: faults that your text doesn't have, such as crashes, lost replies, writes that time out \
+                 and land later, duplicates, failovers, restarts and restored backups."
         );
     }
     let comma = pick!(lang, zh: "、", en: ", ");
@@ -56,6 +56,7 @@ pub(super) fn tried(most: u8, kinds: &[FaultKind], is_program: bool, lang: Lang)
     if !is_program && kinds.contains(&FaultKind::ReplyLost) {
         untried.push(pick!(lang, zh: "其他请求的响应丢失", en: "lost replies to other requests"));
     }
+    untried.push(pick!(lang, zh: "超时后才生效的写入", en: "writes that time out and land later"));
     untried.push(pick!(lang, zh: "恢复备份、网络分区和时钟跳变", en: "restored backups, partitions and clock changes"));
     let untried = untried.join(comma);
     let plural = if most == 1 { "" } else { "s" };

@@ -244,7 +244,7 @@ fn harm_is_shown_even_at_the_limits_of_the_clock() {
     // A timeline ends after a day, and its shortest time is a millisecond.
     for (lease, work, (bound, shown)) in [
         ("24h", "work 40s", (Bound::SkippedTime, ["lease 24h", "L clock +24h"])),
-        ("1ms", "check L; if denied: stop", (Bound::Scaled, ["lease 1s", "lease 10000s"])),
+        ("1ms", "check L; check L; if denied: stop", (Bound::Scaled, ["lease 1s", "lease 10000s"])),
     ] {
         let scene = format!("lock L lease {lease}\nlock M # 10s\nstore S\nfinally S != 1");
         let work = work.replace("40s", "40s under L");

@@ -273,3 +273,85 @@ fn an_example_shows_the_wait_for_a_second_lock_and_no_key_without_a_retry() {
     let example = by(one_fault(), &retries).broken.remove(0).text;
     assert!(!example.contains("key"), "{example}");
 }
+
+#[test]
+fn an_order_that_is_stuck_at_the_end_of_a_lease_is_no_end() {
+    let text = include_str!("../cases/designs/unfinished-run-counts-as-end.safe.tl");
+    assert_eq!(by(short_pauses(), text).answer, Answer::Safe);
+}
+
+#[test]
+fn harm_is_listed_where_goals_decide() {
+    let report = tried(include_str!("../cases/answers/harm-not-listed.tl"));
+    assert_eq!(report.answer, Answer::Safe);
+    let harm: Vec<_> = report.harm.iter().map(|finding| finding.problem).collect();
+    let possible = [Property::AcknowledgedWriteLost, Property::RightfulHolderRefused];
+    assert_eq!(harm, possible.map(Problem::Property));
+}
+
+#[test]
+fn a_line_that_durations_make_unreachable_is_listed() {
+    let text = include_str!("../cases/answers/vacuous-without-warning.tl");
+    let report = tried(text);
+    assert_eq!((report.unreached, report.accepts_no_write), (vec![8], true));
+    let in_time = tried(&text.replace("16s", "6s").replace(">= 0", ">= -2"));
+    assert_eq!(in_time.answer, Answer::Safe);
+    assert_eq!((in_time.unreached, in_time.accepts_no_write), (Vec::new(), false));
+}
+
+#[test]
+fn the_closest_order_that_works_may_need_a_long_pause() {
+    let near = tried(include_str!("../cases/answers/near-lost.tl")).near.expect("there is one");
+    let verdicts = run(&parse(&near.text).timeline).verdicts;
+    let doubled = verdicts.iter().find(|verdict| verdict.property == Property::EffectDoubled);
+    assert!(doubled.is_none_or(|verdict| verdict.holds()), "{}", near.text);
+}
+
+#[test]
+fn a_write_from_read_builds_on_what_its_client_has_read_or_sent() {
+    let text = include_str!("../cases/answers/own-write-counts-as-read.tl");
+    assert_eq!(tried(text).answer, Answer::Broken);
+    for (between, sum) in [
+        ("write +1", 10),
+        ("write +1\n  write +1", 10),
+        ("write +1\n  read", 11),
+        ("write +1\n  read from cache", 11),
+        ("write +1 from read", 11),
+        ("write +1\n  write \"5\"", 15),
+    ] {
+        let text = format!(
+            "store S = \"0\"\nworker A:\n  read\n  {between}\n  write +10 from read\nfinally S = {sum}"
+        );
+        assert_eq!(tried(&text).answer, Answer::Safe, "{text}");
+    }
+}
+
+#[test]
+fn a_condition_is_about_the_last_read_whatever_its_worker_has_written_since() {
+    for write in ["write +1", "write +1 from read", "write \"5\""] {
+        let text = format!(
+            "store S = \"0\"\nworker A:\n  read\n  {write}\n  if value = 0: write \"9\"\nfinally S = 9"
+        );
+        assert_eq!(tried(&text).answer, Answer::Safe, "{text}");
+    }
+}
+
+#[test]
+fn the_worst_harm_need_not_be_the_first() {
+    let report =
+        tried(&program("lock L\nstore S", "work 1s task daily; acquire; write \"x\"; release"));
+    let worst = report.worst.expect("it's broken");
+    assert_eq!(report.broken[0].problem, Problem::Property(Property::JobRanTwice));
+    assert_eq!(worst.problem, Problem::Property(Property::AcknowledgedWriteLost));
+    assert!(report.broken.contains(&worst));
+    assert_eq!(tried(&program("lock L", "acquire; release")).worst, None);
+}
+
+#[test]
+fn a_write_that_times_out_and_lands_later_is_named_as_not_tried() {
+    for explorer in [short_pauses(), one_fault()] {
+        let faults = words::faults(&by(explorer, &program("store S", "write +1")), Lang::En);
+        let (_, untried) = faults.split_once("Not tried").expect("it says so");
+        assert!(untried.contains("writes that time out and land later"), "{faults}");
+    }
+}

@@ -3,7 +3,7 @@
 use crate::real_time::RealTime;
 use fencelab::{
     Headline,
-    explore::{Answer, Explorer, FaultKind, Options},
+    explore::{Answer, Explorer, FaultKind, Finding, Options, Problem, Report},
     program, run,
     sim::EventKind,
     timeline::parse,
@@ -209,4 +209,57 @@ fn under_any_settings_the_search_finds_the_harm_of_a_run_in_real_time() {
         safe > cases / 5 && harmful > cases / 5,
         "of {cases} cases, {safe} are safe and {harmful} do harm"
     );
+}
+
+/// A worker with jobs and waits that may use up its lease before it writes.
+fn timed_block() -> impl Strategy<Value = String> {
+    let start = select(vec!["acquire", "try acquire\n  if denied: stop"]);
+    let middle = select(vec![
+        "work 8s",
+        "work 16s",
+        "work 8s renewing every 10s",
+        "work 16s renewing every 3s",
+        "work 16s renewing every 7s",
+        "work 12s while held",
+        "wait 8s",
+        "wait 16s",
+        "renew\n  if denied: stop",
+        "renew\n  if denied: write +1",
+        "raise",
+    ]);
+    (start, prop::collection::vec(middle, 1..4))
+        .prop_map(|(start, middle)| format!("  {start}\n  {}\n  write +1\n", middle.join("\n  ")))
+}
+
+fn explored(text: &str, short_pauses: bool) -> Report {
+    let options = Options { short_pauses, ..Options::default() };
+    let check = fencelab::check(text, options).expect("it has no errors");
+    let report = check.report.expect("it's a program");
+    assert_ne!(report.answer, Answer::Stopped, "{options:?}\n{text}");
+    report
+}
+
+fn has_problem(findings: &[Finding], problem: Problem) -> bool {
+    findings.iter().any(|finding| finding.problem == problem)
+}
+
+#[test]
+fn a_small_program_gets_an_answer_and_neither_a_goal_nor_short_pauses_distort_it() {
+    let mut runner = TestRunner::deterministic();
+    for _ in 0..80 {
+        let case = (timed_block(), timed_block(), 0..3);
+        let (first, second, sum) = case.new_tree(&mut runner).expect("a case").current();
+        let scene = "lock L lease 10s\nstore S = \"0\" accepts token > seen";
+        let text = format!("{scene}\nworker A:\n{first}worker B:\n{second}");
+        let with_goal = format!("{text}finally S != {sum}\n");
+        let [long, short] = [false, true].map(|short_pauses| {
+            let report = explored(&with_goal, short_pauses);
+            for harm in explored(&text, short_pauses).broken {
+                assert!(has_problem(&report.harm, harm.problem), "{harm:?}\n{with_goal}");
+            }
+            report.answer
+        });
+        // Every order with short pauses is also one with pauses of any length.
+        assert_ne!((long, short), (Answer::Safe, Answer::Broken), "{with_goal}");
+    }
 }

@@ -32,6 +32,7 @@ struct Explored<'a> {
     bounds: Vec<&'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     policies: Vec<OfPolicy<'a>>,
+    worst: Option<Example<'a>>,
 }
 
 #[derive(Serialize)]
@@ -47,6 +48,7 @@ struct OfPolicy<'a> {
     fits: bool,
     answer: Answer,
     broken: Vec<Example<'a>>,
+    worst: Option<Example<'a>>,
 }
 
 /// The highest whole number that every reader of JSON knows exactly.
@@ -69,6 +71,7 @@ pub(super) fn explored<'a>(
         fits: it.fits,
         answer: it.report.answer,
         broken: examples(&it.report.broken),
+        worst: it.report.worst.as_ref().map(example),
     };
     crate::json::print(&Explored {
         version: JSON_VERSION,
@@ -88,5 +91,6 @@ pub(super) fn explored<'a>(
         assumed: words::assumptions(report, lang),
         bounds: report.bounds.iter().map(|it| words::bound(*it, lang)).collect(),
         policies: table.iter().map(row).collect(),
+        worst: report.worst.as_ref().map(example),
     })
 }

@@ -138,7 +138,7 @@ fn a_safe_answer_that_assumes_short_pauses_says_so_in_its_sentence() {
 fn each_design_gets_its_label_from_explore_and_from_check() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases/designs");
     let files: Vec<_> = std::fs::read_dir(folder).expect("it's there").flatten().collect();
-    assert!(files.len() >= 12);
+    assert!(files.len() >= 16);
     for file in files {
         let text = std::fs::read_to_string(file.path()).expect("it's text");
         let flags = text.lines().next().and_then(|line| line.strip_prefix("# flags:"));
@@ -152,6 +152,16 @@ fn each_design_gets_its_label_from_explore_and_from_check() {
     let job = "lock L\nworker A, B:\n  acquire\n  work 5s\n  release\n";
     assert_eq!(fencelab(&["check", "-"], job).0, Some(1));
     assert_eq!(fencelab(&["check", "-", "--short-pauses"], job).0, Some(0));
+}
+
+#[test]
+fn json_ends_with_the_worst_harm() {
+    let text = "lock L\nstore S\nworker A, B:\n  work 1s\n  acquire\n  write \"x\"\n  release\n";
+    let (_, out, _) = fencelab(&["explore", "-", "--json"], text);
+    let json: serde_json::Value = serde_json::from_str(&out).expect("it's JSON");
+    assert_eq!(json["broken"][0]["property"], "job-ran-twice");
+    assert_eq!(json["worst"]["property"], "acknowledged-write-lost");
+    assert!(out.find("\"worst\"") > out.find("\"bounds\""), "{out}");
 }
 
 #[test]

@@ -67,6 +67,13 @@ pub(super) fn example(
     })
 }
 
+/// Whether the moves of this order can be given times at this pace.
+pub(super) fn has_times(world: &mut World, way: &[Choice], pace: Pace) -> bool {
+    let Some(beats) = Beat::all(world, way) else { return false };
+    let order = Order { world, beats: &beats };
+    timings(&order, pace).into_iter().any(|timing| order.times(timing).is_some())
+}
+
 /// The same moves, but long leases end because the lock's clock is set. `None` if there are none.
 fn with_skipped_time(world: &World, beats: &[Beat]) -> Option<Vec<Beat>> {
     let scenario = world.rules.scenario;

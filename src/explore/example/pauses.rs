@@ -99,8 +99,11 @@ impl Order<'_> {
         let expiry = meanwhile.iter().position(|beat| !beat.by_clock && beat.has(needs_pause));
         let expiry = expiry.map(|place| times[after + 1 + place]);
         let expiry = expiry.filter(|_| !self.world.rules.options.lasts());
-        if let Some(length) =
-            actor.next_step(scenario).and_then(Step::wait).filter(|_| actor.sleeps)
+        // A worker that only waits would see its lease end, and skip a job that it does `while held`.
+        let must_not_notice = always && !scenario.scripts[client].stops_with.is_empty();
+        if actor.sleeps
+            && !must_not_notice
+            && let Some(length) = actor.next_step(scenario).and_then(Step::wait)
         {
             let from = times[after].plus(length);
             let to = if expiry.is_some_and(|expiry| from < expiry) { times[until] } else { from };

@@ -168,6 +168,13 @@ impl Order<'_> {
                     {
                         most = None;
                         if beat.ends == Some(Timer::Job(step)) {
+                            // The first renewal has to come before the end of the lease.
+                            let job_start = starts.iter().rfind(|it| it.0 == Timer::Job(step));
+                            if let Some(&(_, start, _)) = job_start.filter(|it| it.1 > from) {
+                                let left = length.minus(head_start);
+                                let spare = i64::from(left.0) - i64::from(every.value.0) - 1;
+                                between(from, start, 0, Some(spare));
+                            }
                             started.push((
                                 timer,
                                 to,

@@ -15,7 +15,7 @@ pub(crate) struct Coverage {
 }
 
 impl Coverage {
-    pub(super) fn note(&mut self, scenario: &Scenario, made: Move, events: &[Event]) {
+    pub(crate) fn note(&mut self, scenario: &Scenario, made: Move, events: &[Event]) {
         if let (Kind::Step, Some(step)) = (made.kind, made.step)
             && !self.has_reached(scenario.steps[step].line)
         {
@@ -23,6 +23,12 @@ impl Coverage {
         }
         let is_accepted = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
         self.has_accepted_write |= events.iter().any(is_accepted);
+    }
+
+    /// Whether it has everything that the other one has.
+    pub(crate) fn includes(&self, other: &Self) -> bool {
+        other.reached.iter().all(|line| self.has_reached(*line))
+            && (self.has_accepted_write || !other.has_accepted_write)
     }
 
     pub(super) fn has_reached(&self, line: u32) -> bool {

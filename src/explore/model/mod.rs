@@ -17,6 +17,7 @@ mod replicas;
 mod statements;
 mod world;
 
+pub(super) use coverage::Coverage;
 pub(super) use moves::{Kind, Mishap, Move};
 pub(super) use parts::{Actor, Pending, Rules};
 pub(super) use world::{Choice, World};

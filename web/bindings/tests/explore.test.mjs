@@ -13,6 +13,7 @@ test("what can go wrong comes with a timeline that shows it, one that works, and
   assert.equal(it.answer, "broken");
   const [{ property, text, name }] = it.broken;
   assert.equal(property, "acknowledged-write-lost");
+  assert.equal(it.worst.property, property);
   assert.match(name.zh, /\p{Script=Han}/u);
   const isLost = (text) => run(text).verdicts.some((it) => it.property === property && !it.holds);
   assert.ok(isLost(text));

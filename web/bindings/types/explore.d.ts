@@ -69,6 +69,8 @@ export interface Explored {
    * example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
    */
   broken: Example[];
+  /** The worst of `broken`, however much bad luck it needs. */
+  worst: Example | undefined;
   /** It's broken, but only if a pause or a message outlasts a lease. */
   needsLongPause: boolean;
   /** What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain. */
@@ -95,5 +97,5 @@ export interface Explored {
   /** The kinds of fault that were tried. */
   faultKinds: FaultKind[];
   /** What can happen under each policy of `store`, if asked for. Without `fits`, the writes don't carry what it compares. */
-  policies: { store: string; policy: Policy; name: Words; text: string; fits: boolean; answer: ExploreAnswer; broken: Example[] }[];
+  policies: { store: string; policy: Policy; name: Words; text: string; fits: boolean; answer: ExploreAnswer; broken: Example[]; worst: Example | undefined }[];
 }

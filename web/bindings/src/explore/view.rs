@@ -33,6 +33,7 @@ pub(super) struct ExploredView<'a> {
     fault_kinds: &'a [FaultKind],
     needs_long_pause: bool,
     policies: Vec<PolicyView<'a>>,
+    worst: Option<ExampleView>,
 }
 
 #[derive(Serialize)]
@@ -66,6 +67,7 @@ struct PolicyView<'a> {
     fits: bool,
     answer: Answer,
     broken: Vec<ExampleView>,
+    worst: Option<ExampleView>,
 }
 
 impl<'a> ExploredView<'a> {
@@ -84,6 +86,7 @@ impl<'a> ExploredView<'a> {
             fits: it.fits,
             answer: it.report.answer,
             broken: examples(&it.report.broken),
+            worst: it.report.worst.as_ref().map(example),
         };
         Self {
             version: JSON_VERSION,
@@ -119,6 +122,7 @@ impl<'a> ExploredView<'a> {
             fault_kinds: &report.fault_kinds,
             needs_long_pause: report.needs_long_pause,
             policies: table.iter().map(row).collect(),
+            worst: report.worst.as_ref().map(example),
         }
     }
 }
@@ -132,11 +136,14 @@ fn number(orders: u64) -> f64 {
 }
 
 fn examples(findings: &[Finding]) -> Vec<ExampleView> {
-    let view = |it: &Finding| ExampleView {
-        example: it.clone().into(),
-        problem: it.problem.as_text(),
-        name: Words::of(|lang| words::problem(it.problem, lang)),
-        sentence: Words::of(|lang| words::finding(it, lang)),
-    };
-    findings.iter().map(view).collect()
+    findings.iter().map(example).collect()
+}
+
+fn example(finding: &Finding) -> ExampleView {
+    ExampleView {
+        example: finding.clone().into(),
+        problem: finding.problem.as_text(),
+        name: Words::of(|lang| words::problem(finding.problem, lang)),
+        sentence: Words::of(|lang| words::finding(finding, lang)),
+    }
 }
