@@ -22,3 +22,8 @@ fn tokens_are_granted_on_a_cluster() {
     let [node, _other] = &redis_pages::cluster();
     check("cluster", node);
 }
+
+#[test]
+fn a_token_is_waited_for_only_as_long_as_the_lock_allows() {
+    check("waiting", &Server::start(&SETUP));
+}

@@ -9,6 +9,7 @@ from queue import Queue
 
 import redis
 from acquire_token import acquire_token
+from redis.lock import Lock
 from release_quietly import release_quietly
 from watchdog import watchdog
 
@@ -63,4 +64,29 @@ def check_cluster():
             lock.release()
 
 
-{"watchdog": check_watchdog, "release": check_release, "cluster": check_cluster}[sys.argv[1]]()
+def seconds_until_refused(lock: Lock) -> float:
+    start = time.monotonic()
+    try:
+        token = acquire_token(lock)
+    except redis.exceptions.LockError:
+        return time.monotonic() - start
+    raise AssertionError(f"it waited for the lease to expire, and got token {token}")
+
+
+def check_waiting() -> None:
+    client = connect()
+    holder = client.lock("job", timeout=PATIENCE_S)
+    assert acquire_token(holder) == 1
+    assert seconds_until_refused(Lock(client, "job", timeout=600, sleep=0.05, blocking_timeout=0.5)) >= 0.4
+    seconds_until_refused(Lock(client, "job", timeout=600, blocking_timeout=0))
+    seconds_until_refused(Lock(client, "job", timeout=600, blocking=False))
+    assert holder.owned()
+    for token, blocking_timeout in [(2, None), (3, PATIENCE_S)]:
+        client.pexpire("job", 300)
+        lock = Lock(client, "job", timeout=600, blocking_timeout=blocking_timeout)
+        assert acquire_token(lock) == token
+        assert lock.owned()
+
+
+CHECKS = {"watchdog": check_watchdog, "release": check_release, "cluster": check_cluster, "waiting": check_waiting}
+CHECKS[sys.argv[1]]()

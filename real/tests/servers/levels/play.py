@@ -146,7 +146,8 @@ class Stage:
         self.db.execute("CALL start_over(%s)", [self.plan.get("fence", 0)])
         self.owners = {}
         # Chance is part of the schedule: as in the model, the first UUID is higher than the second.
-        numbers = itertools.count(2**127, -1)
+        # They are as high as UUIDs get, to overflow any column that's too narrow, and differ in their upper half.
+        numbers = itertools.count(2**128 - 1, -(2**96))
         self.workers = [
             Worker(place, self.plan, self.r, db, lambda: uuid.UUID(int=next(numbers)))
             for place, db in enumerate(self.connections)

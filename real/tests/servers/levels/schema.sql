@@ -4,7 +4,7 @@ CREATE TABLE shop (id int, syncs int);
 CREATE TABLE wallet (id int, balance int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE flight (id int, seats int);
 CREATE TABLE sale (id int, tickets int);
-CREATE TABLE product (id int, price int, fence numeric NOT NULL DEFAULT 0);
+CREATE TABLE product (id int, price int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE account (id int, credits int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE item (id int, stock int, fence bigint NOT NULL DEFAULT 0);
 CREATE TABLE card (id int, amount int, fence bigint NOT NULL DEFAULT 0);
