@@ -11,6 +11,7 @@ mod npm;
 mod release;
 mod run;
 mod semver;
+mod servers;
 mod setup;
 mod site;
 mod source;

@@ -1,7 +1,6 @@
 //! Installs missing tools, and says what it installs. If nothing is missing, it's silent and quick.
 
 use crate::{
-    mysql,
     run::{Failure, Outcome, Tools, about, cargo, output, program, root, run, show, target, works},
     steps::CHROMIUM,
 };
@@ -15,33 +14,6 @@ const APT: [&str; 3] = ["chromium-headless-shell", "chromium-driver", "fonts-not
 
 /// Debian packages for the tests in Firefox and WebKit, which needs a display.
 const ENGINES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
-
-/// A server that the `real` step asks.
-struct Server {
-    /// What tests that need it have in their names.
-    name: &'static str,
-    package: &'static str,
-    program: &'static str,
-}
-
-const SERVERS: [Server; 7] = [
-    Server { name: "etcd", package: "etcd-client", program: "etcdctl" },
-    Server { name: "etcd", package: "etcd-server", program: "etcd" },
-    Server { name: "mariadb", package: "mariadb-server", program: "mariadbd" },
-    Server { name: "postgresql", package: "postgresql", program: "postgres" },
-    Server { name: "redis", package: "redis-server", program: "redis-server" },
-    Server { name: "sqlite", package: "sqlite3", program: "sqlite3" },
-    Server { name: "zookeeper", package: "zookeeper", program: "zkServer.sh" },
-];
-
-/// Debian's libraries for the example programs in `recipes/`, which the `real` step runs.
-const LIBRARIES: [&str; 4] =
-    ["python3-kazoo", "python3-psycopg", "python3-pymysql", "python3-redis"];
-
-fn has_libraries() -> bool {
-    let import = ["-c", "import kazoo, psycopg, pymysql, redis"];
-    works(program("/usr/bin/python3").args(import))
-}
 
 /// Installs what building the site needs.
 pub fn for_the_site() -> Outcome {
@@ -81,27 +53,6 @@ pub fn for_tests() -> Outcome {
 pub fn engines() -> Outcome {
     let find = "command -v firefox-esr && command -v WebKitWebDriver";
     apt(&ENGINES, || works(program("sh").args(["-c", find])))
-}
-
-/// Installs the servers that the `real` step asks.
-pub fn servers() -> Outcome {
-    mysql::install()?;
-    let has_all = || missing_servers().is_empty() && has_libraries();
-    if has_all() {
-        return Ok(());
-    }
-    let packages = SERVERS.iter().map(|server| server.package).chain(LIBRARIES);
-    apt(&packages.collect::<Vec<_>>(), has_all)
-}
-
-/// Debian's servers that aren't installed.
-pub fn missing_servers() -> Vec<&'static str> {
-    let find = concat!(include_str!("../../real/src/path.sh"), "command -v \"$0\"");
-    let is_missing = |it: &Server| !works(program("sh").args(["-c", find, it.program]));
-    let mut missing: Vec<_> =
-        SERVERS.into_iter().filter(is_missing).map(|server| server.name).collect();
-    missing.dedup();
-    missing
 }
 
 /// Installs what the benchmarks need as well.
@@ -167,7 +118,8 @@ pub fn apt(packages: &[&str], has_programs: impl Fn() -> bool) -> Outcome {
     };
     install("the list of Debian's packages", root("apt-get").arg("update"))?;
     let mut command = root("apt-get");
-    command.args(["install", "-y", "--no-install-recommends"]).args(missing);
+    // Otherwise apt would replace a developer's MySQL with MariaDB.
+    command.args(["install", "-y", "--no-install-recommends", "--no-remove"]).args(missing);
     install(&format!("Debian's {list}"), &mut command)
 }
 

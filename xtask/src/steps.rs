@@ -2,18 +2,17 @@
 
 use crate::{
     background::{Background, Priority},
-    bundle, lint, measure, mysql, npm,
+    bundle, lint, measure, npm,
     run::{
         Failure, Outcome, Tools, built, cargo, clear, npm_program, output, program, root, run,
         target,
     },
-    setup,
+    servers, setup,
     site::{self, Site},
     stamp::sorted,
     wasm,
 };
 use std::{
-    env,
     path::PathBuf,
     process::Command,
     sync::atomic::{AtomicBool, Ordering},
@@ -32,7 +31,11 @@ static STEPS: [Step; 16] = [
     Step { name: "clippy", about: "no warnings, natively and for browsers", run: clippy },
     Step { name: "doc", about: "rustdoc has no warnings", run: doc },
     Step { name: "native", about: "machines, language, simulation, pages", run: native },
-    Step { name: REAL, about: "databases and lock services agree with the model", run: real },
+    Step {
+        name: REAL,
+        about: "databases and lock services agree with the model",
+        run: servers::test,
+    },
     Step { name: "lessons", about: "everything in the lessons is executed", run: lessons },
     Step { name: "site", about: "the optimised site is built", run: build_site },
     Step { name: "types", about: "TypeScript agrees", run: types },
@@ -64,15 +67,25 @@ pub fn list() {
 pub fn only(name: &str) -> Outcome {
     let step = named(name)?;
     match name {
-        REAL => setup::servers()?,
+        REAL => servers::install()?,
         _ => setup::for_tests()?,
     }
-    perform(step)
+    perform_alone(step)
 }
 
 /// Runs a step with what is installed.
 pub fn without_setup(name: &str) -> Outcome {
-    perform(named(name)?)
+    perform_alone(named(name)?)
+}
+
+fn perform_alone(step: &Step) -> Outcome {
+    perform(step)?;
+    if step.name == REAL
+        && let Some(skipped) = servers::skipped()?
+    {
+        println!("`{REAL}` {skipped}");
+    }
+    Ok(())
 }
 
 fn named(name: &str) -> Outcome<&'static Step> {
@@ -91,9 +104,7 @@ pub fn all() -> Outcome {
     setup::for_the_site()?;
     let mut modules = Some(Background::start("modules", &["modules"], Priority::Low)?);
     setup::for_tests()?;
-    if env::var_os("CI").is_some() {
-        setup::servers()?;
-    }
+    servers::install_if_possible()?;
     let mut real = Some(Background::start(REAL, &["step", REAL], Priority::Normal)?);
     let mut times: Vec<(&str, Duration)> = vec![("(installing)", start.elapsed())];
     for step in STEPS.iter().filter(|step| step.name != REAL) {
@@ -110,15 +121,22 @@ pub fn all() -> Outcome {
     if let Some(real) = real {
         real.wait()?;
     }
-    println!(
-        "\nAll steps passed in {:.0} s, `{REAL}` beside these:",
-        start.elapsed().as_secs_f32()
-    );
+    println!("\nThe steps took {:.0} s, `{REAL}` beside these:", start.elapsed().as_secs_f32());
     for (name, time) in &times {
         println!("{:>7.1} s  {name}", time.as_secs_f32());
     }
-    println!("\n{} passed, 0 failed", STEPS.len());
+    println!("\n{}", last_line(servers::skipped()?.as_deref()));
     Ok(())
+}
+
+/// A step that has skipped tests doesn't count as passed.
+fn last_line(skipped: Option<&str>) -> String {
+    match skipped {
+        None => format!("{} passed, 0 failed", STEPS.len()),
+        Some(skipped) => {
+            format!("{} passed, 0 failed, 1 incomplete: `{REAL}` {skipped}", STEPS.len() - 1)
+        }
+    }
 }
 
 fn perform(step: &Step) -> Outcome {
@@ -153,31 +171,6 @@ fn doc() -> Outcome {
 
 fn native() -> Outcome {
     run(cargo().args(["test", "--workspace"]))
-}
-
-/// Asks the servers that are installed. On a developer's machine, that may be none. With `CI` set, it
-/// has to be all of Debian's.
-fn real() -> Outcome {
-    let missing = setup::missing_servers();
-    if env::var_os("CI").is_some() && !missing.is_empty() {
-        return Err(Failure(format!("these servers are missing: {}", missing.join(", "))));
-    }
-    let mut test = cargo();
-    test.args(["test", "--workspace", "--test", "servers", "--"]);
-    // They wait for leases most of the time.
-    test.arg("--test-threads=8");
-    for name in missing {
-        println!("Skipped: {name} isn't installed. This installs it: cargo xtask test --only real");
-        test.args(["--skip", name]);
-    }
-    if !mysql::is_installed() {
-        println!(
-            "Skipped: MySQL isn't installed. With micromamba in PATH, this installs it: \
-             cargo xtask test --only real"
-        );
-        test.args(["--skip", "mysql"]);
-    }
-    run(&mut test)
 }
 
 /// The command that builds a program of this workspace, and the example that the `wasm` step runs.
@@ -331,4 +324,18 @@ fn measure() -> Outcome {
         build_site()?;
     }
     measure::measure(&out)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_line_names_what_was_skipped() {
+        assert_eq!(last_line(None), "16 passed, 0 failed");
+        assert_eq!(
+            last_line(Some("skipped 2 of 3 tests (redis)")),
+            "15 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
+        );
+    }
 }
