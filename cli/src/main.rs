@@ -213,6 +213,9 @@ enum Command {
         #[command(flatten)]
         language: Language,
     },
+    /// Print the licences and copyright notices of the software in this program
+    #[command(after_help = "Example: fencelab notices > notices.txt")]
+    Notices,
     /// Print a completion script for your shell
     #[command(
         after_help = "Example: fencelab completions bash > ~/.local/share/bash-completion/completions/fencelab"
@@ -267,6 +270,9 @@ const UNMET: u8 = 1;
 /// The exit status for a timeline that cannot be read.
 const UNREADABLE: u8 = 2;
 
+/// Written by `cargo xtask notices`.
+const NOTICES: &str = include_str!("../../notices/command.txt");
+
 fn main() -> ExitCode {
     let answer = match Arguments::parse().command {
         Command::Learn { port, language } => {
@@ -301,6 +307,7 @@ fn main() -> ExitCode {
             site::build(&lessons, output.as_deref(), &base, language.chosen())
         }
         Command::Grade { arguments, language } => grade::all(&arguments, language.chosen()),
+        Command::Notices => Answer::new(NOTICES.to_owned(), 0),
         Command::Completions { shell } => completions(shell),
     };
     // If standard error can't be written, there's nowhere left to report that.

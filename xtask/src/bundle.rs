@@ -1,7 +1,7 @@
 //! Bundles what pages load: scripts, modules and the style sheet, each named after its content, and a list of them.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, clear, npm_program, run},
+    run::{Failure, Outcome, Tools, about, clear, npm_program, read_json, run},
     wasm::{self, Profile},
 };
 use serde_json::{Value, json};
@@ -85,11 +85,6 @@ fn script(source: &str, format: &str, out: &Path) -> Outcome {
     run(esbuild(source)
         .arg(format!("--format={format}"))
         .arg(format!("--outfile={}", out.display())))
-}
-
-fn read_json(file: &Path) -> Outcome<Value> {
-    serde_json::from_slice(&about(file, fs::read(file))?)
-        .map_err(|error| Failure(format!("{}: {error}", file.display())))
 }
 
 /// Writes the list in one step, since `serve` reads it as soon as it changes.

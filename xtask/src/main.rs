@@ -7,6 +7,7 @@ mod lighthouse;
 mod lint;
 mod measure;
 mod mysql;
+mod notices;
 mod npm;
 mod release;
 mod run;
@@ -51,6 +52,7 @@ Usage: cargo xtask COMMAND
                      the npm package, the crate. Then tries each way to install, outside the checkout
     try WAY          only tries one: zip, path, git, npm-tarball or npm-git
     macos            on a Mac, adds the command for it
+  notices            writes the licences of all dependencies to notices/; run it when they change
   deny               checks licences, sources and known faults of all dependencies
   semver             checks that the core crate still has the API of the last release
   setup              installs what the tests need and does nothing else
@@ -91,6 +93,7 @@ fn command(arguments: &[String]) -> Outcome {
         ["release"] => release::all(),
         ["release", "try", way] => setup::for_tests().and_then(|()| trial::only(way)),
         ["release", "macos"] => release::macos(),
+        ["notices"] => setup::for_the_site().and_then(|()| notices::write()),
         ["deny"] => deny::check(),
         ["semver"] => semver::check(),
         ["setup"] => setup::for_tests(),

@@ -1,7 +1,8 @@
 //! Puts the npm package together from what wasm-bindgen has made and the hand-written files.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, npm_program, program, root, run, target},
+    notices,
+    run::{Failure, Outcome, Tools, about, npm_program, output, program, root, run, target},
     stamp::sorted,
     wasm,
 };
@@ -9,6 +10,10 @@ use std::path::{Path, PathBuf};
 
 /// The one file of the package that has a dependency, so it's bundled instead of copied.
 const INFLATE: &str = "inflate.js";
+/// The npm package that it imports.
+pub const DEPENDENCY: &str = "fflate";
+
+const NOTICES: &str = "NOTICES.txt";
 
 /// The folder of the package, or of a variant of it.
 fn folder(name: &str) -> PathBuf {
@@ -47,7 +52,19 @@ fn complete(package: &Path) -> Outcome {
             about(file, std::fs::copy(file, package.join(name)))?;
         }
     }
+    let notices = root().join(notices::PACKAGE);
+    about(&notices, std::fs::copy(&notices, package.join(NOTICES)))?;
     write(&package.join("index.d.ts"), &types(package)?)
+}
+
+/// Fails unless npm would put the notices into the tarball of the package as last built.
+pub fn check_notices() -> Outcome {
+    let mut pack = program("npm");
+    pack.current_dir(folder("fencelab")).args(["pack", "--dry-run", "--json"]);
+    if output(&mut pack)?.contains(&format!("\"{NOTICES}\"")) {
+        return Ok(());
+    }
+    Err(Failure(format!("the npm tarball has no {NOTICES}: see `files` in its package.json")))
 }
 
 /// The types that wasm-bindgen has made, without those for loading the module, which need a browser's.

@@ -3,7 +3,7 @@
 mod docs;
 
 use crate::{
-    bundle, npm,
+    bundle, notices, npm,
     run::{Failure, Outcome, about, cargo, clear, program, run, target},
     setup,
     site::Site,
@@ -27,10 +27,15 @@ impl System {
     }
 }
 
-const LINUX: System = System { name: "linux-x86_64", target: "x86_64-unknown-linux-gnu" };
+/// The C library is linked in. With glibc, the LGPL would oblige us to publish its source and our
+/// object files. musl asks only for a notice.
+const LINUX: System = System { name: "linux-x86_64", target: "x86_64-unknown-linux-musl" };
 const WINDOWS: System = System { name: "windows-x86_64", target: "x86_64-pc-windows-gnu" };
 /// Only a Mac can build for it, so the workflow does.
 const MACOS: System = System { name: "macos-arm64", target: "aarch64-apple-darwin" };
+
+/// What Rust calls the systems that the command is built for.
+pub const TARGETS: [&str; 3] = [LINUX.target, WINDOWS.target, MACOS.target];
 
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -46,7 +51,8 @@ pub fn linux_zip() -> PathBuf {
 
 /// Builds the site, the npm package, the crate, and the command for Linux and Windows. Then tries them.
 pub fn all() -> Outcome {
-    setup::for_releases(WINDOWS.target)?;
+    setup::for_releases(&[LINUX.target, WINDOWS.target])?;
+    notices::check()?;
     let out = folder();
     clear(&out)?;
     let site = Site::default();
@@ -56,6 +62,7 @@ pub fn all() -> Outcome {
         .current_dir(npm::package()?)
         .args(["pack", "--silent", "--pack-destination"])
         .arg(&out))?;
+    npm::check_notices()?;
     run(cargo().args(["package", "--package", "fencelab"]))?;
     let name = format!("fencelab-{VERSION}.crate");
     let made = target().join("package").join(&name);
@@ -127,4 +134,14 @@ fn sums() -> Outcome {
     run(program("sh").current_dir(&out).args(["-c", "shasum -a 256 fencelab-* > SHA256SUMS"]))?;
     println!("What is to be published is in {}", out.display());
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_release_contains_glibc() {
+        assert!(!TARGETS.iter().any(|target| target.contains("linux-gnu")), "{TARGETS:?}");
+    }
 }

@@ -1,5 +1,6 @@
 //! Runs other programs, and finds the project's folders.
 
+use serde_json::Value;
 use std::{
     path::{Path, PathBuf},
     process::Command,
@@ -38,6 +39,12 @@ pub fn target() -> PathBuf {
         Some(directory) => root().join(directory),
         None => root().join("target"),
     }
+}
+
+/// Reads a file of JSON.
+pub fn read_json(file: &Path) -> Outcome<Value> {
+    serde_json::from_slice(&about(file, std::fs::read(file))?)
+        .map_err(|error| Failure(format!("{}: {error}", file.display())))
 }
 
 /// Makes an empty folder.

@@ -32,14 +32,15 @@ fn node() -> Outcome {
     Ok(())
 }
 
-/// Packages that a release needs: a compiler for Windows, and what packs files.
-const RELEASE: [&str; 3] = ["gcc-mingw-w64-x86-64", "unzip", "zip"];
+/// Packages that a release needs: C compilers for Windows and for musl, and what packs files.
+const RELEASE: [&str; 4] = ["gcc-mingw-w64-x86-64", "musl-tools", "unzip", "zip"];
 
-/// Installs what a release needs as well. `windows` is Rust's name of that system.
-pub fn for_releases(windows: &str) -> Outcome {
+/// Installs what a release needs as well. `targets` are Rust's names of its systems.
+pub fn for_releases(targets: &[&str]) -> Outcome {
     for_tests()?;
-    rust_target(windows)?;
-    apt(&RELEASE, || works(program("x86_64-w64-mingw32-gcc").arg("--version")))
+    targets.iter().copied().try_for_each(rust_target)?;
+    let compilers = ["x86_64-w64-mingw32-gcc", "musl-gcc"];
+    apt(&RELEASE, || compilers.iter().all(|name| works(program(name).arg("--version"))))
 }
 
 /// Installs what the tests need as well.

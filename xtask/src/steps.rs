@@ -2,7 +2,7 @@
 
 use crate::{
     background::{Background, Priority},
-    bundle, lint, measure, npm,
+    bundle, lint, measure, notices, npm,
     run::{
         Failure, Outcome, Tools, built, cargo, clear, npm_program, output, program, root, run,
         target,
@@ -25,9 +25,14 @@ struct Step {
     run: fn() -> Outcome,
 }
 
-static STEPS: [Step; 16] = [
+static STEPS: [Step; 17] = [
     Step { name: "fmt", about: "the code is formatted", run: fmt },
     Step { name: "lint", about: "new TypeScript, JavaScript, Python and shell", run: lint::check },
+    Step {
+        name: "notices",
+        about: "the licences that we hand out are current",
+        run: notices::check,
+    },
     Step { name: "clippy", about: "no warnings, natively and for browsers", run: clippy },
     Step { name: "doc", about: "rustdoc has no warnings", run: doc },
     Step { name: "native", about: "machines, language, simulation, pages", run: native },
@@ -223,6 +228,7 @@ fn types() -> Outcome {
 
 fn node() -> Outcome {
     build_package()?;
+    npm::check_notices()?;
     // Pictures of the package are compared with those of the command.
     let command = test_program("fencelab")?;
     let mut tests = sorted(&root().join("web/bindings/tests"))?;
@@ -332,10 +338,10 @@ mod tests {
 
     #[test]
     fn the_last_line_names_what_was_skipped() {
-        assert_eq!(last_line(None), "16 passed, 0 failed");
+        assert_eq!(last_line(None), "17 passed, 0 failed");
         assert_eq!(
             last_line(Some("skipped 2 of 3 tests (redis)")),
-            "15 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
+            "16 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
         );
     }
 }

@@ -189,6 +189,13 @@ fn explain_shows_a_mistake_and_its_cure() {
 }
 
 #[test]
+fn notices_are_those_of_the_commands_dependencies() {
+    let (code, out, _) = fencelab(&["notices"], "");
+    assert_eq!(code, Some(0));
+    assert!(out == include_str!("../../../notices/command.txt"), "it prints another text");
+}
+
+#[test]
 fn completions_are_scripts_for_a_shell() {
     let (code, script, _) = fencelab(&["completions", "bash"], "");
     assert_eq!(code, Some(0));

@@ -15,6 +15,7 @@ pub mod level_pages;
 pub mod lists;
 pub mod markdown;
 pub mod note;
+pub mod notices;
 mod onward;
 pub mod package;
 pub mod page;

@@ -5,6 +5,7 @@ mod copies;
 mod covered;
 mod markdown;
 mod notes;
+mod notices;
 mod questions;
 
 use crate::{Author, Bundle, Place, Plan, build, content::link};
@@ -25,6 +26,11 @@ fn scratch(name: &str) -> PathBuf {
 
 /// Builds the lessons of a scratch folder, and removes it. Returns all files of the site; those that aren't text, as empty ones.
 fn built(folder: &Path) -> BTreeMap<String, String> {
+    let files = built_bytes(folder).into_iter();
+    files.map(|(name, bytes)| (name, String::from_utf8(bytes).unwrap_or_default())).collect()
+}
+
+fn built_bytes(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let list =
         br#"{ "script": "assets/m.js", "style": "assets/s.css", "kept": { "zh": [], "en": [] } }"#;
     let files = BTreeMap::from([
@@ -43,9 +49,6 @@ fn built(folder: &Path) -> BTreeMap<String, String> {
     let files = crate::content::files::all(&out).expect("it can be read");
     fs::remove_dir_all(folder).expect("removed");
     files
-        .into_iter()
-        .map(|(name, bytes)| (name, String::from_utf8(bytes).unwrap_or_default()))
-        .collect()
 }
 
 /// A scratch folder with the first lesson of `fencelab new`.

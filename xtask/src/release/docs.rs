@@ -115,7 +115,8 @@ mod tests {
             }
         }
         assert!(links > 50, "{links} links: are they still found?");
-        for name in ["README.md", "docs/authoring.md", "LICENSE-MIT", "LICENSE-APACHE"] {
+        let licences = ["LICENSE-MIT", "LICENSE-APACHE", "notices/command.txt"];
+        for name in ["README.md", "docs/authoring.md"].into_iter().chain(licences) {
             assert!(out.join(name).is_file(), "{name} is missing");
         }
     }

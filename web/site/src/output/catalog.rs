@@ -12,7 +12,7 @@ use crate::{
         body::body,
         check_sql, embed,
         indexes::{self, Index},
-        island, lab, level_pages, lists, note,
+        island, lab, level_pages, lists, note, notices,
         package::{Attempts, without_neighbours},
         page::{self, Page, Site},
         place::{self, Place},
@@ -92,6 +92,7 @@ impl<'a> Catalog<'a> {
             File::new("index.html", move || Ok(page::languages(about, site))),
             File::new("offline/index.html", || Ok(page::no_network(site))),
             File::new("404.html", || Ok(page::not_found(site))),
+            File::new(notices::FILE, || Ok(notices::TEXT)),
         ];
         for (name, bytes) in bundle.files(site.live) {
             if name == EMBED_SCRIPT {

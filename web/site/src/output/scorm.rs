@@ -8,7 +8,7 @@ use crate::{
     },
     output::bundle::{Bundle, Part},
     problem::Problem,
-    render::{island, package::manifest},
+    render::{island, notices, package::manifest},
 };
 use fencelab::wording::Lang;
 use std::io::{Cursor, Seek, Write};
@@ -34,7 +34,7 @@ pub fn package(
         shown.chain(level::former_of(lesson, &book.levels, lang)).any(Filed::is_challenge);
     let parts: &[Part] = if has_challenge { &[Part::Common, Part::Sql] } else { &[Part::Common] };
     let assets = parts.iter().flat_map(|part| bundle.page_files(*part));
-    let names = names.chain(assets.map(|(name, _)| name));
+    let names = names.chain(assets.map(|(name, _)| name)).chain([notices::FILE]);
     let manifest = manifest(lesson, names, lang).into_string();
     files.push(("imsmanifest.xml".to_owned(), manifest.into_bytes()));
     let mut assets = Vec::new();
@@ -50,6 +50,9 @@ fn zip_assets(bundle: &Bundle, part: Part) -> ZipResult<Vec<u8>> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in bundle.page_files(part) {
         put(&mut archive, name, bytes)?;
+    }
+    if part == Part::Common {
+        put(&mut archive, notices::FILE, notices::TEXT.as_bytes())?;
     }
     Ok(archive.finish()?.into_inner())
 }

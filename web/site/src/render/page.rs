@@ -5,6 +5,7 @@ use crate::{
     render::{
         lang::{html_lang, own_name, pick},
         lists::LESSONS_ID,
+        notices,
         place::Place,
     },
 };
@@ -71,6 +72,13 @@ pub struct Page<'a> {
     /// Whether there's a preview picture of its own beside it, `card.png`, which shows what its description says.
     pub has_card: bool,
     pub body: Markup,
+}
+
+impl Page<'_> {
+    /// Whether it's the page of a SCORM package.
+    fn is_package(&self) -> bool {
+        self.is_alone && self.path.is_empty()
+    }
 }
 
 /// Content security policy: nothing is loaded from or sent to other hosts, and pages have no inline
@@ -148,6 +156,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                 // In a page that has a main part, too.
                 main.prose #content aria-label=[page.is_alone.then_some(title.as_str())] { (without_scripts(page.lang)) (page.body) }
                 @if !page.is_alone { (footer(page, site)) }
+                @if page.is_package() { (notices::in_package(page.lang)) }
             }
         }
     }
@@ -162,8 +171,7 @@ fn link_page(page: &Page, site: &Site) -> Option<String> {
 /// The address of another page. An LMS serves a package only to its students, so that needs the site's full address.
 fn way_to(folder: &str, page: &Page, site: &Site) -> Option<String> {
     let path = format!("{}/{folder}/", page.lang.as_tag());
-    let is_package = page.is_alone && page.path.is_empty();
-    if is_package { site.place.address(&path) } else { Some(format!("{}{path}", page.root)) }
+    if page.is_package() { site.place.address(&path) } else { Some(format!("{}{path}", page.root)) }
 }
 
 /// The preview picture of a shared link: the page's own, or the one of the whole site. Its text is for readers who
@@ -255,6 +263,8 @@ fn footer(page: &Page, site: &Site) -> Markup {
                         }
                     }
                 }
+                a href={ (page.root) (notices::FILE) } { (notices::label(lang)) }
+                (pick(lang, "。", ". "))
                 @if let Some(source) = &site.source { a href=(source) { (pick(lang, "源码", "Source")) } }
             }
             p {
