@@ -9,6 +9,7 @@ mod exercise;
 mod folder;
 mod gradebook;
 mod html;
+mod identity;
 mod link;
 mod list;
 mod output;

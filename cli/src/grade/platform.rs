@@ -1,7 +1,7 @@
 //! The names that Moodle and Canvas give to the files of a download (docs/homework.md).
 
 use super::{
-    student::{Source, Student},
+    identity::{Source, Student},
     words::{is_date, is_impersonal, is_number},
 };
 use crate::files;

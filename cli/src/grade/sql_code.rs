@@ -38,13 +38,19 @@ pub fn piece(text: &str, start: Start, exercise: &Exercise) -> Option<Piece> {
     if !message.prose.is_empty() {
         piece.doubt(if prose_has_sql { Certainty::Guess } else { Certainty::AmongProse });
     }
-    if begins_write(&message.prose.join(" "), start) {
+    if begins_write(&message.prose.join(" "), start) || message.blocks.iter().any(is_withdrawn) {
         piece.doubt(Certainty::Ambiguous);
     }
     if ends_in_comment_with_code(&piece.code, text) {
         piece.doubt(Certainty::LostLineBreaks);
     }
     Some(piece)
+}
+
+/// After `//` or Markdown's `~~`, a statement may be meant not to run.
+fn is_withdrawn(block: &Block) -> bool {
+    let lead = block.caption.rsplit('\n').next().unwrap_or_default().trim();
+    lead.starts_with("//") || lead.ends_with("//") || lead.ends_with("~~")
 }
 
 fn has_keyword(prose: &str) -> bool {
@@ -242,6 +248,13 @@ mod tests {
         let steps = format!("{raise}\n;\n{UPDATE}");
         assert_read(&format!("First\n{raise}\nand after that\n{UPDATE}"), &steps, Guess);
         assert_read(&format!("Without `{raise}` it's\n{UPDATE}"), &steps, Ambiguous);
+        for sign in ["// ", "~~"] {
+            assert_read(
+                &format!("{sign}{raise}\n{UPDATE}"),
+                &format!("{raise}\n{UPDATE}"),
+                Ambiguous,
+            );
+        }
         assert_read(&format!("Before:\n{OLD_SCRIPT}\nAfter:\n{UPDATE}"), UPDATE, Guess);
         assert_read(&format!("{UPDATE}\n这样就不是原来的{OLD_SCRIPT}了"), UPDATE, Guess);
         for (first, second) in [(OLD_SCRIPT, UPDATE), (UPDATE, OLD_SCRIPT), (UPDATE, UPDATE)] {

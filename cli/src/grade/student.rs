@@ -1,5 +1,6 @@
 //! Whose a file, a folder or a line is. That takes the whole class: a number in everybody's name is nobody's id.
 
+pub use super::identity::{Source, Student};
 use super::{
     platform,
     upload::stem,
@@ -10,44 +11,12 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A word with fewer digits is no student number, but a year or the number of an exercise.
 const NUMBER_DIGITS_MIN: usize = 5;
 
-/// Where an id and a name come from.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub enum Source {
-    Moodle,
-    Canvas,
-    /// Canvas makes up these ids for anonymous grading.
-    CanvasAnonymous,
-    /// A list's columns.
-    Columns,
-    /// Whatever the student or the instructor has called the file.
-    #[default]
-    FileName,
-}
-
-/// The id and the name may be empty.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub struct Student {
-    pub id: String,
-    pub name: String,
-    pub source: Source,
-}
-
 /// What a student has handed in, in one place or several.
 pub struct HandedIn {
     pub who: String,
     pub student: Student,
     /// Each text, or why a file has none.
     pub texts: Vec<Result<String, String>>,
-}
-
-impl Student {
-    pub fn new(id: &str, name: &str, source: Source) -> Self {
-        Self { id: id.to_owned(), name: name.to_owned(), source }
-    }
-
-    pub fn is_from_platform(&self) -> bool {
-        matches!(self.source, Source::Moodle | Source::Canvas | Source::CanvasAnonymous)
-    }
 }
 
 /// The student for each of a class's names.

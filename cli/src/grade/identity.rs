@@ -1,0 +1,33 @@
+//! A student's id and name.
+
+/// Where an id and a name come from.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Source {
+    Moodle,
+    Canvas,
+    /// Canvas makes up these ids for anonymous grading.
+    CanvasAnonymous,
+    /// A list's columns.
+    Columns,
+    /// Whatever the student or the instructor has called the file.
+    #[default]
+    FileName,
+}
+
+/// The id and the name may be empty.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct Student {
+    pub id: String,
+    pub name: String,
+    pub source: Source,
+}
+
+impl Student {
+    pub fn new(id: &str, name: &str, source: Source) -> Self {
+        Self { id: id.to_owned(), name: name.to_owned(), source }
+    }
+
+    pub fn is_from_platform(&self) -> bool {
+        matches!(self.source, Source::Moodle | Source::Canvas | Source::CanvasAnonymous)
+    }
+}
