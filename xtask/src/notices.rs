@@ -31,7 +31,7 @@ pub fn write() -> Outcome {
     Ok(())
 }
 
-/// Fails if a file is missing, or isn't what [`write`] would write.
+/// Fails if a file is missing, or isn't what [`write()`] would write.
 pub fn check() -> Outcome {
     for (name, text) in generate()? {
         compare(&root().join(name), &text)?;

@@ -141,7 +141,7 @@ pub fn test() -> Outcome {
     run(&mut command)
 }
 
-/// Counts and names what [`test`] skips on this machine, if anything.
+/// Counts and names what [`test()`] skips on this machine, if anything.
 pub fn skipped() -> Outcome<Option<String>> {
     let systems = unavailable(&unmet(), mysql::is_installed());
     if systems.is_empty() {

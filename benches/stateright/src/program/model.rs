@@ -21,7 +21,7 @@ struct Worker {
     reply: Option<Reply>,
     /// What its last read returned.
     value: Value,
-    /// What it last read from each store, or wrote to it.
+    /// What it last read from each store, or sent to it. A sum that the store computed doesn't count.
     rows: [Row; STORES],
     /// Its last write, if it may retry it.
     last: Option<Request>,
@@ -251,7 +251,9 @@ impl Program {
         let store = usize::from(request.write.store);
         let done = match answer {
             Answer::Applied => {
-                me.rows[store] = state.stores[store].row;
+                if !request.write.adds {
+                    me.rows[store] = state.stores[store].row;
+                }
                 Some(request)
             }
             Answer::Replayed(first) => Some(first),
