@@ -114,7 +114,7 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let uncorrected = rows.clone();
     let about_old = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
     let mut summary = output::summary(&grades, &rows, lang);
-    summary += &output::lookalikes(&students, &rows, lang);
+    summary += &output::unclear_owners(&students, &rows, lang);
     summary += &about_old.unwrap_or_default();
     if let Some(gradebook) = gradebook {
         summary += &gradebook.fill(&students, &rows, &uncorrected, lang)?;

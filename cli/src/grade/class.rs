@@ -14,6 +14,9 @@ use std::{collections::BTreeMap, path::Path};
 /// So many files are enough to see whether a folder is one student's.
 const SAMPLE_SIZE: usize = 20;
 
+/// An instructor's folder with such a name is no student's, even if it has only one answer.
+const FOR_LATE_WORK: [&str; 3] = ["late", "补交", "迟交"];
+
 /// The students, sorted by the names of their files and folders.
 pub fn students(uploads: Vec<Upload>, is_zip: bool, start: Start, lang: Lang) -> Vec<HandedIn> {
     let mut entries: BTreeMap<String, Vec<Upload>> = BTreeMap::new();
@@ -33,7 +36,7 @@ pub fn students(uploads: Vec<Upload>, is_zip: bool, start: Start, lang: Lang) ->
         let texts = if is_class(&who, &inner, start) {
             vec![Err(say!(lang,
                 zh: "这里可能有几名学生的作业。如果是，请直接写这个文件夹或压缩包的路径；如果不是，请只留一份答案。",
-                en: "This may be the work of several students. If so, name this folder or zip itself. \
+                en: "This may be the work of several students. If so, grade this folder or zip by itself. \
                      If not, keep one answer."))]
         } else {
             inner.into_iter().map(|upload| upload.text).collect()
@@ -70,13 +73,20 @@ fn students_in(uploads: &[Upload]) -> Vec<Student> {
     student::of_class(&names)
 }
 
-/// Whether a folder or a zip with this name seems to hold a class: a platform's download, or
-/// answers under different names.
+/// Whether a folder or a zip with this name seems to hold a class: a platform's download, files
+/// with different ids, or answers under different names.
 pub fn is_class(name: &str, uploads: &[Upload], start: Start) -> bool {
     if platform::students(&[name]).iter().any(Option::is_some) {
         return false;
     }
-    if students_in(uploads).iter().any(Student::is_from_platform) {
+    let mut inner = students_in(uploads);
+    if inner.iter().any(Student::is_from_platform) {
+        return true;
+    }
+    inner.truncate(SAMPLE_SIZE);
+    if FOR_LATE_WORK.contains(&&*name.to_lowercase()) && !inner.is_empty()
+        || inner.iter().any(|one| inner.iter().any(|other| are_classmates(one, other)))
+    {
         return true;
     }
     let mut answers: Vec<&Upload> = uploads.iter().filter(|upload| has_name(upload)).collect();
@@ -86,6 +96,11 @@ pub fn is_class(name: &str, uploads: &[Upload], start: Start) -> bool {
     }
     answers.retain(|upload| upload.text.as_ref().is_ok_and(|text| answer::is_attempt(text, start)));
     answers.iter().any(|one| answers.iter().any(|other| have_other_owners(one, other)))
+}
+
+/// A camera's numbers come with one name, and a school's have one length.
+fn are_classmates(one: &Student, other: &Student) -> bool {
+    one.id != other.id && one.id.len() == other.id.len() && one.name != other.name
 }
 
 fn has_name(upload: &Upload) -> bool {

@@ -14,6 +14,8 @@ use std::collections::BTreeSet;
 const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 /// So are these, but they're no answer by themselves.
 const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
+/// These begin a remark that isn't one of our comments: `read  <-- look here`.
+const REMARK_SIGNS: [&str; 5] = ["<-", "←", "--", "/*", "（"];
 
 /// The text itself if it has no errors, or else its first blocks of code.
 pub fn pieces(text: &str, start: Start, count_max: usize) -> Vec<Piece> {
@@ -91,7 +93,8 @@ fn is_typo(line: &str) -> bool {
     let reads_like_prose = plain_words > 1 && (plain_words == words.len() || !begins_code(line));
     let is_name_or_id =
         line.trim_start().starts_with(char::is_uppercase) || digits(first_word(line)) > 4;
-    is_meant_as_code(line) && !reads_like_prose && !is_name_or_id
+    let has_remark = REMARK_SIGNS.iter().any(|sign| line.contains(sign));
+    is_meant_as_code(line) && !reads_like_prose && !is_name_or_id && !has_remark
 }
 
 fn blocks(text: &str, start: Start, count_max: usize) -> Vec<String> {

@@ -112,7 +112,7 @@ impl Gradebook {
             let score = number(&row.score).filter(|score| (0.0..=1.0).contains(score));
             let target = match (&places[index], score) {
                 (Err(miss), _) => Err(*miss),
-                (Ok(_), _) if !is_unique => Err(Miss::UnknownId),
+                (Ok(_), _) if !is_unique => Err(Miss::RepeatedId),
                 (Ok(_), None) => Err(Miss::BadScore),
                 (Ok(members), Some(score)) => Ok((members, score)),
             };

@@ -14,6 +14,8 @@ pub fn is_html(text: &str) -> bool {
 /// The text, with a Markdown fence around each code block.
 pub fn text(html: &str) -> String {
     let mut text = String::new();
+    // The element that hides the text, and how many of its kind are open.
+    let mut hiding = String::new();
     let mut hidden_depth: usize = 0;
     for part in without_comments(html).split('<').skip(1) {
         let is_tag = part.starts_with(|it: char| it.is_ascii_alphabetic() || "/!?".contains(it));
@@ -36,7 +38,15 @@ pub fn text(html: &str) -> String {
         };
         text.push_str(mark);
         text.push_str(&" ".repeat(indent(tag)));
-        if HIDDEN.contains(&&*name) {
+        let is_crossed_out = tag.contains("line-through") && name != "br";
+        if hidden_depth == 0 {
+            hiding = if is_crossed_out || HIDDEN.contains(&&*name) {
+                name.clone()
+            } else {
+                String::new()
+            };
+        }
+        if !hiding.is_empty() && name == hiding {
             hidden_depth = if tag.starts_with('/') {
                 hidden_depth.saturating_sub(1)
             } else {

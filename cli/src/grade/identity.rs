@@ -9,6 +9,10 @@ pub enum Source {
     CanvasAnonymous,
     /// A list's columns.
     Columns,
+    /// A list's columns, where the ids are 1, 2, 3 and so on. They may only count a form's responses.
+    Counter,
+    /// A name with numbers of which any could be the id, such as a pair's. It gets none.
+    SeveralIds,
     /// Whatever the student or the instructor has called the file.
     #[default]
     FileName,
@@ -25,6 +29,10 @@ pub struct Student {
 impl Student {
     pub fn new(id: &str, name: &str, source: Source) -> Self {
         Self { id: id.to_owned(), name: name.to_owned(), source }
+    }
+
+    pub fn is_numbered(&self) -> bool {
+        !self.id.is_empty() || self.source == Source::SeveralIds
     }
 
     pub fn is_from_platform(&self) -> bool {

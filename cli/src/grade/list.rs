@@ -62,12 +62,16 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
     }
     forget_counter(&mut headings, &records);
     let id_column = id_column(&headings, &records);
+    let is_counted = id_column.is_some_and(|column| is_counter(column, &records));
+    let source = if is_counted { Source::Counter } else { Source::Columns };
     let (whos, texts): (Vec<_>, Vec<_>) =
         records.iter().map(|record| split(record, start, lang)).unzip();
     let guessed = student::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
     let mut all: Vec<HandedIn> = Vec::new();
+    let mut repeated: Vec<Student> = Vec::new();
     for (((record, who), texts), guessed) in records.iter().zip(whos).zip(texts).zip(guessed) {
-        let student = student(&headings, id_column, &record.cells).unwrap_or(guessed);
+        let student = student(&headings, id_column, &record.cells)
+            .map_or(guessed, |student| Student { source, ..student });
         let number = record.number;
         let who = if who.is_empty() {
             say!(lang, zh: "第{number}行", en: "line {number}")
@@ -76,6 +80,14 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
         };
         let new = HandedIn { who, student, texts };
         match all.iter_mut().find(|old| is_same_student(old, &new)) {
+            Some(old) if has_other_answer(old, &new, start) => {
+                old.texts = vec![Err(say!(lang,
+                    zh: "这名学生有几行不同的答案。只留要评分的那一行，再评一次。",
+                    en: "This student has several lines with different answers. \
+                         Keep the one that counts, and grade again."))];
+                repeated.push(new.student);
+            }
+            Some(_) if repeated.contains(&new.student) => {}
             Some(old) => old.texts.extend(new.texts),
             None => all.push(new),
         }
@@ -83,12 +95,21 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
     all
 }
 
-/// Namesakes are common, and so is "none" or "-" in place of an id.
+/// Whether a student has responded again, with another answer. Only the instructor knows which counts.
+fn has_other_answer(old: &HandedIn, new: &HandedIn, start: Start) -> bool {
+    let [old, new] = [old, new].map(|handed_in| {
+        let texts = handed_in.texts.iter().flatten().map(|text| text.trim());
+        texts.filter(|text| answer::is_attempt(text, start)).collect::<Vec<_>>()
+    });
+    !old.is_empty() && !new.is_empty() && old != new
+}
+
+/// Namesakes are common, and so is "none" or "-" in place of an id. Excel rounds long ids to `2.02601E+11`.
 fn is_same_student(one: &HandedIn, other: &HandedIn) -> bool {
     let student = &one.student;
     let is_real_id = student.id.contains(|sign| ('1'..='9').contains(&sign) || sign == '@');
     let is_named_alike = student.source == Source::Columns || one.who == other.who;
-    *student == other.student && is_real_id && is_named_alike
+    *student == other.student && is_real_id && !student.id.contains("E+") && is_named_alike
 }
 
 /// Any `ID` but a student's could be the course's, so it has to differ in most rows.
@@ -96,8 +117,12 @@ fn id_column(headings: &[String], records: &[Record]) -> Option<usize> {
     for (rank, words) in IDS.iter().enumerate() {
         for (column, heading) in headings.iter().enumerate() {
             let cells = records.iter().filter_map(|record| record.cells.get(column));
+            let is_filled = cells.clone().any(|cell| !cell.trim().is_empty());
             let differs = 2 * cells.collect::<BTreeSet<_>>().len() > records.len();
-            if has_any(heading, words) && (rank == 0 || differs && !has_any(heading, SHARED)) {
+            if has_any(heading, words)
+                && is_filled
+                && (rank == 0 || differs && !has_any(heading, SHARED))
+            {
                 return Some(column);
             }
         }
@@ -147,13 +172,8 @@ fn is_heading(cell: &str) -> bool {
 
 /// Forgets the heading of a form's own `ID`, which only counts the responses, if each has an email address.
 fn forget_counter(headings: &mut [String], records: &[Record]) {
-    let counts = |place: usize| {
-        (1..)
-            .zip(records)
-            .all(|(number, record): (u32, _)| record.cells.get(place) == Some(&number.to_string()))
-    };
-    let counter =
-        (0..headings.len()).find(|place| has_any(&headings[*place], IDS[1]) && counts(*place));
+    let counter = (0..headings.len())
+        .find(|column| has_any(&headings[*column], IDS[1]) && is_counter(*column, records));
     // An anonymous form has a column for addresses, too, and the same word in each row.
     let has_email = |record: &Record| {
         let mut columns = headings.iter().zip(&record.cells);
@@ -162,6 +182,11 @@ fn forget_counter(headings: &mut [String], records: &[Record]) {
     if let Some(place) = counter.filter(|_| records.iter().all(has_email)) {
         headings[place].clear();
     }
+}
+
+fn is_counter(column: usize, records: &[Record]) -> bool {
+    let mut numbered = (1_usize..).zip(records);
+    numbered.all(|(number, record)| record.cells.get(column) == Some(&number.to_string()))
 }
 
 fn has_any(heading: &str, words: &[&str]) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{
     result::Grade,
-    student::{self, Student},
+    student::{self, Source, Student},
     table::{self, Row, Saved},
 };
 use crate::files;
@@ -136,9 +136,17 @@ pub fn summary(grades: &[Grade], rows: &[Row], lang: Lang) -> String {
         en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n")
 }
 
-/// Names the rows that were kept apart, although they may be one student's.
-pub fn lookalikes(students: &[&Student], rows: &[Row], lang: Lang) -> String {
+/// Names the rows that may be several students', and those that may be one student's.
+pub fn unclear_owners(students: &[&Student], rows: &[Row], lang: Lang) -> String {
     let mut said = String::new();
+    let shared = students.iter().zip(rows).filter(|(it, _)| it.source == Source::SeveralIds);
+    let shared: Vec<String> = shared.map(|(_, row)| row.who.clone()).collect();
+    if !shared.is_empty() {
+        let names = names(&shared, lang);
+        said += &say!(lang,
+            zh: "名字里有几个号码，看不出是谁的作业，所以没有填id：{names}。\n",
+            en: "These have several numbers that could be a student's, so they got no id: {names}.\n");
+    }
     for group in student::lookalikes(students) {
         let whose: Vec<String> = group.iter().map(|place| rows[*place].who.clone()).collect();
         let names = names(&whose, lang);

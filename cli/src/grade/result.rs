@@ -28,8 +28,8 @@ impl Grade {
                 en: "This text has several pieces of code. It isn't clear which are the answer, \
                      and which are drafts or remarks."),
             (Certainty::Guess, Self::Fail(why)) => say!(lang,
-                zh: "不确定哪些内容是答案。按我们的理解：{why}",
-                en: "It isn't clear which part is the answer. As we read it: {why}"),
+                zh: "不确定哪些内容是答案。下面说的是我们选的那部分。{why}",
+                en: "It isn't clear which part is the answer. This is about the part that we chose. {why}"),
             (_, grade) => return grade,
         };
         Self::Unread(why)

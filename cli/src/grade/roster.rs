@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Miss {
     UnknownId,
+    RepeatedId,
     UnknownGroup,
     OtherName,
     BadScore,
@@ -22,8 +23,11 @@ impl Miss {
     pub fn sentence(self, names: &str, lang: Lang) -> String {
         match self {
             Self::UnknownId => say!(lang,
-                zh: "没有填，因为表里没有这个id，或者id重复：{names}。\n",
-                en: "Not filled in, because the id isn't in the sheet or isn't unique: {names}.\n"),
+                zh: "没有填，因为表里没有这个id：{names}。\n",
+                en: "Not filled in, because the id isn't in the sheet: {names}.\n"),
+            Self::RepeatedId => say!(lang,
+                zh: "没有填，因为几份作业或表里的几行用了同一个id：{names}。\n",
+                en: "Not filled in, because several submissions or rows have the id: {names}.\n"),
             Self::UnknownGroup => say!(lang,
                 zh: "没有填，因为表里没有这个小组，或者小组重名：{names}。\n",
                 en: "Not filled in, because the group isn't in the sheet or its name isn't unique: {names}.\n"),
@@ -42,7 +46,7 @@ impl Miss {
 
 /// The rows of the sheet for each of these students or teams.
 pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Miss>> {
-    let groups = group_column(sheet, students).map(|column| rows_by_name(sheet, column));
+    let groups = group_column(sheet, students).map(|column| groups(sheet, column));
     let rows_by_id = rows_by_id(sheet, students);
     let mut all = Vec::new();
     for student in students {
@@ -56,7 +60,8 @@ pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Mi
         all.push(match rows_by_id.get(&student.id.to_lowercase()).map(Vec::as_slice) {
             Some(&[row]) if contradicts(student, sheet, row) => Err(Miss::OtherName),
             Some(&[row]) => Ok(vec![row]),
-            _ => Err(Miss::UnknownId),
+            Some(_) => Err(Miss::RepeatedId),
+            None => Err(Miss::UnknownId),
         });
     }
     all
@@ -76,6 +81,14 @@ fn group_column(sheet: &Sheet, students: &[&Student]) -> Option<usize> {
     let fits_better =
         counts[best] > counts[1] || counts[best] == counts[1] && best + 1 == sheet.column;
     (sheet.is_moodle() && counts[best] > 0 && fits_better).then_some(best)
+}
+
+/// The members of each group, unless its folder could be another group's: `A/B` and `AB`.
+fn groups(sheet: &Sheet, column: usize) -> BTreeMap<String, Vec<usize>> {
+    let mut groups = rows_by_name(sheet, column);
+    let name = |row: usize| &sheet.rows[row][column];
+    groups.retain(|_, rows| rows.iter().all(|row| name(*row) == name(rows[0])));
+    groups
 }
 
 fn rows_by_name(sheet: &Sheet, column: usize) -> BTreeMap<String, Vec<usize>> {
@@ -119,15 +132,14 @@ fn contradicts(student: &Student, sheet: &Sheet, row: usize) -> bool {
     let name = &student.name;
     // With anonymous grading, Moodle's name for everybody is "Participant".
     let own_names = [sheet.name(row), sheet.rows[row][0].trim_end_matches(char::is_numeric)];
-    if words::personal(name).is_empty() && !student.is_from_platform()
-        || own_names.iter().any(|own| is_same_name(name, own))
-    {
+    if own_names.iter().any(|own| is_same_name(name, own)) {
         return false;
     }
     let is_comparable = name.contains(is_chinese) == sheet.name(row).contains(is_chinese);
     match student.source {
-        Source::Moodle => true,
+        Source::Moodle | Source::Counter => true,
         Source::Canvas if is_comparable => true,
+        _ if words::personal(name).is_empty() => false,
         // Students type nicknames and pinyin.
         _ => sheet.student_rows().any(|other| is_same_name(name, sheet.name(other))),
     }

@@ -16,6 +16,9 @@ const VERBS_MAX: usize = 500;
 /// Between captions with these words, the exercise's own script is no part of the answer.
 const OLD: &str = "before exercise given instead old original 之前 修改前 原 题目";
 const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答";
+/// Below a caption with one of these, a block may be no step of the answer.
+const DISMISSED: &str = "alternative alternatively another didn don not option or rejected \
+    tried wrong 不 没 错 放弃 备选 另一 或者 也可以";
 
 /// The SQL in a text, also with errors. `None` if it's all prose.
 pub fn piece(text: &str, start: Start, exercise: &Exercise) -> Option<Piece> {
@@ -98,7 +101,8 @@ fn joined(blocks: &[Block], start: Start) -> Option<Piece> {
     }
     for (place, step) in steps.iter().enumerate() {
         for later in &steps[place + 1..] {
-            if step.is_mention != later.is_mention || clash(step, later, start) {
+            let is_dismissed = caption_has(step, DISMISSED) || caption_has(later, DISMISSED);
+            if is_dismissed || step.is_mention != later.is_mention || clash(step, later, start) {
                 piece.doubt(Certainty::Ambiguous);
             }
         }
@@ -249,12 +253,11 @@ mod tests {
         assert_read(&format!("First\n{raise}\nand after that\n{UPDATE}"), &steps, Guess);
         assert_read(&format!("Without `{raise}` it's\n{UPDATE}"), &steps, Ambiguous);
         for sign in ["// ", "~~"] {
-            assert_read(
-                &format!("{sign}{raise}\n{UPDATE}"),
-                &format!("{raise}\n{UPDATE}"),
-                Ambiguous,
-            );
+            let text = format!("{sign}{raise}\n{UPDATE}");
+            assert_read(&text, &format!("{raise}\n{UPDATE}"), Ambiguous);
         }
+        let text = format!("{raise}\nAn alternative that I rejected:\n{UPDATE}");
+        assert_read(&text, &steps, Ambiguous);
         assert_read(&format!("Before:\n{OLD_SCRIPT}\nAfter:\n{UPDATE}"), UPDATE, Guess);
         assert_read(&format!("{UPDATE}\n这样就不是原来的{OLD_SCRIPT}了"), UPDATE, Guess);
         for (first, second) in [(OLD_SCRIPT, UPDATE), (UPDATE, OLD_SCRIPT), (UPDATE, UPDATE)] {

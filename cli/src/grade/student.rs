@@ -91,7 +91,12 @@ fn of_stem(stem: &str, no_ids: &BTreeSet<&str>) -> Student {
     let is_class = |word: &str| stem.contains(&format!("{word}班"));
     // A student number may look like a date, too, so that counts only beside another number.
     let own = numbers(stem).filter(|number| !no_ids.contains(number));
-    let id = own.max_by_key(|word| (!is_class(word), !is_date(word), digits(word)));
+    let own: BTreeSet<&str> = own.collect();
+    let rank = |word: &str| (!is_class(word), !is_date(word), digits(word));
+    let id = own.iter().copied().max_by_key(|word| rank(word));
+    if own.iter().filter(|word| Some(rank(word)) == id.map(rank)).count() > 1 {
+        return Student::new("", stem, Source::SeveralIds);
+    }
     let Some((id, (before, after))) = id.and_then(|id| Some((id, stem.rsplit_once(id)?))) else {
         return Student::new("", trimmed(stem, no_ids), Source::FileName);
     };
@@ -144,6 +149,7 @@ mod tests {
             ("ana_2026001_hw1.tl", "2026001,ana"),
             ("ana_2026_12_01.tl", ",ana_2026_12_01"),
             ("ana_2026_12_10_a.tl", ",ana_2026_12_10_a"),
+            ("2026001张三_2026002李四.tl", ",2026001张三_2026002李四"),
             ("john.doe", ",john.doe"),
         ] {
             assert_eq!(named(file), student, "{file}");

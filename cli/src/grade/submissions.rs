@@ -59,7 +59,7 @@ pub fn collect(
             continue;
         }
         // With `*` in a shell, each argument is a student's.
-        let is_student = has_several && !student.id.is_empty();
+        let is_student = has_several && student.is_numbered();
         let refuse = |why: String| files::about(path, &why, lang);
         match argument(path, is_student, own, start, lang).map_err(refuse)? {
             Argument::Student(texts) => {
@@ -173,7 +173,7 @@ fn submission(handed_in: HandedIn, start: Start, lang: Lang) -> Submission {
     if texts.len() > FILES_MAX {
         let why = say!(lang,
             zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
-            en: "There are more than {FILES_MAX} files here. If this folder has the whole class, name it instead.");
+            en: "There are more than {FILES_MAX} files here. If this folder has the whole class, grade it by itself.");
         return Submission { who, student, answer: Err(Grade::Unread(why)) };
     }
     Submission { who, student, answer: answer::find(&texts, start, lang) }

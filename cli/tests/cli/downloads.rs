@@ -172,7 +172,7 @@ fn a_form_has_titles_its_own_order_of_columns_and_cells_with_several_lines() {
     );
     assert_eq!(
         scores(STOCK, "form.csv", list).0,
-        ["31,Ruiz, Ana,1", "32,Bo,0", "33,Cy,", "34,Di,0"]
+        ["31,Ruiz, Ana,1", "32,Bo,0", "33,Cy,", "34,Di,"]
     );
 }
 

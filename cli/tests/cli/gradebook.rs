@@ -72,7 +72,7 @@ fn moodles_worksheet_changes_only_in_empty_grades_and_feedback() {
     assert!(feedback.contains("Safe in every order") && feedback.contains("Stock &gt;= 0"));
     assert_eq!(filled.replace(feedback, ""), wanted);
     assert_eq!(class.read("sheet.csv"), MOODLE);
-    for part in ["2 of its students, out of 20", "unique: zoe_99", "which stays, for: Di."] {
+    for part in ["2 of its students, out of 20", "in the sheet: zoe_99", "which stays, for: Di."] {
         assert!(said.contains(part), "{said}");
     }
 
@@ -205,12 +205,26 @@ fn a_row_with_another_name_is_never_filled() {
 }
 
 #[test]
+fn a_forms_counter_fills_only_a_row_with_the_same_name() {
+    let class = Class::new("counter", &MOODLE.replace("Participant 1", "Participant "));
+    let form = format!(
+        "ID,Name,Answer\n1,Ana,\"{0}\"\n2,,\"{0}\"\n3,Zoe,\"{0}\"\n",
+        right().replace('"', "\"\"")
+    );
+    put(&class.0, "form.csv", form);
+    let (_, said) = class.grade("form.csv", &[]);
+    assert!(said.contains("points for 1 of") && said.contains("the id: 2, 3 Zoe."), "{said}");
+}
+
+#[test]
 fn a_team_is_found_by_its_name_in_any_language() {
     let sheet = "ID,Name,Status,Gruppe,Bewertung,Bestwertung\nTeilnehmer/in1,Ana,x,R&D: Zoë_1,,5\n\
-                 Teilnehmer/in2,Bo,x,B,,5\nTeilnehmer/in3,Cy,x,R&D: Zoë_1,,5\n";
+                 Teilnehmer/in2,Bo,x,B,,5\nTeilnehmer/in3,Cy,x,R&D: Zoë_1,,5\n\
+                 Teilnehmer/in4,Di,x,A/B,,5\nTeilnehmer/in5,Ed,x,AB,,5\n";
     let class = Class::new("teams", sheet);
     let download = zip(&[
         ("RD Zoe\u{308} 1_2_assignsubmission_file/a.tl", &right()),
+        ("AB_3_assignsubmission_file/a.tl", &right()),
         ("Gone_1_assignsubmission_file/a.tl", &wrong()),
     ]);
     put(&class.0, "teams.zip", download);

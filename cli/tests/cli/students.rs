@@ -45,6 +45,8 @@ fn a_list_is_merged_only_by_a_students_own_id() {
         ("ID,Remark", ["10086,a", "10086,b", "10086,c"], "||"),
         ("Class ID,Email", ["1,a@x.org", "2,b@x.org", "1,c@x.org"], "a@x.org|b@x.org|c@x.org"),
         ("学号,姓名", ["无,张伟", "无,张伟", "26001,李四"], "无|无|26001"),
+        ("学号,姓名", ["2.6E+11,张伟", "2.6E+11,张伟", "1,李四"], "2.6E+11|2.6E+11|1"),
+        ("ID number,Email", [",a@x.org", ",b@x.org", ",a@x.org"], "a@x.org|b@x.org"),
         ("学号,姓名", ["26001,张伟", "26002,张伟", "26001,张伟"], "26001|26002"),
     ]
     .into_iter()
@@ -74,6 +76,23 @@ fn what_may_be_one_student_or_several_is_named() {
     assert_eq!(rows, ["26001,张三,1", "26001,张三,0", "26002,李四,1", ",monday,", ",zoe,1"]);
     assert!(summary.contains("Look at them yourself: monday."), "{summary}");
     assert!(summary.contains("a row each: 26001-张三(1).tl, 26001-张三.tl."), "{summary}");
+}
+
+#[test]
+fn no_student_hides_in_a_folder_or_in_a_pairs_file() {
+    let download = zip(&[
+        ("1班/26001张三.tl", &right()),
+        ("1班/26002李四.png", &"photo"),
+        ("26003王五_26004赵六.tl", &right()),
+        ("late/cy.tl", &right()),
+        ("zoe/IMG_12345.png", &"photo"),
+        ("zoe/IMG_12346.png", &"photo"),
+        ("zoe/answer.tl", &right()),
+    ]);
+    let (rows, summary) = scores(STOCK, "hidden.zip", download);
+    assert_eq!(rows, [",1班,", ",26003王五_26004赵六,1", ",late,", ",zoe,1"]);
+    assert!(summary.contains("Look at them yourself: 1班, late."), "{summary}");
+    assert!(summary.contains("got no id: 26003王五_26004赵六.tl."), "{summary}");
 }
 
 #[test]

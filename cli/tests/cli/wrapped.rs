@@ -168,3 +168,17 @@ fn a_program_keeps_its_score_or_has_none() {
     ];
     assert_no_score_flips(&exercise, &answers, &["# …", "// …"]);
 }
+
+#[test]
+fn what_is_crossed_out_or_pointed_at_changes_no_score() {
+    let fix = "UPDATE product SET price = :price, fence = :token WHERE id = :id";
+    let crossed_out = format!(
+        "<p>{fix} <span style=\"text-decoration: line-through;\"><span>AND</span> fence &lt; :token</span>;</p>"
+    );
+    let (_, out, _) = fencelab(&["grade", "sql-price", "-"], &crossed_out);
+    assert!(out.ends_with(",0\n"), "{out}");
+    let exercise = put(&folder("wrapped-remark"), "stock.tl", STOCK);
+    let pointed_at = right().replacen("  read", "  read   <-- look here", 1);
+    let (_, out, _) = fencelab(&["grade", &exercise, "-"], &pointed_at);
+    assert!(out.ends_with(",\n"), "{out}");
+}
