@@ -72,15 +72,12 @@ pub fn find(texts: &[Result<String, String>], start: Start, lang: Lang) -> Resul
         Candidate::Code(piece) => Some(piece),
         _ => None,
     });
-    let count =
-        answers.clone().map(|piece| start.statements(&piece.code)).collect::<BTreeSet<_>>().len();
+    let count = answers.map(|piece| start.statements(&piece.code)).collect::<BTreeSet<_>>().len();
     if count > 1 {
         let why = say!(lang,
             zh: "这里有{count}份不同的答案。只留一份，再评一次。",
             en: "There are {count} different answers here. Keep one, and grade again.");
-        // Two whole files are two answers. Code in a message may be a draft or a quote.
-        let are_whole = answers.into_iter().all(|piece| piece.certainty == Certainty::Whole);
-        return Err(if are_whole { Grade::Fail(why) } else { Grade::Unread(why) });
+        return Err(Grade::Unread(why));
     }
     let has_errors = all.iter().any(|candidate| matches!(candidate, Candidate::CodeWithErrors(_)));
     let has_unreadable = all.iter().any(|candidate| matches!(candidate, Candidate::Unreadable(_)));

@@ -75,6 +75,10 @@ impl Gradebook {
                 zh: "作业是匿名下载的，Canvas的成绩册里没有匿名id。请去掉--gradebook，在SpeedGrader里录入分数，或者关掉匿名评分后重新下载",
                 en: "the download is anonymous, and Canvas' gradebook doesn't have those ids. Grade without \
                      --gradebook and enter the points in SpeedGrader, or turn off anonymous grading and download again")
+        } else if students.iter().any(|student| student.source == Source::Counter) {
+            say!(lang,
+                zh: "名单里的id只是答卷的序号。请给名单加一列学号或邮箱",
+                en: "the list's ids only count its responses. Give it a column of student numbers or email addresses")
         } else if places.contains(&Err(Miss::OtherName)) {
             say!(lang,
                 zh: "同一个id在里面是另一个名字。请确认它和作业来自同一份作业。小组作业的评分表要有小组这一列",
@@ -139,7 +143,7 @@ impl Gradebook {
         let points_max = self.sheet.points_max;
         let mut said = say!(lang,
             zh: "{copy}：填了{count}名学生的分数，满分{points_max}。请上传这个文件。\n",
-            en: "{copy}: points for {count} of its students, out of {points_max}. Upload this file.\n");
+            en: "{copy}: points for {count} of its students. Full marks are {points_max}. Upload this file.\n");
         for (miss, whose) in left_out {
             said += &miss.sentence(&names(&whose, lang), lang);
         }

@@ -24,11 +24,13 @@ pub struct Student {
     pub id: String,
     pub name: String,
     pub source: Source,
+    /// What else a file's name has beside the id. Any part of it may be the student's name.
+    pub beside_id: String,
 }
 
 impl Student {
     pub fn new(id: &str, name: &str, source: Source) -> Self {
-        Self { id: id.to_owned(), name: name.to_owned(), source }
+        Self { id: id.to_owned(), name: name.to_owned(), source, beside_id: String::new() }
     }
 
     pub fn is_numbered(&self) -> bool {

@@ -68,7 +68,6 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
         records.iter().map(|record| split(record, start, lang)).unzip();
     let guessed = student::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
     let mut all: Vec<HandedIn> = Vec::new();
-    let mut repeated: Vec<Student> = Vec::new();
     for (((record, who), texts), guessed) in records.iter().zip(whos).zip(texts).zip(guessed) {
         let student = student(&headings, id_column, &record.cells)
             .map_or(guessed, |student| Student { source, ..student });
@@ -80,28 +79,11 @@ pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
         };
         let new = HandedIn { who, student, texts };
         match all.iter_mut().find(|old| is_same_student(old, &new)) {
-            Some(old) if has_other_answer(old, &new, start) => {
-                old.texts = vec![Err(say!(lang,
-                    zh: "这名学生有几行不同的答案。只留要评分的那一行，再评一次。",
-                    en: "This student has several lines with different answers. \
-                         Keep the one that counts, and grade again."))];
-                repeated.push(new.student);
-            }
-            Some(_) if repeated.contains(&new.student) => {}
             Some(old) => old.texts.extend(new.texts),
             None => all.push(new),
         }
     }
     all
-}
-
-/// Whether a student has responded again, with another answer. Only the instructor knows which counts.
-fn has_other_answer(old: &HandedIn, new: &HandedIn, start: Start) -> bool {
-    let [old, new] = [old, new].map(|handed_in| {
-        let texts = handed_in.texts.iter().flatten().map(|text| text.trim());
-        texts.filter(|text| answer::is_attempt(text, start)).collect::<Vec<_>>()
-    });
-    !old.is_empty() && !new.is_empty() && old != new
 }
 
 /// Namesakes are common, and so is "none" or "-" in place of an id. Excel rounds long ids to `2.02601E+11`.

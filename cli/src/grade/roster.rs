@@ -139,8 +139,17 @@ fn contradicts(student: &Student, sheet: &Sheet, row: usize) -> bool {
     match student.source {
         Source::Moodle | Source::Counter => true,
         Source::Canvas if is_comparable => true,
-        _ if words::personal(name).is_empty() => false,
+        _ if names(student, sheet.name(row)) => false,
         // Students type nicknames and pinyin.
-        _ => sheet.student_rows().any(|other| is_same_name(name, sheet.name(other))),
+        _ => sheet.student_rows().any(|other| names(student, sheet.name(other))),
     }
+}
+
+/// Whether a file's name or a list's line has this name in it.
+fn names(student: &Student, name: &str) -> bool {
+    let mut parts = [&student.name, &student.beside_id].into_iter();
+    parts.any(|part| {
+        let is_within = name.contains(is_chinese) && part.contains(name);
+        !words::personal(part).is_empty() && (is_within || is_same_name(part, name))
+    })
 }

@@ -40,7 +40,7 @@ pub fn lookalikes(students: &[&Student]) -> Vec<Vec<usize>> {
     for place in 0..students.len() {
         let is_like = |other: &usize| {
             let (one, two) = (students[place], students[*other]);
-            if [one, two].iter().all(|student| !student.id.is_empty() && !is_date(&student.id)) {
+            if has_own_id(one) && has_own_id(two) {
                 return one.id == two.id;
             }
             words::overlap(&names[place], &names[*other])
@@ -52,6 +52,10 @@ pub fn lookalikes(students: &[&Student]) -> Vec<Vec<usize>> {
     }
     groups.retain(|group| group.len() > 1);
     groups
+}
+
+fn has_own_id(student: &Student) -> bool {
+    !student.id.is_empty() && !is_date(&student.id) && student.source != Source::Counter
 }
 
 fn numbers(stem: &str) -> impl Iterator<Item = &str> {
@@ -87,7 +91,7 @@ fn of_stem(stem: &str, no_ids: &BTreeSet<&str>) -> Student {
     if numbers(stem).next().is_none() {
         return Student::new("", stem, Source::FileName);
     }
-    let stem = words::without_copy_number(stem);
+    let stem = words::without_ending(stem);
     let is_class = |word: &str| stem.contains(&format!("{word}班"));
     // A student number may look like a date, too, so that counts only beside another number.
     let own = numbers(stem).filter(|number| !no_ids.contains(number));
@@ -100,8 +104,10 @@ fn of_stem(stem: &str, no_ids: &BTreeSet<&str>) -> Student {
     let Some((id, (before, after))) = id.and_then(|id| Some((id, stem.rsplit_once(id)?))) else {
         return Student::new("", trimmed(stem, no_ids), Source::FileName);
     };
+    let beside_id = format!("{before} {after}");
     let [before, after] = [before, after].map(|part| trimmed(part, no_ids));
-    Student::new(id, if after.is_empty() { before } else { after }, Source::FileName)
+    let name = if after.is_empty() { before } else { after };
+    Student { beside_id, ..Student::new(id, name, Source::FileName) }
 }
 
 /// A name without the dates and the words about the homework at its ends.
@@ -150,6 +156,9 @@ mod tests {
             ("ana_2026_12_01.tl", ",ana_2026_12_01"),
             ("ana_2026_12_10_a.tl", ",ana_2026_12_10_a"),
             ("2026001张三_2026002李四.tl", ",2026001张三_2026002李四"),
+            ("张三(2026001).tl", "2026001,张三"),
+            ("张三_2026001_第三次作业.tl", "2026001,张三"),
+            ("88121 - Ana Ruiz - Oct 5, 2026 214 PM", "88121,Ana Ruiz"),
             ("john.doe", ",john.doe"),
         ] {
             assert_eq!(named(file), student, "{file}");

@@ -3,7 +3,7 @@
 use icu_normalizer::ComposingNormalizerBorrowed;
 use std::{borrow::Cow, collections::BTreeSet};
 
-pub const SEPARATORS: [char; 6] = ['-', '_', ' ', '+', '－', '.'];
+pub const SEPARATORS: [char; 10] = ['-', '_', ' ', '+', '－', '.', '(', ')', '（', '）'];
 
 /// These say what a file is. A small number may follow: `hw1`.
 const ABOUT_FILES: &str = "answer assignment class copy draft ex exercise final first fix fixed \
@@ -49,11 +49,20 @@ pub fn is_chinese(letter: char) -> bool {
 /// Whether a word is a date, or says what a file is.
 pub fn is_impersonal(word: &str) -> bool {
     let letters = word.trim_end_matches(|sign: char| sign.is_ascii_digit()).to_lowercase();
-    is_date(word) || digits(word) < 3 && ABOUT_FILES.split(' ').any(|known| known == letters)
+    let is_homework = word.starts_with('第') && word.ends_with("作业");
+    is_date(word)
+        || is_homework
+        || digits(word) < 3 && ABOUT_FILES.split(' ').any(|known| known == letters)
 }
 
-/// Browsers and file managers number a second file of the same name.
-pub fn without_copy_number(stem: &str) -> &str {
+/// Brightspace adds the time of handing in: ` - Oct 5, 2026 214 PM`. Browsers and file managers
+/// number a second file of the same name.
+pub fn without_ending(stem: &str) -> &str {
+    if let Some((first, time)) = stem.rsplit_once(" - ")
+        && (time.ends_with(" AM") || time.ends_with(" PM"))
+    {
+        return first;
+    }
     match stem.rsplit_once(['(', '（']) {
         Some((first, rest)) if rest.len() < 6 && is_number(rest.trim_end_matches([')', '）'])) => {
             first
@@ -64,7 +73,7 @@ pub fn without_copy_number(stem: &str) -> &str {
 
 /// The words that could tell one student from another, in small letters.
 pub fn personal(name: &str) -> BTreeSet<String> {
-    let mut words = split(without_copy_number(name));
+    let mut words = split(without_ending(name));
     words.retain(|word| !is_impersonal(word));
     // `ana_2` is Ana's second file, but `Team 2` is a team.
     if words.iter().any(|word| word.contains(char::is_alphabetic)) {

@@ -128,7 +128,7 @@ fn canvas_has_all_files_side_by_side() {
     ]);
     assert_eq!(
         scores(STOCK, "canvas.zip", download).0,
-        ["21,ana,1", "22,bo,1", "23,cy,0", "24,di,1"]
+        ["21,ana,1", "22,bo,1", "23,cy,", "24,di,1"]
     );
 }
 

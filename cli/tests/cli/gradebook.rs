@@ -72,7 +72,9 @@ fn moodles_worksheet_changes_only_in_empty_grades_and_feedback() {
     assert!(feedback.contains("Safe in every order") && feedback.contains("Stock &gt;= 0"));
     assert_eq!(filled.replace(feedback, ""), wanted);
     assert_eq!(class.read("sheet.csv"), MOODLE);
-    for part in ["2 of its students, out of 20", "in the sheet: zoe_99", "which stays, for: Di."] {
+    for part in
+        ["2 of its students. Full marks are 20", "in the sheet: zoe_99", "which stays, for: Di."]
+    {
         assert!(said.contains(part), "{said}");
     }
 
@@ -201,6 +203,18 @@ fn a_row_with_another_name_is_never_filled() {
         put(&class.0, "other.zip", zip(&[(file, &right())]));
         let (status, said) = class.grade("other.zip", &[]);
         assert!(status == Some(2) && said.contains(why), "{said}");
+    }
+}
+
+#[test]
+fn a_mistyped_id_is_noticed_wherever_the_name_stands() {
+    let sheet = "编号,姓名,学号,成绩,最高分\n参与者1,张三,26001,,5\n参与者2,李四,26002,,5\n参与者3,王五,26003,,5\n";
+    let class = Class::new("mistyped", sheet);
+    for name in ["李四(26003).tl", "李四_26003_第三次作业.tl", "李四的答案26003终稿.tl"]
+    {
+        put(&class.0, "own.zip", zip(&[("26001.tl", &right()), (name, &right())]));
+        let (_, said) = class.grade("own.zip", &[]);
+        assert!(said.contains(&format!("another name for the id: {name}")), "{said}");
     }
 }
 

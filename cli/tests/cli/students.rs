@@ -79,6 +79,14 @@ fn what_may_be_one_student_or_several_is_named() {
 }
 
 #[test]
+fn a_second_response_under_a_forms_own_number_is_named() {
+    let right = right().replace('"', "\"\"");
+    let list = format!("ID,Name,Answer\n1,Ana,\"{right}\"\n2,Bo,\"{right}\"\n3,Ana,\"{right}\"\n");
+    let (_, summary) = scores(STOCK, "counted.csv", list);
+    assert!(summary.contains("a row each: 1 Ana, 3 Ana."), "{summary}");
+}
+
+#[test]
 fn no_student_hides_in_a_folder_or_in_a_pairs_file() {
     let download = zip(&[
         ("1班/26001张三.tl", &right()),
