@@ -40,6 +40,7 @@ mod tests {
     fn a_hint_shows_where_the_solution_differs() {
         let hint = |timeline: &str, solution: &str| {
             let item = ItemView {
+                names: Vec::new(),
                 setting: String::new(),
                 id: String::new(),
                 misconception: String::new(),

@@ -14,6 +14,7 @@ mod hint;
 pub mod interview;
 pub mod level;
 mod lines;
+mod names;
 mod phrases;
 mod quiz;
 mod review;
@@ -31,6 +32,7 @@ pub use fact::{fact, handle};
 pub use grader::{Goal, Grade, Objection};
 pub use hint::Hint;
 pub use lines::{lines_changed, meanings};
+pub use names::{has_name, rename};
 pub use phrases::phrases;
 pub use quiz::{
     Change, ChangeKind, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Step, Task,

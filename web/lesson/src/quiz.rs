@@ -23,6 +23,8 @@ pub struct Item {
     /// The timeline in question, without `expect` lines that would give the answer away. If steps
     /// have to be put in order, the lines above them.
     pub timeline: String,
+    /// Names in the timeline, and what they are called in its picture and its facts.
+    pub names: Vec<(String, Words)>,
     /// Whether the facts that decide the answer are listed below the question. Otherwise it has to tell them itself.
     pub lists_facts: bool,
     /// What the learner does.

@@ -33,7 +33,7 @@ impl ItemView {
     /// Gives the question the facts that all its timelines share and that decide its answer, and each choice the rest of its own. The build does
     /// this, so that pages don't have to download these sentences.
     pub(super) fn describe_setting(&mut self, lang: Lang) {
-        let facts = |text: &String| of(&fencelab::timeline::parse(text).timeline, lang);
+        let facts = |text: &String| of(fencelab::timeline::parse(text).timeline, &self.names, lang);
         let both =
             |one: Vec<_>, other: Vec<_>| one.into_iter().filter(|it| other.contains(it)).collect();
         let shared = self.timelines().map(facts).reduce(both).unwrap_or_default();
@@ -41,7 +41,8 @@ impl ItemView {
         let claims: Vec<&str> = self.choices.iter().map(|choice| choice.claim.as_str()).collect();
         let simplest =
             self.timelines().map(|text| deciding::only_deciding(text, &claims.join("\n")));
-        let deciding: Vec<String> = simplest.flat_map(|timeline| of(&timeline, lang)).collect();
+        let deciding: Vec<String> =
+            simplest.flat_map(|timeline| of(timeline, &self.names, lang)).collect();
         let told = shared.iter().filter(|fact| deciding.contains(fact));
         self.setting = told.cloned().collect::<Vec<_>>().join(gap);
         for choice in &mut self.choices {
@@ -52,7 +53,9 @@ impl ItemView {
 }
 
 /// The facts of a timeline, a sentence each. They come from its text alone, so they can't tell how it ends.
-fn of(timeline: &Timeline, lang: Lang) -> Vec<String> {
+fn of(mut timeline: Timeline, names: &[(String, String)], lang: Lang) -> Vec<String> {
+    super::rename(&mut timeline.cast, names);
+    let timeline = &timeline;
     let cast = &timeline.cast;
     let mut facts = Facts { cast, lang, all: Vec::new() };
     for (lock, spec) in (0..).map(LockId).zip(&timeline.locks) {
@@ -384,7 +387,7 @@ mod tests {
         let text = "store S = \"100\" accepts key once\nA write -30 key \"a\" reply lost\nA retry\nB write -50 key \"b\"";
         let simplest = super::deciding::only_deciding(text, "expect S = \"20\"");
         assert_eq!(
-            super::of(&simplest, Lang::Zh).concat(),
+            super::of(simplest, &[], Lang::Zh).concat(),
             "S不看令牌，只按幂等键去重。S里原来存的是100。A扣30的请求以a为幂等键。B扣50的请求以b为幂等键。"
         );
     }
@@ -402,11 +405,11 @@ mod tests {
         ];
         let plain = "lock L\nstore S\nA acquire\nA write \"x\"";
         for lang in Lang::ALL {
-            let mut seen = vec![super::of(&parse(plain).timeline, lang)];
+            let mut seen = vec![super::of(parse(plain).timeline, &[], lang)];
             for (line, all) in settings {
                 for setting in all.split(',') {
                     let parsed = parse(&plain.replace(line, &format!("{line} {setting}")));
-                    let facts = super::of(&parsed.timeline, lang);
+                    let facts = super::of(parsed.timeline.clone(), &[], lang);
                     assert!(parsed.is_readable() && !seen.contains(&facts), "{setting}: {facts:?}");
                     seen.push(facts);
                 }

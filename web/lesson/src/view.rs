@@ -32,6 +32,8 @@ pub struct ItemView {
     pub stem: String,
     /// The timeline in question.
     pub timeline: String,
+    /// Names in the timeline, and what they are called here.
+    pub names: Vec<(String, String)>,
     /// For a question with choices, what its picture doesn't show.
     pub setting: String,
     /// The answers to choose from; empty if something has to be changed or put in order.
@@ -136,6 +138,11 @@ impl Item {
             kind: self.kind(),
             stem: self.stem.in_lang(lang).to_owned(),
             timeline: self.timeline.clone(),
+            names: self
+                .names
+                .iter()
+                .map(|(old, new)| (old.clone(), new.in_lang(lang).to_owned()))
+                .collect(),
             setting: String::new(),
             choices: Vec::new(),
             goal: String::new(),

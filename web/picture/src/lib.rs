@@ -101,22 +101,18 @@ mod tests {
     use super::*;
 
     const DRAWING: &str = "<svg class=\"fl-svg\" width=\"9\" height=\"9\" viewBox=\"0 0 9 9\" aria-label=\"x\">\
-        <g class=\"fl-valid\" data-line=\"3\"><rect x=\"1\" fill=\"url(#h)\" /><text>a &lt; b</text></g>\
-        <g class=\"fl-pause\"><rect fill=\"url(#h)\" /></g>\
+        <g class=\"fl-bar\" data-colour=\"1\"><rect x=\"1\" fill=\"url(#h)\" /><text>a &lt; b</text></g>\
+        <g class=\"fl-ask\"><rect fill=\"url(#h)\" /></g>\
         <g class=\"fl-stops-part\"><circle /></g><text class=\"fl-hidden\">c</text></svg>";
 
     #[test]
     fn rules_become_attributes_and_what_belongs_to_the_page_is_left_out() {
         let file = stand_alone(DRAWING, "\"A\" & B", Theme::Dark).expect("it is well-formed");
         assert!(file.contains("<title>&quot;A&quot; &amp; B</title>"));
-        assert!(
-            file.contains(
-                "<rect x=\"1\" fill=\"#22344d\" stroke=\"#8fb3e8\" stroke-width=\"1.5\"/>"
-            )
-        );
+        assert!(file.contains("<rect x=\"1\" fill=\"#5fcbdc\"/>"), "its worker's colour: {file}");
         assert!(file.contains(">a &lt; b</text>"));
-        assert!(file.contains("<rect fill=\"url(#h)\" "), "what no rule sets stays: {file}");
-        for part in ["class", "data-", "aria-", "circle", ">c<", "var(", "style"] {
+        assert!(file.contains("<rect fill=\"url(#h)\"/>"), "what no rule sets stays: {file}");
+        for part in ["class", "data-", "aria-", "circle", ">c<", "var(", "currentColor", "style"] {
             assert!(!file.contains(part), "{part}: {file}");
         }
         assert!(stand_alone("<svg", "", Theme::Light).is_err());

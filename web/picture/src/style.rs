@@ -59,10 +59,24 @@ impl Styles {
         for rule in self.sheet.rules.iter().filter(|rule| rule.selector.matches(&Shape(shape))) {
             for it in rule.declarations.iter().filter(|it| PROPERTIES.contains(&it.name)) {
                 style.retain(|(name, _)| *name != it.name);
-                style.push((it.name, self.value(it.value)));
+                let value = if it.value == "currentColor" { self.colour(shape) } else { it.value };
+                style.push((it.name, self.value(value)));
             }
         }
         style
+    }
+
+    /// The `color` that a shape has or inherits.
+    fn colour(&self, shape: Node) -> &'static str {
+        for element in shape.ancestors().filter(Node::is_element) {
+            let rules =
+                self.sheet.rules.iter().filter(|rule| rule.selector.matches(&Shape(element)));
+            let mut declarations = rules.flat_map(|rule| &rule.declarations);
+            if let Some(colour) = declarations.rfind(|declaration| declaration.name == "color") {
+                return colour.value;
+            }
+        }
+        "var(--ink)"
     }
 
     /// Resolves a variable.

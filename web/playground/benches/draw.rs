@@ -7,7 +7,7 @@ mod island;
 
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_playground::{
-    diagram::{self, Canvas},
+    diagram::{self, Canvas, Reveal},
     layout::View,
     model::Model,
 };
@@ -34,8 +34,8 @@ fn main() {
         let (run, running) = timed(|| fencelab::run(&parse(&text).timeline));
         let (model, modelling) = timed(|| Rc::new(Model::new(&text, &text)));
         let layout = model.layout(View::whole(720.0));
-        let canvas = || Canvas::new(&model.picture, &model.choice, &layout, Lang::En, "fl");
-        let (_, drawing) = timed(|| diagram::view(canvas()));
+        let canvas = || Canvas::new(&model.picture, &model.choice, &layout, Lang::En, Reveal::All);
+        let (_, drawing) = timed(|| diagram::view(&canvas()));
         let (html, all) = timed(|| island::opened(&text, Lang::En));
         let (events, elements) = (run.events.len(), island::elements(&html));
         println!(

@@ -317,6 +317,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         refute: refute.map(str::to_owned),
     };
     let item = ItemView {
+        names: Vec::new(),
         setting: String::new(),
         id: "late".to_owned(),
         misconception: "stale".to_owned(),

@@ -10,7 +10,6 @@ pub mod indexes;
 pub mod island;
 pub mod lab;
 pub mod lang;
-mod legend;
 pub mod level_pages;
 pub mod lists;
 pub mod markdown;

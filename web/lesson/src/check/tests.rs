@@ -23,6 +23,7 @@ fn choice(id: &str, claim: &str, refute: Option<&str>) -> Choice {
 
 fn item(timeline: &str, task: Task) -> Item {
     Item {
+        names: Vec::new(),
         lists_facts: true,
         id: "late".to_owned(),
         misconception: "late-writes".to_owned(),

@@ -269,6 +269,7 @@ mod tests {
             misconception,
             stem: words.clone(),
             timeline,
+            names: Vec::new(),
             lists_facts: true,
             task,
             explain: words,

@@ -1,24 +1,37 @@
 //! The layout of a diagram: converts times to x and lanes to y. Pure arithmetic, in CSS pixels.
 
-mod figure;
 mod lanes;
+pub mod names;
+mod skips;
+pub mod strips;
 
-pub use lanes::{JOB, Lane, lane_of, lane_of_place, lanes_of};
+pub use lanes::{Lane, lane_of, lane_of_place, lanes_of};
+pub use skips::Moment;
+pub use strips::Strip;
 
 use fencelab::{
     Run,
+    ids::StoreId,
     sim::{Event, Place},
     time::Ms,
     timeline::ast::Timeline,
 };
-use std::ops::Range;
+use strips::Spacing;
 
-/// The margin to the left and right of the time axis.
+/// The size of text.
+pub const TEXT: f64 = 12.0;
+/// The margin to the right of the time axis.
 const MARGIN: f64 = 22.0;
-/// The margin to the right of a figure, which has nothing to drag there.
-const LITTLE: f64 = 8.0;
-/// The height of the time axis.
-pub const AXIS: f64 = 78.0;
+/// The room between the names and the beginning of the axis, for half a token.
+const INDENT: f64 = 12.0;
+/// The height of what's below the lanes of an editor: numbers, the track and the playhead.
+const EDITOR_FOOT: f64 = 92.0;
+/// The same for a figure with a track.
+const TRACK_FOOT: f64 = 74.0;
+/// The same for a figure without one.
+const FOOT: f64 = 22.0;
+/// Higher lanes move closer together. What else belongs to a figure needs the rest of a screen.
+const LANES_HEIGHT_MAX: f64 = 400.0;
 /// The minimum width of a diagram; in a narrower place, it scrolls.
 const WIDTH_MIN: f64 = 280.0;
 
@@ -66,18 +79,16 @@ pub struct Layout {
     pub width: f64,
     /// The total height.
     pub height: f64,
-    /// The lanes from top to bottom, each with the y of its line.
-    pub lanes: Vec<(Lane, f64)>,
-    /// The y of each lane's name.
-    pub names: Vec<f64>,
-    /// The top and bottom of each lane, with its name and all that it shows.
-    pub strips: Vec<Range<f64>>,
+    /// The lanes from top to bottom.
+    pub strips: Vec<Strip>,
     /// Whether some locks, clients or rows have no lane.
     pub lacks_lanes: bool,
-    /// The height of leases, pauses and values.
-    pub bar: f64,
-    /// Whether a client's lane shows its lease as a line, to save height.
-    pub is_low: bool,
+    /// The width of the column of names.
+    pub names: f64,
+    /// Whether there's room for a track below the axis.
+    pub has_track: bool,
+    /// Where the axis may skip time: the moments that it shows. Otherwise none.
+    pub moments: Vec<Moment>,
     /// The x of the beginning of the time axis.
     pub left: f64,
     /// The y of the time axis.
@@ -88,6 +99,15 @@ pub struct Layout {
     pub cut: Option<Ms>,
     /// The visible part.
     pub view: View,
+}
+
+/// The time axis of a figure.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Axis {
+    /// It's even up to this time, and has a track to drag on.
+    WithTrack(Ms),
+    /// It has these times, in order, and may skip some of the time between them.
+    Moments(Vec<Ms>),
 }
 
 /// The maximum number of events, leases, pauses, messages and values to draw, for each: in a scrolling view, and
@@ -102,35 +122,69 @@ impl Layout {
     /// a lock go up and writes go down.
     #[must_use]
     pub fn new(timeline: &Timeline, run: &Run, view: View, end: Ms) -> Self {
-        let (all, lacks_lanes) = lanes_of(timeline, run);
-        let (mut lanes, mut names, mut top) = (Vec::new(), Vec::new(), 0.0);
-        let (mut strips, bar) = (Vec::new(), 18.0);
-        for lane in all {
-            let bottom = top + lane.height().max(lane.line() + lane.depth(timeline, bar));
-            lanes.push((lane, top + lane.line()));
-            names.push(top + 17.0);
-            strips.push(top..bottom);
-            top = bottom;
-        }
-        let width = width(run, view);
+        let mut layout = Self::stacked(timeline, run, view, Spacing::Wide, None);
+        layout.width = width(run, view);
+        layout.height += EDITOR_FOOT;
         // An empty timeline gets some time to add events in.
-        let end = if run.events.is_empty() { EMPTY } else { end };
-        let (height, axis, end) = (top + AXIS, top + 14.0, end.max(Ms(1)));
-        let cut = run.events.get(view.most()).filter(|_| view.all).map(|event| event.at);
-        let (is_low, left) = (false, MARGIN);
+        layout.end = if run.events.is_empty() { EMPTY } else { end.max(Ms(1)) };
+        layout.cut = run.events.get(view.most()).filter(|_| view.all).map(|event| event.at);
+        layout
+    }
+
+    /// Lays out a figure: as wide as its place, and low enough for a screen. The `reserved` store has room for water
+    /// whatever it checks.
+    #[must_use]
+    pub fn of_figure(
+        timeline: &Timeline,
+        run: &Run,
+        width: f64,
+        axis: &Axis,
+        reserved: Option<StoreId>,
+    ) -> Self {
+        let view = View::whole(width);
+        let mut layout = Self::stacked(timeline, run, view, Spacing::Usual, reserved);
+        if layout.height > LANES_HEIGHT_MAX {
+            layout = Self::stacked(timeline, run, view, Spacing::Tight, reserved);
+        }
+        match axis {
+            Axis::WithTrack(end) => {
+                layout.height += TRACK_FOOT;
+                layout.end = Ms(1).max(*end);
+            }
+            Axis::Moments(times) => {
+                layout.height += FOOT;
+                layout.has_track = false;
+                layout.end = times.last().map_or(EMPTY, |last| last.plus(Ms(1)));
+                layout.moments = skips::place(times, width - layout.left);
+            }
+        }
+        layout
+    }
+
+    /// The lanes, with nothing below them.
+    fn stacked(
+        timeline: &Timeline,
+        run: &Run,
+        view: View,
+        spacing: Spacing,
+        reserved: Option<StoreId>,
+    ) -> Self {
+        let (lanes, lacks_lanes) = lanes_of(timeline, run);
+        let strips = strips::stack(&lanes, timeline, spacing, reserved);
+        let names = names::width(&timeline.cast, &lanes, view.width);
+        let axis = strips.last().map_or(0.0, |strip| strip.bottom) + 2.0;
         Self {
-            width,
-            height,
-            lanes,
-            names,
+            width: view.width,
+            height: axis,
             strips,
             lacks_lanes,
-            bar,
-            is_low,
-            left,
+            names,
+            has_track: true,
+            moments: Vec::new(),
+            left: names + INDENT,
             axis,
-            end,
-            cut,
+            end: EMPTY,
+            cut: None,
             view,
         }
     }
@@ -147,11 +201,14 @@ impl Layout {
         if at == Ms::FOREVER {
             return self.width + MARGIN;
         }
+        if !self.moments.is_empty() {
+            return (self.left + skips::offset(&self.moments, at)).min(self.width + MARGIN);
+        }
         self.left + f64::from(at.0) / f64::from(self.end.0) * self.length_of_axis()
     }
 
     fn length_of_axis(&self) -> f64 {
-        self.width - self.left - if self.is_low { LITTLE } else { MARGIN }
+        self.width - self.left - MARGIN
     }
 
     /// The right end of the diagram.
@@ -159,6 +216,24 @@ impl Layout {
     pub fn right(&self) -> f64 {
         let place = self.view.width.max(WIDTH_MIN);
         self.cut.map_or(self.width, |cut| (self.x(cut) + MARGIN).max(place).min(self.width))
+    }
+
+    /// The x at which lanes and bars end.
+    #[must_use]
+    pub fn edge(&self) -> f64 {
+        self.right() - 2.0
+    }
+
+    /// The x from which on nothing is hidden by the names, which stay in view.
+    #[must_use]
+    pub fn first_seen(&self) -> f64 {
+        self.view.left + self.names
+    }
+
+    /// The x of the right edge of the view.
+    #[must_use]
+    pub fn last_seen(&self) -> f64 {
+        if self.view.all { self.right() } else { self.view.left + self.view.width.max(WIDTH_MIN) }
     }
 
     /// Whether something between these two x is in view, or close to it.
@@ -224,8 +299,8 @@ impl Layout {
     /// The lane at this y, if any.
     #[must_use]
     pub fn lane_at(&self, y: f64) -> Option<Lane> {
-        let mut lanes = self.lanes.iter().zip(&self.strips);
-        lanes.find(|(_, strip)| strip.contains(&y)).map(|((lane, _), _)| *lane)
+        let mut strips = self.strips.iter();
+        strips.find(|strip| (strip.top..strip.bottom).contains(&y)).map(|strip| strip.lane)
     }
 
     /// The y of a lane's line. A row without a lane uses that of its store's first row; any other lane that isn't
@@ -238,12 +313,20 @@ impl Layout {
     /// The same, or `None` if the lane isn't drawn.
     #[must_use]
     pub fn find(&self, lane: Lane) -> Option<f64> {
-        let y = |is_it: &dyn Fn(Lane) -> bool| {
-            self.lanes.iter().find(|(it, _)| is_it(*it)).map(|(_, y)| *y)
-        };
-        let same_store =
-            |it| matches!((it, lane), (Lane::Row(it, _), Lane::Row(store, _)) if it == store);
-        y(&|it| it == lane).or_else(|| y(&same_store))
+        self.strip(lane).map(|strip| strip.y)
+    }
+
+    /// The strip of a lane. A row without one uses that of its store's first row.
+    #[must_use]
+    pub fn strip(&self, lane: Lane) -> Option<&Strip> {
+        let own = self.strips.iter().find(|strip| strip.lane == lane);
+        own.or_else(|| self.first_strip(lane.place()))
+    }
+
+    /// The strip of a place; for a store, that of its first row.
+    #[must_use]
+    pub fn first_strip(&self, place: Place) -> Option<&Strip> {
+        self.strips.iter().find(|strip| strip.lane.place() == place)
     }
 
     /// The y of an event.
@@ -292,35 +375,28 @@ fn least_zoom(run: &Run, width: f64) -> f64 {
     (f64::from(events) * CROWDED / width).max(1.0)
 }
 
-/// Estimates the width of a text: a Chinese character is as wide as it is high, a Latin one two thirds of that
-/// (bold, in a wide font). Punctuation that both scripts share may come from either font.
+/// Estimates the width of a text, in bold and in a wide font. Punctuation that both scripts share may come from either font.
 #[must_use]
 pub fn text_width(text: &str, size: f64) -> f64 {
-    let is_wide = |c: char| u32::from(c) >= 0x2E80 || matches!(c, '“' | '”' | '·');
-    let ems: f64 = text.chars().map(|c| if is_wide(c) { 1.0 } else { 0.66 }).sum();
-    ems * size
+    let ems = text.chars().map(|sign| match sign {
+        ' ' | '\u{a0}' | '.' | ',' | ':' | '\'' | 'i' | 'j' | 'l' => 0.36,
+        'f' | 'r' | 't' | '-' => 0.48,
+        'm' | 'w' | 'M' | 'W' | '“' | '”' | '·' | '…' | '\u{2e80}'.. => 1.0,
+        'A'..='Z' | '<' | '>' | '=' | '+' | '≥' => 0.78,
+        _ => 0.68,
+    });
+    ems.sum::<f64>() * size
 }
 
 /// Rounds to the nearest integer; NaN becomes zero.
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i64 holds exactly")]
 pub(crate) fn rounded(value: f64) -> i64 {
-    within(value, -1e12, 1e12).round() as i64
+    value.clamp(-1e12, 1e12).round() as i64
 }
 
 /// Converts to the nearest valid time.
 pub(crate) fn whole(ms: i64) -> Ms {
     Ms(u32::try_from(ms.clamp(0, i64::from(Ms::MAX.0))).unwrap_or(0))
-}
-
-/// Like `f64::clamp`, whose panic message would add the formatting of floats to each module: 7 KB after brotli.
-pub fn within(value: f64, least: f64, most: f64) -> f64 {
-    if value < least {
-        least
-    } else if value > most {
-        most
-    } else {
-        value
-    }
 }
 
 #[cfg(test)]
@@ -348,7 +424,7 @@ mod tests {
 
     #[test]
     fn lanes_go_from_the_lock_over_the_clients_to_the_store() {
-        let lanes: Vec<Lane> = seed(720.0).lanes.iter().map(|(lane, _)| *lane).collect();
+        let lanes: Vec<Lane> = seed(720.0).strips.iter().map(|strip| strip.lane).collect();
         assert_eq!(
             lanes,
             [
@@ -410,25 +486,22 @@ mod tests {
     #[test]
     fn a_place_in_the_picture_is_in_the_lane_that_is_drawn_there() {
         let layout = seed(720.0);
-        for (lane, y) in &layout.lanes {
-            assert_eq!(layout.lane_at(*y), Some(*lane));
+        for strip in &layout.strips {
+            assert_eq!(layout.lane_at(strip.y), Some(strip.lane));
         }
         assert_eq!(layout.lane_at(layout.axis + 20.0), None);
         assert_eq!(layout.lane_at(-1.0), None);
     }
 
     #[test]
-    fn a_lane_holds_its_name_and_its_jobs() {
+    fn a_lane_holds_its_jobs() {
         let timeline = parse("lock L\nA acquire\nA work 5s\nB acquire\n").timeline;
         let run = fencelab::run(&timeline);
-        let figure = |width| Layout::of_figure(&timeline, &run, run.end, width, |_| String::new());
+        let figure = Layout::of_figure(&timeline, &run, 360.0, &Axis::WithTrack(run.end), None);
         let editor = Layout::new(&timeline, &run, View::whole(720.0), run.end);
-        for layout in [figure(360.0), figure(900.0), editor] {
-            for ((lane, _), name) in layout.lanes.iter().zip(&layout.names) {
-                assert_eq!(layout.lane_at(name - 12.0), Some(*lane));
-            }
+        for layout in [figure, editor] {
             let worker = Lane::Client(ClientId(0));
-            let below_job = layout.y(worker) + layout.bar / 2.0 + JOB + 6.0;
+            let below_job = layout.y(worker) + strips::BAR / 2.0 + strips::JOB;
             assert_eq!(layout.lane_at(below_job), Some(worker));
         }
     }

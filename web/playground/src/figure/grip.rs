@@ -1,16 +1,28 @@
-//! The one thing in a figure that can be dragged: a slider for mouse, finger and keyboard.
+//! The one thing in a figure that can be dragged: a thumb on the track, for mouse, finger and keyboard, and the thing itself.
 
+use super::words;
 use crate::draw::{
-    diagram::controls::{capture, is_captured, time},
-    layout::{Layout, text_width},
+    diagram::{
+        coloured,
+        controls::{capture, is_captured, time},
+        track,
+    },
+    layout::{Layout, TEXT, strips::BAR, text_width},
+    picture::Picture,
     room::{Area, Room},
     shape::{Heard, Shape, circle, group, path, rect, text},
 };
-use fencelab::{edit::drag::Handle, time::Ms};
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    ids::ClientId,
+    sim::Place,
+    time::Ms,
+    wording::Lang,
+};
 use yew::prelude::*;
 
-/// Free pixels on each side of the label: browsers add space between Chinese and Latin letters.
-const AIR: f64 = 7.0;
+/// Half the size of what a finger can hit.
+const REACH: f64 = 22.0;
 
 /// What a reader does with a grip.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -53,8 +65,6 @@ pub struct Grip<'a> {
     pub limits: (Ms, Ms),
     /// The step of an arrow key, in milliseconds.
     pub step: u32,
-    /// What's written above it.
-    pub label: String,
     /// Its name and its value, for screen readers.
     pub spoken: [String; 2],
     pub is_held: bool,
@@ -65,32 +75,55 @@ pub struct Grip<'a> {
 }
 
 impl Grip<'_> {
-    fn place(&self, layout: &Layout) -> (f64, f64) {
-        (layout.x(self.handle.at.plus(Ms(self.bar.0 / 2))), layout.place_y(self.handle.place))
-    }
-
-    /// Keeps other texts away. Returns the x of the label's middle: above the grip, or behind the lane's name.
-    fn take_room(&self, layout: &Layout, room: &Room) -> f64 {
-        let ((x, y), half) = (self.place(layout), text_width(&self.label, 13.0) / 2.0 + AIR);
-        let left = (x - half).min(layout.width - 2.0 * half).max(0.0);
-        let left = room.fit(left, f64::MAX, y - 24.0, 2.0 * half).unwrap_or(left);
-        room.take(Area::around(x, y, 14.0));
-        left + half
-    }
-
-    /// Draws it.
-    pub fn view(&self, layout: &Layout, room: &Room) -> Shape {
-        let label = self.take_room(layout, room);
+    /// Draws it, unless the picture is static.
+    pub fn view(&self, picture: &Picture, layout: &Layout, room: &Room, lang: Lang) -> Shape {
         let Some(act) = &self.act else { return group() };
+        let (client, lane_y) = self.in_lane(picture, layout);
+        let (x, right) = (layout.x(self.handle.at), layout.x(self.handle.at.plus(self.bar)));
+        room.take(Area::around(x, lane_y, 7.0));
+        let knob = group()
+            .class("fl-knob")
+            .with(circle(x, lane_y, 7.0))
+            .with(
+                rect(x - REACH, lane_y - REACH, right - x + 2.0 * REACH, 2.0 * REACH)
+                    .class("fl-reach"),
+            )
+            .hears(self.listener(layout.clone(), act.clone()));
+        let thumb = self.thumb(layout, lang).hears(self.listener(layout.clone(), act.clone()));
+        group().with(coloured(client).with(knob).with(thumb))
+    }
+
+    /// Whose it is, and the y of the thing itself.
+    fn in_lane(&self, picture: &Picture, layout: &Layout) -> (Option<ClientId>, f64) {
+        let event = self.handle.event.and_then(|id| picture.run.event(id));
+        match (self.handle.place, event) {
+            (Place::Client(client), _) => (Some(client), layout.place_y(self.handle.place)),
+            // An arrival is at the top of the value that it leaves.
+            (Place::Store(_), Some(event)) if self.handle.kind != HandleKind::Start => {
+                (event.kind.client(), layout.event_y(event) - BAR / 2.0 - 2.0)
+            }
+            (place, _) => (None, layout.place_y(place)),
+        }
+    }
+
+    /// It says the time at which it sits.
+    fn thumb(&self, layout: &Layout, lang: Lang) -> Shape {
         let (handle, (least, most), [name, value]) =
             (self.handle, self.limits, self.spoken.clone());
-        let (x, y) = self.place(layout);
-        let reach = (x - layout.x(handle.at)).max(22.0);
+        let (x, y) = (layout.x(handle.at), track::y(layout));
+        let label = words::time(handle.at, lang);
+        let half = text_width(&label, TEXT) / 2.0 + 13.0;
+        // At the beginning of the track, it would hide the track's name.
+        let x = x.max(layout.names + half - 6.0);
         let class = match (self.is_held, self.is_used) {
             (true, true) => "fl-handle fl-held-now fl-used",
             (true, false) => "fl-handle fl-held-now",
             (false, true) => "fl-handle fl-used",
             (false, false) => "fl-handle",
+        };
+        let pill = |grown: f64| {
+            let radius = 13.0 + grown;
+            rect(x - half - grown, y - radius, 2.0 * (half + grown), 2.0 * radius).px("rx", radius)
         };
         group()
             .word("role", "slider")
@@ -102,12 +135,12 @@ impl Grip<'_> {
             .number("aria-valuenow", handle.value.0)
             .attribute("aria-valuetext", value)
             .class(class)
-            .with(circle(x, y, 18.0).class("fl-pulse"))
-            .with(circle(x, y, 12.0))
-            .with(group().with(text(label, y - 20.0).says(self.label.clone())))
-            .with(path(x, y, "m-3 -5l-5 5l5 5m6 -10l5 5l-5 5"))
-            .with(rect(x - reach, y - 22.0, 2.0 * reach, 44.0).class("fl-reach"))
-            .hears(self.listener(layout.clone(), act.clone()))
+            .with(pill(3.0).class("fl-pulse"))
+            .with(pill(0.0).class("fl-thumb"))
+            .with(text(x, y + 4.0).says(label))
+            .with(path(x - half + 10.0, y, "m0 -4l-4 4l4 4"))
+            .with(path(x + half - 10.0, y, "m0 -4l4 4l-4 4"))
+            .with(rect(x - half - 4.0, y - REACH, 2.0 * half + 8.0, 2.0 * REACH).class("fl-reach"))
     }
 
     fn listener(&self, layout: Layout, act: Callback<Gesture>) -> impl Fn(Heard) + use<> {

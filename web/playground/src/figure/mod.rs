@@ -1,13 +1,12 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the workbench.
 
 pub mod grip;
-mod ground;
-mod legend;
 pub mod picture;
 mod plan;
-pub mod play;
+mod play;
 #[cfg(feature = "csr")]
 pub mod props;
+mod rules;
 mod state;
 #[cfg(feature = "ssr")]
 pub mod sweep;
@@ -17,12 +16,12 @@ mod tests;
 pub mod warm_up;
 pub mod words;
 
-pub use legend::Symbols;
 pub use plan::{Fix, NOTHING, Setup, planned};
 
 use crate::{
     draw::{
-        layout::{Lane, Layout},
+        diagram::Reveal,
+        layout::{Axis, Layout},
         shape::use_easel,
         viewport::{WIDTH, use_view},
     },
@@ -37,17 +36,14 @@ use crate::{
     },
 };
 use fencelab::{
-    ids::RowId,
     time::Ms,
     wording::{self, Lang},
 };
 use gloo_timers::callback::Interval;
 use grip::Grip;
 use picture::Scene;
-use plan::Setting;
 use state::{Act, Figure};
 use std::rc::Rc;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use words::words;
 use yew::prelude::*;
 
@@ -86,10 +82,6 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
     let figure: &Figure = &state;
-    // Those of the first picture, so that nothing moves while the reader drags.
-    let new_symbols = *use_state(|| {
-        Symbols::of(figure.picture.timeline(), &figure.picture.run).without(setup.explained)
-    });
     let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
@@ -102,24 +94,16 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     use_playing(figure.playing.is_some_and(|it| !it.is_paused), &act);
     use_changes(&root, figure.text(), worst.as_text(), figure.is_held());
 
-    let layout = Layout::of_figure(
-        figure.picture.timeline(),
-        &figure.picture.run,
-        figure.end,
-        width,
-        |lane| picture::name(figure.picture.cast(), figure.is_renamed(), lane, lang),
-    );
-    let id = ["fl-", lesson, "-", name].concat();
     let scene = Scene {
         picture: &figure.picture,
-        is_renamed: figure.is_renamed(),
-        layout: &layout,
+        choice: &figure.choice,
+        layout: &layout(figure, width),
         lang,
-        id: &id,
         grip: grip(figure, (!still).then_some(&act), lang),
-        frame: figure.playing.map(|it| it.frame),
+        reveal: figure.playing.map_or(Reveal::All, |playing| Reveal::SoFar(playing.frame)),
     };
-    let drawing = picture::view(&scene, ground::view(figure, &layout, lang));
+    let drawing = picture::view(&scene);
+    let id = format!("fl-{lesson}-{name}-{}", lang.as_tag());
     let (say, ask) = instruction(figure, setup, lang);
     let impact = if figure.playing.is_some() { "nothing" } else { worst.impact().as_text() };
     translatable(html! {
@@ -131,15 +115,24 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
                 <div aria-hidden="true">{ room(figure, lang) }</div>
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
-            <div class="fl-stage">
-                { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
-                <div class="fl-switch">{ switch(figure, &act, lang) }</div>
-            </div>
-            <p class="fl-before">{ before(figure, lang).unwrap_or_else(|| new_symbols.legend(lang)) }</p>
+            { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
+            { rules::view(figure, &id, &act, lang) }
             <div class="fl-foot">{ foot(props, figure, &act, &root) }</div>
             <div class="fl-explore-part"></div>
         </div>
     })
+}
+
+/// A store with buttons has room for water under each rule, so that the buttons stay where they are.
+fn layout(figure: &Figure, width: f64) -> Layout {
+    let (timeline, run) = (figure.picture.timeline(), &figure.picture.run);
+    let axis = match figure.handle() {
+        Some(_) => Axis::WithTrack(figure.end),
+        None => Axis::Moments(Reveal::All.moments(run)),
+    };
+    let switch = figure.switch.as_ref();
+    let may_have_water = switch.filter(|switch| switch.policies.iter().any(|rule| rule.is_fence()));
+    Layout::of_figure(timeline, run, width, &axis, may_have_water.map(|switch| switch.store))
 }
 
 fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Option<Grip<'a>> {
@@ -149,7 +142,6 @@ fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Opti
         bar: Ms::ZERO,
         limits: figure.limits(handle),
         step: figure.step(),
-        label: words::time(handle.value, lang),
         spoken: [
             handle_name(handle.kind, handle.place, handle.line, picture.cast(), lang),
             [&words::value(handle, lang), colon(lang), &picture.sentence(lang)].concat(),
@@ -182,65 +174,9 @@ fn room(figure: &Figure, lang: Lang) -> Html {
 /// The outcome or, while it plays, what has just happened.
 fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
     let Some(playing) = figure.playing else { return outcome.to_owned() };
-    let events = &figure.picture.run.events;
-    let seen = events.partition_point(|event| playing.frame.shows(event.at));
-    let last = seen.checked_sub(1).and_then(|last| events.get(last));
+    let last = playing.about.and_then(|event| figure.picture.run.event(event));
     let sentence = last.map(|event| wording::event(event, figure.picture.cast(), lang));
     words::sentence(sentence.unwrap_or_default())
-}
-
-/// The outcome that the switch's previous setting has at the same place.
-fn before(figure: &Figure, lang: Lang) -> Option<String> {
-    let (setting, headline) = figure.before.as_ref().filter(|_| figure.playing.is_none())?;
-    let outcome = words::sentence(wording::headline(headline, figure.picture.cast(), lang));
-    let is_list = figure.switch.as_ref().is_some_and(|switch| !switch.is_toggle());
-    Some(words::with(*setting, is_list, &outcome, lang))
-}
-
-/// What the store checks, as a switch between two policies or a list; or a switch to the author's solution.
-fn switch(figure: &Figure, act: &Callback<Act>, lang: Lang) -> Html {
-    let Some(now) = figure.setting() else { return html! { <span /> } };
-    if let Some(label) = figure.fix() {
-        return toggle(label, [false, true].map(Setting::Fixed), now, act);
-    }
-    let (Some(switch), Setting::Checks(now)) = (&figure.switch, now) else {
-        return html! { <span /> };
-    };
-    if let (true, [off, on]) = (switch.is_toggle(), &*switch.policies) {
-        let settings = [*off, *on].map(Setting::Checks);
-        return toggle(words::policy(*on, lang), settings, Setting::Checks(now), act);
-    }
-    let policies = switch.policies.clone();
-    let choices = each(policies.iter().map(|policy| {
-        let value = policy.as_text();
-        html! { <option key={value} {value} selected={*policy == now}>{ wording::policy(*policy, lang) }</option> }
-    }));
-    let onchange = act.reform(move |event: Event| {
-        let list = event.target_dyn_into::<HtmlSelectElement>();
-        let place = list.and_then(|list| usize::try_from(list.selected_index()).ok());
-        let policy = place.and_then(|place| policies.get(place)).copied();
-        Act::Switch(Setting::Checks(policy.unwrap_or(now)))
-    });
-    let store = picture::name(
-        figure.picture.cast(),
-        figure.is_renamed(),
-        Lane::Row(switch.store, RowId(0)),
-        lang,
-    );
-    html! { <select aria-label={words::checks(&store, lang)} {onchange}>{ choices }</select> }
-}
-
-fn toggle(label: &str, [off, on]: [Setting; 2], now: Setting, act: &Callback<Act>) -> Html {
-    let onchange = act.reform(move |event: Event| {
-        let is_on = event.target_dyn_into::<HtmlInputElement>().is_some_and(|it| it.checked());
-        Act::Switch(if is_on { on } else { off })
-    });
-    html! {
-        <label>
-            <input type="checkbox" role="switch" checked={now == on} {onchange} />
-            <span>{ label.to_owned() }</span>
-        </label>
-    }
 }
 
 fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRef) -> Html {
@@ -266,7 +202,7 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
     let (play, class) =
         if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
     let is_unchanged = on_back == Act::Reset && !figure.is_changed();
-    let step = button(words.step, "", still, act.reform(|_| Act::Step));
+    let step = button(words.step, "", still, act.reform(|_| Act::Step(wants_less_motion())));
     let leave = html! {
         <>
             { button(words.explore, "fl-break", still, on_explore) }
@@ -274,9 +210,8 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
         </>
     };
     let [before_reset, after_own] = if props.setup.is_folded {
-        let legend = Symbols::of(figure.picture.timeline(), &figure.picture.run).legend(props.lang);
         let fold = html! {
-            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }<p>{ legend }</p></div></details>
+            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }</div></details>
         };
         [Html::default(), fold]
     } else {

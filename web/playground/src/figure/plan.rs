@@ -1,7 +1,9 @@
 //! What a figure lets its readers change: one number, and one switch.
 
-use super::Symbols;
-use crate::draw::picture::{Choice, HandleId, Picture, StopId};
+use crate::draw::{
+    diagram::Reveal,
+    picture::{Choice, HandleId, Picture, StopId},
+};
 use fencelab::{
     Run,
     edit::drag::HandleKind,
@@ -30,9 +32,7 @@ pub struct Setup {
     pub names: Vec<(String, String)>,
     /// What prevents the problem, where that isn't a store's check.
     pub fix: Option<Fix>,
-    /// The symbols that earlier figures have explained.
-    pub explained: Symbols,
-    /// Whether the controls that few learners need are folded away, along with the whole legend.
+    /// Whether the controls that few learners need are folded away.
     pub is_folded: bool,
 }
 
@@ -157,8 +157,19 @@ const FAR: u32 = 20;
 
 /// The end of the axis. It never moves, so it has room for everything that dragging can show.
 pub fn end(picture: &Picture, choice: &Choice) -> Ms {
-    let end = busy_end(&picture.run).max(Ms(1_000));
-    let flips = choice.flips.iter().map(|flip| flip.at).filter(|at| at.0 < end.0.saturating_mul(2));
-    let last = flips.max().unwrap_or(end).max(end);
-    last.plus(Ms(last.0 / 8))
+    let busy_end = busy_end(&picture.run).max(Ms(1_000));
+    let flips = choice.flips.iter().map(|flip| flip.at);
+    let last_flip =
+        flips.filter(|at| at.0 < busy_end.0.saturating_mul(2)).max().unwrap_or(Ms::ZERO);
+    let handle = choice.handle().and_then(|id| picture.handle(id));
+    let story_end = Reveal::All.moments(&picture.run).last().copied();
+    let story_end =
+        story_end.max(handle.map(|handle| handle.at)).unwrap_or(Ms::ZERO).max(Ms(1_000));
+    // There's room to drag well beyond the last change, but not far beyond the run.
+    let wanted = with_room(story_end, 20).max(with_room(last_flip, 60));
+    wanted.min(with_room(busy_end.max(last_flip), 26))
+}
+
+fn with_room(time: Ms, percent: u32) -> Ms {
+    time.plus(Ms(time.0 / 100 * percent))
 }

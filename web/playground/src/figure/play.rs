@@ -1,64 +1,69 @@
-//! Plays a run: time goes on until a message arrives or a client asks the lock service, and stands still while the
-//! answer is read.
+//! Plays a run as a story: time goes on to the next event that matters, and stands still while its sentence is read.
 
-use fencelab::{Run, order, sim::EventKind, time::Ms};
+use crate::draw::diagram::{Frame, Reveal};
+use fencelab::{
+    Run,
+    sim::{Event, EventId, EventKind},
+    time::Ms,
+};
 
-/// How long the whole axis takes, without the stops, in milliseconds of real time.
-const WHOLE: u32 = 6_000;
-/// How long a message travels that takes no time, and how long its answer is shown.
-const TRAVEL: u32 = 500;
-const LOOK: u32 = 1_100;
-
-/// A moment of playing.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Frame {
-    /// How far time has gone.
-    pub now: Ms,
-    /// The last moment whose answers are seen.
-    pub seen: Option<Ms>,
-    /// How far the messages that arrive now have travelled, from 0 to 1, if they take no time.
-    pub travelled: f64,
-}
-
-impl Frame {
-    /// Whether what happens at this time is shown.
-    #[must_use]
-    pub fn shows(&self, at: Ms) -> bool {
-        at < self.now || Some(at) <= self.seen
-    }
-}
+/// How long all of the story's time takes, without the stops, in milliseconds of real time.
+const WHOLE: u32 = 3_000;
+/// How long a write travels that takes no time.
+const TRAVEL: u32 = 600;
+/// How long a sentence stays.
+const READ: u32 = 1_700;
 
 /// How far a run has been played.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Playback {
     /// What's shown.
     pub frame: Frame,
+    /// The last stop that was reached.
+    pub about: Option<EventId>,
     /// Whether it waits for the reader.
     pub is_paused: bool,
-    /// How long it has played, in milliseconds of real time. Steps don't count.
+    /// The place of the stop that it's on the way to, or at.
+    stop: usize,
+    /// How long ago it left the stop before, in milliseconds of real time.
     elapsed: u32,
 }
 
+/// The way to an event that matters, and the stay there.
+struct Stop<'a> {
+    before: Option<&'a Event>,
+    event: &'a Event,
+    /// How long time goes on, in milliseconds of real time.
+    way: u32,
+    /// How long its write then travels.
+    travel: u32,
+}
+
 impl Playback {
-    /// Plays on for `more` milliseconds of real time. `None` is before the start, and after the end.
-    pub fn play(from: Option<Self>, run: &Run, end: Ms, more: u32, steps: bool) -> Option<Self> {
-        let mut elapsed = from.map_or(0, |it| it.elapsed).saturating_add(more);
+    /// Plays on for `more` milliseconds of real time. `None` is before the start, and after the end. With `is_stepping`,
+    /// nothing moves between the stops.
+    pub fn play(from: Option<Self>, run: &Run, more: u32, is_stepping: bool) -> Option<Self> {
+        let stops = stops(run, is_stepping);
+        let (mut place, elapsed) = from.map_or((0, 0), |from| (from.stop, from.elapsed));
+        let mut elapsed = elapsed.saturating_add(more);
         loop {
-            let frame = frame(run, end, elapsed, steps)?;
-            if from.and_then(|it| it.frame.seen).is_none_or(|at| frame.shows(at)) {
-                return Some(Self { frame, is_paused: false, elapsed });
+            let stop = stops.get(place)?;
+            let length = stop.way + stop.travel + READ;
+            if elapsed < length {
+                return Some(Self::at(run, stop, place, elapsed));
             }
-            // Catches up with the reader's steps.
-            elapsed += TRAVEL / 10;
+            elapsed -= length;
+            place += 1;
         }
     }
 
-    /// Waits at the next moment at which something happens.
-    pub fn step(from: Option<Self>, run: &Run, end: Ms) -> Option<Self> {
-        let mut times = run.events.iter().map(|event| event.at);
-        let now = times.find(|at| *at < end && from.is_none_or(|it| !it.frame.shows(*at)))?;
-        let frame = Frame { now, seen: Some(now), travelled: 1.0 };
-        Some(Self { frame, is_paused: true, elapsed: from.map_or(0, |it| it.elapsed) })
+    /// Waits at the next stop.
+    pub fn step(from: Option<Self>, run: &Run, is_stepping: bool) -> Option<Self> {
+        let stops = stops(run, is_stepping);
+        let reached = from.and_then(|from| from.about);
+        let place = stops.iter().position(|stop| Some(stop.event.id) > reached)?;
+        let stop = &stops[place];
+        Some(Self::at(run, stop, place, stop.way + stop.travel).paused())
     }
 
     /// Waits where it is.
@@ -66,48 +71,60 @@ impl Playback {
     pub fn paused(self) -> Self {
         Self { is_paused: true, ..self }
     }
-}
 
-/// The frame after `elapsed` milliseconds of real time, or `None` when it's over. `steps` shows only the stops, one
-/// after the other, for readers who want less motion.
-#[must_use]
-pub fn frame(run: &Run, end: Ms, elapsed: u32, steps: bool) -> Option<Frame> {
-    let mut stops: Vec<Ms> = run.messages.iter().map(|message| message.until).collect();
-    let asked = run.events.iter().filter(|it| matches!(it.kind, EventKind::Checked { .. }));
-    stops.extend(asked.map(|event| event.at));
-    stops.retain(|stop| *stop < end);
-    order::unique(&mut stops, |stop| u64::from(stop.0));
-    let (mut left, mut from, mut seen) = (elapsed, Ms::ZERO, None);
-    for stop in stops {
-        let travel = if steps { 0 } else { TRAVEL };
-        let way = if steps { 0 } else { length(from, stop, end) };
-        if left < way {
-            return Some(Frame { now: between(from, stop, left, way), seen, travelled: 0.0 });
+    fn at(run: &Run, stop: &Stop, place: usize, elapsed: u32) -> Self {
+        let Stop { before, event, way, travel } = *stop;
+        let mut frame = Frame { now: event.at, told: event.id.index(), travelled: 0.0 };
+        let mut about = before.map(|before| before.id);
+        if elapsed < way {
+            let from = before.map_or(Ms::ZERO, |before| before.at);
+            frame.now = from.plus(Ms(share(event.at.minus(from).0, elapsed, way)));
+            let past = run.events.partition_point(|past| past.at < frame.now);
+            frame.told = past.max(about.map_or(0, |about| about.index() + 1));
+        } else if elapsed < way + travel {
+            frame.travelled = f64::from(elapsed - way) / f64::from(travel);
+        } else {
+            frame.told += 1;
+            about = Some(event.id);
         }
-        left -= way;
-        if left < travel + LOOK {
-            let is_there = left >= travel;
-            let travelled = if is_there { 1.0 } else { f64::from(left) / f64::from(travel) };
-            return Some(Frame {
-                now: stop,
-                seen: if is_there { Some(stop) } else { seen },
-                travelled,
-            });
-        }
-        left -= travel + LOOK;
-        from = stop;
-        seen = Some(stop);
+        Self { frame, about, is_paused: false, stop: place, elapsed }
     }
-    let way = if steps { 0 } else { length(from, end, end) };
-    (left < way).then(|| Frame { now: between(from, end, left, way), seen, travelled: 0.0 })
 }
 
-fn length(from: Ms, to: Ms, end: Ms) -> u32 {
-    let length = u64::from(WHOLE) * u64::from(to.minus(from).0) / u64::from(end.0.max(1));
-    u32::try_from(length).unwrap_or(WHOLE)
+fn stops(run: &Run, is_stepping: bool) -> Vec<Stop<'_>> {
+    let end = Reveal::All.moments(run).last().copied().unwrap_or(Ms::ZERO);
+    let mut stops: Vec<Stop> = Vec::new();
+    for event in run.events.iter().filter(|event| event.at <= end && matters(&event.kind)) {
+        let before = stops.last().map(|stop| stop.event);
+        let from = before.map_or(Ms::ZERO, |before| before.at);
+        let mut stop = Stop { before, event, way: 0, travel: 0 };
+        if !is_stepping {
+            stop.way = share(WHOLE, event.at.minus(from).0, end.0);
+            let mut instant = run.messages.iter().filter(|message| message.from == message.until);
+            if instant.any(|message| message.answered == Some(event.id)) {
+                stop.travel = TRAVEL;
+            }
+        }
+        stops.push(stop);
+    }
+    stops
 }
 
-fn between(from: Ms, to: Ms, part: u32, whole: u32) -> Ms {
-    let way = u64::from(to.minus(from).0) * u64::from(part) / u64::from(whole.max(1));
-    from.plus(Ms(u32::try_from(way).unwrap_or(u32::MAX)))
+/// The others are only the beginning of something, or follow from what the reader has just seen.
+fn matters(event: &EventKind) -> bool {
+    !matches!(
+        event,
+        EventKind::InitialRow { .. }
+            | EventKind::AskSent { .. }
+            | EventKind::WriteSent { .. }
+            | EventKind::WriteForwarded { .. }
+            | EventKind::BeliefEnded { .. }
+            | EventKind::JobEnded { .. }
+    )
+}
+
+/// `amount * part / whole`
+fn share(amount: u32, part: u32, whole: u32) -> u32 {
+    let share = u64::from(amount) * u64::from(part) / u64::from(whole.max(1));
+    u32::try_from(share).unwrap_or(u32::MAX)
 }

@@ -1,6 +1,6 @@
 //! Reads the props of a figure from a plain JavaScript object.
 
-use super::{FigureProps, Fix, Setup, Symbols};
+use super::{FigureProps, Fix, Setup};
 use crate::{
     draw::{layout::rounded, picture::HandleId, viewport::WIDTH},
     ui::fields::{Read, field, lang, list, text, wrong},
@@ -9,7 +9,7 @@ use fencelab::ids::StoreId;
 use std::{rc::Rc, str::FromStr};
 use wasm_bindgen::JsValue;
 
-/// `{lang, lesson, name, text, handle?: [kind, line], store?, accepts?: [policy], say?, ask?, names?: [[name, own]], fix?: {label, text, handle?}, explained?, folded?, width?, now?}`
+/// `{lang, lesson, name, text, handle?: [kind, line], store?, accepts?: [policy], say?, ask?, names?: [[name, own]], fix?: {label, text, handle?}, folded?, width?, now?}`
 pub fn read(object: &JsValue) -> Read<FigureProps> {
     let setup = Setup {
         handle: field(object, "handle").and_then(|it| handle(&it)).ok(),
@@ -20,7 +20,6 @@ pub fn read(object: &JsValue) -> Read<FigureProps> {
         names: list(object, "names", |pair| Ok((text(pair, "0")?, text(pair, "1")?)))
             .unwrap_or_default(),
         fix: field(object, "fix").and_then(|it| fix(&it)).ok(),
-        explained: Symbols(whole_number(object, "explained").unwrap_or(0)),
         is_folded: field(object, "folded")?.is_truthy(),
     };
     Ok(FigureProps {

@@ -6,13 +6,7 @@ use super::{
     play::Playback,
 };
 use crate::draw::picture::{Choice, Picture};
-use fencelab::{
-    Headline,
-    edit::drag::Handle,
-    run::without_expectations,
-    time::Ms,
-    timeline::{parse, set_policy},
-};
+use fencelab::{edit::drag::Handle, time::Ms, timeline::set_policy};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -29,8 +23,6 @@ pub struct Figure {
     pub switch: Option<Switch>,
     /// Whether it shows the author's solution.
     is_fixed: bool,
-    /// How the switch was set before, and the headline that this would have now.
-    pub before: Option<(Setting, Headline)>,
     /// The end of the time axis.
     pub end: Ms,
     /// The distance between pointer and handle during a drag, in milliseconds.
@@ -50,8 +42,8 @@ pub enum Act {
     Play(u32, bool),
     /// Holds the picture where it has played to.
     Pause,
-    /// Goes to the next moment at which something happens, and holds the picture there.
-    Step,
+    /// Goes to the next event that matters, and holds the picture there. The flag is that of `Play`.
+    Step(bool),
     /// Ends playing.
     Stop,
     /// Shows the timeline as the page has it.
@@ -70,9 +62,18 @@ impl Figure {
             let solved = read(&fix.text, &setup);
             end = end.max(plan::end(&solved, &plan::choice(&solved, fix.handle.or(Some(NOTHING)))));
         }
-        let (original, before, grab, playing) = (picture.clone(), None, None, None);
-        let is_fixed = false;
-        Self { original, setup, picture, choice, switch, is_fixed, before, end, grab, playing }
+        let original = picture.clone();
+        Self {
+            original,
+            setup,
+            picture,
+            choice,
+            switch,
+            is_fixed: false,
+            end,
+            grab: None,
+            playing: None,
+        }
     }
 
     /// The same, with the text that the reader left it at.
@@ -84,6 +85,9 @@ impl Figure {
             let value = handle.map(|handle| handle.value);
             self.is_fixed = self.setup.fix.is_some() && self.solved(true, value) == text;
             self.look_again();
+            if self.handle().is_some_and(|handle| handle.value > self.limits(handle).1) {
+                self.end = self.end.max(plan::end(&self.picture, &self.choice));
+            }
         }
         self
     }
@@ -98,12 +102,6 @@ impl Figure {
     #[must_use]
     pub fn is_changed(&self) -> bool {
         self.picture != self.original
-    }
-
-    /// Whether its names are those of the figure, not of the timeline.
-    #[must_use]
-    pub fn is_renamed(&self) -> bool {
-        !self.setup.names.is_empty()
     }
 
     /// The number that can be dragged.
@@ -135,10 +133,10 @@ impl Figure {
         Some(Setting::Checks(spec.policy.value))
     }
 
-    /// The lowest and the highest number that the handle can be dragged to: what happens there is still on the axis.
+    /// The lowest and the highest number that the handle can be dragged to: what happens there has room for its words.
     #[must_use]
     pub fn limits(&self, handle: &Handle) -> (Ms, Ms) {
-        let last = self.end.minus(Ms(self.end.0 / 30));
+        let last = self.end.minus(Ms(self.end.0 / 7));
         (handle.min, last.minus(handle.anchor).min(handle.max.max(handle.value)).max(handle.min))
     }
 
@@ -156,17 +154,13 @@ impl Figure {
         let value = value.clamp(least, most);
         if value != handle.value {
             self.show(&handle.edit(self.text(), value).apply(self.text()));
-            self.before = self.before.take().and_then(|(setting, _)| {
-                let parsed = parse(&self.with(setting)?);
-                Some((setting, Headline::of(&parsed, &without_expectations(&parsed.timeline))))
-            });
         }
     }
 
     fn switch_to(&mut self, setting: Setting) {
-        let now = self.setting().filter(|now| *now != setting);
-        if let (Some(now), Some(text)) = (now, self.with(setting)) {
-            self.before = Some((now, self.picture.headline.clone()));
+        if self.setting() != Some(setting)
+            && let Some(text) = self.with(setting)
+        {
             self.is_fixed = setting == Setting::Fixed(true);
             self.show(&text);
             self.look_again();
@@ -223,11 +217,9 @@ impl Reducible for Figure {
         match act {
             Act::Grip(gesture) => next.follow(gesture),
             Act::Switch(setting) => next.switch_to(setting),
-            Act::Play(more, steps) => {
-                next.playing = Playback::play(playing, run, next.end, more, steps)
-            }
+            Act::Play(more, steps) => next.playing = Playback::play(playing, run, more, steps),
             Act::Pause => next.playing = playing.map(Playback::paused),
-            Act::Step => next.playing = Playback::step(playing, run, next.end),
+            Act::Step(steps) => next.playing = Playback::step(playing, run, steps),
             Act::Stop => {}
             Act::Reset => next = Self::new(next.original.parsed.text(), next.setup),
         }
@@ -235,17 +227,6 @@ impl Reducible for Figure {
     }
 }
 
-/// Runs a text whose names are those of the figure.
 fn read(text: &str, setup: &Setup) -> Picture {
-    let mut parsed = parse(text);
-    let cast = &mut parsed.timeline.cast;
-    let all = [&mut cast.locks, &mut cast.clients, &mut cast.stores, &mut cast.rows];
-    for name in all.into_iter().flatten() {
-        if let Some((_, own)) = setup.names.iter().find(|(it, _)| it == name) {
-            name.clone_from(own);
-        }
-    }
-    let mut picture = Picture::of(Rc::new(parsed));
-    picture.draws_tokens = fencelab_lesson::has_tokens(picture.timeline());
-    picture
+    Picture::with_names(text, &setup.names)
 }

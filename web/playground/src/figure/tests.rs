@@ -3,7 +3,7 @@
 use super::{
     grip::Gesture,
     plan::{Fix, NOTHING, Setting, Setup},
-    play::frame,
+    play::Playback,
     state::{Act, Figure},
 };
 use crate::draw::picture::HandleId;
@@ -61,16 +61,20 @@ fn dragging_changes_the_outcome_and_never_the_axis() {
 }
 
 #[test]
-fn the_switch_shows_what_happened_without_it() {
+fn a_rule_keeps_the_readers_number() {
     let start = figure(FIRST);
     let switch = start.switch.clone().expect("there is one");
     assert_eq!(switch.policies, [Policy::Any, Policy::GreaterOrEqual]);
     let on = after(start, &[Act::Grip(Gesture::Set(Ms(13_000))), Act::Switch(CHECKS)]);
-    let before =
-        |figure: &Figure| figure.before.clone().map(|(setting, it)| (setting, it.as_text()));
-    assert_eq!((outcome(&on), before(&on)), ("late-refused", Some((UNCHECKED, "overwritten"))));
-    let back = after(on, &[Act::Grip(Gesture::Set(Ms(2_000)))]);
-    assert_eq!((outcome(&back), before(&back)), ("in-order", Some((UNCHECKED, "in-order"))));
+    assert_eq!(outcome(&on), "late-refused");
+    assert_eq!(outcome(&after(on, &[Act::Switch(UNCHECKED)])), "overwritten");
+}
+
+#[test]
+fn the_axis_has_room_for_a_number_that_the_reader_has_left() {
+    let left = Figure::new(FIRST, Rc::default()).left_at(Some(&FIRST.replace("7s", "40s")));
+    let handle = left.handle().expect("there is one");
+    assert!(handle.value <= left.limits(handle).1, "{}", left.end);
 }
 
 /// The problem is that A writes late. The solution is another text, whose handle is on another line.
@@ -86,11 +90,9 @@ fn the_switch_can_show_a_solution_with_the_readers_number() {
     let solved = after(late.clone(), &[Act::Switch(Setting::Fixed(true))]);
     assert_eq!(outcome(&solved), "late-refused");
     assert!(solved.text().contains("pause 13s"), "{}", solved.text());
-    assert_eq!(solved.before.clone().map(|(_, it)| it.as_text()), Some("overwritten"));
     let left = Figure::new(FIRST, setup).left_at(Some(solved.text()));
     assert_eq!(left.setting(), Some(Setting::Fixed(true)), "it's found in the text");
     let early = after(solved, &[Act::Grip(Gesture::Set(Ms(2_000)))]);
-    assert_eq!(early.before.clone().map(|(_, it)| it.as_text()), Some("in-order"));
     let back =
         after(early, &[Act::Switch(Setting::Fixed(false)), Act::Grip(Gesture::Set(Ms(13_000)))]);
     assert_eq!(back.text(), late.text());
@@ -115,30 +117,36 @@ fn its_names_are_used_in_sentences_and_not_in_the_text() {
 }
 
 #[test]
-fn playing_stops_at_each_answer_and_ends() {
+fn playing_stops_at_each_event_that_matters_and_ends() {
     let figure = figure(FIRST);
     let run = &figure.picture.run;
-    let frames: Vec<_> = (0..400).map_while(|n| frame(run, figure.end, n * 33, false)).collect();
-    assert!(frames.len() > 100 && frames.len() < 400, "{}", frames.len());
+    let played = |is_stepping| {
+        let next = move |from: &Playback| Playback::play(Some(*from), run, 33, is_stepping);
+        std::iter::successors(Playback::play(None, run, 0, is_stepping), next).collect::<Vec<_>>()
+    };
+    let frames: Vec<_> = played(false).into_iter().map(|playback| playback.frame).collect();
+    assert!(frames.len() < 600, "{}", frames.len());
     assert!(
-        frames.windows(2).all(|pair| pair[0].now <= pair[1].now && pair[0].seen <= pair[1].seen)
+        frames.windows(2).all(|pair| pair[0].now <= pair[1].now && pair[0].told <= pair[1].told)
     );
-    for answered in [Ms(8_000), Ms(12_000)] {
-        let looked = frames.iter().filter(|it| it.now == answered && it.seen == Some(answered));
-        assert!(looked.count() > 30, "there is time to look at {answered}");
+    for message in &run.messages {
+        let answer = message.answered.expect("it has one").index();
+        let travels = frames.iter().filter(|frame| frame.told == answer && frame.travelled > 0.0);
+        let is_read = frames.iter().filter(|frame| frame.told == answer + 1);
+        assert!(travels.count() > 10 && is_read.count() > 45, "{}", message.until);
     }
-    let steps: Vec<Ms> =
-        (0..3).filter_map(|n| frame(run, figure.end, n * 1_100, true)).map(|it| it.now).collect();
-    assert_eq!(steps, [Ms(8_000), Ms(12_000)]);
+    let mut steps: Vec<u32> = played(true).iter().map(|playback| playback.frame.now.0).collect();
+    steps.dedup();
+    assert_eq!(steps, [0, 1_000, 8_000, 10_000, 11_000, 12_000]);
 }
 
 #[test]
-fn steps_visit_each_moment_and_playing_goes_on_from_there() {
+fn steps_visit_each_stop_and_playing_goes_on_from_there() {
     let now = |figure: &Figure| figure.playing.map(|it| it.frame.now.0);
-    let stepped = |count| after(figure(FIRST), &vec![Act::Step; count]);
+    let stepped = |count| after(figure(FIRST), &vec![Act::Step(false); count]);
     let moments: Vec<u32> = (1..20).map_while(|count| now(&stepped(count))).collect();
-    assert_eq!(moments, [0, 1_000, 8_000, 10_000, 11_000, 12_000, 21_000]);
-    let on = after(stepped(4), &[Act::Play(0, false)]);
-    assert!(now(&on).is_some_and(|now| (10_000..10_500).contains(&now)), "{:?}", on.playing);
+    assert_eq!(moments, [0, 1_000, 8_000, 8_000, 10_000, 11_000, 12_000]);
+    let on = after(stepped(5), &[Act::Play(0, false)]);
+    assert_eq!(now(&on), Some(10_000));
     assert_eq!(after(on.clone(), &[Act::Pause, Act::Play(0, false)]).playing, on.playing);
 }

@@ -3,12 +3,12 @@
 //! Chromium compiles each function at its first call, on the page's own thread. For a figure that's a thousand functions,
 //! and the page wouldn't answer meanwhile.
 
-use super::picture::{self, Scene};
+use super::picture::without_grip;
 use crate::draw::{
-    diagram::{Canvas, lanes, marks},
-    layout::{Lane, Layout},
+    diagram::{Canvas, Reveal},
+    layout::{Axis, Layout},
     picture::{Choice, Picture},
-    shape::{Easel, group},
+    shape::Easel,
 };
 use fencelab::{
     run::without_expectations,
@@ -40,21 +40,19 @@ pub fn warm_up(step: u32) -> bool {
 }
 
 fn draw(parsed: Parsed, step: u32) {
-    let (picture, lang, id) = (&Picture::of(Rc::new(parsed)), Lang::En, "");
+    let (picture, lang) = (&Picture::of(Rc::new(parsed)), Lang::En);
     match step {
         5 => return discard(&picture.sentence(lang)),
         6 => return discard(&Choice::of(picture, None)),
         _ => {}
     }
-    let name = |lane: Lane| picture::name(picture.cast(), false, lane, lang);
-    let layout = &Layout::of_figure(picture.timeline(), &picture.run, picture.run.end, 400.0, name);
-    let choice = Choice::default();
-    let canvas = Canvas::new(picture, &choice, layout, lang, id);
-    let scene = Scene { picture, is_renamed: false, layout, lang, id, grip: None, frame: None };
+    let axis = Axis::WithTrack(picture.run.end);
+    let layout = &Layout::of_figure(picture.timeline(), &picture.run, 400.0, &axis, None);
+    let drawing = || without_grip(picture, Reveal::All, 400.0, lang);
     match step {
-        7 => discard(&marks::view(&canvas)),
-        8 => discard(&lanes::view(&canvas, id)),
-        _ => discard(&Easel::default().show(html! { <div /> }, picture::view(&scene, group()))),
+        7 => discard(&Canvas::new(picture, &Choice::default(), layout, lang, Reveal::All)),
+        8 => discard(&drawing()),
+        _ => discard(&Easel::default().show(html! { <div /> }, drawing())),
     }
 }
 

@@ -1,6 +1,5 @@
 //! The texts of a figure.
 
-use super::plan::Setting;
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     say,
@@ -23,6 +22,7 @@ pub struct Words {
     pub own: &'static str,
     pub more: &'static str,
     pub older: &'static str,
+    pub unfixed: &'static str,
     pub when: &'static str,
     pub watch: &'static str,
 }
@@ -38,6 +38,7 @@ const ZH: Words = Words {
     own: "你上次的版本",
     more: "更多",
     older: "拒绝过时令牌",
+    unfixed: "原来的做法",
     when: "到哪里结果会变？",
     watch: "播放，看每一步。",
 };
@@ -53,6 +54,7 @@ const EN: Words = Words {
     own: "Your last version",
     more: "More",
     older: "reject older tokens",
+    unfixed: "as it was",
     when: "When does the outcome change?",
     watch: "Play it, and watch each step.",
 };
@@ -107,26 +109,6 @@ fn statement<'a>(handle: &Handle, timeline: &'a Timeline) -> Option<&'a Statemen
     timeline.lines.iter().find(|line| line.number == handle.line).map(|line| &line.statement)
 }
 
-/// What the handle moves, and its number.
-pub fn label(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
-    let at = value(handle, lang);
-    let (HandleKind::Start, Some(Statement::Do(_, action))) =
-        (handle.kind, statement(handle, timeline))
-    else {
-        return at;
-    };
-    match action {
-        Do::Pause(_) => say!(lang, zh: "{at}开始暂停", en: "pause starts {at}"),
-        Do::Raise { .. } => say!(lang, zh: "{at}抬高水位", en: "raises {at}"),
-        Do::Read { .. } => say!(lang, zh: "{at}读取", en: "reads {at}"),
-        Do::Write(_) => say!(lang, zh: "{at}写入", en: "writes {at}"),
-        Do::Ask(Ask { kind: AskKind::Acquire, .. }) => {
-            say!(lang, zh: "{at}申请锁", en: "asks {at}")
-        }
-        _ => at,
-    }
-}
-
 /// The number of the handle, as people say it.
 pub fn value(handle: &Handle, lang: Lang) -> String {
     let time = time(handle.value, lang);
@@ -160,22 +142,6 @@ pub fn policy(policy: Policy, lang: Lang) -> &'static str {
 /// What a list of policies is about.
 pub fn checks(store: &str, lang: Lang) -> String {
     say!(lang, zh: "{store}检查什么", en: "What {store} checks")
-}
-
-/// The outcome that another setting has.
-pub fn with(setting: Setting, is_list: bool, outcome: &str, lang: Lang) -> String {
-    match setting {
-        Setting::Checks(Policy::Any) => {
-            say!(lang, zh: "不检查时：{outcome}", en: "Without the check: {outcome}")
-        }
-        Setting::Checks(policy) if is_list => {
-            let name = wording::policy(policy, lang);
-            say!(lang, zh: "换成“{name}”：{outcome}", en: "With “{name}”: {outcome}")
-        }
-        Setting::Checks(_) => say!(lang, zh: "检查时：{outcome}", en: "With the check: {outcome}"),
-        Setting::Fixed(false) => say!(lang, zh: "关掉时：{outcome}", en: "Without it: {outcome}"),
-        Setting::Fixed(true) => say!(lang, zh: "打开时：{outcome}", en: "With it: {outcome}"),
-    }
 }
 
 /// A sentence that may begin with a name.

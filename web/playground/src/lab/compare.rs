@@ -4,7 +4,7 @@ use super::model::Model;
 use crate::draw::{
     action::Action,
     context::Context,
-    diagram::{self, Canvas},
+    diagram::{self, Canvas, Reveal},
     layout::Layout,
     picture::{Picture, Still},
     shape::Easel,
@@ -60,15 +60,15 @@ pub fn pinned(model: &Model, layout: &Layout, context: &Context, easel: &Easel) 
         return html! { <div class="fl-pinned-part"><span /></div> };
     };
     let Still { picture, choice } = &**pinned;
-    let (lang, id) = (context.lang, &[context.id.as_str(), "-pinned"].concat());
+    let lang = context.lang;
     let mut own = Layout::new(picture.timeline(), &picture.run, layout.view, layout.end);
     own.width = layout.width;
-    let mut canvas = Canvas::new(picture, choice, &own, lang, id);
+    let mut canvas = Canvas::new(picture, choice, &own, lang, Reveal::All);
     canvas.differs = model.difference.and_then(|it| it.one);
     let part = html! {
         <div class="fl-pinned-part">
             <p class="fl-which">{ title(context.words().pinned, picture, lang) }</p>
         </div>
     };
-    easel.show(part, diagram::view(canvas))
+    easel.show(part, diagram::view(&canvas))
 }

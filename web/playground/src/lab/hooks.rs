@@ -34,7 +34,7 @@ pub fn use_steady_middle(figure: &NodeRef, width: f64) {
 
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i32 holds")]
 fn rounded(pixels: f64) -> i32 {
-    crate::draw::layout::within(pixels, 0.0, 1e9).round() as i32
+    pixels.clamp(0.0, 1e9).round() as i32
 }
 
 /// Saves the reader's version under `key` whenever it changes, and returns whether that worked. It isn't an

@@ -25,7 +25,7 @@ use crate::{
     draw::{
         action::Action,
         context::Context,
-        diagram::{self, Canvas, Controls},
+        diagram::{self, Canvas, Controls, Reveal},
         layout::{Layout, View},
         picture::Picture,
         shape::{Shape, use_easel},
@@ -184,10 +184,10 @@ fn picture(model: &Model, layout: &Layout, context: &Context) -> Shape {
         lit: model.lit,
         is_old: !model.is_current(),
     };
-    let mut canvas = Canvas::new(&model.picture, &model.choice, layout, context.lang, &context.id);
+    let mut canvas = Canvas::new(&model.picture, &model.choice, layout, context.lang, Reveal::All);
     canvas.differs = model.difference.and_then(|it| it.other);
     canvas.controls = context.act.is_some().then_some(&controls);
-    diagram::view(canvas)
+    diagram::view(&canvas)
 }
 
 /// What to say about the run, and how bad that is. One good run of a program mustn't look like a proof.

@@ -16,15 +16,12 @@ mod words;
 
 use crate::{
     draw::{
-        layout::Layout,
+        diagram::{Frame, Reveal},
         picture::Picture,
-        shape::{Shape, group, use_easel},
+        shape::{Shape, use_easel},
         viewport::{WIDTH, use_view},
     },
-    figure::{
-        picture::{self, Scene},
-        play::Frame,
-    },
+    figure::picture,
     ui::{
         list::each,
         note::note,
@@ -185,7 +182,7 @@ fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
 }
 
 /// The timeline so far. What the simulator goes on to do after the last action is hidden.
-fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64) -> Option<Shape> {
+fn drawing(Parts { state, lang, .. }: &Parts, width: f64) -> Option<Shape> {
     let (text, now) = state.timeline.as_ref()?;
     let is_broken = state.is_broken();
     // The timeline ends here, but the game doesn't.
@@ -194,18 +191,8 @@ fn drawing(Parts { state, data, lang, .. }: &Parts, width: f64) -> Option<Shape>
         .filter(|it| is_broken || !it.trim_start().starts_with("finally"));
     let mut picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
     picture.draws_tokens = words::has_tokens(state);
-    // The picture shows a little more than the last action, so that what began with it can be seen.
-    let end = now.plus(Ms((now.0 / 8).max(1_000)));
-    let seen = if is_broken { end } else { now.plus(Ms(400)) };
-    let name = |lane| picture::name(picture.cast(), false, lane, *lang);
-    let scene = Scene {
-        picture: &picture,
-        is_renamed: false,
-        layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
-        lang: *lang,
-        id: &["fl-", &data.level.question_id()].concat(),
-        grip: None,
-        frame: Some(Frame { now: seen, seen: Some(seen), travelled: 1.0 }),
-    };
-    Some(picture::view(&scene, group()))
+    // What the last action leads to takes a moment.
+    let seen = now.plus(if is_broken { Ms((now.0 / 8).max(1_000)) } else { Ms(400) });
+    let frame = Frame { now: *now, told: picture.seen_at(seen), travelled: 1.0 };
+    Some(picture::without_grip(&picture, Reveal::SoFar(frame), width, *lang))
 }

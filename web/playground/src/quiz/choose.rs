@@ -11,7 +11,7 @@ use crate::ui::{list::each, spans::with_code};
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 
-/// The answers. If an answer proposes a timeline, its picture is below the text.
+/// The answers.
 pub fn choices(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> Html {
     let stem = props.stem_id();
     html! {
@@ -35,7 +35,7 @@ fn choice(
             <input type="radio" name={format!("{}-{}", props.data.lesson, props.item().id)}
                 value={choice.id.clone()} checked={picked} {onchange} />
             <span class="fl-choice-text">{ with_code(&choice.text) }</span>
-            { each(setting::of_choice(props, answer, choice).into_iter()) }
+            { each(setting::of_choice(choice).into_iter()) }
         </label>
     }
 }

@@ -3,7 +3,9 @@
 mod answer;
 mod change;
 mod choose;
+mod deciding;
 mod order;
+mod picture;
 #[cfg(feature = "csr")]
 pub mod props;
 mod question;
@@ -11,7 +13,6 @@ mod question;
 mod review;
 mod setting;
 mod shown;
-mod sketch;
 mod words;
 
 use crate::ui::{list::each, translatable::translatable};

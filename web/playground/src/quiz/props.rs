@@ -34,6 +34,8 @@ fn item(object: &JsValue) -> Read<ItemView> {
         stem: text(object, "stem")?,
         timeline: text(object, "timeline")?,
         setting: text(object, "setting").unwrap_or_default(),
+        names: list(object, "names", |pair| Ok((text(pair, "0")?, text(pair, "1")?)))
+            .unwrap_or_default(),
         choices: list(object, "choices", choice)?,
         goal: text(object, "goal")?,
         keep: list(object, "keep", |line| line.as_string().ok_or_else(|| wrong("keep")))?,

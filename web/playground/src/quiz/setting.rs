@@ -1,19 +1,23 @@
 //! What a question with choices is about: its facts in words, its picture and, folded, its text.
 
-use super::{answer::Answer, question::QuestionProps, shown, sketch::Sketch, words::Word};
-use crate::ui::list::each;
+use super::{
+    answer::Answer, picture::QuestionPicture, question::QuestionProps, shown, words::Word,
+};
+use crate::ui::{list::each, spans::with_code};
 use fencelab_lesson::{ChoiceView, Kind};
 use yew::prelude::*;
 
-/// The facts and the picture. Where each choice has its own timeline, only the facts that they share.
+/// The facts and the picture. Where each choice has its own timeline, the facts that they share.
 /// With `is_alive`, a figure takes the picture's place.
 pub fn view(props: &QuestionProps, answer: &Answer, is_alive: bool) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
-    let picture = (item.kind != Kind::Schedule).then(|| {
+    let picture = if item.kind == Kind::Schedule {
+        of_choices(props, answer)
+    } else {
         let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
-        let sketch = Sketch::new(&item.timeline, &claims.join("\n"), false);
-        sketch.view(answer.checked && !is_alive, lang)
-    });
+        let picture = QuestionPicture::new(&item.timeline, &item.names, &claims.join("\n"), false);
+        picture.view(answer.checked && !is_alive, lang)
+    };
     let figure = is_alive.then(|| shown::timeline(props, &item.id, &item.timeline));
     let texts = item
         .timelines()
@@ -21,20 +25,37 @@ pub fn view(props: &QuestionProps, answer: &Answer, is_alive: bool) -> Html {
     html! {
         <>
             { sentences(&item.setting) }
-            { each(picture.into_iter()) }
+            { picture }
             <div class="fl-alive">{ each(figure.into_iter()) }</div>
             <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
         </>
     }
 }
 
-/// The picture of the timeline that a choice proposes, and the facts in which it differs from the others.
-pub fn of_choice(props: &QuestionProps, answer: &Answer, choice: &ChoiceView) -> Option<Html> {
-    let (text, lang) = (choice.timeline.as_ref()?, props.data.lang);
-    let is_solved = answer.checked && answer.given == choice.id;
-    Some(html! {
-        <>{ sentences(&choice.setting) }{ Sketch::new(text, &choice.claim, true).view(is_solved, lang) }</>
-    })
+/// Where each choice is a timeline, one picture follows the reader's choice. The others lie unseen in its place, so that
+/// nothing moves; on paper and without scripts, they're all seen.
+fn of_choices(props: &QuestionProps, answer: &Answer) -> Html {
+    let choices = &props.item().choices;
+    let chosen = choices.iter().position(|choice| choice.id == answer.given);
+    let pictures = choices.iter().enumerate().filter_map(|(place, choice)| {
+        let picture = QuestionPicture::new(choice.timeline.as_ref()?, &[], &choice.claim, true);
+        let is_shown = place == chosen.unwrap_or(0);
+        Some(html! {
+            <div class={is_shown.then_some("fl-on")}>
+                <p class="fl-given">
+                    <b>{ with_code(&choice.text) }</b>
+                    <span class="fl-hint-to-pick" data-used={chosen.is_some().then_some("")}>{ " " }{ props.say(Word::PickToSee) }</span>
+                </p>
+                { picture.view(answer.checked && is_shown, props.data.lang) }
+            </div>
+        })
+    });
+    html! { <div class="fl-pictures" data-still={props.data.still.then_some("")}>{ each(pictures) }</div> }
+}
+
+/// The facts in which a choice's timeline differs from the others.
+pub fn of_choice(choice: &ChoiceView) -> Option<Html> {
+    choice.timeline.as_ref().map(|_| sentences(&choice.setting))
 }
 
 fn sentences(setting: &str) -> Html {

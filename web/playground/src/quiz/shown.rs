@@ -13,8 +13,7 @@ const WIDTH: u32 = 640;
 pub fn timeline(props: &QuestionProps, name: &str, text: &str) -> Html {
     let (data, lang) = (&props.data, props.data.lang);
     if cfg!(feature = "ssr") && data.still {
-        let id = ["fl-", &data.lesson, "-", name].concat();
-        return html! { <div class="fl-drawing" tabindex="0">{ drawing::view(text, lang, WIDTH, &id) }</div> };
+        return html! { <div class="fl-drawing" tabindex="0">{ drawing::view(text, lang, WIDTH) }</div> };
     }
     let object = Object::new();
     let fields =

@@ -6,6 +6,7 @@
 pub enum Word {
     Question,
     AsText,
+    PickToSee,
     FirstCounts,
     Predict,
     Guess,
@@ -50,9 +51,10 @@ pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
 
 #[cfg(feature = "ssr")]
 impl Word {
-    const ALL: [Self; 31] = [
+    const ALL: [Self; 32] = [
         Self::Question,
         Self::AsText,
+        Self::PickToSee,
         Self::FirstCounts,
         Self::Predict,
         Self::Guess,
@@ -88,6 +90,7 @@ impl Word {
         match self {
             Self::Question => ["问题", "Question"],
             Self::AsText => ["文本形式", "As text"],
+            Self::PickToSee => ["（选别的答案，图会跟着变）", "(The picture follows your choice.)"],
             Self::FirstCounts => {
                 ["这道题只有第一次作答计入成绩。", "Only your first answer counts for your score."]
             }

@@ -2,7 +2,7 @@
 
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{ids::StoreId, store::Policy, timeline::parse, wording::Lang};
-use fencelab_lesson::{Words, handle};
+use fencelab_lesson::{Words, handle, has_name};
 use fencelab_playground::{Fix, NOTHING, Setup, planned};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ pub struct Figure {
     say: Option<Words>,
     /// What to find out.
     ask: Option<Words>,
-    /// Other names for locks, clients, stores and rows: `{ S = { zh = "数据库", en = "the database" } }`.
+    /// Other names for locks, clients, stores, rows, values and tasks: `{ S = { zh = "数据库", en = "the database" } }`.
     #[serde(default)]
     names: BTreeMap<String, Words>,
     /// The clients that are meant to write even if the lock is denied to them.
@@ -50,12 +50,6 @@ impl Figure {
         lang: Lang,
     ) -> Result<Setup, Problem> {
         let cast = parse(text).timeline.cast;
-        let missing = |what: &str| {
-            Problem::new(
-                format!("`{what}` is not in the timeline"),
-                format!("时间线里没有“{what}”"),
-            )
-        };
         let handle_in = |text: &str| match self.handle.as_deref() {
             None => Ok(None),
             Some("") => Ok(Some(NOTHING)),
@@ -80,8 +74,10 @@ impl Figure {
                 )
             })
         };
-        let all = [&cast.locks, &cast.clients, &cast.stores, &cast.rows];
-        if let Some(name) = self.names.keys().find(|name| !all.iter().any(|it| it.contains(name))) {
+        let fixed = self.fixed.as_ref().and_then(|name| timelines.get(name));
+        let fixed = fixed.map(|text| parse(text).timeline.cast).unwrap_or_default();
+        let is_unknown = |name: &&String| !has_name(&cast, name) && !has_name(&fixed, name);
+        if let Some(name) = self.names.keys().find(is_unknown) {
             return Err(missing(name));
         }
         let words = |words: &Option<Words>| {
@@ -126,10 +122,44 @@ impl Figure {
         })
     }
 
+    /// Names in the timeline, and what they are called here.
+    pub fn names(&self) -> Vec<(String, Words)> {
+        self.names.clone().into_iter().collect()
+    }
+
     /// All its texts.
     pub fn words(&self) -> impl Iterator<Item = &Words> {
         self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values())
     }
+}
+
+fn missing(name: &str) -> Problem {
+    Problem::new(format!("`{name}` is not in the timeline"), format!("时间线里没有“{name}”"))
+}
+
+/// Gives each figure the names of its lesson that it has a use for. Its own come first.
+///
+/// # Errors
+/// When no timeline has one of the names.
+pub fn share_names(
+    names: &BTreeMap<String, Words>,
+    timelines: &BTreeMap<String, String>,
+    figures: &mut BTreeMap<String, Figure>,
+) -> Result<(), Problem> {
+    for (name, words) in names {
+        let mut is_used = false;
+        for (id, text) in timelines {
+            if has_name(&parse(text).timeline.cast, name) {
+                let figure = figures.entry(id.clone()).or_default();
+                figure.names.entry(name.clone()).or_insert_with(|| words.clone());
+                is_used = true;
+            }
+        }
+        if !is_used {
+            return Err(missing(name));
+        }
+    }
+    Ok(())
 }
 
 /// Adds the handle and the switch that the author has left open.

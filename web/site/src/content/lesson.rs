@@ -195,6 +195,9 @@ struct File {
     timelines: BTreeMap<String, String>,
     #[serde(default)]
     figures: BTreeMap<String, Figure>,
+    /// The `names` of all its figures.
+    #[serde(default)]
+    names: BTreeMap<String, Words>,
     #[serde(default)]
     predict: Vec<PredictFile>,
     #[serde(default)]
@@ -252,9 +255,12 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         )
         .at(spot::of(&path, &format!("figures.{name}"))));
     }
+    let mut figures = file.figures;
+    figure::share_names(&file.names, &timelines, &mut figures)
+        .map_err(|why| why.at(spot::of(&path, "names")))?;
     let mut predictions = BTreeMap::new();
     for predict in file.predict {
-        let item = questions::predict(&folder, predict, &timelines)?;
+        let item = questions::predict(&folder, predict, &figures, &timelines)?;
         is_name(&path, &item.id)?;
         if let Some(item) = predictions.insert(item.id.clone(), item) {
             return Err(twice(&path, &item.id));
@@ -290,7 +296,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         prose[lang as usize] =
             read_prose(path, file.title.in_lang(lang), lang, root, &mut attachments)?;
     }
-    let File { title, description, search, minutes, figures, cards, source: sources, .. } = file;
+    let File { title, description, search, minutes, cards, source: sources, .. } = file;
     Ok(Lesson {
         id,
         file: path,

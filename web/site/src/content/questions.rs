@@ -1,6 +1,7 @@
 //! Questions as written in `lesson.toml`: predictions and quizzes. Each kind has exactly the fields
 //! that it needs.
 
+use crate::content::figure::Figure;
 use crate::{
     content::{facts::fill, folder::Folder, memo::Memo, spot},
     problem::Problem,
@@ -96,6 +97,7 @@ struct StepFile {
 pub fn predict(
     folder: &Folder<'_>,
     predict: PredictFile,
+    figures: &BTreeMap<String, Figure>,
     timelines: &BTreeMap<String, String>,
 ) -> Result<Item, Problem> {
     let PredictFile { id, timeline, question, facts, choices, explain } = predict;
@@ -120,6 +122,7 @@ pub fn predict(
         misconception: String::new(),
         stem: question,
         timeline: text.clone(),
+        names: figures.get(&timeline).map(Figure::names).unwrap_or_default(),
         lists_facts: facts.unwrap_or(true),
         task: Task::Choose(ChooseKind::Predict, choices.collect()),
         explain,
@@ -215,7 +218,8 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
             Task::Order(Order { goal: goal.clone(), steps })
         }
     };
-    let mut item = Item { id, misconception, stem, timeline, lists_facts, task, explain };
+    let mut item =
+        Item { id, misconception, stem, timeline, names: Vec::new(), lists_facts, task, explain };
     let timelines = BTreeMap::from([("it".to_owned(), item.timeline.clone())]);
     fill_in(&mut item, &timelines, folder.langs).map_err(|why| why.at(place()))?;
     Ok(item)

@@ -117,6 +117,7 @@ impl Idea {
         };
         let choices = self.answers.iter().map(choice).collect::<Result<_, String>>()?;
         Ok(Item {
+            names: Vec::new(),
             lists_facts: true,
             id: self.id.clone(),
             misconception: String::new(),

@@ -12,7 +12,7 @@ use crate::{
     render::{
         code, island,
         lang::pick,
-        legend, lists,
+        lists,
         markdown::{Markdown, in_phrases},
         page::link,
         recipe,
@@ -122,13 +122,7 @@ pub fn directive(
     let id = &lesson.id;
     Ok(match shown {
         Shown::Timeline { name, text } => {
-            let setup = legend::placed(
-                lesson.setup(name, text, lang)?,
-                ["timeline", name],
-                lesson,
-                book,
-                lang,
-            );
+            let setup = island::placed(lesson.setup(name, text, lang)?, lesson, book);
             island::figure(id, name, text, setup, lang)
         }
         Shown::Prediction(item) => island::prediction(id, item, lang),

@@ -11,7 +11,7 @@ use crate::{
     render::{
         highlight,
         lang::{html_lang, pick},
-        legend, onward,
+        onward,
     },
 };
 use fencelab::{
@@ -35,6 +35,12 @@ use tokio::{runtime, task::LocalSet};
 /// When the timeline lacks what its author chose.
 pub fn chosen(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Markup, Problem> {
     Ok(figure(&lesson.id, name, text, lesson.setup(name, text, lang)?, lang))
+}
+
+/// Fits a figure to its page. In the course, the controls that few learners need are folded away.
+pub fn placed(setup: Setup, page: &Lesson, book: &Book) -> Setup {
+    let is_in_course = !page.is_front() && book.lessons.iter().any(|lesson| lesson.id == page.id);
+    Setup { is_folded: is_in_course, ..setup }
 }
 
 /// A timeline as a figure.
@@ -61,7 +67,7 @@ pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) ->
 
 /// A figure's data, as the page's script reads it.
 fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) -> Value {
-    let Setup { handle, store, accepts, say, ask, names, fix, explained, is_folded } = setup;
+    let Setup { handle, store, accepts, say, ask, names, fix, is_folded } = setup;
     let said =
         |handle: Option<_>| handle.map(|HandleId { kind, line }| json!([kind.as_text(), line]));
     let policies = accepts.iter().flatten().map(|policy| policy.as_text());
@@ -71,7 +77,7 @@ fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) 
         "store": store.map(|store| store.0),
         "accepts": policies.collect::<Vec<_>>(),
         "say": say, "ask": ask, "names": names,
-        "explained": explained.0, "folded": is_folded,
+        "folded": is_folded,
         "fix": fix.as_ref().map(|fix| json!({
             "label": fix.label, "text": fix.text, "handle": said(fix.handle),
         })),
@@ -253,8 +259,7 @@ impl DataFile<'_> {
         let data = match self {
             Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, lang),
             Self::Prediction(item) => {
-                let place =
-                    |setup| legend::placed(setup, ["predict", &item.id], lesson, book, lang);
+                let place = |setup| placed(setup, lesson, book);
                 prediction_data(lesson, item, place, lang)?
             }
             Self::Level(filed) => level_data(&lesson.id, filed, book, lang),

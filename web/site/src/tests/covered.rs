@@ -1,4 +1,4 @@
-//! What a lesson keeps out of sight: covered sections, repeated legends, former predictions and the interview's answer.
+//! What a lesson keeps out of sight: covered sections, former predictions and the interview's answer.
 
 use super::{append, assert_links_work, built, put, starter, told};
 
@@ -31,28 +31,6 @@ fn a_covered_section_ends_at_the_next_heading_or_rule_and_keeps_its_anchors() {
     assert!(one.contains("One</h2>") && one.contains("first") && one.contains("Inner"), "{one}");
     assert!(two.contains("second") && !two.contains("credit"), "{two}");
     assert!(!page.contains("{.covered}"));
-}
-
-#[test]
-fn a_symbol_is_explained_where_the_course_first_shows_it() {
-    let folder = starter("legend", "en");
-    let second = folder.join("lessons/02-second");
-    put(
-        &second.join("lesson.toml"),
-        "title = \"t\"\ndescription = \"d\"\n[timelines]\na = \"a.tl\"\nb = \"a.tl\"\nc = \"a.tl\"\n",
-    );
-    put(&second.join("a.tl"), "lock L\nstore S = \"1\"\nA acquire\nA read S\n");
-    put(
-        &second.join("en.md"),
-        "## X {.covered}\n\n{{timeline a}}\n\n## Y\n\n{{timeline b}}\n\n{{timeline c}}\n",
-    );
-    let site = built(&folder);
-    let legends = |page: &str| -> Vec<String> {
-        let starts = site[page].split("<p class=\"fl-before\">").skip(1);
-        starts.filter_map(|text| Some(text.split_once('<')?.0.trim().to_owned())).collect()
-    };
-    assert_eq!(legends("en/02-second/index.html"), ["Eye: a read.", "Eye: a read.", ""]);
-    assert!(legends("en/embed/02-second/c/index.html")[0].starts_with("Blue line"));
 }
 
 #[test]

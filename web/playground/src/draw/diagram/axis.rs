@@ -1,80 +1,102 @@
-//! Draws the time axis: numbers, line labels, and the times at which the outcome changes.
+//! Draws the time axis: numbers, breaks, line labels, and the times at which the outcome changes.
 
-use super::Canvas;
+use super::{Canvas, Reveal, track};
 use crate::draw::{
-    layout::text_width,
-    shape::{Shape, group, line, path, rect, text},
+    layout::{TEXT, text_width},
+    room::{Area, Room},
+    shape::{Shape, group, line, path, text},
 };
-use fencelab::{time::Ms, timeline::ast::When, wording};
+use fencelab::{time::Ms, timeline::ast::When};
 
-/// The minimum distance between two numbers, in pixels.
+/// The minimum distance between two round numbers, in pixels.
 const SPACING: f64 = 48.0;
 
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
-    let ticks = layout.ticks(SPACING).into_iter().map(|tick| {
-        let (x, y) = (layout.x(tick), layout.axis);
-        group()
-            .key(tick.0.into())
-            .with(line(x, 8.0, x, y).class("fl-grid"))
-            .with(text(x, y + 17.0).class("fl-tick").says(tick.to_string()))
-    });
-    let (left, right) = (layout.x(Ms::ZERO), layout.right() - 8.0);
-    group()
-        .with_all(ticks)
-        .with(line(left, layout.axis, right, layout.axis).class("fl-axis"))
-        .with(group().class("fl-bands-part").with_all(bands(canvas)))
-        .with(group().class("fl-flips-part").with_all(flips(canvas)))
+    let axis = group()
+        .with(line(layout.left, layout.axis, layout.edge(), layout.axis).class("fl-axis"))
+        .with(group().with_all(time_so_far(canvas)))
+        .with(group().with_all(ticks(canvas)))
+        .with(group().with_all(breaks(canvas)));
+    if canvas.controls.is_none() {
+        return axis;
+    }
+    axis.with(group().class("fl-flips-part").with_all(flips(canvas)))
         .with(group().class("fl-snap-part").with(snap(canvas)))
+}
+
+/// While a run plays, the axis fills.
+fn time_so_far(canvas: &Canvas) -> Option<Shape> {
+    let (Reveal::SoFar(frame), layout) = (canvas.reveal, canvas.layout) else { return None };
+    Some(line(layout.left, layout.axis, layout.x(frame.now), layout.axis).class("fl-so-far-line"))
+}
+
+/// An even axis has round numbers. One that skips time has those of its moments, the last ones first.
+fn ticks(canvas: &Canvas) -> Vec<Shape> {
+    let layout = canvas.layout;
+    let times = if layout.moments.is_empty() {
+        layout.ticks(SPACING)
+    } else {
+        layout.moments.iter().rev().map(|moment| moment.at).collect()
+    };
+    let room = Room::default();
+    let mut ticks = Vec::new();
+    for at in times {
+        let (x, y) = (layout.x(at), layout.axis);
+        let number = at.to_string();
+        let area = Area::new(x, y, text_width(&number, TEXT) / 2.0 + 1.0, 1.0);
+        if room.blocker(&area).is_some() {
+            continue;
+        }
+        room.take(area);
+        let top = if canvas.controls.is_some() { 4.0 } else { y };
+        let tick = group().with(line(x, top, x, y + 4.0).class("fl-grid"));
+        ticks.push(tick.with(text(x, y + 16.0).class("fl-tick").says(number)));
+    }
+    ticks
+}
+
+/// Two slashes wherever the axis skips time.
+fn breaks<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
+    let layout = canvas.layout;
+    layout.moments.windows(2).filter(|pair| pair[1].follows_skip).map(|pair| {
+        let x = layout.left + f64::midpoint(pair[0].offset, pair[1].offset);
+        group()
+            .class("fl-break-mark")
+            .with(line(x - 2.5, layout.axis, x + 2.5, layout.axis))
+            .with(path(x, layout.axis, "m-5 5l4 -10m2 10l4 -10"))
+    })
 }
 
 /// The labels of lines (`t0`), each above the time at which its line begins, or slightly to the right.
 pub(super) fn labels(canvas: &Canvas) -> Shape {
     let (layout, parsed) = (canvas.layout, &canvas.picture.parsed);
+    if canvas.reveal != Reveal::All {
+        return group();
+    }
     let lines = parsed.timeline.lines.iter().zip(&canvas.run.starts);
     let labels = lines.filter(|(_, at)| layout.is_near(**at)).filter_map(|(line, at)| {
         let When::Next(span) = line.when else { return None };
         let label = Some(span.of(parsed.text())).filter(|label| !label.is_empty())?;
-        let (wide, y) = (text_width(label, 12.0), layout.axis - 11.0);
+        let (wide, y) = (text_width(label, TEXT), layout.axis - 9.0);
         let from = layout.x(*at) - wide / 2.0;
         let x = canvas.room.fit(from, (from + 2.5 * wide).min(layout.width), y, wide)?;
-        Some(text(x, y + 4.0).key(line.number.into()).class("fl-label").says(label.to_owned()))
+        Some(text(x, y + 4.0).class("fl-label").says(label.to_owned()))
     });
     group().with_all(labels.take(layout.view.most()))
 }
 
-/// Marks each value at which the outcome changes: a diamond on the axis and a thin line through the lanes.
+/// A thin line through the lanes at each value at which the outcome changes.
 fn flips<'a>(canvas: &'a Canvas) -> impl Iterator<Item = Shape> + 'a {
     let layout = canvas.layout;
     let in_view = |at: &Ms| *at <= layout.end && layout.is_near(*at);
     canvas.choice.flips.iter().map(|flip| flip.at).filter(in_view).map(move |at| {
-        let (x, y) = (layout.x(at), layout.axis);
+        let (x, y) = (layout.x(at), track::y(layout));
         group()
-            .key(at.0.into())
             .number("data-flip", at.0)
             .class("fl-flip")
-            .with(line(x, 8.0, x, y))
-            .with(path(x, y - 5.0, "l5 5l-5 5l-5 -5z"))
-    })
-}
-
-/// The outcome between two such values, in a word or two below the axis.
-fn bands<'a>(canvas: &'a Canvas) -> impl Iterator<Item = Shape> + 'a {
-    let (layout, lang) = (canvas.layout, canvas.lang);
-    let handle = canvas.choice.handle().and_then(|id| canvas.picture.handle(id));
-    let now = handle.map_or(Ms::ZERO, |handle| handle.at);
-    let end = layout.end.min(canvas.choice.known);
-    canvas.choice.bands(canvas.picture, end).into_iter().map(move |(from, until, outcome)| {
-        let (x, right) = (layout.x(from), layout.x(until));
-        let word = wording::outcome_in_short(outcome, lang);
-        let fits = text_width(word, 12.0) + 6.0 <= right - x;
-        group()
-            .key(from.0.into())
-            .word("data-band", outcome.as_text())
-            .class(if from <= now && now < until { "fl-band fl-on" } else { "fl-band" })
-            .with(Shape::new("title").says(canvas.picture.sentence_for(outcome, lang)))
-            .with(rect(x, layout.axis + 24.0, (right - x).max(1.0), 16.0))
-            .with(text(f64::midpoint(x, right), layout.axis + 36.0).shown_if(fits).says(word))
+            .with(line(x, 4.0, x, layout.axis))
+            .with(path(x, y - 6.0, "l-4 -7h8z"))
     })
 }
 

@@ -1,22 +1,32 @@
 //! Draws a run as a space-time diagram. It computes nothing about the run itself.
 
 mod axis;
-mod captions;
+mod bars;
 pub(crate) mod controls;
+mod deed;
 mod drawn;
 mod hand;
+mod harm;
 mod keys;
-pub(crate) mod lanes;
+mod label;
+mod lanes;
 mod legend;
-pub(crate) mod marks;
-pub(crate) mod messages;
+mod notes;
 mod path;
 mod playhead;
+mod requests;
+mod reveal;
 mod spot;
 mod stops;
+#[cfg(test)]
+mod tests;
+pub(crate) mod track;
+mod water;
+pub(crate) mod words;
 
 pub use controls::Controls;
 pub use legend::view as legend;
+pub use reveal::{Frame, Reveal};
 
 use super::{
     layout::Layout,
@@ -24,9 +34,17 @@ use super::{
     room::Room,
     shape::{Shape, group, px},
 };
-use crate::ui::words::words;
 use drawn::Drawn;
-use fencelab::{Run, ids::Cast, sim::EventId, wording::Lang};
+use fencelab::{
+    Run,
+    ids::{Cast, ClientId},
+    sim::EventId,
+    wording::Lang,
+};
+use water::Tank;
+
+/// Workers have this many different colours (`web/styles/diagram.css`).
+const COLOURS: u32 = 6;
 
 /// Everything needed to draw the diagram.
 pub struct Canvas<'a> {
@@ -37,104 +55,102 @@ pub struct Canvas<'a> {
     choice: &'a Choice,
     layout: &'a Layout,
     lang: Lang,
-    /// The prefix of element ids.
-    id: &'a str,
+    reveal: Reveal,
     /// The first event that differs from the pinned run; it gets a ring.
     pub differs: Option<EventId>,
-    /// The state of an editor. `None` in a static diagram.
+    /// The state of an editor. `None` in a figure, and in a static diagram.
     pub controls: Option<&'a Controls<'a>>,
     drawn: Drawn<'a>,
-    /// Writes that were accepted but should have been rejected, in order.
-    unwelcome: Vec<EventId>,
+    tanks: Vec<Tank>,
     /// The areas already in use; labels keep clear of them.
     pub room: Room,
 }
 
 impl<'a> Canvas<'a> {
-    /// A static diagram. `id` must be unique on the page.
+    /// A diagram without controls.
     #[must_use]
     pub fn new(
         picture: &'a Picture,
         choice: &'a Choice,
         layout: &'a Layout,
         lang: Lang,
-        id: &'a str,
+        reveal: Reveal,
     ) -> Self {
-        let run = &picture.run;
-        let (cast, drawn, unwelcome) =
-            (picture.cast(), Drawn::new(run, layout), messages::unwelcome(picture));
-        let (differs, controls, room) = (None, None, Room::default());
         Self {
             picture,
-            run,
-            cast,
+            run: &picture.run,
+            cast: picture.cast(),
             choice,
             layout,
             lang,
-            id,
-            differs,
-            controls,
-            drawn,
-            unwelcome,
-            room,
+            reveal,
+            differs: None,
+            controls: None,
+            drawn: Drawn::new(&picture.run, layout, reveal),
+            tanks: water::tanks(picture, layout, reveal),
+            room: Room::default(),
         }
     }
 }
 
 /// Draws the diagram.
-pub fn view(canvas: Canvas) -> Shape {
-    let Canvas { picture, layout, lang, id, controls, .. } = canvas;
-    let hatch = format!("{id}-hatch");
-    // Earlier parts get the space: fixed shapes first, then text in bars, token tags and labels.
-    let names = lanes::names(&canvas);
-    let stops = stops::view(&canvas);
-    let marks = marks::view(&canvas);
-    let arrows = messages::arrows(&canvas);
-    let lanes = lanes::view(&canvas, &hatch);
-    let tags = messages::tags(&canvas);
-    let labels = axis::labels(&canvas);
-    let is_old = !picture.parsed.is_readable() || controls.is_some_and(|it| it.is_old);
-    let stops = match controls {
-        Some(controls) => stops.hears(keys::on_stops(&canvas, controls)),
-        None => stops,
-    };
-    let svg = svg(layout.right(), layout.height, lang)
+pub fn view(canvas: &Canvas) -> Shape {
+    let Canvas { picture, layout, lang, controls, .. } = *canvas;
+    // Earlier parts get the space: what has a fixed place, and then the words that matter most.
+    let names = lanes::names(canvas);
+    let stops = stops::view(canvas);
+    let requests = requests::all(canvas);
+    let arrows = requests::arrows(canvas, &requests);
+    let dots = notes::dots(canvas);
+    let bars = bars::view(canvas);
+    let answers = requests::answers(canvas, &requests);
+    let harm = harm::view(canvas);
+    let notes = notes::words(canvas);
+    let water = water::view(canvas);
+    let labels = axis::labels(canvas);
+    let is_old = !picture.parsed.is_readable() || controls.is_some_and(|controls| controls.is_old);
+    let svg = Shape::new("svg")
+        .px("width", layout.right())
+        .px("height", layout.height)
+        .attribute("viewBox", format!("0 0 {} {}", px(layout.right()), px(layout.height)))
         .class(if is_old { "fl-svg fl-old" } else { "fl-svg" })
-        .with(Shape::new("defs").with(pattern(&hatch)))
-        .with(axis::view(&canvas).class("fl-axis-part"))
-        .with(messages::asks(&canvas).class("fl-asks-part"))
-        .with(lanes.class("fl-lanes-part"))
-        .with(group().class("fl-path-part").with(path::view(&canvas)))
-        .with(arrows.class("fl-writes-part"))
-        .with(tags.class("fl-tags-part"))
-        .with(names.with(labels).class("fl-names-part"))
-        .with(marks.class("fl-marks-part"))
-        .with(group().class("fl-spot-part").with(spot::view(&canvas)))
-        .with(stops.class("fl-stops-part"))
-        .with(group().class("fl-playhead-part").with(playhead::view(&canvas)));
-    match controls {
-        Some(controls) => svg.hears(spot::find(controls, layout)),
-        None => svg,
+        .with(lanes::grounds(canvas))
+        .with(water.class("fl-water-part"))
+        .with(axis::view(canvas).class("fl-axis-part"))
+        .with(bars.class("fl-bars-part"))
+        .with(group().class("fl-path-part").with(path::view(canvas)))
+        .with(arrows.class("fl-requests-part"))
+        .with(dots.class("fl-dots-part"))
+        .with(notes.with(labels).class("fl-notes-part"))
+        .with(answers.class("fl-answers-part"))
+        .with(harm.class("fl-harm-part"))
+        .with(group().class("fl-rings").with_all(path::rings(canvas)))
+        .with(track::view(canvas).class("fl-track-part"))
+        .with(names.class("fl-names-part"));
+    let Some(controls) = controls else {
+        if canvas.reveal.is_question() {
+            return svg.word("role", "img").attribute("aria-label", notes::in_words(canvas));
+        }
+        return svg.word("role", "group").word("aria-label", words::diagram(lang));
+    };
+    svg.word("role", "group")
+        .word("aria-label", words::diagram(lang))
+        .with(group().class("fl-spot-part").with(spot::view(canvas)))
+        .with(stops.hears(keys::on_stops(canvas, controls)).class("fl-stops-part"))
+        .with(group().class("fl-playhead-part").with(playhead::view(canvas)))
+        .hears(spot::find(controls, layout))
+}
+
+/// The number of a worker's colour, for the attribute `data-colour`.
+#[must_use]
+pub fn colour(client: ClientId) -> u32 {
+    client.0 % COLOURS
+}
+
+/// A group in the colour of a worker, or in grey.
+pub(crate) fn coloured(client: Option<ClientId>) -> Shape {
+    match client {
+        Some(client) => group().number("data-colour", colour(client)),
+        None => group().word("data-colour", "none"),
     }
-}
-
-/// An empty drawing of this size.
-pub(crate) fn svg(width: f64, height: f64, lang: Lang) -> Shape {
-    Shape::new("svg")
-        .px("width", width)
-        .px("height", height)
-        .attribute("viewBox", ["0 0 ", &px(width), " ", &px(height)].concat())
-        .word("role", "group")
-        .word("aria-label", words(lang).diagram)
-}
-
-/// The hatching of pauses.
-pub(crate) fn pattern(id: &str) -> Shape {
-    let tile = |tag, width| Shape::new(tag).px("width", width).px("height", 6.0);
-    tile("pattern", 6.0)
-        .attribute("id", id.to_owned())
-        .word("patternUnits", "userSpaceOnUse")
-        .word("patternTransform", "rotate(45)")
-        .with(tile("rect", 6.0).class("fl-hatch-ground"))
-        .with(tile("rect", 2.0).class("fl-hatch-line"))
 }

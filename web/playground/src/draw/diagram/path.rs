@@ -1,8 +1,8 @@
-//! Draws the path to a violation: a line from each cause to its effect.
+//! Draws what an editor highlights: rings around events, and a line from each cause to its effect.
 
-use super::{Canvas, messages::line};
-use crate::draw::shape::{Shape, group};
-use fencelab::{order, verdict::path};
+use super::{Canvas, requests::segment};
+use crate::draw::shape::{Shape, circle, group};
+use fencelab::verdict::path;
 
 /// The steps that led to the blamed events, once the reader has highlighted them.
 pub(super) fn view(canvas: &Canvas) -> Shape {
@@ -16,8 +16,21 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
             return None;
         }
         let (y1, y2) = (layout.event_y(cause), layout.event_y(effect));
-        let key = order::pair(step.cause.0, step.effect.0);
-        Some(group().key(key).with(line(layout, [x1, y1, x2, y2])))
+        Some(group().with(segment(layout, (x1, y1), (x2, y2))))
     });
     group().class("fl-path").with_all(steps.take(layout.view.most()))
+}
+
+/// Rings around the events that the highlighted verdict blames, and around the first event that differs from the
+/// pinned run.
+pub(super) fn rings<'a>(canvas: &'a Canvas) -> impl Iterator<Item = Shape> + 'a {
+    let lit = canvas.controls.and_then(|controls| controls.lit);
+    let blamed = if lit.is_some() { canvas.picture.blamed(lit) } else { Vec::new() };
+    let blamed = blamed.into_iter().map(|id| (id, "fl-ring", 14.0));
+    let differs = canvas.differs.map(|id| (id, "fl-differs", 17.0));
+    let rings = blamed.chain(differs).filter_map(|(id, class, radius)| {
+        let event = canvas.run.event(id).filter(|event| canvas.layout.is_near(event.at))?;
+        Some(circle(canvas.layout.x(event.at), canvas.layout.event_y(event), radius).class(class))
+    });
+    rings.take(canvas.layout.view.most())
 }

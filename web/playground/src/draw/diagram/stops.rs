@@ -33,9 +33,8 @@ struct Placed<'a> {
 /// Handles are drawn on top, in text order. That order must not change when a handle is dragged past others:
 /// moving an element in the document makes it lose pointer and focus.
 pub(super) fn view(canvas: &Canvas) -> Shape {
-    // Static diagrams reserve the same space, so that nothing moves when the island mounts.
+    let Some(controls) = canvas.controls else { return group() };
     let placed = placed(canvas);
-    let Some(controls) = canvas.controls else { return group().with(group()) };
     let (mut grips, events): (Vec<_>, Vec<_>) =
         placed.into_iter().partition(|placed| placed.handle.is_some());
     order::by_key(&mut grips, |placed| {
@@ -160,7 +159,7 @@ fn view_one(canvas: &Canvas, controls: &Controls, placed: &Placed) -> Shape {
         .word("role", "button")
         .word("tabindex", if chosen { "0" } else { "-1" })
         .attribute("aria-label", name(canvas, stop, handle))
-        .attribute("aria-describedby", [canvas.id, "-how"].concat())
+        .attribute("aria-describedby", format!("{}-how", controls.context.id))
         .word("data-stop", "")
         .attribute("class", class.concat())
         .key(key(id))

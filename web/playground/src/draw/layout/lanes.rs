@@ -3,13 +3,9 @@
 use fencelab::{
     Run,
     ids::{ClientId, LockId, RowId, StoreId},
-    order,
     sim::{EventKind, Place},
-    timeline::ast::{Action, Statement, Timeline},
+    timeline::ast::Timeline,
 };
-
-/// The height of a job's bar.
-pub const JOB: f64 = 17.0;
 
 /// A lane: a horizontal band of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,25 +19,6 @@ pub enum Lane {
 }
 
 impl Lane {
-    /// The height of the lane, unless its jobs need more.
-    #[must_use]
-    pub fn height(self) -> f64 {
-        match self {
-            Self::Lock(_) => 62.0,
-            Self::Client(_) => 88.0,
-            Self::Row(..) => 74.0,
-        }
-    }
-
-    /// The room that the lane needs below its line, where bars are this high. It goes by the text, so that lanes
-    /// stay where they are when a drag makes a client skip its job.
-    pub(super) fn depth(self, timeline: &Timeline, bar: f64) -> f64 {
-        let has_job = timeline.lines.iter().any(|line| {
-            matches!(line.statement, Statement::Do(client, Action::Work(_)) if self == Self::Client(client))
-        });
-        bar / 2.0 + if has_job { JOB + 8.0 } else { 0.0 }
-    }
-
     /// The lock, client or store of the lane.
     #[must_use]
     pub fn place(self) -> Place {
@@ -49,16 +26,6 @@ impl Lane {
             Self::Lock(lock) => Place::Lock(lock),
             Self::Client(client) => Place::Client(client),
             Self::Row(store, _) => Place::Store(store),
-        }
-    }
-
-    /// The distance from the top of the lane to its line.
-    #[must_use]
-    pub fn line(self) -> f64 {
-        match self {
-            Self::Lock(_) => 40.0,
-            Self::Client(_) => 62.0,
-            Self::Row(..) => 50.0,
         }
     }
 }
@@ -97,12 +64,13 @@ pub fn lanes_of(timeline: &Timeline, run: &Run) -> (Vec<Lane>, bool) {
             _ => None,
         })
         .collect();
-    order::unique(&mut rows, |(store, row)| order::pair(store.0, row.0));
+    rows.sort_unstable();
+    rows.dedup();
     let has_rows = |store: &StoreId| rows.binary_search_by_key(store, |(it, _)| *it).is_ok();
     let stores = (0..).map(StoreId).take(timeline.stores.len());
     let without: Vec<StoreId> = stores.filter(|store| !has_rows(store)).collect();
     rows.extend(without.into_iter().map(|store| (store, RowId(0))));
-    order::by_key(&mut rows, |(store, row)| order::pair(store.0, row.0));
+    rows.sort_unstable();
 
     let lacks_lanes = locks.max(clients).max(rows.len()) > LANES_MAX;
     let mut lanes: Vec<Lane> =

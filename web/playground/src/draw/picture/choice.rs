@@ -35,13 +35,14 @@ impl Choice {
         choice
     }
 
-    /// The outcome that the selected number has from one time of the axis to another, up to `end`. Empty if it never
-    /// changes.
+    /// The outcome that the selected number has from one time of the axis to another, up to `end`. Empty if that
+    /// isn't known.
     #[must_use]
     pub fn bands(&self, picture: &Picture, end: Ms) -> Vec<(Ms, Ms, Outcome)> {
         let handle = self.handle().and_then(|id| picture.handle(id));
         let from = handle.map_or(Ms::ZERO, |handle| handle.anchor.plus(handle.min));
-        let first = self.flips.first().map(|flip| (from, flip.before));
+        let end = end.min(self.known);
+        let first = [(from, self.flips.first().map_or(picture.run.outcome, |flip| flip.before))];
         let starts = first.into_iter().chain(self.flips.iter().map(|flip| (flip.at, flip.after)));
         let ends = self.flips.iter().map(|flip| flip.at).chain([end]);
         let bands =

@@ -15,11 +15,12 @@ use fencelab::{
     run,
     sim::EventId,
     time::Ms,
-    timeline::{Parsed, ast::Timeline},
+    timeline::{Parsed, ast::Timeline, parse},
     token::Token,
     verdict::{Outcome, Property},
     wording::{self, Lang},
 };
+use fencelab_lesson::{has_tokens, rename};
 use std::rc::Rc;
 use stops::stops;
 
@@ -57,6 +58,17 @@ impl Picture {
     pub fn of(parsed: Rc<Parsed>) -> Self {
         let run = run::without_expectations(&parsed.timeline);
         Self::new(parsed, run, None)
+    }
+
+    /// Runs a timeline for readers. Its locks, clients, stores, rows, values and tasks may have other names, and it has
+    /// no tokens unless they matter.
+    #[must_use]
+    pub fn with_names(text: &str, names: &[(String, String)]) -> Self {
+        let mut parsed = parse(text);
+        rename(&mut parsed.timeline.cast, names);
+        let mut picture = Self::of(Rc::new(parsed));
+        picture.draws_tokens = has_tokens(picture.timeline());
+        picture
     }
 
     /// Runs a timeline, or a program's workers one after the other. Figures don't call this, so that their module

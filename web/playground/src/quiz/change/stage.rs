@@ -1,11 +1,12 @@
-//! The picture of an exercise: a figure with one labelled grip, and no ground that would give the answer away.
+//! The picture of an exercise: a figure whose track has no outcomes, since they would give the answer away.
 
 use super::state::{Act, Exercise};
 use crate::{
     draw::{
-        layout::Layout,
-        picture::{HandleId, Picture},
-        shape::{group, use_easel},
+        diagram::Reveal,
+        layout::{Axis, Layout},
+        picture::{Choice, HandleId, Picture, StopId},
+        shape::use_easel,
         viewport::{WIDTH, use_view},
     },
     figure::{
@@ -29,19 +30,24 @@ pub fn use_stage(props: &QuestionProps, picture: &Picture, grip: Option<Grip<'_>
     use_still_page(&place);
     // Only a typed text needs a longer axis.
     let end = props.item.controls.end.max(axis_end(&picture.run));
-    let name = |lane| picture::name(picture.cast(), false, lane, lang);
-    let scene = Scene {
-        picture,
-        is_renamed: false,
-        layout: &Layout::of_exercise(picture.timeline(), &picture.run, end, width, name),
-        lang,
-        id: &["fl-", &props.data.lesson, "-", &props.item.id].concat(),
-        grip: grip.filter(|_| !still),
-        frame: None,
+    let drawing = match grip {
+        Some(grip) => {
+            let stop = Some(StopId::Handle(HandleId::of(grip.handle)));
+            let axis = Axis::WithTrack(end);
+            picture::view(&Scene {
+                picture,
+                choice: &Choice { stop, ..Choice::default() },
+                layout: &Layout::of_figure(picture.timeline(), &picture.run, width, &axis, None),
+                lang,
+                grip: Some(grip).filter(|_| !still),
+                reveal: Reveal::All,
+            })
+        }
+        None => picture::without_grip(picture, Reveal::All, width, lang),
     };
     html! {
         <div class={if still { "fl-fig fl-still" } else { "fl-fig" }}>
-            { easel.show(html! { <div class="fl-figure" ref={place} /> }, picture::view(&scene, group())) }
+            { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
         </div>
     }
 }
@@ -57,7 +63,6 @@ pub fn grip<'a>(exercise: &'a Exercise, act: &Callback<Act>, lang: Lang) -> Opti
         bar,
         limits: (drag.least(), drag.most),
         step: drag.step.0,
-        label: words::label(handle, picture.timeline(), lang),
         spoken: [
             words::to_drag(handle, picture.timeline(), lang),
             [&value, colon(lang), &picture.sentence(lang)].concat(),

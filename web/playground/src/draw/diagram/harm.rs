@@ -1,0 +1,71 @@
+//! Says what goes wrong, where it does.
+
+use super::{Canvas, label, words};
+use crate::draw::{
+    layout::{Lane, lane_of},
+    shape::{Shape, group},
+};
+use fencelab::{
+    sim::{Event, EventId},
+    verdict::{Impact, Property, Violation},
+};
+
+/// The violations that are told, the worst first.
+fn told<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (Property, &'a Violation)> + use<'a> {
+    let reveal = canvas.reveal;
+    let verdicts = canvas.run.verdicts.iter().filter(move |_| !reveal.is_question());
+    let all = verdicts.flat_map(|verdict| {
+        verdict.violations.iter().map(|violation| (verdict.property, violation))
+    });
+    all.filter(move |(_, violation)| violation.events.iter().all(|event| reveal.tells(*event)))
+}
+
+/// The writes in view that were acknowledged, and then lost.
+pub(super) fn lost_writes(canvas: &Canvas) -> Vec<EventId> {
+    let lost = told(canvas).filter(|(property, _)| *property == Property::AcknowledgedWriteLost);
+    let lost = lost.filter_map(|(_, violation)| violation.events.split_last());
+    let is_in_view =
+        |id: &EventId| canvas.run.event(*id).is_some_and(|event| canvas.layout.is_near(event.at));
+    lost.flat_map(|(_, earlier)| earlier).copied().filter(is_in_view).collect()
+}
+
+/// One caption for each event that does harm.
+pub(super) fn view(canvas: &Canvas) -> Shape {
+    let mut shape = group();
+    let mut done: Vec<EventId> = Vec::new();
+    let (picture, lang) = (canvas.picture, canvas.lang);
+    let missed = picture.headline.events.last().filter(|event| {
+        picture.has_goals()
+            && picture.headline.impact() == Impact::Harm
+            && canvas.reveal.tells(**event)
+    });
+    for (property, violation) in told(canvas) {
+        let Some(event) = violation.events.last().and_then(|id| canvas.run.event(*id)) else {
+            continue;
+        };
+        if !canvas.layout.is_near(event.at) || done.contains(&event.id) {
+            continue;
+        }
+        let first = violation.events.first().and_then(|id| canvas.run.event(*id));
+        let victim = first.and_then(|first| first.kind.client());
+        let victim = victim.map(|client| canvas.cast.client(client).to_string());
+        let Some((texts, impact)) = words::harm(property, victim, lang) else { continue };
+        done.push(event.id);
+        shape = shape.with_all(caption(canvas, event, &texts, impact));
+    }
+    let missed = missed.filter(|id| !done.contains(id) && !canvas.reveal.is_question());
+    let missed = missed.and_then(|id| canvas.run.event(*id));
+    shape.with_all(
+        missed.and_then(|event| caption(canvas, event, &words::goal_missed(lang), Impact::Harm)),
+    )
+}
+
+fn caption(canvas: &Canvas, event: &Event, texts: &[String], impact: Impact) -> Option<Shape> {
+    let strip = canvas.layout.strip(lane_of(&event.kind))?;
+    let heights = match strip.lane {
+        Lane::Client(_) => [strip.y + 19.0, strip.y - 19.0],
+        Lane::Lock(_) | Lane::Row(..) => [strip.bottom - 7.0; 2],
+    };
+    let text = label::near(canvas, texts, canvas.layout.x(event.at), &heights)?;
+    Some(text.class("fl-harm").word("data-impact", impact.as_text()))
+}

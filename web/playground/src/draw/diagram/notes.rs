@@ -1,0 +1,161 @@
+//! Says what happens where it happens: a dot and a word for each step of a worker, a stroke and a word for each fault.
+
+use super::{
+    Canvas, coloured,
+    deed::{self, Deed, Reply},
+    label,
+    requests::segment,
+    words,
+};
+use crate::draw::{
+    layout::{Lane, lane_of, names, strips::BAR},
+    room::Area,
+    shape::{Shape, circle, group, line},
+};
+use fencelab::{
+    sim::{Event, EventKind, Place},
+    time::Ms,
+    wording,
+};
+
+/// The lane in which a deed is told: its worker's, unless a lock or a store does it by itself.
+fn lane(event: &Event, deed: Deed) -> Lane {
+    match event.kind.client() {
+        Some(client) if deed != Deed::Expiry => Lane::Client(client),
+        _ => lane_of(&event.kind),
+    }
+}
+
+/// When a slow request to the lock service was sent; for other events, their own time.
+fn begins(canvas: &Canvas, event: &Event) -> Ms {
+    let mut causes = event.causes.iter().filter_map(|id| canvas.run.event(*id));
+    let is_its_ask = |cause: &&Event| {
+        cause.line == event.line && matches!(cause.kind, EventKind::AskSent { .. })
+    };
+    causes.find(is_its_ask).unwrap_or(event).at
+}
+
+/// The dots and strokes.
+pub(super) fn dots(canvas: &Canvas) -> Shape {
+    let slow = canvas.drawn.events.iter().filter_map(|event| slow_message(canvas, event));
+    let dots = canvas.drawn.events.iter().filter_map(|event| dot(canvas, event));
+    group().with(group().with_all(slow)).with(group().with_all(dots))
+}
+
+fn dot(canvas: &Canvas, event: &Event) -> Option<Shape> {
+    let (deed, _) = deed::of(canvas, event)?;
+    let strip = canvas.layout.strip(lane(event, deed))?;
+    let x = canvas.layout.x(begins(canvas, event));
+    if x > canvas.layout.edge() {
+        return None;
+    }
+    let (shape, mark) = match (strip.lane, deed) {
+        (_, Deed::Expiry | Deed::NoReply) => return None,
+        (Lane::Client(client), _) => {
+            canvas.room.take(Area::around(x, strip.y, 4.0));
+            (coloured(Some(client)).class("fl-dot"), circle(x, strip.y, 4.5))
+        }
+        (lane, _) => {
+            let top = if matches!(lane, Lane::Row(..)) { strip.tank().0 } else { strip.top + 1.0 };
+            let bottom = strip.y + BAR / 2.0 + 3.0;
+            canvas.room.take(Area::new(
+                x,
+                f64::midpoint(top, bottom),
+                2.0,
+                (bottom - top) / 2.0 - 2.0,
+            ));
+            (group().class("fl-fault"), line(x, top, x, bottom))
+        }
+    };
+    let title =
+        canvas.reveal.tells(event.id).then(|| wording::event(event, canvas.cast, canvas.lang));
+    Some(shape.with_all(title.map(|title| Shape::new("title").says(title))).with(mark))
+}
+
+/// A request to the lock service or its answer, if it takes a while.
+fn slow_message(canvas: &Canvas, event: &Event) -> Option<Shape> {
+    let layout = canvas.layout;
+    let client = event.kind.client()?;
+    let at_client = layout.y(Lane::Client(client));
+    let (from, to) = match event.kind {
+        EventKind::AskSent { lock, arrives_at, .. } => {
+            let at_lock = layout.y(Lane::Lock(lock)) + BAR / 2.0;
+            ((layout.x(event.at), at_client), (layout.x(arrives_at), at_lock))
+        }
+        EventKind::GrantHeard { lock, .. } if canvas.reveal.tells(event.id) => {
+            let mut causes = event.causes.iter().filter_map(|id| canvas.run.event(*id));
+            let granted = causes.rfind(|cause| cause.kind.place() == Place::Lock(lock))?;
+            let at_lock = layout.y(Lane::Lock(lock)) + BAR / 2.0;
+            ((layout.x(granted.at), at_lock), (layout.x(event.at), at_client))
+        }
+        _ => return None,
+    };
+    Some(coloured(Some(client)).class("fl-ask").with(segment(layout, from, to)))
+}
+
+/// The words. Those for writes get the space first, and those that a bar says anyway last.
+pub(super) fn words(canvas: &Canvas) -> Shape {
+    let mut notes: Vec<(&Event, Deed, Reply)> = Vec::new();
+    for &event in &canvas.drawn.events {
+        let Some((deed, reply)) = deed::of(canvas, event) else { continue };
+        let before =
+            notes.iter().rfind(|(earlier, deed, _)| lane(earlier, *deed) == lane(event, *deed));
+        let is_repeated = before.is_some_and(|before| (before.1, before.2) == (deed, reply));
+        // One word is enough for a row of renewals.
+        if !(is_repeated && deed == Deed::Renew) {
+            notes.push((event, deed, reply));
+        }
+    }
+    notes.sort_by_key(|(_, deed, _)| match deed {
+        Deed::Write(_) | Deed::Add(_) | Deed::Retry | Deed::Copy => 0,
+        Deed::Expiry => 2,
+        _ => 1,
+    });
+    group().with_all(
+        notes.into_iter().filter_map(|(event, deed, reply)| note(canvas, event, deed, reply)),
+    )
+}
+
+fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shape> {
+    let strip = canvas.layout.strip(lane(event, deed))?;
+    let x = canvas.layout.x(begins(canvas, event));
+    let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
+    let (above, below) = (strip.y - 19.0, strip.y + 19.0);
+    let (client, heights) = match strip.lane {
+        Lane::Client(client) if deed == Deed::NoReply => (Some(client), vec![below, above]),
+        Lane::Client(client) if strip.y - strip.top > 40.0 => {
+            (Some(client), vec![above, above - 15.0, below])
+        }
+        Lane::Client(client) => (Some(client), vec![above, below]),
+        Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
+        Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
+    };
+    let class = match deed {
+        Deed::Expiry => "fl-note fl-quiet",
+        _ if client.is_none() => "fl-note fl-befalls",
+        _ if matches!(reply, Reply::Value(_)) => "fl-note fl-seen",
+        _ => "fl-note",
+    };
+    let text = label::near(canvas, &texts, x, &heights)?;
+    Some(coloured(client).with(text.class(class)))
+}
+
+/// The story of a question, for those who don't see its picture.
+pub(super) fn in_words(canvas: &Canvas) -> String {
+    let mut sentences = Vec::new();
+    for &event in &canvas.drawn.events {
+        let is_pause = matches!(event.kind, EventKind::Paused { .. } | EventKind::Crashed { .. });
+        let sentence = if canvas.reveal.tells(event.id) || is_pause {
+            wording::event(event, canvas.cast, canvas.lang)
+        } else if let Some((deed, reply)) = deed::of(canvas, event) {
+            let who = names::name(canvas.cast, lane(event, deed), canvas.lang).replace('\n', " ");
+            let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
+            format!("{who}: {}", texts.first().map_or("", String::as_str))
+        } else {
+            continue;
+        };
+        sentences.push(format!("{} {sentence}", event.at));
+    }
+    sentences.push(words::results_are_open(canvas.lang));
+    sentences.join(" ")
+}

@@ -1,0 +1,64 @@
+//! The track below the lanes. They show what happened; it shows what would, for each position of the handle.
+
+use super::{Canvas, Reveal, lanes, words};
+use crate::draw::{
+    layout::{Layout, TEXT, text_width},
+    room::Area,
+    shape::{Shape, circle, group, rect, text},
+};
+use fencelab::{edit::drag::Handle, time::Ms, verdict::Outcome, wording};
+
+/// How thick it is.
+const THICK: f64 = 7.0;
+
+/// The y of its middle.
+pub fn y(layout: &Layout) -> f64 {
+    layout.axis + 38.0
+}
+
+pub(super) fn view(canvas: &Canvas) -> Shape {
+    let layout = canvas.layout;
+    let handle = canvas.choice.handle().and_then(|id| canvas.picture.handle(id));
+    let Some(handle) = handle.filter(|_| layout.has_track && canvas.reveal == Reveal::All) else {
+        return group();
+    };
+    let mut bands = canvas.choice.bands(canvas.picture, layout.end);
+    // A word may be wider than its band if there's room. The current one comes first.
+    bands.sort_by_key(|(from, until, _)| !(*from..*until).contains(&handle.at));
+    let name = words::what_moves(handle, canvas.picture.timeline(), canvas.lang);
+    let first = handle.anchor.plus(handle.min);
+    group()
+        .with(piece(layout, first, layout.end).class("fl-track"))
+        .with(group().with_all(bands.into_iter().map(|band| self::band(canvas, handle, band))))
+        .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-now"))
+        .with(lanes::in_column(canvas, &name, y(layout)))
+}
+
+fn piece(layout: &Layout, from: Ms, until: Ms) -> Shape {
+    let (left, right) = layout.trimmed(layout.x(from), layout.x(until));
+    rect(left, y(layout) - THICK / 2.0, (right - left - 1.0).max(2.0), THICK).px("rx", THICK / 2.0)
+}
+
+fn band(canvas: &Canvas, handle: &Handle, (from, until, outcome): (Ms, Ms, Outcome)) -> Shape {
+    let layout = canvas.layout;
+    let word = wording::outcome_in_short(outcome, canvas.lang);
+    let half = text_width(word, TEXT) / 2.0;
+    let (left, right) = (layout.x(from), layout.x(until));
+    let (middle, below) = (f64::midpoint(left, right), y(layout) + 25.0);
+    let places = [middle, left + half, right - half].map(|x| {
+        let x = x.min(layout.edge() - half).max(layout.names + half);
+        Area::new(x, below, half + 3.0, 6.0)
+    });
+    let place = places.into_iter().find(|area| canvas.room.blocker(area).is_none());
+    let label = place.map(|area| {
+        canvas.room.take(area);
+        text(area.x, below + 4.0).says(word)
+    });
+    group()
+        .word("data-band", outcome.as_text())
+        .word("data-impact", outcome.impact().as_text())
+        .class(if (from..until).contains(&handle.at) { "fl-band fl-on" } else { "fl-band" })
+        .with(Shape::new("title").says(canvas.picture.sentence_for(outcome, canvas.lang)))
+        .with(piece(layout, from, until))
+        .with_all(label)
+}

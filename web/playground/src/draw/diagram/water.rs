@@ -1,0 +1,188 @@
+//! Draws a watermark as a level of water. Heights go by rank: 41, 42 and 1,042 are evenly spaced.
+
+use super::{Canvas, Reveal, label, words};
+use crate::draw::{
+    layout::{
+        Lane, Layout, Strip, TEXT, lane_of,
+        strips::{self, ABOVE_WATER, BELOW_WATER, LEVEL},
+        text_width,
+    },
+    picture::Picture,
+    room::Area,
+    shape::{Shape, group, line, rect},
+};
+use fencelab::{
+    ids::StoreId,
+    sim::{Change, EventId},
+    store::{Policy, Start},
+    time::Ms,
+    token::Token,
+};
+
+/// The water of a row, or of all rows of a store.
+pub(super) struct Tank {
+    store: StoreId,
+    is_shared: bool,
+    pub strip: Strip,
+    /// Each change of the watermark.
+    levels: Vec<Level>,
+    /// The tokens in view, in ascending order.
+    ranks: Vec<Token>,
+}
+
+struct Level {
+    from: Ms,
+    /// `None` is no water at all.
+    token: Option<Token>,
+    /// The event that set it, unless the store starts with it.
+    since: Option<EventId>,
+}
+
+impl Tank {
+    pub(super) fn is_for(&self, lane: Lane) -> bool {
+        lane == self.strip.lane
+            || self.is_shared && matches!(lane, Lane::Row(store, _) if store == self.store)
+    }
+
+    /// The height of a token.
+    pub(super) fn y(&self, token: Token) -> f64 {
+        let (top, bottom) = self.strip.tank();
+        let (highest, lowest) = (top + ABOVE_WATER, bottom - BELOW_WATER);
+        let steps = count(self.ranks.len().saturating_sub(1)).max(1.0);
+        let rank = count(self.ranks.partition_point(|lower| *lower < token));
+        lowest - rank.min(steps) * ((lowest - highest) / steps).min(LEVEL)
+    }
+
+    fn set(&mut self, level: Level) {
+        if self.levels.last().map_or(None, |last| last.token) != level.token {
+            self.levels.push(level);
+        }
+    }
+}
+
+fn count(number: usize) -> f64 {
+    f64::from(u32::try_from(number).unwrap_or(u32::MAX))
+}
+
+/// The tanks that have water. While a run plays, they know what will come, so that no height changes.
+pub(super) fn tanks(picture: &Picture, layout: &Layout, reveal: Reveal) -> Vec<Tank> {
+    let mut tanks = empty_tanks(picture, layout);
+    if tanks.is_empty() {
+        return tanks;
+    }
+    let run = &picture.run;
+    let events = if reveal.is_question() { reveal.split(run).0 } else { &run.events };
+    for event in events {
+        for change in &event.changes {
+            let Change::Row { store, row, state, .. } = *change else { continue };
+            if let Some(tank) = tanks.iter_mut().find(|tank| tank.is_for(Lane::Row(store, row))) {
+                tank.set(Level { from: event.at, token: state.watermark, since: Some(event.id) });
+            }
+        }
+        if layout.is_near(event.at)
+            && let Some(tank) = tanks.iter_mut().find(|tank| tank.is_for(lane_of(&event.kind)))
+        {
+            tank.ranks.extend(event.kind.token());
+        }
+    }
+    for tank in &mut tanks {
+        keep_those_in_view(&mut tank.levels, layout);
+        tank.ranks.extend(tank.levels.iter().filter_map(|level| level.token));
+        tank.ranks.sort_unstable();
+        tank.ranks.dedup();
+    }
+    tanks
+}
+
+fn empty_tanks(picture: &Picture, layout: &Layout) -> Vec<Tank> {
+    let timeline = picture.timeline();
+    let mut tanks: Vec<Tank> = Vec::new();
+    for &strip in &layout.strips {
+        let Lane::Row(store, _) = strip.lane else { continue };
+        if !strips::has_water(timeline, store) || tanks.iter().any(|tank| tank.is_for(strip.lane)) {
+            continue;
+        }
+        let is_shared = strips::shares_water(timeline, store);
+        let mut tank = Tank { store, is_shared, strip, levels: Vec::new(), ranks: Vec::new() };
+        if let Start::Seen(token) = timeline.stores[store.index()].start {
+            tank.set(Level { from: Ms::ZERO, token: Some(token), since: None });
+        }
+        tanks.push(tank);
+    }
+    tanks
+}
+
+fn keep_those_in_view(levels: &mut Vec<Level>, layout: &Layout) {
+    let first_later = levels.partition_point(|level| !layout.is_seen(0.0, layout.x(level.from)));
+    levels.drain(..first_later.saturating_sub(1));
+    levels.retain(|level| layout.is_seen(layout.x(level.from), f64::MAX));
+    levels.truncate(layout.view.most());
+}
+
+/// All water, and each store's rule.
+pub(super) fn view(canvas: &Canvas) -> Shape {
+    let water = group().with_all(canvas.tanks.iter().map(|tank| water(canvas, tank)));
+    let rules = canvas.layout.strips.iter().filter_map(|strip| rule(canvas, strip));
+    water.with(group().with_all(rules))
+}
+
+fn water(canvas: &Canvas, tank: &Tank) -> Shape {
+    let layout = canvas.layout;
+    let (_, bottom) = tank.strip.tank();
+    let told =
+        tank.levels.iter().filter(|level| level.since.is_none_or(|id| canvas.reveal.tells(id)));
+    let mut right = layout.x(canvas.reveal.known_until(canvas.run)).min(layout.edge());
+    let mut shapes = Vec::new();
+    let mut numbers = Vec::new();
+    // From the right: the latest level gets the word.
+    for level in told.rev() {
+        let (left, until) = layout.trimmed(layout.x(level.from), right);
+        right = layout.x(level.from);
+        let Some(token) = level.token else {
+            let texts = words::no_watermark(canvas.lang);
+            shapes.extend(label::within(canvas, &texts, (left + 6.0, until), bottom - 12.0));
+            continue;
+        };
+        let y = tank.y(token);
+        shapes.push(rect(left, y, (until - left).max(0.0), bottom - y));
+        shapes.push(line(left, y, until.max(left), y));
+        let texts = words::watermark(token, canvas.lang);
+        let texts = if numbers.is_empty() { &texts[..] } else { &texts[1..] };
+        numbers.extend(number(canvas, texts, (left, until), y));
+        // No words may lie across the surface.
+        let half = (until - left) / 2.0;
+        canvas.room.take(Area::new(left + half, y, half, 1.0));
+    }
+    group().class("fl-water").with_all(shapes).with_all(numbers)
+}
+
+/// At the right end of a level, or wherever else there's room: on the water, or in it.
+fn number(canvas: &Canvas, texts: &[String], (left, right): (f64, f64), y: f64) -> Option<Shape> {
+    let right = right.min(canvas.layout.last_seen());
+    for words in texts {
+        let at_end = (right - text_width(words, TEXT) - 5.0).max(left + 2.0);
+        for (from, y) in
+            [(at_end, y - 9.0), (left + 2.0, y - 9.0), (at_end, y + 10.0), (left + 2.0, y + 10.0)]
+        {
+            let texts = std::slice::from_ref(words);
+            if let Some(text) = label::within(canvas, texts, (from, right - 2.0), y) {
+                return Some(text);
+            }
+        }
+    }
+    None
+}
+
+/// What a store checks, in a corner of its first tank. A question says that in its own words.
+fn rule(canvas: &Canvas, strip: &Strip) -> Option<Shape> {
+    let Lane::Row(store, _) = strip.lane else { return None };
+    let policy = strips::policy(canvas.picture.timeline(), store);
+    let is_first = canvas.layout.first_strip(strip.lane.place()) == Some(strip);
+    let is_worth_saying = policy != Policy::Any || canvas.picture.draws_tokens;
+    if !is_first || !is_worth_saying || canvas.reveal.is_question() {
+        return None;
+    }
+    let texts = words::rule(policy, canvas.lang);
+    let place = (canvas.layout.names + 8.0, canvas.layout.edge() - 4.0);
+    Some(label::within(canvas, &texts, place, strip.tank().0 + 11.0)?.class("fl-rule"))
+}

@@ -1,0 +1,387 @@
+//! All words in a diagram. Where there's a list, the first that fits is written.
+
+use super::deed::{Deed, Reply};
+use crate::draw::layout::strips::has_uuids;
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    ids::Cast,
+    say,
+    sim::{Event, EventKind, PauseSpan, Place},
+    store::{Policy, Reason},
+    time::Ms,
+    timeline::ast::{Action, AskKind, LockFault, Statement, StoreFault, Timeline},
+    token::Token,
+    verdict::{Impact, Property},
+    wording::{self, Lang},
+};
+
+/// Of a token with more digits, only the last four are shown.
+const DIGITS_MAX: usize = 6;
+
+pub(super) fn diagram(lang: Lang) -> &'static str {
+    crate::ui::words::words(lang).diagram
+}
+
+pub(super) fn only_a_part(lang: Lang) -> &'static str {
+    crate::ui::words::words(lang).part
+}
+
+pub(super) fn unused_lease(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "没用完的租约", en: "unused lease")]
+}
+
+pub(super) fn results_are_open(lang: Lang) -> String {
+    say!(lang, zh: "（最后几步的结果没有画出来。）", en: "(The results of the last steps aren't shown.)")
+}
+
+pub(super) fn token(token: Token) -> String {
+    let digits = token.to_string();
+    if digits.len() > DIGITS_MAX { format!("…{}", &digits[digits.len() - 4..]) } else { digits }
+}
+
+pub(super) fn holder(
+    client: &str,
+    token: Option<Token>,
+    is_endless: bool,
+    lang: Lang,
+) -> Vec<String> {
+    let mut texts = match token.map(self::token) {
+        Some(token) => vec![
+            say!(lang, zh: "{client}持锁，令牌{token}", en: "{client} holds it, token {token}"),
+            say!(lang, zh: "{client}：令牌{token}", en: "{client}: token {token}"),
+            say!(lang, zh: "{client}：{token}", en: "{client}: {token}"),
+            token,
+        ],
+        None => vec![say!(lang, zh: "{client}持锁", en: "{client} holds it")],
+    };
+    if is_endless {
+        let (long, short) = (&texts[0], &texts[texts.len().min(3) - 1]);
+        let never = say!(lang, zh: "{long}，永不到期", en: "{long}, never expires");
+        texts.splice(..0, [never, format!("{short} ∞")]);
+    }
+    texts.push(client.to_owned());
+    texts
+}
+
+pub(super) fn still_believes(lang: Lang) -> Vec<String> {
+    vec![
+        say!(lang, zh: "自以为仍持锁", en: "thinks it still holds it"),
+        say!(lang, zh: "不知道", en: "unaware"),
+    ]
+}
+
+/// With `loses_lock`, its lease runs out meanwhile.
+pub(super) fn pause(pause: &PauseSpan, loses_lock: bool, lang: Lang) -> Vec<String> {
+    let length = pause.until.minus(pause.from);
+    if pause.crashed {
+        let short = say!(lang, zh: "崩溃", en: "down");
+        return vec![say!(lang, zh: "崩溃{length}", en: "down for {length}"), short];
+    }
+    let mut texts = Vec::new();
+    if loses_lock {
+        texts.push(say!(lang, zh: "暂停{length}，不知道锁已到期", en: "paused {length}, unaware that the lock expired"));
+        texts.push(say!(lang, zh: "暂停，不知锁已到期", en: "paused {length}, unaware"));
+    }
+    texts.push(say!(lang, zh: "暂停{length}", en: "paused {length}"));
+    texts.push(say!(lang, zh: "暂停", en: "paused"));
+    texts
+}
+
+pub(super) fn job(name: Option<String>, lang: Lang) -> Vec<String> {
+    name.into_iter().chain([say!(lang, zh: "任务", en: "job")]).collect()
+}
+
+/// A letter alone would look like a worker. Of "price 90", the end says most.
+pub(super) fn value(value: &str) -> Vec<String> {
+    let mut texts = Vec::new();
+    if value.len() == 1 && value.parse::<u8>().is_err() {
+        texts.push(format!("“{value}”"));
+    }
+    texts.push(value.to_owned());
+    let number = value.trim_start_matches(|sign: char| !sign.is_ascii_digit());
+    if !number.is_empty() && number != value {
+        texts.push(number.to_owned());
+    }
+    texts
+}
+
+pub(super) fn watermark(level: Token, lang: Lang) -> [String; 2] {
+    let level = token(level);
+    [say!(lang, zh: "水位{level}", en: "watermark {level}"), level]
+}
+
+pub(super) fn no_watermark(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "水位没了", en: "watermark gone"), say!(lang, zh: "没了", en: "gone")]
+}
+
+pub(super) fn rule(policy: Policy, lang: Lang) -> Vec<String> {
+    let rule = wording::policy(policy, lang);
+    match policy {
+        Policy::Any => vec![say!(lang, zh: "不检查令牌", en: "ignores tokens"), rule.to_owned()],
+        _ => vec![say!(lang, zh: "只收：{rule}", en: "needs {rule}"), rule.to_owned()],
+    }
+}
+
+pub(super) fn lost(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "请求丢了", en: "request lost"), say!(lang, zh: "丢了", en: "lost")]
+}
+
+/// A store's answer, unless it's a plain yes.
+pub(super) fn answer(
+    event: &Event,
+    sent: Option<Token>,
+    timeline: &Timeline,
+    lang: Lang,
+) -> Vec<String> {
+    if let Some(reason) = event.kind.rejected() {
+        let why = why_not(reason, sent, timeline, lang);
+        let whole = say!(lang, zh: "拒绝：{why}", en: "rejected: {why}");
+        return vec![
+            whole,
+            format!("× {why}"),
+            say!(lang, zh: "拒绝", en: "rejected"),
+            "×".to_owned(),
+        ];
+    }
+    match event.kind {
+        EventKind::WriteChecked { .. } => vec![
+            say!(lang, zh: "通过，还没写", en: "passes, not written yet"),
+            say!(lang, zh: "通过", en: "passes"),
+        ],
+        EventKind::WriteReplayed { .. } => vec![
+            say!(lang, zh: "键见过，不再执行", en: "known key: not repeated"),
+            say!(lang, zh: "不再执行", en: "not repeated"),
+            say!(lang, zh: "跳过", en: "skipped"),
+        ],
+        _ => Vec::new(),
+    }
+}
+
+fn why_not(reason: Reason, sent: Option<Token>, timeline: &Timeline, lang: Lang) -> String {
+    match (reason, sent) {
+        (Reason::Stale { .. }, _) if has_uuids(timeline) => {
+            say!(lang, zh: "UUID碰巧更小", en: "UUID sorts lower")
+        }
+        // The last digits alone may compare the other way.
+        (Reason::Stale { seen }, Some(sent)) if token(seen) == seen.to_string() => {
+            format!("{sent} < {seen}")
+        }
+        (Reason::Stale { .. }, _) => say!(lang, zh: "令牌太小", en: "token too low"),
+        (Reason::Duplicate { seen }, _) => {
+            let seen = token(seen);
+            say!(lang, zh: "{seen}用过了", en: "{seen} is used")
+        }
+        (Reason::Missing, _) => say!(lang, zh: "没带令牌", en: "no token"),
+        (Reason::NotHolder { .. }, _) => say!(lang, zh: "不是持有者", en: "not the holder"),
+        (Reason::OldOperation { last }, _) => {
+            say!(lang, zh: "#{last}做过了", en: "#{last} is done")
+        }
+        (Reason::NoKey, _) => say!(lang, zh: "没带幂等键", en: "no key"),
+        (Reason::Changed { .. }, _) => say!(lang, zh: "读后被改过", en: "changed since"),
+        (Reason::Exists, _) => say!(lang, zh: "已存在", en: "exists"),
+        (Reason::NoRow, _) => say!(lang, zh: "没有这一行", en: "no such row"),
+        (Reason::Null, _) => say!(lang, zh: "水位是NULL", en: "NULL"),
+        (Reason::BelowMin { .. }, _) => say!(lang, zh: "不够减", en: "not enough"),
+    }
+}
+
+/// What is done, and what comes of it.
+pub(super) fn deed(
+    event: &Event,
+    deed: Deed,
+    reply: Reply,
+    timeline: &Timeline,
+    lang: Lang,
+) -> Vec<String> {
+    let tried = tried(deed, &timeline.cast, lang);
+    let result = match (deed, reply) {
+        // Its bar says so.
+        (Deed::Acquire | Deed::Job, Reply::Yes) => return Vec::new(),
+        (Deed::Write(_) | Deed::Add(_) | Deed::Retry, _) => {
+            return write(event, deed, tried, timeline);
+        }
+        (_, Reply::Open) => say!(lang, zh: "{tried}？", en: "{tried}?"),
+        (Deed::Check, Reply::Yes) => say!(lang, zh: "查锁：还在", en: "check: still mine"),
+        (Deed::Check, Reply::No) => say!(lang, zh: "查锁：没了", en: "check: lost it"),
+        (Deed::Acquire, Reply::No) => say!(lang, zh: "没拿到锁", en: "lock denied"),
+        (Deed::Job, Reply::No) => say!(lang, zh: "不做任务", en: "skips job"),
+        (_, Reply::No) => {
+            return vec![say!(lang, zh: "{tried}失败", en: "{tried} fails"), format!("{tried} ×")];
+        }
+        (_, Reply::Lost) => say!(lang, zh: "{tried}：没有响应", en: "{tried}: no reply"),
+        (_, Reply::Token(number)) => {
+            let number = token(number);
+            return vec![say!(lang, zh: "取号：{number}", en: "gets token {number}"), number];
+        }
+        (_, Reply::Value(Some(value))) => {
+            let value = timeline.cast.value(value);
+            say!(lang, zh: "{tried}：“{value}”", en: "{tried}: “{value}”")
+        }
+        (_, Reply::Value(None)) => say!(lang, zh: "{tried}：空", en: "{tried}: empty"),
+        (_, Reply::Yes | Reply::None) => return vec![tried],
+    };
+    vec![result, tried]
+}
+
+/// A write has its operation number or its key, if the store looks at that.
+fn write(event: &Event, deed: Deed, tried: String, timeline: &Timeline) -> Vec<String> {
+    let mut texts = vec![tried];
+    if let Deed::Write(written) = deed {
+        texts.extend(value(&timeline.cast.value(written)));
+    }
+    let Some(request) = event.kind.request() else { return texts };
+    let mark = match crate::draw::layout::strips::policy(timeline, request.store) {
+        Policy::Operation => request.operation.map(|number| format!("#{number}")),
+        policy if policy.keeps_keys() => {
+            request.key.map(|key| format!("[{}]", timeline.cast.key(key)))
+        }
+        _ => None,
+    };
+    let marked = texts.iter().filter_map(|text| Some(format!("{text} {}", mark.as_ref()?)));
+    marked.take(2).chain(texts.iter().cloned()).collect()
+}
+
+fn tried(deed: Deed, cast: &Cast, lang: Lang) -> String {
+    match deed {
+        Deed::Write(value) => {
+            let value = cast.value(value);
+            say!(lang, zh: "写“{value}”", en: "write “{value}”")
+        }
+        Deed::Add(number) => format!("{number:+}"),
+        Deed::Acquire => say!(lang, zh: "申请锁", en: "acquire"),
+        Deed::Wait => say!(lang, zh: "排队", en: "queues"),
+        Deed::Turn => say!(lang, zh: "被告知轮到了", en: "told: your turn"),
+        Deed::Mint => say!(lang, zh: "取号", en: "get token"),
+        Deed::Renew => say!(lang, zh: "续期", en: "renew"),
+        Deed::Release => say!(lang, zh: "释放", en: "release"),
+        Deed::Check => say!(lang, zh: "查锁", en: "check"),
+        Deed::Raise => say!(lang, zh: "抬高水位", en: "raise"),
+        Deed::Read => say!(lang, zh: "读", en: "read"),
+        Deed::ReadCache => say!(lang, zh: "读缓存", en: "read cache"),
+        Deed::Retry => say!(lang, zh: "重试", en: "retry"),
+        Deed::Copy => say!(lang, zh: "重复送达", en: "duplicate"),
+        Deed::Skip => say!(lang, zh: "没有写", en: "no write"),
+        Deed::Job => say!(lang, zh: "开始任务", en: "start job"),
+        Deed::CutOff => say!(lang, zh: "断网", en: "cut off"),
+        Deed::Expiry => say!(lang, zh: "到期", en: "expires"),
+        Deed::NoReply => say!(lang, zh: "响应丢了", en: "reply lost"),
+        Deed::Heal => say!(lang, zh: "网络恢复", en: "reconnect"),
+        Deed::Clock(by_ms) => clock(by_ms, lang),
+        Deed::Lock(fault) => lock_fault(fault, lang),
+        Deed::Store(fault) => store_fault(fault, lang),
+    }
+}
+
+fn clock(by_ms: i32, lang: Lang) -> String {
+    let (sign, by) = (if by_ms < 0 { '−' } else { '+' }, Ms(by_ms.unsigned_abs()));
+    say!(lang, zh: "时钟{sign}{by}", en: "clock {sign}{by}")
+}
+
+fn lock_fault(fault: LockFault, lang: Lang) -> String {
+    match fault {
+        LockFault::Failover { .. } => say!(lang, zh: "主从切换", en: "failover"),
+        LockFault::Revoke => say!(lang, zh: "强制释放", en: "revoked"),
+        LockFault::Snapshot => say!(lang, zh: "备份", en: "backup"),
+        LockFault::Restore { bump: 0 } => say!(lang, zh: "恢复备份", en: "restored"),
+        LockFault::Restore { bump } => say!(lang, zh: "恢复，跳{bump}个号", en: "restored +{bump}"),
+        LockFault::Skip { by } => say!(lang, zh: "跳{by}个号", en: "skips {by}"),
+        LockFault::Reset => say!(lang, zh: "重置", en: "reset"),
+        LockFault::Restart => say!(lang, zh: "重启", en: "restart"),
+        LockFault::Split => say!(lang, zh: "脑裂", en: "split"),
+        LockFault::Heal => say!(lang, zh: "网络恢复", en: "reconnect"),
+        LockFault::Clock { by_ms } | LockFault::NodeClock { by_ms, .. } => clock(by_ms, lang),
+        LockFault::NodeCrash { node, .. } => {
+            say!(lang, zh: "节点{node}崩溃", en: "node {node} down")
+        }
+    }
+}
+
+fn store_fault(fault: StoreFault, lang: Lang) -> String {
+    match fault {
+        StoreFault::Snapshot => say!(lang, zh: "备份", en: "backup"),
+        StoreFault::Restore { .. } => say!(lang, zh: "恢复备份", en: "restored"),
+        StoreFault::Restart => say!(lang, zh: "重启", en: "restart"),
+        StoreFault::Collect { .. } => say!(lang, zh: "清理水位", en: "cleanup"),
+        StoreFault::Delete { .. } => say!(lang, zh: "删除", en: "deleted"),
+        StoreFault::Slow { by: Ms::ZERO } => say!(lang, zh: "恢复正常", en: "fast again"),
+        StoreFault::Slow { by } => say!(lang, zh: "变慢{by}", en: "{by} slower"),
+    }
+}
+
+/// What a violation means, and how bad it is. `victim` is the client of its first event.
+pub(super) fn harm(
+    property: Property,
+    victim: Option<String>,
+    lang: Lang,
+) -> Option<(Vec<String>, Impact)> {
+    let (words, impact) = match property {
+        Property::AcknowledgedWriteLost => {
+            let short = say!(lang, zh: "写入丢了", en: "write lost");
+            let long = victim
+                .map(|victim| say!(lang, zh: "{victim}写的丢了", en: "{victim}'s write is lost"));
+            return Some((long.into_iter().chain([short]).collect(), Impact::Harm));
+        }
+        Property::EffectDoubled => {
+            (say!(lang, zh: "执行了两次", en: "applied twice"), Impact::Harm)
+        }
+        Property::Oversold => (say!(lang, zh: "超卖", en: "oversold"), Impact::Harm),
+        Property::PartialEffect => {
+            (say!(lang, zh: "任务只做了一半", en: "task half done"), Impact::Harm)
+        }
+        Property::JobRanTwice => {
+            (say!(lang, zh: "任务重复执行", en: "job runs twice"), Impact::Harm)
+        }
+        Property::StaleReadServed => (say!(lang, zh: "读到旧值", en: "stale value"), Impact::Harm),
+        Property::RightfulHolderRefused => {
+            (say!(lang, zh: "有锁却写不进去", en: "the holder can't write"), Impact::Harm)
+        }
+        Property::TokensRegressed => {
+            (say!(lang, zh: "旧令牌写进去了", en: "old token gets in"), Impact::Risk)
+        }
+        Property::NonHolderWriteAccepted => {
+            (say!(lang, zh: "没有锁也写进去了", en: "written without the lock"), Impact::Risk)
+        }
+        Property::GrantOrderBroken => {
+            (say!(lang, zh: "令牌没变大", en: "token not higher"), Impact::Risk)
+        }
+        Property::TwoBelieveTheyHold => return None,
+    };
+    Some((vec![words], impact))
+}
+
+pub(super) fn goal_missed(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "这里出错了", en: "goes wrong here")]
+}
+
+/// What happens at the position of a handle: the name of its track.
+pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
+    let line = timeline.lines.iter().find(|line| line.number == handle.line);
+    let (client, action) = match (line.map(|line| &line.statement), handle.place) {
+        (Some(Statement::Do(client, action)), _) => (Some(*client), Some(action)),
+        (_, Place::Client(client)) => (Some(client), None),
+        _ => (None, None),
+    };
+    let who = client.map(|client| timeline.cast.client(client).to_string()).unwrap_or_default();
+    let (zh, en) = match (handle.kind, action) {
+        (HandleKind::LeaseEnd, _) => {
+            return say!(lang, zh: "假如\n这时到期", en: "if it expires at");
+        }
+        (
+            HandleKind::Delay | HandleKind::Copy | HandleKind::Forward | HandleKind::ReplyDelay,
+            _,
+        ) => {
+            return say!(lang, zh: "假如\n这时送到", en: "if it arrives at");
+        }
+        (_, None) => return say!(lang, zh: "假如\n在这时", en: "if it is at"),
+        (HandleKind::PauseEnd, _) => ("恢复", "is back"),
+        (HandleKind::JobEnd, _) => ("做完", "is done"),
+        (HandleKind::Gap, _) | (_, Some(Action::Write(_))) => ("写入", "writes"),
+        (_, Some(Action::Read { .. })) => ("读取", "reads"),
+        (_, Some(Action::Raise { .. })) => ("抬水位", "raises"),
+        (_, Some(Action::Pause(_))) => ("暂停", "pauses"),
+        (_, Some(Action::Retry(_))) => ("重试", "retries"),
+        (_, Some(Action::Ask(ask))) if ask.kind == AskKind::Acquire => ("申请锁", "asks"),
+        (_, Some(_)) => ("动手", "acts"),
+    };
+    say!(lang, zh: "假如{who}\n这时{zh}", en: "if {who}\n{en}")
+}

@@ -1,0 +1,136 @@
+//! How high each lane is. That goes by the text rather than by the run, so that lanes hold still during a drag.
+
+use super::Lane;
+use fencelab::{
+    ids::StoreId,
+    store::{Policy, Scope},
+    timeline::ast::{Action, Ask, AskKind, Statement, Timeline},
+    token::TokenSource,
+};
+
+/// The height of a lease's or a value's bar.
+pub const BAR: f64 = 24.0;
+/// The height of a job's bar.
+pub const JOB: f64 = 17.0;
+/// The distance between two levels of water, at most.
+pub const LEVEL: f64 = 30.0;
+/// The room in a tank above its highest level.
+pub const ABOVE_WATER: f64 = 19.0;
+/// The room in a tank below its lowest level: half a token, and the store's answer.
+pub const BELOW_WATER: f64 = 33.0;
+/// The height of a line of words.
+const WORDS: f64 = 18.0;
+/// A tank has room for this many levels. More have to move closer together.
+const LEVELS_MAX: u32 = 3;
+
+/// The band of a diagram that belongs to one lane.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Strip {
+    /// The lane.
+    pub lane: Lane,
+    /// The y of its upper edge.
+    pub top: f64,
+    /// The y of its line, or of the middle of its bars.
+    pub y: f64,
+    /// The y of its lower edge.
+    pub bottom: f64,
+}
+
+impl Strip {
+    /// The top and the bottom of the space above a row's values, where the store decides.
+    #[must_use]
+    pub fn tank(&self) -> (f64, f64) {
+        (self.top + 4.0, self.y - BAR / 2.0 - 2.0)
+    }
+}
+
+/// How much room the lanes get.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Spacing {
+    /// With room for an editor's handles.
+    Wide,
+    Usual,
+    /// For a figure that wouldn't fit on a screen otherwise.
+    Tight,
+}
+
+/// Stacks the lanes. The `reserved` store gets room for water, even if it checks nothing now.
+pub(super) fn stack(
+    lanes: &[Lane],
+    timeline: &Timeline,
+    spacing: Spacing,
+    reserved: Option<StoreId>,
+) -> Vec<Strip> {
+    let levels = if spacing == Spacing::Tight { 2 } else { LEVELS_MAX }.min(grants(timeline));
+    let with_water = ABOVE_WATER + BELOW_WATER + LEVEL * f64::from(levels.saturating_sub(1));
+    let mut strips: Vec<Strip> = Vec::new();
+    for &lane in lanes {
+        let above = strips.last().map(|strip| strip.lane);
+        let (to_line, below) = match (lane, spacing) {
+            (Lane::Lock(_), _) => (4.0 + BAR / 2.0, BAR / 2.0 + WORDS),
+            (Lane::Client(_), Spacing::Wide) => (46.0, 18.0 + job_height(lane, timeline)),
+            (Lane::Client(_), Spacing::Usual) => (30.0, 16.0 + job_height(lane, timeline)),
+            (Lane::Client(_), Spacing::Tight) => (26.0, 11.0 + job_height(lane, timeline)),
+            (Lane::Row(store, _), _) => {
+                let is_first_row = above.is_none_or(|above| above.place() != lane.place());
+                let tank = if !is_first_row && shares_water(timeline, store) {
+                    10.0
+                } else if has_water(timeline, store) || reserved == Some(store) {
+                    with_water
+                } else if policy(timeline, store) == Policy::Any {
+                    24.0
+                } else {
+                    ABOVE_WATER + BELOW_WATER
+                };
+                (6.0 + tank + BAR / 2.0, BAR / 2.0 + WORDS)
+            }
+        };
+        let top = strips.last().map_or(0.0, |strip| strip.bottom);
+        strips.push(Strip { lane, top, y: top + to_line, bottom: top + to_line + below });
+    }
+    strips
+}
+
+/// What a store checks.
+#[must_use]
+pub fn policy(timeline: &Timeline, store: StoreId) -> Policy {
+    timeline.stores.get(store.index()).map_or(Policy::Any, |spec| spec.policy.value)
+}
+
+/// Whether a store's watermark is one level, to which tokens can be compared.
+#[must_use]
+pub fn has_water(timeline: &Timeline, store: StoreId) -> bool {
+    let Some(spec) = timeline.stores.get(store.index()) else { return false };
+    let has_several_levels = spec.scope == Scope::Lock && timeline.locks.len() > 1;
+    spec.policy.value.is_fence() && !has_uuids(timeline) && !has_several_levels
+}
+
+/// Whether all rows of a store have one watermark. Its tank is above the first row.
+#[must_use]
+pub fn shares_water(timeline: &Timeline, store: StoreId) -> bool {
+    let spec = timeline.stores.get(store.index());
+    has_water(timeline, store) && spec.is_some_and(|spec| spec.scope == Scope::Shared)
+}
+
+/// Whether some tokens have no meaningful order.
+#[must_use]
+pub fn has_uuids(timeline: &Timeline) -> bool {
+    timeline.locks.iter().any(|lock| lock.tokens.value == TokenSource::Uuid)
+}
+
+/// About how many different tokens there are.
+fn grants(timeline: &Timeline) -> u32 {
+    let asks = timeline.lines.iter().filter(|line| {
+        matches!(line.statement, Statement::Do(_, Action::Ask(Ask { kind: AskKind::Acquire, .. })))
+    });
+    let count = asks.take(LEVELS_MAX as usize).count();
+    let starts_high = timeline.stores.iter().any(|store| store.start != Default::default());
+    u32::try_from(count).unwrap_or(LEVELS_MAX) + u32::from(starts_high)
+}
+
+fn job_height(lane: Lane, timeline: &Timeline) -> f64 {
+    let has_job = timeline.lines.iter().any(|line| {
+        matches!(line.statement, Statement::Do(client, Action::Work(_)) if lane == Lane::Client(client))
+    });
+    if has_job { JOB + 4.0 } else { 0.0 }
+}

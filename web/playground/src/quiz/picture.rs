@@ -1,0 +1,104 @@
+//! The picture of a question. Until that is answered, it keeps the outcome to itself.
+
+use super::deciding;
+use crate::{
+    draw::{diagram::Reveal, picture::Picture},
+    figure::picture::without_grip,
+    ui::list::each,
+};
+use fencelab::{sim::EventId, timeline::parse, wording::Lang};
+use yew::prelude::*;
+
+/// Its width, which fits a phone. The style sheet scales it.
+const WIDTH: f64 = 350.0;
+
+/// A run, and its deciding moment.
+pub struct QuestionPicture {
+    picture: Picture,
+    deciding: EventId,
+}
+
+impl QuestionPicture {
+    /// `claims` are the `expect` lines of all answers. `is_choice` says that it's one of several timelines.
+    pub fn new(text: &str, names: &[(String, String)], claims: &str, is_choice: bool) -> Self {
+        let picture = Picture::with_names(text, names);
+        let (timeline, run) = (picture.timeline(), &picture.run);
+        let expects = parse(&format!("{text}\n{claims}")).timeline.expects;
+        let claims = expects.iter().skip(timeline.expects.len()).map(|expect| expect.kind);
+        let moments = [
+            deciding::of_claims(timeline, run, claims),
+            deciding::contested(run).filter(|_| is_choice),
+        ];
+        let deciding = moments.into_iter().flatten().min().unwrap_or(EventId(0));
+        Self { picture, deciding }
+    }
+
+    /// Once it's solved, it shows the whole run; on paper, it never does.
+    pub fn view(&self, is_solved: bool, lang: Lang) -> Html {
+        let open = without_grip(&self.picture, Reveal::Before(self.deciding), WIDTH, lang);
+        let solved =
+            is_solved.then(|| without_grip(&self.picture, Reveal::All, WIDTH, lang).html());
+        html! {
+            <span class="fl-asked-picture">
+                <span class={is_solved.then_some("fl-on-paper")}>{ open.html() }</span>
+                <span class="fl-solved">{ each(solved.into_iter()) }</span>
+            </span>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::markup;
+
+    const LATE: &str = "lock L lease 10s tokens from 41\nstore S accepts token > seen\n0s A acquire\n\
+        1s A pause 20s\n2s A write \"a\"\n11s B acquire\n12s B write \"b\"\n";
+
+    fn drawn(text: &str, claims: &str, is_solved: bool) -> String {
+        let mut out = String::new();
+        let picture = QuestionPicture::new(text, &[], claims, false);
+        markup::write(&mut out, &picture.view(is_solved, Lang::En));
+        out
+    }
+
+    #[test]
+    fn neither_shapes_nor_words_tell_the_outcome() {
+        let guarded = LATE.replace("B write", "B check then write");
+        let retried = "lock L tokens from 1\nstore S accepts token > seen\n0s A acquire\n1s A write \"a\"\n2s A retry";
+        let added = format!("{}\n3s A write +2", retried.replace("\"a\"", "+1"));
+        let restarted = format!("{LATE}5s L restart");
+        for (text, from, to, claims) in [
+            (&*guarded, "from 41", "from 41 lock-delay 5s", "expect L holder = B at 11.5s"),
+            (&added, ">", ">=", "expect S = \"3\""),
+            (&restarted, "from 41", "sequence from 41 ahead 32", "expect B accepted"),
+            (retried, ">", ">=", "expect effect-doubled violated"),
+        ] {
+            let other = text.replace(from, to);
+            assert_eq!(drawn(text, claims, false), drawn(&other, claims, false), "{claims}");
+            assert_ne!(drawn(text, claims, true), drawn(&other, claims, true), "{claims}");
+        }
+    }
+
+    #[test]
+    fn what_comes_before_the_deciding_moment_is_told() {
+        for claims in
+            ["expect A rejected", "expect S = \"a\"", "expect acknowledged-write-lost holds"]
+        {
+            let open = drawn(LATE, claims, false);
+            assert!(
+                open.contains(">watermark 42<") && open.contains("fl-request fl-open"),
+                "{open}"
+            );
+            assert!(!open.contains("reject") && !open.contains("fl-no\""), "{open}");
+            let unchecked = drawn(&LATE.replace("token > seen", "any"), claims, false);
+            assert_eq!(unchecked.matches("fl-value").count(), 1, "only B's value is there");
+            assert!(!unchecked.contains("lost") && !unchecked.contains("line-through"));
+        }
+    }
+
+    #[test]
+    fn an_empty_timeline_has_a_picture() {
+        assert!(drawn("", "expect tokens-regressed holds", true).contains("<svg"));
+    }
+}
