@@ -118,8 +118,8 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
 fn homework(lang: Lang) -> Markup {
     let command = pick(
         lang,
-        "fencelab grade sql-price 作业.zip \\\n  -o 成绩.csv --lang zh",
-        "fencelab grade sql-price class.zip \\\n  -o grades.csv",
+        "fencelab grade sql-price \\\n  作业.zip --lang zh \\\n  -o 成绩.csv",
+        "fencelab grade sql-price \\\n  class.zip -o grades.csv",
     );
     html! {
         section #homework {
