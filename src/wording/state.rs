@@ -21,7 +21,7 @@ pub fn policy(policy: Policy, lang: Lang) -> &'static str {
         Policy::Greater => pick!(lang, zh: "令牌 > 水位", en: "token > watermark"),
         Policy::GreaterOrEqual => pick!(lang, zh: "令牌 ≥ 水位", en: "token ≥ watermark"),
         Policy::Operation => {
-            pick!(lang, zh: "令牌 + 操作编号 > 水位", en: "token + operation > watermark")
+            pick!(lang, zh: "先比令牌，再比操作编号", en: "token, then operation number")
         }
         Policy::Keyed => {
             pick!(lang, zh: "令牌 ≥ 水位，幂等键去重", en: "token ≥ watermark, each key once")

@@ -36,6 +36,7 @@ use crate::{
     },
 };
 use fencelab::{
+    say,
     time::Ms,
     wording::{self, Lang},
 };
@@ -104,12 +105,12 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     };
     let drawing = picture::view(&scene);
     let id = format!("fl-{lesson}-{name}-{}", lang.as_tag());
-    let (say, ask) = instruction(figure, setup, lang);
+    let task = task(figure, setup, lang);
     let impact = if figure.playing.is_some() { "nothing" } else { worst.impact().as_text() };
     translatable(html! {
         <div class={if still { "fl-fig fl-still" } else { "fl-fig" }} role="group" ref={root.clone()} lang={lang.as_tag()}
-            aria-label={say.clone()}>
-            <p class="fl-do">{ say }{ " " }<b>{ ask }</b></p>
+            aria-label={task.clone()}>
+            <p class="fl-do">{ task }</p>
             <div class="fl-result">
                 <p data-outcome={worst.as_text()} data-impact={impact}>{ in_phrases(&shown) }</p>
                 <div aria-hidden="true">{ room(figure, lang) }</div>
@@ -152,15 +153,14 @@ fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Opti
     })
 }
 
-/// What to do, and what to find out.
-fn instruction(figure: &Figure, setup: &Setup, lang: Lang) -> (String, String) {
-    let (words, handle) = (words(lang), figure.handle());
-    let to_drag = |handle| words::to_drag(handle, figure.picture.timeline(), lang);
-    let to_do = handle.map_or_else(|| words.watch.to_owned(), to_drag);
-    // An author who says what to do also decides whether there's a question.
-    let question = if handle.is_some() && setup.say.is_empty() { words.when } else { "" };
-    let or = |text: &String, other: String| if text.is_empty() { other } else { text.clone() };
-    (or(&setup.say, to_do), or(&setup.ask, question.to_owned()))
+/// What to do, and what to find out. An author who says either has said enough.
+fn task(figure: &Figure, setup: &Setup, lang: Lang) -> String {
+    let (to_do, question) = match figure.handle() {
+        _ if !setup.say.is_empty() || !setup.ask.is_empty() => (setup.say.clone(), &*setup.ask),
+        Some(handle) => (words::to_drag(handle, figure.picture.timeline(), lang), words(lang).when),
+        None => (words(lang).watch.to_owned(), ""),
+    };
+    say!(lang, zh: "{to_do}{question}", en: "{to_do} {question}").trim().to_owned()
 }
 
 /// All outcomes that dragging passes through, unseen: a longer one moves nothing when it comes.

@@ -7,7 +7,7 @@ use crate::draw::{
     picture::{Choice, Picture},
     shape::Shape,
 };
-use fencelab::wording::Lang;
+use fencelab::{time::Ms, wording::Lang};
 
 /// What to draw.
 pub struct Scene<'a> {
@@ -23,7 +23,11 @@ pub struct Scene<'a> {
 /// Draws it.
 pub fn view(scene: &Scene) -> Shape {
     let Scene { picture, choice, layout, lang, reveal, .. } = *scene;
-    let canvas = Canvas::new(picture, choice, layout, lang, reveal);
+    let mut canvas = Canvas::new(picture, choice, layout, lang, reveal);
+    if let Some(Grip { handle, limits: (_, most), .. }) = scene.grip {
+        // The last position is a part of the track, too.
+        canvas.track_end = layout.end.min(handle.anchor.plus(most).plus(Ms(1)));
+    }
     let grip = scene.grip.as_ref().map(|grip| grip.view(picture, layout, &canvas.room, lang));
     let grip = grip.map(|grip| grip.shown_if(reveal == Reveal::All));
     diagram::view(&canvas).with_all(grip)

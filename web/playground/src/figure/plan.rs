@@ -166,7 +166,7 @@ pub fn end(picture: &Picture, choice: &Choice) -> Ms {
     let story_end =
         story_end.max(handle.map(|handle| handle.at)).unwrap_or(Ms::ZERO).max(Ms(1_000));
     // There's room to drag well beyond the last change, but not far beyond the run.
-    let wanted = with_room(story_end, 20).max(with_room(last_flip, 60));
+    let wanted = with_room(story_end, 32).max(with_room(last_flip, 60));
     wanted.min(with_room(busy_end.max(last_flip), 26))
 }
 

@@ -101,7 +101,7 @@ pub fn to_drag(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
         (HandleKind::Start, Some(Do::Pause(_))) => {
             say!(lang, zh: "左右拖动{who}的暂停。", en: "Drag {who}'s pause.")
         }
-        _ => say!(lang, zh: "左右拖动{who}的圆点。", en: "Drag the handle in {who}'s lane."),
+        _ => say!(lang, zh: "拖动滑块。", en: "Drag the slider."),
     }
 }
 

@@ -4,7 +4,7 @@ use fencelab::{
     Run,
     sim::{Event, EventId, EventKind, Place},
     time::Ms,
-    timeline::ast::{FinalClaim, LockFault, Property, Timeline},
+    timeline::ast::{FinalClaim, LockFault, Property, StoreFault, Timeline},
 };
 
 /// The first event that settles one of these claims.
@@ -19,6 +19,7 @@ pub fn of_claims(
         violation(run, Property::GrantOrderBroken),
         doubtful_token(timeline, run),
         repeated(run),
+        run.events.iter().find(|event| may_lower_watermark(event)).map(|event| event.id),
         violation(run, Property::NonHolderWriteAccepted),
         run.events.iter().find(|it| shows_a_lost_lock(it)).map(|it| it.id),
     ];
@@ -38,6 +39,11 @@ fn doubtful_token(timeline: &Timeline, run: &Run) -> Option<EventId> {
         _ => false,
     })?;
     events.find(|it| is_about_holder(it)).map(|it| it.id)
+}
+
+fn may_lower_watermark(event: &Event) -> bool {
+    let EventKind::StoreFault { fault, .. } = event.kind else { return false };
+    !matches!(fault, StoreFault::Snapshot | StoreFault::Slow { .. })
 }
 
 /// The first answer to a write that is sent again.

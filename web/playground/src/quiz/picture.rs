@@ -67,11 +67,13 @@ mod tests {
         let guarded = LATE.replace("B write", "B check then write");
         let retried = "lock L tokens from 1\nstore S accepts token > seen\n0s A acquire\n1s A write \"a\"\n2s A retry";
         let added = format!("{}\n3s A write +2", retried.replace("\"a\"", "+1"));
+        let restored = format!("{LATE}5s S snapshot\n15s S restore");
         let restarted = format!("{LATE}5s L restart");
         for (text, from, to, claims) in [
             (&*guarded, "from 41", "from 41 lock-delay 5s", "expect L holder = B at 11.5s"),
             (&added, ">", ">=", "expect S = \"3\""),
             (&restarted, "from 41", "sequence from 41 ahead 32", "expect B accepted"),
+            (&restored, "S restore", "S restore raising", "expect A rejected"),
             (retried, ">", ">=", "expect effect-doubled violated"),
         ] {
             let other = text.replace(from, to);

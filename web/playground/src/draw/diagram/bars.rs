@@ -88,7 +88,7 @@ fn belief(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
     let texts = if is_paused { Vec::new() } else { words::still_believes(canvas.lang) };
     let label = label::within(canvas, &texts, (left + 4.0, right), y + 13.0);
     let shape = shape.with(line(left, y, right, y).class("fl-belief"));
-    Some(shape.with_all(label.map(|text| text.class("fl-note"))))
+    Some(shape.with_all(label.map(|text| text.class("fl-word"))))
 }
 
 fn pause(canvas: &Canvas, pause: &PauseSpan) -> Option<Shape> {
@@ -150,6 +150,6 @@ fn unused_leases<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
         let texts = words::unused_lease(canvas.lang);
         let label = label::within(canvas, &texts, (left + 8.0, right), y + 11.0);
         let shape = coloured(Some(lease.client)).class("fl-unused").with(line(left, y, right, y));
-        Some(shape.with_all(label.map(|text| text.class("fl-note"))))
+        Some(shape.with_all(label.map(|text| text.class("fl-word"))))
     })
 }

@@ -56,7 +56,7 @@ fn name(canvas: &Canvas, strip: &Strip) -> Shape {
     }
     let x = layout.view.left + 2.0;
     coloured(Some(client))
-        .class("fl-worker")
+        .class("fl-badge")
         .with(rect(x, y - BAR / 2.0, width, BAR).px("rx", 6.0))
         .with(text(x + width / 2.0, y + 4.0).class("fl-name").says(name))
 }

@@ -39,6 +39,7 @@ use fencelab::{
     Run,
     ids::{Cast, ClientId},
     sim::EventId,
+    time::Ms,
     wording::Lang,
 };
 use water::Tank;
@@ -60,6 +61,8 @@ pub struct Canvas<'a> {
     pub differs: Option<EventId>,
     /// The state of an editor. `None` in a figure, and in a static diagram.
     pub controls: Option<&'a Controls<'a>>,
+    /// The time up to which the handle can be dragged.
+    pub track_end: Ms,
     drawn: Drawn<'a>,
     tanks: Vec<Tank>,
     /// The areas already in use; labels keep clear of them.
@@ -86,6 +89,7 @@ impl<'a> Canvas<'a> {
             reveal,
             differs: None,
             controls: None,
+            track_end: layout.end,
             drawn: Drawn::new(&picture.run, layout, reveal),
             tanks: water::tanks(picture, layout, reveal),
             room: Room::default(),
@@ -103,6 +107,7 @@ pub fn view(canvas: &Canvas) -> Shape {
     let arrows = requests::arrows(canvas, &requests);
     let dots = notes::dots(canvas);
     let bars = bars::view(canvas);
+    let axis = axis::view(canvas);
     let answers = requests::answers(canvas, &requests);
     let harm = harm::view(canvas);
     let notes = notes::words(canvas);
@@ -116,7 +121,7 @@ pub fn view(canvas: &Canvas) -> Shape {
         .class(if is_old { "fl-svg fl-old" } else { "fl-svg" })
         .with(lanes::grounds(canvas))
         .with(water.class("fl-water-part"))
-        .with(axis::view(canvas).class("fl-axis-part"))
+        .with(axis.class("fl-axis-part"))
         .with(bars.class("fl-bars-part"))
         .with(group().class("fl-path-part").with(path::view(canvas)))
         .with(arrows.class("fl-requests-part"))

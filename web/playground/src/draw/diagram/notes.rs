@@ -95,6 +95,11 @@ fn slow_message(canvas: &Canvas, event: &Event) -> Option<Shape> {
 
 /// The words. Those for writes get the space first, and those that a bar says anyway last.
 pub(super) fn words(canvas: &Canvas) -> Shape {
+    // A lease that runs out after all else is no part of the story.
+    let is_ending = |event: &&Event| {
+        matches!(event.kind, EventKind::LeaseExpired { .. } | EventKind::BeliefEnded { .. })
+    };
+    let last_deed = canvas.run.events.iter().rfind(|event| !is_ending(event)).map(|event| event.at);
     let mut notes: Vec<(&Event, Deed, Reply)> = Vec::new();
     for &event in &canvas.drawn.events {
         let Some((deed, reply)) = deed::of(canvas, event) else { continue };
@@ -102,7 +107,8 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
             notes.iter().rfind(|(earlier, deed, _)| lane(earlier, *deed) == lane(event, *deed));
         let is_repeated = before.is_some_and(|before| (before.1, before.2) == (deed, reply));
         // One word is enough for a row of renewals.
-        if !(is_repeated && deed == Deed::Renew) {
+        let is_renewed_again = is_repeated && deed == Deed::Renew;
+        if !is_renewed_again && (deed != Deed::Expiry || Some(event.at) < last_deed) {
             notes.push((event, deed, reply));
         }
     }
@@ -131,10 +137,10 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
         Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
     };
     let class = match deed {
-        Deed::Expiry => "fl-note fl-quiet",
-        _ if client.is_none() => "fl-note fl-befalls",
-        _ if matches!(reply, Reply::Value(_)) => "fl-note fl-seen",
-        _ => "fl-note",
+        Deed::Expiry => "fl-word fl-quiet",
+        _ if client.is_none() => "fl-word fl-befalls",
+        _ if matches!(reply, Reply::Value(_)) => "fl-word fl-read-value",
+        _ => "fl-word",
     };
     let text = label::near(canvas, &texts, x, &heights)?;
     Some(coloured(client).with(text.class(class)))

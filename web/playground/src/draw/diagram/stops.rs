@@ -95,7 +95,8 @@ fn placed<'a>(canvas: &'a Canvas) -> Vec<Placed<'a>> {
     // Labels keep clear of all stops.
     for Placed { handle, x, y, .. } in &all {
         if let Some(handle) = handle {
-            canvas.room.take(Area::around(*x, *y, if is_dot(handle) { 5.0 } else { 8.0 }));
+            let (across, along) = if is_dot(handle) { (5.0, 5.0) } else { (8.0, 14.0) };
+            canvas.room.take(Area::new(*x, *y, across, along));
         }
     }
     all

@@ -22,15 +22,15 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let Some(handle) = handle.filter(|_| layout.has_track && canvas.reveal == Reveal::All) else {
         return group();
     };
-    let mut bands = canvas.choice.bands(canvas.picture, layout.end);
+    let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
     // A word may be wider than its band if there's room. The current one comes first.
     bands.sort_by_key(|(from, until, _)| !(*from..*until).contains(&handle.at));
     let name = words::what_moves(handle, canvas.picture.timeline(), canvas.lang);
     let first = handle.anchor.plus(handle.min);
     group()
-        .with(piece(layout, first, layout.end).class("fl-track"))
+        .with(piece(layout, first, canvas.track_end).class("fl-track"))
         .with(group().with_all(bands.into_iter().map(|band| self::band(canvas, handle, band))))
-        .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-now"))
+        .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-position"))
         .with(lanes::in_column(canvas, &name, y(layout)))
 }
 

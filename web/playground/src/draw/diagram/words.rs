@@ -362,6 +362,11 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         _ => (None, None),
     };
     let who = client.map(|client| timeline.cast.client(client).to_string()).unwrap_or_default();
+    let fault = match line.map(|line| &line.statement) {
+        Some(Statement::LockFault(_, fault, _)) => lock_fault(*fault, lang),
+        Some(Statement::StoreFault(_, fault)) => store_fault(*fault, lang),
+        _ => String::new(),
+    };
     let (zh, en) = match (handle.kind, action) {
         (HandleKind::LeaseEnd, _) => {
             return say!(lang, zh: "假如\n这时到期", en: "if it expires at");
@@ -372,15 +377,18 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         ) => {
             return say!(lang, zh: "假如\n这时送到", en: "if it arrives at");
         }
+        (HandleKind::Start, None) if !fault.is_empty() => {
+            return say!(lang, zh: "假如这时\n{fault}", en: "{fault} at");
+        }
         (_, None) => return say!(lang, zh: "假如\n在这时", en: "if it is at"),
         (HandleKind::PauseEnd, _) => ("恢复", "is back"),
         (HandleKind::JobEnd, _) => ("做完", "is done"),
         (HandleKind::Gap, _) | (_, Some(Action::Write(_))) => ("写入", "writes"),
         (_, Some(Action::Read { .. })) => ("读取", "reads"),
-        (_, Some(Action::Raise { .. })) => ("抬水位", "raises"),
+        (_, Some(Action::Raise { .. })) => ("抬高", "raises"),
         (_, Some(Action::Pause(_))) => ("暂停", "pauses"),
         (_, Some(Action::Retry(_))) => ("重试", "retries"),
-        (_, Some(Action::Ask(ask))) if ask.kind == AskKind::Acquire => ("申请锁", "asks"),
+        (_, Some(Action::Ask(ask))) if ask.kind == AskKind::Acquire => ("加锁", "asks"),
         (_, Some(_)) => ("动手", "acts"),
     };
     say!(lang, zh: "假如{who}\n这时{zh}", en: "if {who}\n{en}")
