@@ -33,7 +33,7 @@ mod tests {
     #[test]
     fn a_value_that_is_named_after_its_writer_keeps_its_name() {
         let mut cast =
-            fencelab::timeline::parse("A write \"A\"\nA write \"price 9\"").timeline.cast;
+            fencelab::timeline::parse("store S\nA write \"A\"\nA write \"price 9\"").timeline.cast;
         let names =
             [("A", "进程A"), ("price 9", "价格9")].map(|(old, new)| (old.into(), new.into()));
         rename(&mut cast, &names);

@@ -45,7 +45,7 @@ fn a_picture_of_which_only_a_part_is_drawn_says_so() {
 fn leases_that_lie_upon_each_other_are_drawn_once() {
     let drawn = |count| {
         let svg = draw(&format!("lock L\n{}", "0s L restore\n0s A acquire\n".repeat(count)));
-        svg.matches("fl-valid").count()
+        svg.matches("fl-held").count()
     };
     // One for those that ended at once, and the last one.
     assert_eq!((drawn(3), drawn(300)), (2, 2));

@@ -8,7 +8,6 @@ use fencelab::{
     Run,
     edit::drag::HandleKind,
     ids::StoreId,
-    order,
     store::Policy,
     time::Ms,
     timeline::{parse, set_policy},
@@ -94,13 +93,13 @@ pub fn choice(picture: &Picture, chosen: Option<HandleId>) -> Choice {
         return if picture.handle(id).is_some() { look(id) } else { Choice::default() };
     }
     let mut all: Vec<HandleId> = picture.handles.iter().map(HandleId::of).collect();
-    order::by_key(&mut all, |id| match id.kind {
-        HandleKind::PauseEnd => order::pair(0, id.line),
-        HandleKind::JobEnd => order::pair(1, id.line),
-        HandleKind::Delay | HandleKind::ReplyDelay | HandleKind::Copy => order::pair(2, id.line),
+    all.sort_by_key(|id| match id.kind {
+        HandleKind::PauseEnd => (0, id.line),
+        HandleKind::JobEnd => (1, id.line),
+        HandleKind::Delay | HandleKind::ReplyDelay | HandleKind::Copy => (2, id.line),
         // The last line's time decides most often.
-        HandleKind::Start => order::pair(3, u32::MAX - id.line),
-        _ => order::pair(4, id.line),
+        HandleKind::Start => (3, u32::MAX - id.line),
+        _ => (4, id.line),
     });
     // A number that isn't written yet is for those who build timelines.
     let written = |id: &HandleId| picture.handle(*id).is_some_and(|handle| handle.is_written());

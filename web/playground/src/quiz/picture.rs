@@ -88,10 +88,7 @@ mod tests {
             ["expect A rejected", "expect S = \"a\"", "expect acknowledged-write-lost holds"]
         {
             let open = drawn(LATE, claims, false);
-            assert!(
-                open.contains(">watermark 42<") && open.contains("fl-request fl-open"),
-                "{open}"
-            );
+            assert!(open.contains("\"fl-water\"") && open.contains("fl-request fl-open"), "{open}");
             assert!(!open.contains("reject") && !open.contains("fl-no\""), "{open}");
             let unchecked = drawn(&LATE.replace("token > seen", "any"), claims, false);
             assert_eq!(unchecked.matches("fl-value").count(), 1, "only B's value is there");

@@ -64,8 +64,7 @@ fn holder(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
         _ => lease.token,
     };
     let token = canvas.picture.drawn_token(token);
-    let client = canvas.cast.client(lease.client).to_string();
-    let texts = words::holder(&client, token, lease.until == Ms::FOREVER, canvas.lang);
+    let texts = words::holder(lease, token, canvas.picture.timeline(), canvas.lang);
     let shapes = bar(canvas, ends(canvas, lease.from, lease.until), (y, BAR), &texts);
     Some(coloured(Some(lease.client)).class("fl-bar fl-held").with_all(shapes))
 }

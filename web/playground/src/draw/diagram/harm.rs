@@ -61,7 +61,11 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
 }
 
 fn caption(canvas: &Canvas, event: &Event, texts: &[String], impact: Impact) -> Option<Shape> {
-    let strip = canvas.layout.strip(lane_of(&event.kind))?;
+    let lane = lane_of(&event.kind);
+    // A rejected write gets no farther than the tank, which may be another row's.
+    let tank =
+        canvas.tanks.iter().find(|tank| tank.is_for(lane) && event.kind.rejected().is_some());
+    let strip = tank.map(|tank| &tank.strip).or_else(|| canvas.layout.strip(lane))?;
     let heights = match strip.lane {
         Lane::Client(_) => [strip.y + 19.0, strip.y - 19.0],
         Lane::Lock(_) | Lane::Row(..) => [strip.bottom - 7.0; 2],

@@ -14,7 +14,8 @@ const BESIDE: f64 = 6.0;
 
 /// Writes the first of the texts that has room: above or below `x` at one of the heights, or else beside it.
 pub(super) fn near(canvas: &Canvas, texts: &[String], x: f64, heights: &[f64]) -> Option<Shape> {
-    let (least, most) = (canvas.layout.first_seen() + 2.0, canvas.layout.edge());
+    let layout = canvas.layout;
+    let (least, most) = (layout.first_seen() + 2.0, layout.edge().min(layout.last_seen() - 2.0));
     // Words about something out of view would seem to be about something else.
     if x < least - BESIDE || x > most {
         return None;

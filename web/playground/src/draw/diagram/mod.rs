@@ -130,9 +130,10 @@ pub fn view(canvas: &Canvas) -> Shape {
         .with(answers.class("fl-answers-part"))
         .with(harm.class("fl-harm-part"))
         .with(group().class("fl-rings").with_all(path::rings(canvas)))
-        .with(track::view(canvas).class("fl-track-part"))
-        .with(names.class("fl-names-part"));
+        .with(track::view(canvas).class("fl-track-part"));
+    let names = names.with(track::name(canvas)).class("fl-names-part");
     let Some(controls) = controls else {
+        let svg = svg.with(names);
         if canvas.reveal.is_question() {
             return svg.word("role", "img").attribute("aria-label", notes::in_words(canvas));
         }
@@ -142,6 +143,7 @@ pub fn view(canvas: &Canvas) -> Shape {
         .word("aria-label", words::diagram(lang))
         .with(group().class("fl-spot-part").with(spot::view(canvas)))
         .with(stops.hears(keys::on_stops(canvas, controls)).class("fl-stops-part"))
+        .with(names)
         .with(group().class("fl-playhead-part").with(playhead::view(canvas)))
         .hears(spot::find(controls, layout))
 }

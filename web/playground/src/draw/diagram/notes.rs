@@ -104,11 +104,11 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
     for &event in &canvas.drawn.events {
         let Some((deed, reply)) = deed::of(canvas, event) else { continue };
         let before =
-            notes.iter().rfind(|(earlier, deed, _)| lane(earlier, *deed) == lane(event, *deed));
+            notes.iter().rfind(|(earlier, done, _)| lane(earlier, *done) == lane(event, deed));
         let is_repeated = before.is_some_and(|before| (before.1, before.2) == (deed, reply));
-        // One word is enough for a row of renewals.
-        let is_renewed_again = is_repeated && deed == Deed::Renew;
-        if !is_renewed_again && (deed != Deed::Expiry || Some(event.at) < last_deed) {
+        // One word is enough for a row of these.
+        let is_routine = is_repeated && matches!(deed, Deed::Renew | Deed::Expiry);
+        if !is_routine && (deed != Deed::Expiry || Some(event.at) < last_deed) {
             notes.push((event, deed, reply));
         }
     }
@@ -133,6 +133,7 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
             (Some(client), vec![above, above - 15.0, below])
         }
         Lane::Client(client) => (Some(client), vec![above, below]),
+        Lane::Lock(_) if deed == Deed::Expiry => (None, vec![strip.bottom - 7.0]),
         Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
         Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
     };

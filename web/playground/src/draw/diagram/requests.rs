@@ -48,7 +48,9 @@ enum Answer<'a> {
 pub(super) fn all<'a>(canvas: &Canvas<'a>) -> Vec<Request<'a>> {
     let writes = canvas.drawn.messages.iter().filter_map(|message| write(canvas, message));
     let others = canvas.drawn.events.iter().filter_map(|event| other(canvas, event));
-    writes.chain(others).collect()
+    let mut all: Vec<Request> = writes.chain(others).collect();
+    all.sort_by_key(|request| request.sent);
+    all
 }
 
 fn write<'a>(canvas: &Canvas<'a>, message: &MessageSpan) -> Option<Request<'a>> {
@@ -226,7 +228,7 @@ fn token(canvas: &Canvas, request: &Request) -> Option<Shape> {
     let (x, y) = request.goal(canvas);
     let words = match (request.shown_token(canvas), request.answer) {
         (_, Answer::Lost) => return None,
-        (Some(token), _) => words::token(token),
+        (Some(token), _) => words::token(token, canvas.picture.timeline()),
         (None, Answer::Open) => "?".to_owned(),
         (None, Answer::Given(event)) if event.kind.rejected().is_none() && !is_replay(event) => {
             return None;

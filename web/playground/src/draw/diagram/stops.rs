@@ -3,7 +3,7 @@
 use super::{Canvas, Controls, hand::Hand};
 use crate::{
     draw::{
-        layout::Lane,
+        layout::{Lane, lane_of, lane_of_place},
         picture::{HandleId, Stop, StopId},
         room::Area,
         shape::{Shape, circle, group, line, path, rect},
@@ -12,7 +12,6 @@ use crate::{
 };
 use fencelab::{
     edit::drag::{Handle, HandleKind},
-    order,
     sim::{Event, Place},
     wording::{self, Lang},
 };
@@ -37,7 +36,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let placed = placed(canvas);
     let (mut grips, events): (Vec<_>, Vec<_>) =
         placed.into_iter().partition(|placed| placed.handle.is_some());
-    order::by_key(&mut grips, |placed| {
+    grips.sort_by_key(|placed| {
         placed.handle.map_or(0, |handle| key(StopId::Handle(HandleId::of(handle))))
     });
     let hand = Hand::new(controls, canvas.layout);
@@ -62,7 +61,8 @@ fn pause_bars(canvas: &Canvas, controls: &Controls, hand: &Hand) -> Shape {
     let held = controls.held.filter(|held| held.kind == HandleKind::Start);
     let gone = held.filter(|held| bars.iter().all(|bar| bar.0 != *held));
     bars.extend(gone.map(|id| (id, 0.0, 0.0, 0.0)));
-    order::unique(&mut bars, |bar| u64::from(bar.0.line));
+    bars.sort_by_key(|bar| bar.0.line);
+    bars.dedup_by_key(|bar| bar.0.line);
     group().with_all(bars.into_iter().map(|(handle, x, right, y)| {
         let bar = rect(x, y - 12.0, right - x, 24.0).class("fl-pause-reach");
         bar.key(handle.line.into()).hears(hand.on_bar(handle))
@@ -95,7 +95,7 @@ fn placed<'a>(canvas: &'a Canvas) -> Vec<Placed<'a>> {
     // Labels keep clear of all stops.
     for Placed { handle, x, y, .. } in &all {
         if let Some(handle) = handle {
-            let (across, along) = if is_dot(handle) { (5.0, 5.0) } else { (8.0, 14.0) };
+            let (across, along) = if is_dot(handle) { (5.0, 5.0) } else { (8.0, 12.0) };
             canvas.room.take(Area::new(*x, *y, across, along));
         }
     }
@@ -103,12 +103,16 @@ fn placed<'a>(canvas: &'a Canvas) -> Vec<Placed<'a>> {
 }
 
 fn grip_y(canvas: &Canvas, handle: &Handle, event: Option<&Event>) -> f64 {
-    let line = match (handle.place, event) {
+    let lane = match (handle.place, event) {
         // In the lane of the row that is written.
-        (Place::Store(_), Some(event)) => canvas.layout.event_y(event),
-        (place, _) => canvas.layout.place_y(place),
+        (Place::Store(_), Some(event)) => lane_of(&event.kind),
+        (place, _) => lane_of_place(place),
     };
-    if is_above(handle) { line - 21.0 } else { line }
+    match canvas.layout.strip(lane) {
+        Some(strip) if is_above(handle) && matches!(lane, Lane::Row(..)) => strip.tank().0 - 9.0,
+        _ if is_above(handle) => canvas.layout.y(lane) - 21.0,
+        _ => canvas.layout.y(lane),
+    }
 }
 
 /// Whether the handle is above the line of its lane, so that it hides nothing on the line.
@@ -178,7 +182,7 @@ fn view_one(canvas: &Canvas, controls: &Controls, placed: &Placed) -> Shape {
 fn shape(placed: &Placed) -> Shape {
     let Placed { handle, x, y, home, .. } = *placed;
     let Some(handle) = handle else { return group() };
-    let (dot, over) = (is_dot(handle), if is_dot(handle) { 0.0 } else { 14.0 });
+    let (dot, over) = (is_dot(handle), if is_dot(handle) { 0.0 } else { 12.0 });
     group()
         .with(line(x, y.min(home) - over, x, y.max(home) + over))
         .with(circle(x, y, if dot { 5.0 } else { 8.0 }))
@@ -187,7 +191,7 @@ fn shape(placed: &Placed) -> Shape {
 
 fn key(id: StopId) -> u64 {
     match id {
-        StopId::Handle(id) => order::pair(id.line, id.kind as u32),
+        StopId::Handle(id) => u64::from(id.line) << 32 | id.kind as u64,
         StopId::Event(event) => event.0.into(),
     }
 }

@@ -1,1 +1,117 @@
+//! The picture tells what the run did.
 
+use super::{Canvas, Reveal, view};
+use crate::{
+    draw::{
+        layout::{Axis, Layout, lane_of},
+        picture::{Choice, Picture},
+    },
+    ui::markup,
+};
+use fencelab::{store::Reason, wording::Lang};
+use std::{fs, path::Path};
+
+const LATE: &str = "lock L lease 10s tokens from 41\nstore S accepts token >= seen\n0s A acquire\n\
+    1s A pause 18s\n2s A write \"price 90\"\n11s B acquire\n13s B write \"price 95\"\n";
+
+fn layout(picture: &Picture) -> Layout {
+    let axis = Axis::Moments(Reveal::All.moments(&picture.run));
+    Layout::of_figure(picture.timeline(), &picture.run, 700.0, &axis, None)
+}
+
+fn drawn(text: &str) -> String {
+    let picture = Picture::with_names(text, &[]);
+    let (layout, choice) = (layout(&picture), Choice::default());
+    let mut out = String::new();
+    let shape = view(&Canvas::new(&picture, &choice, &layout, Lang::En, Reveal::All));
+    markup::write(&mut out, &shape.html());
+    out
+}
+
+#[track_caller]
+fn assert_says(text: &str, all: &[&str]) {
+    let svg = drawn(text);
+    for words in all {
+        assert!(svg.contains(&format!(">{words}</text>")), "no “{words}” in {svg}");
+    }
+}
+
+#[test]
+fn a_stale_write_is_rejected_with_its_reason() {
+    let story = ["lock", "A holds it, token 41", "expires", "write “price 90”", "price 95"];
+    assert_says(LATE, &story);
+    assert_says(LATE, &["watermark 42", "rejected: 41 &lt; 42"]);
+}
+
+#[test]
+fn a_store_that_checks_nothing_has_no_water_and_loses_a_write() {
+    let unchecked = LATE.replace("token >= seen", "any");
+    assert_says(&unchecked, &["ignores tokens", "B's write is lost"]);
+    let svg = drawn(&unchecked);
+    assert!(!svg.contains("\"fl-water\"") && !svg.contains("fl-token"));
+    let values: Vec<&str> =
+        svg.split("<g data-colour=\"").filter(|g| g.contains("fl-value")).collect();
+    assert!(values[0].starts_with('1') && values[0].contains("line-through"), "B's is crossed out");
+    assert!(values[1].starts_with('0') && !values[1].contains("line-through"));
+}
+
+#[test]
+fn a_restore_lowers_the_water() {
+    let restored = format!("{LATE}5s S snapshot\n16s S restore");
+    assert_says(&restored, &["backup", "restored", "42", "gone", "41"]);
+}
+
+#[test]
+fn tokens_that_are_long_or_have_no_order_mislead_nobody() {
+    let long = LATE.replace("from 41", "from 9223372036854769999");
+    assert_says(&long, &["…9999", "watermark …0000", "rejected: token too low"]);
+    let svg = drawn(&LATE.replace("from 41", "uuid"));
+    assert!(!svg.contains("\"fl-water\"") && svg.contains("UUID"), "{svg}");
+}
+
+#[test]
+fn each_kind_of_step_has_its_word() {
+    let start = "lock L lease 60s tokens from 1\nstore S = \"5\" accepts token >= seen + key\n0s A acquire\n";
+    for (steps, words) in [
+        (
+            "5s A write \"x\" key \"k\" reply lost\n10s A retry",
+            &["reply lost", "retry [k]", "known key: not repeated"][..],
+        ),
+        ("5s A write \"x\" key \"k\" lost", &["request lost"]),
+        (
+            "5s A read\n10s A raise\n15s A renew\n20s A release",
+            &["read: “5”", "raise", "renew", "release"],
+        ),
+        ("5s B acquire\n10s A work 5s\n20s A crash 9s", &["lock denied", "job", "down for 9s"]),
+    ] {
+        assert_says(&format!("{start}{steps}"), words);
+    }
+    assert_says("lock L lease forever\n0s A acquire\n9s B acquire", &["A holds it, never expires"]);
+}
+
+/// In all timelines of the tests, a stale token is under the water that it was compared with.
+#[test]
+fn the_water_stands_where_the_store_says() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/timelines");
+    let folders = fs::read_dir(root).expect("it's there").flatten();
+    let files =
+        folders.flat_map(|folder| fs::read_dir(folder.path()).into_iter().flatten().flatten());
+    let mut count = 0;
+    for path in files.map(|file| file.path()).filter(|path| path.extension() == Some("tl".as_ref()))
+    {
+        let picture = Picture::with_names(&fs::read_to_string(&path).unwrap_or_default(), &[]);
+        let (layout, choice) = (layout(&picture), Choice::default());
+        let canvas = Canvas::new(&picture, &choice, &layout, Lang::En, Reveal::All);
+        for event in &picture.run.events {
+            let tank = canvas.tanks.iter().find(|tank| tank.is_for(lane_of(&event.kind)));
+            if let (Some(tank), Some(Reason::Stale { seen }), Some(token)) =
+                (tank, event.kind.rejected(), event.kind.token())
+            {
+                assert_eq!(tank.level_before(event.id), Some(seen), "{}", path.display());
+                assert!(tank.y(token) > tank.y(seen), "{}", path.display());
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 50, "only {count} writes are stale");
+}

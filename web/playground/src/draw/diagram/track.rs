@@ -16,22 +16,31 @@ pub fn y(layout: &Layout) -> f64 {
     layout.axis + 38.0
 }
 
+/// The handle that has a track.
+fn handle<'a>(canvas: &Canvas<'a>) -> Option<&'a Handle> {
+    let handle = canvas.picture.handle(canvas.choice.handle()?);
+    handle.filter(|_| canvas.layout.has_track && canvas.reveal == Reveal::All)
+}
+
+/// Its name, in the column of names.
+pub(super) fn name(canvas: &Canvas) -> Shape {
+    group().class("fl-track-name").with_all(handle(canvas).map(|handle| {
+        let name = words::what_moves(handle, canvas.picture.timeline(), canvas.lang);
+        lanes::in_column(canvas, &name, y(canvas.layout))
+    }))
+}
+
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
-    let handle = canvas.choice.handle().and_then(|id| canvas.picture.handle(id));
-    let Some(handle) = handle.filter(|_| layout.has_track && canvas.reveal == Reveal::All) else {
-        return group();
-    };
+    let Some(handle) = handle(canvas) else { return group() };
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
     // A word may be wider than its band if there's room. The current one comes first.
     bands.sort_by_key(|(from, until, _)| !(*from..*until).contains(&handle.at));
-    let name = words::what_moves(handle, canvas.picture.timeline(), canvas.lang);
     let first = handle.anchor.plus(handle.min);
     group()
         .with(piece(layout, first, canvas.track_end).class("fl-track"))
         .with(group().with_all(bands.into_iter().map(|band| self::band(canvas, handle, band))))
         .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-position"))
-        .with(lanes::in_column(canvas, &name, y(layout)))
 }
 
 fn piece(layout: &Layout, from: Ms, until: Ms) -> Shape {

@@ -53,6 +53,11 @@ impl Tank {
         lowest - rank.min(steps) * ((lowest - highest) / steps).min(LEVEL)
     }
 
+    #[cfg(test)]
+    pub(super) fn level_before(&self, event: EventId) -> Option<Token> {
+        self.levels.iter().rfind(|level| level.since < Some(event))?.token
+    }
+
     fn set(&mut self, level: Level) {
         if self.levels.last().map_or(None, |last| last.token) != level.token {
             self.levels.push(level);
@@ -85,8 +90,10 @@ pub(super) fn tanks(picture: &Picture, layout: &Layout, reveal: Reveal) -> Vec<T
             tank.ranks.extend(event.kind.token());
         }
     }
+    let levels_max = layout.view.most() / tanks.len();
     for tank in &mut tanks {
         keep_those_in_view(&mut tank.levels, layout);
+        tank.levels.truncate(levels_max);
         tank.ranks.extend(tank.levels.iter().filter_map(|level| level.token));
         tank.ranks.sort_unstable();
         tank.ranks.dedup();
@@ -116,7 +123,6 @@ fn keep_those_in_view(levels: &mut Vec<Level>, layout: &Layout) {
     let first_later = levels.partition_point(|level| !layout.is_seen(0.0, layout.x(level.from)));
     levels.drain(..first_later.saturating_sub(1));
     levels.retain(|level| layout.is_seen(layout.x(level.from), f64::MAX));
-    levels.truncate(layout.view.most());
 }
 
 /// All water, and each store's rule.
@@ -127,33 +133,46 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
 }
 
 fn water(canvas: &Canvas, tank: &Tank) -> Shape {
-    let layout = canvas.layout;
     let (_, bottom) = tank.strip.tank();
-    let told =
-        tank.levels.iter().filter(|level| level.since.is_none_or(|id| canvas.reveal.tells(id)));
-    let mut right = layout.x(canvas.reveal.known_until(canvas.run)).min(layout.edge());
+    let stretches = stretches(canvas, tank);
+    // The widest has room for the word.
+    let wet = stretches.iter().filter(|(token, _)| token.is_some());
+    let widest = wet.map(|(_, (left, right))| right - left).fold(0.0, f64::max);
     let mut shapes = Vec::new();
-    let mut numbers = Vec::new();
-    // From the right: the latest level gets the word.
-    for level in told.rev() {
-        let (left, until) = layout.trimmed(layout.x(level.from), right);
-        right = layout.x(level.from);
-        let Some(token) = level.token else {
+    let mut labels = Vec::new();
+    for (token, (left, right)) in stretches {
+        let Some(token) = token else {
             let texts = words::no_watermark(canvas.lang);
-            shapes.extend(label::within(canvas, &texts, (left + 6.0, until), bottom - 12.0));
+            labels.extend(label::within(canvas, &texts, (left + 6.0, right), bottom - 12.0));
             continue;
         };
         let y = tank.y(token);
-        shapes.push(rect(left, y, (until - left).max(0.0), bottom - y));
-        shapes.push(line(left, y, until.max(left), y));
-        let texts = words::watermark(token, canvas.lang);
-        let texts = if numbers.is_empty() { &texts[..] } else { &texts[1..] };
-        numbers.extend(number(canvas, texts, (left, until), y));
+        shapes.push(rect(left, y, right - left, bottom - y));
+        shapes.push(line(left, y, right, y));
+        let level = words::token(token, canvas.picture.timeline());
+        let texts = words::watermark(level, tank.is_shared, canvas.lang);
+        let texts = if right - left < widest { &texts[texts.len() - 1..] } else { &texts[..] };
+        labels.extend(number(canvas, texts, (left, right), y));
         // No words may lie across the surface.
-        let half = (until - left) / 2.0;
+        let half = (right - left) / 2.0;
         canvas.room.take(Area::new(left + half, y, half, 1.0));
     }
-    group().class("fl-water").with_all(shapes).with_all(numbers)
+    group().class("fl-water").with_all(shapes).with_all(labels)
+}
+
+/// The levels that are told, each with its left and its right end. The latest comes first.
+fn stretches(canvas: &Canvas, tank: &Tank) -> Vec<(Option<Token>, (f64, f64))> {
+    let layout = canvas.layout;
+    let mut right = layout.x(canvas.reveal.known_until(canvas.run)).min(layout.edge());
+    let mut stretches = Vec::new();
+    for level in tank.levels.iter().rev() {
+        let left = layout.x(level.from);
+        if level.since.is_none_or(|event| canvas.reveal.tells(event)) && left < right {
+            stretches.push((level.token, layout.trimmed(left, right)));
+            right = left;
+        }
+    }
+    stretches
 }
 
 /// At the right end of a level, or wherever else there's room: on the water, or in it.

@@ -1,12 +1,12 @@
 //! All words in a diagram. Where there's a list, the first that fits is written.
 
 use super::deed::{Deed, Reply};
-use crate::draw::layout::strips::has_uuids;
+use crate::draw::layout::strips::{has_uuids, policy, shares_water};
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     ids::Cast,
     say,
-    sim::{Event, EventKind, PauseSpan, Place},
+    sim::{Event, EventKind, LeaseSpan, PauseSpan, Place},
     store::{Policy, Reason},
     time::Ms,
     timeline::ast::{Action, AskKind, LockFault, Statement, StoreFault, Timeline},
@@ -34,18 +34,28 @@ pub(super) fn results_are_open(lang: Lang) -> String {
     say!(lang, zh: "（最后几步的结果没有画出来。）", en: "(The results of the last steps aren't shown.)")
 }
 
-pub(super) fn token(token: Token) -> String {
+/// A token, short enough for a picture. A UUID has its usual first digits.
+pub(super) fn token(token: Token, timeline: &Timeline) -> String {
+    if has_uuids(timeline) && token.0 > u64::from(u32::MAX) {
+        return format!("{:04x}", token.0 >> 48);
+    }
     let digits = token.to_string();
     if digits.len() > DIGITS_MAX { format!("…{}", &digits[digits.len() - 4..]) } else { digits }
 }
 
 pub(super) fn holder(
-    client: &str,
+    lease: &LeaseSpan,
     token: Option<Token>,
-    is_endless: bool,
+    timeline: &Timeline,
     lang: Lang,
 ) -> Vec<String> {
-    let mut texts = match token.map(self::token) {
+    let client = timeline.cast.client(lease.client);
+    let mut texts = match token.map(|token| self::token(token, timeline)) {
+        Some(token) if has_uuids(timeline) => vec![
+            say!(lang, zh: "{client}持锁，UUID {token}…", en: "{client} holds it, UUID {token}…"),
+            say!(lang, zh: "{client}：UUID {token}", en: "{client}: UUID {token}"),
+            say!(lang, zh: "{client}：{token}", en: "{client}: {token}"),
+        ],
         Some(token) => vec![
             say!(lang, zh: "{client}持锁，令牌{token}", en: "{client} holds it, token {token}"),
             say!(lang, zh: "{client}：令牌{token}", en: "{client}: token {token}"),
@@ -54,12 +64,12 @@ pub(super) fn holder(
         ],
         None => vec![say!(lang, zh: "{client}持锁", en: "{client} holds it")],
     };
-    if is_endless {
+    if lease.until == Ms::FOREVER {
         let (long, short) = (&texts[0], &texts[texts.len().min(3) - 1]);
         let never = say!(lang, zh: "{long}，永不到期", en: "{long}, never expires");
         texts.splice(..0, [never, format!("{short} ∞")]);
     }
-    texts.push(client.to_owned());
+    texts.push(client.to_string());
     texts
 }
 
@@ -105,9 +115,11 @@ pub(super) fn value(value: &str) -> Vec<String> {
     texts
 }
 
-pub(super) fn watermark(level: Token, lang: Lang) -> [String; 2] {
-    let level = token(level);
-    [say!(lang, zh: "水位{level}", en: "watermark {level}"), level]
+/// The last one is the number alone.
+pub(super) fn watermark(level: String, is_shared: bool, lang: Lang) -> Vec<String> {
+    let shared = say!(lang, zh: "各行共用水位{level}", en: "shared watermark {level}");
+    let plain = say!(lang, zh: "水位{level}", en: "watermark {level}");
+    is_shared.then_some(shared).into_iter().chain([plain, level]).collect()
 }
 
 pub(super) fn no_watermark(lang: Lang) -> Vec<String> {
@@ -163,12 +175,12 @@ fn why_not(reason: Reason, sent: Option<Token>, timeline: &Timeline, lang: Lang)
             say!(lang, zh: "UUID碰巧更小", en: "UUID sorts lower")
         }
         // The last digits alone may compare the other way.
-        (Reason::Stale { seen }, Some(sent)) if token(seen) == seen.to_string() => {
+        (Reason::Stale { seen }, Some(sent)) if token(seen, timeline) == seen.to_string() => {
             format!("{sent} < {seen}")
         }
         (Reason::Stale { .. }, _) => say!(lang, zh: "令牌太小", en: "token too low"),
         (Reason::Duplicate { seen }, _) => {
-            let seen = token(seen);
+            let seen = token(seen, timeline);
             say!(lang, zh: "{seen}用过了", en: "{seen} is used")
         }
         (Reason::Missing, _) => say!(lang, zh: "没带令牌", en: "no token"),
@@ -210,7 +222,7 @@ pub(super) fn deed(
         }
         (_, Reply::Lost) => say!(lang, zh: "{tried}：没有响应", en: "{tried}: no reply"),
         (_, Reply::Token(number)) => {
-            let number = token(number);
+            let number = token(number, timeline);
             return vec![say!(lang, zh: "取号：{number}", en: "gets token {number}"), number];
         }
         (_, Reply::Value(Some(value))) => {
@@ -230,7 +242,11 @@ fn write(event: &Event, deed: Deed, tried: String, timeline: &Timeline) -> Vec<S
         texts.extend(value(&timeline.cast.value(written)));
     }
     let Some(request) = event.kind.request() else { return texts };
-    let mark = match crate::draw::layout::strips::policy(timeline, request.store) {
+    let mark = match policy(timeline, request.store) {
+        // Its arrow may end above another row.
+        _ if request.row.0 > 0 && shares_water(timeline, request.store) => {
+            Some(format!("→ {}", timeline.cast.row(request.row)))
+        }
         Policy::Operation => request.operation.map(|number| format!("#{number}")),
         policy if policy.keeps_keys() => {
             request.key.map(|key| format!("[{}]", timeline.cast.key(key)))
@@ -361,7 +377,9 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         (_, Place::Client(client)) => (Some(client), None),
         _ => (None, None),
     };
-    let who = client.map(|client| timeline.cast.client(client).to_string()).unwrap_or_default();
+    let who = client
+        .map(|client| timeline.cast.client(client).to_string())
+        .unwrap_or_else(|| say!(lang, zh: "它", en: "it"));
     let fault = match line.map(|line| &line.statement) {
         Some(Statement::LockFault(_, fault, _)) => lock_fault(*fault, lang),
         Some(Statement::StoreFault(_, fault)) => store_fault(*fault, lang),
@@ -377,11 +395,11 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         ) => {
             return say!(lang, zh: "假如\n这时送到", en: "if it arrives at");
         }
+        (HandleKind::PauseEnd, _) => ("恢复", "is back"),
         (HandleKind::Start, None) if !fault.is_empty() => {
             return say!(lang, zh: "假如这时\n{fault}", en: "{fault} at");
         }
         (_, None) => return say!(lang, zh: "假如\n在这时", en: "if it is at"),
-        (HandleKind::PauseEnd, _) => ("恢复", "is back"),
         (HandleKind::JobEnd, _) => ("做完", "is done"),
         (HandleKind::Gap, _) | (_, Some(Action::Write(_))) => ("写入", "writes"),
         (_, Some(Action::Read { .. })) => ("读取", "reads"),

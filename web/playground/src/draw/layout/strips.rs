@@ -32,6 +32,8 @@ pub struct Strip {
     pub top: f64,
     /// The y of its line, or of the middle of its bars.
     pub y: f64,
+    /// For a row, the y of the top of its tank.
+    tank_top: f64,
     /// The y of its lower edge.
     pub bottom: f64,
 }
@@ -40,7 +42,7 @@ impl Strip {
     /// The top and the bottom of the space above a row's values, where the store decides.
     #[must_use]
     pub fn tank(&self) -> (f64, f64) {
-        (self.top + 4.0, self.y - BAR / 2.0 - 2.0)
+        (self.tank_top, self.y - BAR / 2.0 - 2.0)
     }
 }
 
@@ -63,13 +65,20 @@ pub(super) fn stack(
 ) -> Vec<Strip> {
     let levels = if spacing == Spacing::Tight { 2 } else { LEVELS_MAX }.min(grants(timeline));
     let with_water = ABOVE_WATER + BELOW_WATER + LEVEL * f64::from(levels.saturating_sub(1));
+    // An editor has the handles of arrivals there.
+    let above_tank = if spacing == Spacing::Wide { 22.0 } else { 4.0 };
+    let has_few_clients = timeline.cast.clients.len() <= 4;
     let mut strips: Vec<Strip> = Vec::new();
     for &lane in lanes {
         let above = strips.last().map(|strip| strip.lane);
         let (to_line, below) = match (lane, spacing) {
             (Lane::Lock(_), _) => (4.0 + BAR / 2.0, BAR / 2.0 + WORDS),
-            (Lane::Client(_), Spacing::Wide) => (46.0, 18.0 + job_height(lane, timeline)),
-            (Lane::Client(_), Spacing::Usual) => (30.0, 16.0 + job_height(lane, timeline)),
+            (Lane::Client(_), Spacing::Wide) if has_few_clients => {
+                (46.0, 14.0 + job_height(lane, timeline))
+            }
+            (Lane::Client(_), Spacing::Wide | Spacing::Usual) => {
+                (30.0, 16.0 + job_height(lane, timeline))
+            }
             (Lane::Client(_), Spacing::Tight) => (26.0, 11.0 + job_height(lane, timeline)),
             (Lane::Row(store, _), _) => {
                 let is_first_row = above.is_none_or(|above| above.place() != lane.place());
@@ -82,11 +91,12 @@ pub(super) fn stack(
                 } else {
                     ABOVE_WATER + BELOW_WATER
                 };
-                (6.0 + tank + BAR / 2.0, BAR / 2.0 + WORDS)
+                (above_tank + 2.0 + tank + BAR / 2.0, BAR / 2.0 + WORDS)
             }
         };
         let top = strips.last().map_or(0.0, |strip| strip.bottom);
-        strips.push(Strip { lane, top, y: top + to_line, bottom: top + to_line + below });
+        let y = top + to_line;
+        strips.push(Strip { lane, top, y, tank_top: top + above_tank, bottom: y + below });
     }
     strips
 }

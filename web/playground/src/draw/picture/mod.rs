@@ -10,7 +10,6 @@ use fencelab::{
     Headline, Run,
     edit::drag::{Handle, HandleKind, handles},
     ids::Cast,
-    order,
     program::Document,
     run,
     sim::EventId,
@@ -178,7 +177,8 @@ impl Picture {
         let verdicts = self.run.verdicts.iter().filter(|it| Some(it.property) == property);
         let violations = verdicts.flat_map(|verdict| &verdict.violations);
         let mut blamed: Vec<EventId> = violations.flat_map(|it| &it.events).copied().collect();
-        order::unique(&mut blamed, |id| u64::from(id.0));
+        blamed.sort_unstable();
+        blamed.dedup();
         blamed
     }
 

@@ -5,7 +5,6 @@ use crate::draw::layout::{Lane, lane_of, lane_of_place};
 use fencelab::{
     Run,
     edit::drag::{Handle, HandleKind},
-    order,
     sim::EventId,
     time::Ms,
 };
@@ -87,10 +86,7 @@ pub(super) fn stops(run: &Run, handles: &[Handle]) -> Vec<Stop> {
             }
         });
     }
-    order::by_key(&mut all, |stop| {
-        let event = stop.event.map_or(0, |event| event.0 + 1);
-        order::pair(stop.at.0, event)
-    });
+    all.sort_by_key(|stop| (stop.at, stop.event));
     all
 }
 

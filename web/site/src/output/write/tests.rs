@@ -113,7 +113,7 @@ fn pictures_are_whole_for_a_parser() {
         .skip(1)
         .map(|rest| rest.split("</svg>").next().unwrap_or_default())
         .collect();
-    assert!(!pictures.is_empty() && pictures.iter().any(|it| it.contains("fl-write")));
+    assert!(!pictures.is_empty() && pictures.iter().any(|it| it.contains("fl-request")));
     // An HTML element inside a drawing would end it.
     let foreign = ["<span", "<div", "<p>", "<p "];
     assert!(!pictures.iter().any(|it| foreign.iter().any(|tag| it.contains(tag))));
