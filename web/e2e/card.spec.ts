@@ -12,7 +12,7 @@ const QUESTIONS = new URL("../../lessons/questions/", import.meta.url);
 // What a preview shows of a page.
 const CARD = `
   body > :not(main), main > :not(h1, fencelab-timeline), fencelab-timeline ~ fencelab-timeline,
-  .fl-result > div, .fl-do, .fl-said, .fl-switch, .fl-before, .fl-foot { display: none !important }
+  .fl-result > div, .fl-do, .fl-said, .fl-switch, .fl-foot { display: none !important }
   html, body { overflow: hidden }
   main.prose { max-width: none; padding: 22px 30px }
   main.prose h1 { max-width: none; margin: 0 0 10px; font: 700 25px/1.25 var(--sans); text-wrap: balance }

@@ -98,17 +98,13 @@ async function* everyPage(page: Page, lang: Lang): AsyncGenerator<Map<string, Lo
 // Runs in the page. `screens` is the height from the question's text to its button.
 function measure(asked: Element): { screens: number; pictures: number; faults: string[] } {
   const box = (part: string): DOMRect => asked.querySelector(part)?.getBoundingClientRect() ?? new DOMRect(Number.NaN, Number.NaN);
-  const pictures = [...asked.querySelectorAll(".fl-sketch")];
-  const boxes = (picture: Element, part: string): DOMRect[] => [...picture.querySelectorAll(`${part} text`)].map((it) => it.getBoundingClientRect());
-  // A text's box is higher than its letters.
-  const meet = (one: DOMRect, other: DOMRect): boolean => one.left < other.right && other.left < one.right && Math.abs(one.y - other.y) < one.height * 0.6;
-  const faults = pictures.flatMap((it) =>
+  const pictures = [...asked.querySelectorAll(".fl-asked-picture .fl-svg")];
+  const faults = pictures.flatMap((picture) =>
     Object.entries({
-      "leaves nothing open": !it.querySelector(".fl-sketch-future")?.getBoundingClientRect().width,
-      "shows harm": it.querySelector("[data-reply=harm]"),
-      "has a step without a label": it.querySelector(".fl-sketch-labels > g:empty"),
-      "has a label on a lane's name": boxes(it, ".fl-sketch-labels").some((label) => boxes(it, ".fl-sketch-lanes").some((name) => meet(label, name))),
-      "is cut off": [...it.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),
+      "leaves nothing open": !picture.querySelector(".fl-open") && !/[?？]/.test(picture.textContent),
+      "shows harm": picture.querySelector(".fl-harm"),
+      "has a step without a word": picture.getAttribute("data-unsaid") !== "0",
+      "is cut off": [...picture.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),
     }).flatMap(([fault, isSo]) => (isSo ? [fault] : [])),
   );
   return { screens: (box(".fl-buttons").bottom - box(".fl-stem").top) / innerHeight, pictures: pictures.length, faults };
@@ -139,7 +135,7 @@ async function hiddenResults(asked: Element): Promise<string[]> {
   return hidden;
 }
 
-// How many screens a question may take: with one picture, and with one for each choice. The smallest comes last.
+// How many screens a question may take: with one timeline, and with one for each choice. The smallest comes last.
 const SCREENS = [
   { width: 1280, height: 800, one: 1, several: 1 },
   { width: 390, height: 844, one: 1, several: 1.2 },

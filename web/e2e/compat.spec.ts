@@ -18,7 +18,7 @@ import sqlSplice from "../../tests/compat/c7b2835c/splice.json" with { type: "js
 import sqlStorage from "../../tests/compat/c7b2835c/storage.json" with { type: "json" };
 import { check } from "./challenge";
 import { test } from "./course";
-import { LANGS, Timeline } from "./lesson";
+import { LANGS, Timeline, otherRule } from "./lesson";
 import { play, press } from "./level";
 
 type Lesson = keyof typeof answers;
@@ -183,7 +183,7 @@ test("a page with embeds keeps its attributes and events", async ({ page, course
   await expect(figure.locator("html")).toHaveAttribute("lang", "zh-CN");
   await expect(figure.locator("html")).toHaveCSS("color-scheme", "dark");
   await expect(figure.locator("[data-outcome]")).toBeHidden();
-  await figure.getByRole("switch").click();
+  await otherRule(figure).click();
   await expect.poll(() => page.evaluate("heard.change")).toMatchObject({ outcome: "overwritten", text: expect.stringContaining("accepts any") });
 
   const question = await embed("question");

@@ -1,5 +1,5 @@
 // Checks contrast with the colours that the browser paints. A list of colours in the style sheet wouldn't show
-// which ones meet, or include a new mark. Shapes and words carry the meaning, so marks must differ in shape;
+// which ones meet, or include a new mark. Shapes and words carry the meaning;
 // that everybody can tell their colours apart is a bonus.
 import { expect, type Page } from "@playwright/test";
 import * as culori from "culori";
@@ -7,13 +7,14 @@ import { below, parsed, SHAPE, TEXT } from "./colour";
 import { test } from "./fixtures";
 import { Timeline, type Lang, question } from "./lesson";
 import { shapes, texts, type Painted } from "./paint";
-import { MARKS, openScene, SLIPS } from "./scene";
+import { openScene, SLIPS } from "./scene";
 
 // The minimum CIEDE2000 difference: 2 is barely visible side by side, 10 is obvious at a glance.
 const APART = 12;
 
-// Exempt from contrast: the grid only helps, since each number on the axis has its own position.
-const HELP = /fl-grid/;
+// Exempt from contrast: these only help. Each number on the axis has its own position, each lane its name, the water
+// its surface, and the track its bands.
+const HELP = /fl-grid|fl-line |fl-tank|fl-water rect|fl-track rect/;
 
 const EYES = {
   all: (colour: culori.Color) => colour,
@@ -23,14 +24,6 @@ const EYES = {
 };
 
 const written = (page: Page): Promise<Painted[]> => page.locator("body").evaluate(texts);
-
-// The main colour of a mark: its fill, or its stroke if it has no fill.
-async function colourOf(lab: Timeline, mark: string): Promise<string> {
-  return lab.root.locator(mark).first().locator("rect, circle, path").first().evaluate((shape) => {
-    const { fill, stroke } = getComputedStyle(shape);
-    return fill === "none" ? stroke : fill;
-  });
-}
 
 for (const [theme, lang] of [
   ["light", "zh"],
@@ -124,38 +117,17 @@ for (const [theme, lang] of [
       }
     });
 
-    test("no two marks have one shape, each has its words, and the colours that mean most are far apart for everybody", async ({ page }) => {
+    test("the colours that mean most are far apart for everybody, and a verdict's sign has its own shape", async ({ page }) => {
       const lab = await openScene(page, lang);
-      // Readers must never confuse these: correctly accepted, rejected, wrongly accepted.
-      const colours: Record<string, string> = {};
-      for (const name of ["accepted", "refused", "let in"] as const) colours[name] = await colourOf(lab, MARKS[name]);
       await lab.show("verdicts");
-      const sign = (verdict: string) => lab.root.locator(`${verdict} .fl-sign`).first().evaluate((it) => getComputedStyle(it).borderTopColor);
-      expect(await sign(".fl-kept")).toBe(colours["accepted"]);
-      expect(await sign(".fl-broken")).toBe(colours["let in"]);
-      expect(await sign(".fl-seen")).toBe(colours["refused"]);
       const difference = culori.differenceCiede2000();
-      const names = Object.keys(colours);
-      for (const [place, one] of names.entries()) {
-        for (const other of names.slice(place + 1)) {
-          for (const [eyes, filter] of Object.entries(EYES)) {
-            const [a, b] = [one, other].map((name) => filter(parsed(colours[name] ?? ""))) as [culori.Color, culori.Color];
-            expect(difference(a, b), `${one} and ${other}, ${eyes}`).toBeGreaterThanOrEqual(APART);
-          }
+      // Readers must never confuse a good outcome with harm, or the first two workers.
+      for (const pair of [["--good", "--warm"], ["--worker-0", "--worker-1"]]) {
+        const colours = await lab.root.evaluate((root, names) => names.map((name) => getComputedStyle(root).getPropertyValue(name)), pair);
+        for (const [eyes, filter] of Object.entries(EYES)) {
+          const [one, other] = colours.map((colour) => filter(parsed(colour))) as [culori.Color, culori.Color];
+          expect(difference(one, other), `${pair.join(" and ")}, ${eyes}`).toBeGreaterThanOrEqual(APART);
         }
-      }
-      // All other marks share a colour with one of these, but differ in outline and in their sentence.
-      const drawn = new Map<string, string>();
-      for (const [name, mark] of Object.entries(MARKS)) {
-        const { shape, title } = await lab.root.locator(mark).first().evaluate((it) => ({
-          shape: [...it.querySelectorAll("rect, circle, path, text")]
-            .map((part) => [part.tagName, part.getAttribute("d")?.replace(/^M\S+ [\d.-]+(?=m)/, ""), part.getAttribute("r"), part.textContent].join(" "))
-            .join("; "),
-          title: it.querySelector("title")?.textContent ?? "",
-        }));
-        expect(title.length, name).toBeGreaterThan(5);
-        expect(drawn.get(shape), `${name} is drawn like another mark`).toBeUndefined();
-        drawn.set(shape, name);
       }
       const signs = await lab.root.locator(".fl-kept .fl-sign, .fl-broken .fl-sign, .fl-seen .fl-sign").evaluateAll((all) =>
         all.map((it) => {

@@ -2,7 +2,7 @@
 import { expect, type FrameLocator, type Page } from "@playwright/test";
 import frozen from "../loader/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
-import { LANGS, WORDS } from "./lesson";
+import { LANGS, WORDS, otherRule } from "./lesson";
 import { ownSite } from "./scorm-package";
 
 interface Heard {
@@ -41,7 +41,7 @@ for (const lang of LANGS) {
     const frame = await course.open(host(baseURL, figure.replace('"en"', `"${lang}"`)));
     await isFitting(page, frame);
     await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
-    await frame.getByRole("switch").click();
+    await otherRule(frame).click();
     await expect(frame.locator("[data-outcome]")).toHaveText(WORDS[lang].overwritten);
     await expect.poll(() => page.evaluate(() => heard.at(-1))).toMatchObject({ type: "change", detail: { outcome: "overwritten" } });
     const height = await page.locator("iframe").boundingBox();
@@ -103,7 +103,7 @@ test("a page can have ten figures, the script twice, and elements from before an
     await expect.poll(async () => (await page.locator("iframe").nth(place).boundingBox())?.height).not.toBe(512);
   }
   // Each hears only of its own frame.
-  await page.frameLocator("iframe").nth(9).getByRole("switch").click();
+  await otherRule(page.frameLocator("iframe").nth(9)).click();
   await expect.poll(() => page.evaluate(() => heard.length)).toBe(1);
 });
 
@@ -142,7 +142,7 @@ test("the options in the address choose theme and workbench, and hide the outcom
 
 test("what was typed in the workbench is in the figure after the way back", async ({ page }) => {
   await page.goto("/en/embed/02-timeline/seed/");
-  await page.getByRole("switch").click();
+  await otherRule(page).click();
   await page.getByRole("button", { name: WORDS.en.workbench }).click();
   const text = page.getByRole("textbox", { name: WORDS.en.text });
   await text.fill((await text.inputValue()).replace("accepts any", "accepts token = holder"));
@@ -158,7 +158,7 @@ test("a figure neither scrolls the page around it nor takes its focus, and works
   );
   await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
   expect(await page.evaluate(() => [scrollY, document.activeElement?.localName])).toEqual([0, "input"]);
-  await frame.getByRole("switch").click();
+  await otherRule(frame).click();
   await expect(frame.locator("[data-outcome]")).toHaveText(WORDS.en.overwritten);
   await expect(frame.getByRole("link")).toHaveAttribute("target", "_blank");
 });

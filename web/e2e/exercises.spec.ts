@@ -59,7 +59,7 @@ for (const lang of LANGS) {
 
 test("success is noticed during a drag, and nothing moves under the hand", async ({ page }) => {
   const asked = await question(page, `/en/embed/${LESSON}/outlast-the-delay/`, "outlast-the-delay");
-  const grip = asked.locator("[data-handle=pause-end] circle:not(.fl-pulse)");
+  const grip = asked.locator("[data-handle=pause-end] .fl-thumb");
   await grip.scrollIntoViewIfNeeded();
   const [before, box] = [await top(asked), await grip.boundingBox()];
   if (!box) throw new Error("it is not drawn");

@@ -1,7 +1,7 @@
 // "Try to break it": every order of a timeline's events, in figures, in the workbench and in questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, Timeline, question, type Lang, unfoldControls } from "./lesson";
+import { LANGS, Timeline, question, otherRule, type Lang, unfoldControls } from "./lesson";
 
 const WORDS = {
   zh: { open: "试着让它出错", fence: "拒绝过时令牌", change: "就这样改", table: "换一种检查会怎样？", stop: "停止", short: "暂停都比租约短", faults: "额外故障：", assumed: /^假定：/, near: "最接近的不出错的顺序" },
@@ -66,7 +66,7 @@ test("the front page offers it at once, and nothing is loaded before", async ({ 
   const first = await figure(page, "/en/", "first");
   const button = first.getByRole("button", { name: WORDS.en.open });
   await expect(button).toBeVisible();
-  await first.getByRole("switch", { name: WORDS.en.fence }).click();
+  await otherRule(first).click();
   await page.waitForLoadState("networkidle");
   const before = loaded.length;
   expect(loaded.filter((path) => /explore|lab_bg|lab-module/.test(path))).toEqual([]);
@@ -76,7 +76,7 @@ test("the front page offers it at once, and nothing is loaded before", async ({ 
   expect(loaded.length).toBeGreaterThan(before);
 
   // Without the check, the answer is another one. It follows by itself.
-  await first.getByRole("switch", { name: WORDS.en.fence }).click();
+  await otherRule(first).click();
   await expect(said).toHaveAttribute("data-answer", "broken");
   await all.getByText(WORDS.en.assumed).click();
   await all.getByRole("checkbox", { name: WORDS.en.short }).check();

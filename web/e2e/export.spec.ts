@@ -159,7 +159,7 @@ test("a picture wider than its place is whole in a file and on paper", async ({ 
   const times = Array.from({ length: 60 }, (_, second) => second * 5);
   const lines = times.map((second) => `${second}s A acquire\n${second + 1}s A write "w${second}"\n${second + 2}s A release`);
   await paste(lab.text, `lock L lease 3s\nstore S accepts token > seen\n${lines.join("\n")}\n`);
-  const written = lab.root.locator(".fl-svg .fl-yes");
+  const written = lab.root.locator(".fl-svg .fl-token.fl-yes");
   await expect(written.first()).toBeAttached();
   await expect.poll(() => written.count()).toBeLessThan(times.length);
   const svg = (await saved(lab, "svg")).bytes.toString();

@@ -1,17 +1,12 @@
-// Figures: one thing to drag, one switch, play, and the way to the workbench. Each fits on one screen.
+// Figures: one thing to drag, its rules, play, and the way to the workbench. Each fits on one screen.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { LANGS, resize, Timeline, uncover, wake, type Lang } from "./lesson";
 
 const WORDS = {
-  zh: { handle: "进程A的暂停时长", older: "拒绝过时令牌", lost: "进程A覆盖了进程B在数据库中已确认的写入。", reset: "还原" },
-  en: {
-    handle: "Length of worker A's pause",
-    older: "reject older tokens",
-    lost: "Worker A overwrote worker B's acknowledged write in the database.",
-    reset: "Reset",
-  },
+  zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "A覆盖了B在数据库中已确认的写入。", why: "41 < 42", reset: "还原" },
+  en: { handle: "Length of A's pause", older: "reject older tokens", lost: "A overwrote B's acknowledged write in the database.", why: "41 < 42", reset: "Reset" },
 } as const;
 
 async function open(page: Page, lang: Lang): Promise<Locator> {
@@ -23,8 +18,8 @@ async function open(page: Page, lang: Lang): Promise<Locator> {
 }
 
 // The centre of the handle, and the width of a second, in pixels.
-async function grip(figure: Locator): Promise<{ x: number; y: number; second: number }> {
-  const box = await figure.locator(".fl-handle circle").last().boundingBox();
+async function grip(figure: Locator, part: string): Promise<{ x: number; y: number; second: number }> {
+  const box = await figure.locator(part).boundingBox();
   const ticks = figure.locator(".fl-tick");
   const [from, to] = [await ticks.first().boundingBox(), await ticks.nth(1).boundingBox()];
   if (!box || !from || !to) throw new Error("the figure isn't drawn");
@@ -32,39 +27,47 @@ async function grip(figure: Locator): Promise<{ x: number; y: number; second: nu
   return { x: box.x + box.width / 2, y: box.y + box.height / 2, second: (to.x + to.width / 2 - from.x - from.width / 2) / step };
 }
 
-for (const lang of LANGS) {
-  test(`${lang}: a late write gets lost under the pointer, and the switch stops it`, async ({ page }) => {
+// The thumb on the track, and the thing itself.
+for (const [lang, part] of [["zh", ".fl-thumb"], ["en", ".fl-knob circle"]] as const) {
+  test(`${lang}: a write is saved under the pointer, and by the rule`, async ({ page }) => {
     const [figure, words] = [await open(page, lang), WORDS[lang]];
     const result = figure.locator("[data-outcome]");
-    await expect(result).toHaveAttribute("data-outcome", "in-order");
+    await expect(result).toHaveText(words.lost);
     const axis = await figure.locator(".fl-tick").allTextContents();
-    const { x, y, second } = await grip(figure);
+    const { x, y, second } = await grip(figure, part);
     await page.mouse.move(x, y);
     await page.mouse.down();
-    await page.mouse.move(x + 7 * second, y, { steps: 8 });
-    await expect(result).toHaveAttribute("data-outcome", "overwritten");
-    await expect(result).toHaveText(words.lost);
-    const held = await grip(figure);
-    expect(Math.abs(held.x - x - 7 * second), "the handle stays under the pointer").toBeLessThan(second / 4);
+    await page.mouse.move(x - 11 * second, y, { steps: 8 });
+    await expect(result).toHaveAttribute("data-outcome", "in-order");
+    const held = await grip(figure, part);
+    expect(Math.abs(held.x - x + 11 * second), "the handle stays under the pointer").toBeLessThan(second / 4);
     await page.mouse.up();
     expect(await figure.locator(".fl-tick").allTextContents(), "the axis doesn't move").toEqual(axis);
-
-    await figure.getByRole("switch", { name: words.older }).click();
-    await expect(result).toHaveAttribute("data-outcome", "late-refused");
-    await expect(figure.locator(".fl-before"), "what it would be without").toContainText(words.lost);
     await figure.getByRole("button", { name: words.reset }).click();
-    await expect(result).toHaveAttribute("data-outcome", "in-order");
-    await expect(figure.getByRole("switch")).not.toBeChecked();
+
+    const rule = figure.getByRole("radio", { name: words.older });
+    const before = await rule.boundingBox();
+    await rule.click();
+    await expect(result).toHaveAttribute("data-outcome", "late-refused");
+    await expect(figure.locator(".fl-answers-part")).toContainText(words.why);
+    expect(await rule.boundingBox(), "nor does the button").toEqual(before);
+    await figure.getByRole("button", { name: words.reset }).click();
+    await expect(result).toHaveAttribute("data-outcome", "overwritten");
+    await expect(rule).not.toBeChecked();
   });
 }
 
-test("by keyboard, the handle is a slider", async ({ page }) => {
+test("by keyboard, the handle is a slider, and the rules are radio buttons", async ({ page }) => {
   const figure = await open(page, "en");
   const handle = figure.getByRole("slider", { name: WORDS.en.handle });
   await handle.focus();
-  for (let key = 0; key < 7; key += 1) await page.keyboard.press("Shift+ArrowRight");
+  for (let key = 0; key < 4; key += 1) await page.keyboard.press("Shift+ArrowLeft");
   await expect(handle).toHaveAttribute("aria-valuetext", /^pause of 14\s?s: .*overwrote/);
-  await page.keyboard.press("Home");
+  await expect(handle, "it says where it sits").toHaveText(/^15\ss$/);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("ArrowRight");
+  await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-outcome", "late-refused");
+  await handle.press("Home");
   await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-outcome", "in-order");
 });
 
@@ -75,15 +78,20 @@ test("a tap elsewhere adds nothing", async ({ page }) => {
 });
 
 for (const reducedMotion of ["no-preference", "reduce"] as const) {
-  test(`playing hides the future and stops at each answer (${reducedMotion})`, async ({ page }) => {
+  test(`playing hides the future and stops at each event that matters (${reducedMotion})`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion });
     const figure = await open(page, "en");
+    await page.clock.install();
     await figure.getByRole("button", { name: "Play" }).click();
     await expect(figure.locator(".fl-handle")).toBeHidden();
-    await expect(figure.locator("[data-band]").first()).toBeHidden();
+    await expect(figure.locator("[data-band], .fl-value")).toHaveCount(0);
     const said = figure.locator("[data-outcome]");
-    await expect(said).toContainText("accepts “A” from worker A");
-    await expect(said).toContainText("accepts “B” from worker B");
+    const sentences = new Set<string>();
+    for (let half = 0; half < 36; half += 1) {
+      sentences.add(await said.innerText());
+      await page.clock.runFor(500);
+    }
+    expect([...sentences].join("\n")).toMatch(/A gets .*paused.*expires.*B gets .*accepts “price 95” from B.*accepts “price 90” from A/s);
     await expect(figure.getByRole("button", { name: "Play" }), "and it ends").toBeVisible();
     await expect(figure.locator(".fl-handle")).toBeVisible();
   });
@@ -92,16 +100,16 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
 test("playing can be paused, and goes on step by step", async ({ page }) => {
   const figure = await open(page, "en");
   const press = (name: string): Promise<void> => figure.getByRole("button", { name, exact: true }).click();
-  const [said, past] = [figure.locator("[data-outcome]"), figure.locator("clipPath rect")];
-  await expect(figure.getByText(/Blue line: .* the token/)).toBeVisible();
+  const [said, past] = [figure.locator("[data-outcome]"), figure.locator(".fl-so-far-line")];
   await page.clock.install();
-  for (let count = 0; count < 3; count++) await press("Step");
-  await expect(said).toContainText("accepts “A” from worker A");
+  for (let count = 0; count < 5; count++) await press("Step");
+  await expect(said).toContainText("accepts “price 95” from B");
+  await expect(figure.locator(".fl-value")).toHaveText(["price 95"]);
   await press("Play");
   await press("Pause");
-  const width = (await past.getAttribute("width")) ?? "";
+  const end = (await past.getAttribute("x2")) ?? "";
   await page.clock.runFor(20_000);
-  await expect(past).toHaveAttribute("width", width);
+  await expect(past).toHaveAttribute("x2", end);
   await expect(figure.locator(".fl-handle")).toBeHidden();
   await press("Stop");
   await expect(figure.locator(".fl-handle")).toBeVisible();
@@ -111,16 +119,16 @@ test("the workbench opens with what the figure shows, and the reader's own versi
   const figure = await open(page, "en");
   const bench = new Timeline(page, "en", "first");
   await figure.getByRole("button", { name: "Open in the lab" }).click();
-  await expect(bench.text).toHaveValue(/A pause 7s/);
-  await bench.text.fill((await bench.text.inputValue()).replace("pause 7s", "pause 3s"));
+  await expect(bench.text).toHaveValue(/A pause 18s/);
+  await bench.text.fill((await bench.text.inputValue()).replace("pause 18s", "pause 3s"));
   await page.getByRole("button", { name: "Back to the figure" }).click();
-  await expect(figure.getByRole("slider")).toHaveAttribute("aria-valuenow", "7000");
+  await expect(figure.getByRole("slider")).toHaveAttribute("aria-valuenow", "18000");
 
   // The figure is as the page has it; the own version is a tap away.
   await figure.getByRole("slider").focus();
   await page.keyboard.press("Shift+ArrowRight");
   await figure.getByRole("button", { name: "Open in the lab" }).click();
-  await expect(bench.text).toHaveValue(/A pause 8s/);
+  await expect(bench.text).toHaveValue(/A pause 19s/);
   await expect(page).toHaveURL(/#v1\.first\./);
   await page.goBack();
   await figure.getByRole("button", { name: "Your last version" }).click();
@@ -162,14 +170,16 @@ for (const lang of LANGS) {
             name: it.getAttribute("name"),
             high: it.getBoundingClientRect().height,
             isInside: it.scrollWidth <= it.clientWidth + 1,
+            unsaid: it.querySelector(".fl-svg")?.getAttribute("data-unsaid"),
           })),
         );
         expect(figures.length, path).toBeGreaterThan(0);
-        for (const { name, high, isInside } of figures) {
+        for (const { name, high, isInside, unsaid } of figures) {
           const what = `${path} ${name}, ${width} pixels wide`;
           expect.soft(high, what).toBeGreaterThan(0);
           expect.soft(high, what).toBeLessThanOrEqual(height);
           expect.soft(isInside, `${what}, isn't wider than its place`).toBe(true);
+          if (/^(0\d-|$)/.test(path)) expect.soft(unsaid, `${what}, has room for all its words`).toBe("0");
         }
       }
     }

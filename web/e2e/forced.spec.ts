@@ -57,11 +57,10 @@ for (const [colorScheme, lang] of [
       const pairs: [string, string][] = [
         [".fl-choice.fl-on", ".fl-choice:not(.fl-on)"],
         [".fl-tabs [aria-selected=true]", ".fl-tabs [aria-selected=false]"],
-        [".fl-band.fl-on rect", ".fl-band:not(.fl-on) rect"],
+        [".fl-token.fl-yes rect", ".fl-token.fl-no rect"],
         [".fl-trace tr.fl-here", ".fl-trace tbody tr:not(.fl-here)"],
         [".fl-verdict button[aria-pressed=true]", ".fl-verdict button[aria-pressed=false]"],
         [".fl-start.fl-chosen circle", ".fl-start:not(.fl-chosen) circle"],
-        [".fl-valid rect", ".fl-belief rect"],
         ["button:disabled", ".fl-tools button:enabled"],
         [".fl-broken .fl-sign", ".fl-kept .fl-sign"],
       ];

@@ -25,7 +25,7 @@ async function dragBy(page: Page, grip: Locator, dx: number): Promise<void> {
 // A position in the lane of B, at about this time.
 async function inLane(timeline: Timeline, seconds: number): Promise<Point> {
   const { x, second } = await timeline.grip();
-  const lane = await timeline.root.locator(".fl-lane .fl-line").nth(2).boundingBox();
+  const lane = await timeline.root.locator(".fl-line").nth(2).boundingBox();
   if (!lane) throw new Error("the lane is not drawn");
   return { x: x - (31 - seconds) * second, y: lane.y };
 }
@@ -150,7 +150,7 @@ test("a verdict lights up its events and the way to them", async ({ page }) => {
   await expect(timeline.root.locator(".fl-path line")).toHaveCount(0);
   const lost = timeline.root.locator("[data-property=acknowledged-write-lost]");
   await lost.getByRole("button").click();
-  await expect(timeline.root.locator(".fl-ring")).toHaveCount(2);
+  await expect(timeline.root.locator(".fl-harm")).toHaveText("B's write is lost");
   expect(await timeline.root.locator(".fl-path line").count()).toBeGreaterThan(4);
 });
 
@@ -210,7 +210,7 @@ test("after a release, an outline leads to the lease's handle", async ({ page })
   await expect(root.locator(".fl-unused")).toHaveCount(0);
   await text.fill("lock L lease 10s\n0s A acquire\n2s A release\n5s B acquire\n");
   const handle = await middle(root.getByRole("button", { name: "Length of a lease" }).locator("circle"));
-  const end = await root.locator(".fl-unused rect").evaluate((it) => it.getBoundingClientRect().right);
+  const end = await root.locator(".fl-unused line").evaluate((it) => it.getBoundingClientRect().right);
   expect(Math.abs(end - handle.x)).toBeLessThan(2);
 });
 

@@ -25,7 +25,11 @@ test("a prediction can be skipped, visibly", async ({ page }) => {
 
 test("of several timelines, the one that does what is asked for is right", async ({ page }) => {
   const asked = await question(page, "/en/embed/01-two-executors/which-renewals/", "which-renewals");
-  await expect(asked.locator(".fl-choices .fl-sketch")).toHaveCount(3);
+  await expect(asked.locator(".fl-svg:visible"), "one picture follows the choice").toHaveCount(1);
+  for (const choice of await asked.locator(".fl-choice").all()) {
+    await choice.click();
+    await expect(asked.locator(".fl-pictures b:visible")).toHaveText(await choice.locator(".fl-choice-text").innerText());
+  }
   await asked.locator("input[value=long-pause]").check();
   await check(asked);
   await expect(asked.locator("[data-right=true]")).toBeVisible();

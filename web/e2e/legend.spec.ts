@@ -1,4 +1,4 @@
-// The diagram explains itself: labels of lines, and a legend of its shapes.
+// The diagram explains itself: labels of lines, and a legend of an editor's handles.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
@@ -20,8 +20,8 @@ for (const lang of LANGS) {
     const legend = timeline.root.locator(".fl-legend");
     await expect(legend.locator("svg")).toHaveCount(0);
     await timeline.show("keys");
-    await expect(legend.locator("dt svg")).toHaveCount(10);
-    for (const shape of [".fl-yes circle", ".fl-no rect", ".fl-late path", ".fl-belief rect", ".fl-pause rect"]) {
+    await expect(legend.locator("dt svg")).toHaveCount(3);
+    for (const shape of [".fl-start circle", ".fl-grip circle", ".fl-flip path"]) {
       await expect(legend.locator(shape)).toBeVisible();
     }
     for (const meaning of await legend.locator("dd").all()) await expect(meaning).not.toBeEmpty();

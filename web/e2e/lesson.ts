@@ -173,3 +173,6 @@ export class Timeline {
     return { x: box.x + box.width / 2, y: box.y + box.height / 2, second };
   }
 }
+
+// The button of the rule that a figure with two doesn't have now.
+export const otherRule = (figure: Pick<Locator, "locator">): Locator => figure.locator(".fl-switch input:not(:checked)");

@@ -209,7 +209,7 @@ test("a star needs the right line and no hint, survives a reload, and a replay e
   await expect(said(root)).toContainText("line 3 does no harm");
   await play(root, level.versions[0].schedule);
   await expect(root.locator(".fl-svg")).toContainText("paused");
-  await expect(root.locator(".fl-tag"), "its code has no tokens").toHaveCount(0);
+  await expect(root.locator(".fl-token text"), "its code has no tokens").toHaveCount(0);
   await expect(root.locator(".fl-listing .keyword").first()).toHaveText("def");
   await page.reload();
   await press(root, "fix");

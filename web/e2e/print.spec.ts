@@ -43,7 +43,7 @@ for (const lang of LANGS) {
       expect(cut).toEqual([]);
       if (["lab", "editor"].includes(kind) || kind.includes("lesson")) {
         const pictures = await page.locator(":is(.fl-live-part, .fl-change, .fl-fig) svg.fl-svg").evaluateAll((all) =>
-          all.filter((it) => it.getClientRects().length > 0).map((it) => it.querySelectorAll(".fl-mark, .fl-write").length),
+          all.filter((it) => it.getClientRects().length > 0).map((it) => it.querySelectorAll(".fl-dot, .fl-request").length),
         );
         expect(pictures.length).toBeGreaterThan(0);
         expect(Math.min(...pictures)).toBeGreaterThan(0);
@@ -79,7 +79,7 @@ test("what was folded is read, and a question is as if nobody had answered it", 
   expect(choices.length).toBeGreaterThan(1);
   expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
   await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
-  await expect(asked.getByRole("img").locator("[data-reply=open]")).toBeVisible();
+  await expect(asked.getByRole("img").locator(".fl-token.fl-open")).toBeVisible();
 });
 
 test("a card shows its answer", async ({ page }) => {

@@ -1,7 +1,7 @@
 // A wrong answer gets a timeline that refutes it.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, WORDS } from "./lesson";
+import { LANGS, WORDS, otherRule } from "./lesson";
 
 for (const lang of LANGS) {
   test(`${lang}: a wrong answer opens its refutation, which can be changed`, async ({ page }) => {
@@ -17,7 +17,7 @@ for (const lang of LANGS) {
     const refutation = question.locator(".fl-refutation");
     const outcome = refutation.locator("[data-outcome]");
     await expect(outcome).toHaveText(WORDS[lang].overwritten);
-    await refutation.getByRole("switch").check();
+    await otherRule(refutation).click();
     await expect(outcome).toHaveText(WORDS[lang].refused);
   });
 }

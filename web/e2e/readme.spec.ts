@@ -1,10 +1,11 @@
-// The animation at the top of the README: somebody drags a pause until a write is lost, and switches on the check.
+// The animation at the top of the README: somebody drags a pause back and forth until a write is lost, and turns on the check.
 // It has to begin with what the front page shows today. UPDATE=1 records it again; docs/testing.md says how.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
+import { otherRule } from "./lesson";
 import { address, differs } from "./same";
 
 const FILE = new URL("../../docs/drag.png", import.meta.url);
@@ -31,13 +32,13 @@ test("the README's animation shows the figure of the front page", async ({ page 
   if (process.env["UPDATE"]) {
     const frames: Frame[] = [{ png: first, ms: FIRST }];
     const slider = figure.getByRole("slider");
-    for (let step = 0; step < 12; step += 1) {
-      // Half a second.
-      for (let tenth = 0; tenth < 5; tenth += 1) await slider.press("ArrowRight");
-      frames.push({ png: await shot(), ms: STEP });
+    for (const key of ["PageDown", "PageUp"]) {
+      for (let second = 0; second < 12; second += 1) {
+        await slider.press(key);
+        frames.push({ png: await shot(), ms: second === 11 ? FIRST : STEP });
+      }
     }
-    frames.push({ png: await shot(), ms: LAST });
-    await figure.getByRole("switch").check();
+    await otherRule(figure).click();
     frames.push({ png: await shot(), ms: LAST });
     writeFileSync(FILE, animated(frames));
   }

@@ -125,7 +125,7 @@ export function small(): string[] {
     ".fl-tabs button",
     ".fl-steps select",
     ".fl-foot button",
-    ".fl-switch :is(input, select)",
+    ".fl-switch input",
     ".fl-handle",
     "input[type=search]",
   ].join();

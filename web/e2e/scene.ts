@@ -34,19 +34,15 @@ store S  accepts token > seen
 
 // The marks that each diagram of the scene must contain, so that no test passes because a mark is missing.
 export const MARKS = {
-  accepted: ".fl-mark.fl-yes:not(.fl-open):has(path[d$='l3 3l5 -6'])",
-  replayed: ".fl-mark.fl-yes:not(.fl-open):has(path[d$='m-8 4h8'])",
-  checked: ".fl-mark.fl-yes.fl-open",
-  refused: ".fl-mark.fl-no:has(rect)",
-  denied: ".fl-mark.fl-no:not(:has(rect)):not(.fl-open)",
-  lost: ".fl-mark.fl-no.fl-open",
-  "let in": ".fl-mark.fl-late",
-  raised: ".fl-mark.fl-raise",
-  "woken up": ".fl-mark.fl-wake",
-  asked: ".fl-mark.fl-asked",
-  skipped: ".fl-mark.fl-skip",
-  read: ".fl-mark.fl-read",
-  befallen: ".fl-mark.fl-fault",
+  accepted: ".fl-token.fl-yes",
+  replayed: ".fl-token.fl-replayed",
+  refused: ".fl-token.fl-no",
+  raised: ".fl-token.fl-raise",
+  lost: ".fl-request.fl-lost",
+  read: ".fl-request.fl-read",
+  "let in": ".fl-harm",
+  befallen: ".fl-fault",
+  water: ".fl-water",
 } as const;
 
 // Opens the scene in the lab: one verdict highlighted, a line whose time changes the outcome selected, and

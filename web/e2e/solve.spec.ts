@@ -36,7 +36,7 @@ const isRight = async (asked: Locator): Promise<boolean> => (await asked.locator
 const cutOff = (asked: Locator): Promise<string[]> =>
   asked.locator(".fl-svg").evaluate((svg) => {
     const edge = Math.min(svg.getBoundingClientRect().right, innerWidth);
-    const all = [...svg.querySelectorAll(".fl-write, .fl-mark")];
+    const all = [...svg.querySelectorAll(".fl-request, .fl-dot")];
     return all.filter((it) => it.getBoundingClientRect().right > edge + 1).map((it) => it.outerHTML);
   });
 

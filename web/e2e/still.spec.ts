@@ -13,12 +13,12 @@ for (const lang of LANGS) {
       expect(await pictures.count()).toBeGreaterThan(0);
       for (const picture of await pictures.all()) {
         // The last part of the diagram is inside it, so nothing closed the `svg` early.
-        await expect(picture.locator("> g").nth(5)).toBeAttached();
+        await expect(picture.locator("> .fl-names-part")).toBeAttached();
       }
       // The parser moves everything after a non-SVG element out of the diagram.
-      await expect(page.locator("fencelab-timeline:not(details *) svg .fl-write").first()).toBeVisible();
-      await expect(page.locator("fencelab-timeline:not(details *) svg .fl-mark:not(.fl-skip)").first()).toBeVisible();
-      await expect(page.locator(":is(.fl-write, .fl-mark, .fl-stop):not(svg *)")).toHaveCount(0);
+      await expect(page.locator("fencelab-timeline:not(details *) svg .fl-value").first()).toBeVisible();
+      await expect(page.locator("fencelab-timeline:not(details *) svg .fl-dot").first()).toBeVisible();
+      await expect(page.locator(":is(.fl-request, .fl-dot, .fl-stop):not(svg *)")).toHaveCount(0);
     });
   }
 }

@@ -40,7 +40,7 @@ for (const lang of LANGS) {
     await expect(timeline.text).toHaveValue(/store S {2}accepts any\n/);
     const lost = timeline.root.locator("[data-property=acknowledged-write-lost]");
     await expect(lost).toHaveAttribute("data-holds", "false");
-    await expect(timeline.root.locator(".fl-ring")).toHaveCount(2);
+    await expect(timeline.root.locator(".fl-harm")).toHaveCount(1);
     await expect(timeline.root.locator(".fl-blamed")).toHaveCount(2);
   });
 }

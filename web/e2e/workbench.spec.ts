@@ -75,7 +75,7 @@ test("what can be added opens at the pointer, within the window", async ({ page 
     await page.setViewportSize({ width, height });
     await root.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top));
     // In the lane of A, the end of the pause would be in the way.
-    const lanes = await root.locator(".fl-lane .fl-line").all();
+    const lanes = await root.locator(".fl-line, .fl-tank").all();
     for (const lane of lanes.filter((_, place) => place !== 1)) {
       for (const part of [0.45, 0.98]) {
         const { x, y, width: long } = await box(lane);

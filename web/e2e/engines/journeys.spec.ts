@@ -21,7 +21,7 @@ async function mirrored(baseURL: string | undefined, use: (mirror: Mirror) => Pr
   expect(mirror.errors, "errors in pages").toEqual([]);
 }
 
-const HANDLE = "[data-handle] circle:not(.fl-pulse)";
+const HANDLE = "[data-handle] :is(circle, .fl-thumb)";
 const RIGHT = "[data-right=true]";
 const TEXT = "textarea.fl-text";
 
@@ -56,14 +56,17 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       return page.read("textarea");
     }
 
-    test("a drag loses a write, the switch saves it, and keys move the handle", async ({ site }) => {
+    test("a drag loses a write, a rule saves it, and keys move the handle", async ({ site }) => {
       await page.open(`${site.address}/zh/`);
       await page.wake("fencelab-timeline");
+      await page.sees("[data-outcome=overwritten]");
+      await page.slide(await page.hold(HANDLE), -350);
       await page.sees("[data-outcome=in-order]");
-      await page.slide(await page.hold(HANDLE), 300);
+      await browser.up();
+      await page.slide(await page.hold(HANDLE), 350);
       await page.sees("[data-outcome=overwritten]");
       await browser.up();
-      await page.click("[role=switch]");
+      await page.click(".fl-switch input:not(:checked)");
       await page.sees("[data-outcome=late-refused]");
       await page.click(HANDLE);
       await browser.press("Home");
@@ -120,7 +123,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
     ] as const) {
       test(`a "${kind}" question is answered from its pictures`, async ({ site }) => {
         await ask(site, path, kind);
-        await page.sees(".fl-sketch");
+        await page.sees(".fl-asked-picture svg");
         await page.click(`input[value=${answer}]`);
         await page.click("[type=submit]");
         await page.sees(RIGHT);
@@ -230,7 +233,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       });
       const paper = await frame.run(() => getComputedStyle(document.body).backgroundColor);
       expect(Math.max(...(paper.match(/\d+/g) ?? []).map(Number)), `${paper} is dark`).toBeLessThan(64);
-      await frame.click("[role=switch]");
+      await frame.click(".fl-switch input:not(:checked)");
       await page.reads("output", "overwritten");
       const distance = (await frame.run(widthOfSecond)) * -28;
       await frame.slide(await frame.hold(HANDLE), distance);

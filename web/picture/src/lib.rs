@@ -109,7 +109,7 @@ mod tests {
     fn rules_become_attributes_and_what_belongs_to_the_page_is_left_out() {
         let file = stand_alone(DRAWING, "\"A\" & B", Theme::Dark).expect("it is well-formed");
         assert!(file.contains("<title>&quot;A&quot; &amp; B</title>"));
-        assert!(file.contains("<rect x=\"1\" fill=\"#5fcbdc\"/>"), "its worker's colour: {file}");
+        assert!(file.contains("<rect x=\"1\" fill=\"#66d9e0\"/>"), "its worker's colour: {file}");
         assert!(file.contains(">a &lt; b</text>"));
         assert!(file.contains("<rect fill=\"url(#h)\"/>"), "what no rule sets stays: {file}");
         for part in ["class", "data-", "aria-", "circle", ">c<", "var(", "currentColor", "style"] {

@@ -38,6 +38,7 @@ pub(super) fn near(canvas: &Canvas, texts: &[String], x: f64, heights: &[f64]) -
             }
         }
     }
+    canvas.unsaid.set(canvas.unsaid.get() + u32::from(!texts.is_empty()));
     None
 }
 

@@ -42,6 +42,7 @@ use fencelab::{
     time::Ms,
     wording::Lang,
 };
+use std::cell::Cell;
 use water::Tank;
 
 /// Workers have this many different colours (`web/styles/diagram.css`).
@@ -65,6 +66,8 @@ pub struct Canvas<'a> {
     pub track_end: Ms,
     drawn: Drawn<'a>,
     tanks: Vec<Tank>,
+    /// How many words had no room.
+    unsaid: Cell<u32>,
     /// The areas already in use; labels keep clear of them.
     pub room: Room,
 }
@@ -92,6 +95,7 @@ impl<'a> Canvas<'a> {
             track_end: layout.end,
             drawn: Drawn::new(&picture.run, layout, reveal),
             tanks: water::tanks(picture, layout, reveal),
+            unsaid: Cell::new(0),
             room: Room::default(),
         }
     }
@@ -118,6 +122,7 @@ pub fn view(canvas: &Canvas) -> Shape {
         .px("width", layout.right())
         .px("height", layout.height)
         .attribute("viewBox", format!("0 0 {} {}", px(layout.right()), px(layout.height)))
+        .number("data-unsaid", canvas.unsaid.get())
         .class(if is_old { "fl-svg fl-old" } else { "fl-svg" })
         .with(lanes::grounds(canvas))
         .with(water.class("fl-water-part"))

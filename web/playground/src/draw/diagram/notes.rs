@@ -8,7 +8,7 @@ use super::{
     words,
 };
 use crate::draw::{
-    layout::{Lane, lane_of, names, strips::BAR},
+    layout::{Lane, TEXT, lane_of, names, strips::BAR, text_width},
     room::Area,
     shape::{Shape, circle, group, line},
 };
@@ -126,6 +126,12 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
     let strip = canvas.layout.strip(lane(event, deed))?;
     let x = canvas.layout.x(begins(canvas, event));
     let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
+    if deed == Deed::Expiry {
+        // The end of its bar says much the same, so it stands there or nowhere.
+        let half = text_width(texts.first()?, TEXT) / 2.0;
+        let text = label::within(canvas, &texts, (x - half, (x + 2.0 * half).min(canvas.layout.edge())), strip.bottom - 7.0)?;
+        return Some(coloured(None).with(text.class("fl-word fl-quiet")));
+    }
     let (above, below) = (strip.y - 19.0, strip.y + 19.0);
     let (client, heights) = match strip.lane {
         Lane::Client(client) if deed == Deed::NoReply => (Some(client), vec![below, above]),
@@ -133,12 +139,10 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
             (Some(client), vec![above, above - 15.0, below])
         }
         Lane::Client(client) => (Some(client), vec![above, below]),
-        Lane::Lock(_) if deed == Deed::Expiry => (None, vec![strip.bottom - 7.0]),
         Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
         Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
     };
     let class = match deed {
-        Deed::Expiry => "fl-word fl-quiet",
         _ if client.is_none() => "fl-word fl-befalls",
         _ if matches!(reply, Reply::Value(_)) => "fl-word fl-read-value",
         _ => "fl-word",
