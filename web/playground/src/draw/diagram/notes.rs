@@ -129,7 +129,12 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
     if deed == Deed::Expiry {
         // The end of its bar says much the same, so it stands there or nowhere.
         let half = text_width(texts.first()?, TEXT) / 2.0;
-        let text = label::within(canvas, &texts, (x - half, (x + 2.0 * half).min(canvas.layout.edge())), strip.bottom - 7.0)?;
+        let text = label::within(
+            canvas,
+            &texts,
+            (x - half, (x + 2.0 * half).min(canvas.layout.edge())),
+            strip.bottom - 7.0,
+        )?;
         return Some(coloured(None).with(text.class("fl-word fl-quiet")));
     }
     let (above, below) = (strip.y - 19.0, strip.y + 19.0);
