@@ -2,8 +2,8 @@ lock L  lease 10s  tokens from 41
 store S  accepts token >= seen
 
 0s   A acquire
-1s   A pause 12s
-2s   A write "late"
+1s   A pause 15s
+2s   A write "price 90"
 11s  B acquire
 11s  B raise
-15s  B write "fresh"
+20s  B write "price 95"

@@ -1,0 +1,8 @@
+lock L  lease 10s  tokens from 41
+store S  accepts any
+
+0s   A acquire
+4s   A check then write "price 90" after 3s
+6s   A pause 18s
+12s  B acquire
+15s  B write "price 95"
