@@ -2,6 +2,6 @@ lock L  lease 10s  tokens from 7  regrant same-token
 store S  accepts token >= seen
 
 0s   A acquire
-9s   A write "old" delay 6s
+6s   A write "stock 9" delay 14s
 11s  A acquire
-12s  A write "new"
+14s  A write "stock 8"

@@ -1,9 +1,8 @@
 lock L  lease 10s  tokens client-time
 store S  accepts token > seen
-client B  clock -15s
 
-20s  A acquire
-21s  A write "A"
-22s  A release
-+9s  B acquire
-+1s  B write "B"
+16s  A acquire
+19s  B clock -15s
+22s  A write "stock 9"
+26s  B acquire
+29s  B write "stock 8"

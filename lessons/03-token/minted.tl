@@ -2,9 +2,9 @@ lock L  lease 10s  tokens from 41  minted later
 store S  accepts token > seen
 
 0s   A acquire
-1s   A pause 12s
-2s   A mint
-3s   A write "A"
+3s   A pause 13s
+4s   A mint
 10s  B acquire
-11s  B mint
-12s  B write "B"
+10s  B mint
+13s  B write "stock 8"
+24s  A write "stock 9"

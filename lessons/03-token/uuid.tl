@@ -2,6 +2,7 @@ lock L  lease 10s  tokens uuid
 store S  accepts token > seen
 
 0s   A acquire
-1s   A write "A"
-10s  B acquire
-11s  B write "B"
+2s   A write "stock 9"
+6s   A release
+9s   B acquire
+11s  B write "stock 8"

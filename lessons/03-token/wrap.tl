@@ -1,7 +1,9 @@
-lock L  lease 10s  tokens from 255  bits 8 wrap
+lock L  lease 10s  tokens from 254  bits 8 wrap
 store S  accepts token > seen
 
 0s   A acquire
+2s   A write "stock 9"
 10s  B acquire
-11s  B write "B"
-12s  A write "A"
+12s  B write "stock 8"
+20s  C acquire
+22s  C write "stock 7"
