@@ -1,10 +1,10 @@
 lock L  lease 10s  tokens from 41
-store Gate  accepts token > seen  forwards to Db after 100ms
+store Gate  accepts token > seen  forwards to Db
 store Db    accepts any
 
 0s   A acquire
-5s   Db slow 8s
-6s   A write "a" to Gate
-7s   Db slow 0s
+0s   Db slow 15s
+4s   A write "price 90" to Gate
+10s  Db slow 0s
 10s  B acquire
-11s  B write "b" to Gate
+13s  B write "price 95" to Gate

@@ -2,6 +2,6 @@ lock L  lease 10s  tokens from 42
 store S  accepts token > seen
 
 0s  A acquire
-1s  A write "10" operation 1 key "p1" reply lost
-2s  A retry
-3s  A write "20" operation 2 key "p2"
+2s  A write "pay 10" operation 1 key "p1"
+5s  A retry
+8s  A write "pay 20" operation 2 key "p2"

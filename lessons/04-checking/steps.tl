@@ -1,8 +1,8 @@
 lock L  lease 10s  tokens from 41
-store S  accepts token > seen  gap 2s
+store S  accepts token > seen  gap 7s
 
 0s   A acquire
-8s   A pause 3s
-9s   A write "a"
+4s   A pause 10s
+5s   A write "price 90"
 10s  B acquire
-10s  B write "b"
+10s  B write "price 95"

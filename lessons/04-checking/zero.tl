@@ -1,10 +1,10 @@
-lock L  lease 10s  tokens from 41
-store S  accepts token > seen  rows alice bob
+lock L  lease 12s  tokens from 41
+store S  accepts token > seen  rows Ann
 
 0s   A acquire
-1s   A write "10" row alice reply lost
-2s   A retry
-3s   A write "10" row carol
-10s  B acquire
-11s  B write "20" row alice
-12s  A write "30" row alice
+0s   A write "pay 10" row Bob
+4s   A write "pay 10" row Ann reply lost
+8s   A retry
+12s  B acquire
+12s  B write "pay 20" row Ann
+16s  A write "pay 30" row Ann
