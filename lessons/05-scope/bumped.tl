@@ -3,9 +3,9 @@ store S  accepts token > seen
 
 0s   L snapshot
 1s   A acquire
-2s   A write "a"
-12s  B acquire
-13s  B write "b"
-20s  L restore bump 1000
+2s   A write "price 90"
+11s  B acquire
+12s  B write "price 95"
+21s  L restore bump 1000
 23s  C acquire
-24s  C write "c"
+24s  C write "price 99"

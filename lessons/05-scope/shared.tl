@@ -1,8 +1,8 @@
-lock Orders  lease 10s  tokens from 100
-lock Mail    lease 10s  tokens from 5
+lock Order1  lease 10s  tokens from 100
+lock Order2  lease 10s  tokens from 5
 store S  accepts token > seen  watermark shared
 
-0s  A acquire Orders
-1s  A write "a" to S row order under Orders
-2s  B acquire Mail
-3s  B write "b" to S row mail under Mail
+0s  A acquire Order1
+1s  A write "paid" row order-1 under Order1
+4s  B acquire Order2
+6s  B write "shipped" row order-2 under Order2

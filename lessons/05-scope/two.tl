@@ -1,11 +1,11 @@
 lock L  lease 10s  tokens from 41
-store Orders  accepts token > seen
-store Index   accepts any
+store Db     accepts token > seen
+store Index  accepts any
 
 0s   A acquire
-1s   A pause 12s
-2s   A write "a" to Orders task sync
-2s   A write "a" to Index task sync
-11s  B acquire
-12s  B write "b" to Orders
-12s  B write "b" to Index
+3s   A pause 14s
+4s   A write "price 90" to Db task reprice
+10s  B acquire
+10s  B write "price 95" to Db
+14s  B write "price 95" to Index
+20s  A write "price 90" to Index task reprice

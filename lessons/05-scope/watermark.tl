@@ -1,10 +1,10 @@
 lock L  lease 10s  tokens from 41
-store S  accepts token > seen
+store S  accepts token > seen  watermark from 40
 
 0s   S snapshot
-1s   A acquire
-2s   A pause 20s
-3s   A write "a"
-12s  B acquire
-13s  B raise
-18s  S restore
+0s   A acquire
+3s   A pause 16s
+4s   A write "price 90"
+10s  B acquire
+10s  B raise
+13s  S restore
