@@ -1,9 +1,9 @@
 lock L  lease 10s  tokens from 41
-store S  accepts token >= seen
+store S = "stock 5"  accepts token >= seen
 
 0s   A acquire
-1s   A pause 12s
-2s   A write "A"
-11s  B acquire
+3s   A pause 12s
+4s   A write "stock 9"
+10s  B acquire
 12s  B read
-14s  B write "B" from read
+19s  B write "stock 4" from read

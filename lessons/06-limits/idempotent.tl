@@ -1,8 +1,8 @@
-lock  L       lease 10s  tokens from 41
-store prices  accepts key once
+lock  L  lease 10s  tokens from 41
+store S  accepts key once
 
 0s   A acquire
-9s   A write "10" key "a1" delay 4s
+5s   A write "price 90" key "a1" delay 10s
 10s  B acquire
-11s  B write "12" key "b1"
-14s  A retry
+10s  B write "price 95" key "b1"
+20s  A retry

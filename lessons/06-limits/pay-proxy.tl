@@ -3,7 +3,7 @@ store Proxy  accepts token >= seen  forwards to Pay after 3s in order
 store Pay  accepts any
 
 0s   A acquire
-1s   A pause 15s
-2s   A write "pay" to Proxy
+1s   A pause 20s
+2s   A write "pay 10" to Proxy
 11s  B acquire
-12s  B write "cancel" to Proxy
+13s  B write "cancel" to Proxy

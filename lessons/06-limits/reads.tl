@@ -1,9 +1,8 @@
-lock  L  lease 10s  tokens from 41
+lock L  lease 10s  tokens from 41
 store S  accepts token > seen
 
 0s   A acquire
-1s   A write "old"
-2s   A pause 10s
-3s   A read from cache
+3s   A write "price 90"
 10s  B acquire
-11s  B write "new"
+13s  B write "price 95"
+17s  A read from cache
