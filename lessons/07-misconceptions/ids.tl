@@ -1,8 +1,8 @@
-lock  L  lease 10s  tokens sequence from 1 unlogged
+lock L  lease 10s  tokens sequence from 1 unlogged
 store S  accepts token > seen
 
 0s   A acquire
-1s   A write "A"
-5s   L restart
+3s   A write "stock 9"
+6s   L restart
 10s  B acquire
-11s  B write "B"
+13s  B write "stock 8"

@@ -3,8 +3,8 @@ store App  accepts token > seen  forwards to Db
 store Db  accepts any
 
 0s   A acquire
-6s   Db slow 8s
-7s   A write "A" to App
-9s   Db slow 0s
-11s  B acquire
-12s  B write "B" to App
+0s   Db slow 15s
+4s   A write "paid" to App
+10s  Db slow 0s
+10s  B acquire
+13s  B write "refunded" to App

@@ -1,8 +1,8 @@
-lock L  lease 10s  tokens from 41
+lock L  lease 10s
 store S  accepts any
 
 0s   A acquire
-3s   A renew then write "A" after 2s
-4s   A pause 14s
+3s   A renew then write "price 90" after 3s
+5s   A pause 18s
 14s  B acquire
-15s  B write "B"
+15s  B write "price 95"

@@ -1,0 +1,8 @@
+lock L  lease 10s  tokens from 255  bits 8 wrap
+store S  accepts token > seen
+
+0s   A acquire
+4s   A pause 14s
+5s   A write "stock 9"
+10s  B acquire
+13s  B write "stock 8"
