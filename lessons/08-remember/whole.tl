@@ -2,7 +2,7 @@ lock L  lease 10s  tokens from 41
 store S  accepts token > seen
 
 0s   A acquire
-1s   A pause 20s
-2s   A write "A"
+1s   A pause 22s
+2s   A write "balance 100"
 11s  B acquire
-12s  B write "B"
+15s  B write "balance 70"
