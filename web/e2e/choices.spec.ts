@@ -101,7 +101,7 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
   const pictures = [...asked.querySelectorAll(".fl-asked-picture .fl-svg")];
   const faults = pictures.flatMap((picture) =>
     Object.entries({
-      "leaves nothing open": !picture.querySelector(".fl-open") && !/[?？]/.test(picture.textContent),
+      "leaves nothing open": !/[?？]/.test(picture.textContent),
       "shows harm": picture.querySelector(".fl-harm"),
       "has a step without a word": picture.getAttribute("data-unsaid") !== "0",
       "is cut off": [...picture.querySelectorAll("text, circle")].some((part) => part.getBoundingClientRect().right > innerWidth),

@@ -78,6 +78,7 @@ test("the front page offers it at once, and nothing is loaded before", async ({ 
   // Without the check, the answer is another one. It follows by itself.
   await otherRule(first).click();
   await expect(said).toHaveAttribute("data-answer", "broken");
+  await first.getByRole("slider").press("Home");
   await all.getByText(WORDS.en.assumed).click();
   await all.getByRole("checkbox", { name: WORDS.en.short }).check();
   await expect(said).toHaveAttribute("data-answer", "nothing-to-break");

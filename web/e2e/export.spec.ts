@@ -65,7 +65,7 @@ for (const colorScheme of ["light", "dark"] as const) {
         return { name: root.localName, title, errors: root.getElementsByTagName("parsererror").length };
       }, svg);
       expect(parsed).toEqual({ name: "svg", title: timeline.words.refused, errors: 0 });
-      expect(svg).toContain("#26498b");
+      expect(svg).toContain("#5238d0");
 
       const png = await saved(timeline, "png");
       const shown = await timeline.root.locator(".fl-svg").evaluate((it) => [it.clientWidth, it.clientHeight]);
@@ -96,7 +96,7 @@ for (const colorScheme of ["light", "dark"] as const) {
 test("a picture has its colours where the page's own style sheet did not come", async ({ page }) => {
   await page.route("**/*.css", (route) => route.abort());
   const svg = (await saved(await Timeline.open(page, "en"), "svg")).bytes.toString();
-  for (const colour of ["#f5f3ec", "#d8e4f3", "#143a6d"]) expect(svg).toContain(colour);
+  for (const colour of ["#f5f3ec", "#d3e5f7", "#5238d0"]) expect(svg).toContain(colour);
 });
 
 test("when what makes files does not come, no file is promised, and it says why", async ({ page }) => {

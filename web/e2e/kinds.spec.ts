@@ -37,7 +37,7 @@ test("of several timelines, the one that does what is asked for is right", async
 
 test("what happened is asked of a picture, which says it after the answer", async ({ page }) => {
   const asked = await question(page, "/en/embed/01-two-executors/asleep-overwrites/", "asleep-overwrites");
-  await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” → store S \(result not shown\)$/);
+  await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” \(The results of the last steps aren't shown\.\)$/);
   await asked.getByRole("radio").first().check();
   await check(asked);
   await expect(asked.getByRole("img")).toHaveAccessibleName(/does harm\)$/);

@@ -22,6 +22,8 @@ use strips::Spacing;
 pub const TEXT: f64 = 12.0;
 /// The margin to the right of the time axis.
 const MARGIN: f64 = 22.0;
+/// The room after the last moment of an axis that skips time, for what it leaves behind.
+const TAIL: f64 = 62.0;
 /// The room between the names and the beginning of the axis, for half a token.
 const INDENT: f64 = 12.0;
 /// The height of what's below the lanes of an editor: numbers, the track and the playhead.
@@ -31,7 +33,7 @@ const TRACK_FOOT: f64 = 74.0;
 /// The same for a figure without one.
 const FOOT: f64 = 22.0;
 /// Higher lanes move closer together. What else belongs to a figure needs the rest of a screen.
-const LANES_HEIGHT_MAX: f64 = 400.0;
+const LANES_HEIGHT_MAX: f64 = 450.0;
 /// The minimum width of a diagram; in a narrower place, it scrolls.
 const WIDTH_MIN: f64 = 280.0;
 
@@ -108,6 +110,8 @@ pub enum Axis {
     WithTrack(Ms),
     /// It has these times, in order, and may skip some of the time between them.
     Moments(Vec<Ms>),
+    /// The same for a question, whose last moment leaves nothing behind.
+    OpenEnded(Vec<Ms>),
 }
 
 /// The maximum number of events, leases, pauses, messages and values to draw, for each: in a scrolling view, and
@@ -151,11 +155,12 @@ impl Layout {
                 layout.height += TRACK_FOOT;
                 layout.end = Ms(1).max(*end);
             }
-            Axis::Moments(times) => {
+            Axis::Moments(times) | Axis::OpenEnded(times) => {
+                let tail = if matches!(axis, Axis::Moments(_)) { TAIL } else { MARGIN };
                 layout.height += FOOT;
                 layout.has_track = false;
                 layout.end = times.last().map_or(EMPTY, |last| last.plus(Ms(1)));
-                layout.moments = skips::place(times, width - layout.left);
+                layout.moments = skips::place(times, width - layout.left - tail);
             }
         }
         layout
@@ -172,7 +177,7 @@ impl Layout {
         let (lanes, lacks_lanes) = lanes_of(timeline, run);
         let strips = strips::stack(&lanes, timeline, spacing, reserved);
         let names = names::width(&timeline.cast, &lanes, view.width);
-        let axis = strips.last().map_or(0.0, |strip| strip.bottom) + 2.0;
+        let axis = strips.last().map_or(0.0, |strip| strip.bottom) + 5.0;
         Self {
             width: view.width,
             height: axis,

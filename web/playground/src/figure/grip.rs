@@ -7,7 +7,11 @@ use crate::draw::{
         controls::{capture, is_captured, time},
         track,
     },
-    layout::{Layout, TEXT, strips::BAR, text_width},
+    layout::{
+        Layout, TEXT,
+        strips::{BAR, BELOW_LINE},
+        text_width,
+    },
     picture::Picture,
     room::{Area, Room},
     shape::{Heard, Shape, circle, group, path, rect, text},
@@ -90,13 +94,16 @@ impl Grip<'_> {
             )
             .hears(self.listener(layout.clone(), act.clone()));
         let thumb = self.thumb(layout, lang).hears(self.listener(layout.clone(), act.clone()));
-        group().with(coloured(client).with(knob).with(thumb))
+        group().with(coloured(picture.cast(), client).with(knob).with(thumb))
     }
 
     /// Whose it is, and the y of the thing itself.
     fn in_lane(&self, picture: &Picture, layout: &Layout) -> (Option<ClientId>, f64) {
         let event = self.handle.event.and_then(|id| picture.run.event(id));
         match (self.handle.place, event) {
+            (Place::Client(client), _) if self.handle.kind == HandleKind::JobEnd => {
+                (Some(client), layout.place_y(self.handle.place) + BELOW_LINE)
+            }
             (Place::Client(client), _) => (Some(client), layout.place_y(self.handle.place)),
             // An arrival is at the top of the value that it leaves.
             (Place::Store(_), Some(event)) if self.handle.kind != HandleKind::Start => {
@@ -136,8 +143,7 @@ impl Grip<'_> {
             .attribute("aria-valuetext", value)
             .class(class)
             .with(pill(3.0).class("fl-pulse"))
-            .with(pill(0.0).class("fl-thumb"))
-            .with(text(x, y + 4.0).says(label))
+            .with(group().with(pill(0.0).class("fl-thumb")).with(text(x, y + 4.0).says(label)))
             .with(path(x - half + 10.0, y, "m0 -4l-4 4l4 4"))
             .with(path(x + half - 10.0, y, "m0 -4l4 4l-4 4"))
             .with(rect(x - half - 4.0, y - REACH, 2.0 * half + 8.0, 2.0 * REACH).class("fl-reach"))

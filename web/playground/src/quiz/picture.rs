@@ -10,7 +10,7 @@ use fencelab::{sim::EventId, timeline::parse, wording::Lang};
 use yew::prelude::*;
 
 /// Its width, which fits a phone. The style sheet scales it.
-const WIDTH: f64 = 350.0;
+const WIDTH: f64 = 360.0;
 
 /// A run, and its deciding moment.
 pub struct QuestionPicture {

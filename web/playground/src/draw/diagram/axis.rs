@@ -64,7 +64,7 @@ fn breaks<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
         group()
             .class("fl-break-mark")
             .with(line(x - 2.5, layout.axis, x + 2.5, layout.axis))
-            .with(path(x, layout.axis, "m-5 5l4 -10m2 10l4 -10"))
+            .with(path(x, layout.axis, "m-4.5 4l3 -8m3 8l3 -8"))
     })
 }
 

@@ -4,7 +4,7 @@ use super::{Canvas, coloured, drawn::ValueSpan, harm, label, words};
 use crate::draw::{
     layout::{
         Lane,
-        strips::{BAR, JOB},
+        strips::{BAR, BELOW_LINE, JOB},
     },
     room::Area,
     shape::{Shape, group, line, rect},
@@ -30,6 +30,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         .with(group().with_all(drawn.leases.iter().filter_map(|span| belief(canvas, span))))
         .with(group().with_all(drawn.pauses.iter().filter_map(|span| pause(canvas, span))))
         .with(group().with_all(values))
+        .with(group().with_all(open_values(canvas)))
 }
 
 /// The left and the right end of what lasts from one time to another.
@@ -66,7 +67,7 @@ fn holder(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
     let token = canvas.picture.drawn_token(token);
     let texts = words::holder(lease, token, canvas.picture.timeline(), canvas.lang);
     let shapes = bar(canvas, ends(canvas, lease.from, lease.until), (y, BAR), &texts);
-    Some(coloured(Some(lease.client)).class("fl-bar fl-held").with_all(shapes))
+    Some(coloured(canvas.cast, Some(lease.client)).class("fl-bar fl-held").with_all(shapes))
 }
 
 /// A thick line while a client holds the lock, and a dashed one while it only thinks so.
@@ -76,7 +77,8 @@ fn belief(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
         matches!(canvas.run.event(lease.granted)?.kind, EventKind::ToldWrongly { .. });
     let lost_at = if is_told_wrongly { lease.from } else { lease.until };
     let (left, right) = ends(canvas, lease.from, lost_at.min(lease.believed_until));
-    let shape = coloured(Some(lease.client)).with(line(left, y, right, y).class("fl-valid"));
+    let shape =
+        coloured(canvas.cast, Some(lease.client)).with(line(left, y, right, y).class("fl-valid"));
     let (left, right) = ends(canvas, lost_at, lease.believed_until);
     if right <= left {
         return Some(shape);
@@ -103,19 +105,19 @@ fn pause(canvas: &Canvas, pause: &PauseSpan) -> Option<Shape> {
     let half = (right - left) / 2.0;
     canvas.room.take(Area::new(left + half, y, half, PAUSE / 2.0));
     let class = if pause.crashed { "fl-pause fl-crash" } else { "fl-pause" };
-    Some(coloured(Some(pause.client)).class(class).with_all(shapes))
+    Some(coloured(canvas.cast, Some(pause.client)).class(class).with_all(shapes))
 }
 
 /// Below the line, so that a pause doesn't hide any part of it.
 fn job(canvas: &Canvas, job: &JobSpan) -> Option<Shape> {
-    let y = canvas.layout.find(Lane::Client(job.client))? + (PAUSE + JOB) / 2.0 + 2.0;
+    let y = canvas.layout.find(Lane::Client(job.client))? + BELOW_LINE;
     let name = job.task.map(|task| canvas.cast.task(task).to_string());
     let until = job.until.min(canvas.reveal.known_until(canvas.run));
     let (left, right) = ends(canvas, job.from, until);
     let shapes = bar(canvas, (left, right), (y, JOB), &words::job(name, canvas.lang));
     let half = (right - left) / 2.0;
     canvas.room.take(Area::new(left + half, y, half, JOB / 2.0));
-    Some(coloured(Some(job.client)).class("fl-bar fl-job").with_all(shapes))
+    Some(coloured(canvas.cast, Some(job.client)).class("fl-bar fl-job").with_all(shapes))
 }
 
 /// A value, in the colour of its writer. One that is lost is crossed out.
@@ -126,7 +128,19 @@ fn value(canvas: &Canvas, span: &ValueSpan, is_lost: bool) -> Option<Shape> {
     if is_lost {
         shapes = shapes.map(|shape| shape.word("text-decoration", "line-through"));
     }
-    Some(coloured(span.writer).class("fl-bar fl-value").with_all(shapes))
+    Some(coloured(canvas.cast, span.writer).class("fl-bar fl-value").with_all(shapes))
+}
+
+/// In a question, what each row holds from the deciding moment on is open.
+fn open_values<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
+    let strips = canvas.layout.strips.iter();
+    let rows =
+        strips.filter(|strip| canvas.reveal.is_question() && matches!(strip.lane, Lane::Row(..)));
+    rows.map(|strip| {
+        let ends = ends(canvas, canvas.reveal.known_until(canvas.run), Ms::FOREVER);
+        let shapes = bar(canvas, ends, (strip.y, PAUSE), &["?".to_owned()]);
+        coloured(canvas.cast, None).class("fl-unknown").with_all(shapes)
+    })
 }
 
 /// A lease's handle is where the lease would expire. If it ended earlier, a dotted line leads from there to the handle.
@@ -148,7 +162,9 @@ fn unused_leases<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
         }
         let texts = words::unused_lease(canvas.lang);
         let label = label::within(canvas, &texts, (left + 8.0, right), y + 11.0);
-        let shape = coloured(Some(lease.client)).class("fl-unused").with(line(left, y, right, y));
+        let shape = coloured(canvas.cast, Some(lease.client))
+            .class("fl-unused")
+            .with(line(left, y, right, y));
         Some(shape.with_all(label.map(|text| text.class("fl-word"))))
     })
 }

@@ -26,6 +26,7 @@ pub(super) enum Deed {
     Retry,
     Copy,
     Skip,
+    HeldBack,
     Job,
     CutOff,
     Heal,
@@ -94,9 +95,8 @@ fn whole(canvas: &Canvas, event: &Event) -> Option<(Deed, Reply)> {
         Kind::ReadServed { value, .. } => (Deed::Read, Reply::Value(value)),
         Kind::ReadRejected { .. } => (Deed::Read, Reply::No),
         Kind::WriteSent { request, .. } => (write(canvas, event, &request), Reply::None),
-        Kind::WriteSkipped { .. } | Kind::StepLost { .. } | Kind::HeldBack { .. } => {
-            (Deed::Skip, Reply::None)
-        }
+        Kind::WriteSkipped { .. } | Kind::StepLost { .. } => (Deed::Skip, Reply::None),
+        Kind::HeldBack { .. } => (Deed::HeldBack, Reply::None),
         Kind::ReplyLost { .. } | Kind::AnswerLost { .. } => (Deed::NoReply, Reply::None),
         Kind::JobStarted { .. } => (Deed::Job, Reply::Yes),
         Kind::JobSkipped { .. } => (Deed::Job, Reply::No),

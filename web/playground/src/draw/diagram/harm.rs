@@ -13,7 +13,14 @@ use fencelab::{
 /// The violations that are told, the worst first.
 fn told<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (Property, &'a Violation)> + use<'a> {
     let reveal = canvas.reveal;
-    let verdicts = canvas.run.verdicts.iter().filter(move |_| !reveal.is_question());
+    // The headline knows what is harmless after all, such as a rejected retry.
+    let goes_wrong = matches!(canvas.picture.headline.impact(), Impact::Risk | Impact::Harm);
+    let needs_order =
+        canvas.picture.timeline().stores.iter().any(|store| store.policy.value.is_fence());
+    let verdicts = canvas.run.verdicts.iter().filter(move |verdict| {
+        let matters = verdict.property != Property::GrantOrderBroken || needs_order;
+        goes_wrong && matters && !reveal.is_question()
+    });
     let all = verdicts.flat_map(|verdict| {
         verdict.violations.iter().map(|violation| (verdict.property, violation))
     });
@@ -47,6 +54,12 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
             continue;
         }
         let first = violation.events.first().and_then(|id| canvas.run.event(*id));
+        // To reject a retry of what is done is right.
+        let write = |event: &Event| event.kind.request().map(|request| request.write);
+        let is_retry = violation.events.len() > 1 && first.and_then(write) == write(event);
+        if property == Property::RightfulHolderRefused && is_retry {
+            continue;
+        }
         let victim = first.and_then(|first| first.kind.client());
         let victim = victim.map(|client| canvas.cast.client(client).to_string());
         let Some((texts, impact)) = words::harm(property, victim, lang) else { continue };
@@ -70,6 +83,8 @@ fn caption(canvas: &Canvas, event: &Event, texts: &[String], impact: Impact) -> 
         Lane::Client(_) => [strip.y + 19.0, strip.y - 19.0],
         Lane::Lock(_) | Lane::Row(..) => [strip.bottom - 7.0; 2],
     };
+    let impact =
+        if canvas.picture.headline.impact() == Impact::Harm { impact } else { Impact::Risk };
     let text = label::near(canvas, texts, canvas.layout.x(event.at), &heights)?;
     Some(text.class("fl-harm").word("data-impact", impact.as_text()))
 }

@@ -14,6 +14,16 @@ const BESIDE: f64 = 6.0;
 
 /// Writes the first of the texts that has room: above or below `x` at one of the heights, or else beside it.
 pub(super) fn near(canvas: &Canvas, texts: &[String], x: f64, heights: &[f64]) -> Option<Shape> {
+    before(canvas, texts, (x, f64::MAX), heights)
+}
+
+/// The same for words that leave room for others at `next`, if they can.
+pub(super) fn before(
+    canvas: &Canvas,
+    texts: &[String],
+    (x, next): (f64, f64),
+    heights: &[f64],
+) -> Option<Shape> {
     let layout = canvas.layout;
     let (least, most) = (layout.first_seen() + 2.0, layout.edge().min(layout.last_seen() - 2.0));
     // Words about something out of view would seem to be about something else.
@@ -25,7 +35,8 @@ pub(super) fn near(canvas: &Canvas, texts: &[String], x: f64, heights: &[f64]) -
         if 2.0 * half > most - least {
             continue;
         }
-        let asides = [0.0, half / 2.0, -half / 2.0, half + BESIDE, -half - BESIDE];
+        let leaning = ((next - x) / 2.0 - half - 2.0).clamp(-half, 0.0);
+        let asides = [leaning, 0.0, half / 2.0, -half / 2.0, half + BESIDE, -half - BESIDE];
         for &y in heights {
             for aside in asides {
                 let area = Area::new((x + aside).clamp(least + half, most - half), y, half, HALF);

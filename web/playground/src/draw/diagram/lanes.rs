@@ -8,7 +8,7 @@ use crate::draw::{
 };
 
 /// The distance between two lines of a name.
-const LINE: f64 = 14.0;
+const LINE: f64 = 15.5;
 
 /// What lies behind everything else. In a question, that shows from where on the results are open.
 pub(super) fn grounds(canvas: &Canvas) -> Shape {
@@ -52,10 +52,10 @@ fn name(canvas: &Canvas, strip: &Strip) -> Shape {
     };
     let width = (text_width(&name, TEXT) + 10.0).max(BAR);
     if width > layout.names {
-        return coloured(Some(client)).with(in_column(canvas, &name, y));
+        return coloured(canvas.cast, Some(client)).with(in_column(canvas, &name, y));
     }
     let x = layout.view.left + 2.0;
-    coloured(Some(client))
+    coloured(canvas.cast, Some(client))
         .class("fl-badge")
         .with(rect(x, y - BAR / 2.0, width, BAR).px("rx", 6.0))
         .with(text(x + width / 2.0, y + 4.0).class("fl-name").says(name))

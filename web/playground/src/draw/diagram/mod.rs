@@ -45,9 +45,6 @@ use fencelab::{
 use std::cell::Cell;
 use water::Tank;
 
-/// Workers have this many different colours (`web/styles/diagram.css`).
-const COLOURS: u32 = 6;
-
 /// Everything needed to draw the diagram.
 pub struct Canvas<'a> {
     picture: &'a Picture,
@@ -153,16 +150,21 @@ pub fn view(canvas: &Canvas) -> Shape {
         .hears(spot::find(controls, layout))
 }
 
-/// The number of a worker's colour, for the attribute `data-colour`.
+/// The number of a worker's colour, for the attribute `data-colour` (`web/styles/diagram.css`).
 #[must_use]
 pub fn colour(client: ClientId) -> u32 {
+    const COLOURS: u32 = 6;
     client.0 % COLOURS
 }
 
-/// A group in the colour of a worker, or in grey.
-pub(crate) fn coloured(client: Option<ClientId>) -> Shape {
-    match client {
-        Some(client) => group().number("data-colour", colour(client)),
-        None => group().word("data-colour", "none"),
+/// A group in the colour of a worker, or in grey. Where workers are letters, B has the same colour even if it comes first.
+pub(crate) fn coloured(cast: &Cast, client: Option<ClientId>) -> Shape {
+    let Some(mut client) = client else { return group().word("data-colour", "none") };
+    let is_letter = |name: &String| matches!(name.as_bytes(), [b'A'..=b'F']);
+    if cast.clients.iter().all(is_letter)
+        && let Some(name) = cast.clients.get(client.index())
+    {
+        client = ClientId(u32::from(name.as_bytes()[0] - b'A'));
     }
+    group().number("data-colour", colour(client))
 }

@@ -53,7 +53,7 @@ fn dot(canvas: &Canvas, event: &Event) -> Option<Shape> {
         (_, Deed::Expiry | Deed::NoReply) => return None,
         (Lane::Client(client), _) => {
             canvas.room.take(Area::around(x, strip.y, 4.0));
-            (coloured(Some(client)).class("fl-dot"), circle(x, strip.y, 4.5))
+            (coloured(canvas.cast, Some(client)).class("fl-dot"), circle(x, strip.y, 4.5))
         }
         (lane, _) => {
             let top = if matches!(lane, Lane::Row(..)) { strip.tank().0 } else { strip.top + 1.0 };
@@ -90,10 +90,10 @@ fn slow_message(canvas: &Canvas, event: &Event) -> Option<Shape> {
         }
         _ => return None,
     };
-    Some(coloured(Some(client)).class("fl-ask").with(segment(layout, from, to)))
+    Some(coloured(canvas.cast, Some(client)).class("fl-ask").with(segment(layout, from, to)))
 }
 
-/// The words. Those for writes get the space first, and those that a bar says anyway last.
+/// The words. Those that have no shorter form get the space first, and those that a bar says anyway last.
 pub(super) fn words(canvas: &Canvas) -> Shape {
     // A lease that runs out after all else is no part of the story.
     let is_ending = |event: &&Event| {
@@ -113,16 +113,27 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
         }
     }
     notes.sort_by_key(|(_, deed, _)| match deed {
-        Deed::Write(_) | Deed::Add(_) | Deed::Retry | Deed::Copy => 0,
+        Deed::Write(_) | Deed::ReadCache | Deed::Read => 1,
         Deed::Expiry => 2,
-        _ => 1,
+        _ => 0,
     });
-    group().with_all(
-        notes.into_iter().filter_map(|(event, deed, reply)| note(canvas, event, deed, reply)),
-    )
+    let words = notes.iter().filter_map(|&(event, deed, reply)| {
+        let is_later = |(other, its_deed, _): &&(&Event, Deed, Reply)| {
+            other.id > event.id && lane(other, *its_deed) == lane(event, deed)
+        };
+        let next = notes.iter().filter(is_later).map(|(other, ..)| other.at).min();
+        note(canvas, event, (deed, reply), next)
+    });
+    group().with_all(words)
 }
 
-fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shape> {
+/// `next` is the time of the next note in its lane.
+fn note(
+    canvas: &Canvas,
+    event: &Event,
+    (deed, reply): (Deed, Reply),
+    next: Option<Ms>,
+) -> Option<Shape> {
     let strip = canvas.layout.strip(lane(event, deed))?;
     let x = canvas.layout.x(begins(canvas, event));
     let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
@@ -135,15 +146,15 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
             (x - half, (x + 2.0 * half).min(canvas.layout.edge())),
             strip.bottom - 7.0,
         )?;
-        return Some(coloured(None).with(text.class("fl-word fl-quiet")));
+        return Some(coloured(canvas.cast, None).with(text.class("fl-word fl-quiet")));
     }
     let (above, below) = (strip.y - 19.0, strip.y + 19.0);
     let (client, heights) = match strip.lane {
         Lane::Client(client) if deed == Deed::NoReply => (Some(client), vec![below, above]),
-        Lane::Client(client) if strip.y - strip.top > 40.0 => {
-            (Some(client), vec![above, above - 15.0, below])
+        Lane::Client(client) if strip.y - strip.top > 35.0 => {
+            (Some(client), vec![above, above - 14.0, below])
         }
-        Lane::Client(client) => (Some(client), vec![above, below]),
+        Lane::Client(client) => (Some(client), vec![above, below, above - 14.0]),
         Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
         Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
     };
@@ -152,8 +163,13 @@ fn note(canvas: &Canvas, event: &Event, deed: Deed, reply: Reply) -> Option<Shap
         _ if matches!(reply, Reply::Value(_)) => "fl-word fl-read-value",
         _ => "fl-word",
     };
-    let text = label::near(canvas, &texts, x, &heights)?;
-    Some(coloured(client).with(text.class(class)))
+    let text = label::before(
+        canvas,
+        &texts,
+        (x, next.map_or(f64::MAX, |at| canvas.layout.x(at))),
+        &heights,
+    )?;
+    Some(coloured(canvas.cast, client).with(text.class(class)))
 }
 
 /// The story of a question, for those who don't see its picture.

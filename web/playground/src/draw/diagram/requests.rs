@@ -156,7 +156,7 @@ impl Request<'_> {
             Answer::Given(_) => (x, y),
             Answer::Lost => (x, top - 2.0),
             // Its height would tell the answer.
-            Answer::Open => (x, top + 2.0),
+            Answer::Open => (x, top + TOKEN),
             Answer::OnItsWay(part) => {
                 let (from_x, from_y) = self.start(canvas);
                 let part = part.min(1.0);
@@ -192,7 +192,7 @@ fn arrow(canvas: &Canvas, request: &Request, is_crowded: bool) -> Shape {
     let layout = canvas.layout;
     let (start, goal) = (request.start(canvas), request.goal(canvas));
     let value_top = layout.y(request.lane) - BAR / 2.0;
-    let shape = coloured(Some(request.client));
+    let shape = coloured(canvas.cast, Some(request.client));
     if let Answer::Given(Event { kind: EventKind::ReadServed { .. }, .. }) = request.answer {
         let (from, to) = ((goal.0, value_top), (start.0, start.1 + 4.0));
         take_room(canvas, from, to, is_crowded);
@@ -228,6 +228,7 @@ fn token(canvas: &Canvas, request: &Request) -> Option<Shape> {
     let (x, y) = request.goal(canvas);
     let words = match (request.shown_token(canvas), request.answer) {
         (_, Answer::Lost) => return None,
+        (Some(token), Answer::Open) => words::token(token, canvas.picture.timeline()) + "?",
         (Some(token), _) => words::token(token, canvas.picture.timeline()),
         (None, Answer::Open) => "?".to_owned(),
         (None, Answer::Given(event)) if event.kind.rejected().is_none() && !is_replay(event) => {
@@ -237,8 +238,8 @@ fn token(canvas: &Canvas, request: &Request) -> Option<Shape> {
     };
     let half = (text_width(&words, TEXT) / 2.0 + 3.0).max(TOKEN);
     let area = Area::new(x, y, half, TOKEN);
-    let mut shape =
-        coloured(Some(request.client)).attribute("class", format!("fl-token {}", class(request)));
+    let mut shape = coloured(canvas.cast, Some(request.client))
+        .attribute("class", format!("fl-token {}", class(request)));
     if let Answer::Given(event) = request.answer {
         shape =
             shape.with(Shape::new("title").says(wording::event(event, canvas.cast, canvas.lang)));
@@ -270,11 +271,10 @@ pub(super) fn answers(canvas: &Canvas, requests: &[Request]) -> Shape {
                 words::answer(event, token, canvas.picture.timeline(), canvas.lang)
             }
             Answer::Lost => words::lost(canvas.lang),
-            Answer::Open if token.is_some() => vec!["?".to_owned()],
             Answer::Open | Answer::OnItsWay(_) => return None,
         };
         let below = if matches!(request.answer, Answer::Lost) { 9.0 } else { TOKEN + 9.0 };
-        label::near(canvas, &texts, x, &[y + below])
+        label::near(canvas, &texts, x, &[y + below, y, y - below])
     }))
 }
 

@@ -34,6 +34,14 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     let Some(handle) = handle(canvas) else { return group() };
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
+    // Outcomes that differ only in their details are one band.
+    bands.dedup_by(|later, earlier| {
+        let is_alike = later.2.as_text() == earlier.2.as_text();
+        if is_alike {
+            earlier.1 = later.1;
+        }
+        is_alike
+    });
     // A word may be wider than its band if there's room. The current one comes first.
     bands.sort_by_key(|(from, until, _)| !(*from..*until).contains(&handle.at));
     let first = handle.anchor.plus(handle.min);
@@ -69,5 +77,5 @@ fn band(canvas: &Canvas, handle: &Handle, (from, until, outcome): (Ms, Ms, Outco
         .class(if (from..until).contains(&handle.at) { "fl-band fl-on" } else { "fl-band" })
         .with(Shape::new("title").says(canvas.picture.sentence_for(outcome, canvas.lang)))
         .with(piece(layout, from, until))
-        .with_all(label)
+        .with(group().with_all(label))
 }

@@ -1,6 +1,6 @@
 //! Draws a watermark as a level of water. Heights go by rank: 41, 42 and 1,042 are evenly spaced.
 
-use super::{Canvas, Reveal, label, words};
+use super::{Canvas, Reveal, label, lanes, words};
 use crate::draw::{
     layout::{
         Lane, Layout, Strip, TEXT, lane_of,
@@ -140,6 +140,7 @@ fn water(canvas: &Canvas, tank: &Tank) -> Shape {
     let widest = wet.map(|(_, (left, right))| right - left).fold(0.0, f64::max);
     let mut shapes = Vec::new();
     let mut labels = Vec::new();
+    let mut has_word = false;
     for (token, (left, right)) in stretches {
         let Some(token) = token else {
             let texts = words::no_watermark(canvas.lang);
@@ -150,14 +151,24 @@ fn water(canvas: &Canvas, tank: &Tank) -> Shape {
         shapes.push(rect(left, y, right - left, bottom - y));
         shapes.push(line(left, y, right, y));
         let level = words::token(token, canvas.picture.timeline());
-        let texts = words::watermark(level, tank.is_shared, canvas.lang);
-        let texts = if right - left < widest { &texts[texts.len() - 1..] } else { &texts[..] };
-        labels.extend(number(canvas, texts, (left, right), y));
+        let texts = if right - left < widest || has_word {
+            Vec::new()
+        } else {
+            words::watermark(&level, tank.is_shared, canvas.lang)
+        };
+        let with_word = number(canvas, &texts, (left, right), y);
+        has_word |= with_word.is_some();
+        labels.extend(with_word.or_else(|| number(canvas, &[level], (left, right), y)));
         // No words may lie across the surface.
         let half = (right - left) / 2.0;
         canvas.room.take(Area::new(left + half, y, half, 1.0));
     }
-    group().class("fl-water").with_all(shapes).with_all(labels)
+    // Where no level has room for the word, it stands in the column of names.
+    if !has_word && !shapes.is_empty() {
+        let y = tank.strip.tank().0 + ABOVE_WATER;
+        labels.push(lanes::in_column(canvas, &words::water(canvas.lang), y));
+    }
+    group().class("fl-water").with_all(shapes).with(group().with_all(labels))
 }
 
 /// The levels that are told, each with its left and its right end. The latest comes first.

@@ -36,10 +36,10 @@ pub(super) fn results_are_open(lang: Lang) -> String {
 
 /// A token, short enough for a picture. A UUID has its usual first digits.
 pub(super) fn token(token: Token, timeline: &Timeline) -> String {
-    if has_uuids(timeline) && token.0 > u64::from(u32::MAX) {
-        return format!("{:04x}", token.0 >> 48);
-    }
     let digits = token.to_string();
+    if has_uuids(timeline) && digits.len() > DIGITS_MAX {
+        return format!("{:08x}", token.0)[..4].to_owned();
+    }
     if digits.len() > DIGITS_MAX { format!("…{}", &digits[digits.len() - 4..]) } else { digits }
 }
 
@@ -101,25 +101,28 @@ pub(super) fn job(name: Option<String>, lang: Lang) -> Vec<String> {
     name.into_iter().chain([say!(lang, zh: "任务", en: "job")]).collect()
 }
 
-/// A letter alone would look like a worker. Of "price 90", the end says most.
+/// A letter alone would look like a worker. Of "price 90", the number says most.
 pub(super) fn value(value: &str) -> Vec<String> {
     let mut texts = Vec::new();
     if value.len() == 1 && value.parse::<u8>().is_err() {
         texts.push(format!("“{value}”"));
     }
     texts.push(value.to_owned());
-    let number = value.trim_start_matches(|sign: char| !sign.is_ascii_digit());
-    if !number.is_empty() && number != value {
+    let number = value.trim_matches(|sign: char| !sign.is_ascii_digit() && sign != '-');
+    if number.contains(|sign: char| sign.is_ascii_digit()) && number != value {
         texts.push(number.to_owned());
     }
     texts
 }
 
-/// The last one is the number alone.
-pub(super) fn watermark(level: String, is_shared: bool, lang: Lang) -> Vec<String> {
+pub(super) fn watermark(level: &str, is_shared: bool, lang: Lang) -> Vec<String> {
     let shared = say!(lang, zh: "各行共用水位{level}", en: "shared watermark {level}");
     let plain = say!(lang, zh: "水位{level}", en: "watermark {level}");
-    is_shared.then_some(shared).into_iter().chain([plain, level]).collect()
+    is_shared.then_some(shared).into_iter().chain([plain]).collect()
+}
+
+pub(super) fn water(lang: Lang) -> String {
+    say!(lang, zh: "水位", en: "water-\nmark")
 }
 
 pub(super) fn no_watermark(lang: Lang) -> Vec<String> {
@@ -130,6 +133,7 @@ pub(super) fn rule(policy: Policy, lang: Lang) -> Vec<String> {
     let rule = wording::policy(policy, lang);
     match policy {
         Policy::Any => vec![say!(lang, zh: "不检查令牌", en: "ignores tokens"), rule.to_owned()],
+        Policy::KeyOnce | Policy::Operation => vec![rule.to_owned()],
         _ => vec![say!(lang, zh: "只收：{rule}", en: "needs {rule}"), rule.to_owned()],
     }
 }
@@ -277,6 +281,7 @@ fn tried(deed: Deed, cast: &Cast, lang: Lang) -> String {
         Deed::Retry => say!(lang, zh: "重试", en: "retry"),
         Deed::Copy => say!(lang, zh: "重复送达", en: "duplicate"),
         Deed::Skip => say!(lang, zh: "没有写", en: "no write"),
+        Deed::HeldBack => say!(lang, zh: "发不出去", en: "can't send"),
         Deed::Job => say!(lang, zh: "开始任务", en: "start job"),
         Deed::CutOff => say!(lang, zh: "断网", en: "cut off"),
         Deed::Expiry => say!(lang, zh: "到期", en: "expires"),

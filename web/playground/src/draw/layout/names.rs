@@ -5,6 +5,8 @@ use fencelab::{ids::Cast, say, wording::Lang};
 
 /// The width of the column, at least.
 const WIDTH_MIN: f64 = 54.0;
+/// Even on a phone, a word isn't broken up to this width.
+const WORD_MAX: f64 = 78.0;
 /// A name has this many lines at most.
 const LINES_MAX: usize = 3;
 
@@ -40,14 +42,19 @@ fn without_article(name: &str) -> String {
 
 /// The width of the column, in a diagram of this width. It's the same in both languages.
 pub(super) fn width(cast: &Cast, lanes: &[Lane], diagram: f64) -> f64 {
-    let mut widest: f64 = 0.0;
+    let (mut widest_line, mut widest_word): (f64, f64) = (0.0, 0.0);
     for lane in lanes {
         let name = name(cast, *lane, Lang::En);
         for line in name.lines() {
-            widest = widest.max(text_width(line, TEXT));
+            widest_line = widest_line.max(text_width(line, TEXT));
+        }
+        for word in name.split_whitespace() {
+            let badge = if matches!(lane, Lane::Client(_)) { 10.0 } else { 0.0 };
+            widest_word = widest_word.max(text_width(word, TEXT) + badge);
         }
     }
-    (widest + 2.0).min(diagram * 0.19).max(WIDTH_MIN).round()
+    let for_lines = (widest_line + 2.0).min(diagram * 0.19);
+    for_lines.max((widest_word + 2.0).min(WORD_MAX)).max(WIDTH_MIN).ceil()
 }
 
 /// Breaks a name into lines of this width: between words, or else anywhere.

@@ -4,8 +4,6 @@ use fencelab::time::Ms;
 
 /// The distance that two moments need for their words, in pixels.
 const APART: f64 = 60.0;
-/// The room after the last moment, for what it leaves behind.
-const TAIL: f64 = 62.0;
 /// Moments that are closer than this belong together.
 const TOGETHER: Ms = Ms(400);
 
@@ -22,7 +20,6 @@ pub struct Moment {
 
 /// Places these times, which are sorted and different, on an axis of this length. It skips as little as it can.
 pub(super) fn place(times: &[Ms], length: f64) -> Vec<Moment> {
-    let length = length - TAIL;
     let gaps: Vec<f64> = times.windows(2).map(|pair| pair[1].minus(pair[0]).0.into()).collect();
     let apart = gaps.iter().copied().filter(|gap| *gap >= f64::from(TOGETHER.0));
     let shortest = apart.fold(f64::MAX, f64::min);
@@ -66,10 +63,10 @@ mod tests {
 
     #[test]
     fn only_a_long_wait_is_skipped_and_says_so() {
-        let moments = place(&TIMES, 300.0);
+        let moments = place(&TIMES, 240.0);
         let skips: Vec<bool> = moments.iter().map(|moment| moment.follows_skip).collect();
         assert_eq!(skips, [false, false, false, true, false]);
-        assert!(moments[1].offset > 50.0 && moments[4].offset < 300.0 - TAIL + 0.1);
+        assert!(moments[1].offset > 50.0 && moments[4].offset < 240.1);
         assert_eq!(offset(&moments, Ms(500)), moments[1].offset / 2.0);
     }
 

@@ -12,6 +12,8 @@ use fencelab::{
 pub const BAR: f64 = 24.0;
 /// The height of a job's bar.
 pub const JOB: f64 = 17.0;
+/// How far the middle of that bar is below its client's line.
+pub const BELOW_LINE: f64 = 21.5;
 /// The distance between two levels of water, at most.
 pub const LEVEL: f64 = 30.0;
 /// The room in a tank above its highest level.
@@ -76,10 +78,13 @@ pub(super) fn stack(
             (Lane::Client(_), Spacing::Wide) if has_few_clients => {
                 (46.0, 14.0 + job_height(lane, timeline))
             }
+            (Lane::Client(_), Spacing::Usual) if has_few_clients => {
+                (39.0, 13.0 + job_height(lane, timeline))
+            }
             (Lane::Client(_), Spacing::Wide | Spacing::Usual) => {
                 (30.0, 16.0 + job_height(lane, timeline))
             }
-            (Lane::Client(_), Spacing::Tight) => (26.0, 11.0 + job_height(lane, timeline)),
+            (Lane::Client(_), Spacing::Tight) => (28.0, 11.0 + job_height(lane, timeline)),
             (Lane::Row(store, _), _) => {
                 let is_first_row = above.is_none_or(|above| above.place() != lane.place());
                 let tank = if !is_first_row && shares_water(timeline, store) {
