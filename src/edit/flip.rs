@@ -3,7 +3,6 @@
 use crate::{
     Run,
     edit::drag::Handle,
-    order,
     run::without_expectations,
     time::Ms,
     timeline::{Parsed, parse},
@@ -94,7 +93,8 @@ fn candidates(run: &Run, handle: &Handle, tries: usize) -> Vec<Ms> {
         }
     }
     values.retain(|value| (min..=max).contains(value));
-    order::unique(&mut values, |value| u64::from(value.0));
+    values.sort_unstable();
+    values.dedup();
     values
 }
 

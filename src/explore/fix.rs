@@ -8,7 +8,6 @@ use super::{
 };
 use crate::{
     ids::{ClientId, StoreId},
-    order,
     store::Policy,
     timeline::{
         Edit, Parsed, PieceKind,
@@ -94,7 +93,8 @@ fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
             }
         }
     }
-    order::unique(&mut lines, |it| u64::from(*it));
+    lines.sort_unstable();
+    lines.dedup();
     // From the end, so that the places of the others stay the same.
     for edit in lines
         .into_iter()

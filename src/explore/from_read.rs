@@ -7,13 +7,10 @@ use super::{
     scenario::Step,
     subject::Subject,
 };
-use crate::{
-    order,
-    timeline::{
-        Parsed, append,
-        ast::{Action, Line},
-        parse,
-    },
+use crate::timeline::{
+    Parsed, append,
+    ast::{Action, Line},
+    parse,
 };
 use std::ops::ControlFlow;
 
@@ -68,7 +65,8 @@ fn with_from_read(parsed: &Parsed) -> Option<String> {
             }
         }
     }
-    order::unique(&mut ends, |it| u64::from(*it));
+    ends.sort_unstable();
+    ends.dedup();
     let mut text = parsed.text().to_owned();
     // From the end, so that the places of the others stay the same.
     ends.iter().rev().for_each(|end| text.insert_str(*end as usize, " from read"));

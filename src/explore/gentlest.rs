@@ -12,7 +12,6 @@ use super::{
     search::Marks,
     simplest::simplest,
 };
-use crate::order;
 use std::ops::ControlFlow;
 
 /// A search under gentler assumptions stops after this many states. The answer doesn't depend on it.
@@ -69,7 +68,7 @@ fn best(
     // An example is easier to follow without the steps that can't matter.
     world.rules.reductions.futile_first = false;
     let mut ways: Vec<_> = ways.iter().filter(|way| way.mark & decisive != 0).collect();
-    order::by_key(&mut ways, |way| way.mark.into());
+    ways.sort_by_key(|way| way.mark);
     let way = slowest.and_stricter(world).find_map(|pace| {
         ways.iter().find_map(|&way| {
             let keeps_pace = way.example.as_ref().is_some_and(|example| example.pace <= pace);

@@ -11,15 +11,12 @@ use super::{
     statement::Simple,
     unroll::{Step, unroll},
 };
-use crate::{
-    order,
-    timeline::{
-        self, Completion, Piece, Problem,
-        ast::{Action, Span, Write},
-        limits::{LINES_MAX, TEXT_BYTES_MAX},
-        parts::{Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, spells, too_much},
-        pieces,
-    },
+use crate::timeline::{
+    self, Completion, Piece, Problem,
+    ast::{Action, Span, Write},
+    limits::{LINES_MAX, TEXT_BYTES_MAX},
+    parts::{Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, spells, too_much},
+    pieces,
 };
 
 /// A parsed program text.
@@ -84,7 +81,7 @@ pub fn parse(text: &str) -> Parsed {
         _ => None,
     };
     let mut diagnostics = findings.all;
-    order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
+    diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
     Parsed { diagnostics, scene, program, depths }
 }
 

@@ -7,7 +7,6 @@ use super::{
 use crate::{
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::{Denied, Grant},
-    order,
     rows::Rows,
     time::Ms,
     timeline::ast::{ReasonKind, Timeline},
@@ -172,7 +171,7 @@ impl Recorder for Log<'_> {
             causes.iter().filter_map(|cause| self.find(*cause)).collect();
         // The client's previous event is a cause of this one.
         causes.extend(by.and_then(|client| self.client.insert(client, id)));
-        order::by_key(&mut causes, |id| u64::from(id.0));
+        causes.sort_unstable();
         causes.dedup();
         if let Some(facts) = line.and_then(|line| self.facts.get_mut(line)) {
             facts.happened.get_or_insert((at, id));

@@ -62,7 +62,7 @@ pub(crate) mod parts {
     };
 }
 
-use crate::{order, store::Policy, time::Ms};
+use crate::{store::Policy, time::Ms};
 use ast::{Goal, Span, Timeline};
 use cursor::{Cursor, Unreadable};
 use limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX};
@@ -298,8 +298,7 @@ impl<'t> Reader<'t> {
         diagnostics.extend(names.alike.warnings);
         let mut respelled = Vec::new();
         lines.iter().for_each(|line| respelled.extend_from_slice(&line.respelled.borrow()));
-        order::by_key(&mut diagnostics, |it| order::pair(it.span.end, it.code() as u32));
-        order::by_key(&mut diagnostics, |it| u64::from(it.span.start));
+        diagnostics.sort_by_key(|found| (found.span.start, found.span.end, found.code() as u32));
         let Names { cast, clients, locks, stores, .. } = names;
         let step = step.unwrap_or(STEP);
         let timeline = Timeline { cast, clients, locks, stores, step, lines: statements, expects };

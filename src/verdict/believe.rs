@@ -3,7 +3,6 @@
 use super::{Judge, Violation, Whole, whole};
 use crate::{
     ids::{ClientId, LockId},
-    order,
     sim::{Change, Event, EventId, Moment},
 };
 use litemap::LiteMap;
@@ -38,7 +37,7 @@ impl Judge for Believers {
             } else if believers.insert(client, event.id).is_none() && believers.len() > 1 {
                 let others = believers.iter().filter(|(other, _)| **other != client);
                 let mut events: Vec<EventId> = others.map(|(_, since)| *since).collect();
-                order::by_key(&mut events, |id| u64::from(id.0));
+                events.sort_unstable();
                 events.push(event.id);
                 found = Some(Violation { at: event.at, events });
             }

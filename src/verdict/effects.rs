@@ -3,7 +3,6 @@
 use super::{Judge, Violation, writes::violation};
 use crate::{
     ids::{ClientId, KeyId, RowId, StoreId, TaskId, Value},
-    order,
     sim::{Change, Event, EventId, EventKind, Moment, Request},
     time::Ms,
     timeline::ast::StoreFault,
@@ -275,7 +274,7 @@ impl Judge for Partial {
             Some(Violation { at, events: vec![done.1, missing.1] })
         };
         let mut halves: Vec<Violation> = halves.values().filter_map(half).collect();
-        order::by_key(&mut halves, |half| u64::from(half.at.0));
+        halves.sort_by_key(|half| half.at);
         halves
     }
 }

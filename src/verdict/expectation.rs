@@ -4,7 +4,6 @@ use super::{Property, Verdict};
 use crate::{
     ids::{ClientId, LockId, Value},
     lease::Denied,
-    order,
     sim::{Event, EventId, EventKind, LineFacts, Moment, Trace},
     time::Ms,
     timeline::ast::{self, Claim, DenialKind, FinalClaim, ReasonKind, Span, Timeline, When},
@@ -116,7 +115,7 @@ pub fn check_expectations(
         };
         all.extend(ends.iter().map(check));
     }
-    order::by_key(&mut all, |it| order::pair(it.span.start, it.span.end));
+    all.sort_by_key(|checked| (checked.span.start, checked.span.end));
     all
 }
 

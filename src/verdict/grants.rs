@@ -3,7 +3,6 @@
 use super::{Judge, Violation, Whole, whole};
 use crate::{
     ids::{ClientId, LockId},
-    order,
     sim::{Event, EventId, EventKind, Moment},
     token::Token,
 };
@@ -61,7 +60,7 @@ impl GrantOrder {
             self.highest.insert(lock, (number, token, event.id));
         }
         let mut events = vec![blamed?, event.id];
-        order::by_key(&mut events, |id| u64::from(id.0));
+        events.sort_unstable();
         Some(Violation { at: event.at, events })
     }
 }

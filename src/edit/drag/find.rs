@@ -4,7 +4,6 @@ use super::{Handle, HandleKind};
 use crate::{
     Run,
     ids::{ClientId, LockId, StoreId},
-    order,
     sim::{Event, EventId, EventKind, Place},
     time::Ms,
     timeline::ast::{
@@ -32,8 +31,7 @@ pub fn handles(timeline: &Timeline, run: &Run) -> Vec<Handle> {
     }
     finder.locks(timeline);
     finder.stores(timeline);
-    order::by_key(&mut finder.found, |handle| handle.kind as u64);
-    order::by_key(&mut finder.found, |it| order::pair(it.span.start, it.span.end));
+    finder.found.sort_by_key(|handle| (handle.span.start, handle.span.end, handle.kind as u32));
     finder.found
 }
 

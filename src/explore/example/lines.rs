@@ -10,7 +10,6 @@ use crate::{
         timers::{Beat, Rank, Timer, timers},
     },
     ids::{ClientId, KeyId, LockId},
-    order,
     program::{LockView, Op, Reply},
     sim::{EventKind, Task},
     time::Ms,
@@ -83,7 +82,7 @@ impl Writer<'_> {
             }
         }
         lines.extend(self.waiting_in_vain());
-        order::by_key(&mut lines, |it| u64::from(it.at.0) << 32 | it.beat as u64);
+        lines.sort_by_key(|line| (line.at, line.beat));
         let width = lines.iter().map(|it| it.at.to_string().len()).max().unwrap_or(0);
         let mut text = self.scene() + "\n";
         for Line { at, says, .. } in lines {

@@ -4,7 +4,6 @@ use super::{Action, Game, POSITIONS_MAX, board::Board, position::next_line};
 use crate::{
     explore::search::{Marks, Model, search},
     ids::LockId,
-    order,
     program::Program,
     time::Ms,
 };
@@ -20,7 +19,8 @@ impl Game {
     pub fn weak_lines(&self) -> Vec<u32> {
         let Some(shortest) = self.shortest_break(&[]) else { return Vec::new() };
         let mut lines: Vec<u32> = self.scenario.steps.iter().map(|step| step.line).collect();
-        order::unique(&mut lines, |line| (*line).into());
+        lines.sort_unstable();
+        lines.dedup();
         let mut weak = if self.breaks_at(None) {
             self.lines_to_hold_at()
         } else {
@@ -29,7 +29,8 @@ impl Game {
         if weak.is_empty() {
             weak = self.lines_needed_by(&shortest);
         }
-        order::unique(&mut weak, |line| (*line).into());
+        weak.sort_unstable();
+        weak.dedup();
         weak
     }
 

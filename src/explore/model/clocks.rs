@@ -40,6 +40,7 @@ pub(super) fn times(scenario: &Scenario, service: &Service, clock: Clock, step: 
         }
     }
     all.retain(|time| *time >= service.time);
-    crate::order::unique(&mut all, |it| u64::from(it.0));
+    all.sort_unstable();
+    all.dedup();
     all
 }

@@ -3,7 +3,6 @@
 use super::moves::{Kind, Move};
 use crate::{
     explore::scenario::Scenario,
-    order,
     sim::{Event, EventKind},
 };
 
@@ -44,7 +43,8 @@ impl Coverage {
         let reached = self.reached_by_any_twin(scenario);
         let mut lines: Vec<u32> = steps.iter().map(|step| step.line).collect();
         lines.retain(|line| !reached.contains(line));
-        order::unique(&mut lines, |line| (*line).into());
+        lines.sort_unstable();
+        lines.dedup();
         lines
     }
 

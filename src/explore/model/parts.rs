@@ -8,7 +8,6 @@ use crate::{
     },
     ids::LockId,
     lease::LockImage,
-    order,
     program::{Op, RunningWorker},
     sim::{ClientPart, EventId, LockPart, StorePart, Task},
     time::Ms,
@@ -159,10 +158,7 @@ impl Actor {
         };
         self.pending.retain(|task| job(task).is_none_or(|(line, _)| self.client.works_on(line)));
         let place = |task: &Pending| job(task).map_or(0, |(line, rank)| 1 + 2 * line as u64 + rank);
-        // Sorting allocates, and this runs for each move.
-        if !self.pending.is_sorted_by_key(place) {
-            order::by_key(&mut self.pending, place);
-        }
+        self.pending.sort_by_key(place);
         let asked =
             |step: usize| scenario.steps[step].acquires().map(|it| scenario.timeline.whole(it));
         self.queued.retain(|step| asked(*step).is_some_and(|lock| self.client.waits_for(lock)));

@@ -6,7 +6,6 @@ use super::{
 };
 use crate::{
     ids::{ClientId, LockId, Value, ValueId},
-    order,
     program::Op,
     run::Run,
     sim::{Event, EventId, EventKind, PauseSpan, Place},
@@ -192,7 +191,7 @@ impl Reader<'_> {
     }
 
     fn code(&mut self, mut timed: Vec<Timed>) -> Vec<Op> {
-        order::by_key(&mut timed, |it| order::pair(it.begun.0.0, it.begun.1.0));
+        timed.sort_by_key(|step| step.begun);
         for (at, it) in timed.iter().enumerate() {
             let Op::Do(index) = it.op else { continue };
             for index in [&self.steps[index].implied[..], &[index]].concat() {
@@ -266,7 +265,7 @@ fn scene(parsed: &Parsed) -> String {
     let Timeline { lines, expects, .. } = &parsed.timeline;
     let others = lines.iter().map(|it| it.number).chain(expects.iter().map(|it| it.number));
     let mut others: Vec<u32> = others.collect();
-    order::by_key(&mut others, |it| u64::from(*it));
+    others.sort_unstable();
     let mut scene = String::new();
     let mut last = None;
     for piece in &parsed.pieces {

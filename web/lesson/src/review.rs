@@ -4,8 +4,6 @@
 //! memory. But they can be explained in one sentence, and forty questions are too few to fit a
 //! model. The caller supplies the time, in minutes since 1970.
 
-use fencelab::order;
-
 /// Days until a question is asked again, for each step of the ladder.
 const DAYS: [u32; 5] = [1, 3, 8, 21, 60];
 
@@ -62,9 +60,7 @@ pub fn review(before: Option<Card>, is_right: bool, is_guess: bool, now: u32) ->
 #[must_use]
 pub fn in_turn(cards: &[Card], now: u32) -> Vec<usize> {
     let mut due: Vec<usize> = (0..cards.len()).filter(|place| cards[*place].is_due(now)).collect();
-    order::by_key(&mut due, |place| {
-        order::pair(u32::from(!cards[*place].sure_and_wrong), cards[*place].due)
-    });
+    due.sort_by_key(|place| (!cards[*place].sure_and_wrong, cards[*place].due));
     due
 }
 

@@ -7,7 +7,7 @@ use super::{
     story::Story,
 };
 use fencelab::{
-    Run, order, say,
+    Run, say,
     sim::{EventKind, Request},
     timeline::Parsed,
     wording::Lang,
@@ -78,7 +78,7 @@ pub fn breaks_with_the_lock(given: &Story, own: &Story, lang: Lang) -> Result<()
 /// Each write of a client, with how often the client has asked for a lock before it.
 fn last_writes_first<'s>(story: &'s Story, client: &str) -> Vec<(&'s Step, usize)> {
     let mut steps: Vec<&Step> = story.steps.iter().filter(|step| step.subject == client).collect();
-    order::by_key(&mut steps, |step| story.start_of(step).0.0.into());
+    steps.sort_by_key(|step| story.start_of(step).0);
     let mut acquires = 0;
     let mut writes = Vec::new();
     for step in steps {

@@ -1,6 +1,6 @@
 //! Recognises SQL, Java or Python in the editor. An error for each of its lines would help nobody.
 
-use fencelab::{order, program::Document, say, wording::Lang};
+use fencelab::{program::Document, say, wording::Lang};
 use yew::prelude::*;
 
 const SQL_STARTS: [&str; 6] =
@@ -9,7 +9,8 @@ const SQL_STARTS: [&str; 6] =
 /// Whether the text's errors are those of code in another language.
 pub fn is_other_code(document: &Document) -> bool {
     let mut numbers: Vec<u32> = document.errors().map(|error| error.line).collect();
-    order::unique(&mut numbers, |number| (*number).into());
+    numbers.sort_unstable();
+    numbers.dedup();
     let parsed = &document.parsed;
     let line =
         |number: &u32| parsed.whole_line(*number).of(parsed.text()).trim().to_ascii_lowercase();

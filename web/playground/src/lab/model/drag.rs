@@ -8,7 +8,7 @@ use crate::draw::{
     layout::{rounded, whole},
     picture::{HandleId, Picture},
 };
-use fencelab::{edit::drag::Handle, edit::flip::Flip, order, program::Document, time::Ms};
+use fencelab::{edit::drag::Handle, edit::flip::Flip, program::Document, time::Ms};
 use std::rc::Rc;
 
 /// Dragged numbers are rounded to multiples of this, unless they snap to an edge.
@@ -56,7 +56,8 @@ impl Drag {
         let mut edges: Vec<Ms> = run.events.iter().map(|event| event.at).chain(ends).collect();
         edges.retain(|edge| ![handle.at, Ms::FOREVER].contains(edge));
         edges.extend(flips.iter().map(|flip| flip.at));
-        order::unique(&mut edges, |edge| u64::from(edge.0));
+        edges.sort_unstable();
+        edges.dedup();
         Self {
             id: HandleId::of(handle),
             by_key: at.is_none(),
