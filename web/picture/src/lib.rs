@@ -6,6 +6,7 @@
 
 mod style;
 
+use html_escape::encode_double_quoted_attribute as escape;
 use roxmltree::{Document, Node};
 use std::fmt::Write;
 use style::Styles;
@@ -35,7 +36,7 @@ pub fn stand_alone(drawing: &str, title: &str, theme: Theme) -> Result<String, r
         attribute(&mut out, name, value);
     }
     out += "><title>";
-    escape(&mut out, title);
+    out += &escape(title);
     out += "</title><rect width=\"100%\" height=\"100%\"";
     attribute(&mut out, "fill", styles.ground());
     out += "/>";
@@ -46,7 +47,8 @@ pub fn stand_alone(drawing: &str, title: &str, theme: Theme) -> Result<String, r
 
 fn write(out: &mut String, node: Node, styles: &Styles) {
     if let Some(text) = node.text().filter(|_| node.is_text()) {
-        return escape(out, text);
+        *out += &escape(text);
+        return;
     }
     if !node.is_element() || styles.hide(node) {
         return;
@@ -79,21 +81,7 @@ fn is_plain(attribute: &str) -> bool {
 }
 
 fn attribute(out: &mut String, name: &str, value: &str) {
-    let _ = write!(out, " {name}=\"");
-    escape(out, value);
-    *out += "\"";
-}
-
-fn escape(out: &mut String, text: &str) {
-    for c in text.chars() {
-        match c {
-            '&' => *out += "&amp;",
-            '<' => *out += "&lt;",
-            '>' => *out += "&gt;",
-            '"' => *out += "&quot;",
-            _ => out.push(c),
-        }
-    }
+    let _ = write!(out, " {name}=\"{}\"", escape(value));
 }
 
 #[cfg(test)]

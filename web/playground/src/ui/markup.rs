@@ -1,5 +1,6 @@
 //! Writes a static view as markup, without a browser and without waiting.
 
+use html_escape::encode_double_quoted_attribute as escape;
 use yew::virtual_dom::VNode;
 
 /// Writes the elements and texts of a view without components.
@@ -12,7 +13,7 @@ pub fn write(out: &mut String, view: &VNode) {
                 *out += " ";
                 *out += name;
                 *out += "=\"";
-                escape(out, value);
+                *out += &escape(value);
                 *out += "\"";
             }
             *out += ">";
@@ -23,7 +24,7 @@ pub fn write(out: &mut String, view: &VNode) {
             *out += tag.tag();
             *out += ">";
         }
-        VNode::VText(text) => escape(out, &text.text),
+        VNode::VText(text) => *out += &escape(&*text.text),
         VNode::VList(list) => list.iter().for_each(|view| write(out, view)),
         // A static view has none of these.
         VNode::VComp(_)
@@ -31,18 +32,6 @@ pub fn write(out: &mut String, view: &VNode) {
         | VNode::VRef(_)
         | VNode::VSuspense(_)
         | VNode::VRaw(_) => {}
-    }
-}
-
-fn escape(out: &mut String, text: &str) {
-    for c in text.chars() {
-        match c {
-            '&' => *out += "&amp;",
-            '<' => *out += "&lt;",
-            '>' => *out += "&gt;",
-            '"' => *out += "&quot;",
-            _ => out.push(c),
-        }
     }
 }
 

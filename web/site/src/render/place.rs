@@ -2,6 +2,7 @@
 
 use crate::{problem::Problem, render::lang::html_lang};
 use fencelab::wording::Lang;
+use html_escape::encode_double_quoted_attribute as escape;
 use std::fmt::Write;
 
 /// The preview picture for links to the site, drawn from `web/card/card.svg`.
@@ -47,14 +48,14 @@ impl Place {
     /// The sitemap: the page at the root, and the pages at `paths` in each of these languages, linked
     /// to each other.
     pub(crate) fn sitemap(&self, paths: &[String], langs: &[Lang]) -> Option<String> {
-        let root = escaped(&self.address("")?);
+        let root = escape(&self.address("")?).into_owned();
         let mut map = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
                        <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\" \
                        xmlns:xhtml=\"http://www.w3.org/1999/xhtml\">\n"
             .to_owned();
         let _ = writeln!(map, "<url><loc>{root}</loc></url>");
         for path in paths {
-            let in_lang = |lang: Lang| format!("{root}{}/{}", lang.as_tag(), escaped(path));
+            let in_lang = |lang: Lang| format!("{root}{}/{}", lang.as_tag(), escape(path));
             let mut others: String = String::new();
             for lang in langs {
                 let (tag, at) = (html_lang(*lang), in_lang(*lang));
@@ -76,10 +77,6 @@ impl Place {
         let map = self.address("sitemap.xml")?;
         Some(format!("User-agent: *\nAllow: /\n\nSitemap: {map}\n"))
     }
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -233,7 +233,8 @@ fn element(tag: &mut HtmlTag) -> Element {
     start.extend(align.map(|side| format!(" data-align=\"{}\"", side.to_lowercase())));
     for attribute in ATTRIBUTES.iter().filter(|(of, _)| *of == name).flat_map(|(_, all)| *all) {
         if let Some(value) = take(tag, attribute) {
-            let escaped = marks::filled(&value, &[]).replace('&', "&amp;").replace('"', "&quot;");
+            let value = marks::filled(&value, &[]);
+            let escaped = html_escape::encode_double_quoted_attribute(&value);
             start += &format!(" {attribute}=\"{escaped}\"");
         }
     }
