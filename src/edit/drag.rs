@@ -16,7 +16,7 @@ use crate::{
 words! {
     /// What a drag handle moves.
     #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
     pub enum HandleKind;
 

@@ -2,7 +2,11 @@
 
 /// A challenge whose script is broken, and whose fixes are safe.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "camelCase"))]
+#[cfg_attr(
+    feature = "serde",
+    derive(serde::Serialize, serde::Deserialize),
+    serde(rename_all = "camelCase")
+)]
 pub struct ChallengeView {
     /// Its name in addresses and in storage.
     pub id: String,
@@ -21,6 +25,7 @@ pub struct ChallengeView {
     /// Other rows and requests, which an answer has to survive too.
     pub further_data: Vec<String>,
     /// The result has to be right after every step.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub at_every_step: bool,
     /// One fault of these kinds may happen.
     pub faults: Vec<String>,
@@ -42,9 +47,10 @@ pub struct ChallengeView {
 
 /// Rows to show.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Table {
     /// Empty for a query's result.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub name: String,
     /// Their names.
     pub columns: Vec<String>,
@@ -56,7 +62,7 @@ pub struct Table {
 
 /// What one worker is asked to do.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Request {
     /// The worker's name.
     pub worker: String,
@@ -66,7 +72,7 @@ pub struct Request {
 
 /// A script that is safe.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Fix {
     /// Its idea.
     pub title: String,

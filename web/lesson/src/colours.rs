@@ -6,7 +6,7 @@ pub type ColouredLine = [String; 2];
 
 /// All lines of some listings, once each.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Colours(pub Vec<ColouredLine>);
 
 impl Colours {

@@ -17,11 +17,12 @@ use fencelab::{
 
 /// The controls of an exercise. Its texts are `T`: in both languages, or in one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Controls<T> {
     /// The timeline that the reader starts with, and then one for each option.
     pub versions: Vec<Version<T>>,
     /// Whether a typed text counts only if the controls lead to it, too.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub closed: bool,
     /// The end of an axis with room for all versions.
     pub end: Ms,
@@ -29,7 +30,7 @@ pub struct Controls<T> {
 
 /// A timeline that the reader can choose.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Version<T> {
     /// The change in words. Empty for the start.
     pub text: T,
@@ -45,7 +46,7 @@ pub struct Version<T> {
 
 /// A number to drag.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Drag {
     /// Which number of the line.
     pub kind: HandleKind,

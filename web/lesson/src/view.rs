@@ -10,7 +10,7 @@ use fencelab::{wording::Lang, words};
 
 /// A quiz in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct QuizView {
     /// Its id within the lesson.
     pub id: String,
@@ -20,7 +20,7 @@ pub struct QuizView {
 
 /// A question in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ItemView {
     /// Its id.
     pub id: String,
@@ -33,8 +33,10 @@ pub struct ItemView {
     /// The timeline in question.
     pub timeline: String,
     /// Names in the timeline, and what they are called here.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub names: Vec<(String, String)>,
     /// For a question with choices, what its picture doesn't show.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub setting: String,
     /// The answers to choose from; empty if something has to be changed or put in order.
     pub choices: Vec<ChoiceView>,
@@ -47,6 +49,7 @@ pub struct ItemView {
     /// A note on the smallest change.
     pub smallest: String,
     /// What the reader can drag and choose to change the timeline.
+    #[cfg_attr(feature = "serde", serde(default, deserialize_with = "or_default"))]
     pub controls: Controls<String>,
     /// The steps to put in order.
     pub steps: Vec<StepView>,
@@ -54,10 +57,17 @@ pub struct ItemView {
     pub explain: String,
 }
 
+/// A page's script passes missing controls on as `undefined`.
+#[cfg(feature = "serde")]
+fn or_default<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Controls<String>, D::Error> {
+    let controls: Option<_> = serde::Deserialize::deserialize(from)?;
+    Ok(controls.unwrap_or_default())
+}
+
 words! {
     /// The kinds of questions, as written in lessons and in page data.
     #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
     #[expect(missing_docs, reason = "they are explained at `ChooseKind`, `ChangeKind` and `Order`")]
     pub enum Kind;
@@ -74,7 +84,7 @@ words! {
 
 /// An answer in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ChoiceView {
     /// Its id.
     pub id: String,
@@ -83,6 +93,7 @@ pub struct ChoiceView {
     /// The timeline that it proposes, if it isn't about the question's.
     pub timeline: Option<String>,
     /// How that timeline differs from the others, where its picture doesn't show it.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub setting: String,
     /// The answer as `expect` lines.
     pub claim: String,
@@ -94,7 +105,7 @@ pub struct ChoiceView {
 
 /// A step in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct StepView {
     /// Its id.
     pub id: String,

@@ -30,8 +30,6 @@ pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
 pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;
-#[cfg(feature = "ssr")]
-pub use quiz::quiz_words;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
 pub use still::{

@@ -1,10 +1,11 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeIsland, FigureIsland, Given, InterviewIsland, LevelIsland, QuizIsland, TimelineIsland,
-    TimelineProps, challenge, figure, interview, lab, level, quiz,
+    ChallengeIsland, ChallengeProps, FigureIsland, Given, InterviewIsland, InterviewProps,
+    LevelIsland, QuizIsland, TimelineIsland, TimelineProps, figure, lab, level, quiz,
+    ui::props::read,
 };
-use std::sync::Once;
+use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, BaseComponent, Renderer};
@@ -58,7 +59,7 @@ impl Mounted for Workbench {
 /// Mounts a figure in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = figure::props::read(props)?;
     announce_panics();
@@ -69,7 +70,7 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
 /// Mounts a workbench in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = lab::props::read(props)?;
     announce_panics();
@@ -80,7 +81,7 @@ pub fn mount_timeline(element: Element, props: &JsValue) -> Result<Island, JsErr
 /// Mounts a quiz in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = quiz::props::read(props)?;
     announce_panics();
@@ -91,7 +92,7 @@ pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> 
 /// Mounts a level in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = level::props::read(props)?;
     announce_panics();
@@ -102,9 +103,9 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
 /// Mounts a challenge in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = challenge::props::read(props)?;
+    let props = ChallengeProps { data: Rc::new(read(props)?) };
     announce_panics();
     let app = Renderer::<ChallengeIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))
@@ -113,9 +114,9 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
 /// Mounts the interview in `element` and replaces its content.
 ///
 /// # Errors
-/// If `props` lacks a field: says which.
+/// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = interview::props::read(props)?;
+    let props = InterviewProps { data: Rc::new(read(props)?) };
     announce_panics();
     let app = Renderer::<InterviewIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))

@@ -341,7 +341,6 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         lang: Lang::En,
         lesson: "test-quiz".to_owned(),
         items: vec![Rc::new(item)],
-        words: Vec::new(),
         review: false,
         shows_text: false,
         still: false,

@@ -1,16 +1,16 @@
 //! Levels: code to review, break and fix. A level is a program, listings whose lines point to its steps, and patches.
 
 mod assumptions;
-#[cfg(feature = "serde")]
+#[cfg(feature = "level-files")]
 mod file;
-#[cfg(feature = "serde")]
+#[cfg(feature = "level-files")]
 mod judge;
-#[cfg(feature = "serde")]
+#[cfg(feature = "level-files")]
 mod listing;
-#[cfg(all(test, feature = "serde"))]
+#[cfg(all(test, feature = "level-files"))]
 mod tests;
 
-#[cfg(feature = "serde")]
+#[cfg(feature = "level-files")]
 pub use file::{LevelFile, Mistake};
 
 use crate::Words;
@@ -22,7 +22,7 @@ use fencelab::{
 
 /// A level, with the explorer's verdict on each version of its code.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Level {
     /// Its name in addresses and in storage.
     pub id: String,
@@ -41,6 +41,7 @@ pub struct Level {
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
+    #[cfg_attr(feature = "serde", serde(default))]
     pub short_pauses: bool,
     /// The names of the faults that it allows.
     pub faults: Vec<String>,
@@ -53,7 +54,7 @@ pub struct Level {
 
 /// The code, with or without a patch.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Version {
     /// The id of the patch. Empty without one.
     pub id: String,
@@ -77,7 +78,7 @@ pub struct Version {
 
 /// A break that needs a long pause.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Pause {
     /// The name of the worker that is paused.
     pub worker: String,
@@ -88,7 +89,7 @@ pub struct Pause {
 fencelab::words! {
     /// What comes of a version.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "lowercase"))]
     pub enum Verdict;
 
     /// No order breaks it, and it reaches the level's result.
@@ -102,7 +103,7 @@ fencelab::words! {
 fencelab::words! {
     /// The language of a listing.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "lowercase"))]
     pub enum Language;
 
     /// Python.
@@ -113,7 +114,7 @@ fencelab::words! {
 
 /// The code in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Listing {
     /// Its language.
     pub language: Language,

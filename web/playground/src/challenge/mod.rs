@@ -3,8 +3,6 @@
 
 mod editor;
 mod ending;
-#[cfg(feature = "csr")]
-pub mod props;
 mod replay;
 mod state;
 mod tables;
@@ -16,7 +14,7 @@ use crate::ui::{
     listing,
     note::note,
     onward::Onward,
-    props::IslandProps,
+    props::{IslandProps, language_tag},
     share::{announce_answer, tell},
     spans::with_code,
     stars::Stars,
@@ -30,12 +28,15 @@ use fencelab_lesson::{
     challenge::ChallengeView,
     level::{progress_key, question_id},
 };
+use serde::Deserialize;
 use state::{Act, Stage, State};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// A challenge, and where it's shown.
+#[derive(Deserialize)]
 pub struct ChallengeData {
+    #[serde(deserialize_with = "language_tag")]
     lang: Lang,
     /// The lesson whose score it counts for.
     lesson: String,
@@ -48,6 +49,7 @@ pub struct ChallengeData {
     /// The script in the page's address.
     linked: Option<String>,
     /// Whether to render static HTML, without working controls.
+    #[serde(skip)]
     still: bool,
 }
 

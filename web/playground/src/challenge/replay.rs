@@ -37,7 +37,7 @@ fn last_line(events: &[Event], worker: &str) -> Option<usize> {
         match &*event.kind {
             "granted" | "started" => return None,
             "succeeded" | "rejected" | "crashed" if !is_acting => return None,
-            _ if event.lines.is_some() => return event.lines.map(|(first, _)| first),
+            _ if event.lines().is_some() => return event.lines().map(|(first, _)| first),
             _ => {}
         }
     }
@@ -47,7 +47,7 @@ fn last_line(events: &[Event], worker: &str) -> Option<usize> {
 /// The script, with each worker's marker at the statement that it has run last.
 pub fn listing(parts: &Parts) -> Html {
     let Some((_, events)) = so_far(parts.state) else { return html! { <span /> } };
-    let running = events.last().and_then(|event| event.lines);
+    let running = events.last().and_then(Event::lines);
     let lines = parts.state.script.lines().enumerate().map(|(number, text)| {
         let workers = tables::requests(parts).iter().map(|request| &request.worker);
         let here = workers.filter(|worker| last_line(events, worker) == Some(number));
@@ -95,8 +95,8 @@ pub fn order(parts: &Parts) -> Html {
 
 /// The tables that are wrong, beside the right ones. If none is, a note says what's wrong instead.
 fn results(example: &Example, lang: Lang) -> Html {
-    if !example.has_right_result {
-        return html! { <p>{ &example.note }</p> };
+    if example.titles.is_none() {
+        return html! { <p>{ example.note.as_deref().unwrap_or_default() }</p> };
     }
     let pairs = example.result.iter().zip(&example.right);
     let wrong = pairs.filter(|(result, right)| result.rows != right.rows);

@@ -1,27 +1,10 @@
 //! The tables and the requests.
 
 use super::{Parts, replay};
-use crate::ui::{
-    fields::{Read, items, list, string, text},
-    list::each,
-};
+use crate::ui::list::each;
 use fencelab::say;
 use fencelab_lesson::challenge::{Request, Table};
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
-
-pub fn read(object: &JsValue) -> Read<Table> {
-    Ok(Table {
-        name: text(object, "name").unwrap_or_default(),
-        columns: list(object, "columns", string)?,
-        rows: list(object, "rows", |row| items(row, string))?,
-        differs: list(object, "differs", |row| items(row, |cell| Ok(cell.is_truthy())))?,
-    })
-}
-
-pub fn read_request(object: &JsValue) -> Read<Request> {
-    Ok(Request { worker: text(object, "worker")?, values: text(object, "values")? })
-}
 
 /// Those of the order that is being replayed, or else the challenge's own.
 pub fn requests<'p>(parts: &Parts<'p>) -> &'p [Request] {
@@ -36,7 +19,7 @@ pub fn at_hand(parts: &Parts) -> Html {
     let requests = requests(parts).iter().map(|request| {
         html! { <li>{ marker(parts, &request.worker) }{ &request.values }</li> }
     });
-    let about = replay::example(state).filter(|example| example.has_further_data).map(|_| {
+    let about = replay::example(state).filter(|example| example.further_data.is_some()).map(|_| {
         let text = say!(lang, zh: "换了一组数据，令牌也更大：", en: "Other rows and requests, with larger tokens:");
         html! { <p class="fl-further">{ text }</p> }
     });

@@ -1,24 +1,19 @@
 //! What the checker has said, as web/loader/check-sql-verdict.ts passes it on.
 
-use super::{Parts, tables};
-use crate::{
-    draw::layout::rounded,
-    ui::{
-        fields::{Read, field, list, text},
-        list::each,
-        spans::with_code,
-    },
-};
+use super::Parts;
+use crate::ui::{list::each, props::read, spans::with_code};
 use fencelab::say;
 use fencelab_lesson::challenge::{Request, Table};
-use wasm_bindgen::JsValue;
+use serde::Deserialize;
+use wasm_bindgen::{JsError, JsValue};
 use yew::prelude::*;
 
-#[derive(Default)]
+#[derive(Default, Deserialize)]
 pub struct Verdict {
     /// `safe`, `broken`, `unproved`, `stopped` or `mistake`.
     pub answer: String,
     /// Its sentence or, for mistakes, one remark for each.
+    #[serde(rename = "later")]
     pub remarks: Vec<Remark>,
     /// The script, with the signs that a server expects.
     pub runnable: String,
@@ -26,6 +21,7 @@ pub struct Verdict {
     pub example: Option<Example>,
 }
 
+#[derive(Deserialize)]
 pub struct Remark {
     pub says: String,
     /// The way out of a mistake.
@@ -35,42 +31,42 @@ pub struct Remark {
 }
 
 /// An order that goes wrong.
-#[derive(Default)]
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Example {
     /// After the migration.
     pub tables: Vec<Table>,
     pub requests: Vec<Request>,
-    /// Those two aren't the ones that the challenge shows.
-    pub has_further_data: bool,
+    /// Which further data those two are, if they aren't the ones that the challenge shows.
+    pub further_data: Option<usize>,
     pub events: Vec<Event>,
     pub result: Vec<Table>,
     pub right: Vec<Table>,
-    /// Comparing those two shows what's wrong.
-    pub has_right_result: bool,
-    /// What's wrong otherwise. It may be empty.
-    pub note: String,
+    /// Those two have titles if comparing them shows what's wrong.
+    pub titles: Option<[String; 2]>,
+    /// What's wrong otherwise.
+    pub note: Option<String>,
 }
 
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Event {
     pub worker: String,
     pub kind: String,
     pub says: String,
-    /// The first and the last line of the statement that it runs.
-    pub lines: Option<(usize, usize)>,
+    line: Option<usize>,
+    last_line: Option<usize>,
     /// All tables afterwards. Empty if it changes none.
+    #[serde(default)]
     pub tables: Vec<Table>,
 }
 
 impl Verdict {
-    pub fn read(object: &JsValue) -> Read<Self> {
-        let mut remarks = list(object, "later", remark)?;
-        remarks.insert(0, remark(object)?);
-        Ok(Self {
-            answer: text(object, "answer")?,
-            remarks,
-            runnable: text(object, "runnable")?,
-            example: example(&field(object, "example")?).ok(),
-        })
+    /// The object has the fields of the first remark, too.
+    pub fn read(object: &JsValue) -> Result<Self, JsError> {
+        let mut verdict: Self = read(object)?;
+        verdict.remarks.insert(0, read(object)?);
+        Ok(verdict)
     }
 
     pub fn is_safe(&self) -> bool {
@@ -78,39 +74,11 @@ impl Verdict {
     }
 }
 
-fn remark(object: &JsValue) -> Read<Remark> {
-    Ok(Remark {
-        says: text(object, "says")?,
-        help: text(object, "help")?,
-        line: line(object, "line"),
-    })
-}
-
-fn line(object: &JsValue, key: &str) -> Option<usize> {
-    usize::try_from(rounded(field(object, key).ok()?.as_f64()?)).ok()
-}
-
-fn example(object: &JsValue) -> Read<Example> {
-    Ok(Example {
-        tables: list(object, "tables", tables::read)?,
-        requests: list(object, "requests", tables::read_request)?,
-        has_further_data: field(object, "furtherData").is_ok_and(|place| place.as_f64().is_some()),
-        has_right_result: field(object, "titles").is_ok_and(|titles| titles.is_array()),
-        note: text(object, "note").unwrap_or_default(),
-        events: list(object, "events", event)?,
-        result: list(object, "result", tables::read)?,
-        right: list(object, "right", tables::read)?,
-    })
-}
-
-fn event(object: &JsValue) -> Read<Event> {
-    Ok(Event {
-        worker: text(object, "worker")?,
-        kind: text(object, "kind")?,
-        says: text(object, "says")?,
-        lines: line(object, "line").zip(line(object, "lastLine")),
-        tables: list(object, "tables", tables::read).unwrap_or_default(),
-    })
+impl Event {
+    /// The first and the last line of the statement that it runs.
+    pub fn lines(&self) -> Option<(usize, usize)> {
+        self.line.zip(self.last_line)
+    }
 }
 
 /// The verdict's sentence, or what stands in its place.

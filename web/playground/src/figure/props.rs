@@ -1,13 +1,16 @@
 //! Reads the props of a figure from a plain JavaScript object.
+//!
+//! Field by field, unlike the other islands: serde would add 8 KB to the first download.
 
 use super::{FigureProps, Fix, Setup};
-use crate::{
-    draw::{layout::rounded, picture::HandleId, viewport::WIDTH},
-    ui::fields::{Read, field, lang, list, text, wrong},
-};
+use crate::draw::{layout::rounded, picture::HandleId, viewport::WIDTH};
 use fencelab::ids::StoreId;
+use js_sys::{Array, Reflect};
 use std::{rc::Rc, str::FromStr};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsError, JsValue};
+
+/// What was read, or which field is missing.
+type Read<T> = Result<T, JsError>;
 
 /// `{lang, lesson, name, text, handle?: [kind, line], store?, accepts?: [policy], say?, ask?, names?: [[name, own]], fix?: {label, text, handle?}, folded?, width?, now?}`
 pub fn read(object: &JsValue) -> Read<FigureProps> {
@@ -23,7 +26,7 @@ pub fn read(object: &JsValue) -> Read<FigureProps> {
         is_folded: field(object, "folded")?.is_truthy(),
     };
     Ok(FigureProps {
-        lang: lang(object)?,
+        lang: said(&field(object, "lang")?, "lang")?,
         lesson: text(object, "lesson")?,
         name: text(object, "name")?,
         text: text(object, "text")?,
@@ -50,4 +53,24 @@ fn whole_number(object: &JsValue, key: &str) -> Read<u32> {
 
 fn said<T: FromStr>(value: &JsValue, key: &str) -> Read<T> {
     value.as_string().and_then(|text| text.parse().ok()).ok_or_else(|| wrong(key))
+}
+
+fn field(object: &JsValue, key: &str) -> Read<JsValue> {
+    Reflect::get(object, &JsValue::from_str(key)).map_err(|_| wrong(key))
+}
+
+fn text(object: &JsValue, key: &str) -> Read<String> {
+    field(object, key)?.as_string().ok_or_else(|| wrong(key))
+}
+
+fn list<T>(object: &JsValue, key: &str, read: fn(&JsValue) -> Read<T>) -> Read<Vec<T>> {
+    let list = field(object, key)?;
+    if !Array::is_array(&list) {
+        return Err(wrong(key));
+    }
+    Array::from(&list).iter().map(|item| read(&item)).collect()
+}
+
+fn wrong(key: &str) -> JsError {
+    JsError::new(&format!("the island was not given a good `{key}`"))
 }

@@ -1,17 +1,23 @@
 //! The interview: answer a question against the clock, tick off your points, and get a follow-up. The reader marks the
 //! answer, so it has no score.
 
-#[cfg(feature = "csr")]
-pub mod props;
 mod state;
 
 use crate::ui::{
-    cards, list::each, note::note, props::IslandProps, share::tell, spans::with_code, storage,
-    translatable::translatable, words::words,
+    cards,
+    list::each,
+    note::note,
+    props::{IslandProps, language_tag},
+    share::tell,
+    spans::with_code,
+    storage,
+    translatable::translatable,
+    words::words,
 };
 use fencelab::{say, wording::Lang};
 use fencelab_lesson::interview::{Interview, Point};
 use gloo_timers::callback::Interval;
+use serde::Deserialize;
 use state::{Act, SECONDS, Stage, State};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -19,14 +25,17 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// An interview question, and where it's shown.
+#[derive(Deserialize)]
 pub struct InterviewData {
     /// The language.
+    #[serde(deserialize_with = "language_tag")]
     pub lang: Lang,
     /// The id of the lesson.
     pub lesson: String,
     /// The question.
     pub interview: Interview<String>,
     /// Whether to render static HTML, with the answer and the follow-ups folded away.
+    #[serde(skip)]
     pub still: bool,
 }
 

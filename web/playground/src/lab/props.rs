@@ -1,35 +1,25 @@
 //! Reads the props of a workbench from a plain JavaScript object.
 
 use super::{Opened, TimelineProps};
-use crate::{
-    draw::layout::{rounded, whole},
-    ui::fields::{Read, field, lang, text},
-};
-use wasm_bindgen::JsValue;
+use crate::ui::props::{self, language_tag};
+use fencelab::wording::Lang;
+use serde::Deserialize;
+use wasm_bindgen::{JsError, JsValue};
 
-/// `{lang, lesson, name, text, syntax?, opened?: {text, pinned?, at?}}`
-pub fn read(object: &JsValue) -> Read<TimelineProps> {
-    Ok(TimelineProps {
-        lang: lang(object)?,
-        lesson: text(object, "lesson")?,
-        name: text(object, "name")?,
-        text: text(object, "text")?,
-        opened: opened(&field(object, "opened")?)?,
-        given: None,
-        syntax: text(object, "syntax").ok().map(Into::into),
-        still: false,
-    })
+/// What a page chooses of [`TimelineProps`].
+#[derive(Deserialize)]
+struct PageData {
+    #[serde(deserialize_with = "language_tag")]
+    lang: Lang,
+    lesson: String,
+    name: String,
+    text: String,
+    opened: Option<Opened>,
+    syntax: Option<String>,
 }
 
-/// What a permalink contains; most islands have none.
-fn opened(object: &JsValue) -> Read<Option<Opened>> {
-    if object.is_undefined() {
-        return Ok(None);
-    }
-    let at = field(object, "at")?.as_f64();
-    Ok(Some(Opened {
-        text: text(object, "text")?,
-        pinned: field(object, "pinned")?.as_string(),
-        at: at.map(|at| whole(rounded(at))),
-    }))
+pub fn read(object: &JsValue) -> Result<TimelineProps, JsError> {
+    let PageData { lang, lesson, name, text, opened, syntax } = props::read(object)?;
+    let syntax = syntax.map(Into::into);
+    Ok(TimelineProps { lang, lesson, name, text, opened, given: None, syntax, still: false })
 }

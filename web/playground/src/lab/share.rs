@@ -7,10 +7,11 @@ use crate::{
 };
 use fencelab::{time::Ms, wording};
 use js_sys::Object;
+use serde::Deserialize;
 use yew::prelude::*;
 
 /// What a permalink contains.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct Opened {
     /// The text of the timeline.
     pub text: String,

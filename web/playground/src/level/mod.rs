@@ -26,7 +26,7 @@ use crate::{
         list::each,
         note::note,
         onward::Onward,
-        props::IslandProps,
+        props::{IslandProps, language_tag},
         share::{announce_answer, tell},
         stars::Stars,
         storage,
@@ -39,14 +39,18 @@ use fencelab_lesson::{
     level::{Level, progress_key},
 };
 use progress::{Progress, Stage};
+use serde::Deserialize;
 use state::{Act, State};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// A level, and where it's shown.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct LevelData {
     /// The language.
+    #[serde(deserialize_with = "language_tag")]
     pub lang: Lang,
     /// The lesson whose score it counts for.
     pub lesson: String,
@@ -59,12 +63,14 @@ pub struct LevelData {
     /// Where it leads once a long pause has broken the right code.
     pub after_pause: Onward,
     /// Whether this project's tests run its Python code.
+    #[serde(default)]
     pub is_run: bool,
     /// The address of the site's pages in this language. A package may not know it.
     pub home: Option<String>,
     /// The `#…` of the address, which may have a schedule.
     pub hash: String,
     /// Whether to render static HTML: the review, without working controls.
+    #[serde(skip)]
     pub still: bool,
 }
 

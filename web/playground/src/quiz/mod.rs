@@ -15,7 +15,7 @@ mod setting;
 mod shown;
 mod words;
 
-use crate::ui::{list::each, translatable::translatable};
+use crate::ui::{list::each, props::IslandProps, translatable::translatable};
 use fencelab::wording::Lang;
 use fencelab_lesson::ItemView;
 use std::rc::Rc;
@@ -23,8 +23,6 @@ use yew::prelude::*;
 
 use answer::Answer;
 use question::{QuestionProps, question};
-#[cfg(feature = "ssr")]
-pub use words::quiz_words;
 
 /// The content of a quiz.
 pub struct QuizData {
@@ -34,8 +32,6 @@ pub struct QuizData {
     pub lesson: String,
     /// The questions, with their answers.
     pub items: Vec<Rc<ItemView>>,
-    /// The interface texts, indexed by `words::Word`.
-    pub words: Vec<String>,
     /// Whether this is a review: the questions are due and start without an answer.
     pub review: bool,
     /// Whether exercises start with their timeline's text unfolded.
@@ -44,19 +40,8 @@ pub struct QuizData {
     pub still: bool,
 }
 
-/// The properties of a quiz. They never change, so comparing pointers is enough; comparing all fields would add a
-/// kilobyte to the download.
-#[derive(Clone, Properties)]
-pub struct QuizProps {
-    /// The content.
-    pub data: Rc<QuizData>,
-}
-
-impl PartialEq for QuizProps {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.data, &other.data)
-    }
-}
+/// The properties of a quiz.
+pub type QuizProps = IslandProps<QuizData>;
 
 /// A quiz.
 #[component]

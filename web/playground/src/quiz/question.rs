@@ -32,8 +32,8 @@ impl QuestionProps {
     }
 
     /// An interface text.
-    pub fn say(&self, word: Word) -> &str {
-        self.data.words.get(word as usize).map_or("", String::as_str)
+    pub fn say(&self, word: Word) -> &'static str {
+        word.in_lang(self.data.lang)
     }
 
     fn title(&self) -> String {

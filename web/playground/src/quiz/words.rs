@@ -1,5 +1,6 @@
-//! The interface texts of quizzes. The page passes them in with the questions: if they were in the module, every
-//! reader would download them before the first render.
+//! The interface texts of quizzes.
+
+use fencelab::wording::Lang;
 
 /// Identifies an interface text.
 #[derive(Clone, Copy)]
@@ -38,53 +39,14 @@ pub enum Word {
     YourOrder,
 }
 
-/// All texts in a language, indexed by `Word`.
-#[cfg(feature = "ssr")]
-#[must_use]
-pub fn quiz_words(lang: fencelab::wording::Lang) -> Vec<String> {
-    let in_lang = |word: Word| match lang {
-        fencelab::wording::Lang::Zh => word.in_both()[0].to_owned(),
-        fencelab::wording::Lang::En => word.in_both()[1].to_owned(),
-    };
-    Word::ALL.map(in_lang).into()
-}
-
-#[cfg(feature = "ssr")]
 impl Word {
-    const ALL: [Self; 32] = [
-        Self::Question,
-        Self::AsText,
-        Self::PickToSee,
-        Self::FirstCounts,
-        Self::Predict,
-        Self::Guess,
-        Self::Check,
-        Self::RunIt,
-        Self::Skip,
-        Self::Again,
-        Self::Right,
-        Self::Wrong,
-        Self::AsPredicted,
-        Self::NotAsPredicted,
-        Self::ComesOut,
-        Self::RefutedBy,
-        Self::ChooseChange,
-        Self::EditText,
-        Self::ThisRun,
-        Self::NotOffered,
-        Self::OnlyTimes,
-        Self::Unproved,
-        Self::Goal,
-        Self::NotKept,
-        Self::NotYet,
-        Self::Solution,
-        Self::Hint,
-        Self::HintNew,
-        Self::Solve,
-        Self::Smaller,
-        Self::PutInOrder,
-        Self::YourOrder,
-    ];
+    pub fn in_lang(self, lang: Lang) -> &'static str {
+        let [zh, en] = self.in_both();
+        match lang {
+            Lang::Zh => zh,
+            Lang::En => en,
+        }
+    }
 
     fn in_both(self) -> [&'static str; 2] {
         match self {
@@ -133,15 +95,5 @@ impl Word {
             }
             Self::YourOrder => ["按你的顺序运行：", "In your order:"],
         }
-    }
-}
-
-#[cfg(all(test, feature = "ssr"))]
-mod tests {
-    use super::Word;
-
-    #[test]
-    fn each_word_is_in_its_place() {
-        assert!((0..).zip(Word::ALL).all(|(place, word)| word as usize == place));
     }
 }

@@ -1,7 +1,5 @@
 //! One line of a listing.
 
-#[cfg(feature = "csr")]
-use crate::ui::fields::{Read, list, text};
 use crate::ui::list::each;
 use fencelab_lesson::{Colours, comment_start};
 use yew::prelude::*;
@@ -35,10 +33,4 @@ pub fn content(gutter: Html, text: &str, colours: &Colours) -> Html {
 pub fn whole(code: &str, colours: &Colours) -> Html {
     let lines = code.lines().map(|text| line("", Html::default(), text, colours));
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
-}
-
-/// Reads the field `colours` of an island's data.
-#[cfg(feature = "csr")]
-pub fn read_colours(object: &wasm_bindgen::JsValue) -> Read<Colours> {
-    list(object, "colours", |pair| Ok([text(pair, "0")?, text(pair, "1")?])).map(Colours)
 }

@@ -1,7 +1,6 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
 pub mod cards;
-pub mod fields;
 pub mod hooks;
 pub mod list;
 pub mod listing;

@@ -1,11 +1,10 @@
 //! The link that leads on from a solved level or challenge.
 
-use super::fields::{Read, field, text};
-use wasm_bindgen::JsValue;
+use serde::Deserialize;
 use yew::prelude::*;
 
 /// A page to go on with. The build chooses it.
-#[derive(Default)]
+#[derive(Default, Deserialize)]
 pub struct Onward {
     /// Below the root of a language.
     pub path: String,
@@ -14,15 +13,6 @@ pub struct Onward {
 }
 
 impl Onward {
-    /// Reads a field of an island's data.
-    ///
-    /// # Errors
-    /// If it's no `{path, label}`.
-    pub fn read(object: &JsValue, key: &str) -> Read<Self> {
-        let onward = field(object, key)?;
-        Ok(Self { path: text(&onward, "path")?, label: text(&onward, "label")? })
-    }
-
     /// The link. A package may not know `home`, the address of the site's pages in this language.
     pub(crate) fn view(&self, home: Option<&str>, class: &'static str) -> Html {
         match home {

@@ -1,9 +1,15 @@
-//! The properties of an island that has only its content.
+//! The properties of islands, and how they are read from a page's data.
 
+use fencelab::wording::Lang;
+use serde::{
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, Error},
+};
 use std::rc::Rc;
+use wasm_bindgen::{JsError, JsValue};
 use yew::prelude::*;
 
-/// They never change, so comparing pointers is enough.
+/// The properties of an island that has only its content. They never change, so comparing pointers is enough.
 #[derive(Properties)]
 pub struct IslandProps<Data> {
     /// The content.
@@ -14,4 +20,16 @@ impl<Data> PartialEq for IslandProps<Data> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.data, &other.data)
     }
+}
+
+/// Reads a plain JavaScript object. An error names the field that is missing or wrong.
+pub fn read<Data: DeserializeOwned>(object: &JsValue) -> Result<Data, JsError> {
+    let deserializer = serde_wasm_bindgen::Deserializer::from(object.clone());
+    serde_path_to_error::deserialize(deserializer)
+        .map_err(|error| JsError::new(&format!("the island was not given good data: {error}")))
+}
+
+/// Reads any tag of a language, such as `zh` or `zh-CN`.
+pub fn language_tag<'de, D: Deserializer<'de>>(from: D) -> Result<Lang, D::Error> {
+    String::deserialize(from)?.parse().map_err(D::Error::custom)
 }

@@ -21,8 +21,7 @@ use fencelab::{
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task, Words, interview::Interview};
 use fencelab_playground::{
     FigureProps, HandleId, InterviewData, LevelData, Onward, QuizData, Setup, TimelineProps,
-    quiz_words, still_challenge, still_figure, still_interview, still_level, still_quiz,
-    still_timeline,
+    still_challenge, still_figure, still_interview, still_level, still_quiz, still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -216,13 +215,12 @@ fn asked(lesson: &str, quiz: &Quiz, src: String, lang: Lang) -> Markup {
 
 /// The first picture of a quiz.
 fn still(lesson: &str, quiz: &Quiz, lang: Lang) -> String {
-    let (lesson, quiz, words) = (lesson.to_owned(), quiz.in_lang(lang), quiz_words(lang));
+    let (lesson, quiz) = (lesson.to_owned(), quiz.in_lang(lang));
     let items = quiz.items.into_iter().map(Rc::new).collect();
     rendered(still_quiz(QuizData {
         lang,
         lesson,
         items,
-        words,
         review: false,
         shows_text: false,
         still: true,
@@ -312,8 +310,7 @@ fn prediction_data(
 }
 
 fn quiz_data(lesson: &str, quiz: &Quiz, lang: Lang) -> Value {
-    let words = quiz_words(lang);
-    json!({ "lang": lang, "lesson": lesson, "quiz": quiz.in_lang(lang), "words": words })
+    json!({ "lang": lang, "lesson": lesson, "quiz": quiz.in_lang(lang) })
 }
 
 /// A quiz of one question.

@@ -9,7 +9,6 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{DAYS_MAX, ItemView};
-use fencelab_playground::quiz_words;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -104,7 +103,6 @@ pub fn questions(book: &Book, lang: Lang) -> Value {
         "review": true,
         "quiz": { "id": "review", "items": items },
         "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
-        "words": quiz_words(lang),
     })
 }
 
