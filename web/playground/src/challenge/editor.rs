@@ -1,13 +1,12 @@
 //! The field for the script, its keys, and the buttons and hints beside it.
 
-use super::{Parts, state::Act, verdict::Verdict};
+use super::{Parts, state::Act, verdict::Verdict, words};
 use crate::ui::{
     list::each,
     listing,
     share::{set, tell},
     spans::with_code,
 };
-use fencelab::say;
 use js_sys::Object;
 use std::{cmp::Ordering, rc::Rc};
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -29,7 +28,7 @@ pub fn view(Parts { state, data, lang, act, field, .. }: &Parts) -> Html {
         html! { <span /> }
     } else {
         html! {
-            <textarea ref={(*field).clone()} {oninput} aria-label={say!(lang, zh: "SQL脚本", en: "SQL script")} rows="1" dir="ltr"
+            <textarea ref={(*field).clone()} {oninput} aria-label={words::script_field(*lang)} rows="1" dir="ltr"
                 spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" />
         }
     };
@@ -44,7 +43,7 @@ pub fn view(Parts { state, data, lang, act, field, .. }: &Parts) -> Html {
     html! {
         <div class="fl-sql-editor" translate="no">
             <div class="fl-sql-field"><ol aria-hidden={(!data.still).then_some("true")}>{ each(lines) }</ol>{ field }</div>
-            <div class="fl-sql-keys" role="toolbar" aria-label={say!(lang, zh: "插入到脚本里", en: "Insert into the script")}>
+            <div class="fl-sql-keys" role="toolbar" aria-label={words::insert_keys(*lang)}>
                 { keys(&data.challenge.names, true) }{ keys(&data.challenge.keywords, false) }
             </div>
         </div>
@@ -63,18 +62,14 @@ pub fn fill(field: &NodeRef, script: &str) {
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
     let check = if state.is_checking {
-        parts.button("stop", say!(lang, zh: "停止", en: "Stop"), Act::Stop)
+        parts.button("stop", words::stop(lang), Act::Stop)
     } else {
-        parts.button_with(
-            "check",
-            say!(lang, zh: "试遍所有顺序", en: "Try every order"),
-            ask(parts),
-        )
+        parts.button_with("check", words::try_every_order(lang), ask(parts))
     };
     let hint = match state.hints.cmp(&data.challenge.hints.len()) {
-        Ordering::Less => say!(lang, zh: "提示", en: "Hint"),
-        Ordering::Equal => say!(lang, zh: "看一种答案", en: "Show a solution"),
-        Ordering::Greater => say!(lang, zh: "收起提示", en: "Hide the hints"),
+        Ordering::Less => words::hint(lang),
+        Ordering::Equal => words::show_solution(lang),
+        Ordering::Greater => words::hide_hints(lang),
     };
     html! { <>{ check }{ parts.button("hint", hint, Act::Hint) }</> }
 }

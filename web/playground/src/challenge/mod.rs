@@ -9,6 +9,7 @@ mod tables;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod verdict;
+mod words;
 
 use crate::ui::{
     listing,
@@ -20,9 +21,8 @@ use crate::ui::{
     stars::Stars,
     storage,
     translatable::translatable,
-    words::words,
 };
-use fencelab::{say, wording::Lang};
+use fencelab::wording::Lang;
 use fencelab_lesson::{
     Colours,
     challenge::ChallengeView,
@@ -133,7 +133,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
         <section class="fl fl-level fl-challenge" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={challenge.title.clone()}
             data-item={question_id(&challenge.id)} data-kind="challenge" data-stage={state.stage.as_text()}>
             <p class="fl-level-lead"><b class="fl-level-title">{ &challenge.title }</b>{ with_code(&challenge.story) }</p>
-            <p class="fl-must"><b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ with_code(&challenge.must) }</p>
+            <p class="fl-must"><b>{ words::must_hold(*lang) }</b>{ with_code(&challenge.must) }</p>
             <div class="fl-level-main">
                 <div class="fl-level-code">
                     { tables::at_hand(&parts) }
@@ -149,7 +149,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
                 </div>
             </div>
             { foot(&parts) }
-            { note(if is_saved { "" } else { words(*lang).not_saved }) }
+            { note(if is_saved { "" } else { crate::ui::words::words(*lang).not_saved }) }
         </section>
     })
 }
@@ -193,23 +193,21 @@ fn use_effects(
 fn foot(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
     let back = if state.own_script.is_some() {
-        let label = say!(lang, zh: "回到我的草稿", en: "Back to my draft");
+        let label = words::back_to_draft(lang);
         parts.button("leave", label, Act::LeaveLink)
     } else if state.discarded.is_some() {
-        parts.button("restart", say!(lang, zh: "撤销重来", en: "Undo restart"), Act::Restart)
+        parts.button("restart", words::undo_restart(lang), Act::Restart)
     } else {
-        parts.button("restart", say!(lang, zh: "重来", en: "Restart"), Act::Restart)
+        parts.button("restart", words::restart(lang), Act::Restart)
     };
-    let label = say!(lang, zh: "分享我的脚本", en: "Share my script");
+    let label = words::share_script(lang);
     let share = parts.asking("share", label, "fencelab-challenge-share", state.script.clone());
-    let rules = say!(lang,
-        zh: "`:token`是随锁发的令牌：41、42，依次递增。语句没有找到或改动任何行，或者违反约束，worker就回滚并停止，最后拿新令牌重来一次。",
-        en: "`:token` comes with the lock: 41, 42 and so on. If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops. At the end, it tries once more with a new token.");
+    let rules = words::rules(lang);
     html! {
         <div class="fl-level-foot">
             <p>{ with_code(&rules) }</p>
             <details class="fl-helpers">
-                <summary>{ say!(lang, zh: "建表语句", en: "How the tables are defined") }</summary>
+                <summary>{ words::table_definitions(lang) }</summary>
                 { listing::whole(&data.challenge.setup, &data.colours) }
             </details>
             <div class="fl-level-buttons">{ back }{ share }</div>

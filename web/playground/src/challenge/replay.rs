@@ -5,9 +5,10 @@ use super::{
     state::{Act, Stage, State},
     tables::{self, marker},
     verdict::{Event, Example},
+    words,
 };
 use crate::ui::{list::each, listing::line};
-use fencelab::{say, wording::Lang};
+use fencelab::wording::Lang;
 use fencelab_lesson::{Colours, challenge::Table};
 use yew::prelude::*;
 
@@ -64,9 +65,9 @@ pub fn buttons(parts: &Parts) -> Html {
     let all = so_far(parts.state).map_or(0, |(example, _)| example.events.len());
     html! {
         <>
-            { parts.button("back", say!(lang, zh: "上一步", en: "Back"), Act::Replay(shown.saturating_sub(1))) }
-            { parts.button("next", say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}"), Act::Replay(shown + 1)) }
-            { parts.button("edit", say!(lang, zh: "修改脚本", en: "Edit the script"), Act::EndReplay) }
+            { parts.button("back", words::back(lang), Act::Replay(shown.saturating_sub(1))) }
+            { parts.button("next", words::next(shown, all, lang), Act::Replay(shown + 1)) }
+            { parts.button("edit", words::edit_script(lang), Act::EndReplay) }
         </>
     }
 }
@@ -76,10 +77,7 @@ pub fn order(parts: &Parts) -> Html {
     let lang = parts.lang;
     let Some((example, events)) = so_far(parts.state) else { return html! { <span /> } };
     let told = |event: &Event| html! { <>{ marker(parts, &event.worker) }{ &event.says }</> };
-    let now = events.last().map_or_else(
-        || say!(lang, zh: "点“下一步”，看这些行怎样变化。", en: "Press “Next”, and watch the rows change.").into(),
-        told,
-    );
+    let now = events.last().map_or_else(|| words::press_next(lang).into(), told);
     let all = example.events.iter().enumerate().map(|(place, event)| {
         let current = (place + 1 == events.len()).then_some("step");
         html! { <li data-kind={event.kind.clone()} aria-current={current}>{ told(event) }</li> }
@@ -104,8 +102,8 @@ fn results(example: &Example, lang: Lang) -> Html {
         wrong.map(|(one, other)| (one.clone(), other.clone())).unzip();
     html! {
         <div class="fl-sql-results">
-            <div><b>{ say!(lang, zh: "最后的结果", en: "How it ends") }</b>{ tables::view(&result, true) }</div>
-            <div><b>{ say!(lang, zh: "正确的结果", en: "How it should end") }</b>{ tables::view(&right, true) }</div>
+            <div><b>{ words::result(lang) }</b>{ tables::view(&result, true) }</div>
+            <div><b>{ words::right_result(lang) }</b>{ tables::view(&right, true) }</div>
         </div>
     }
 }

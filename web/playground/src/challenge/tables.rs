@@ -1,8 +1,7 @@
 //! The tables and the requests.
 
-use super::{Parts, replay};
+use super::{Parts, replay, words};
 use crate::ui::list::each;
-use fencelab::say;
 use fencelab_lesson::challenge::{Request, Table};
 use yew::prelude::*;
 
@@ -20,7 +19,7 @@ pub fn at_hand(parts: &Parts) -> Html {
         html! { <li>{ marker(parts, &request.worker) }{ &request.values }</li> }
     });
     let about = replay::example(state).filter(|example| example.further_data.is_some()).map(|_| {
-        let text = say!(lang, zh: "换了一组数据，令牌也更大：", en: "Other rows and requests, with larger tokens:");
+        let text = words::further_data(lang);
         html! { <p class="fl-further">{ text }</p> }
     });
     html! {

@@ -1,8 +1,7 @@
 //! What the checker has said, as web/loader/check-sql-verdict.ts passes it on.
 
-use super::Parts;
+use super::{Parts, words};
 use crate::ui::{list::each, props::read, spans::with_code};
-use fencelab::say;
 use fencelab_lesson::challenge::{Request, Table};
 use serde::Deserialize;
 use wasm_bindgen::{JsError, JsValue};
@@ -84,8 +83,7 @@ impl Event {
 /// The verdict's sentence, or what stands in its place.
 pub fn view(Parts { state, lang, .. }: &Parts) -> Html {
     if let Some(verdict) = &state.verdict {
-        let mut when =
-            state.is_outdated.then(|| say!(lang, zh: "修改之前：", en: "Before your change: "));
+        let mut when = state.is_outdated.then(|| words::before_change(*lang));
         let remarks = verdict.remarks.iter().map(|Remark { says, help, .. }| {
             let says = when.take().unwrap_or_default() + says;
             html! {
@@ -98,9 +96,9 @@ pub fn view(Parts { state, lang, .. }: &Parts) -> Html {
         return html! { <div data-outdated={state.is_outdated.then_some("")}>{ each(remarks) }</div> };
     }
     let says = if state.is_checking {
-        say!(lang, zh: "正在尝试所有顺序……第一次要先加载SQLite。", en: "Trying every order… The first time, SQLite has to load.")
+        words::checking(*lang)
     } else if state.own_script.is_some() {
-        say!(lang, zh: "这是链接里的脚本，不影响你自己的草稿和成绩。", en: "This script is from a link. Your own draft and score stay as they are.")
+        words::script_is_linked(*lang)
     } else {
         String::new()
     };

@@ -2,6 +2,7 @@
 //! answer, so it has no score.
 
 mod state;
+mod words;
 
 use crate::ui::{
     cards,
@@ -12,9 +13,8 @@ use crate::ui::{
     spans::with_code,
     storage,
     translatable::translatable,
-    words::words,
 };
-use fencelab::{say, wording::Lang};
+use fencelab::wording::Lang;
 use fencelab_lesson::interview::{Interview, Point};
 use gloo_timers::callback::Interval;
 use serde::Deserialize;
@@ -100,7 +100,7 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
         <div class="fl fl-interview" ref={root} lang={data.lang.as_tag()} data-stage={state.stage.as_text()}>
             <p class="fl-interview-question">{ with_code(&data.interview.question) }</p>
             <div>{ screen }</div>
-            { note(if *is_saved { "" } else { words(data.lang).not_saved }) }
+            { note(if *is_saved { "" } else { crate::ui::words::words(data.lang).not_saved }) }
         </div>
     })
 }
@@ -142,7 +142,7 @@ fn ask(parts: &Parts) -> Html {
     let folded = (cfg!(feature = "ssr") && data.still).then(|| {
         html! {
             <details class="fl-interview-still">
-                <summary>{ say!(lang, zh: "参考答案和追问", en: "An answer, and the follow-ups") }</summary>
+                <summary>{ words::answer_and_follow_ups(lang) }</summary>
                 <p>{ with_code(answer) }</p>
                 { each(points.iter().map(card)) }
             </details>
@@ -150,10 +150,8 @@ fn ask(parts: &Parts) -> Html {
     });
     html! {
         <>
-            <p>{ say!(lang,
-                zh: "你有{SECONDS}秒，说出来或者打字都行，然后自己对照要点。不录音，也不计分。",
-                en: "You have {SECONDS} seconds to say it aloud or type it. Then you tick off your own points. Nothing is recorded or scored.") }</p>
-            { parts.button("fl-main", say!(lang, zh: "开始回答", en: "Start my answer"), Stage::Answer) }
+            <p>{ words::instructions(lang) }</p>
+            { parts.button("fl-main", words::start(lang), Stage::Answer) }
             <div>{ folded }</div>
         </>
     }
@@ -165,19 +163,15 @@ fn answer(parts: &Parts, seconds_left: u32) -> Html {
     let oninput = parts.act.reform(|event: InputEvent| {
         Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
-    let time_up = if seconds_left == 0 {
-        say!(lang, zh: "时间到，把这句说完吧。", en: "Time's up. Finish your sentence.")
-    } else {
-        String::new()
-    };
+    let time_up = if seconds_left == 0 { words::time_is_up(lang) } else { String::new() };
     html! {
         <>
             <p><b role="timer">{ format!("0:{seconds_left:02}") }</b><span role="status">{ time_up }</span></p>
             <label>
-                { say!(lang, zh: "现在说出来，或者写在这里：", en: "Say it now, or type it here:") }
+                { words::say_or_type(lang) }
                 <textarea rows="5" value={state.typed.clone()} {oninput} />
             </label>
-            { parts.button("fl-main", say!(lang, zh: "答完了", en: "I'm done"), Stage::Tick) }
+            { parts.button("fl-main", words::done(lang), Stage::Tick) }
         </>
     }
 }
@@ -198,10 +192,10 @@ fn tick(parts: &Parts) -> Html {
         <>
             <p class="fl-interview-typed">{ &state.typed }</p>
             <fieldset class="fl-choices">
-                <legend>{ say!(lang, zh: "你讲到了哪几点？", en: "Which of these did you say?") }</legend>
+                <legend>{ words::which_points(lang) }</legend>
                 { each(points) }
             </fieldset>
-            { parts.button("fl-main", say!(lang, zh: "看追问", en: "Hear the follow-up"), Stage::FollowUp) }
+            { parts.button("fl-main", words::hear_follow_up(lang), Stage::FollowUp) }
         </>
     }
 }
@@ -212,20 +206,16 @@ fn follow_up(parts: &Parts) -> Html {
     let all = points.len();
     let made = all - state.missed(points).len();
     let summary = if made == all {
-        say!(lang,
-            zh: "要点都讲到了。面试官还会追问，先答，再点开：",
-            en: "You made every point. The interviewer has one more question. Answer it, then open it:")
+        words::all_points_made(lang)
     } else {
-        say!(lang,
-            zh: "{all}个要点讲到了{made}个，漏掉的已放进复习。面试官会这样追问，先答，再点开：",
-            en: "You made {made} of {all} points, and the rest is in your review. Here's what the interviewer asks next. Answer, then open:")
+        words::points_made(made, all, lang)
     };
     html! {
         <>
             <p>{ summary }</p>
             <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
-            <p><b>{ say!(lang, zh: "参考答案：", en: "One good answer: ") }</b>{ with_code(answer) }</p>
-            { parts.button("", say!(lang, zh: "再答一次", en: "Answer again"), Stage::Answer) }
+            <p><b>{ words::good_answer(lang) }</b>{ with_code(answer) }</p>
+            { parts.button("", words::answer_again(lang), Stage::Answer) }
         </>
     }
 }

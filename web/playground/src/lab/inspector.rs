@@ -10,13 +10,12 @@ use crate::{
         context::{Context, Want},
         picture::{HandleId, Stop},
     },
-    ui::{list::each, words::handle_name},
+    ui::{
+        list::each,
+        words::{handle_name, outcome_from},
+    },
 };
-use fencelab::{
-    edit::drag::Handle,
-    time::Ms,
-    wording::{self, Lang},
-};
+use fencelab::{edit::drag::Handle, time::Ms, wording};
 use yew::prelude::*;
 
 pub fn view(model: &Model, context: &Context) -> Html {
@@ -121,12 +120,10 @@ fn changes(model: &Model, context: &Context) -> String {
     let mut text = words.changes_at.to_owned();
     for (place, flip) in flips.iter().enumerate() {
         let what = wording::outcome_in_short(flip.after, context.lang);
-        let [comma, open, close] = match context.lang {
-            Lang::Zh => ["、", "（", "）"],
-            Lang::En => [", ", " (", ")"],
-        };
-        let comma = if place > 0 { comma } else { "" };
-        text += &[comma, &flip.value.to_string(), open, what, close].concat();
+        if place > 0 {
+            text += words.comma;
+        }
+        text += &outcome_from(flip.value, what, context.lang);
     }
     text
 }

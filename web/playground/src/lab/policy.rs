@@ -3,7 +3,7 @@
 use super::model::Model;
 use crate::{
     draw::{action::Action, context::Context},
-    ui::list::each,
+    ui::{list::each, words::store_checks},
 };
 use fencelab::{
     ids::StoreId,
@@ -12,7 +12,7 @@ use fencelab::{
         ast::{Action as Do, Statement, StoreSpec, Timeline},
         set_policy,
     },
-    wording::{self, Lang},
+    wording,
 };
 use yew::prelude::*;
 
@@ -41,11 +41,7 @@ fn is_offered(policy: Policy, timeline: &Timeline) -> bool {
 fn switch(model: &Model, context: &Context, store: StoreId, spec: &StoreSpec) -> Html {
     let timeline = &model.picture.parsed.timeline;
     let name = timeline.cast.store(store);
-    let words = context.words();
-    let legend = match context.lang {
-        Lang::Zh => format!("{}{name}{}", words.store, words.checks),
-        Lang::En => format!("{} {name} {}", words.store, words.checks),
-    };
+    let legend = store_checks(&name.to_string(), context.lang);
     // A store without a line of its own has no text to edit.
     let fixed = set_policy(model.picture.source(), store, Policy::Any).is_none();
     let group = format!("{}-policy-{}", context.id, store.0);

@@ -9,7 +9,6 @@ use crate::ui::list::each;
 use fencelab::{
     explore::game::{Action, Position, WorkerState},
     ids::{ClientId, RowId},
-    say,
     timeline::ast::{self, Statement},
 };
 use yew::prelude::*;
@@ -76,9 +75,7 @@ fn values(Parts { state, lang, .. }: &Parts, worker: &WorkerState) -> String {
     for (step, value) in &worker.reads {
         let Some(value) = value.map(|it| game.scene().cast.value(it)) else { continue };
         let line = listing.line_of(*step).and_then(|it| listing.code.lines().nth(it));
-        let name = line
-            .and_then(variable)
-            .map_or_else(|| say!(lang, zh: "读到", en: "read"), str::to_owned);
+        let name = line.and_then(variable).map_or_else(|| words::value_read(*lang), str::to_owned);
         all.retain(|it| it.0 != name);
         all.push((name, value));
     }
@@ -96,8 +93,8 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
     let cast = &scene.cast;
     let holder = |holder: ClientId| cast.client(holder);
     let lock = scene.locks.first().map(|_| match position.grant.map(|it| holder(it.holder)) {
-        Some(holder) => say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}"),
-        None => say!(lang, zh: "锁：空闲", en: "lock: free"),
+        Some(holder) => words::lock_held_by(&holder.to_string(), *lang),
+        None => words::lock_free(*lang),
     });
     let rows = position.rows.iter().map(|(store, row, kept)| {
         let mut name = cast.store(*store).to_string();
@@ -108,7 +105,7 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
             (Some(value), Some(token)) => format!("{name} = {value}, fence = {token}"),
             (Some(value), None) => format!("{name} = {value}"),
             (None, Some(token)) => format!("{name} = {token}"),
-            (None, None) => say!(lang, zh: "{name}：空", en: "{name}: empty"),
+            (None, None) => words::row_empty(&name, *lang),
         }
     });
     lock.into_iter().chain(rows).collect()

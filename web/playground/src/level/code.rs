@@ -1,12 +1,11 @@
 //! One listing, with a marker at each worker's line.
 
-use super::{Parts, state::Act};
+use super::{Parts, state::Act, words};
 use crate::ui::{
     list::each,
     listing::{content, line},
     storage,
 };
-use fencelab::say;
 use fencelab_lesson::{Colours, level::Language};
 use yew::prelude::*;
 
@@ -33,7 +32,7 @@ pub fn languages(Parts { state, data, lang, act, .. }: &Parts) -> Html {
             <button type="button" disabled={data.still} aria-pressed={(language == now).to_string()} {onclick}>{ name(language) }</button>
         }
     });
-    html! { <div class="fl-languages" role="group" aria-label={say!(lang, zh: "代码的语言", en: "Language of the code")}>{ each(buttons) }</div> }
+    html! { <div class="fl-languages" role="group" aria-label={words::code_language(*lang)}>{ each(buttons) }</div> }
 }
 
 /// The listing of the version that's shown. While the reader chooses a line, each is a button.
@@ -50,7 +49,7 @@ pub fn view(Parts { state, data, act, .. }: &Parts) -> Html {
         }
         let here = at.iter().enumerate().filter(|it| *it.1 == Some(number));
         let markers = here.clone().map(|(worker, _)| {
-            html! { <b class="fl-marker" data-worker={worker.to_string()}>{ super::words::name(state, worker) }</b> }
+            html! { <b class="fl-marker" data-worker={worker.to_string()}>{ words::name(state, worker) }</b> }
         });
         let class = if here.clone().next().is_some() { "fl-at" } else { "" };
         line(class, each(markers), text, &data.colours)
@@ -79,11 +78,11 @@ pub fn checked(Parts { state, data, lang, .. }: &Parts) -> Html {
     if listing.source.starts_with("https://") {
         html! {
             <a href={listing.source.clone()} target="_blank" rel="noopener">
-                { say!(lang, zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run") }
+                { words::read_not_run(*lang) }
             </a>
         }
     } else if data.is_run && listing.language == Language::Python {
-        html! { <span>{ super::words::is_run(*lang) }</span> }
+        html! { <span>{ words::is_run(*lang) }</span> }
     } else {
         html! { <span /> }
     }

@@ -1,7 +1,6 @@
 //! What "Copy the code" hands out: the code and its helpers, below a comment on what was checked and what it assumes.
 
 use super::{LevelData, words};
-use fencelab::say;
 use fencelab_lesson::level::{Language, Listing, Version};
 
 pub fn text(data: &LevelData, version: &Version, listing: &Listing) -> String {
@@ -28,18 +27,12 @@ fn checked(data: &LevelData, listing: &Listing) -> Vec<String> {
     let title = level.title.in_lang(*lang);
     let condition = level.condition(*lang);
     let must = level.must.in_lang(*lang);
-    let mut lines = vec![
-        say!(lang, zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”."),
-    ];
+    let mut lines = vec![words::from_level(title, *lang)];
     lines.extend(data.home.as_ref().map(|home| format!("{home}levels/{}/", level.id)));
-    lines.push(say!(lang,
-        zh: "已检查两个进程的所有执行顺序，前提是{condition}：{must}",
-        en: "Checked in every order of two workers' steps, as long as {condition}: {must}"));
+    lines.push(words::checked_as_long_as(&condition, must, *lang));
     let source = &listing.source;
     if !source.is_empty() {
-        lines.push(say!(lang,
-            zh: "已对照库的源码核对，未实际运行：{source}",
-            en: "Read against the library's source, not run: {source}"));
+        lines.push(words::read_against(source, *lang));
     } else if data.is_run && listing.language == Language::Python {
         lines.push(words::is_run(*lang));
     }
@@ -48,13 +41,9 @@ fn checked(data: &LevelData, listing: &Listing) -> Vec<String> {
 
 fn assumed(data: &LevelData, version: &Version, listing: &Listing) -> Vec<String> {
     let LevelData { lang, level, .. } = data;
-    let mut items = vec![say!(lang,
-        zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
-        en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.")];
+    let mut items = vec![words::assumes_autocommit(*lang)];
     if level.game(version).as_ref().is_some_and(words::compares_tokens) {
-        items.push(say!(lang,
-            zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
-            en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in."));
+        items.push(words::assumes_token_counter(*lang));
     }
     items.extend(listing.notes.iter().map(|note| note.in_lang(*lang).to_owned()));
     items.iter().map(|item| format!("- {item}")).collect()

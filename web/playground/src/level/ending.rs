@@ -2,7 +2,6 @@
 
 use super::{Parts, copied, progress, state::Act, words};
 use crate::ui::{listing::whole, share::tell};
-use fencelab::say;
 use yew::prelude::*;
 
 pub fn view(parts: &Parts) -> Html {
@@ -23,13 +22,13 @@ pub fn view(parts: &Parts) -> Html {
             { parts.stars.view(true, lang) }
             <div class="fl-level-buttons">{ onward }</div>
             <div class="fl-level-buttons">
-                { asking(parts, "copy", say!(lang, zh: "复制代码", en: "Copy the code"), "fencelab-level-copy", code) }
-                { asking(parts, "lab", say!(lang, zh: "在演练场中打开", en: "Open in the lab"), "fencelab-level-lab", program) }
+                { asking(parts, "copy", words::copy_code(lang), "fencelab-level-copy", code) }
+                { asking(parts, "lab", words::open_in_lab(lang), "fencelab-level-lab", program) }
                 { share(parts) }
-                { parts.button("again", say!(lang, zh: "再玩一次", en: "Play again"), Act::Again) }
+                { parts.button("again", words::play_again(lang), Act::Again) }
             </div>
             <details class={if listing.helpers.is_empty() { "fl-hidden" } else { "fl-helpers" }}>
-                <summary>{ say!(lang, zh: "辅助函数", en: "Helper functions") }</summary>
+                <summary>{ words::helper_functions(lang) }</summary>
                 { whole(&listing.helpers, &data.colours) }
             </details>
         </>
@@ -44,13 +43,7 @@ pub fn share(parts: &Parts) -> Html {
         return html! { <span /> };
     };
     let link = format!("{home}levels/{}/{}", data.level.id, progress::to_link(schedule));
-    asking(
-        parts,
-        "share",
-        say!(lang, zh: "分享我的步骤", en: "Share my steps"),
-        "fencelab-level-copy",
-        link,
-    )
+    asking(parts, "share", words::share_steps(lang), "fencelab-level-copy", link)
 }
 
 /// A button that hands a text to the page.

@@ -33,7 +33,7 @@ use crate::{
         translatable::translatable,
     },
 };
-use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
+use fencelab::{time::Ms, timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Colours,
     level::{Level, progress_key},
@@ -126,7 +126,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
             <p class="fl-must" data-broken={state.is_broken().then_some("")}>
-                <b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ level.must.in_lang(lang) }
+                <b>{ words::must_hold(lang) }</b>{ level.must.in_lang(lang) }
             </p>
             <div class="fl-level-main">
                 <div class="fl-level-code">{ code::view(&parts) }</div>
@@ -176,9 +176,9 @@ fn use_effects(
 
 fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
     let stages = [
-        (Stage::Review, say!(lang, zh: "评审", en: "Review")),
-        (Stage::Break, say!(lang, zh: "弄坏", en: "Break")),
-        (Stage::Fix, say!(lang, zh: "修复", en: "Fix")),
+        (Stage::Review, words::stage_review(*lang)),
+        (Stage::Break, words::stage_break(*lang)),
+        (Stage::Fix, words::stage_fix(*lang)),
     ];
     let items = stages.into_iter().map(|(stage, name)| {
         let is_now = state.shared.is_none() && state.progress.stage == stage;

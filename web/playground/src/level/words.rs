@@ -1,4 +1,4 @@
-//! The sentences of a level: what has just happened, hints and assumptions. They mention no times, since the player has no clock.
+//! The sentences of a level: what has just happened, hints, assumptions and labels. They mention no times, since the player has no clock.
 
 use super::{
     progress::Stage,
@@ -340,4 +340,198 @@ pub fn assumed(level: &Level, lang: Lang) -> String {
     say!(lang,
         zh: "假设：进程可以在任何一行暂停任意久。没有别的故障。",
         en: "Assumed: a worker can be paused at any line, for any time. Nothing else fails. ")
+}
+
+// Around all stages.
+
+pub fn must_hold(lang: Lang) -> String {
+    say!(lang, zh: "必须保证：", en: "Must hold: ")
+}
+
+pub fn stage_review(lang: Lang) -> String {
+    say!(lang, zh: "评审", en: "Review")
+}
+
+pub fn stage_break(lang: Lang) -> String {
+    say!(lang, zh: "弄坏", en: "Break")
+}
+
+pub fn stage_fix(lang: Lang) -> String {
+    say!(lang, zh: "修复", en: "Fix")
+}
+
+// The stages.
+
+pub fn order_is_shared(lang: Lang) -> String {
+    say!(lang,
+        zh: "下面是别人分享的步骤，不影响你自己的进度。",
+        en: "Somebody shared this order of steps. Your own progress stays as it is.")
+}
+
+pub fn same_code_paused(lang: Lang) -> String {
+    say!(lang,
+        zh: "还是刚才那段代码，只是这次暂停比租约长。",
+        en: " It's the same code, but now a pause outlasts the lease.")
+}
+
+pub fn right_as_long_as(condition: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "这段代码是对的，前提是{condition}：任何顺序都弄不坏它。",
+        en: "This code is right as long as {condition}: no order breaks it. ")
+}
+
+pub fn fixed_as_long_as(condition: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "修好了，前提是{condition}：任何顺序都弄不坏它。",
+        en: "Fixed as long as {condition}: no order breaks it. ")
+}
+
+pub fn still_breaks(lang: Lang) -> String {
+    say!(lang, zh: "这个补丁还是会出错。", en: "This patch still breaks. ")
+}
+
+pub fn nothing_gets_done(lang: Lang) -> String {
+    say!(lang, zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. ")
+}
+
+pub fn back_to_review(lang: Lang) -> String {
+    say!(lang, zh: "先不打回", en: "Back to the review")
+}
+
+pub fn approve(lang: Lang) -> String {
+    say!(lang, zh: "批准", en: "Approve")
+}
+
+pub fn request_changes(lang: Lang) -> String {
+    say!(lang, zh: "有bug，打回", en: "Request changes")
+}
+
+pub fn first_counts(lang: Lang) -> String {
+    say!(lang,
+        zh: "评审和补丁都只有第一次选择计入成绩。",
+        en: "Only your first review and your first patch count for your score.")
+}
+
+pub fn now_fix_it(lang: Lang) -> String {
+    say!(lang, zh: "去修复 →", en: "Now fix it →")
+}
+
+pub fn show_move(lang: Lang) -> String {
+    say!(lang, zh: "提示下一步", en: "Show a move")
+}
+
+pub fn hint(lang: Lang) -> String {
+    say!(lang, zh: "提示", en: "Hint")
+}
+
+pub fn undo(lang: Lang) -> String {
+    say!(lang, zh: "撤销", en: "Undo")
+}
+
+pub fn restart(lang: Lang) -> String {
+    say!(lang, zh: "重来", en: "Restart")
+}
+
+pub fn back_to_own(lang: Lang) -> String {
+    say!(lang, zh: "回到我的进度", en: "Back to my own")
+}
+
+pub fn back_to_code(lang: Lang) -> String {
+    say!(lang, zh: "回到代码", en: "Back to the code")
+}
+
+pub fn other_patches(lang: Lang) -> String {
+    say!(lang, zh: "换个补丁", en: "Other patches")
+}
+
+pub fn back(lang: Lang) -> String {
+    say!(lang, zh: "上一步", en: "Back")
+}
+
+pub fn next(shown: usize, all: usize, lang: Lang) -> String {
+    say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}")
+}
+
+pub fn approve_instead(lang: Lang) -> String {
+    say!(lang, zh: "弄不坏？改为批准", en: "Can't break it? Approve")
+}
+
+// The board.
+
+pub fn value_read(lang: Lang) -> String {
+    say!(lang, zh: "读到", en: "read")
+}
+
+pub fn lock_held_by(holder: &str, lang: Lang) -> String {
+    say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}")
+}
+
+pub fn lock_free(lang: Lang) -> String {
+    say!(lang, zh: "锁：空闲", en: "lock: free")
+}
+
+pub fn row_empty(name: &str, lang: Lang) -> String {
+    say!(lang, zh: "{name}：空", en: "{name}: empty")
+}
+
+// The listing.
+
+pub fn code_language(lang: Lang) -> String {
+    say!(lang, zh: "代码的语言", en: "Language of the code")
+}
+
+pub fn read_not_run(lang: Lang) -> String {
+    say!(lang, zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run")
+}
+
+// After a win.
+
+pub fn copy_code(lang: Lang) -> String {
+    say!(lang, zh: "复制代码", en: "Copy the code")
+}
+
+pub fn open_in_lab(lang: Lang) -> String {
+    say!(lang, zh: "在演练场中打开", en: "Open in the lab")
+}
+
+pub fn play_again(lang: Lang) -> String {
+    say!(lang, zh: "再玩一次", en: "Play again")
+}
+
+pub fn helper_functions(lang: Lang) -> String {
+    say!(lang, zh: "辅助函数", en: "Helper functions")
+}
+
+pub fn share_steps(lang: Lang) -> String {
+    say!(lang, zh: "分享我的步骤", en: "Share my steps")
+}
+
+// The comment above copied code.
+
+pub fn from_level(title: &str, lang: Lang) -> String {
+    say!(lang, zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”.")
+}
+
+pub fn checked_as_long_as(condition: &str, must: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "已检查两个进程的所有执行顺序，前提是{condition}：{must}",
+        en: "Checked in every order of two workers' steps, as long as {condition}: {must}")
+}
+
+pub fn read_against(source: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "已对照库的源码核对，未实际运行：{source}",
+        en: "Read against the library's source, not run: {source}")
+}
+
+pub fn assumes_autocommit(lang: Lang) -> String {
+    say!(lang,
+        zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
+        en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.")
+}
+
+pub fn assumes_token_counter(lang: Lang) -> String {
+    say!(lang,
+        zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
+        en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in.")
 }

@@ -1,6 +1,6 @@
 //! The interface texts of quizzes.
 
-use fencelab::wording::Lang;
+use fencelab::{say, wording::Lang};
 
 /// Identifies an interface text.
 #[derive(Clone, Copy)]
@@ -96,4 +96,9 @@ impl Word {
             Self::YourOrder => ["按你的顺序运行：", "In your order:"],
         }
     }
+}
+
+/// A mistake in the reader's text, with its line from 1.
+pub fn mistake_at(line: u32, what: &str, lang: Lang) -> String {
+    say!(lang, zh: "第{line}行：{what}", en: "Line {line}: {what}")
 }

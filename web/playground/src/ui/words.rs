@@ -1,13 +1,12 @@
 //! The texts of the interface. `fencelab::wording` describes events, verdicts and their reasons.
 
-use fencelab::{edit::drag::HandleKind, ids::Cast, sim::Place, wording::Lang};
+use fencelab::{edit::drag::HandleKind, ids::Cast, say, sim::Place, time::Ms, wording::Lang};
 
 /// All interface texts in one language. Each field is named after its purpose.
 #[expect(missing_docs, reason = "the two texts of each field say what it is")]
 pub struct Words {
     pub editor: &'static str,
     pub diagram: &'static str,
-    pub store: &'static str,
     /// Must be short: it is shown in the diagram, even on a phone, and in lists.
     pub part: &'static str,
     pub empty: &'static str,
@@ -24,13 +23,15 @@ pub struct Words {
     pub line: &'static str,
     pub go_on: &'static str,
     pub unreadable: &'static str,
+    pub other_code: &'static str,
+    pub paste_sql: &'static str,
+    pub check_sql: &'static str,
     pub passed: &'static str,
     pub show_events: &'static str,
     pub events_shown: &'static str,
     pub time: &'static str,
     pub place: &'static str,
     pub event: &'static str,
-    pub checks: &'static str,
     pub numbers: &'static str,
     pub seconds: &'static str,
     pub undo: &'static str,
@@ -43,6 +44,7 @@ pub struct Words {
     pub at_the_end: &'static str,
     pub last_event: &'static str,
     pub changes_at: &'static str,
+    pub comma: &'static str,
     pub no_flip: &'static str,
     pub no_flip_search: &'static str,
     pub follows: &'static str,
@@ -94,7 +96,6 @@ pub fn words(lang: Lang) -> &'static Words {
 const ZH: Words = Words {
     editor: "可编辑的时间线",
     diagram: "时空图",
-    store: "存储",
     part: "内容太多，只显示一部分",
     empty: "空",
     text: "时间线的文本",
@@ -110,13 +111,15 @@ const ZH: Words = Words {
     line: "第",
     go_on: "可以接着写",
     unreadable: "文本有语法错误，图仍是上一个正确版本。",
+    other_code: "这像是代码，这里只读时间线和程序",
+    paste_sql: "把其中的SQL和建表语句贴到这里：",
+    check_sql: "检查我的SQL",
     passed: "这一次未出现的问题",
     show_events: "在图上标出",
     events_shown: "已标出",
     time: "时间",
     place: "地点",
     event: "事件",
-    checks: "检查什么",
     numbers: "数值",
     seconds: "秒",
     undo: "撤销",
@@ -129,6 +132,7 @@ const ZH: Words = Words {
     at_the_end: "结束时",
     last_event: "刚刚发生",
     changes_at: "临界点：",
+    comma: "、",
     no_flip: "拖到哪里，结果都一样。",
     no_flip_search: "时间线太长，无法计算临界点。",
     follows: "这个事件由别的事件引起，不能单独移动。",
@@ -179,7 +183,6 @@ const ZH: Words = Words {
 const EN: Words = Words {
     editor: "A timeline that you can edit",
     diagram: "Space-time diagram",
-    store: "store",
     part: "Too much to show: this is only a part",
     empty: "empty",
     text: "The timeline as text",
@@ -195,13 +198,15 @@ const EN: Words = Words {
     line: "line",
     go_on: "Suggestions",
     unreadable: "The text has an error, so the picture still shows the last version without one.",
+    other_code: "This looks like code, but only timelines and programs go here",
+    paste_sql: "Paste its SQL, with the table, here: ",
+    check_sql: "Check my SQL",
     passed: "Didn't happen in this run",
     show_events: "Show in the picture",
     events_shown: "Shown",
     time: "Time",
     place: "Place",
     event: "Event",
-    checks: "checks",
     numbers: "Numbers",
     seconds: "s",
     undo: "Undo",
@@ -214,6 +219,7 @@ const EN: Words = Words {
     at_the_end: "the end",
     last_event: "Just now",
     changes_at: "Outcome changes at ",
+    comma: ", ",
     no_flip: "Wherever you drag this, the outcome stays the same.",
     no_flip_search: "This timeline is too long to find out where the outcome changes.",
     follows: "Another event causes this one, so you can't move it by itself.",
@@ -271,6 +277,25 @@ pub fn colon(lang: Lang) -> &'static str {
         Lang::Zh => "：",
         Lang::En => ": ",
     }
+}
+
+/// `Line 5`, for a line from 0.
+#[must_use]
+pub fn at_line(line: u32, lang: Lang) -> String {
+    let line = line + 1;
+    say!(lang, zh: "第{line}行", en: "Line {line}")
+}
+
+/// The title of a store's policies.
+#[must_use]
+pub fn store_checks(name: &str, lang: Lang) -> String {
+    say!(lang, zh: "存储{name}检查什么", en: "store {name} checks")
+}
+
+/// A value at which the outcome changes, and what it then is.
+#[must_use]
+pub fn outcome_from(value: Ms, outcome: &str, lang: Lang) -> String {
+    say!(lang, zh: "{value}（{outcome}）", en: "{value} ({outcome})")
 }
 
 /// The name of a number with a drag handle.

@@ -1,9 +1,11 @@
 //! The expectations that aren't met, as sentences. The gutter marks all of them.
 
-use super::notes::at_line;
 use crate::{
     draw::{context::Context, picture::Picture},
-    ui::{list::each, words::colon},
+    ui::{
+        list::each,
+        words::{at_line, colon},
+    },
 };
 use fencelab::wording;
 use yew::prelude::*;

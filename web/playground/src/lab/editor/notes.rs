@@ -5,7 +5,7 @@ use crate::{
     draw::{context::Context, picture::Picture},
     ui::translatable::translatable,
 };
-use fencelab::{program::Document, wording::Lang};
+use fencelab::program::Document;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,13 +25,4 @@ pub fn Notes(props: &NotesProps) -> Html {
             { expectations::view(&props.picture, &props.context) }
         </div>
     })
-}
-
-/// `Line 5`
-pub fn at_line(line: u32, lang: Lang) -> String {
-    let line = (line + 1).to_string();
-    match lang {
-        Lang::Zh => ["第", &line, "行"].concat(),
-        Lang::En => ["Line ", &line].concat(),
-    }
 }

@@ -1,6 +1,7 @@
 //! Recognises SQL, Java or Python in the editor. An error for each of its lines would help nobody.
 
-use fencelab::{program::Document, say, wording::Lang};
+use crate::ui::words::{Words, words};
+use fencelab::{program::Document, wording::Lang};
 use yew::prelude::*;
 
 const SQL_STARTS: [&str; 6] =
@@ -24,22 +25,16 @@ pub fn is_other_code(document: &Document) -> bool {
     lines.iter().any(is_sql) || !has_workers && lines.iter().filter(has_call).count() > 1
 }
 
-/// What it is.
-pub fn message(lang: Lang) -> String {
-    say!(lang, zh: "这像是代码，这里只读时间线和程序", en: "This looks like code, but only timelines and programs go here")
-}
-
 /// The one item of the list of problems.
 pub fn problem(lang: Lang) -> Html {
-    let help = say!(lang, zh: "把其中的SQL和建表语句贴到这里：", en: "Paste its SQL, with the table, here: ");
-    let name = say!(lang, zh: "检查我的SQL", en: "Check my SQL");
+    let Words { other_code, paste_sql, check_sql, .. } = *words(lang);
     let way = match sql_page() {
         Some(href) => {
-            html! { <span class="fl-help">{ help }<a {href} target="_blank">{ name }</a></span> }
+            html! { <span class="fl-help">{ paste_sql }<a {href} target="_blank">{ check_sql }</a></span> }
         }
         None => html! { <span class="fl-help">{ "fencelab explore script.sql" }</span> },
     };
-    html! { <li key="code" class="fl-problem fl-error" data-code="other-code"><strong>{ message(lang) }</strong>{ way }</li> }
+    html! { <li key="code" class="fl-problem fl-error" data-code="other-code"><strong>{ other_code }</strong>{ way }</li> }
 }
 
 /// It's below the lab, which a site or a package may lack.

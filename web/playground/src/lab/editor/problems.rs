@@ -1,11 +1,10 @@
 //! The list of diagnostics, each with a link to its position and a button for its fix.
 
-use super::{
-    notes::{NotesProps, at_line},
-    pasted,
-    suggest::write,
+use super::{notes::NotesProps, pasted, suggest::write};
+use crate::ui::{
+    list::each,
+    words::{at_line, colon, words},
 };
-use crate::ui::{list::each, words::colon};
 use fencelab::{
     program::{Diagnostic, Document},
     timeline::Severity,
@@ -27,8 +26,11 @@ pub fn view(props: &NotesProps) -> Html {
 /// Says on a dimmed picture why it's dimmed: the list may be a screen away. Screen readers have the list.
 pub fn first_error(document: &Document, lang: Lang) -> Html {
     let Some(error) = document.errors().next() else { return html! { <span /> } };
-    let message =
-        if pasted::is_other_code(document) { pasted::message(lang) } else { error.message(lang) };
+    let message = if pasted::is_other_code(document) {
+        words(lang).other_code.to_owned()
+    } else {
+        error.message(lang)
+    };
     html! { <p aria-hidden="true">{ at_line(error.line, lang) }{ colon(lang) }{ message }</p> }
 }
 

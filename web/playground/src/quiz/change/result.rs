@@ -3,9 +3,12 @@
 use super::state::Exercise;
 use crate::{
     figure::words::to_drag,
-    quiz::{question::QuestionProps, words::Word},
+    quiz::{
+        question::QuestionProps,
+        words::{self, Word},
+    },
 };
-use fencelab::{say, timeline::Severity};
+use fencelab::timeline::Severity;
 use fencelab_lesson::{Grade, Objection};
 
 /// Why the exercise isn't solved or, if nothing is done yet, what to do: a bold part, and the rest.
@@ -14,7 +17,7 @@ pub fn unsolved(props: &QuestionProps, exercise: &Exercise, grade: &Grade) -> [S
     let mut diagnostics = exercise.parsed.diagnostics.iter();
     if let Some(mistake) = diagnostics.find(|it| it.severity == Severity::Error) {
         let (line, what, help) = (mistake.line + 1, mistake.message(lang), mistake.help(lang));
-        return [say!(lang, zh: "第{line}行：{what}", en: "Line {line}: {what}"), help];
+        return [words::mistake_at(line, &what, lang), help];
     }
     let (version, outcome) = (exercise.version(), exercise.picture.sentence(lang));
     let is_untouched = version.is_some_and(|it| it.timeline == exercise.text());

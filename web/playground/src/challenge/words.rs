@@ -1,0 +1,141 @@
+//! The sentences of a challenge.
+
+use fencelab::{say, wording::Lang};
+
+// Around all stages.
+
+pub fn must_hold(lang: Lang) -> String {
+    say!(lang, zh: "必须保证：", en: "Must hold: ")
+}
+
+pub fn back_to_draft(lang: Lang) -> String {
+    say!(lang, zh: "回到我的草稿", en: "Back to my draft")
+}
+
+pub fn undo_restart(lang: Lang) -> String {
+    say!(lang, zh: "撤销重来", en: "Undo restart")
+}
+
+pub fn restart(lang: Lang) -> String {
+    say!(lang, zh: "重来", en: "Restart")
+}
+
+pub fn share_script(lang: Lang) -> String {
+    say!(lang, zh: "分享我的脚本", en: "Share my script")
+}
+
+pub fn rules(lang: Lang) -> String {
+    say!(lang,
+        zh: "`:token`是随锁发的令牌：41、42，依次递增。语句没有找到或改动任何行，或者违反约束，worker就回滚并停止，最后拿新令牌重来一次。",
+        en: "`:token` comes with the lock: 41, 42 and so on. If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops. At the end, it tries once more with a new token.")
+}
+
+pub fn table_definitions(lang: Lang) -> String {
+    say!(lang, zh: "建表语句", en: "How the tables are defined")
+}
+
+// The editor.
+
+pub fn script_field(lang: Lang) -> String {
+    say!(lang, zh: "SQL脚本", en: "SQL script")
+}
+
+pub fn insert_keys(lang: Lang) -> String {
+    say!(lang, zh: "插入到脚本里", en: "Insert into the script")
+}
+
+pub fn stop(lang: Lang) -> String {
+    say!(lang, zh: "停止", en: "Stop")
+}
+
+pub fn try_every_order(lang: Lang) -> String {
+    say!(lang, zh: "试遍所有顺序", en: "Try every order")
+}
+
+pub fn hint(lang: Lang) -> String {
+    say!(lang, zh: "提示", en: "Hint")
+}
+
+pub fn show_solution(lang: Lang) -> String {
+    say!(lang, zh: "看一种答案", en: "Show a solution")
+}
+
+pub fn hide_hints(lang: Lang) -> String {
+    say!(lang, zh: "收起提示", en: "Hide the hints")
+}
+
+// The verdict.
+
+pub fn before_change(lang: Lang) -> String {
+    say!(lang, zh: "修改之前：", en: "Before your change: ")
+}
+
+pub fn checking(lang: Lang) -> String {
+    say!(lang,
+        zh: "正在尝试所有顺序……第一次要先加载SQLite。",
+        en: "Trying every order… The first time, SQLite has to load.")
+}
+
+pub fn script_is_linked(lang: Lang) -> String {
+    say!(lang,
+        zh: "这是链接里的脚本，不影响你自己的草稿和成绩。",
+        en: "This script is from a link. Your own draft and score stay as they are.")
+}
+
+// The tables.
+
+pub fn further_data(lang: Lang) -> String {
+    say!(lang, zh: "换了一组数据，令牌也更大：", en: "Other rows and requests, with larger tokens:")
+}
+
+// The replay.
+
+pub fn back(lang: Lang) -> String {
+    say!(lang, zh: "上一步", en: "Back")
+}
+
+pub fn next(shown: usize, all: usize, lang: Lang) -> String {
+    say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}")
+}
+
+pub fn edit_script(lang: Lang) -> String {
+    say!(lang, zh: "修改脚本", en: "Edit the script")
+}
+
+pub fn press_next(lang: Lang) -> String {
+    say!(lang, zh: "点“下一步”，看这些行怎样变化。", en: "Press “Next”, and watch the rows change.")
+}
+
+pub fn result(lang: Lang) -> String {
+    say!(lang, zh: "最后的结果", en: "How it ends")
+}
+
+pub fn right_result(lang: Lang) -> String {
+    say!(lang, zh: "正确的结果", en: "How it should end")
+}
+
+// After a win.
+
+pub fn copy_script(lang: Lang) -> String {
+    say!(lang, zh: "复制脚本", en: "Copy the script")
+}
+
+pub fn other_fix(title: &str, lang: Lang) -> String {
+    say!(lang, zh: "这样也行：{title}", en: "This works, too. {title}:")
+}
+
+pub fn row_counts(lang: Lang) -> String {
+    say!(lang,
+        zh: "只试了这一关的几组行和请求。语句的行数是0，或者违反了约束，就要回滚，不要报告成功。MySQL要数匹配的行：Java驱动默认如此，其他驱动要设置`CLIENT_FOUND_ROWS`。",
+        en: "Only this level's sets of rows and requests were tried. At a row count of 0 or a violated constraint, roll back, and don't report success. On MySQL, count matched rows: Java's driver does, and others need `CLIENT_FOUND_ROWS`.")
+}
+
+pub fn from_level(title: &str, lang: Lang) -> String {
+    say!(lang, zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”.")
+}
+
+pub fn assumes_defaults(lang: Lang) -> String {
+    say!(lang,
+        zh: "前提是默认的隔离级别，事务之外自动提交，令牌按加锁顺序递增。CREATE和ALTER只执行一次。",
+        en: "It assumes the default isolation level, autocommit outside of transactions, and tokens that grow with each grant. CREATE and ALTER run once.")
+}
