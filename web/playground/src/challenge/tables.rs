@@ -1,7 +1,11 @@
 //! The tables and the requests.
 
 use super::{Parts, replay, words};
-use crate::ui::list::each;
+use crate::{
+    draw::diagram::colour,
+    ui::{list::each, listing},
+};
+use fencelab::ids::ClientId;
 use fencelab_lesson::challenge::{Request, Table};
 use yew::prelude::*;
 
@@ -33,10 +37,11 @@ pub fn at_hand(parts: &Parts) -> Html {
     }
 }
 
-/// A worker's name in its colour.
+/// A worker's name on a badge of its colour.
 pub fn marker(parts: &Parts, worker: &str) -> Html {
-    let place = requests(parts).iter().position(|request| request.worker == worker);
-    html! { <b class="fl-marker" data-worker={place.unwrap_or(0).to_string()}>{ worker }</b> }
+    let mut places = (0..).zip(requests(parts));
+    let place = places.find(|(_, request)| request.worker == worker).map_or(0, |(place, _)| place);
+    listing::marker(worker, colour(ClientId(place)))
 }
 
 pub fn view(tables: &[Table], has_marks: bool) -> Html {

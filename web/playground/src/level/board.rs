@@ -5,7 +5,10 @@ use super::{
     state::{Act, Notice},
     words,
 };
-use crate::ui::list::each;
+use crate::{
+    draw::diagram::colour,
+    ui::{list::each, listing::marker},
+};
 use fencelab::{
     explore::game::{Action, Position, WorkerState},
     ids::{ClientId, RowId},
@@ -15,11 +18,17 @@ use yew::prelude::*;
 
 /// With `is_played`, each worker is a button.
 pub fn view(parts: &Parts, position: &Position, is_played: bool) -> Html {
-    let worker = |(place, worker): (usize, &WorkerState)| {
+    let worker = |(client, worker): (ClientId, &WorkerState)| {
+        let place = client.index();
         let (title, doing) = words::worker(parts.state, place, worker, is_played);
-        let head = html! { <><b>{ title }</b><small>{ doing }</small></> };
+        let title = if is_played {
+            html! { <b>{ title }</b> }
+        } else {
+            marker(&title, colour(client))
+        };
+        let head = html! { <>{ title }<small>{ doing }</small></> };
         html! {
-            <div class="fl-worker" data-worker={place.to_string()}>
+            <div class="fl-worker" data-colour={colour(client).to_string()}>
                 { if is_played { offer(parts, position, Action::Step(place), head) } else { html! { <p>{ head }</p> } } }
                 <p class="fl-values" translate="no">{ values(parts, worker) }</p>
             </div>
@@ -27,7 +36,7 @@ pub fn view(parts: &Parts, position: &Position, is_played: bool) -> Html {
     };
     html! {
         <>
-            <div class="fl-workers">{ each(position.workers.iter().enumerate().map(worker)) }</div>
+            <div class="fl-workers">{ each((0..).map(ClientId).zip(&position.workers).map(worker)) }</div>
             <div class="fl-faults">{ each(faults(parts, position).into_iter().filter(|_| is_played)) }</div>
             <ul class="fl-rows">{ each(rows(parts, position).into_iter().map(|row| html! { <li>{ row }</li> })) }</ul>
         </>

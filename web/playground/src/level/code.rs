@@ -1,11 +1,15 @@
 //! One listing, with a marker at each worker's line.
 
 use super::{Parts, state::Act, words};
-use crate::ui::{
-    list::each,
-    listing::{content, line},
-    storage,
+use crate::{
+    draw::diagram::colour,
+    ui::{
+        list::each,
+        listing::{content, line, marker},
+        storage,
+    },
 };
+use fencelab::ids::ClientId;
 use fencelab_lesson::{Colours, level::Language};
 use yew::prelude::*;
 
@@ -47,10 +51,8 @@ pub fn view(Parts { state, data, act, .. }: &Parts) -> Html {
                 <li><button type="button" name="line" data-step={listing.is_step(number).then_some("")} value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
             };
         }
-        let here = at.iter().enumerate().filter(|it| *it.1 == Some(number));
-        let markers = here.clone().map(|(worker, _)| {
-            html! { <b class="fl-marker" data-worker={worker.to_string()}>{ words::name(state, worker) }</b> }
-        });
+        let here = (0..).map(ClientId).zip(&at).filter(|(_, line)| **line == Some(number));
+        let markers = here.clone().map(|(client, _)| marker(&words::name(state, client.index()), colour(client)));
         let class = if here.clone().next().is_some() { "fl-at" } else { "" };
         line(class, each(markers), text, &data.colours)
     });

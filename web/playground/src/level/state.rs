@@ -9,6 +9,7 @@ use crate::ui::{stars::Move, storage};
 use fencelab::{
     explore::game::{Action, Game, Position, schedule_from_text},
     time::Ms,
+    timeline::ast::ClientSpec,
     wording::Lang,
 };
 use fencelab_lesson::level::{Language, Listing, Verdict, Version};
@@ -192,7 +193,7 @@ impl State {
         }
         let board = self.game().zip(schedule);
         let position = board.as_ref().and_then(|(game, schedule)| game.position(schedule));
-        self.timeline = board.and_then(|(game, schedule)| game.timeline(&schedule));
+        self.timeline = board.and_then(|(game, schedule)| timeline(game, &schedule));
         self.position = position;
     }
 
@@ -287,6 +288,20 @@ impl State {
             }
         }
     }
+}
+
+/// The game's timeline, with a line that declares each worker. Otherwise the one that acts first would get the first
+/// lane and its colour.
+fn timeline(game: &Game, schedule: &[Action]) -> Option<(String, Ms)> {
+    let (mut text, now) = game.timeline(schedule)?;
+    let scene = game.scene();
+    for (name, settings) in scene.cast.clients.iter().zip(&scene.clients) {
+        // A worker with settings has its line already.
+        if *settings == ClientSpec::default() {
+            text += &format!("client {name}\n");
+        }
+    }
+    Some((text, now))
 }
 
 impl Reducible for State {

@@ -179,6 +179,16 @@ fn a_goal_that_is_missed_at_the_end_is_not_blamed_on_the_last_step() {
 }
 
 #[test]
+fn a_worker_keeps_its_place_in_the_picture_when_the_other_acts_first() {
+    let second = Act::Play(Action::Step(1));
+    let state = after(open(&read("12-charge.toml"), "", None), &[REJECT, second, A]);
+    let (text, _) = state.timeline.as_ref().expect("it has a picture");
+    let parsed = fencelab::timeline::parse(text);
+    assert_eq!(parsed.timeline.cast.clients, ["A", "B"]);
+    assert!(parsed.diagnostics.is_empty(), "{text}");
+}
+
+#[test]
 fn a_lost_reply_leads_to_a_second_charge() {
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
     let lost = after(open(&read("12-charge.toml"), "", None), &[REJECT, A, A, lose]);

@@ -1,4 +1,4 @@
-//! One line of a listing.
+//! The lines of a listing, and the markers of workers.
 
 use crate::ui::list::each;
 use fencelab_lesson::{Colours, comment_start};
@@ -33,4 +33,9 @@ pub fn content(gutter: Html, text: &str, colours: &Colours) -> Html {
 pub fn whole(code: &str, colours: &Colours) -> Html {
     let lines = code.lines().map(|text| line("", Html::default(), text, colours));
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+/// A worker's name on a badge of its colour, as in a figure.
+pub fn marker(name: &str, colour: u32) -> Html {
+    html! { <b class="fl-marker" data-colour={colour.to_string()}><span>{ name }</span></b> }
 }
