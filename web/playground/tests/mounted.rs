@@ -4,7 +4,9 @@
 
 use fencelab::wording::Lang;
 use fencelab_lesson::{ChoiceView, ItemView, Kind};
-use fencelab_playground::{QuizData, QuizIsland, QuizProps, TimelineIsland, TimelineProps};
+use fencelab_playground::{
+    QuizData, QuizIsland, QuizProps, TimelineIsland, TimelineProps, mount_quiz,
+};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -363,4 +365,34 @@ async fn a_wrong_answer_is_handed_its_refutation() {
     }
     app.destroy();
     root.remove();
+}
+
+/// Mounts a quiz of one question without its optional fields, after a script has changed `data`. Returns the error.
+async fn quiz_error(change: &str) -> Option<String> {
+    let script = format!(
+        "const item = {{ id: 'a', misconception: 'm', kind: 'choice', stem: 'Why?', timeline: '', choices: [],
+            goal: '', keep: [], solution: '', smallest: '', steps: [], explain: '' }};
+        const data = {{ lang: 'en', lesson: 'test-data', quiz: {{ items: [item] }} }};
+        {change};
+        return data;"
+    );
+    let data = js_sys::Function::new_no_args(&script).call0(&JsValue::NULL).expect("it runs");
+    let root = place();
+    let mounted = mount_quiz(root.clone(), &data);
+    settle().await;
+    let error = mounted.map(|island| island.destroy()).err();
+    root.remove();
+    error.map(|error| js_sys::Error::from(JsValue::from(error)).message().into())
+}
+
+#[wasm_bindgen_test]
+async fn optional_fields_may_be_missing_and_errors_name_the_field() {
+    for change in ["", "item.controls = undefined", "data.lang = 'zh-CN'", "data.words = ['old']"] {
+        assert_eq!(quiz_error(change).await, None, "{change}");
+    }
+    for (change, field) in [("delete item.stem", "`stem`"), ("item.goal = 3", "quiz.items[0].goal")]
+    {
+        let error = quiz_error(change).await.expect("it's refused");
+        assert!(error.contains(field), "{error}");
+    }
 }
