@@ -5,22 +5,30 @@ use super::{
     state::{Act, Notice},
     words,
 };
-use crate::ui::list::each;
+use crate::{
+    draw::diagram::colour,
+    ui::{list::each, listing::marker},
+};
 use fencelab::{
     explore::game::{Action, Position, WorkerState},
     ids::{ClientId, RowId},
-    say,
     timeline::ast::{self, Statement},
 };
 use yew::prelude::*;
 
 /// With `is_played`, each worker is a button.
 pub fn view(parts: &Parts, position: &Position, is_played: bool) -> Html {
-    let worker = |(place, worker): (usize, &WorkerState)| {
+    let worker = |(client, worker): (ClientId, &WorkerState)| {
+        let place = client.index();
         let (title, doing) = words::worker(parts.state, place, worker, is_played);
-        let head = html! { <><b>{ title }</b><small>{ doing }</small></> };
+        let title = if is_played {
+            html! { <b>{ title }</b> }
+        } else {
+            marker(&title, colour(client))
+        };
+        let head = html! { <>{ title }<small>{ doing }</small></> };
         html! {
-            <div class="fl-worker" data-worker={place.to_string()}>
+            <div class="fl-worker" data-colour={colour(client).to_string()}>
                 { if is_played { offer(parts, position, Action::Step(place), head) } else { html! { <p>{ head }</p> } } }
                 <p class="fl-values" translate="no">{ values(parts, worker) }</p>
             </div>
@@ -28,7 +36,7 @@ pub fn view(parts: &Parts, position: &Position, is_played: bool) -> Html {
     };
     html! {
         <>
-            <div class="fl-workers">{ each(position.workers.iter().enumerate().map(worker)) }</div>
+            <div class="fl-workers">{ each((0..).map(ClientId).zip(&position.workers).map(worker)) }</div>
             <div class="fl-faults">{ each(faults(parts, position).into_iter().filter(|_| is_played)) }</div>
             <ul class="fl-rows">{ each(rows(parts, position).into_iter().map(|row| html! { <li>{ row }</li> })) }</ul>
         </>
@@ -76,9 +84,7 @@ fn values(Parts { state, lang, .. }: &Parts, worker: &WorkerState) -> String {
     for (step, value) in &worker.reads {
         let Some(value) = value.map(|it| game.scene().cast.value(it)) else { continue };
         let line = listing.line_of(*step).and_then(|it| listing.code.lines().nth(it));
-        let name = line
-            .and_then(variable)
-            .map_or_else(|| say!(lang, zh: "读到", en: "read"), str::to_owned);
+        let name = line.and_then(variable).map_or_else(|| words::value_read(*lang), str::to_owned);
         all.retain(|it| it.0 != name);
         all.push((name, value));
     }
@@ -96,8 +102,8 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
     let cast = &scene.cast;
     let holder = |holder: ClientId| cast.client(holder);
     let lock = scene.locks.first().map(|_| match position.grant.map(|it| holder(it.holder)) {
-        Some(holder) => say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}"),
-        None => say!(lang, zh: "锁：空闲", en: "lock: free"),
+        Some(holder) => words::lock_held_by(&holder.to_string(), *lang),
+        None => words::lock_free(*lang),
     });
     let rows = position.rows.iter().map(|(store, row, kept)| {
         let mut name = cast.store(*store).to_string();
@@ -108,7 +114,7 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
             (Some(value), Some(token)) => format!("{name} = {value}, fence = {token}"),
             (Some(value), None) => format!("{name} = {value}"),
             (None, Some(token)) => format!("{name} = {token}"),
-            (None, None) => say!(lang, zh: "{name}：空", en: "{name}: empty"),
+            (None, None) => words::row_empty(&name, *lang),
         }
     });
     lock.into_iter().chain(rows).collect()

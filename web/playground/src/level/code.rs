@@ -1,12 +1,15 @@
 //! One listing, with a marker at each worker's line.
 
-use super::{Parts, state::Act};
-use crate::ui::{
-    list::each,
-    listing::{content, line},
-    storage,
+use super::{Parts, state::Act, words};
+use crate::{
+    draw::diagram::colour,
+    ui::{
+        list::each,
+        listing::{content, line, marker},
+        storage,
+    },
 };
-use fencelab::say;
+use fencelab::ids::ClientId;
 use fencelab_lesson::{Colours, level::Language};
 use yew::prelude::*;
 
@@ -33,7 +36,7 @@ pub fn languages(Parts { state, data, lang, act, .. }: &Parts) -> Html {
             <button type="button" disabled={data.still} aria-pressed={(language == now).to_string()} {onclick}>{ name(language) }</button>
         }
     });
-    html! { <div class="fl-languages" role="group" aria-label={say!(lang, zh: "代码的语言", en: "Language of the code")}>{ each(buttons) }</div> }
+    html! { <div class="fl-languages" role="group" aria-label={words::code_language(*lang)}>{ each(buttons) }</div> }
 }
 
 /// The listing of the version that's shown. While the reader chooses a line, each is a button.
@@ -48,10 +51,8 @@ pub fn view(Parts { state, data, act, .. }: &Parts) -> Html {
                 <li><button type="button" name="line" data-step={listing.is_step(number).then_some("")} value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
             };
         }
-        let here = at.iter().enumerate().filter(|it| *it.1 == Some(number));
-        let markers = here.clone().map(|(worker, _)| {
-            html! { <b class="fl-marker" data-worker={worker.to_string()}>{ super::words::name(state, worker) }</b> }
-        });
+        let here = (0..).map(ClientId).zip(&at).filter(|(_, line)| **line == Some(number));
+        let markers = here.clone().map(|(client, _)| marker(&words::name(state, client.index()), colour(client)));
         let class = if here.clone().next().is_some() { "fl-at" } else { "" };
         line(class, each(markers), text, &data.colours)
     });
@@ -79,11 +80,11 @@ pub fn checked(Parts { state, data, lang, .. }: &Parts) -> Html {
     if listing.source.starts_with("https://") {
         html! {
             <a href={listing.source.clone()} target="_blank" rel="noopener">
-                { say!(lang, zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run") }
+                { words::read_not_run(*lang) }
             </a>
         }
     } else if data.is_run && listing.language == Language::Python {
-        html! { <span>{ super::words::is_run(*lang) }</span> }
+        html! { <span>{ words::is_run(*lang) }</span> }
     } else {
         html! { <span /> }
     }

@@ -26,27 +26,31 @@ use crate::{
         list::each,
         note::note,
         onward::Onward,
-        props::IslandProps,
+        props::{IslandProps, language_tag},
         share::{announce_answer, tell},
         stars::Stars,
         storage,
         translatable::translatable,
     },
 };
-use fencelab::{say, time::Ms, timeline::parse, wording::Lang};
+use fencelab::{time::Ms, timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Colours,
     level::{Level, progress_key},
 };
 use progress::{Progress, Stage};
+use serde::Deserialize;
 use state::{Act, State};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// A level, and where it's shown.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct LevelData {
     /// The language.
+    #[serde(deserialize_with = "language_tag")]
     pub lang: Lang,
     /// The lesson whose score it counts for.
     pub lesson: String,
@@ -59,12 +63,14 @@ pub struct LevelData {
     /// Where it leads once a long pause has broken the right code.
     pub after_pause: Onward,
     /// Whether this project's tests run its Python code.
+    #[serde(default)]
     pub is_run: bool,
     /// The address of the site's pages in this language. A package may not know it.
     pub home: Option<String>,
     /// The `#…` of the address, which may have a schedule.
     pub hash: String,
     /// Whether to render static HTML: the review, without working controls.
+    #[serde(skip)]
     pub still: bool,
 }
 
@@ -120,7 +126,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
             <p class="fl-must" data-broken={state.is_broken().then_some("")}>
-                <b>{ say!(lang, zh: "必须保证：", en: "Must hold: ") }</b>{ level.must.in_lang(lang) }
+                <b>{ words::must_hold(lang) }</b>{ level.must.in_lang(lang) }
             </p>
             <div class="fl-level-main">
                 <div class="fl-level-code">{ code::view(&parts) }</div>
@@ -170,9 +176,9 @@ fn use_effects(
 
 fn progress_bar(Parts { state, lang, .. }: &Parts) -> Html {
     let stages = [
-        (Stage::Review, say!(lang, zh: "评审", en: "Review")),
-        (Stage::Break, say!(lang, zh: "弄坏", en: "Break")),
-        (Stage::Fix, say!(lang, zh: "修复", en: "Fix")),
+        (Stage::Review, words::stage_review(*lang)),
+        (Stage::Break, words::stage_break(*lang)),
+        (Stage::Fix, words::stage_fix(*lang)),
     ];
     let items = stages.into_iter().map(|(stage, name)| {
         let is_now = state.shared.is_none() && state.progress.stage == stage;

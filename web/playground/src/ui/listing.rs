@@ -1,7 +1,5 @@
-//! One line of a listing.
+//! The lines of a listing, and the markers of workers.
 
-#[cfg(feature = "csr")]
-use crate::ui::fields::{Read, list, text};
 use crate::ui::list::each;
 use fencelab_lesson::{Colours, comment_start};
 use yew::prelude::*;
@@ -37,8 +35,7 @@ pub fn whole(code: &str, colours: &Colours) -> Html {
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }
 
-/// Reads the field `colours` of an island's data.
-#[cfg(feature = "csr")]
-pub fn read_colours(object: &wasm_bindgen::JsValue) -> Read<Colours> {
-    list(object, "colours", |pair| Ok([text(pair, "0")?, text(pair, "1")?])).map(Colours)
+/// A worker's name on a badge of its colour, as in a figure.
+pub fn marker(name: &str, colour: u32) -> Html {
+    html! { <b class="fl-marker" data-colour={colour.to_string()}><span>{ name }</span></b> }
 }
