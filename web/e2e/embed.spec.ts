@@ -42,7 +42,7 @@ for (const lang of LANGS) {
     await isFitting(page, frame);
     await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
     await otherRule(frame).click();
-    await expect(frame.locator("[data-outcome]")).toHaveText(WORDS[lang].overwritten);
+    await expect(frame.locator("[data-outcome]")).toHaveText(WORDS[lang].inFigure.overwritten);
     await expect.poll(() => page.evaluate(() => heard.at(-1))).toMatchObject({ type: "change", detail: { outcome: "overwritten" } });
     const height = await page.locator("iframe").boundingBox();
     await page.waitForTimeout(2_000);
@@ -137,7 +137,8 @@ test("the options in the address choose theme and workbench, and hide the outcom
   await page.goto("/en/embed/02-timeline/seed/?verdict=hidden");
   await expect(page.locator("fencelab-timeline")).toHaveAttribute("data-awake");
   await expect(page.locator("[data-outcome]")).toBeHidden();
-  await expect(page.getByRole("slider")).toBeVisible();
+  await expect(page.locator(".fl-answers-part, .fl-water, .fl-value").locator("visible=true")).toHaveCount(0);
+  await expect(page.getByRole("radiogroup")).toBeVisible();
 });
 
 test("what was typed in the workbench is in the figure after the way back", async ({ page }) => {
@@ -159,7 +160,7 @@ test("a figure neither scrolls the page around it nor takes its focus, and works
   await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
   expect(await page.evaluate(() => [scrollY, document.activeElement?.localName])).toEqual([0, "input"]);
   await otherRule(frame).click();
-  await expect(frame.locator("[data-outcome]")).toHaveText(WORDS.en.overwritten);
+  await expect(frame.locator("[data-outcome]")).toHaveText(WORDS.en.inFigure.overwritten);
   await expect(frame.getByRole("link")).toHaveAttribute("target", "_blank");
 });
 

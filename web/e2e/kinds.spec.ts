@@ -11,7 +11,7 @@ test("a prediction is answered by the run, whose figure takes the place of the s
   await expect(run).toBeDisabled();
   await asked.getByRole("radio", { name: /^Rejected/ }).check();
   await run.click();
-  await expect(asked.locator("[data-right=false]")).toContainText("Accepted: S hasn't seen a higher token");
+  await expect(asked.locator("[data-right=false]")).toContainText("Accepted: no higher token has arrived");
   await expect(asked.locator("[data-outcome]")).toBeVisible();
   await expect(asked.locator("svg:visible")).toHaveClass(["fl-svg"]);
 });
@@ -19,7 +19,7 @@ test("a prediction is answered by the run, whose figure takes the place of the s
 test("a prediction can be skipped, visibly", async ({ page }) => {
   const asked = await question(page, "/en/02-timeline/", "close");
   await asked.getByRole("button", { name: /^Skip/ }).click();
-  await expect(asked.locator(".fl-feedback")).toContainText("Accepted: S hasn't seen a higher token");
+  await expect(asked.locator(".fl-feedback")).toContainText("Accepted: no higher token has arrived");
   await expect(asked.locator(".fl-feedback strong")).toBeEmpty();
 });
 

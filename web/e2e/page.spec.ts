@@ -82,11 +82,11 @@ test("when the module does not load, the prose stays, with a note and another tr
   const seed = page.locator("fencelab-timeline[name=seed]");
   await seed.scrollIntoViewIfNeeded();
   await expect(seed.locator(".fl-note-failed")).toContainText("couldn't be loaded");
-  await expect(seed.locator("[data-outcome]").first()).toHaveText(WORDS.en.refused);
+  await expect(seed.locator("[data-outcome]").first()).toHaveText(WORDS.en.inFigure.refused);
   await expect(page.locator("main > p").nth(2)).toBeVisible();
   broken = false;
   await seed.getByRole("button", { name: "Try again" }).click();
-  await expect(seed.getByRole("slider", { name: WORDS.en.pause })).toBeVisible();
+  await expect(seed.getByRole("radiogroup")).toBeVisible();
   await expect(seed.locator(".fl-note-failed")).toHaveCount(0);
 });
 

@@ -4,7 +4,7 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import { parse, type MultipleChoice } from "gift-pegjs";
 import { readFile } from "node:fs/promises";
 import { test } from "./course";
-import { LANGS, WORDS, type Lang } from "./lesson";
+import { otherRule, LANGS, WORDS, type Lang } from "./lesson";
 
 const SAID = {
   zh: { page: "复制到网页", lms: "复制到教学平台", gift: "存成Moodle题库（GIFT）", print: "打印试卷", printKey: "打印答案", save: "下载试卷", saveKey: "下载答案", word: "口令", blocked: "不能保存口令", renew: "换一套题", students: "学生人数", skip: "跳过，直接看", happens: "答案：", play: "播放", breakIt: "试着让它出错", close: "关闭" },
@@ -41,9 +41,10 @@ for (const lang of LANGS) {
       const lesson = await copied(page, "02-timeline", words[button]);
 
       const frame = await course.open(figure);
-      await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].refused);
-      await frame.getByRole("slider", { name: WORDS[lang].pause }).press("Home");
-      await expect(frame.locator("[data-outcome]").first()).not.toHaveText(WORDS[lang].refused);
+      await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].inFigure.refused);
+      await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
+      await otherRule(frame).click();
+      await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].inFigure.overwritten);
 
       const asked = await course.open(question);
       await asked.locator("input[value=overwritten]").check();

@@ -35,7 +35,7 @@ fn main() {
         let (model, modelling) = timed(|| Rc::new(Model::new(&text, &text)));
         let layout = model.layout(View::whole(720.0));
         let canvas = || Canvas::new(&model.picture, &model.choice, &layout, Lang::En, Reveal::All);
-        let (_, drawing) = timed(|| diagram::view(&canvas()));
+        let (_, drawing) = timed(|| diagram::editor(&canvas()));
         let (html, all) = timed(|| island::opened(&text, Lang::En));
         let (events, elements) = (run.events.len(), island::elements(&html));
         println!(

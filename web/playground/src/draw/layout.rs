@@ -394,9 +394,10 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 }
 
 /// Rounds to the nearest integer; NaN becomes zero.
-#[expect(clippy::cast_possible_truncation, reason = "clamped to what an i64 holds exactly")]
+#[expect(clippy::cast_possible_truncation, reason = "the cast saturates")]
 pub(crate) fn rounded(value: f64) -> i64 {
-    value.clamp(-1e12, 1e12).round() as i64
+    const LIMIT: i64 = 1_000_000_000_000;
+    (value.round() as i64).clamp(-LIMIT, LIMIT)
 }
 
 /// Converts to the nearest valid time.

@@ -70,5 +70,5 @@ pub fn pinned(model: &Model, layout: &Layout, context: &Context, easel: &Easel) 
             <p class="fl-which">{ title(context.words().pinned, picture, lang) }</p>
         </div>
     };
-    easel.show(part, diagram::view(&canvas))
+    easel.show(part, diagram::editor(&canvas))
 }

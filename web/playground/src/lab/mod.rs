@@ -187,7 +187,7 @@ fn picture(model: &Model, layout: &Layout, context: &Context) -> Shape {
     let mut canvas = Canvas::new(&model.picture, &model.choice, layout, context.lang, Reveal::All);
     canvas.differs = model.difference.and_then(|it| it.other);
     canvas.controls = context.act.is_some().then_some(&controls);
-    diagram::view(&canvas)
+    diagram::editor(&canvas)
 }
 
 /// What to say about the run, and how bad that is. One good run of a program mustn't look like a proof.

@@ -2,7 +2,12 @@
 
 use super::deciding;
 use crate::{
-    draw::{diagram::Reveal, picture::Picture},
+    draw::{
+        diagram::{self, Canvas, Reveal},
+        layout::{Axis, Layout},
+        picture::{Choice, Picture},
+        shape::Shape,
+    },
     figure::picture::without_grip,
     ui::list::each,
 };
@@ -33,9 +38,16 @@ impl QuestionPicture {
         Self { picture, deciding }
     }
 
+    fn open(&self, lang: Lang) -> Shape {
+        let (picture, reveal) = (&self.picture, Reveal::Before(self.deciding));
+        let axis = Axis::OpenEnded(reveal.moments(&picture.run));
+        let layout = Layout::of_figure(picture.timeline(), &picture.run, WIDTH, &axis, None);
+        diagram::question(&Canvas::new(picture, &Choice::default(), &layout, lang, reveal))
+    }
+
     /// Once it's solved, it shows the whole run; on paper, it never does.
     pub fn view(&self, is_solved: bool, lang: Lang) -> Html {
-        let open = without_grip(&self.picture, Reveal::Before(self.deciding), WIDTH, lang);
+        let open = self.open(lang);
         let solved =
             is_solved.then(|| without_grip(&self.picture, Reveal::All, WIDTH, lang).html());
         html! {

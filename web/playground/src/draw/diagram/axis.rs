@@ -13,15 +13,20 @@ const SPACING: f64 = 48.0;
 
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
-    let axis = group()
+    group()
         .with(line(layout.left, layout.axis, layout.edge(), layout.axis).class("fl-axis"))
         .with(group().with_all(time_so_far(canvas)))
         .with(group().with_all(ticks(canvas)))
-        .with(group().with_all(breaks(canvas)));
+        .with(group().with_all(breaks(canvas)))
+}
+
+/// The lines that help to drag in an editor.
+pub(super) fn guides(canvas: &Canvas) -> Shape {
     if canvas.controls.is_none() {
-        return axis;
+        return group();
     }
-    axis.with(group().class("fl-flips-part").with_all(flips(canvas)))
+    group()
+        .with(group().class("fl-flips-part").with_all(flips(canvas)))
         .with(group().class("fl-snap-part").with(snap(canvas)))
 }
 

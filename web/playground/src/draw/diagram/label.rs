@@ -35,11 +35,11 @@ pub(super) fn before(
         if 2.0 * half > most - least {
             continue;
         }
-        let leaning = ((next - x) / 2.0 - half - 2.0).clamp(-half, 0.0);
+        let leaning = ((next - x) / 2.0 - half - 2.0).min(0.0).max(-half);
         let asides = [leaning, 0.0, half / 2.0, -half / 2.0, half + BESIDE, -half - BESIDE];
         for &y in heights {
             for aside in asides {
-                let area = Area::new((x + aside).clamp(least + half, most - half), y, half, HALF);
+                let area = Area::new((x + aside).min(most - half).max(least + half), y, half, HALF);
                 if canvas.room.blocker(&area).is_none() {
                     canvas.room.take(Area { across: half + 2.0, ..area });
                     return Some(

@@ -98,24 +98,58 @@ impl<'a> Canvas<'a> {
     }
 }
 
-/// Draws the diagram.
+/// Draws the diagram of a figure or a level.
 pub fn view(canvas: &Canvas) -> Shape {
-    let Canvas { picture, layout, lang, controls, .. } = *canvas;
-    // Earlier parts get the space: what has a fixed place, and then the words that matter most.
-    let names = lanes::names(canvas);
+    let names = names(canvas);
+    let svg = without_names(canvas).with(names);
+    svg.word("role", "group").word("aria-label", words::diagram(canvas.lang))
+}
+
+/// Draws a question's diagram, which a screen reader tells as a whole.
+pub fn question(canvas: &Canvas) -> Shape {
+    let names = names(canvas);
+    let svg = without_names(canvas).with(names);
+    svg.word("role", "img").attribute("aria-label", notes::in_words(canvas))
+}
+
+/// Draws an editor's diagram, with its controls if it has any. Figures don't call this, so their module does without.
+pub fn editor(canvas: &Canvas) -> Shape {
+    let names = names(canvas);
     let stops = stops::view(canvas);
+    let guides = axis::guides(canvas);
+    let svg = without_names(canvas)
+        .word("role", "group")
+        .word("aria-label", words::diagram(canvas.lang))
+        .with(guides)
+        .with(group().class("fl-path-part").with(path::view(canvas)))
+        .with(group().class("fl-rings").with_all(path::rings(canvas)));
+    let Some(controls) = canvas.controls else { return svg.with(names) };
+    svg.with(group().class("fl-spot-part").with(spot::view(canvas)))
+        .with(stops.hears(keys::on_stops(canvas, controls)).class("fl-stops-part"))
+        .with(names)
+        .with(group().class("fl-playhead-part").with(playhead::view(canvas)))
+        .hears(spot::find(controls, canvas.layout))
+}
+
+/// They lie on top of all that scrolls.
+fn names(canvas: &Canvas) -> Shape {
+    lanes::names(canvas).with(track::name(canvas)).class("fl-names-part")
+}
+
+fn without_names(canvas: &Canvas) -> Shape {
+    let Canvas { picture, layout, controls, .. } = *canvas;
+    // Earlier parts get the space: what has a fixed place, and then the words that matter most.
     let requests = requests::all(canvas);
     let arrows = requests::arrows(canvas, &requests);
     let dots = notes::dots(canvas);
     let bars = bars::view(canvas);
-    let axis = axis::view(canvas);
     let answers = requests::answers(canvas, &requests);
     let harm = harm::view(canvas);
     let notes = notes::words(canvas);
     let water = water::view(canvas);
     let labels = axis::labels(canvas);
     let is_old = !picture.parsed.is_readable() || controls.is_some_and(|controls| controls.is_old);
-    let svg = Shape::new("svg")
+    Shape::new("svg")
         .px("width", layout.right())
         .px("height", layout.height)
         .attribute("viewBox", format!("0 0 {} {}", px(layout.right()), px(layout.height)))
@@ -123,31 +157,14 @@ pub fn view(canvas: &Canvas) -> Shape {
         .class(if is_old { "fl-svg fl-old" } else { "fl-svg" })
         .with(lanes::grounds(canvas))
         .with(water.class("fl-water-part"))
-        .with(axis.class("fl-axis-part"))
+        .with(axis::view(canvas).class("fl-axis-part"))
         .with(bars.class("fl-bars-part"))
-        .with(group().class("fl-path-part").with(path::view(canvas)))
         .with(arrows.class("fl-requests-part"))
         .with(dots.class("fl-dots-part"))
         .with(notes.with(labels).class("fl-notes-part"))
         .with(answers.class("fl-answers-part"))
         .with(harm.class("fl-harm-part"))
-        .with(group().class("fl-rings").with_all(path::rings(canvas)))
-        .with(track::view(canvas).class("fl-track-part"));
-    let names = names.with(track::name(canvas)).class("fl-names-part");
-    let Some(controls) = controls else {
-        let svg = svg.with(names);
-        if canvas.reveal.is_question() {
-            return svg.word("role", "img").attribute("aria-label", notes::in_words(canvas));
-        }
-        return svg.word("role", "group").word("aria-label", words::diagram(lang));
-    };
-    svg.word("role", "group")
-        .word("aria-label", words::diagram(lang))
-        .with(group().class("fl-spot-part").with(spot::view(canvas)))
-        .with(stops.hears(keys::on_stops(canvas, controls)).class("fl-stops-part"))
-        .with(names)
-        .with(group().class("fl-playhead-part").with(playhead::view(canvas)))
-        .hears(spot::find(controls, layout))
+        .with(track::view(canvas).class("fl-track-part"))
 }
 
 /// The number of a worker's colour, for the attribute `data-colour` (`web/styles/diagram.css`).

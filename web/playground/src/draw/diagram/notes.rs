@@ -93,7 +93,16 @@ fn slow_message(canvas: &Canvas, event: &Event) -> Option<Shape> {
     Some(coloured(canvas.cast, Some(client)).class("fl-ask").with(segment(layout, from, to)))
 }
 
-/// The words. Those that have no shorter form get the space first, and those that a bar says anyway last.
+/// Words that have no shorter form get the space first, and those that a bar says anyway last.
+fn urgency(deed: Deed) -> u8 {
+    match deed {
+        Deed::Write(_) | Deed::ReadCache | Deed::Read => 1,
+        Deed::Expiry => 2,
+        _ => 0,
+    }
+}
+
+/// The words.
 pub(super) fn words(canvas: &Canvas) -> Shape {
     // A lease that runs out after all else is no part of the story.
     let is_ending = |event: &&Event| {
@@ -112,12 +121,9 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
             notes.push((event, deed, reply));
         }
     }
-    notes.sort_by_key(|(_, deed, _)| match deed {
-        Deed::Write(_) | Deed::ReadCache | Deed::Read => 1,
-        Deed::Expiry => 2,
-        _ => 0,
-    });
-    let words = notes.iter().filter_map(|&(event, deed, reply)| {
+    let in_turn =
+        (0..=2).flat_map(|turn| notes.iter().filter(move |(_, deed, _)| urgency(*deed) == turn));
+    let words = in_turn.filter_map(|&(event, deed, reply)| {
         let is_later = |(other, its_deed, _): &&(&Event, Deed, Reply)| {
             other.id > event.id && lane(other, *its_deed) == lane(event, deed)
         };

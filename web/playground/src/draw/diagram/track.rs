@@ -43,7 +43,8 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         is_alike
     });
     // A word may be wider than its band if there's room. The current one comes first.
-    bands.sort_by_key(|(from, until, _)| !(*from..*until).contains(&handle.at));
+    let current = bands.iter().position(|(from, until, _)| (*from..*until).contains(&handle.at));
+    bands.rotate_left(current.unwrap_or(0));
     let first = handle.anchor.plus(handle.min);
     group()
         .with(piece(layout, first, canvas.track_end).class("fl-track"))

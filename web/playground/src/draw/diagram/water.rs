@@ -59,7 +59,7 @@ impl Tank {
     }
 
     fn set(&mut self, level: Level) {
-        if self.levels.last().map_or(None, |last| last.token) != level.token {
+        if self.levels.last().and_then(|last| last.token) != level.token {
             self.levels.push(level);
         }
     }
