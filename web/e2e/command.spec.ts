@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, WORDS } from "./lesson";
+import { otherRule, LANGS, type Lang, WORDS } from "./lesson";
 
 const command = process.env["FENCELAB_CLI"] ?? "fencelab";
 let folder: string;
@@ -69,7 +69,11 @@ test("`learn` serves every file of the course, and a lesson works", async ({ pag
   }
   for (const lang of LANGS) {
     await page.goto(`${address}/${lang}/02-timeline/`);
-    await shortenPause(page, lang, "seed");
+    const seed = page.locator("fencelab-timeline[name=seed]");
+    await seed.scrollIntoViewIfNeeded();
+    await expect(seed).toHaveAttribute("data-awake");
+    await otherRule(seed).click();
+    await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].inFigure.overwritten);
   }
   await stop();
 });

@@ -86,7 +86,7 @@ for (const colorScheme of ["light", "dark"] as const) {
         const { data } = context.getImageData(0, 0, image.width, image.height);
         const all = new Set<string>();
         for (let at = 0; at < data.length; at += 4) all.add([...data.slice(at, at + 3)].join());
-        return [[...data.slice(0, 3)].join(), String(all.has("216,228,243"))];
+        return [[...data.slice(0, 3)].join(), String(all.has("211,229,247"))];
       }, png.bytes.toString("base64"));
       expect(colours).toEqual(["245,243,236", "true"]);
     });

@@ -102,7 +102,7 @@ test("a link can arrive while the page is open, and leaves when the address is e
   await expect(page.locator(NOTE)).toHaveCount(1);
   await page.evaluate(() => (location.hash = ""));
   await expect(page.locator(NOTE)).toHaveCount(0);
-  await expect(timeline.root.getByRole("slider"), "it's a figure again").toHaveAttribute("aria-valuenow", "30000");
+  await expect(timeline.root.locator(".fl-fig .fl-pause"), "it's a figure again").toContainText("paused 30s");
 });
 
 for (const [what, hash, says] of [
@@ -118,7 +118,7 @@ for (const [what, hash, says] of [
     await expect(page.locator("img")).toHaveCount(0);
     const seed = new Timeline(page, "en", "seed");
     await seed.root.scrollIntoViewIfNeeded();
-    await expect(seed.headline.first()).toHaveText(timeline.words.refused);
+    await expect(seed.headline.first()).toHaveText(timeline.words.inFigure.refused);
     await expect(seed.root.getByRole("slider")).toHaveAttribute("aria-valuenow", "30000");
   });
 }

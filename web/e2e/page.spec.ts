@@ -9,7 +9,7 @@ for (const lang of LANGS) {
     test("everything can be read", async ({ page }) => {
       await page.goto(`/${lang}/02-timeline/`);
       const seed = page.locator("fencelab-timeline[name=seed]");
-      await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].refused);
+      await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].inFigure.refused);
       await expect(seed.locator("svg")).toBeVisible();
       await expect(seed.locator("pre")).toContainText("A pause 30s");
       await expect(seed.getByRole("table")).toContainText("41");
@@ -119,7 +119,7 @@ for (const lang of LANGS) {
     await seed.scrollIntoViewIfNeeded();
     await expect(seed).toHaveAttribute("data-awake");
     await expect(seed.locator("svg").first()).toBeHidden();
-    await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].refused);
+    await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].inFigure.refused);
   });
 }
 

@@ -73,10 +73,8 @@ test("a card opens with one tap or by a link to it, and its figure folds the con
   await page.getByRole("heading", { name: "Myth 1" }).click();
   await expect(figure.getByRole("slider")).toBeVisible();
   await expect(figure.getByRole("button")).toHaveText(["Play", "Reset"]);
-  await expect(figure.getByText("Blue line")).toBeHidden();
   await figure.getByText("More").click();
   await expect(figure.getByRole("button")).toHaveCount(5);
-  await expect(figure.getByText("Blue line")).toBeVisible();
 });
 
 // Runs in the page. The words of these elements that reach over two lines, by the browser's own dictionary.

@@ -73,7 +73,7 @@ test("a program is saved as its text, and as the picture and trace of its run", 
   const lab = await Timeline.open(page, "en");
   await lab.text.fill(STOCK);
   await lab.show("share");
-  for (const [format, part] of Object.entries({ tl: STOCK, svg: "store Stock", trace: "Stock", json: '"events"' })) {
+  for (const [format, part] of Object.entries({ tl: STOCK, svg: ">Stock<", trace: "Stock", json: '"events"' })) {
     const [file] = await Promise.all([page.waitForEvent("download"), lab.root.locator(`[data-export=${format}]`).click()]);
     expect(readFileSync(await file.path(), "utf8")).toContain(part);
   }

@@ -6,7 +6,7 @@ import { test } from "./fixtures";
 const fixture = (name: string): string => readFileSync(new URL(`../../tests/timelines/ok/${name}.tl`, import.meta.url), "utf8");
 
 // All that doesn't depend on which stop is selected.
-const PARTS = ["asks", "lanes", "writes", "tags", "names", "marks"].map((part) => `.fl-${part}-part`).concat(".fl-trace tbody", ".fl-verdicts");
+const PARTS = ["bars", "requests", "dots", "notes", "answers", "harm", "water"].map((part) => `.fl-${part}-part`).concat(".fl-trace tbody", ".fl-verdicts");
 
 // A line for each element. The order of attributes depends on when they were set.
 function elements(lab: Locator): Promise<string[]> {

@@ -59,7 +59,7 @@ async function findRightPlace(asked: Element, y: number): Promise<number> {
 
 // Drags to the right edge, and then to where it's right.
 async function sweep(asked: Locator): Promise<void> {
-  const [{ mouse }, reach] = [asked.page(), asked.locator(".fl-reach")];
+  const [{ mouse }, reach] = [asked.page(), asked.locator(".fl-handle .fl-reach")];
   await reach.hover();
   const [grip, picture] = [await reach.boundingBox(), await asked.locator(".fl-svg").boundingBox()];
   if (!grip || !picture) throw new Error("the picture isn't drawn");

@@ -162,7 +162,8 @@ for (const lang of LANGS) {
       const box = async (it: Locator): Promise<{ x: number; y: number; width: number; height: number }> => {
         const found = await it.boundingBox();
         if (!found) throw new Error("not on the page");
-        return { ...found, y: Math.round(found.y), height: Math.round(found.height) };
+        // Adding 0 turns -0 into 0.
+        return { ...found, y: Math.round(found.y) + 0, height: Math.round(found.height) };
       };
       for (const slide of [figures.first(), slides.filter({ has: page.locator("fencelab-quiz") }).first()]) {
         await slide.scrollIntoViewIfNeeded();

@@ -78,8 +78,8 @@ test("what can be added opens at the pointer, within the window", async ({ page 
     const lanes = await root.locator(".fl-line, .fl-tank").all();
     for (const lane of lanes.filter((_, place) => place !== 1)) {
       for (const part of [0.45, 0.98]) {
-        const { x, y, width: long } = await box(lane);
-        const at = { x: x + part * long, y: y + 8 };
+        const { x, y, width: long, height: deep } = await box(lane);
+        const at = { x: x + part * long, y: y + Math.max(8, deep - 14) };
         await page.mouse.click(at.x, at.y);
         await expect(menu.getByRole("button").first()).toBeFocused();
         const { x: left, y: top, width: wide, height: high } = await box(menu);

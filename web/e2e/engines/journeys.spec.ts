@@ -220,7 +220,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
         course.pageWith(`
           <output style="position: fixed; bottom: 0"></output>
           <script>addEventListener("change", ({ detail }) => (document.querySelector("output").value = detail.outcome), true)</script>
-          <fencelab-figure lesson="02-timeline" name="seed" lang="en" theme="dark"></fencelab-figure>
+          <fencelab-figure lesson="00-front" name="first" lang="en" theme="dark"></fencelab-figure>
           <script src="${site.address}/embed.js"></script>`),
       );
       // The frame has loaded once it has asked for a height.
@@ -234,8 +234,8 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       const paper = await frame.run(() => getComputedStyle(document.body).backgroundColor);
       expect(Math.max(...(paper.match(/\d+/g) ?? []).map(Number)), `${paper} is dark`).toBeLessThan(64);
       await frame.click(".fl-switch input:not(:checked)");
-      await page.reads("output", "overwritten");
-      const distance = (await frame.run(widthOfSecond)) * -28;
+      await page.reads("output", "late-refused");
+      const distance = (await frame.run(widthOfSecond)) * -16;
       await frame.slide(await frame.hold(HANDLE), distance);
       await browser.up();
       await frame.reads("[data-outcome]", WORDS.en.inOrder);

@@ -33,7 +33,8 @@ const TRACK_FOOT: f64 = 74.0;
 /// The same for a figure without one.
 const FOOT: f64 = 22.0;
 /// Higher lanes move closer together. What else belongs to a figure needs the rest of a screen.
-const LANES_HEIGHT_MAX: f64 = 450.0;
+const FIGURE_HEIGHT_MAX: f64 = 450.0;
+const EXERCISE_HEIGHT_MAX: f64 = 330.0;
 /// The minimum width of a diagram; in a narrower place, it scrolls.
 const WIDTH_MIN: f64 = 280.0;
 
@@ -145,9 +146,25 @@ impl Layout {
         axis: &Axis,
         reserved: Option<StoreId>,
     ) -> Self {
+        Self::fitted(timeline, run, (width, FIGURE_HEIGHT_MAX), axis, reserved)
+    }
+
+    /// The same for an exercise or a level, which shares the screen with its goal, controls and result.
+    #[must_use]
+    pub fn of_exercise(timeline: &Timeline, run: &Run, width: f64, axis: &Axis) -> Self {
+        Self::fitted(timeline, run, (width, EXERCISE_HEIGHT_MAX), axis, None)
+    }
+
+    fn fitted(
+        timeline: &Timeline,
+        run: &Run,
+        (width, height_max): (f64, f64),
+        axis: &Axis,
+        reserved: Option<StoreId>,
+    ) -> Self {
         let view = View::whole(width);
         let mut layout = Self::stacked(timeline, run, view, Spacing::Usual, reserved);
-        if layout.height > LANES_HEIGHT_MAX {
+        if layout.height > height_max {
             layout = Self::stacked(timeline, run, view, Spacing::Tight, reserved);
         }
         match axis {

@@ -6,9 +6,7 @@ use crate::{
         diagram::{self, Canvas, Reveal},
         layout::{Axis, Layout},
         picture::{Choice, Picture},
-        shape::Shape,
     },
-    figure::picture::without_grip,
     ui::list::each,
 };
 use fencelab::{sim::EventId, timeline::parse, wording::Lang};
@@ -38,21 +36,21 @@ impl QuestionPicture {
         Self { picture, deciding }
     }
 
-    fn open(&self, lang: Lang) -> Shape {
-        let (picture, reveal) = (&self.picture, Reveal::Before(self.deciding));
-        let axis = Axis::OpenEnded(reveal.moments(&picture.run));
+    fn draw(&self, reveal: Reveal, lang: Lang) -> Html {
+        let picture = &self.picture;
+        let times = reveal.moments(&picture.run);
+        let axis = if reveal.is_question() { Axis::OpenEnded(times) } else { Axis::Moments(times) };
         let layout = Layout::of_figure(picture.timeline(), &picture.run, WIDTH, &axis, None);
-        diagram::question(&Canvas::new(picture, &Choice::default(), &layout, lang, reveal))
+        diagram::question(&Canvas::new(picture, &Choice::default(), &layout, lang, reveal)).html()
     }
 
     /// Once it's solved, it shows the whole run; on paper, it never does.
     pub fn view(&self, is_solved: bool, lang: Lang) -> Html {
-        let open = self.open(lang);
-        let solved =
-            is_solved.then(|| without_grip(&self.picture, Reveal::All, WIDTH, lang).html());
+        let open = self.draw(Reveal::Before(self.deciding), lang);
+        let solved = is_solved.then(|| self.draw(Reveal::All, lang));
         html! {
             <span class="fl-asked-picture">
-                <span class={is_solved.then_some("fl-on-paper")}>{ open.html() }</span>
+                <span class={is_solved.then_some("fl-on-paper")}>{ open }</span>
                 <span class="fl-solved">{ each(solved.into_iter()) }</span>
             </span>
         }

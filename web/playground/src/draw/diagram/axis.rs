@@ -91,18 +91,13 @@ pub(super) fn labels(canvas: &Canvas) -> Shape {
     group().with_all(labels.take(layout.view.most()))
 }
 
-/// A thin line through the lanes at each value at which the outcome changes.
+/// A mark above the track at each value at which the outcome changes.
 fn flips<'a>(canvas: &'a Canvas) -> impl Iterator<Item = Shape> + 'a {
     let layout = canvas.layout;
     let in_view = |at: &Ms| *at <= layout.end && layout.is_near(*at);
     canvas.choice.flips.iter().map(|flip| flip.at).filter(in_view).map(move |at| {
         let (x, y) = (layout.x(at), track::y(layout));
-        canvas.room.take(Area::new(x, layout.axis / 2.0 - 9.0, 0.5, layout.axis / 2.0 - 9.0));
-        group()
-            .number("data-flip", at.0)
-            .class("fl-flip")
-            .with(line(x, 4.0, x, layout.axis - 18.0))
-            .with(path(x, y - 6.0, "l-4 -7h8z"))
+        group().number("data-flip", at.0).class("fl-flip").with(path(x, y - 6.0, "l-4 -7h8z"))
     })
 }
 

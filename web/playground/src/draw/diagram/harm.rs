@@ -6,7 +6,7 @@ use crate::draw::{
     shape::{Shape, group},
 };
 use fencelab::{
-    sim::{Event, EventId},
+    sim::{Event, EventId, Place},
     verdict::{Impact, Property, Violation},
 };
 
@@ -62,7 +62,11 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         }
         let victim = first.and_then(|first| first.kind.client());
         let victim = victim.map(|client| canvas.cast.client(client).to_string());
-        let Some((texts, impact)) = words::harm(property, victim, lang) else { continue };
+        let Some((mut texts, impact)) = words::harm(property, victim, lang) else { continue };
+        if let Place::Lock(lock) = event.kind.place() {
+            let spec = picture.timeline().locks.get(lock.index());
+            texts.splice(..0, spec.and_then(|spec| words::why_not_higher(spec, lang)));
+        }
         done.push(event.id);
         shape = shape.with_all(caption(canvas, event, &texts, impact));
     }

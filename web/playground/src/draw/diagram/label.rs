@@ -8,7 +8,7 @@ use crate::draw::{
 };
 
 /// Half the height of a line of words.
-const HALF: f64 = 7.0;
+const HALF: f64 = 7.5;
 /// The gap between words and the line that they stand beside.
 const BESIDE: f64 = 6.0;
 
@@ -36,7 +36,15 @@ pub(super) fn before(
             continue;
         }
         let leaning = ((next - x) / 2.0 - half - 2.0).min(0.0).max(-half);
-        let asides = [leaning, 0.0, half / 2.0, -half / 2.0, half + BESIDE, -half - BESIDE];
+        let asides = [
+            leaning,
+            0.0,
+            half / 2.0,
+            -half / 2.0,
+            half + BESIDE,
+            -half - BESIDE,
+            -half - 3.0 * BESIDE,
+        ];
         for &y in heights {
             for aside in asides {
                 let area = Area::new((x + aside).min(most - half).max(least + half), y, half, HALF);

@@ -65,7 +65,7 @@ fn name(canvas: &Canvas, strip: &Strip) -> Shape {
 pub(super) fn in_column(canvas: &Canvas, name: &str, y: f64) -> Shape {
     let lines = names::wrap(name, canvas.layout.names);
     let height: f64 = lines.iter().skip(1).map(|_| LINE).sum();
-    let mut y = (y - height / 2.0).max(8.0) + 4.0;
+    let mut y = (y - height / 2.0).max(10.0) + 4.0;
     let mut shape = group();
     for words in lines {
         shape = shape.with(text(canvas.layout.view.left + 2.0, y).class("fl-name").says(words));

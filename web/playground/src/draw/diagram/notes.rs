@@ -158,9 +158,9 @@ fn note(
     let (client, heights) = match strip.lane {
         Lane::Client(client) if deed == Deed::NoReply => (Some(client), vec![below, above]),
         Lane::Client(client) if strip.y - strip.top > 35.0 => {
-            (Some(client), vec![above, above - 14.0, below])
+            (Some(client), vec![above, above - 15.2, below])
         }
-        Lane::Client(client) => (Some(client), vec![above, below, above - 14.0]),
+        Lane::Client(client) => (Some(client), vec![above, below, above - 15.2]),
         Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
         Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
     };
@@ -194,6 +194,10 @@ pub(super) fn in_words(canvas: &Canvas) -> String {
         };
         sentences.push(format!("{} {sentence}", event.at));
     }
-    sentences.push(words::results_are_open(canvas.lang));
+    if canvas.reveal.is_question() {
+        sentences.push(words::results_are_open(canvas.lang));
+    } else {
+        sentences.push(canvas.picture.sentence(canvas.lang));
+    }
     sentences.join(" ")
 }

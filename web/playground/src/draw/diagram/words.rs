@@ -9,8 +9,8 @@ use fencelab::{
     sim::{Event, EventKind, LeaseSpan, PauseSpan, Place},
     store::{Policy, Reason},
     time::Ms,
-    timeline::ast::{Action, AskKind, LockFault, Statement, StoreFault, Timeline},
-    token::Token,
+    timeline::ast::{Action, AskKind, LockFault, LockSpec, Statement, StoreFault, Timeline},
+    token::{AtEnd, Token, TokenSource},
     verdict::{Impact, Property},
     wording::{self, Lang},
 };
@@ -368,6 +368,19 @@ pub(super) fn harm(
         Property::TwoBelieveTheyHold => return None,
     };
     Some((vec![words], impact))
+}
+
+/// What in a lock's settings lets it hand out a token that isn't higher.
+pub(super) fn why_not_higher(lock: &LockSpec, lang: Lang) -> Option<String> {
+    Some(if lock.regrants_same_token {
+        say!(lang, zh: "再次加锁，沿用旧令牌", en: "same holder, same token")
+    } else if lock.width.is_some_and(|width| width.at_end == AtEnd::Wrap) {
+        say!(lang, zh: "计数器溢出，从0再数", en: "the counter overflows")
+    } else if lock.tokens.value == TokenSource::ClientTime {
+        say!(lang, zh: "令牌取自时钟，变小了", en: "token from a slow clock")
+    } else {
+        return None;
+    })
 }
 
 pub(super) fn goal_missed(lang: Lang) -> Vec<String> {

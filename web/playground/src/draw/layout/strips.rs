@@ -66,7 +66,8 @@ pub(super) fn stack(
     reserved: Option<StoreId>,
 ) -> Vec<Strip> {
     let levels = if spacing == Spacing::Tight { 2 } else { LEVELS_MAX }.min(grants(timeline));
-    let with_water = ABOVE_WATER + BELOW_WATER + LEVEL * f64::from(levels.saturating_sub(1));
+    let level = if spacing == Spacing::Tight { 22.0 } else { LEVEL };
+    let with_water = ABOVE_WATER + BELOW_WATER + level * f64::from(levels.saturating_sub(1));
     // An editor has the handles of arrivals there.
     let above_tank = if spacing == Spacing::Wide { 22.0 } else { 4.0 };
     let has_few_clients = timeline.cast.clients.len() <= 4;
@@ -79,7 +80,7 @@ pub(super) fn stack(
                 (46.0, 14.0 + job_height(lane, timeline))
             }
             (Lane::Client(_), Spacing::Usual) if has_few_clients => {
-                (39.0, 13.0 + job_height(lane, timeline))
+                (40.5, 13.0 + job_height(lane, timeline))
             }
             (Lane::Client(_), Spacing::Wide | Spacing::Usual) => {
                 (30.0, 16.0 + job_height(lane, timeline))
