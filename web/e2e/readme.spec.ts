@@ -12,7 +12,7 @@ const FILE = new URL("../../docs/drag.png", import.meta.url);
 const MOST_BYTES = 1_000_000;
 
 // How long each picture stays, in milliseconds.
-const [FIRST, STEP, LAST] = [1_500, 120, 3_000];
+const [FIRST, STEP, LAST] = [1_500, 240, 3_000];
 
 interface Frame {
   png: Buffer;
@@ -33,9 +33,10 @@ test("the README's animation shows the figure of the front page", async ({ page 
     const frames: Frame[] = [{ png: first, ms: FIRST }];
     const slider = figure.getByRole("slider");
     for (const key of ["PageDown", "PageUp"]) {
-      for (let second = 0; second < 12; second += 1) {
+      for (let second = 0; second < 12; second += 2) {
         await slider.press(key);
-        frames.push({ png: await shot(), ms: second === 11 ? FIRST : STEP });
+        await slider.press(key);
+        frames.push({ png: await shot(), ms: second === 10 ? FIRST : STEP });
       }
     }
     await otherRule(figure).click();
