@@ -50,7 +50,7 @@ fn of_choices(props: &QuestionProps, answer: &Answer) -> Html {
             </div>
         })
     });
-    html! { <div class="fl-pictures" data-still={props.data.still.then_some("")}>{ each(pictures) }</div> }
+    html! { <div class="fl-pictures">{ each(pictures) }</div> }
 }
 
 /// The facts in which a choice's timeline differs from the others.
