@@ -197,6 +197,7 @@ fn drawing(Parts { state, lang, .. }: &Parts, width: f64) -> Option<Shape> {
         .filter(|it| is_broken || !it.trim_start().starts_with("finally"));
     let mut picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
     picture.draws_tokens = words::has_tokens(state);
+    picture.draws_harm = is_broken;
     // What the last action leads to takes a moment.
     let seen = now.plus(if is_broken { Ms((now.0 / 8).max(1_000)) } else { Ms(400) });
     let frame = Frame { now: *now, told: picture.seen_at(seen), travelled: 1.0 };

@@ -14,7 +14,8 @@ use fencelab::{
 fn told<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (Property, &'a Violation)> + use<'a> {
     let reveal = canvas.reveal;
     // The headline knows what is harmless after all, such as a rejected retry.
-    let goes_wrong = matches!(canvas.picture.headline.impact(), Impact::Risk | Impact::Harm);
+    let goes_wrong = canvas.picture.draws_harm
+        && matches!(canvas.picture.headline.impact(), Impact::Risk | Impact::Harm);
     let needs_order =
         canvas.picture.timeline().stores.iter().any(|store| store.policy.value.is_fence());
     let verdicts = canvas.run.verdicts.iter().filter(move |verdict| {

@@ -6,10 +6,13 @@ use crate::draw::{
     room::Area,
     shape::{Shape, circle, group, rect, text},
 };
-use fencelab::{edit::drag::Handle, time::Ms, verdict::Outcome, wording};
+use fencelab::{edit::drag::Handle, time::Ms, verdict::Outcome};
 
 /// How thick it is.
 const THICK: f64 = 7.0;
+
+/// How much wider than its band a word may be, if there's a shorter one.
+const OVERHANG_MAX: f64 = 30.0;
 
 /// The y of its middle.
 pub fn y(layout: &Layout) -> f64 {
@@ -57,21 +60,30 @@ fn piece(layout: &Layout, from: Ms, until: Ms) -> Shape {
     rect(left, y(layout) - THICK / 2.0, (right - left - 1.0).max(2.0), THICK).px("rx", THICK / 2.0)
 }
 
-fn band(canvas: &Canvas, handle: &Handle, (from, until, outcome): (Ms, Ms, Outcome)) -> Shape {
+/// A word below a band, if it has room.
+fn label(canvas: &Canvas, word: String, (from, until): (Ms, Ms)) -> Option<Shape> {
     let layout = canvas.layout;
-    let word = wording::outcome_in_short(outcome, canvas.lang);
-    let half = text_width(word, TEXT) / 2.0;
+    let half = text_width(&word, TEXT) / 2.0;
     let (left, right) = (layout.x(from), layout.x(until));
     let (middle, below) = (f64::midpoint(left, right), y(layout) + 25.0);
     let places = [middle, left + half, right - half].map(|x| {
         let x = x.min(layout.edge() - half).max(layout.names + half);
         Area::new(x, below, half + 3.0, 6.0)
     });
-    let place = places.into_iter().find(|area| canvas.room.blocker(area).is_none());
-    let label = place.map(|area| {
-        canvas.room.take(area);
-        text(area.x, below + 4.0).says(word)
-    });
+    let area = places.into_iter().find(|area| canvas.room.blocker(area).is_none())?;
+    canvas.room.take(area);
+    Some(text(area.x, below + 4.0).says(word))
+}
+
+fn band(canvas: &Canvas, handle: &Handle, (from, until, outcome): (Ms, Ms, Outcome)) -> Shape {
+    let layout = canvas.layout;
+    let mut texts = words::outcome(outcome, canvas.lang);
+    // It would crowd out the words of its neighbours.
+    let width = layout.x(until) - layout.x(from);
+    if texts.len() > 1 && text_width(&texts[0], TEXT) > width + OVERHANG_MAX {
+        texts.remove(0);
+    }
+    let label = texts.into_iter().find_map(|word| label(canvas, word, (from, until)));
     group()
         .word("data-band", outcome.as_text())
         .word("data-impact", outcome.impact().as_text())

@@ -11,7 +11,7 @@ use fencelab::{
     time::Ms,
     timeline::ast::{Action, AskKind, LockFault, LockSpec, Statement, StoreFault, Timeline},
     token::{AtEnd, Token, TokenSource},
-    verdict::{Impact, Property},
+    verdict::{Impact, Outcome, Property},
     wording::{self, Lang},
 };
 
@@ -185,7 +185,7 @@ fn why_not(reason: Reason, sent: Option<Token>, timeline: &Timeline, lang: Lang)
         (Reason::Stale { .. }, _) => say!(lang, zh: "令牌太小", en: "token too low"),
         (Reason::Duplicate { seen }, _) => {
             let seen = token(seen, timeline);
-            say!(lang, zh: "{seen}用过了", en: "{seen} is used")
+            say!(lang, zh: "{seen}用过了", en: "{seen} used")
         }
         (Reason::Missing, _) => say!(lang, zh: "没带令牌", en: "no token"),
         (Reason::NotHolder { .. }, _) => say!(lang, zh: "不是持有者", en: "not the holder"),
@@ -381,6 +381,16 @@ pub(super) fn why_not_higher(lock: &LockSpec, lang: Lang) -> Option<String> {
     } else {
         return None;
     })
+}
+
+/// An outcome on the track. Colour mustn't be the only sign of a narrow band.
+pub(super) fn outcome(outcome: Outcome, lang: Lang) -> Vec<String> {
+    let shorter = match outcome.impact() {
+        Impact::Risk => Some(say!(lang, zh: "危险", en: "risky")),
+        Impact::Harm => Some(say!(lang, zh: "出错", en: "harm")),
+        _ => None,
+    };
+    [wording::outcome_in_short(outcome, lang).to_owned()].into_iter().chain(shorter).collect()
 }
 
 pub(super) fn goal_missed(lang: Lang) -> Vec<String> {

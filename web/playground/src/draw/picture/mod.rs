@@ -40,6 +40,8 @@ pub struct Picture {
     pub stops: Vec<Stop>,
     /// Every grant has a token, but a level's code or a figure's text may never use it.
     pub draws_tokens: bool,
+    /// A level that isn't broken yet has done no harm, whatever else its run violates.
+    pub draws_harm: bool,
 }
 
 /// Equal texts have equal runs, handles and stops.
@@ -84,7 +86,16 @@ impl Picture {
         // A handle edits the timeline, which isn't a program's text.
         let handles = if program.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
         let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));
-        Self { parsed, program, run, headline, handles, stops, draws_tokens: true }
+        Self {
+            parsed,
+            program,
+            run,
+            headline,
+            handles,
+            stops,
+            draws_tokens: true,
+            draws_harm: true,
+        }
     }
 
     /// A token, if tokens are drawn.
