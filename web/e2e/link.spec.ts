@@ -119,7 +119,7 @@ for (const [what, hash, says] of [
     const seed = new Timeline(page, "en", "seed");
     await seed.root.scrollIntoViewIfNeeded();
     await expect(seed.headline.first()).toHaveText(timeline.words.inFigure.refused);
-    await expect(seed.root.getByRole("slider")).toHaveAttribute("aria-valuenow", "30000");
+    await expect(seed.root.locator(".fl-fig .fl-pause")).toContainText("paused 30s");
   });
 }
 
