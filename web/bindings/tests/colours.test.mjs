@@ -13,10 +13,10 @@ const command = process.env.FENCELAB_CLI ?? join(target, "debug/fencelab");
 // Letters are drawn so large that some points have nothing but their colour.
 const SCALE = 2;
 
-// As in `web/styles/`: panel, accent-soft of leases, ink of letters, accent-ink of letters in leases.
+// As in `web/styles/`: panel, the first worker's lease, ink of letters, and the water's surface.
 const COLOURS = {
-  light: [0xf5f3ec, 0xd8e4f3, 0x1d1f24, 0x143a6d],
-  dark: [0x1d2027, 0x22344d, 0xe6e4de, 0xc5dcf8],
+  light: [0xf5f3ec, 0x5238d0, 0x1d1f24, 0x1a5a9e],
+  dark: [0x1d2027, 0xa08cff, 0xe6e4de, 0x86bdf5],
 };
 
 function drawn(theme, lang) {
@@ -38,9 +38,9 @@ for (const [theme, colours] of Object.entries(COLOURS)) {
   for (const lang of ["zh", "en"]) {
     test(`${theme}, ${lang}: ground, bars and letters have the colours of the theme`, () => {
       const pixels = drawn(theme, lang);
-      const [ground, bars, ink, letters] = colours.map((colour) => count(pixels, colour));
+      const [ground, bars, ink, surface] = colours.map((colour) => count(pixels, colour));
       assert.ok(ground > 500_000 && bars > 20_000, `${ground}, ${bars}`);
-      assert.ok(ink > 500 && letters > 50, `${ink}, ${letters}: are there fonts?`);
+      assert.ok(ink > 500 && surface > 50, `${ink}, ${surface}: are there fonts?`);
       assert.equal(count(pixels, 0x000000), 0, "black is what was not understood");
     });
   }
