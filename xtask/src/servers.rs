@@ -78,8 +78,9 @@ pub fn install() -> Outcome {
     // Each is tried even if another fails: a server that apt refuses mustn't keep the drivers
     // from the servers that are there, and MySQL needs no root.
     let results = [from_debian(&modules), from_debian(&programs), mysql::install()];
-    let failures: Vec<String> =
+    let mut failures: Vec<String> =
         results.into_iter().filter_map(Result::err).map(|Failure(why)| why).collect();
+    failures.dedup();
     if failures.is_empty() { Ok(()) } else { Err(Failure(failures.join("\n"))) }
 }
 
