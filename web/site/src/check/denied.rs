@@ -26,7 +26,10 @@ pub fn check(book: &Book, report: &mut Report) {
     }
     for note in &book.notes {
         if let Some(text) = &note.timeline_text {
-            figure(&format!("field/{}.toml", note.id), text, Setup::default(), &[], report);
+            match note.setup(text, Lang::En) {
+                Ok(setup) => figure(&format!("field/{}.toml", note.id), text, setup, &[], report),
+                Err(problem) => report.problems.push(problem),
+            }
         }
     }
 }

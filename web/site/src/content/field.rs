@@ -1,12 +1,17 @@
 //! Field notes: what a real system can use as a fencing token, and where to check it.
 
 use crate::{
-    content::{files::Root, lesson::Source},
+    content::{figure::Figure, files::Root, lesson::Source},
     problem::Problem,
 };
+use fencelab::wording::Lang;
 use fencelab_lesson::Words;
+use fencelab_playground::Setup;
 use serde::Deserialize;
-use std::path::{Path, PathBuf};
+use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+};
 
 /// A field note about one system.
 #[derive(Deserialize)]
@@ -27,6 +32,9 @@ pub struct Note {
     /// A timeline that shows the usual mistake. In the file, its path is relative to the repository
     /// root.
     timeline: Option<PathBuf>,
+    /// The question, the control and the names of that timeline's figure.
+    #[serde(default)]
+    figure: Figure,
     #[serde(rename = "link")]
     pub links: Vec<Source>,
     #[serde(skip)]
@@ -60,6 +68,12 @@ impl Note {
         ]
     }
 
+    /// What its figure lets the reader change. `text` is that of its timeline.
+    pub fn setup(&self, text: &str, lang: Lang) -> Result<Setup, Problem> {
+        let setup = self.figure.setup(text, &BTreeMap::new(), lang);
+        setup.map_err(|problem| problem.at(format!("field/{}.toml (figure)", self.id)))
+    }
+
     /// Rows that are listed as unverified, but don't exist.
     pub fn unknown_rows(&self) -> impl Iterator<Item = &String> {
         let is_row = |key: &String| self.rows().iter().any(|(row, _, _)| row == key);
@@ -69,7 +83,7 @@ impl Note {
     /// All texts of the note.
     pub fn words(&self) -> Vec<&Words> {
         let rows = self.rows().into_iter().map(|(_, _, words)| words);
-        [&self.name, &self.lead].into_iter().chain(rows).collect()
+        [&self.name, &self.lead].into_iter().chain(rows).chain(self.figure.words()).collect()
     }
 }
 

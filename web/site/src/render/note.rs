@@ -1,11 +1,10 @@
 //! The page of a field note.
 
 use crate::{
-    content::field::Note,
+    content::{field::Note, figure::complete},
     render::{island, lang::pick, page},
 };
 use fencelab::wording::Lang;
-use fencelab_playground::{Setup, planned};
 use maud::{Markup, html};
 
 /// The title of the page.
@@ -21,8 +20,10 @@ pub fn body(note: &Note, lang: Lang) -> Markup {
         p { (pick(lang, "这个系统我们只读过资料，没有跑过。", "We've read about this system, but not run it.")) }
         (table(note, lang))
         @if let Some(text) = &note.timeline_text {
+            // The check has reported any mistake in it.
+            @let setup = complete(text, note.setup(text, lang).unwrap_or_default());
             h2 { (pick(lang, "看看怎样出错", "See it go wrong")) }
-            (island::figure(&format!("field-{}", note.id), "mistake", text, planned(text, Setup::default()), lang))
+            (island::figure(&format!("field-{}", note.id), "mistake", text, setup, lang))
         }
         h2 { (pick(lang, "资料", "Sources")) }
         ul { @for link in &note.links { li { (page::link(&link.url, &link.name)) } } }
