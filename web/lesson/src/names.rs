@@ -5,13 +5,16 @@ use fencelab::ids::Cast;
 /// Whether something in the timeline has this name.
 #[must_use]
 pub fn has_name(cast: &Cast, name: &str) -> bool {
-    let lists = [&cast.locks, &cast.clients, &cast.stores, &cast.rows, &cast.values, &cast.tasks];
-    lists.into_iter().flatten().any(|known| known == name)
+    let Cast { locks, clients, stores, rows, values, tasks, keys, .. } = cast;
+    [locks, clients, stores, rows, values, tasks, keys]
+        .into_iter()
+        .flatten()
+        .any(|known| known == name)
 }
 
-/// Replaces names. A value or a task keeps its name if a lock, client, store or row has that, too.
+/// Replaces names. A value, task or key keeps its name if a lock, client, store or row has that, too.
 pub fn rename(cast: &mut Cast, names: &[(String, String)]) {
-    let Cast { locks, clients, stores, rows, values, tasks, .. } = cast;
+    let Cast { locks, clients, stores, rows, values, tasks, keys, .. } = cast;
     let mut used = Vec::new();
     for name in [locks, clients, stores, rows].into_iter().flatten() {
         if let Some((old, new)) = names.iter().find(|(old, _)| old == name) {
@@ -19,7 +22,7 @@ pub fn rename(cast: &mut Cast, names: &[(String, String)]) {
             name.clone_from(new);
         }
     }
-    for name in [values, tasks].into_iter().flatten() {
+    for name in [values, tasks, keys].into_iter().flatten() {
         if let Some((_, new)) = names.iter().find(|(old, _)| old == name && !used.contains(&old)) {
             name.clone_from(new);
         }

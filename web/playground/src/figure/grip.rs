@@ -1,9 +1,9 @@
 //! The one thing in a figure that can be dragged: a thumb on the track, for mouse, finger and keyboard, and the thing itself.
 
-use super::words;
+use super::{picture::Scene, words};
 use crate::draw::{
     diagram::{
-        coloured,
+        Reveal, coloured,
         controls::{capture, is_captured, time},
         track,
     },
@@ -80,7 +80,8 @@ pub struct Grip<'a> {
 
 impl Grip<'_> {
     /// Draws it, unless the picture is static.
-    pub fn view(&self, picture: &Picture, layout: &Layout, room: &Room, lang: Lang) -> Shape {
+    pub fn view(&self, scene: &Scene, room: &Room) -> Shape {
+        let Scene { picture, layout, lang, reveal, .. } = *scene;
         let Some(act) = &self.act else { return group() };
         let (client, lane_y) = self.in_lane(picture, layout);
         let (x, right) = (layout.x(self.handle.at), layout.x(self.handle.at.plus(self.bar)));
@@ -93,6 +94,8 @@ impl Grip<'_> {
                     .class("fl-reach"),
             )
             .hears(self.listener(layout.clone(), act.clone()));
+        // While the story plays, the thing itself may not be there yet.
+        let knob = group().with(knob).shown_if(reveal == Reveal::All);
         let thumb = self.thumb(layout, lang).hears(self.listener(layout.clone(), act.clone()));
         group().with(coloured(picture.cast(), client).with(knob).with(thumb))
     }
@@ -121,7 +124,7 @@ impl Grip<'_> {
         let label = words::time(handle.at, lang);
         let half = text_width(&label, TEXT) / 2.0 + 13.0;
         // At the beginning of the track, it would hide the track's name.
-        let x = x.max(layout.names + half - 6.0);
+        let x = x.max(layout.names + half + 1.0);
         let class = match (self.is_held, self.is_used) {
             (true, true) => "fl-handle fl-held-now fl-used",
             (true, false) => "fl-handle fl-held-now",

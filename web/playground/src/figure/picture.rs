@@ -28,8 +28,7 @@ pub fn view(scene: &Scene) -> Shape {
         // The last position is a part of the track, too.
         canvas.track_end = layout.end.min(handle.anchor.plus(most).plus(Ms(1)));
     }
-    let grip = scene.grip.as_ref().map(|grip| grip.view(picture, layout, &canvas.room, lang));
-    let grip = grip.map(|grip| grip.shown_if(reveal == Reveal::All));
+    let grip = scene.grip.as_ref().map(|grip| grip.view(scene, &canvas.room));
     diagram::view(&canvas).with_all(grip)
 }
 

@@ -137,7 +137,8 @@ impl Figure {
     #[must_use]
     pub fn limits(&self, handle: &Handle) -> (Ms, Ms) {
         let last = self.end.minus(Ms(self.end.0 / 7));
-        (handle.min, last.minus(handle.anchor).min(handle.max.max(handle.value)).max(handle.min))
+        let fitting = Ms(last.minus(handle.anchor).0 / self.step() * self.step());
+        (handle.min, fitting.min(handle.max.max(handle.value)).max(handle.min))
     }
 
     /// The step of dragging: about a pixel, in a length that people say.

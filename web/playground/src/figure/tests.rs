@@ -38,6 +38,13 @@ fn the_handle_is_the_first_pause_that_matters() {
 }
 
 #[test]
+fn the_track_ends_at_a_whole_step() {
+    let at_end = after(figure(FIRST), &[Act::Grip(Gesture::Set(Ms::FOREVER))]);
+    let value = at_end.handle().expect("there is one").value;
+    assert!(value > Ms(12_000) && value.0.is_multiple_of(at_end.step()), "{value}");
+}
+
+#[test]
 fn an_author_can_choose_that_nothing_is_dragged() {
     let setup = Setup { handle: Some(NOTHING), ..Setup::default() };
     assert_eq!(Figure::new(FIRST, Rc::new(setup)).handle(), None);

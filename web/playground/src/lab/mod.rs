@@ -37,6 +37,7 @@ use crate::{
         share::tell,
         storage::{self, replaced_key},
         translatable::translatable,
+        words,
     },
 };
 use fencelab::{verdict::Impact, wording::Lang};
@@ -145,7 +146,7 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
                     <div class="fl-link-part">{ context.controls(|| html! { <>{ explore(&root, &model, context) }{ share::link(&props.name, &model, context) }</> }) }</div>
                 </div>
                 <div class="fl-mistake-part">{ editor::first_error(&model.document, props.lang) }</div>
-                <figure class="fl-figure" ref={figure} aria-label={context.words().diagram}>
+                <figure class="fl-figure" ref={figure} aria-label={words::diagram(context.lang)}>
                     { compare::pinned(&model, &layout, context, &pinned) }
                     { live.show(live_part, picture(&model, &layout, context)) }
                 </figure>

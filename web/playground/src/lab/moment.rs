@@ -7,7 +7,7 @@ use crate::{
         context::Context,
         layout::{Lane, lanes_of},
     },
-    ui::list::each,
+    ui::{list::each, words::only_a_part},
 };
 use fencelab::{
     sim::{self, Moment},
@@ -71,7 +71,7 @@ fn lines(model: &Model, context: &Context, moment: &Moment) -> Vec<String> {
         }
     };
     let mut lines: Vec<String> = lanes.into_iter().map(state).collect();
-    lines.extend(lacks_lanes.then(|| context.words().part.to_owned()));
+    lines.extend(lacks_lanes.then(|| only_a_part(context.lang).to_owned()));
     lines
 }
 

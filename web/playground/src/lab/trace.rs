@@ -53,7 +53,7 @@ pub fn Trace(props: &TraceProps) -> Html {
     let easel = use_easel();
     translatable(html! {
         <div class="fl-trace">
-            { part(events.len() > ROWS_MAX, words) }
+            { part(events.len() > ROWS_MAX, props.context.lang) }
             <div class="fl-scroll" tabindex="0" role="group" aria-label={words.tabs[Tab::Trace as usize]}>
                 { easel.show(table, Shape::new("tbody").with_all(rows)) }
             </div>

@@ -52,7 +52,7 @@ impl Word {
         match self {
             Self::Question => ["问题", "Question"],
             Self::AsText => ["文本形式", "As text"],
-            Self::PickToSee => ["（选别的答案，图会跟着变）", "(The picture follows your choice.)"],
+            Self::PickToSee => ["（选哪个答案，就画哪个）", "(The picture follows your choice.)"],
             Self::FirstCounts => {
                 ["这道题只有第一次作答计入成绩。", "Only your first answer counts for your score."]
             }

@@ -1,6 +1,7 @@
 //! Builds lists of views.
 
-use super::words::Words;
+use super::words::only_a_part;
+use fencelab::wording::Lang;
 use yew::prelude::*;
 
 /// Collects views into one list.
@@ -9,7 +10,7 @@ pub(crate) fn each(items: impl Iterator<Item = Html>) -> Html {
 }
 
 /// A note that a list is incomplete, if it is.
-pub(crate) fn part(is_part: bool, words: &Words) -> Html {
+pub(crate) fn part(is_part: bool, lang: Lang) -> Html {
     let class = if is_part { "fl-note" } else { "fl-note fl-hidden" };
-    html! { <p {class}>{ words.part }</p> }
+    html! { <p {class}>{ only_a_part(lang) }</p> }
 }

@@ -6,9 +6,6 @@ use fencelab::{edit::drag::HandleKind, ids::Cast, say, sim::Place, time::Ms, wor
 #[expect(missing_docs, reason = "the two texts of each field say what it is")]
 pub struct Words {
     pub editor: &'static str,
-    pub diagram: &'static str,
-    /// Must be short: it is shown in the diagram, even on a phone, and in lists.
-    pub part: &'static str,
     pub empty: &'static str,
     pub text: &'static str,
     pub syntax: &'static str,
@@ -95,8 +92,6 @@ pub fn words(lang: Lang) -> &'static Words {
 
 const ZH: Words = Words {
     editor: "可编辑的时间线",
-    diagram: "时空图",
-    part: "内容太多，只显示一部分",
     empty: "空",
     text: "时间线的文本",
     syntax: "语法参考",
@@ -182,8 +177,6 @@ const ZH: Words = Words {
 
 const EN: Words = Words {
     editor: "A timeline that you can edit",
-    diagram: "Space-time diagram",
-    part: "Too much to show: this is only a part",
     empty: "empty",
     text: "The timeline as text",
     syntax: "Syntax reference",
@@ -269,6 +262,24 @@ const EN: Words = Words {
     explore: "Try to break it",
     files: ["Timeline (.tl)", "Picture (SVG)", "Picture (PNG)", "Trace as text", "Trace as JSON"],
 };
+
+/// What a screen reader calls a picture.
+#[must_use]
+pub fn diagram(lang: Lang) -> &'static str {
+    match lang {
+        Lang::Zh => "时空图",
+        Lang::En => "Space-time diagram",
+    }
+}
+
+/// Must be short: it is shown in the diagram, even on a phone, and in lists.
+#[must_use]
+pub fn only_a_part(lang: Lang) -> &'static str {
+    match lang {
+        Lang::Zh => "内容太多，只显示一部分",
+        Lang::En => "Too much to show: this is only a part",
+    }
+}
 
 /// The separator between a name and a statement about it.
 #[must_use]

@@ -25,7 +25,7 @@ pub struct Figure {
     say: Option<Words>,
     /// What to find out.
     ask: Option<Words>,
-    /// Other names for locks, clients, stores, rows, values and tasks: `{ S = { zh = "数据库", en = "the database" } }`.
+    /// Other names for locks, clients, stores, rows, values, tasks and keys: `{ S = { zh = "数据库", en = "the database" } }`.
     #[serde(default)]
     names: BTreeMap<String, Words>,
     /// The clients that are meant to write even if the lock is denied to them.
@@ -171,4 +171,25 @@ pub fn complete(text: &str, chosen: Setup) -> Setup {
     let Setup { handle, store, accepts, .. } =
         PLANNED.get(&inputs, || planned(text, chosen.clone()));
     Setup { handle, store, accepts, ..chosen }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_of_the_lesson_goes_to_the_figures_that_have_it() {
+        let timelines = [("with", "store Db\nA write \"x\" key \"p1\""), ("without", "store S")]
+            .map(|(name, text)| (name.to_owned(), text.to_owned()))
+            .into();
+        let share = |names: &str| {
+            let mut figures = BTreeMap::new();
+            let names = toml::from_str(names).expect("it is a table");
+            share_names(&names, &timelines, &mut figures).map(|()| figures)
+        };
+        let figures = share("Db = \"orders\"\np1 = \"id 1\"").expect("both are there");
+        assert_eq!(figures.keys().collect::<Vec<_>>(), ["with"]);
+        assert_eq!(figures["with"].names().len(), 2);
+        assert!(share("Dv = \"orders\"").is_err_and(|problem| problem == missing("Dv")));
+    }
 }

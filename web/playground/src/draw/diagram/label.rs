@@ -11,6 +11,8 @@ use crate::draw::{
 const HALF: f64 = 7.5;
 /// The gap between words and the line that they stand beside.
 const BESIDE: f64 = 6.0;
+/// The gap between two labels in a line. With less, they read as one.
+const APART: f64 = 9.0;
 
 /// Writes the first of the texts that has room: above or below `x` at one of the heights, or else beside it.
 pub(super) fn near(canvas: &Canvas, texts: &[String], x: f64, heights: &[f64]) -> Option<Shape> {
@@ -24,41 +26,66 @@ pub(super) fn before(
     (x, next): (f64, f64),
     heights: &[f64],
 ) -> Option<Shape> {
-    let layout = canvas.layout;
-    let (least, most) = (layout.first_seen() + 2.0, layout.edge().min(layout.last_seen() - 2.0));
     // Words about something out of view would seem to be about something else.
-    if x < least - BESIDE || x > most {
+    if !is_in_view(canvas, x) {
         return None;
     }
     for words in texts {
         let half = text_width(words, TEXT) / 2.0;
-        if 2.0 * half > most - least {
-            continue;
-        }
-        let leaning = ((next - x) / 2.0 - half - 2.0).min(0.0).max(-half);
-        let asides = [
-            leaning,
-            0.0,
-            half / 2.0,
-            -half / 2.0,
-            half + BESIDE,
-            -half - BESIDE,
-            -half - 3.0 * BESIDE,
-        ];
+        let beside = [half + BESIDE, -half - BESIDE, -half - 3.0 * BESIDE];
         for &y in heights {
-            for aside in asides {
-                let area = Area::new((x + aside).min(most - half).max(least + half), y, half, HALF);
-                if canvas.room.blocker(&area).is_none() {
-                    canvas.room.take(Area { across: half + 2.0, ..area });
-                    return Some(
-                        text(area.x, y + 4.0).word("text-anchor", "middle").says(words.clone()),
-                    );
-                }
+            let mut shifts = shifts_over(half, next - x).into_iter().chain(beside);
+            if let Some(text) = shifts.find_map(|shift| centred(canvas, words, x + shift, y)) {
+                return Some(text);
             }
         }
     }
     canvas.unsaid.set(canvas.unsaid.get() + u32::from(!texts.is_empty()));
     None
+}
+
+/// Like [`before`], but only right over `x`, at one height, and less than half way to `next`.
+pub(super) fn over(
+    canvas: &Canvas,
+    texts: &[String],
+    (x, next): (f64, f64),
+    y: f64,
+) -> Option<Shape> {
+    texts.iter().filter(|_| is_in_view(canvas, x)).find_map(|words| {
+        let half = text_width(words, TEXT) / 2.0;
+        let shifts = shifts_over(half, next - x).into_iter();
+        let mut modest = shifts.filter(|shift| shift + half < (next - x) / 2.0);
+        modest.find_map(|shift| centred(canvas, words, x + shift, y))
+    })
+}
+
+/// How far words can move and still lie over their point. First, they lean away from the next point.
+fn shifts_over(half: f64, to_next: f64) -> [f64; 4] {
+    let leaning = ((to_next - APART) / 2.0 - half).min(0.0).max(-half);
+    [leaning, 0.0, half / 2.0, -half / 2.0]
+}
+
+/// The x between which words can be seen.
+fn limits(canvas: &Canvas) -> (f64, f64) {
+    let layout = canvas.layout;
+    (layout.first_seen() + 2.0, layout.edge().min(layout.last_seen() - 2.0))
+}
+
+fn is_in_view(canvas: &Canvas, x: f64) -> bool {
+    let (least, most) = limits(canvas);
+    (least - BESIDE..=most).contains(&x)
+}
+
+/// Writes words around this point, or as near to it as the edges allow, if that place is free.
+fn centred(canvas: &Canvas, words: &str, x: f64, y: f64) -> Option<Shape> {
+    let (least, most) = limits(canvas);
+    let half = text_width(words, TEXT) / 2.0;
+    let area = Area::new(x.min(most - half).max(least + half), y, half, HALF);
+    if 2.0 * half > most - least || canvas.room.blocker(&area).is_some() {
+        return None;
+    }
+    canvas.room.take(Area { across: half + APART, ..area });
+    Some(text(area.x, y + 4.0).word("text-anchor", "middle").says(words.to_owned()))
 }
 
 /// Writes the first of the texts that has room between two x, as far left as it can.

@@ -1,10 +1,13 @@
 //! Draws the lanes while nothing happens in them: their names, lines and tanks.
 
-use super::{Canvas, coloured, words};
-use crate::draw::{
-    layout::{Lane, Strip, TEXT, names, strips::BAR, text_width},
-    room::Area,
-    shape::{Shape, group, line, rect, text},
+use super::{Canvas, coloured};
+use crate::{
+    draw::{
+        layout::{Lane, Strip, TEXT, names, strips::BAR, text_width},
+        room::Area,
+        shape::{Shape, group, line, rect, text},
+    },
+    ui,
 };
 
 /// The distance between two lines of a name.
@@ -36,7 +39,7 @@ pub(super) fn names(canvas: &Canvas) -> Shape {
 }
 
 fn only_a_part(canvas: &Canvas) -> Shape {
-    let words = words::only_a_part(canvas.lang);
+    let words = ui::words::only_a_part(canvas.lang);
     let half = text_width(words, TEXT) / 2.0;
     let x = canvas.layout.first_seen() + 4.0;
     let y = canvas.layout.strips.first().map_or(0.0, |strip| strip.bottom) - 8.0;

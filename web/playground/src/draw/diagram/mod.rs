@@ -34,6 +34,7 @@ use super::{
     room::Room,
     shape::{Shape, group, px},
 };
+use crate::ui;
 use drawn::Drawn;
 use fencelab::{
     Run,
@@ -100,16 +101,17 @@ impl<'a> Canvas<'a> {
 
 /// Draws the diagram of a figure or a level.
 pub fn view(canvas: &Canvas) -> Shape {
-    let names = names(canvas);
-    let svg = without_names(canvas).with(names);
-    svg.word("role", "group").word("aria-label", words::diagram(canvas.lang))
+    with_names(canvas).word("role", "group").word("aria-label", ui::words::diagram(canvas.lang))
 }
 
 /// Draws a question's diagram, which a screen reader tells as a whole.
 pub fn question(canvas: &Canvas) -> Shape {
+    with_names(canvas).word("role", "img").attribute("aria-label", notes::in_words(canvas))
+}
+
+fn with_names(canvas: &Canvas) -> Shape {
     let names = names(canvas);
-    let svg = without_names(canvas).with(names);
-    svg.word("role", "img").attribute("aria-label", notes::in_words(canvas))
+    without_names(canvas).with(names)
 }
 
 /// Draws an editor's diagram, with its controls if it has any. Figures don't call this, so their module does without.
@@ -119,7 +121,7 @@ pub fn editor(canvas: &Canvas) -> Shape {
     let guides = axis::guides(canvas);
     let svg = without_names(canvas)
         .word("role", "group")
-        .word("aria-label", words::diagram(canvas.lang))
+        .word("aria-label", ui::words::diagram(canvas.lang))
         .with(guides)
         .with(group().class("fl-path-part").with(path::view(canvas)))
         .with(group().class("fl-rings").with_all(path::rings(canvas)));

@@ -109,37 +109,45 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
         matches!(event.kind, EventKind::LeaseExpired { .. } | EventKind::BeliefEnded { .. })
     };
     let last_deed = canvas.run.events.iter().rfind(|event| !is_ending(event)).map(|event| event.at);
-    let mut notes: Vec<(&Event, Deed, Reply)> = Vec::new();
+    let mut notes: Vec<Note> = Vec::new();
+    // The place in `notes` of each lane's latest.
+    let mut latest: Vec<(Lane, usize)> = Vec::new();
     for &event in &canvas.drawn.events {
         let Some((deed, reply)) = deed::of(canvas, event) else { continue };
-        let before =
-            notes.iter().rfind(|(earlier, done, _)| lane(earlier, *done) == lane(event, deed));
-        let is_repeated = before.is_some_and(|before| (before.1, before.2) == (deed, reply));
+        let lane = lane(event, deed);
+        let before = latest.iter_mut().find(|(other, _)| *other == lane).map(|(_, place)| place);
+        let is_repeated = before.as_deref().is_some_and(|place| {
+            let earlier = &notes[*place];
+            earlier.deed == deed && earlier.reply == reply
+        });
         // One word is enough for a row of these.
         let is_routine = is_repeated && matches!(deed, Deed::Renew | Deed::Expiry);
-        if !is_routine && (deed != Deed::Expiry || Some(event.at) < last_deed) {
-            notes.push((event, deed, reply));
+        let is_too_late = deed == Deed::Expiry && Some(event.at) >= last_deed;
+        if is_routine || is_too_late {
+            continue;
         }
+        if let Some(place) = before {
+            notes[*place].next = Some(event.at);
+            *place = notes.len();
+        } else {
+            latest.push((lane, notes.len()));
+        }
+        notes.push(Note { event, deed, reply, next: None });
     }
     let in_turn =
-        (0..=2).flat_map(|turn| notes.iter().filter(move |(_, deed, _)| urgency(*deed) == turn));
-    let words = in_turn.filter_map(|&(event, deed, reply)| {
-        let is_later = |(other, its_deed, _): &&(&Event, Deed, Reply)| {
-            other.id > event.id && lane(other, *its_deed) == lane(event, deed)
-        };
-        let next = notes.iter().filter(is_later).map(|(other, ..)| other.at).min();
-        note(canvas, event, (deed, reply), next)
-    });
-    group().with_all(words)
+        (0..=2).flat_map(|turn| notes.iter().filter(move |note| urgency(note.deed) == turn));
+    group().with_all(in_turn.filter_map(|note| write(canvas, note)))
 }
 
-/// `next` is the time of the next note in its lane.
-fn note(
-    canvas: &Canvas,
-    event: &Event,
-    (deed, reply): (Deed, Reply),
+struct Note<'a> {
+    event: &'a Event,
+    deed: Deed,
+    reply: Reply,
+    /// The time of the next note in its lane.
     next: Option<Ms>,
-) -> Option<Shape> {
+}
+
+fn write(canvas: &Canvas, &Note { event, deed, reply, next }: &Note) -> Option<Shape> {
     let strip = canvas.layout.strip(lane(event, deed))?;
     let x = canvas.layout.x(begins(canvas, event));
     let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
@@ -169,12 +177,11 @@ fn note(
         _ if matches!(reply, Reply::Value(_)) => "fl-word fl-read-value",
         _ => "fl-word",
     };
-    let text = label::before(
-        canvas,
-        &texts,
-        (x, next.map_or(f64::MAX, |at| canvas.layout.x(at))),
-        &heights,
-    )?;
+    let place = (x, next.map_or(f64::MAX, |at| canvas.layout.x(at)));
+    // A write's arrow says that it's a write. So its value alone, in the right place, is better than more words elsewhere.
+    let whole = if matches!(deed, Deed::Write(_)) { &texts[..texts.len().min(2)] } else { &[] };
+    let text = label::over(canvas, whole, place, heights[0])
+        .or_else(|| label::before(canvas, &texts, place, &heights))?;
     Some(coloured(canvas.cast, client).with(text.class(class)))
 }
 

@@ -9,7 +9,7 @@ use crate::{
     ui::markup,
 };
 use fencelab::{store::Reason, wording::Lang};
-use std::{fs, path::Path};
+use std::{collections::BTreeSet, fs, path::Path};
 
 const LATE: &str = "lock L lease 10s tokens from 41\nstore S accepts token >= seen\n0s A acquire\n\
     1s A pause 18s\n2s A write \"price 90\"\n11s B acquire\n13s B write \"price 95\"\n";
@@ -62,6 +62,21 @@ fn a_restore_lowers_the_water() {
 }
 
 #[test]
+fn a_token_that_is_not_higher_gets_its_cause() {
+    let wraps = LATE.replace("from 41", "from 255 bits 8 wrap").replace("pause 18s", "pause 1s");
+    assert_says(&wraps, &["the counter overflows"]);
+}
+
+#[test]
+fn writes_in_a_row_lose_their_verb_rather_than_their_place() {
+    let writes: Vec<String> = (1..=7).map(|at| format!("{at}s A write \"price 9{at}\"")).collect();
+    let svg = drawn(&format!("lock L\nstore S\n0s A acquire\n{}", writes.join("\n")));
+    let labels: Vec<&str> = svg.split("<text").filter(|text| text.contains("fl-word")).collect();
+    let heights: BTreeSet<_> = labels.iter().map(|label| label.split('"').nth(3)).collect();
+    assert_eq!((labels.len(), heights.len()), (7, 1), "{labels:?}");
+}
+
+#[test]
 fn tokens_that_are_long_or_have_no_order_mislead_nobody() {
     let long = LATE.replace("from 41", "from 9223372036854769999");
     assert_says(&long, &["…9999", "watermark …0000", "rejected: token too low"]);
@@ -75,7 +90,7 @@ fn each_kind_of_step_has_its_word() {
     for (steps, words) in [
         (
             "5s A write \"x\" key \"k\" reply lost\n10s A retry",
-            &["reply lost", "retry [k]", "known key: not repeated"][..],
+            &["reply lost", "retry [k]", "done before: not repeated"][..],
         ),
         ("5s A write \"x\" key \"k\" lost", &["request lost"]),
         (

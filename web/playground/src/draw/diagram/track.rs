@@ -1,6 +1,6 @@
 //! The track below the lanes. They show what happened; it shows what would, for each position of the handle.
 
-use super::{Canvas, Reveal, lanes, words};
+use super::{Canvas, lanes, words};
 use crate::draw::{
     layout::{Layout, TEXT, text_width},
     room::Area,
@@ -22,7 +22,7 @@ pub fn y(layout: &Layout) -> f64 {
 /// The handle that has a track.
 fn handle<'a>(canvas: &Canvas<'a>) -> Option<&'a Handle> {
     let handle = canvas.picture.handle(canvas.choice.handle()?);
-    handle.filter(|_| canvas.layout.has_track && canvas.reveal == Reveal::All)
+    handle.filter(|_| canvas.layout.has_track)
 }
 
 /// Its name, in the column of names.

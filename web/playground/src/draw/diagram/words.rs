@@ -18,14 +18,6 @@ use fencelab::{
 /// Of a token with more digits, only the last four are shown.
 const DIGITS_MAX: usize = 6;
 
-pub(super) fn diagram(lang: Lang) -> &'static str {
-    crate::ui::words::words(lang).diagram
-}
-
-pub(super) fn only_a_part(lang: Lang) -> &'static str {
-    crate::ui::words::words(lang).part
-}
-
 pub(super) fn unused_lease(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "没用完的租约", en: "unused lease")]
 }
@@ -134,6 +126,8 @@ pub(super) fn rule(policy: Policy, lang: Lang) -> Vec<String> {
     match policy {
         Policy::Any => vec![say!(lang, zh: "不检查令牌", en: "ignores tokens"), rule.to_owned()],
         Policy::KeyOnce | Policy::Operation => vec![rule.to_owned()],
+        // The word alone would seem to describe the row.
+        Policy::Absent => vec![say!(lang, zh: "只能新建", en: "create only")],
         _ => vec![say!(lang, zh: "只收：{rule}", en: "needs {rule}"), rule.to_owned()],
     }
 }
@@ -165,7 +159,7 @@ pub(super) fn answer(
             say!(lang, zh: "通过", en: "passes"),
         ],
         EventKind::WriteReplayed { .. } => vec![
-            say!(lang, zh: "键见过，不再执行", en: "known key: not repeated"),
+            say!(lang, zh: "做过了，不再执行", en: "done before: not repeated"),
             say!(lang, zh: "不再执行", en: "not repeated"),
             say!(lang, zh: "跳过", en: "skipped"),
         ],
@@ -345,7 +339,7 @@ pub(super) fn harm(
         Property::EffectDoubled => {
             (say!(lang, zh: "执行了两次", en: "applied twice"), Impact::Harm)
         }
-        Property::Oversold => (say!(lang, zh: "超卖", en: "oversold"), Impact::Harm),
+        Property::Oversold => (say!(lang, zh: "减成了负数", en: "below zero"), Impact::Harm),
         Property::PartialEffect => {
             (say!(lang, zh: "任务只做了一半", en: "task half done"), Impact::Harm)
         }
