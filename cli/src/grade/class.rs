@@ -15,7 +15,8 @@ use std::{collections::BTreeMap, path::Path};
 const SAMPLE_SIZE: usize = 20;
 
 /// An instructor's folder with such a name is no student's, even if it has only one answer.
-const FOR_LATE_WORK: [&str; 3] = ["late", "补交", "迟交"];
+const BATCHES: &str = "late class section monday tuesday wednesday thursday friday saturday sunday \
+    补交 迟交 班 一班 二班 三班 四班 周一 周二 周三 周四 周五 周六 周日";
 
 /// The students, sorted by the names of their files and folders.
 pub fn students(uploads: Vec<Upload>, is_zip: bool, start: Start, lang: Lang) -> Vec<HandedIn> {
@@ -84,7 +85,8 @@ pub fn is_class(name: &str, uploads: &[Upload], start: Start) -> bool {
         return true;
     }
     inner.truncate(SAMPLE_SIZE);
-    if FOR_LATE_WORK.contains(&&*name.to_lowercase()) && !inner.is_empty()
+    if is_batch(name) && !inner.is_empty()
+        || has_folders_with_one_file_name(uploads)
         || inner.iter().any(|one| inner.iter().any(|other| are_classmates(one, other)))
     {
         return true;
@@ -96,6 +98,26 @@ pub fn is_class(name: &str, uploads: &[Upload], start: Start) -> bool {
     }
     answers.retain(|upload| upload.text.as_ref().is_ok_and(|text| answer::is_attempt(text, start)));
     answers.iter().any(|one| answers.iter().any(|other| have_other_owners(one, other)))
+}
+
+/// `late`, `Section B` or `2班`, but not `Friday Okoro`.
+fn is_batch(name: &str) -> bool {
+    let name = name.to_lowercase();
+    let mut own = words::split(stem(&name));
+    own.retain(|word| !word.is_ascii() || word.len() > 2);
+    !own.is_empty() && own.iter().all(|word| BATCHES.split(' ').any(|batch| batch == *word))
+}
+
+/// `Cy/price.sql` and `Di/price.jpg` are two students', whether or not both can be read.
+fn has_folders_with_one_file_name(uploads: &[Upload]) -> bool {
+    let files = uploads.iter().filter_map(|upload| match &upload.path[..] {
+        [folder, file] if !file.is_empty() => Some((words::personal(folder), stem(file))),
+        _ => None,
+    });
+    let files: Vec<_> = files.filter(|(owner, _)| !owner.is_empty()).take(SAMPLE_SIZE).collect();
+    files.iter().any(|(owner, name)| {
+        files.iter().any(|(other, its_name)| name == its_name && !words::overlap(owner, other))
+    })
 }
 
 /// A camera's numbers come with one name, and a school's have one length.

@@ -159,6 +159,7 @@ mod tests {
             ("张三(2026001).tl", "2026001,张三"),
             ("张三_2026001_第三次作业.tl", "2026001,张三"),
             ("88121 - Ana Ruiz - Oct 5, 2026 214 PM", "88121,Ana Ruiz"),
+            ("88121 - Ana Ruiz - Oct 5, 2026 214 PM - price.sql", "88121,Ana Ruiz"),
             ("john.doe", ",john.doe"),
         ] {
             assert_eq!(named(file), student, "{file}");

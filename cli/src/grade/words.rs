@@ -55,13 +55,16 @@ pub fn is_impersonal(word: &str) -> bool {
         || digits(word) < 3 && ABOUT_FILES.split(' ').any(|known| known == letters)
 }
 
-/// Brightspace adds the time of handing in: ` - Oct 5, 2026 214 PM`. Browsers and file managers
-/// number a second file of the same name.
+/// Brightspace adds the time of handing in: ` - Oct 5, 2026 214 PM`, and perhaps the file's own name. Browsers and file
+/// managers number a second file of the same name.
 pub fn without_ending(stem: &str) -> &str {
-    if let Some((first, time)) = stem.rsplit_once(" - ")
-        && (time.ends_with(" AM") || time.ends_with(" PM"))
-    {
-        return first;
+    let mut dashes = stem.match_indices(" - ").map(|(at, dash)| (at, &stem[at + dash.len()..]));
+    let time = dashes.find(|(_, rest)| {
+        let part = rest.split(" - ").next().unwrap_or_default();
+        part.ends_with(" AM") || part.ends_with(" PM")
+    });
+    if let Some((at, _)) = time {
+        return &stem[..at];
     }
     match stem.rsplit_once(['(', '（']) {
         Some((first, rest)) if rest.len() < 6 && is_number(rest.trim_end_matches([')', '）'])) => {

@@ -104,6 +104,21 @@ fn no_student_hides_in_a_folder_or_in_a_pairs_file() {
 }
 
 #[test]
+fn a_photo_in_a_folder_of_a_day_or_a_section_hides_nobody() {
+    let download = zip(&[
+        ("Friday Okoro/stock.tl", &right()),
+        ("Friday Okoro/output.png", &"photo"),
+        ("Prof Li/Cy/stock.tl", &right()),
+        ("Prof Li/Di/stock.jpg", &"photo"),
+        ("Section B/ed.tl", &wrong()),
+        ("monday/ana.tl", &right()),
+        ("monday/bo.jpg", &"photo"),
+    ]);
+    let (rows, _) = scores(STOCK, "batches.zip", download);
+    assert_eq!(rows, [",Friday Okoro,1", ",Prof Li,", ",Section B,", ",monday,"]);
+}
+
+#[test]
 fn two_downloads_with_numbers_in_their_names_are_two_classes() {
     let folder = folder("students-classes");
     let class = zip(&[("ana.tl", &right()), ("bo.tl", &right())]);
