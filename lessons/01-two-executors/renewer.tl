@@ -8,4 +8,4 @@ store S  accepts any
 8s   A write "for Ann" row seat-7
 9s   A renew
 17s  B acquire
-19s  B write "for Bob" row seat-7
+18s  B check then write "for Bob" row seat-7

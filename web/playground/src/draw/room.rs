@@ -95,7 +95,7 @@ impl Room {
             match self.blocker(&area) {
                 Some(other) => left = other.x + other.across + GAP,
                 None => {
-                    self.take(area);
+                    self.take(Area { across: area.across + GAP, ..area });
                     return Some(left);
                 }
             }

@@ -7,7 +7,7 @@ use crate::draw::{
 };
 use fencelab::{
     sim::{Event, EventId, Place},
-    verdict::{Impact, Property, Violation},
+    verdict::{Impact, Outcome, Property, Violation},
 };
 
 /// The violations that are told, the worst first.
@@ -18,8 +18,14 @@ fn told<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (Property, &'a Violatio
         && matches!(canvas.picture.headline.impact(), Impact::Risk | Impact::Harm);
     let needs_order =
         canvas.picture.timeline().stores.iter().any(|store| store.policy.value.is_fence());
+    // A payment that is made twice replaces the first in its row, but that one isn't lost.
+    let is_doubled = matches!(canvas.run.outcome, Outcome::Doubled { .. });
     let verdicts = canvas.run.verdicts.iter().filter(move |verdict| {
-        let matters = verdict.property != Property::GrantOrderBroken || needs_order;
+        let matters = match verdict.property {
+            Property::GrantOrderBroken | Property::TokensRegressed => needs_order,
+            Property::AcknowledgedWriteLost => !is_doubled,
+            _ => true,
+        };
         goes_wrong && matters && !reveal.is_question()
     });
     let all = verdicts.flat_map(|verdict| {

@@ -8,7 +8,7 @@ use crate::draw::{
 };
 
 /// Half the height of a line of words.
-const HALF: f64 = 7.5;
+pub(super) const HALF: f64 = 7.5;
 /// The gap between words and the line that they stand beside.
 const BESIDE: f64 = 6.0;
 /// The gap between two labels in a line. With less, they read as one.

@@ -274,7 +274,10 @@ pub(super) fn answers(canvas: &Canvas, requests: &[Request]) -> Shape {
             Answer::Open | Answer::OnItsWay(_) => return None,
         };
         let below = if matches!(request.answer, Answer::Lost) { 9.0 } else { TOKEN + 9.0 };
-        label::near(canvas, &texts, x, &[y + below, y, y - below])
+        let value_top = canvas.layout.y(request.lane) - BAR / 2.0;
+        let mut heights = vec![y + below, y, y - below];
+        heights.retain(|middle| middle + label::HALF <= value_top);
+        label::near(canvas, &texts, x, &heights)
     }))
 }
 

@@ -65,6 +65,25 @@ fn a_restore_lowers_the_water() {
 fn a_token_that_is_not_higher_gets_its_cause() {
     let wraps = LATE.replace("from 41", "from 255 bits 8 wrap").replace("pause 18s", "pause 1s");
     assert_says(&wraps, &["the counter overflows"]);
+    assert_says(&wraps.replace("wrap", "epoch"), &["number 0 of a new epoch"]);
+}
+
+#[test]
+fn a_payment_that_is_made_twice_is_not_lost() {
+    let twice = "lock L lease 10s\nstore S\n0s A acquire\n2s A write \"10\" key \"k\" delay 11s\n\
+        11s B acquire\n12s B write \"10\" key \"k\"";
+    assert_says(twice, &["applied twice"]);
+    assert!(!drawn(twice).contains("line-through"));
+}
+
+#[test]
+fn an_answer_never_lies_on_a_value() {
+    let svg = drawn("store S = \"1\"\n1s A write -1 min 0\n2s B write -1 min 0");
+    let y_of = |words: &str| -> f64 {
+        let text = svg.split("<text").find(|text| text.contains(words)).expect(words);
+        text.split('"').nth(3).and_then(|y| y.parse().ok()).expect("its y")
+    };
+    assert!(y_of("not enough</text>") < y_of(">0</text>") - 19.0);
 }
 
 #[test]

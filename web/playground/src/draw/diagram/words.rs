@@ -155,7 +155,7 @@ pub(super) fn answer(
     }
     match event.kind {
         EventKind::WriteChecked { .. } => vec![
-            say!(lang, zh: "通过，还没写", en: "passes, not written yet"),
+            say!(lang, zh: "通过，还没写", en: "check passes"),
             say!(lang, zh: "通过", en: "passes"),
         ],
         EventKind::WriteReplayed { .. } => vec![
@@ -205,8 +205,9 @@ pub(super) fn deed(
 ) -> Vec<String> {
     let tried = tried(deed, &timeline.cast, lang);
     let result = match (deed, reply) {
-        // Its bar says so.
-        (Deed::Acquire | Deed::Job, Reply::Yes) => return Vec::new(),
+        // Their bars say the rest.
+        (Deed::Acquire, Reply::Yes) => return new_epoch(event, timeline, lang).unwrap_or_default(),
+        (Deed::Job, Reply::Yes) => return Vec::new(),
         (Deed::Write(_) | Deed::Add(_) | Deed::Retry, _) => {
             return write(event, deed, tried, timeline);
         }
@@ -231,6 +232,20 @@ pub(super) fn deed(
         (_, Reply::Yes | Reply::None) => return vec![tried],
     };
     vec![result, tried]
+}
+
+/// Where a counter starts over under a higher epoch. The token alone seems to just go on.
+fn new_epoch(event: &Event, timeline: &Timeline, lang: Lang) -> Option<Vec<String>> {
+    let EventKind::Granted { lock, grant, .. } = event.kind else { return None };
+    let width = timeline.locks.get(lock.index())?.width?;
+    let Token(token) = grant.token?;
+    let is_first = token > 0 && token.trailing_zeros() >= width.bits;
+    (width.at_end == AtEnd::Epoch && is_first).then(|| {
+        vec![
+            say!(lang, zh: "序号归零，世代加一", en: "number 0 of a new epoch"),
+            say!(lang, zh: "新世代", en: "new epoch"),
+        ]
+    })
 }
 
 /// A write has its operation number or its key, if the store looks at that.
@@ -319,7 +334,7 @@ fn store_fault(fault: StoreFault, lang: Lang) -> String {
         StoreFault::Collect { .. } => say!(lang, zh: "清理水位", en: "cleanup"),
         StoreFault::Delete { .. } => say!(lang, zh: "删除", en: "deleted"),
         StoreFault::Slow { by: Ms::ZERO } => say!(lang, zh: "恢复正常", en: "fast again"),
-        StoreFault::Slow { by } => say!(lang, zh: "变慢{by}", en: "{by} slower"),
+        StoreFault::Slow { by } => say!(lang, zh: "写入慢{by}", en: "writes lag {by}"),
     }
 }
 
