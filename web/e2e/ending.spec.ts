@@ -29,6 +29,7 @@ test("a mistake stays on the list until it's put right in practice, which has ot
   await page.goto("/en/");
   await expect(page.locator("li[data-lesson='02-timeline']")).toContainText(/1 of \d+ questions answered · 1 to practice/);
   await page.locator("li[data-lesson] > a").last().click();
+  await page.getByRole("link", { name: "Get your card" }).click();
   await page.getByRole("link", { name: "See how you did" }).click();
   await expect(page.locator(".standing")).toContainText(/You got 1 of \d+ ideas right, and have 1 to practice/);
   expect([await ideas(page, "held"), await ideas(page, "known")]).toEqual([["renew-first"], ["newest-only"]]);

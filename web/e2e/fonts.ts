@@ -5,6 +5,6 @@ import type { Page } from "@playwright/test";
 export const setInOwnFonts = (page: Page, selector = ":root"): Promise<void> =>
   page.evaluate((selector) => {
     const fonts = new CSSStyleSheet();
-    fonts.replaceSync(`${selector} { --sans: "Noto Sans CJK SC"; --serif: "Noto Sans CJK SC"; --mono: "Noto Sans Mono CJK SC"; }`);
+    fonts.replaceSync(`${selector} { --sans: "Noto Sans CJK SC"; --mono: "Noto Sans Mono CJK SC"; }`);
     document.adoptedStyleSheets.push(fonts);
   }, selector);

@@ -166,8 +166,4 @@ test("the other language is the same place", async ({ page }) => {
   await page.goto("/zh/02-timeline/#content");
   await page.getByRole("link", { name: "English" }).click();
   await expect(page).toHaveURL(/\/en\/02-timeline\/#content$/);
-  await page.goto("/");
-  await page.getByRole("link", { name: "用中文开始" }).click();
-  await page.getByRole("link", { name: "旧持有者怎样覆盖新结果" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("旧持有者怎样覆盖新结果");
 });

@@ -22,11 +22,11 @@ for (const lang of LANGS) {
   for (const kind of ["front", "lesson", "lesson with SQL", "last lesson", "lab", "editor", "incident"]) {
     test(`${lang}: ${kind}: no control, all the prose, whole pictures`, async ({ page }) => {
       await kinds(lang)[kind]?.(page);
-      const prose = await shown(page, "main.prose > :is(h1, h2, h3, p:not(.to-lab), ul, ol, .short, table)");
+      const prose = await shown(page, "main.prose > :is(h1, h2, h3, p, ul:not(.places), ol, .short, table)");
       expect((await shown(page, CONTROLS)).length).toBeGreaterThan(3);
       await page.emulateMedia({ media: "print" });
       expect(await shown(page, CONTROLS)).toEqual([]);
-      expect(await shown(page, "main.prose > :is(h1, h2, h3, p:not(.to-lab), ul, ol, .short, table)")).toEqual(prose);
+      expect(await shown(page, "main.prose > :is(h1, h2, h3, p, ul:not(.places), ol, .short, table)")).toEqual(prose);
 
       // Nothing is cut off at the edge of the paper or needs scrolling.
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -117,7 +117,7 @@ export function small(): string[] {
     ".go",
     "header a",
     "nav.steps a",
-    ".lessons > li > a",
+    "header summary",
     "[data-stop].fl-grip:not(.fl-start)",
     ":is(.fl-tools, .fl-steps, .fl-order, .fl-does, .fl-menu, .fl-buttons) button",
     ".fl-choice input",

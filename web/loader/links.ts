@@ -1,4 +1,4 @@
-// Adjusts links to how the page is open: in a frame, or at a certain heading.
+// Adjusts links to a page that is open in a frame.
 
 // In a frame, sources open in a new tab and don't replace the lesson.
 export function openBeside(): void {
@@ -6,14 +6,5 @@ export function openBeside(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="https://"]')) {
     link.target = "_blank";
     link.rel = "noopener";
-  }
-}
-
-// Changing the language keeps the place on the page.
-export function keepPlace(): void {
-  for (const link of document.querySelectorAll<HTMLAnchorElement>("a.language")) {
-    link.addEventListener("click", () => {
-      link.hash = location.hash;
-    });
   }
 }

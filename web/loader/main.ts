@@ -1,14 +1,17 @@
 // Loaded by every page: starts the islands, and loads everything else only if it's needed.
 
+import { openInPlace } from "./asides";
 import { offerCopies, startWrite } from "./copy";
 import { calm, define, Island, painted, waitFor } from "./island";
 import type { ExportRequest } from "./export";
 import { keepFocus } from "./focus";
-import { keepPlace, openBeside } from "./links";
+import { closeMenu, keepPlace, leadToLanguage } from "./header";
+import { openBeside } from "./links";
 import { langOf, note, tools } from "./notes";
 import { shuffled, shuffleStatic } from "./shuffle";
 import { markReturn, printAll, showResults, uncoverTargets } from "./view";
 
+leadToLanguage();
 markReturn();
 
 // Scripts run here, so remove the notes that say they don't.
@@ -27,6 +30,8 @@ define("fencelab-quiz", { workbench: (playground, element, props) => playground.
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
 define("fencelab-interview", { workbench: (playground, element, props) => playground.mount_interview(element, props) });
 keepPlace();
+closeMenu();
+openInPlace();
 uncoverTargets();
 openBeside();
 offerCopies();
@@ -108,6 +113,8 @@ const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-check-sql]", (at) => lazily(at, () => import("./check-sql"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
   [".levels", (at) => lazily(at, () => import("./marks"), (part) => part.markLevels(at, tools))],
+  ["[data-course]", (at) => lazily(main, () => import("./course-marks"), (part) => part.open(at, tools))],
+  ["[data-takeaway]", (at) => lazily(at, () => import("./takeaway"), (part) => void part.open(at, tools))],
   ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach"), (part) => part.open(at, tools))],
   ["[data-search]", (at) => lazily(at, () => import("./search"), (part) => part.open(at, tools))],
@@ -118,10 +125,6 @@ for (const [where, use] of lazyParts) {
   const at = document.querySelector<HTMLElement>(where);
   if (at) void painted.then(() => use(at));
 }
-
-// Nobody waits for these marks, or presses them.
-const due = document.querySelector<HTMLElement>("[data-due]");
-if (due) void calm.then(() => lazily(due, () => import("./marks"), (part) => part.mark(due, tools)));
 
 const shelf = document.querySelector<HTMLElement>("[data-shelf]");
 if (shelf) void painted.then(() => lazily(shelf, () => import("./shelf"), (part) => part.open(shelf, tools)));

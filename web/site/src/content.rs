@@ -31,5 +31,6 @@ pub mod shelf;
 pub mod spot;
 pub mod sql;
 pub mod syntax;
+pub mod takeaway;
 pub mod toml_file;
 pub mod variants;

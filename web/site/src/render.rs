@@ -1,10 +1,13 @@
 //! Turns content into pages, and into the data that their scripts read. Writes no file.
 
+mod asides;
 pub mod body;
 pub mod check_sql;
 pub mod code;
+pub mod course;
 pub mod embed;
 pub mod glossary;
+mod header;
 mod highlight;
 pub mod indexes;
 pub mod island;
@@ -25,4 +28,5 @@ mod sanitize;
 pub mod search;
 pub mod slides;
 pub mod syntax;
+pub mod takeaway;
 pub mod teach;

@@ -3,9 +3,10 @@
 use crate::{
     check::report::Report,
     content::{
-        book::{Author, Book},
+        book::Book,
         lesson::Source,
         link::{self, Target},
+        prose::Heading,
         spot,
     },
     problem::Problem,
@@ -90,14 +91,16 @@ fn in_the_site(to: &str, from: &str, paths: &[String], book: &Book, lang: Lang) 
         return book.terms.iter().all(|term| term.id != anchor).then(|| nowhere(to));
     }
     let headings = &book.prose().find(|(path, _)| *path == page)?.1.prose(lang).headings;
-    let has_slugs = book.author == Author::Anybody;
-    if headings.iter().any(|it| it.id == anchor || has_slugs && it.slug == anchor) {
+    let has_anchor = |heading: &Heading| {
+        [&heading.id, &heading.slug]
+            .into_iter()
+            .chain(&heading.former_ids)
+            .any(|own| *own == anchor)
+    };
+    if headings.iter().any(has_anchor) {
         return None;
     }
-    let all: Vec<_> = headings
-        .iter()
-        .map(|it| format!("#{}", if has_slugs { &it.slug } else { &it.id }))
-        .collect();
+    let all: Vec<_> = headings.iter().map(|heading| format!("#{}", heading.slug)).collect();
     let all = all.join(" ");
     Some(Problem::warning(
         format!("that page has no heading `#{anchor}`; it has: {all}"),

@@ -2,7 +2,7 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, lesson::Lesson, spot},
+    content::{book::Book, lesson::Lesson, spot, takeaway::Takeaway},
 };
 use fencelab_lesson::Words;
 
@@ -31,6 +31,9 @@ pub fn check(book: &Book, report: &mut Report) {
     }
     for belief in &book.beliefs {
         check(&|| format!("misconceptions.toml: {}", belief.id), &belief.belief);
+    }
+    for words in book.takeaway.iter().flat_map(Takeaway::words) {
+        check(&|| "takeaway.toml".to_owned(), words);
     }
     for note in &book.notes {
         let place = || format!("field/{}.toml", note.id);

@@ -12,6 +12,7 @@ use crate::{
         level::{self, Filed},
         shelf::{self, Shelf},
         syntax::{self, Topic},
+        takeaway::{self, Takeaway},
         variants::Variants,
     },
     problem::Problem,
@@ -73,6 +74,8 @@ pub struct Book {
     pub shelf: Option<Shelf>,
     /// The syntax reference.
     pub syntax: Vec<Topic>,
+    /// The card after the last lesson.
+    pub takeaway: Option<Takeaway>,
     /// A class for instructors.
     pub class: Option<Lesson>,
     /// Templates for questions that differ from student to student.
@@ -193,6 +196,7 @@ impl Book {
             levels: level::read_all(&folder.join("levels"), &root)?,
             author,
             class,
+            takeaway: root.optional(&folder.join("takeaway.toml"))?,
             variants: root.optional(&folder.join("teach/variants.toml"))?,
             notes: field::read_all(&folder.join("field"), &root)?,
             terms: terms(folder, &root)?,
@@ -225,6 +229,11 @@ impl Book {
     /// The front page, if it's a lesson.
     pub fn front(&self) -> Option<&Lesson> {
         self.lessons.iter().find(|lesson| lesson.is_front())
+    }
+
+    /// The lessons that have a number: all but the front page.
+    pub fn course(&self) -> impl Iterator<Item = &Lesson> {
+        self.lessons.iter().filter(|lesson| !lesson.is_front())
     }
 
     /// Whether there's a page for instructors.
@@ -274,6 +283,7 @@ impl Book {
             ("syntax/", !self.syntax.is_empty()),
             ("review/", true),
             ("search/", true),
+            (takeaway::PATH, self.takeaway.is_some()),
             ("teach/", self.has_teach()),
             ("teach/slides/", self.class.is_some()),
         ];

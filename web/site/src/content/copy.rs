@@ -72,11 +72,10 @@ pub fn copy_lesson(name: &str, to: &Path, lang: Option<Lang>) -> Result<LessonCo
         files.insert(Path::new(id).join(&name), course.text(Path::new(&path))?);
         data = data.replace(&format!("\"/{path}\""), &format!("\"{name}\""));
     }
-    // Without its id, the folder can be renamed.
-    files.insert(
-        Path::new(id).join("lesson.toml"),
-        data.replacen(&format!("id = \"{id}\"\n"), "", 1),
-    );
+    // Without its id, the folder can be renamed. No old link leads to a copy, so its sections can go.
+    let data = data.replacen(&format!("id = \"{id}\"\n"), "", 1);
+    let lines = data.split_inclusive('\n').filter(|line| !line.starts_with("former_sections"));
+    files.insert(Path::new(id).join("lesson.toml"), lines.collect());
     let Titled { title } = course.data(&from.join("lesson.toml"))?;
     let present: Vec<String> = others.iter().map(|it| name_of(it)).chain([id.to_owned()]).collect();
     for lang in langs.iter().copied() {

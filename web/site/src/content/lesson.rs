@@ -52,6 +52,8 @@ pub struct Lesson {
     pub former_levels: Vec<String>,
     /// The ids of predictions that it no longer shows. Other sites may still embed them.
     pub former_predictions: Vec<String>,
+    /// The names of the sections to which `#s1`, `#s2`, … lead, whatever their order is now.
+    former_sections: Vec<String>,
     /// A question to answer in one's own words.
     pub interview: Option<Interview<Words>>,
     /// Cards with what to remember.
@@ -84,7 +86,8 @@ impl Lesson {
     /// `{{…}}` than before: the order of answers and the class depend on those.
     pub fn reread_prose(&mut self, lang: Lang, root: &Root) -> bool {
         let file = self.prose(lang).file.clone();
-        let Ok(new) = read_prose(file, self.title.in_lang(lang), lang, root, &mut self.attachments)
+        let Ok(mut new) =
+            read_prose(file, self.title.in_lang(lang), lang, root, &mut self.attachments)
         else {
             return false;
         };
@@ -92,6 +95,7 @@ impl Lesson {
         if !old_marks.eq(new.marks().iter().map(|mark| &mark.asked)) {
             return false;
         }
+        new.name_sections(&self.former_sections);
         *self.prose_mut(lang) = new;
         true
     }
@@ -206,6 +210,8 @@ struct File {
     former_levels: Vec<String>,
     #[serde(default)]
     former_predictions: Vec<String>,
+    #[serde(default)]
+    former_sections: Vec<String>,
     interview: Option<Interview<Words>>,
     #[serde(default)]
     cards: Vec<Card>,
@@ -295,6 +301,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         }
         prose[lang as usize] =
             read_prose(path, file.title.in_lang(lang), lang, root, &mut attachments)?;
+        prose[lang as usize].name_sections(&file.former_sections);
     }
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
     Ok(Lesson {
@@ -311,6 +318,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         quizzes,
         former_levels: file.former_levels,
         former_predictions: file.former_predictions,
+        former_sections: file.former_sections,
         interview: file.interview,
         cards,
         statements,

@@ -72,8 +72,10 @@ pub struct Mark {
 pub struct Heading {
     pub level: HeadingLevel,
     pub text: String,
-    /// `s1`, `s2`, …: the same in both languages.
+    /// `s1`, `s2`, … or, on a page with `former_sections`, its slug.
     pub id: String,
+    /// The numbers that it had when the page was published with them.
+    pub former_ids: Vec<String>,
     /// The anchor that GitHub and Markdown editors give it, or the one in its `{#…}`.
     pub slug: String,
     /// Whether it ends with `{.covered}`: its section stays closed until the reader opens it.
@@ -105,6 +107,29 @@ impl Prose {
         let lines = marks::replace(text, &mut prose);
         blocks::read(&lines, title, lang, &mut prose);
         prose
+    }
+
+    /// Gives each heading its slug as its id. `former` are the slugs to which `#s1`, `#s2`, … lead from now on.
+    pub fn name_sections(&mut self, former: &[String]) {
+        if former.is_empty() {
+            return;
+        }
+        for (_, event) in self.blocks.iter_mut().flat_map(Block::events_mut) {
+            if let Event::Start(Tag::Heading { id: Some(id), .. }) = event
+                && let Some(heading) = self.headings.iter().find(|heading| heading.id == **id)
+            {
+                *id = heading.slug.clone().into();
+            }
+        }
+        for heading in &mut self.headings {
+            heading.id.clone_from(&heading.slug);
+        }
+        for (number, slug) in (1..).zip(former) {
+            match self.headings.iter_mut().find(|heading| heading.slug == *slug) {
+                Some(heading) => heading.former_ids.push(format!("s{number}")),
+                None => self.report(1, slips::no_former_section(slug)),
+            }
+        }
     }
 
     /// A line of its file, for messages.

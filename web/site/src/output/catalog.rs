@@ -5,12 +5,15 @@ use crate::{
         book::{Author, Book},
         lesson::Lesson,
         shelf,
+        takeaway::PATH as TAKEAWAY_PATH,
     },
     output::{bundle::Bundle, file::at, scorm},
     problem::Problem,
     render::{
         body::body,
-        check_sql, embed,
+        check_sql,
+        course::{self, Position},
+        embed,
         indexes::{self, Index},
         island, lab, level_pages, lists, note, notices,
         package::{Attempts, without_neighbours},
@@ -18,7 +21,7 @@ use crate::{
         place::{self, Place},
         review, search,
         slides::slides,
-        teach,
+        takeaway, teach,
     },
 };
 use fencelab::wording::Lang;
@@ -74,6 +77,8 @@ impl<'a> Catalog<'a> {
             }),
             has_levels: !book.levels.is_empty(),
             has_lab: book.shelf.is_some(),
+            has_questions: !book.questions.is_empty(),
+            has_glossary: !book.terms.is_empty(),
             has_syntax: !book.syntax.is_empty(),
             has_teach: book.has_teach(),
             borrowed: book.borrowed.clone(),
@@ -120,6 +125,7 @@ impl<'a> Catalog<'a> {
         list.notes_and_indexes();
         list.levels();
         list.tools();
+        list.takeaway();
         list.teach();
         list.embeds()?;
         list.packages();
@@ -159,19 +165,31 @@ struct Frame {
     /// Whether it has no header and footer, and nobody should find it by searching.
     is_alone: bool,
     has_card: bool,
+    position: Option<Position>,
 }
 
 impl Frame {
     fn document(&self, body: Markup, site: &Site) -> String {
-        let Self { lang, class, is_alone, has_card, .. } = *self;
+        let Self { lang, class, is_alone, has_card, position, .. } = *self;
         let Self { path, title, description, .. } = self;
         // A page in a package has its assets beside it.
         let is_packaged = is_alone && path.is_empty();
         let depth = if is_packaged { 0 } else { 1 + path.matches('/').count() };
         let root = &"../".repeat(depth);
         let address = (!is_alone).then(|| format!("{}/{path}", lang.as_tag()));
-        let page =
-            Page { lang, title, description, root, path, class, is_alone, address, has_card, body };
+        let page = Page {
+            lang,
+            title,
+            description,
+            root,
+            path,
+            class,
+            is_alone,
+            address,
+            has_card,
+            position,
+            body,
+        };
         page::document(&page, site)
     }
 }
@@ -190,6 +208,7 @@ impl<'a> Lister<'a> {
             description: description.to_owned(),
             is_alone: false,
             has_card: false,
+            position: None,
         }
     }
 
@@ -238,12 +257,15 @@ impl<'a> Lister<'a> {
             let read = move || Ok(std::fs::read(&card).map_err(|why| at(&card, why))?);
             self.file(&format!("{path}card.png"), read);
         }
+        let position = course::position(lesson, book);
+        frame.position = position;
         let own_path = path.to_owned();
         self.framed(frame, move || {
             Ok(html! {
+                @if position.is_some() { (course::bar(Some(lesson), book, lang)) }
                 (body(lesson, book, lang)?)
                 (level_pages::of_question(&own_path, book, lang))
-                @if !lesson.is_front() { (lists::way_on(lesson, book, lang)) }
+                @if !lesson.is_front() { (course::way_on(lesson, book, lang)) }
             })
         });
         self.data(lesson, path);
@@ -347,6 +369,15 @@ impl<'a> Lister<'a> {
             let entries = serde_json::to_string(&search::entries(book, lang));
             Ok(entries.map_err(|error| error.to_string())?)
         });
+    }
+
+    fn takeaway(&mut self) {
+        let Self { book, lang, .. } = *self;
+        let Some(card) = &book.takeaway else { return };
+        let body = move || takeaway::body(card, book, lang);
+        self.page(TAKEAWAY_PATH, "tool", takeaway::about(lang), body);
+        let file = format!("{TAKEAWAY_PATH}{}", takeaway::CHALLENGE_FILE);
+        self.file(&file, move || Ok(takeaway::challenge(book, lang).to_string()));
     }
 
     fn lab(&mut self) {

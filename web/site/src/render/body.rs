@@ -10,7 +10,8 @@ use crate::{
     },
     problem::Problem,
     render::{
-        code, island,
+        asides::Asides,
+        code, course, island,
         lang::pick,
         lists,
         markdown::{Markdown, in_phrases},
@@ -24,10 +25,13 @@ use maud::{Markup, html};
 /// Title, short version, prose and islands, sources.
 pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let prose = lesson.prose(lang);
-    // This project's links use the numbers, which are the same in both languages.
-    let slugs = if book.author == Author::Project { &[] } else { prose.headings.as_slice() };
-    let mut markdown = Markdown::new(&lesson.attachments, slugs, lang);
     let blocks = prose.filled(&lesson.timelines, lang)?;
+    // Only the course cites so much that its links would lead the reader away.
+    let cites =
+        book.author == Author::Project && book.course().any(|own| std::ptr::eq(own, lesson));
+    let own_footnotes = blocks.iter().filter(|block| matches!(block, Block::Footnote(_))).count();
+    let mut markdown = Markdown::new(&lesson.attachments, &prose.headings, lang);
+    markdown.asides = Asides::new(&book.terms, cites.then_some(own_footnotes + 1));
     let mut sections = vec![Section::default()];
     let mut footnotes = Vec::new();
     for (place, block) in blocks.iter().enumerate() {
@@ -55,6 +59,8 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             Block::Footnote(events) => footnotes.push(events.as_slice()),
         }
     }
+    // In a footnote, a link is what the reader came for.
+    let asides = std::mem::take(&mut markdown.asides);
     Ok(html! {
         h1 { (in_phrases(lesson.title.in_lang(lang))) }
         @if lesson.minutes > 0 {
@@ -69,6 +75,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
         }
         (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
+        (asides.lists(lang))
         @if !lesson.sources.is_empty() {
             h2 { (pick(lang, "出处", "Sources")) }
             ul { @for source in &lesson.sources { li { (link(&source.url, &source.name)) } } }
@@ -134,8 +141,8 @@ pub fn directive(
         Shown::Results(results) => recipe::results(&results, lang),
         Shown::Cards => cards(&lesson.cards, lang),
         Shown::AllCards => all_cards(book, lang),
-        Shown::Start => lists::start(book, lang),
-        Shown::Lessons => lists::lessons(book, lang),
+        Shown::Start => course::start(book, lang),
+        Shown::Lessons => course::list(book, lang),
         Shown::Questions => lists::questions(book, "questions/", lang),
         Shown::Field => lists::notes(book, "field/", lang),
         Shown::Incidents => lists::incidents(book, "incidents/", lang),

@@ -6,7 +6,7 @@ use crate::{
         link::is_link,
         prose::{Heading, Placed, html::LINK_TYPE},
     },
-    render::{code, lang::pick, sanitize::sanitized},
+    render::{asides::Asides, code, lang::pick, sanitize::sanitized},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::phrases;
@@ -16,16 +16,17 @@ use pulldown_cmark::{CodeBlockKind, CowStr, Event, Tag, TagEnd, html::push_html}
 /// Writes the Markdown of one page.
 pub struct Markdown<'a> {
     attachments: &'a Attachments,
-    /// The headings that get their slug as a second anchor.
-    slugs: &'a [Heading],
+    /// The headings that get further anchors.
+    headings: &'a [Heading],
+    pub asides: Asides<'a>,
     /// The footnotes that have been referred to.
     referred: Vec<String>,
     lang: Lang,
 }
 
 impl<'a> Markdown<'a> {
-    pub fn new(attachments: &'a Attachments, slugs: &'a [Heading], lang: Lang) -> Self {
-        Self { attachments, slugs, referred: Vec::new(), lang }
+    pub fn new(attachments: &'a Attachments, headings: &'a [Heading], lang: Lang) -> Self {
+        Self { attachments, headings, asides: Asides::default(), referred: Vec::new(), lang }
     }
 
     pub fn html(&mut self, events: &[Placed]) -> Markup {
@@ -50,7 +51,12 @@ impl<'a> Markdown<'a> {
                         Some(&**id).filter(|width| *link_type == LINK_TYPE && !width.is_empty());
                     out.push(raw(self.picture(dest_url, &text, title, width)));
                 }
-                Event::Start(Tag::Link { dest_url, .. }) => {
+                Event::Start(Tag::Link { dest_url, title, .. }) => {
+                    if let Some(around) = self.asides.add(dest_url, title) {
+                        out.push(Event::InlineHtml(around.before.into()));
+                        ends.push(Some(Event::InlineHtml(around.after.into())));
+                        continue;
+                    }
                     let start = self.link(dest_url, event);
                     ends.push(start.as_ref().map(|_| Event::End(TagEnd::Link)));
                     out.extend(start);
@@ -74,7 +80,7 @@ impl<'a> Markdown<'a> {
                 }
                 Event::Start(Tag::Heading { id, .. }) => {
                     is_heading = true;
-                    out.extend([event.clone(), raw(self.slug(id.as_deref()))]);
+                    out.extend([event.clone(), raw(self.anchors(id.as_deref()))]);
                 }
                 Event::End(TagEnd::Heading(_)) => {
                     is_heading = false;
@@ -119,12 +125,18 @@ impl<'a> Markdown<'a> {
         html! { sup { a id=[id] href={ "#fn:" (number) } role="doc-noteref" { "[" (number) "]" } } }
     }
 
-    fn slug(&self, id: Option<&str>) -> Markup {
-        let slug = self.slugs.iter().find(|it| Some(&*it.id) == id).map(|it| &it.slug);
-        let is_free = |slug: &&String| {
-            !slug.is_empty() && *slug != "content" && self.slugs.iter().all(|it| it.id != **slug)
+    /// A heading's anchors besides its id.
+    fn anchors(&self, id: Option<&str>) -> Markup {
+        let Some(heading) = self.headings.iter().find(|heading| Some(&*heading.id) == id) else {
+            return html! {};
         };
-        html! { @if let Some(slug) = slug.filter(is_free) { span id=(slug) {} } }
+        let slug = &heading.slug;
+        let is_taken =
+            self.headings.iter().any(|other| other.id == *slug || other.former_ids.contains(slug));
+        html! {
+            @if !slug.is_empty() && slug != "content" && !is_taken { span id=(slug) {} }
+            @for former in &heading.former_ids { span id=(former) {} }
+        }
     }
 
     /// The start of a link. What isn't the address of a page or a download stays text.

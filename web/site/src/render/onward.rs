@@ -1,9 +1,12 @@
 //! Chooses where a solved level leads: from a lesson to the next lesson, and from its own page to the next level.
 
-use crate::content::{
-    book::Book,
-    lesson::Lesson,
-    level::{self, Filed},
+use crate::{
+    content::{
+        book::Book,
+        lesson::Lesson,
+        level::{self, Filed},
+    },
+    render::course,
 };
 use fencelab::{say, wording::Lang};
 use serde_json::{Value, json};
@@ -26,16 +29,8 @@ pub fn after_pause(filed: &Filed, book: &Book, lang: Lang) -> Value {
     after_lesson(shows_it, book, lang).unwrap_or_else(|| next_level(filed, book, lang))
 }
 
-/// The last lesson leads to the review. `None` if no lesson is the wanted one.
 fn after_lesson(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) -> Option<Value> {
-    let mut lessons = book.lessons.iter().filter(|lesson| !lesson.is_front());
-    lessons.find(|lesson| is_wanted(lesson))?;
-    let Some(next) = lessons.next() else {
-        return Some(link("review/", &say!(lang, zh: "看看学得怎样 →", en: "See how you did →")));
-    };
-    let title = next.title.in_lang(lang);
-    let label = say!(lang, zh: "下一课：{title} →", en: "Next lesson: {title} →");
-    Some(link(&format!("{}/", next.id), &label))
+    course::after(is_wanted, book, lang).map(|next| link(&next.path, &next.label))
 }
 
 fn next_level(filed: &Filed, book: &Book, lang: Lang) -> Value {

@@ -3,8 +3,9 @@
 use crate::{
     content::{book::Author, link::is_link},
     render::{
-        lang::{html_lang, own_name, pick},
-        lists::LESSONS_ID,
+        course::Position,
+        header::header,
+        lang::{html_lang, pick},
         notices,
         place::Place,
     },
@@ -40,6 +41,8 @@ pub struct Site {
     pub has_long_front: bool,
     pub has_levels: bool,
     pub has_lab: bool,
+    pub has_questions: bool,
+    pub has_glossary: bool,
     /// Whether there is a syntax reference.
     pub has_syntax: bool,
     /// Whether there is a page for instructors.
@@ -50,7 +53,7 @@ pub struct Site {
 
 impl Site {
     /// The other language, if there are two.
-    fn other(&self, lang: Lang) -> Option<Lang> {
+    pub fn other(&self, lang: Lang) -> Option<Lang> {
         self.langs.iter().copied().find(|it| *it != lang)
     }
 }
@@ -71,6 +74,8 @@ pub struct Page<'a> {
     pub address: Option<String>,
     /// Whether there's a preview picture of its own beside it, `card.png`, which shows what its description says.
     pub has_card: bool,
+    /// Its number, if it's a lesson of a course.
+    pub position: Option<Position>,
     pub body: Markup,
 }
 
@@ -91,13 +96,13 @@ const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; 
 /// policy has the hash of this text.
 const UNSTYLED: &str = "@layer base{svg{display:none}}";
 
-/// A fence with three posts. The middle one stands out.
+/// One worker's token on the water, and another's under it.
 const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E\
-                    %3Cg fill='%231f4f8f'%3E%3Cpath d='M4 10l4-5 4 5v18H4zM20 10l4-5 4 5v18h-8z'/%3E\
-                    %3Cpath d='M2 15h28v3H2z'/%3E%3C/g%3E%3Cpath fill='%23c2571a' d='M12 7l4-5 4 5v21h-8z'/%3E\
-                    %3C/svg%3E";
+                    %3Cpath fill='%23a9cdf2' d='M0 11h32v15a6 6 0 0 1-6 6H6a6 6 0 0 1-6-6z'/%3E\
+                    %3Cpath fill='%231a5a9e' d='M0 10h32v2H0z'/%3E%3Ccircle cx='11' cy='11' r='8' fill='%230a6e78'/%3E\
+                    %3Ccircle cx='23' cy='23' r='5' fill='%23fff' stroke='%235238d0' stroke-width='2.5'/%3E%3C/svg%3E";
 
-const NAME: &str = "Fencelab";
+pub const NAME: &str = "Fencelab";
 /// Width and height of the card.
 pub const CARD_SIZE: (u32, u32) = (1200, 630);
 
@@ -214,34 +219,6 @@ fn without_scripts(lang: Lang) -> Markup {
     }
 }
 
-fn header(page: &Page, site: &Site) -> Markup {
-    let lang = page.lang;
-    let home = format!("{}{}/", page.root, lang.as_tag());
-    html! {
-        header.site {
-            a.home href=(home) { (NAME) }
-            nav aria-label=(pick(lang, "站内", "Site")) {
-                @if site.has_long_front {
-                    a href={ (home) "#" (LESSONS_ID) } { (pick(lang, "课程", "Lessons")) }
-                }
-                @if site.has_levels {
-                    a href={ (home) "levels/" } { (pick(lang, "闯关", "Levels")) }
-                }
-                a href={ (home) "review/" } { (pick(lang, "复习", "Review")) }
-                @if site.has_lab {
-                    a.lab href={ (home) "lab/" } { (pick(lang, "演练场", "Lab")) }
-                }
-                a.search href={ (home) "search/" } { (pick(lang, "搜索", "Search")) }
-                @if let Some(other) = site.other(page.lang) {
-                    a.language href=(to_lang(page, other)) lang=(html_lang(other)) hreflang=(html_lang(other)) {
-                        (own_name(other))
-                    }
-                }
-            }
-        }
-    }
-}
-
 fn footer(page: &Page, site: &Site) -> Markup {
     let lang = page.lang;
     html! {
@@ -278,7 +255,7 @@ fn footer(page: &Page, site: &Site) -> Markup {
 }
 
 /// The relative path to the same page in another language.
-fn to_lang(page: &Page, lang: Lang) -> String {
+pub fn to_lang(page: &Page, lang: Lang) -> String {
     format!("{}{}/{}", page.root, lang.as_tag(), page.path)
 }
 
@@ -298,7 +275,7 @@ pub fn languages<'a>(about: impl Fn(Lang) -> (&'a str, &'a str), site: &Site) ->
             section lang=(html_lang(lang)) {
                 h1 { (about(lang).0) }
                 p { (about(lang).1) }
-                p { a.go href={ (lang.as_tag()) "/" } { (pick(lang, "用中文开始", "Start in English")) } }
+                p { a.go data-choose=(lang.as_tag()) href={ (lang.as_tag()) "/" } { (pick(lang, "用中文开始", "Start in English")) } }
             }
         }
     };
@@ -312,6 +289,7 @@ pub fn languages<'a>(about: impl Fn(Lang) -> (&'a str, &'a str), site: &Site) ->
         is_alone: false,
         address: Some(String::new()),
         has_card: false,
+        position: None,
         body: choices,
     };
     document(&page, site)
@@ -381,6 +359,7 @@ fn nowhere(site: &Site, title: &str, root: &str, what: [&str; 2], why: [&str; 2]
         is_alone: false,
         address: None,
         has_card: false,
+        position: None,
         body,
     };
     document(&page, site)
@@ -405,6 +384,8 @@ mod tests {
                 has_teach: false,
                 has_long_front: false,
                 has_levels: false,
+                has_questions: false,
+                has_glossary: false,
                 borrowed: Vec::new(),
             };
             let package = Page {
@@ -417,6 +398,7 @@ mod tests {
                 is_alone: true,
                 address: None,
                 has_card: false,
+                position: None,
                 body: html! {},
             };
             link_page(&package, &site)

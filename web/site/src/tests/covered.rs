@@ -66,3 +66,19 @@ fn an_interview_folds_its_answer_away_and_needs_questions_for_the_review() {
     assert!(open.contains("Why?") && !open.contains("Because of pauses"));
     assert!(folded.contains("Because of pauses") && folded.contains("And a watchdog?"));
 }
+
+#[test]
+fn a_former_number_leads_to_its_section_wherever_that_is_now() {
+    let folder = starter("sections", "en");
+    let (file, prose) =
+        ["lesson.toml", "en.md"].map(|name| folder.join("lessons/01-first").join(name)).into();
+    let (settings, text) =
+        [&file, &prose].map(|path| fs::read_to_string(path).expect("it is there")).into();
+    put(&prose, format!("{text}\n## Later {{#later}}\n\n[a](#s1) [b](#later)\n"));
+    put(&file, format!("former_sections = [\"gone\"]\n{settings}"));
+    assert!(told(&folder).contains("end a heading with {#gone}"));
+    put(&file, format!("former_sections = [\"later\", \"later\"]\n{settings}"));
+    let page = &built(&folder)["en/01-first/index.html"];
+    assert!(page.contains("<h2 id=\"later\"><span id=\"s1\"></span><span id=\"s2\"></span>Later"));
+    assert_eq!(page.matches("id=\"s1\"").count(), 1);
+}

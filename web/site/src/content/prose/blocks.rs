@@ -173,6 +173,7 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
             level: *level,
             text,
             id: own,
+            former_ids: Vec::new(),
             slug,
             is_covered,
             line: *line,

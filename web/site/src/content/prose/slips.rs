@@ -208,6 +208,13 @@ pub fn second_title() -> Problem {
     )
 }
 
+pub fn no_former_section(slug: &str) -> Problem {
+    Problem::new(
+        format!("`former_sections` in lesson.toml names `{slug}`: end a heading with {{#{slug}}}"),
+        format!("lesson.toml的former_sections里有{slug}：在一个标题末尾写上{{#{slug}}}"),
+    )
+}
+
 pub fn unused_footnote(label: &str) -> Problem {
     Problem::warning(
         format!(

@@ -1,0 +1,103 @@
+// The course knows where its reader is: from the root's language to the card at the end.
+import { expect, type Page } from "@playwright/test";
+import { FENCED } from "./challenge";
+import { test } from "./fixtures";
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+// Stores an answer to each question of these lessons, by their numbers, and `sql` as the winning answer to their challenges.
+async function finish(page: Page, numbers: number[], sql = FENCED): Promise<void> {
+  await page.goto("/en/");
+  const store = (lessons: HTMLElement[], [numbers, sql]: readonly [number[], string]): void => {
+    for (const { dataset } of lessons.filter((_, place) => numbers.includes(place + 1))) {
+      for (const item of dataset["items"]?.split(" ") ?? []) localStorage.setItem(`fencelab:1:${dataset["lesson"]}:quiz:${item}`, "");
+      const level = dataset["levels"];
+      if (level) localStorage.setItem(`fencelab:1:level:${level}`, `solved\t${level.startsWith("sql-") ? sql : ""}`);
+    }
+  };
+  await page.locator(".lessons > li").evaluateAll(store, [numbers, sql] as const);
+  await page.reload();
+}
+
+test("the front page continues after the farthest lesson, then with what was skipped, and then leads to the card", async ({ page }) => {
+  await page.goto("/en/");
+  await expect(page.locator(".lessons [data-next]")).toHaveAttribute("data-lesson", "01-two-executors");
+  await expect(page.locator(".resume")).toHaveCount(0);
+  await finish(page, [1, 3]);
+  await expect(page.locator(".resume")).toContainText("2 of 8 lessons finished");
+  const button = page.locator(".resume a");
+  await expect(button).toBeInViewport();
+  await button.click();
+  await expect(page.locator("header .home")).toContainText("Lesson 4 of 8");
+  const filled = () => page.locator(".course-bar > span").evaluateAll((all) => all.map((piece) => piece.style.getPropertyValue("--done")).join(""));
+  await expect.poll(filled).toBe("10100000");
+  await finish(page, [4, 5, 6, 7, 8]);
+  await expect(button).toHaveText("Continue with lesson 2 →");
+  await finish(page, [2]);
+  await expect(page.locator("[data-continue]")).toHaveText("Get your card →");
+  await button.click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("You made it. Here's your card");
+  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /fence < :token[^]*All 8 lessons/);
+  const saved = page.waitForEvent("download");
+  await page.getByRole("link", { name: "Save the picture" }).click();
+  expect((await saved).suggestedFilename()).toBe("fencelab.png");
+});
+
+test("the card claims no lesson that wasn't finished, and no SQL that doesn't pass now", async ({ page }) => {
+  await page.goto("/en/takeaway/");
+  const card = page.locator(".takeaway img");
+  await expect(card).toHaveAttribute("alt", /Leases expire/);
+  await expect(card).not.toHaveAttribute("alt", /lesson|level|SQL/);
+  await finish(page, [4], "UPDATE product SET price = :price WHERE id = :id;");
+  await page.goto("/en/takeaway/");
+  await expect(page.getByRole("status")).toContainText("Write SQL that passes");
+  await expect(card).toHaveAttribute("alt", /1 of 8 lessons · 1 level$/);
+  await expect(card).not.toHaveAttribute("alt", /UPDATE/);
+});
+
+test("a term and a source open in place, by keyboard too, and close again", async ({ page }) => {
+  await page.goto("/en/01-two-executors/");
+  const term = page.locator("a[href='#term:lease']").first();
+  await term.press("Enter");
+  await expect(page.getByRole("note")).toContainText("How long a client may hold a lock");
+  await expect(page.getByRole("note")).toBeInViewport();
+  await term.press("Enter");
+  await expect(page.getByRole("note")).toHaveCount(0);
+  await page.locator("[role=doc-noteref]:visible").first().click();
+  await expect(page.getByRole("note").getByRole("link")).toHaveAttribute("href", /^https:/);
+  await expect(page).toHaveURL(/01-two-executors\/$/);
+  await expect(page.locator("main > p a[href^='https:']")).toHaveCount(0);
+});
+
+test("a lesson's menu has the other pages, and closes with Escape or a tap elsewhere", async ({ page }) => {
+  await page.goto("/en/02-timeline/");
+  const link = page.locator("header").getByRole("link", { name: "Check my SQL" });
+  for (const close of [() => page.keyboard.press("Escape"), () => page.locator("h1").click({ position: { x: 5, y: 5 } })]) {
+    await expect(link).toBeHidden();
+    await page.getByLabel("Menu").click();
+    await expect(link).toBeVisible();
+    await close();
+  }
+  await expect(link).toBeHidden();
+});
+
+test.describe("in a Chinese browser", () => {
+  test.use({ locale: "zh-TW" });
+  test("the root leads to Chinese, until the reader has chosen English", async ({ page }) => {
+    await page.goto("/#lessons");
+    await expect(page).toHaveURL(/\/zh\/#lessons$/);
+    await page.getByRole("link", { name: "English" }).click();
+    await page.waitForURL("**/en/#lessons");
+    await page.goto("/");
+    await expect(page).toHaveURL(/\/en\/$/);
+  });
+});
+
+test.describe("in a French browser", () => {
+  test.use({ locale: "fr" });
+  test("the root lets the reader choose", async ({ page }) => {
+    await page.goto("/");
+    await page.getByRole("link", { name: "用中文开始" }).click();
+    await expect(page).toHaveURL(/\/zh\/$/);
+  });
+});

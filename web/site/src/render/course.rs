@@ -1,0 +1,156 @@
+//! The lessons as a course: their numbers, their list, and the way from each to the next.
+//!
+//! web/loader/course.ts marks how far the reader has come.
+
+use crate::{
+    content::{
+        book::Book,
+        lesson::Lesson,
+        level::{self, Filed},
+        takeaway,
+    },
+    render::{check_sql, lang::pick, level_pages},
+};
+use fencelab::{say, wording::Lang};
+use fencelab_lesson::{DAYS_MAX, Item};
+use maud::{Markup, html};
+
+/// The id of the list of lessons. No heading gets one with a capital letter.
+pub const LESSONS_ID: &str = "Lessons";
+
+/// Where a lesson stands in the course.
+#[derive(Clone, Copy)]
+pub struct Position {
+    /// From 1.
+    pub number: usize,
+    pub count: usize,
+}
+
+/// `None` for other pages, and for an only lesson.
+pub fn position(lesson: &Lesson, book: &Book) -> Option<Position> {
+    let number = 1 + book.course().position(|other| std::ptr::eq(other, lesson))?;
+    let count = book.course().count();
+    (count > 1).then_some(Position { number, count })
+}
+
+/// A button to the first lesson, for the front page.
+pub fn start(book: &Book, lang: Lang) -> Markup {
+    html! {
+        @if let Some(first) = book.course().next() {
+            p { a.go data-continue href={ (first.id) "/" } { (pick(lang, "从第1课开始 →", "Start with lesson 1 →")) } }
+        }
+    }
+}
+
+/// All lessons, and what else there is to do.
+pub fn list(book: &Book, lang: Lang) -> Markup {
+    html! {
+        ol.lessons id=(LESSONS_ID) data-course data-end=(end(book, lang).path) data-end-label=(end(book, lang).label) {
+            @for lesson in book.course() {
+                li data-lesson=(lesson.id) data-items=(listed(lesson, |item| &item.id))
+                    data-beliefs=(listed(lesson, |item| &item.misconception)) data-levels=(level_ids(lesson, book, lang)) {
+                    a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
+                    p.about { (lesson.description.in_lang(lang)) }
+                    p.effort { (effort(lesson, book, lang)) }
+                }
+            }
+        }
+        p.due data-due=(DAYS_MAX) {
+            a href="review/" { (pick(lang, "复习", "Review")) }
+        }
+        ul.places {
+            @if !book.levels.is_empty() {
+                (place("levels/", level_pages::about(lang)))
+            }
+            @if book.shelf.is_some() {
+                (place(check_sql::PATH, check_sql::about(lang)))
+                (place("lab/", (pick(lang, "演练场", "Lab"), pick(lang, "写自己的时间线，或者改一条示例。", "Write your own timeline, or change an example."))))
+            }
+        }
+    }
+}
+
+fn place(path: &str, (title, about): (&str, &str)) -> Markup {
+    html! { li { a href=(path) { (title) } p { (about) } } }
+}
+
+/// How long a lesson takes, and what its largest task is.
+fn effort(lesson: &Lesson, book: &Book, lang: Lang) -> String {
+    let minutes = lesson.minutes;
+    let time = (minutes > 0).then(|| say!(lang, zh: "{minutes}分钟", en: "{minutes} min"));
+    let task = match level::shown_in(lesson, &book.levels, lang).next() {
+        Some(filed) if filed.is_challenge() => Some(pick(lang, "自己写SQL", "write the SQL")),
+        Some(_) => Some(pick(lang, "评审一个PR", "review a pull request")),
+        None => lesson.interview.as_ref().map(|_| pick(lang, "模拟面试", "mock interview")),
+    };
+    time.into_iter().chain(task.map(str::to_owned)).collect::<Vec<_>>().join(" · ")
+}
+
+fn listed(lesson: &Lesson, word: fn(&Item) -> &str) -> String {
+    lesson.asked().map(word).collect::<Vec<_>>().join(" ")
+}
+
+fn level_ids(lesson: &Lesson, book: &Book, lang: Lang) -> String {
+    level::shown_in(lesson, &book.levels, lang).map(Filed::id).collect::<Vec<_>>().join(" ")
+}
+
+/// A piece for each lesson. It only repeats what the header and the list say, so screen readers skip it.
+pub fn bar(current: Option<&Lesson>, book: &Book, lang: Lang) -> Markup {
+    html! {
+        div.course-bar data-course aria-hidden="true" {
+            @for lesson in book.course() {
+                span data-lesson=(lesson.id) data-current[current.is_some_and(|current| current.id == lesson.id)]
+                    data-items=(listed(lesson, |item| &item.id)) data-levels=(level_ids(lesson, book, lang)) {}
+            }
+        }
+    }
+}
+
+/// Where the reader goes next.
+pub struct NextLink {
+    /// Below the root of a language.
+    pub path: String,
+    pub label: String,
+}
+
+/// What comes after the last lesson.
+fn end(book: &Book, lang: Lang) -> NextLink {
+    let (path, label) = match book.takeaway {
+        Some(_) => (takeaway::PATH, pick(lang, "领取你的卡片 →", "Get your card →")),
+        None => ("review/", pick(lang, "看看学得怎样 →", "See how you did →")),
+    };
+    NextLink { path: path.to_owned(), label: label.to_owned() }
+}
+
+/// What comes after the first lesson that is wanted. `None` if none is.
+pub fn after(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) -> Option<NextLink> {
+    let place = 1 + book.course().position(is_wanted)?;
+    let Some(next) = book.course().nth(place) else { return Some(end(book, lang)) };
+    let (number, title) = (place + 1, next.title.in_lang(lang));
+    let label = say!(lang, zh: "第{number}课：{title} →", en: "Lesson {number}: {title} →");
+    Some(NextLink { path: format!("{}/", next.id), label })
+}
+
+/// Links to the previous and the next page in a list.
+pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+    let row: Vec<&Lesson> = book.beside(lesson).iter().filter(|other| !other.is_front()).collect();
+    let place = row.iter().position(|other| other.id == lesson.id).unwrap_or(0);
+    let before = place.checked_sub(1).and_then(|place| row.get(place));
+    let in_course = after(|other| std::ptr::eq(other, lesson), book, lang);
+    // Otherwise the solved level has the big button.
+    let has_level = level::shown_in(lesson, &book.levels, lang).next().is_some();
+    html! {
+        nav.steps aria-label=(pick(lang, "前后各课", "Before and after")) {
+            @if let Some(before) = before {
+                a rel="prev" href={ "../" (before.id) "/" } { "← " (before.title.in_lang(lang)) }
+            } @else {
+                a href="../" { (pick(lang, "← 返回", "← Back")) }
+            }
+            @if let Some(NextLink { path, label }) = in_course {
+                a.go.quiet[has_level] rel="next" href={ "../" (path) } { (label) }
+            } @else if let Some(next) = row.get(place + 1) {
+                a rel="next" href={ "../" (next.id) "/" } { (next.title.in_lang(lang)) " →" }
+            }
+        }
+    }
+}

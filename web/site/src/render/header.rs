@@ -1,0 +1,71 @@
+//! The header of every page: where you are, a few links, and a menu with the rest.
+
+use crate::render::{
+    check_sql,
+    course::{LESSONS_ID, Position},
+    lang::{html_lang, own_name, pick},
+    page::{NAME, Page, Site, to_lang},
+};
+use fencelab::{say, wording::Lang};
+use maud::{Markup, html};
+
+/// A path below the root of a language, and what its link says.
+type Link = (String, &'static str);
+
+pub fn header(page: &Page, site: &Site) -> Markup {
+    let lang = page.lang;
+    let home = format!("{}{}/", page.root, lang.as_tag());
+    let (mut shown, mut folded) = (main_links(site, lang), other_links(site, lang));
+    // In a lesson, nothing invites the reader to leave.
+    if page.position.is_some() {
+        shown.append(&mut folded);
+        std::mem::swap(&mut shown, &mut folded);
+    }
+    html! {
+        header.site {
+            @if let Some(Position { number, count }) = page.position {
+                a.home href={ (home) "#" (LESSONS_ID) } {
+                    span aria-hidden="true" { "‹\u{a0}" }
+                    (say!(lang, zh: "第{number}课 / {count}", en: "Lesson {number} of {count}"))
+                }
+            } @else {
+                a.home href=(home) { (NAME) }
+            }
+            nav aria-label=(pick(lang, "站内", "Site")) {
+                @for (path, label) in &shown { a href={ (home) (path) } { (label) } }
+                @if let Some(other) = site.other(lang) {
+                    a.language href=(to_lang(page, other)) lang=(html_lang(other)) hreflang=(html_lang(other)) {
+                        (own_name(other))
+                    }
+                }
+                details.menu {
+                    summary aria-label=(pick(lang, "菜单", "Menu")) {}
+                    div { @for (path, label) in &folded { a href={ (home) (path) } { (label) } } }
+                }
+            }
+        }
+    }
+}
+
+fn main_links(site: &Site, lang: Lang) -> Vec<Link> {
+    present([
+        (site.has_long_front, &format!("#{LESSONS_ID}"), pick(lang, "课程", "Lessons")),
+        (site.has_levels, "levels/", pick(lang, "闯关", "Levels")),
+        (site.has_lab, "lab/", pick(lang, "演练场", "Lab")),
+    ])
+}
+
+fn other_links(site: &Site, lang: Lang) -> Vec<Link> {
+    present([
+        (site.has_lab, check_sql::PATH, check_sql::about(lang).0),
+        (site.has_questions, "questions/", pick(lang, "常见问题", "Questions")),
+        (true, "review/", pick(lang, "复习", "Review")),
+        (site.has_glossary, "glossary/", pick(lang, "词汇表", "Glossary")),
+        (true, "search/", pick(lang, "搜索", "Search")),
+    ])
+}
+
+fn present<const COUNT: usize>(links: [(bool, &str, &'static str); COUNT]) -> Vec<Link> {
+    let links = links.into_iter().filter(|(is_there, ..)| *is_there);
+    links.map(|(_, path, label)| (path.to_owned(), label)).collect()
+}

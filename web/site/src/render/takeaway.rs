@@ -1,0 +1,60 @@
+//! The page after the last lesson. web/loader/takeaway.ts turns its card into a picture, with what the learner did.
+
+use crate::{
+    content::{
+        book::Book,
+        level::{self, Filed, LevelKind},
+        takeaway::Takeaway,
+    },
+    render::{course, lang::pick},
+};
+use fencelab::wording::Lang;
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+/// The file with the challenge whose answer goes on the card.
+pub const CHALLENGE_FILE: &str = "challenge.json";
+
+/// The title and description of the page.
+pub fn about(lang: Lang) -> (&'static str, &'static str) {
+    match lang {
+        Lang::Zh => ("带走这张卡", "整门课的答案，加上你自己写的SQL，可以存成图片。"),
+        Lang::En => ("A card to keep", "The course's answer and your own SQL, as a picture."),
+    }
+}
+
+/// The content of the page.
+pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Markup {
+    let all_levels: Vec<&str> = book.levels.iter().map(Filed::id).collect();
+    html! {
+        (course::bar(None, book, lang))
+        h1 { (about(lang).0) }
+        div data-takeaway data-levels=(all_levels.join(" "))
+            data-challenge=[first_challenge(book, lang).map(Filed::id)] data-src=(CHALLENGE_FILE) {
+            figure.takeaway {
+                h2 { (takeaway.title.in_lang(lang)) }
+                ol { @for point in &takeaway.points { li { (point.in_lang(lang)) } } }
+            }
+            div.ways {
+                a.go.quiet href="../review/" { (pick(lang, "看看学得怎样", "See how you did")) }
+                @if !book.levels.is_empty() {
+                    a.go.quiet href="../levels/" { (pick(lang, "去闯关", "Play the levels")) }
+                }
+            }
+        }
+    }
+}
+
+/// The first that a lesson asks for.
+fn first_challenge(book: &Book, lang: Lang) -> Option<&Filed> {
+    let mut shown = book.course().flat_map(|lesson| level::shown_in(lesson, &book.levels, lang));
+    shown.find(|filed| filed.is_challenge())
+}
+
+/// What it takes to check an answer to that challenge again.
+pub fn challenge(book: &Book, lang: Lang) -> Value {
+    match first_challenge(book, lang).map(|filed| &filed.kind) {
+        Some(LevelKind::Challenge(challenge)) => json!(challenge.view(lang)),
+        _ => Value::Null,
+    }
+}
