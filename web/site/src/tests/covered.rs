@@ -73,7 +73,7 @@ fn a_former_number_leads_to_its_section_wherever_that_is_now() {
     let (file, prose) =
         ["lesson.toml", "en.md"].map(|name| folder.join("lessons/01-first").join(name)).into();
     let (settings, text) =
-        [&file, &prose].map(|path| fs::read_to_string(path).expect("it is there")).into();
+        [&file, &prose].map(|path| std::fs::read_to_string(path).expect("it is there")).into();
     put(&prose, format!("{text}\n## Later {{#later}}\n\n[a](#s1) [b](#later)\n"));
     put(&file, format!("former_sections = [\"gone\"]\n{settings}"));
     assert!(told(&folder).contains("end a heading with {#gone}"));
