@@ -39,7 +39,7 @@ const QUERIES = {
     "questions/clocks/": ["snowflake id", "ntp drift"],
     "questions/zookeeper/": ["zk", "ephemeral sequential node", "redis vs zk"],
     "questions/payment/": ["customer was charged twice"],
-    "questions/queue/": ["sqs message processed twice", "Commit cannot be completed since the group has already rebalanced"],
+    "questions/queue/": ["sqs message processed twice", "Commit cannot be completed since the group has already rebalanced", "consumer is not part of an active group"],
     "questions/never-expires/": ["my lock never expires", "Could not acquire change log lock"],
     "field/postgresql/": ["postgres"],
     "glossary/": ["what is a fencing token", "lease", "OCC"],
