@@ -67,3 +67,10 @@ for (const lang of LANGS) {
     }
   });
 }
+
+test("the last lesson's package doesn't promise the review page", async ({ page }) => {
+  for (const [lang, promise] of [["en", "review page"], ["zh", "复习页"]]) {
+    const files = await download(page, `/${lang}/scorm/08-remember.zip`);
+    expect(new TextDecoder().decode(files["index.html"])).not.toContain(promise);
+  }
+});

@@ -45,8 +45,8 @@ pub fn all_points_made(lang: Lang) -> String {
 
 pub fn points_made(made: usize, all: usize, lang: Lang) -> String {
     say!(lang,
-        zh: "{all}个要点讲到了{made}个，漏掉的已放进复习。面试官会这样追问，先答，再点开：",
-        en: "You made {made} of {all} points, and the rest is in your review. Here's what the interviewer asks next. Answer, then open:")
+        zh: "{all}个要点讲到了{made}个。面试官会这样追问，先答，再点开：",
+        en: "You made {made} of {all} points. Here's what the interviewer asks next. Answer, then open:")
 }
 
 pub fn good_answer(lang: Lang) -> String {

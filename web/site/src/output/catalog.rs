@@ -13,7 +13,7 @@ use crate::{
         check_sql, embed,
         indexes::{self, Index},
         island, lab, level_pages, lists, note, notices,
-        package::{Attempts, without_neighbours},
+        package::{Attempts, without_neighbours, without_review},
         page::{self, Page, Site},
         place::{self, Place},
         review, search,
@@ -309,7 +309,11 @@ impl<'a> Lister<'a> {
                     Frame { is_alone: true, ..self.frame("", "lesson", self.about(lesson)) };
                 self.file(&attempts.path(lesson), move || {
                     let address = site.place.address(&format!("{}/", lang.as_tag()));
-                    let body = body(lesson, book, lang)?.into_string();
+                    let mut body = body(lesson, book, lang)?.into_string();
+                    // An author's paragraph may say more than that, so it stays.
+                    if book.author == Author::Project {
+                        body = without_review(&body);
+                    }
                     let body = html! {
                         (PreEscaped(without_neighbours(&body, address.as_deref())))
                         div hidden data-attempts=(attempts.as_text()) {}

@@ -3,6 +3,7 @@
 use crate::{content::lesson::Lesson, render::lang::html_lang};
 use fencelab::wording::Lang;
 use maud::{Markup, PreEscaped, html};
+use std::ops::Range;
 
 /// Which answer to a question with choices counts. A package has no settings, so there's one for each.
 #[derive(Clone, Copy)]
@@ -71,9 +72,41 @@ pub fn without_neighbours(body: &str, address: Option<&str>) -> String {
     out
 }
 
+/// The page without the paragraphs that link to the review page, which never sees the answers given in a package. A
+/// heading goes with its only paragraph.
+pub fn without_review(body: &str) -> String {
+    let mut body = body.to_owned();
+    while let Some(Range { mut start, end }) = paragraph_with(&body, "<a href=\"../review/") {
+        let is_first = body[..start].trim_end().ends_with("</h2>");
+        let rest = body[end..].trim_start();
+        let is_last = rest.is_empty()
+            || ["<h2", "<details class=\"covered\""].iter().any(|tag| rest.starts_with(tag));
+        if is_first && is_last {
+            start = body[..start].rfind("<h2").unwrap_or(start);
+        }
+        body.replace_range(start..end, "");
+    }
+    body
+}
+
+/// The first paragraph that contains a piece of HTML.
+fn paragraph_with(body: &str, piece: &str) -> Option<Range<usize>> {
+    body.match_indices("<p>").find_map(|(start, _)| {
+        let end = start + body[start..].find("</p>")? + "</p>".len();
+        body[start..end].contains(piece).then_some(start..end)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_promise_of_the_review_page_goes_and_takes_an_empty_section_along() {
+        let promise = "<p>See <a href=\"../review/\">this</a>.</p>";
+        let body = format!("<p>a</p><h2 id=\"b\">b</h2>\n{promise}<h2>c</h2>{promise}<p>d</p>");
+        assert_eq!(without_review(&body), "<p>a</p><h2>c</h2><p>d</p>");
+    }
 
     #[test]
     fn links_to_other_pages_lead_to_the_site_or_are_text() {
