@@ -277,6 +277,7 @@ const SHARED_PARTS: [&str; 24] = [
     "ui/storage",
     "ui/cards",
     "ui/stars",
+    "ui/win",
     "ui/hooks",
     "ui/share",
     "draw/layout",

@@ -181,4 +181,5 @@ test("lesson 4's package has SQLite, and the LMS keeps the score and the script"
   await expect.poll(() => Number(lms.records["ada"]?.["cmi.core.score.raw"])).toBeGreaterThan(0);
   const again = await lms.launch(page);
   await expect(field(again.locator(".fl-challenge"))).toHaveValue(FENCED);
+  await expect(again.locator(".fl-win")).toContainText("You solved this earlier");
 });

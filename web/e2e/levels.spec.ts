@@ -1,8 +1,9 @@
 // Levels: review, break, fix and take along.
 import { expect, type Locator } from "@playwright/test";
+import { allFaults } from "./axe";
 import { test } from "./course";
 import { LANGS } from "./lesson";
-import { actions, LEVELS, openLevel, play, press, readLevel, replay, requestChanges, solve } from "./level";
+import { actions, CHALLENGES, LEVELS, openLevel, play, press, readLevel, replay, requestChanges, solve } from "./level";
 
 const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
 const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
@@ -63,9 +64,9 @@ test("each step shows lines, values, the lock and the rows, and is announced; a 
   await expect(said(root)).toContainText("some order breaks it");
   await play(root, "111x22");
   await page.reload();
-  await expect(said(root)).toHaveText("B sets the fence to 42.");
+  await expect(said(root)).toHaveText("B raises the watermark to 42.");
   await expect(root.locator(".fl-values")).toHaveText(["token=41 left=1", "token=42"]);
-  await expect(root.locator(".fl-rows li")).toHaveText(["lock: held by B", "stock = 1, fence = 42", "shipped = 0"]);
+  await expect(root.locator(".fl-rows li")).toHaveText(["lock: held by B", "stock = 1, watermark = 42", "shipped = 0"]);
   await expect(root.locator(".fl-at")).toContainText(["SELECT stock", "stock - 1"]);
   await expect(root.locator(".fl-svg")).toContainText("paused");
   await root.getByRole("button", { name: "Java" }).click();
@@ -74,7 +75,7 @@ test("each step shows lines, values, the lock and the rows, and is announced; a 
   await play(root, "1");
   await expect(said(root)).toContainText("changes 0 rows");
   await press(root, "undo");
-  await expect(said(root)).toHaveText("B sets the fence to 42.");
+  await expect(said(root)).toHaveText("B raises the watermark to 42.");
   await press(root, "restart");
   await play(root, "11111");
   await press(root, "hint");
@@ -97,7 +98,7 @@ test("the keyboard alone solves a level, and an impossible step says why", async
   };
   await use("[name=reject]");
   await expect(root).toBeFocused();
-  await use("[name=line][data-step]");
+  await use('[name=line][value="14"]');
   await use("[value=x]");
   await expect(said(root)).toHaveText("Nobody holds the lock now.");
   for (const action of actions("11x21")) await use(`[value="${action}"]`);
@@ -205,7 +206,7 @@ test("a lesson's level has the progress of the level's own page", async ({ page 
 test("a star needs the right line and no hint, survives a reload, and a replay earns only a hollow one", async ({ page }) => {
   const { root, level } = await openLevel(page, "en", "seat");
   await press(root, "reject");
-  await root.locator("[name=line][data-step]").first().click();
+  await root.getByRole("button", { name: "lock.acquire()" }).click();
   await expect(said(root)).toContainText("line 3 does no harm");
   await play(root, level.versions[0].schedule);
   await expect(root.locator(".fl-svg")).toContainText("paused");
@@ -224,7 +225,63 @@ test("a star needs the right line and no hint, survives a reload, and a replay e
   await page.evaluate(() => localStorage.setItem("fencelab:1:level:tickets", "started\tbreak\t\t"));
   await press((await openLevel(page, "en", "tickets")).root, "approve");
   await page.goto("/en/levels/");
-  await expect(page.locator(".mark")).toHaveText(["★ first try, no hints", "☆ clean replay", "✓ solved"]);
+  await expect(page.locator(".mark-solved")).toHaveText(["★ first try, no hints", "☆ clean replay", "✓ solved"]);
+});
+
+test("the map counts what is solved, and leads to the level that was begun, or else to the first open one", async ({ page }) => {
+  const open = async (stored: Record<string, string>): Promise<void> => {
+    await page.evaluate((stored) => {
+      for (const [key, value] of Object.entries(stored)) localStorage.setItem(`fencelab:1:level:${key}`, value);
+    }, stored);
+    await page.reload();
+  };
+  const next = page.locator("[data-next]");
+  const button = page.locator(".levels .go");
+  const counts = page.locator(".levels-count");
+  await page.goto("/en/levels/");
+  await expect(next).toHaveAttribute("data-level", "invoices");
+  await expect(button).toHaveText("Start with level 1 →");
+
+  await open({ invoices: "solved\t", "invoices:stars": "first\t", payout: "solved\t" });
+  await expect(counts).toHaveText(["2 / 18 solved · ★ 1", "2 / 5", "0 / 4", "0 / 3", "0 / 6"]);
+  await expect(next).toHaveAttribute("data-level", "sync");
+  await open({ price: "started\t" });
+  await expect(button).toHaveText("Continue with level 6 →");
+  await expect(button).toHaveAttribute("href", "price/");
+  expect(await allFaults(page)).toEqual([]);
+
+  await open(Object.fromEntries([...LEVELS, ...CHALLENGES].map((id) => [id, "solved\t"])));
+  await expect(counts.first()).toHaveText("All solved · ★ 1");
+  await expect(button).toHaveText("Replay level 2 for a ☆ →");
+  await page.locator("[data-level=seat]").click({ position: { x: 10, y: 10 } });
+  await expect(page).toHaveURL(/levels\/seat\/$/);
+});
+
+test("the water rises at a win, and stands still with reduced motion or after a reload", async ({ page }) => {
+  const { root, level } = await openLevel(page, "en", "tickets");
+  const step = root.locator(".fl-win-steps > span").first();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await solve(root, level);
+  await expect(root.locator(".fl-win")).toContainText("Never issue more tickets than there are.");
+  await expect(step).toHaveCSS("animation-name", "fl-win-rise");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(step).toHaveCSS("animation-name", "none");
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.reload();
+  await expect(root.locator(".fl-medal")).toHaveText("★");
+  await expect(step).toHaveCSS("animation-name", "none");
+});
+
+test("approving is offered until the reader has been told that the code breaks", async ({ page }) => {
+  const { root } = await openLevel(page, "en", "payout");
+  await press(root, "approve");
+  await play(root, "1");
+  await expect(root.locator("[name=approve]")).toHaveCount(0);
+  await page.reload();
+  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+  await press(root, "approve");
+  await expect(said(root)).toContainText("some order breaks it");
+  await expect(root).toBeFocused();
 });
 
 test("the header leads to the chapters of levels, and to the lessons", async ({ page }) => {

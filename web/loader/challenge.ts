@@ -99,7 +99,7 @@ function setHash(hash: string): void {
 function showNews(root: HTMLElement, tools: Tools): void {
   const box = (selector: string): DOMRect | undefined => root.querySelector(selector)?.getBoundingClientRect();
   // The button that was pressed is gone, or does something else now.
-  tools.focusOn(root.querySelector<HTMLElement>(".fl-level-side :is([name=check], [name=next], [name=copy])"));
+  tools.focusOn(root.querySelector<HTMLElement>(".fl-level-side :is([name=check], [name=next], [name=copy], .fl-onward)"));
   const top = box(".fl-level-main")?.top ?? 0;
   const ends = [".sql-verdict", ".fl-level-side .fl-level-buttons", ".fl-level-said"].map((part) => box(part)?.bottom ?? -Infinity);
   const toBottom = Math.max(...ends) + MARGIN_PX - innerHeight;

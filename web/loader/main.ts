@@ -107,7 +107,7 @@ const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-cases]", (at) => lazily(at, () => import("./cases"), (part) => part.open(at, tools))],
   ["[data-check-sql]", (at) => lazily(at, () => import("./check-sql"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
-  [".levels", (at) => lazily(at, () => import("./marks"), (part) => part.markLevels(at, tools))],
+  [".levels", (at) => lazily(at, () => import("./level-map"), (part) => part.open(at, tools))],
   ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach"), (part) => part.open(at, tools))],
   ["[data-search]", (at) => lazily(at, () => import("./search"), (part) => part.open(at, tools))],

@@ -1,6 +1,6 @@
-// Marks in lists: what was answered in each lesson, what's left to practice, how many cards are due, and which levels are solved.
+// Marks in lists: what was answered in each lesson, what's left to practice, and how many cards are due.
 
-import { all, cards, due, levelProgress, levelStar, PREFIX } from "./kept";
+import { all, cards, due, levelProgress, PREFIX } from "./kept";
 import type { Lang, Tools } from "./notes";
 
 const WORDS: Record<Lang, { answered: (done: number, all: number) => string; held: (count: number) => string; due: (count: number) => string }> = {
@@ -36,27 +36,6 @@ export function mark(at: HTMLElement, tools: Tools): void {
   const times = due(Number(at.dataset["due"]));
   const count = times.filter((time) => time <= new Date()).length;
   if (times.length > 0) at.append(" ", said("count", count === 0 && held.length > 0 ? words.held(held.length) : words.due(count)));
-}
-
-const LEVEL_WORDS = {
-  zh: { first: "★ 一次通关", again: "☆ 重玩全对", solved: "✓ 已通关", started: "进行中" },
-  en: { first: "★ first try, no hints", again: "☆ clean replay", solved: "✓ solved", started: "started" },
-} as const;
-
-export function markLevels(list: HTMLElement, tools: Tools): void {
-  const words = LEVEL_WORDS[tools.langOf(list)];
-  const show = (): void => {
-    for (const level of list.querySelectorAll<HTMLElement>("[data-level]")) {
-      const id = level.dataset["level"] ?? "";
-      const progress = levelProgress(id);
-      const star = progress === "solved" ? levelStar(id) : undefined;
-      level.querySelector(".mark")?.remove();
-      if (progress) level.querySelector("a")?.after(said(progress, words[star ?? progress]));
-    }
-  };
-  show();
-  // "Back" may bring the page as it was before the level.
-  addEventListener("pageshow", show);
 }
 
 function said(name: string, text: string): HTMLElement {

@@ -213,7 +213,10 @@ fn fix(level: &Level) -> &Version {
 
 fn fenced_levels() -> Vec<Level> {
     let mut levels = levels();
-    levels.retain(|level| python(fix(level)).code.contains("AND fence"));
+    levels.retain(|level| {
+        let Listing { code, helpers, .. } = python(fix(level));
+        code.contains("AND fence") || helpers.contains("AND fence")
+    });
     assert_eq!(levels.len(), 5, "the fixes that have a fence");
     levels
 }
@@ -222,8 +225,9 @@ fn fenced_levels() -> Vec<Level> {
 fn a_fixed_listing_without_its_fence_does_damage() {
     for level in fenced_levels() {
         let mut listing = python(fix(&level)).clone();
-        for check in ["AND fence = %s", "AND fence <= %s"] {
+        for check in ["AND fence = %s", "AND fence <= %s", "AND fence < %s"] {
             listing.code = listing.code.replace(check, "AND 0 < %s");
+            listing.helpers = listing.helpers.replace(check, "AND 0 < %s");
         }
         let (damaged, differs) = compare(&level, fix(&level), &listing);
         assert!(damaged > 0 && differs.is_some(), "{}", level.id);

@@ -190,7 +190,7 @@ fn an_author_adds_a_level_with_one_file() {
     fs::create_dir_all(lessons.join("levels")).expect("a temporary folder");
     let level = include_str!("../../../lessons/levels/02-sync.toml")
         .replace("questions = [\"unlock\"]", "")
-        .replace("copy_orders(shop_id)", "</script><img src=x>");
+        .replace("copy_orders(shop_id)", "copy_orders(</script><img src=x>)");
     for (name, text) in [
         ("01-first/lesson.toml", "title = \"t\"\ndescription = \"d\"\n"),
         ("01-first/en.md", "{{level mine}}\n"),

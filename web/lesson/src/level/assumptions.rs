@@ -7,7 +7,7 @@ impl Level {
     /// What has to be true for safe code to be safe. It follows "as long as".
     #[must_use]
     pub fn condition(&self, lang: Lang) -> String {
-        let pauses = say!(lang, zh: "进程不会长时间暂停", en: "no worker is paused for long");
+        let pauses = say!(lang, zh: "客户端不会长时间暂停", en: "no worker is paused for long");
         let rest = say!(lang, zh: "也没有别的故障", en: "nothing else fails");
         match (self.short_pauses, self.losses(lang)) {
             (true, Some(losses)) => {

@@ -14,6 +14,7 @@ use fencelab::{
     wording::Lang,
 };
 use serde::Deserialize;
+use std::collections::BTreeMap;
 
 /// The contents of a level's file.
 #[derive(Deserialize)]
@@ -32,6 +33,8 @@ pub struct LevelFile {
     notes: Vec<Words>,
     #[serde(default)]
     questions: Vec<String>,
+    #[serde(default)]
+    names: BTreeMap<String, Words>,
     property: Option<String>,
     #[serde(default)]
     short_pauses: bool,
@@ -50,6 +53,9 @@ pub struct LevelFile {
 #[serde(deny_unknown_fields)]
 struct ListingFile {
     code: String,
+    /// A piece of each further line that a reviewer may rightly blame.
+    #[serde(default)]
+    blame: Vec<String>,
     #[serde(default)]
     helpers: Vec<String>,
     #[serde(default)]
@@ -139,7 +145,11 @@ impl LevelFile {
         }
         can_be_won(&versions)?;
         deserves_approval(&versions[0], &terms)?;
+        for (place, (_, file)) in self.listings().enumerate() {
+            versions[0].listings[place].bug_lines = bug_lines(&versions, place, &file.blame)?;
+        }
         let game = Game::new(&versions[0].program, terms);
+        let workers = game.iter().flat_map(|game| game.scene().cast.clients.clone()).collect();
         let weak_lines = game.map(|game| game.weak_lines()).unwrap_or_default();
         let Self { title, story, must, explain, hint, questions, short_pauses, faults, .. } = self;
         let (id, property) = (id.to_owned(), self.property.unwrap_or_else(|| "goals".to_owned()));
@@ -151,6 +161,8 @@ impl LevelFile {
             explain,
             hint,
             weak_lines,
+            workers,
+            names: self.names.into_iter().collect(),
             property,
             short_pauses,
             faults,
@@ -217,7 +229,16 @@ impl LevelFile {
             let helpers = listing::joined(&called, language);
             let notes = [self.notes.as_slice(), &file.notes].concat();
             let source = file.source.clone();
-            listings.push(Listing { language, code, steps, diff, helpers, notes, source });
+            listings.push(Listing {
+                language,
+                code,
+                steps,
+                diff,
+                bug_lines: Vec::new(),
+                helpers,
+                notes,
+                source,
+            });
         }
         let (verdict, schedule, unmet) = judge(&text, terms, &self.result)?;
         let is_assumed_safe = verdict == Verdict::Safe && terms.short_pauses;
@@ -225,6 +246,37 @@ impl LevelFile {
         let (id, title, why) = (patch.id.clone(), patch.title.clone(), patch.why.clone());
         Ok(Version { id, title, why, program: text, listings, verdict, schedule, unmet, pause })
     }
+}
+
+/// See [`Listing::bug_lines`]. `place` is that of the listing's language.
+fn bug_lines(versions: &[Version], place: usize, blame: &[String]) -> Result<Vec<usize>, Mistake> {
+    let Listing { code, language, .. } = &versions[0].listings[place];
+    let path = format!("{}/blame", language.as_text());
+    if versions[0].verdict == Verdict::Safe && !blame.is_empty() {
+        return Err(Mistake::new(&path, |lang| {
+            say!(lang,
+            zh: "没有哪种顺序能弄坏这段代码：删掉blame，或者检查程序",
+            en: "no order breaks this code: remove `blame`, or check the program")
+        }));
+    }
+    let mut lines = Vec::new();
+    for fix in versions.iter().filter(|version| version.verdict == Verdict::Safe) {
+        lines.extend(listing::changed_lines(code, &fix.listings[place].code));
+    }
+    for piece in blame {
+        let found = listing::lines_with(code, piece);
+        if found.is_empty() {
+            return Err(Mistake::new(&path, |lang| {
+                say!(lang,
+                zh: "没有哪一行代码含有{piece:?}：照原文抄，空格也要一样",
+                en: "no line of the code has {piece:?}: copy it exactly, with its spaces")
+            }));
+        }
+        lines.extend(found);
+    }
+    lines.sort_unstable();
+    lines.dedup();
+    Ok(lines)
 }
 
 fn patched(text: &str, replacements: &[Replacement], path: &str) -> Result<String, Mistake> {

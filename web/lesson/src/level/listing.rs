@@ -59,6 +59,28 @@ pub(super) fn diff(old: &str, new: &str) -> String {
     shown
 }
 
+/// The lines of `old` that `new` replaces or removes, or puts others in front of. Indentation doesn't count.
+pub(super) fn changed_lines(old: &str, new: &str) -> Vec<usize> {
+    let old: Vec<_> = old.lines().map(str::trim).collect();
+    let new: Vec<_> = new.lines().map(str::trim).collect();
+    let mut lines = Vec::new();
+    for change in TextDiff::from_slices(&old, &new).ops() {
+        match change.tag() {
+            DiffTag::Equal => {}
+            DiffTag::Insert => lines.push(change.old_range().start),
+            DiffTag::Delete | DiffTag::Replace => lines.extend(change.old_range()),
+        }
+    }
+    lines.retain(|line| *line < old.len());
+    lines
+}
+
+/// The lines that contain a piece of text.
+pub(super) fn lines_with(code: &str, piece: &str) -> Vec<usize> {
+    let lines = code.lines().enumerate();
+    lines.filter(|(_, text)| text.contains(piece)).map(|(number, _)| number).collect()
+}
+
 /// Finds the line of each step: the one whose pointer has most of its first words. Equal pointers take turns, and the
 /// last stands for all further steps.
 pub(super) fn steps(

@@ -38,6 +38,12 @@ pub struct Level {
     pub hint: Words,
     /// The lines of the program under review at which a pause or a fault breaks it, from 0.
     pub weak_lines: Vec<u32>,
+    /// The names of its two workers.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub workers: Vec<String>,
+    /// What sentences and pictures call the program's stores, values and tasks.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub names: Vec<(String, Words)>,
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
@@ -124,6 +130,9 @@ pub struct Listing {
     pub steps: Vec<[u32; 2]>,
     /// The lines that the patch changes, each behind its `+` or `-`, and a few others behind a space.
     pub diff: String,
+    /// In the code under review: the lines that a passing patch changes, and those that the author blames. From 0.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub bug_lines: Vec<usize>,
     /// The helper files that it calls, one after the other, below their imports.
     pub helpers: String,
     /// What else someone who copies the right code has to know.
@@ -175,6 +184,12 @@ impl Level {
     pub fn terms(&self) -> Option<Terms> {
         let faults = self.faults.iter().map(|it| it.parse().ok()).collect::<Option<_>>()?;
         Some(Terms::new(Stake::named(&self.property)?, self.short_pauses, faults))
+    }
+
+    /// Its `names` in one language.
+    #[must_use]
+    pub fn names_in(&self, lang: Lang) -> Vec<(String, String)> {
+        self.names.iter().map(|(old, new)| (old.clone(), new.in_lang(lang).to_owned())).collect()
     }
 
     /// The game of one of its versions.

@@ -151,3 +151,15 @@ fn approving_never_wins_for_code_that_does_other_harm() {
     let mistake = judged(&format!("property = \"job-ran-twice\"{code}")).expect_err("it oversells");
     assert!(mistake.path == "property" && mistake.message.en.contains("`oversold`"), "{mistake:?}");
 }
+
+#[test]
+fn the_bug_is_where_a_passing_patch_changes_the_code_and_where_the_author_says() {
+    let bug_lines =
+        |text: &str| judged(text).map(|level| level.versions[0].listings[0].bug_lines.clone());
+    let blaming =
+        |piece: &str| LEVEL.replace("helpers =", &format!("blame = [{piece:?}]\nhelpers ="));
+    assert_eq!(bug_lines(LEVEL), Ok(vec![2]));
+    assert_eq!(bug_lines(&blaming("stock()")), Ok(vec![1, 2]));
+    assert_eq!(bug_lines(&blaming("missing")).expect_err("no line has it").path, "python/blame");
+    assert_eq!(super::listing::changed_lines("a\nb\nc\n", "a\nif x:\n  b\n  c\nd\n"), [1]);
+}

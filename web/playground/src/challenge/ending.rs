@@ -1,16 +1,41 @@
-//! What a reader takes along after a win.
+//! The win, and what a reader takes along.
 
-use super::{ChallengeData, Parts, words};
-use crate::ui::{list::each, listing, spans::with_code};
+use super::{ChallengeData, Parts, state::Stage, verdict, words};
+use crate::ui::{
+    list::each,
+    listing,
+    spans::with_code,
+    stars::{Move, Stars},
+    win::Win,
+};
 use yew::prelude::*;
+
+/// An earlier win says nothing about the script on the screen: the draft may have changed since, and so may the checker.
+pub fn win(parts: &Parts, stars: &Stars) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let is_checked = state.stage == Stage::Done;
+    let checked = if is_checked {
+        verdict::view(parts)
+    } else {
+        html! { <p>{ words::solved_earlier(lang) }</p> }
+    };
+    let win = Win {
+        workers: data.challenge.requests.iter().map(|request| &*request.worker).collect(),
+        holds: is_checked.then(|| with_code(&data.challenge.must)),
+        checked,
+        stars,
+        onward: data.onward.view(data.home.as_deref(), "fl-onward"),
+        is_new: state.made == Some(Move::Solve),
+    };
+    win.view(lang)
+}
 
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
     let verdict = state.verdict.as_ref();
     let text = verdict.map(|verdict| copied(data, &verdict.remarks[0].says, &verdict.runnable));
     let label = words::copy_script(lang);
-    let copy = parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default());
-    html! { <>{ copy }{ data.onward.view(data.home.as_deref(), "fl-onward") }</> }
+    parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default())
 }
 
 /// Why it works, what the reader's own code has to do, and the fixes that the reader hasn't written.

@@ -85,7 +85,10 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     fn button(&self, name: &'static str, label: String, act: Act) -> Html {
-        self.button_with(name, label, self.act.reform(move |_| act.clone()))
+        // Unlike `disabled`, it keeps the focus.
+        let is_pointless = self.state.is_pointless(&act).then_some("true");
+        let onclick = self.act.reform(move |_| act.clone());
+        html! { <button type="button" {name} disabled={self.data.still} aria-disabled={is_pointless} {onclick}>{ label }</button> }
     }
 
     /// A button that hands a text to the page.
@@ -119,11 +122,13 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
         if data.still { Stars::default() } else { Stars::load(&challenge.id).unwrap_or_default() }
     });
     let is_saved = use_effects(&state, &stars, &root, &field);
-    let is_own = state.own_script.is_none();
-    let stars = is_own.then(|| stars.view(state.stage == Stage::Done, *lang));
+    let can_win = state.own_script.is_none() && !state.shows_win();
+    let to_win = can_win.then(|| stars.view(false, *lang));
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |act| dispatcher.dispatch(act));
     let parts = Parts { state: &state, data, lang: *lang, act, root: &root, field: &field };
+    let verdict =
+        if state.shows_win() { ending::win(&parts, &stars) } else { verdict::view(&parts) };
     let [buttons, more] = match state.stage {
         Stage::Edit => [editor::buttons(&parts), editor::hints(&parts)],
         Stage::Replay => [replay::buttons(&parts), replay::order(&parts)],
@@ -141,10 +146,10 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
                     <div>{ replay::listing(&parts) }</div>
                 </div>
                 <div class="fl-level-side">
-                    <div class="sql-verdict" role="status">{ verdict::view(&parts) }</div>
+                    <div class="sql-verdict" role="status">{ verdict }</div>
                     <div class="fl-level-buttons">{ buttons }</div>
                     <div class="fl-level-copied" role="status"></div>
-                    <div>{ stars }</div>
+                    <div>{ to_win }</div>
                     <div>{ more }</div>
                 </div>
             </div>

@@ -47,6 +47,8 @@ pub struct State {
     pub replayed: usize,
     pub hints: usize,
     is_solved: bool,
+    /// It was solved before the page was opened, and the reader has neither checked nor restarted since.
+    pub is_resumed: bool,
     /// Counts acts.
     pub turn: u32,
     /// Whether the last act has brought a right or a wrong answer.
@@ -75,6 +77,7 @@ impl State {
             replayed: 0,
             hints: 0,
             is_solved: stored.is_some_and(says_solved),
+            is_resumed: stored.is_some_and(says_solved),
             turn: 0,
             answer: None,
             made: None,
@@ -125,6 +128,7 @@ impl State {
     }
 
     fn restart(&mut self) {
+        self.is_resumed = false;
         if let Some(draft) = self.discarded.take() {
             self.edit(draft);
         } else {
@@ -134,6 +138,16 @@ impl State {
             self.hints = 0;
         }
         self.verdict = None;
+    }
+
+    /// Whether the reader has won, now or earlier. A link's script wins nothing.
+    pub fn shows_win(&self) -> bool {
+        self.own_script.is_none() && (self.stage == Stage::Done || self.is_resumed)
+    }
+
+    /// Whether a button would do nothing, because there's no event to show.
+    pub fn is_pointless(&self, act: &Act) -> bool {
+        matches!(act, Act::Replay(shown) if *shown == self.replayed || *shown > self.events())
     }
 
     fn events(&self) -> usize {
@@ -162,6 +176,7 @@ impl Reducible for State {
             }
             Act::Check => {
                 state.is_checking = true;
+                state.is_resumed = false;
                 state.verdict = None;
                 state.stage = Stage::Edit;
             }

@@ -99,3 +99,16 @@ fn the_copy_has_its_assumptions_as_comments() {
     assert!(comment.contains("-- Safe.") && comment.contains("row count"), "{comment}");
     assert_eq!(script, "UPDATE t SET a = 1;\n");
 }
+
+#[test]
+fn a_stored_win_is_shown_until_the_next_check_and_a_link_wins_nothing() {
+    let resumed = || State::new(Rc::new(data()), Some("solved\tmine"));
+    assert!(resumed().shows_win() && resumed().verdict.is_none());
+    assert!(after(resumed(), [edit("more")]).shows_win());
+    assert!(!after(resumed(), [Act::Check, hear("broken")]).shows_win());
+    assert!(!after(resumed(), [Act::Restart]).shows_win());
+    assert!(!State::new(Rc::new(data()), Some("started\tmine")).shows_win());
+    let linked = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
+    let linked = State::new(Rc::new(linked), Some("solved\tmine"));
+    assert!(!after(linked, [Act::Check, hear("safe")]).shows_win());
+}

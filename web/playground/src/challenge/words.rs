@@ -26,7 +26,7 @@ pub fn share_script(lang: Lang) -> String {
 
 pub fn rules(lang: Lang) -> String {
     say!(lang,
-        zh: "`:token`是随锁发的令牌：41、42，依次递增。语句没有找到或改动任何行，或者违反约束，worker就回滚并停止，最后拿新令牌重来一次。",
+        zh: "`:token`是随锁发的令牌：41、42，依次递增。语句没有找到或改动任何行，或者违反约束，客户端就回滚并停止，最后拿新令牌重来一次。",
         en: "`:token` comes with the lock: 41, 42 and so on. If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops. At the end, it tries once more with a new token.")
 }
 
@@ -115,6 +115,12 @@ pub fn right_result(lang: Lang) -> String {
 }
 
 // After a win.
+
+pub fn solved_earlier(lang: Lang) -> String {
+    say!(lang,
+        zh: "这一关你之前已经通过。编辑器里是你最后的草稿。",
+        en: "You solved this earlier. The editor has your latest draft.")
+}
 
 pub fn copy_script(lang: Lang) -> String {
     say!(lang, zh: "复制脚本", en: "Copy the script")

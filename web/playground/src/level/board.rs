@@ -99,7 +99,7 @@ pub(super) fn variable(line: &str) -> Option<&str> {
 
 fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
     let Some(scene) = state.game().map(|it| it.scene()) else { return Vec::new() };
-    let cast = &scene.cast;
+    let cast = &words::named(state, &scene.cast);
     let holder = |holder: ClientId| cast.client(holder);
     let lock = scene.locks.first().map(|_| match position.grant.map(|it| holder(it.holder)) {
         Some(holder) => words::lock_held_by(&holder.to_string(), *lang),
@@ -111,7 +111,9 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
             name = format!("{name} · {}", cast.row(*row));
         }
         match (kept.value.map(|it| cast.value(it)), kept.watermark) {
-            (Some(value), Some(token)) => format!("{name} = {value}, fence = {token}"),
+            (Some(value), Some(token)) => {
+                format!("{name} = {value}{}", words::watermark(token, *lang))
+            }
             (Some(value), None) => format!("{name} = {value}"),
             (None, Some(token)) => format!("{name} = {token}"),
             (None, None) => words::row_empty(&name, *lang),

@@ -48,7 +48,7 @@ pub fn view(Parts { state, data, act, .. }: &Parts) -> Html {
         if state.is_pointing && !text.is_empty() {
             let onclick = act.reform(move |_| Act::Point(number));
             return html! {
-                <li><button type="button" name="line" data-step={listing.is_step(number).then_some("")} value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
+                <li><button type="button" name="line" value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
             };
         }
         let here = (0..).map(ClientId).zip(&at).filter(|(_, line)| **line == Some(number));

@@ -1,15 +1,22 @@
-//! What a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
+//! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
 
 use super::{Parts, copied, progress, state::Act, words};
-use crate::ui::{listing::whole, share::tell};
+use crate::ui::{listing::whole, share::tell, stars::Move, win::Win};
 use yew::prelude::*;
 
-pub fn view(parts: &Parts) -> Html {
-    let Parts { state, data, lang, .. } = *parts;
+/// What holds now and under which assumptions, and the way on.
+pub fn win(parts: &Parts) -> Html {
+    let Parts { state, data, lang, stars, .. } = *parts;
     let (version, level) = (state.version(), &data.level);
-    let listing = state.listing(version);
-    let code = copied::text(data, version, listing);
-    let program = format!("# {}\n{}", level.must.in_lang(lang).replace('\n', " "), version.program);
+    let condition = level.condition(lang);
+    let verdict = if version.id.is_empty() {
+        words::right_as_long_as(&condition, lang)
+    } else {
+        words::fixed_as_long_as(&condition, lang)
+    };
+    let checked = html! {
+        <p data-right="true"><b>{ verdict }</b>{ version.why.in_lang(lang) }</p>
+    };
     let home = data.home.as_deref();
     let onward = match &version.pause {
         Some(pause) => html! {
@@ -17,10 +24,25 @@ pub fn view(parts: &Parts) -> Html {
         },
         None => data.onward.view(home, "fl-onward"),
     };
+    let win = Win {
+        workers: level.workers.iter().map(String::as_str).collect(),
+        holds: Some(html! { <span>{ level.must.in_lang(lang) }</span> }),
+        checked,
+        stars,
+        onward,
+        is_new: state.made == Some(Move::Solve),
+    };
+    win.view(lang)
+}
+
+pub fn view(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = *parts;
+    let (version, level) = (state.version(), &data.level);
+    let listing = state.listing(version);
+    let code = copied::text(data, version, listing);
+    let program = format!("# {}\n{}", level.must.in_lang(lang).replace('\n', " "), version.program);
     html! {
         <>
-            { parts.stars.view(true, lang) }
-            <div class="fl-level-buttons">{ onward }</div>
             <div class="fl-level-buttons">
                 { asking(parts, "copy", words::copy_code(lang), "fencelab-level-copy", code) }
                 { asking(parts, "lab", words::open_in_lab(lang), "fencelab-level-lab", program) }

@@ -33,7 +33,7 @@ use crate::{
         translatable::translatable,
     },
 };
-use fencelab::{time::Ms, timeline::parse, wording::Lang};
+use fencelab::{time::Ms, wording::Lang};
 use fencelab_lesson::{
     Colours,
     level::{Level, progress_key},
@@ -41,7 +41,6 @@ use fencelab_lesson::{
 use progress::{Progress, Stage};
 use serde::Deserialize;
 use state::{Act, State};
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -89,8 +88,10 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     fn button(&self, name: &'static str, label: String, act: Act) -> Html {
+        // Unlike `disabled`, it keeps the focus.
+        let is_pointless = self.state.is_pointless(act).then_some("true");
         html! {
-            <button type="button" {name} disabled={self.data.still} onclick={self.act.reform(move |_| act)}>{ label }</button>
+            <button type="button" {name} disabled={self.data.still} aria-disabled={is_pointless} onclick={self.act.reform(move |_| act)}>{ label }</button>
         }
     }
 }
@@ -125,7 +126,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
             data-item={level.question_id()} data-kind="level" data-stage={state.stage_name()}>
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
-            <p class="fl-must" data-broken={state.is_broken().then_some("")}>
+            <p class={if state.stage_name() == "done" { "fl-hidden" } else { "fl-must" }} data-broken={state.is_broken().then_some("")}>
                 <b>{ words::must_hold(lang) }</b>{ level.must.in_lang(lang) }
             </p>
             <div class="fl-level-main">
@@ -195,7 +196,8 @@ fn drawing(Parts { state, lang, .. }: &Parts, width: f64) -> Option<Shape> {
     let lines = text
         .split_inclusive('\n')
         .filter(|it| is_broken || !it.trim_start().starts_with("finally"));
-    let mut picture = Picture::of(Rc::new(parse(&lines.collect::<String>())));
+    let names = state.data.level.names_in(*lang);
+    let mut picture = Picture::with_names(&lines.collect::<String>(), &names);
     picture.draws_tokens = words::has_tokens(state);
     picture.draws_harm = is_broken;
     // What the last action leads to takes a moment.

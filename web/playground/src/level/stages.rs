@@ -10,14 +10,15 @@ use fencelab::explore::game::Position;
 use fencelab_lesson::level::Verdict;
 use yew::prelude::*;
 
-/// Above the code: the pull request, or the verdict on a patch.
-pub fn lead(Parts { state, data, lang, .. }: &Parts) -> Html {
+/// Above the code: the pull request, the verdict on a patch, or the win.
+pub fn lead(parts: &Parts) -> Html {
+    let Parts { state, data, lang, .. } = parts;
     let (level, version) = (&data.level, state.version());
     if state.shared.is_some() {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }{ " " }{ words::order_is_shared(*lang) }</p> };
     }
     if state.is_pointing {
-        return html! { <p class="fl-level-where">{ words::where_it_breaks(level, *lang) }</p> };
+        return html! { <p class="fl-level-where">{ words::which_line(*lang) }</p> };
     }
     if state.progress.stage == Stage::Review {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
@@ -26,16 +27,14 @@ pub fn lead(Parts { state, data, lang, .. }: &Parts) -> Html {
         let same = words::same_code_paused(*lang);
         return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
     }
-    let condition = level.condition(*lang);
     let verdict = match version.verdict {
-        Verdict::Safe if state.progress.stage != Stage::Done => return html! { <span /> },
+        Verdict::Safe if state.progress.stage == Stage::Done => return ending::win(parts),
+        Verdict::Safe => return html! { <span /> },
         Verdict::Broken if version.id.is_empty() => return html! { <span /> },
-        Verdict::Safe if version.id.is_empty() => words::right_as_long_as(&condition, *lang),
-        Verdict::Safe => words::fixed_as_long_as(&condition, *lang),
         Verdict::Broken => words::still_breaks(*lang),
         Verdict::Idle => words::nothing_gets_done(*lang),
     };
-    html! { <p class="fl-level-verdict" data-right={(version.verdict == Verdict::Safe).to_string()}><b>{ verdict }</b>{ version.why.in_lang(*lang) }</p> }
+    html! { <p class="fl-level-verdict" data-right="false"><b>{ verdict }</b>{ version.why.in_lang(*lang) }</p> }
 }
 
 /// Beside the code or, on a phone, below it.
@@ -118,10 +117,8 @@ pub fn foot(parts: &Parts) -> Html {
     let is_breaking = state.shared.is_none() && state.progress.stage == Stage::Break;
     let more = match (is_breaking, state.is_broken()) {
         (true, true) => ending::share(parts),
-        // A hint has that button in its own place, and a right line has just ruled it out.
-        (true, false)
-            if matches!(state.notice, Some(Notice::Unbreakable | Notice::Pointed(_, true))) =>
-        {
+        // That hint has the button in its own place.
+        (true, false) if state.knows_it_breaks || state.notice == Some(Notice::Unbreakable) => {
             html! { <span /> }
         }
         (true, false) => parts.button("approve", words::approve_instead(lang), Act::Approve),

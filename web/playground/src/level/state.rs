@@ -45,12 +45,10 @@ pub enum Act {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Notice {
     WronglyApproved,
-    /// The line that the reader has requested changes at, and whether a pause or a fault there breaks the code.
-    Pointed(usize, bool),
-    /// The line that the reader has chosen makes no request, or it's the one to fix but not where the trouble starts.
-    PointAgain {
-        is_bug: bool,
-    },
+    /// The line that the reader has requested changes at.
+    Pointed(usize, Blame),
+    /// The line that the reader has chosen is neither a step nor part of the bug.
+    PointAgain,
     Idea,
     Impossible(Action),
     Hint(Action),
@@ -58,6 +56,28 @@ pub enum Notice {
     GoBack(usize),
     Unbreakable,
     DamagedLink,
+}
+
+impl Notice {
+    fn says_it_breaks(self) -> bool {
+        matches!(
+            self,
+            Self::WronglyApproved
+                | Self::Pointed(_, Blame::Weak | Blame::Bug)
+                | Self::Hint(_)
+                | Self::GoBack(_)
+        )
+    }
+}
+
+/// What a line has to do with the break.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Blame {
+    /// A pause or a fault there breaks the code.
+    Weak,
+    /// It's part of the bug, but the pause or the fault has to come elsewhere.
+    Bug,
+    Harmless,
 }
 
 #[derive(Clone)]
@@ -76,6 +96,8 @@ pub struct State {
     pub is_pointing: bool,
     /// Whether the first hint has been shown.
     pub has_idea: bool,
+    /// Whether the reader has been told that the code breaks, so that approving it makes no sense. That isn't stored.
+    pub knows_it_breaks: bool,
     /// The game that's on the board, after the place of its version and `is_paused`.
     game: Option<((usize, bool), Rc<Game>)>,
     /// `None` on screens without a board.
@@ -110,6 +132,7 @@ impl State {
             notice: is_damaged.then_some(Notice::DamagedLink),
             is_pointing: false,
             has_idea: false,
+            knows_it_breaks: false,
             game: None,
             position: None,
             timeline: None,
@@ -169,6 +192,17 @@ impl State {
         self.position.as_ref().is_some_and(|it| it.is_broken)
     }
 
+    /// Whether a button would do nothing, because there's no step to undo or to show.
+    pub fn is_pointless(&self, act: Act) -> bool {
+        match act {
+            Act::Undo | Act::Restart => self.progress.schedule.is_empty(),
+            Act::Replay(count) => {
+                count == self.replayed || self.replay().is_none_or(|all| count > all.len())
+            }
+            _ => false,
+        }
+    }
+
     pub fn stage_name(&self) -> &'static str {
         if self.replay().is_some() {
             "replay"
@@ -219,29 +253,32 @@ impl State {
         }
     }
 
-    /// Whether a line of the code under review is in the diff of a patch that passes.
-    fn is_changed_by_a_fix(&self, line: usize) -> bool {
-        let text = self.listing(self.version()).code.lines().nth(line);
-        let fixes = self.data.level.versions.iter().filter(|fix| fix.verdict == Verdict::Safe);
-        let mut changes = fixes.flat_map(|fix| self.listing(fix).diff.lines());
-        changes.any(|change| change.get(1..) == text)
+    fn blame(&self, line: usize) -> Blame {
+        let listing = self.listing(self.version());
+        let mut weak_lines = self.data.level.weak_lines.iter();
+        if weak_lines.any(|step| listing.line_of(*step) == Some(line)) {
+            Blame::Weak
+        } else if listing.bug_lines.contains(&line) {
+            Blame::Bug
+        } else {
+            Blame::Harmless
+        }
     }
 
     fn point(&mut self, line: usize) {
-        let listing = self.listing(self.version());
-        let mut weak_lines = self.data.level.weak_lines.iter();
-        let is_weak = weak_lines.any(|step| listing.line_of(*step) == Some(line));
-        let is_bug = self.is_changed_by_a_fix(line);
-        if !is_weak && (is_bug || !listing.is_step(line)) {
-            self.notice = Some(Notice::PointAgain { is_bug });
+        let blame = self.blame(line);
+        let is_safe = self.version().verdict == Verdict::Safe;
+        // A finger that slips onto a brace mustn't cost the star. In right code, there's no better line to ask for.
+        if blame == Blame::Harmless && !is_safe && !self.listing(self.version()).is_step(line) {
+            self.notice = Some(Notice::PointAgain);
             return;
         }
         self.is_pointing = false;
         self.progress.stage = Stage::Break;
-        self.notice = Some(Notice::Pointed(line, is_weak));
+        self.notice = Some(Notice::Pointed(line, blame));
         // A suspicion is no right answer yet, but it can be a wrong one. The wrong line costs only the star.
-        self.answer = (self.version().verdict == Verdict::Safe).then_some(false);
-        self.made = (!is_weak).then_some(Move::WrongAnswer);
+        self.answer = is_safe.then_some(false);
+        self.made = (blame == Blame::Harmless).then_some(Move::WrongAnswer);
     }
 
     fn act(&mut self, act: Act) {
@@ -284,6 +321,7 @@ impl State {
                 self.progress =
                     Progress { is_solved: self.progress.is_solved, ..Progress::default() };
                 self.has_idea = false;
+                self.knows_it_breaks = false;
                 self.made = Some(Move::PlayAgain);
             }
         }
@@ -315,7 +353,9 @@ impl Reducible for State {
         next.act(act);
         next.look();
         next.turn += 1;
-        next.is_new_screen = next.stage_name() != screen;
+        next.knows_it_breaks |= next.notice.is_some_and(Notice::says_it_breaks);
+        // The second "Approve" is far below its answer, and disappears with the focus.
+        next.is_new_screen = next.stage_name() != screen || act == Act::Approve;
         Rc::new(next)
     }
 }

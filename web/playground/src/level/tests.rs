@@ -6,7 +6,7 @@ use super::{
     LevelData,
     board::variable,
     progress::Stage,
-    state::{Act, Notice, State},
+    state::{Act, Blame, Notice, State},
     words,
 };
 use crate::ui::stars::Move;
@@ -175,7 +175,7 @@ fn a_goal_that_is_missed_at_the_end_is_not_blamed_on_the_last_step() {
         .replace("always charged <= 100", "");
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
     let state = after(open(&text, "", None), &[REJECT, A, A, lose, A, A, A, B, B, B]);
-    assert_eq!(words::said(&state).0, "两个都跑完了，结果不对：charged最后是200，本应等于100。");
+    assert_eq!(words::said(&state).0, "两个都跑完了，结果不对。扣款最后是200，本应等于100。");
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn a_lost_reply_leads_to_a_second_charge() {
     let lose = Act::Play(Action::Fail(0, Fault::ReplyLost));
     let lost = after(open(&read("12-charge.toml"), "", None), &[REJECT, A, A, lose]);
     assert!(words::said(&lost).0.contains("响应丢了"));
-    assert_eq!(words::said(&after(lost, &[A])).0, "弄坏了！A写入成功，charged现在是200。");
+    assert_eq!(words::said(&after(lost, &[A])).0, "弄坏了！A写入成功，扣款现在是200。");
 }
 
 #[test]
@@ -253,8 +253,8 @@ fn a_long_pause_breaks_the_fixes_that_assume_short_ones_and_changes_no_progress(
 }
 
 #[test]
-fn only_a_line_where_a_pause_or_a_fault_breaks_the_code_keeps_the_star() {
-    // Of each level's Java code, a piece of each right line.
+fn the_explorer_finds_the_lines_where_a_pause_or_a_fault_breaks_the_code() {
+    // Of each level's Java code, a piece of each such line.
     let expected: [&[&str]; 12] = [
         &["sendInvoices"],
         &["UPDATE shop", "delete"],
@@ -274,7 +274,8 @@ fn only_a_line_where_a_pause_or_a_fault_breaks_the_code_keeps_the_star() {
         assert_eq!((asked.stage_name(), asked.answer, asked.made), ("point", None, None));
         let lines = asked.listing(asked.version()).code.lines().enumerate();
         let notice = |line| after(asked.clone(), &[Act::Point(line)]).notice;
-        let right = lines.filter(|(line, _)| notice(*line) == Some(Notice::Pointed(*line, true)));
+        let right =
+            lines.filter(|(line, _)| notice(*line) == Some(Notice::Pointed(*line, Blame::Weak)));
         let right: Vec<&str> = right.map(|(_, text)| text).collect();
         assert_eq!(right.len(), pieces.len(), "{name}: {right:#?}");
         assert!(
@@ -284,17 +285,85 @@ fn only_a_line_where_a_pause_or_a_fault_breaks_the_code_keeps_the_star() {
     }
 }
 
+/// Requests changes at the first line that has this piece.
+fn tap(state: &Rc<State>, language: Language, piece: &str) -> Rc<State> {
+    let asked = after(state.clone(), &[Act::Speak(language), Act::Reject]);
+    let line = asked.listing(asked.version()).code.lines().position(|line| line.contains(piece));
+    after(asked, &[Act::Point(line.expect(piece))])
+}
+
 #[test]
-fn a_wrong_line_costs_the_star_but_no_score_and_the_line_with_the_bug_costs_nothing() {
-    let tap = |piece: &str| {
-        let asked = after(open(&read("06-price.toml"), "", None), &[Act::Reject]);
-        let line =
-            asked.listing(asked.version()).code.lines().position(|line| line.contains(piece));
-        let tapped = after(asked, &[Act::Point(line.expect(piece))]);
+fn each_line_that_a_reviewer_would_blame_is_accepted_at_once() {
+    // Of each level, pieces of the Java code and of the Python code (model-labelled).
+    let natural: [[&[&str]; 2]; 12] = [
+        [&["lock(10", "sendInvoices"], &["timeout=10", "acquire()", "send_invoices"]],
+        [&["redis.delete", "copyOrders"], &["r.delete", "copy_orders"]],
+        [
+            &["watchdog", "balance < 100", "fraudReview", "UPDATE"],
+            &["with watchdog", "balance < 100", "fraud_review", "UPDATE"],
+        ],
+        [&["isHeldBy", "seats < 1", "UPDATE"], &["owned()", "seats < 1", "UPDATE"]],
+        [&["lock(2", "left < 1", "UPDATE"], &["timeout=2", "left < 1", "UPDATE"]],
+        [&["UUID", "UPDATE", "jdbc.update"], &["uuid4", "UPDATE", "db.execute"]],
+        [&["if (token <", "credits - 1"], &["if token <", "credits - 1"]],
+        [&["stock - 1", "warehouse.ship"], &["stock - 1", "warehouse.ship"]],
+        [&["SELECT", "left < 50", "GREATEST"], &["SELECT", "left < 50", "GREATEST"]],
+        [&["lock(10", "INSERT", "mailReport"], &["timeout=10", "INSERT", "mail_report"]],
+        [&["@Transactional", "unlockQuietly", "commit"], &["transaction()", "release_", "commit"]],
+        [&["UUID", "catch"], &["uuid4", "except"]],
+    ];
+    for ((name, state), [java, python]) in course().into_iter().zip(natural) {
+        // In right code, each suspicion is wrong, but the reader gets to try it.
+        let is_safe = state.version().verdict == Verdict::Safe;
+        let expected = ("break", is_safe.then_some(Move::WrongAnswer));
+        for (language, pieces) in [(Language::Java, java), (Language::Python, python)] {
+            for piece in pieces {
+                let tapped = tap(&state, language, piece);
+                assert_eq!((tapped.stage_name(), tapped.made), expected, "{name}: {piece}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_harmless_step_costs_the_star_but_no_score_and_a_brace_costs_nothing() {
+    let price = open(&read("06-price.toml"), "", None);
+    let result = |piece: &str| {
+        let tapped = tap(&price, Language::Java, piece);
         (tapped.stage_name(), tapped.made, tapped.answer)
     };
-    assert_eq!(tap("unlockQuietly"), ("break", Some(Move::WrongAnswer), None));
-    assert_eq!(tap("UUID"), ("point", None, None));
-    assert_eq!(tap("try {"), ("point", None, None));
-    assert_eq!(tap("jdbc.update"), ("break", None, None));
+    assert_eq!(result("unlockQuietly"), ("break", Some(Move::WrongAnswer), None));
+    assert_eq!(result("try {"), ("point", None, None));
+    assert_eq!(result("UUID"), ("break", None, None));
+}
+
+#[test]
+fn approving_is_not_offered_again_once_the_code_is_known_to_break() {
+    let knows = |acts: &[Act]| after(open(SYNC, "", None), acts).knows_it_breaks;
+    assert!(knows(&[Act::Approve, A]) && knows(&[REJECT, A, Act::Undo]));
+    let doubted = tap(&open(SYNC, "", None), Language::Java, "setIfAbsent");
+    assert!(!doubted.knows_it_breaks);
+    assert!(after(doubted.clone(), &[Act::Hint, Act::Hint]).knows_it_breaks);
+    let approved = after(doubted, &[Act::Approve]);
+    assert!(approved.knows_it_breaks && approved.is_new_screen);
+    assert!(!after(open(TICKETS, "", None), &[REJECT, Act::Hint, Act::Hint]).knows_it_breaks);
+}
+
+#[test]
+fn a_button_without_a_step_to_undo_or_to_show_is_marked() {
+    let start = after(open(SYNC, "", None), &[REJECT]);
+    assert!(start.is_pointless(Act::Undo) && start.is_pointless(Act::Restart));
+    assert!(!after(start, &[A]).is_pointless(Act::Undo));
+    let replay = open(SYNC, "#order=5-11x21", None);
+    assert!(replay.is_pointless(Act::Replay(0)) && !replay.is_pointless(Act::Replay(1)));
+    assert!(after(replay, &[Act::Replay(5)]).is_pointless(Act::Replay(6)));
+}
+
+#[test]
+fn every_store_of_our_levels_has_a_chinese_name() {
+    for (name, state) in course() {
+        let state = after(state, &[REJECT]);
+        let cast = words::named(&state, &state.game().expect("it has one").scene().cast);
+        assert!(cast.stores.iter().all(|store| !store.is_ascii()), "{name}: {:?}", cast.stores);
+    }
 }

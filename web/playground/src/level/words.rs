@@ -2,22 +2,34 @@
 
 use super::{
     progress::Stage,
-    state::{Notice, State},
+    state::{Blame, Notice, State},
 };
 use fencelab::{
     Headline,
     explore::game::{Action, Doing, Fault, Game, Position, WorkerState},
+    ids::Cast,
     program::Reply,
     say,
     sim::{Event, EventKind},
     store::Reason,
     timeline::parse,
+    token::Token,
     wording::{self, Lang},
 };
-use fencelab_lesson::level::{Level, Pause, Verdict};
+use fencelab_lesson::{
+    level::{Level, Pause, Verdict},
+    rename,
+};
 
 pub fn name(state: &State, worker: usize) -> String {
     state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()
+}
+
+/// A cast with the level's names for readers.
+pub fn named(state: &State, cast: &Cast) -> Cast {
+    let mut cast = cast.clone();
+    rename(&mut cast, &state.data.level.names_in(state.data.lang));
+    cast
 }
 
 /// Whether tokens matter: some store looks at them.
@@ -60,7 +72,7 @@ pub fn said(state: &State) -> (String, &'static str) {
                 "ask",
             ),
             false => (
-                say!(lang, zh: "两个进程都在跑这段代码，谁先走由你定。想办法让它出错。", en: "Two workers run this code, and you decide who goes next. Make it go wrong."),
+                say!(lang, zh: "两个客户端都在跑这段代码，谁先走由你定。想办法让它出错。", en: "Two workers run this code, and you decide who goes next. Make it go wrong."),
                 "ask",
             ),
         };
@@ -70,10 +82,10 @@ pub fn said(state: &State) -> (String, &'static str) {
     match (position.is_broken, is_replay) {
         // The last step isn't to blame for what is missing at the end.
         (true, _) if is_over && let Some(missed) = missed_goal(state) => (
-            say!(lang, zh: "两个都跑完了，结果不对：{missed}", en: "Both are done, and it went wrong: {missed}"),
+            say!(lang, zh: "两个都跑完了，结果不对。{missed}", en: "Both are done, and it went wrong: {missed}"),
             "bad",
         ),
-        (true, true) => (say!(lang, zh: "出错了：{step}", en: "Broken: {step}"), "bad"),
+        (true, true) => (say!(lang, zh: "出错了。{step}", en: "Broken: {step}"), "bad"),
         (true, false) => (say!(lang, zh: "弄坏了！{step}", en: "You broke it! {step}"), "bad"),
         (false, true) if is_over && state.version().verdict == Verdict::Idle => {
             (state.version().unmet.in_lang(lang).to_owned(), "bad")
@@ -91,7 +103,7 @@ fn missed_goal(state: &State) -> Option<String> {
     let run = fencelab::run(&parsed.timeline);
     let mut goals = parsed.goals().iter().filter(|it| !it.always);
     let headline = goals.find_map(|goal| Headline::of_goal(&parsed, &run, goal))?;
-    Some(wording::headline(&headline, &parsed.timeline.cast, state.data.lang))
+    Some(wording::headline(&headline, &named(state, &parsed.timeline.cast), state.data.lang))
 }
 
 fn happened(state: &State, position: &Position, last: Action) -> String {
@@ -113,7 +125,7 @@ fn happened(state: &State, position: &Position, last: Action) -> String {
 }
 
 fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
-    let (lang, cast) = (state.data.lang, &state.game()?.scene().cast);
+    let (lang, cast) = (state.data.lang, &named(state, &state.game()?.scene().cast));
     let name = cast.client(event.kind.client()?);
     Some(match event.kind {
         EventKind::Granted { grant, .. } => match grant.token.filter(|_| has_tokens(state)) {
@@ -164,11 +176,11 @@ fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
             say!(lang, zh: "{name}比较令牌：此刻没有比{token}更大的。", en: "{name} compares tokens: right now, none is higher than {token}.")
         }
         EventKind::Raised { token, .. } => {
-            say!(lang, zh: "{name}把令牌{token}写进fence。", en: "{name} sets the fence to {token}.")
+            say!(lang, zh: "{name}把水位抬高到{token}。", en: "{name} raises the watermark to {token}.")
         }
         EventKind::ReadRejected { reason: Reason::Stale { seen }, .. }
         | EventKind::RaiseRejected { reason: Reason::Stale { seen }, .. } => {
-            say!(lang, zh: "{name}的令牌过时了：fence已经是{seen}。", en: "{name}'s token is stale: the fence is {seen} already.")
+            say!(lang, zh: "{name}的令牌过时了：水位已经是{seen}。", en: "{name}'s token is stale: the watermark is {seen} already.")
         }
         EventKind::WriteAccepted { request } => {
             let row =
@@ -177,7 +189,7 @@ fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
             say!(lang, zh: "{name}写入成功，{store}现在是{value}。", en: "{name}'s write goes through, and {store} is {value}.")
         }
         EventKind::WriteRejected { reason: Reason::Stale { seen }, .. } => {
-            say!(lang, zh: "{name}的写入影响0行：fence已经是{seen}。", en: "{name}'s write changes 0 rows: the fence is {seen} already.")
+            say!(lang, zh: "{name}的写入影响0行：水位已经是{seen}。", en: "{name}'s write changes 0 rows: the watermark is {seen} already.")
         }
         EventKind::WriteRejected { .. } => {
             say!(lang, zh: "{name}的写入影响0行：条件不成立。", en: "{name}'s write changes 0 rows: its condition fails.")
@@ -203,20 +215,21 @@ fn noticed(state: &State, notice: Notice) -> String {
         Notice::WronglyApproved => {
             say!(lang, zh: "先别合并：有一种顺序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
         }
-        Notice::Pointed(line, true) => {
+        Notice::Pointed(line, Blame::Weak) => {
             let line = line + 1;
             say!(lang, zh: "对，第{line}行会出事。谁先走由你定，让它真的发生。", en: "Yes, line {line} can break it. You decide who goes next: make it happen.")
         }
-        Notice::Pointed(line, false) => {
+        Notice::Pointed(line, Blame::Bug) => {
+            let line = line + 1;
+            say!(lang, zh: "对，第{line}行有问题。卡在哪一步才会出事？谁先走由你定，试出来。", en: "Yes, line {line} is part of it. Now step the workers, and find where one has to be held up.")
+        }
+        Notice::Pointed(line, Blame::Harmless) => {
             let line = line + 1;
             let condition = state.data.level.condition(lang);
             say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。别处呢？", en: "As long as {condition}, a hold-up at line {line} does no harm. Elsewhere?")
         }
-        Notice::PointAgain { is_bug: true } => {
-            say!(lang, zh: "这一行确实要改。那么卡在哪一行，问题才会暴露？", en: "That line does need a change. At which line does a hold-up expose it?")
-        }
-        Notice::PointAgain { is_bug: false } => {
-            say!(lang, zh: "这一行不算一步。请选带框的行。", en: "That line isn't a step. Choose one with a frame.")
+        Notice::PointAgain => {
+            say!(lang, zh: "关键不在这一行，再看看别的行。", en: "That line doesn't decide it. Try another one.")
         }
         Notice::Idea => idea(&state.data.level, lang),
         Notice::Hint(next) => {
@@ -270,16 +283,8 @@ fn idea(level: &Level, lang: Lang) -> String {
     }
 }
 
-/// Asks for a line, and names what the level allows there.
-pub fn where_it_breaks(level: &Level, lang: Lang) -> String {
-    let fault = if level.faults.is_empty() {
-        String::new()
-    } else {
-        say!(lang, zh: "，或者这一行的消息丢了", en: ", or its message gets lost")
-    };
-    say!(lang,
-        zh: "卡在哪一行会出事？点一行：进程在这一行之前停住，或者这一行很慢{fault}。",
-        en: "Where does a hold-up break it? Tap the line: a worker stops just before it, or it's slow{fault}.")
+pub fn which_line(lang: Lang) -> String {
+    say!(lang, zh: "哪一行有问题？点那一行。", en: "Which line is the problem? Tap it.")
 }
 
 /// The label of an action's button.
@@ -338,7 +343,7 @@ pub fn assumed(level: &Level, lang: Lang) -> String {
         return say!(lang, zh: "假设：{condition}。", en: "Assumed: {condition}. ");
     }
     say!(lang,
-        zh: "假设：进程可以在任何一行暂停任意久。没有别的故障。",
+        zh: "假设：客户端可以在任何一行暂停任意久。没有别的故障。",
         en: "Assumed: a worker can be paused at any line, for any time. Nothing else fails. ")
 }
 
@@ -376,13 +381,13 @@ pub fn same_code_paused(lang: Lang) -> String {
 
 pub fn right_as_long_as(condition: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "这段代码是对的，前提是{condition}：任何顺序都弄不坏它。",
+        zh: "这段代码是对的，前提是{condition}。任何顺序都弄不坏它。",
         en: "This code is right as long as {condition}: no order breaks it. ")
 }
 
 pub fn fixed_as_long_as(condition: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "修好了，前提是{condition}：任何顺序都弄不坏它。",
+        zh: "修好了，前提是{condition}。任何顺序都弄不坏它。",
         en: "Fixed as long as {condition}: no order breaks it. ")
 }
 
@@ -470,6 +475,10 @@ pub fn lock_free(lang: Lang) -> String {
     say!(lang, zh: "锁：空闲", en: "lock: free")
 }
 
+pub fn watermark(token: Token, lang: Lang) -> String {
+    say!(lang, zh: "，水位 = {token}", en: ", watermark = {token}")
+}
+
 pub fn row_empty(name: &str, lang: Lang) -> String {
     say!(lang, zh: "{name}：空", en: "{name}: empty")
 }
@@ -514,7 +523,7 @@ pub fn from_level(title: &str, lang: Lang) -> String {
 
 pub fn checked_as_long_as(condition: &str, must: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "已检查两个进程的所有执行顺序，前提是{condition}：{must}",
+        zh: "已检查两个客户端的所有执行顺序，前提是{condition}：{must}",
         en: "Checked in every order of two workers' steps, as long as {condition}: {must}")
 }
 

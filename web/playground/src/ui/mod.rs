@@ -14,4 +14,5 @@ pub mod spans;
 pub mod stars;
 pub mod storage;
 pub mod translatable;
+pub mod win;
 pub mod words;

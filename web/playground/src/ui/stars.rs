@@ -6,7 +6,7 @@ use fencelab_lesson::level::progress_key;
 use yew::prelude::*;
 
 fencelab::words! {
-    /// The best that a reader has earned in a level. web/loader/marks.ts reads it, too.
+    /// The best that a reader has earned in a level. web/loader/kept.ts reads it, too.
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
     pub enum Star;
 
@@ -98,6 +98,15 @@ impl Stars {
     pub fn view(&self, is_solved: bool, lang: Lang) -> Html {
         let sentence = if is_solved { self.won(lang) } else { self.to_win(lang) };
         html! { <p class="fl-stars" data-star={is_solved.then_some(self.best.as_text())}>{ sentence }</p> }
+    }
+
+    /// The sign of a solved level.
+    pub fn sign(&self) -> &'static str {
+        match self.best {
+            Star::First => "★",
+            Star::Again => "☆",
+            Star::None => "✓",
+        }
     }
 
     fn to_win(&self, lang: Lang) -> String {

@@ -58,7 +58,8 @@ fn check_review(level: &Level, file: &Path, book: &Book, report: &mut Report) {
     let notes = level.versions[0].listings.iter().flat_map(|listing| &listing.notes);
     let notes = notes.map(|note| ("notes".to_owned(), note));
     let hint = (level.hint != Words::default()).then(|| ("hint".to_owned(), &level.hint));
-    let notes = notes.chain(hint);
+    let names = level.names.iter().map(|(old, new)| (format!("names/{old}"), new));
+    let notes = notes.chain(hint).chain(names);
     let patches = level.versions[1..].iter().flat_map(|it| {
         [(format!("{}/title", it.id), &it.title), (format!("{}/why", it.id), &it.why)]
     });

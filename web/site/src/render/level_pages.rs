@@ -5,7 +5,7 @@ use crate::{
         book::Book,
         level::{self, Filed},
     },
-    render::{island, lang::pick},
+    render::{code, island, lang::pick, markdown::in_phrases},
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
@@ -30,31 +30,50 @@ pub fn name(filed: &Filed, lang: Lang) -> String {
     format!("{kind}{}", filed.title().in_lang(lang))
 }
 
-/// The content of the list's page.
+/// The content of the list's page: a map of tiles, which web/loader/level-map.ts fills.
 pub fn list(book: &Book, lang: Lang) -> Markup {
     let (title, about) = about(lang);
+    let numbered: Vec<(usize, &Filed)> = (1..).zip(&book.levels).collect();
     html! {
         h1 { (title) }
-        div.short { p { (about) } }
+        p { (about) }
         div.levels {
-            p.stars { (pick(lang, "一次答对、不看提示，可得★；重玩时做到，可得☆。", "Solve a level at the first try, without hints, for a ★. Do it when you play again for a ☆.")) }
-            @for levels in book.levels.chunk_by(|one, next| one.chapter == next.chapter) {
+            @if let Some(first) = book.levels.first() {
+                div.levels-top {
+                    a.go href={ (first.id()) "/" } { (pick(lang, "从第1关开始 →", "Start with level 1 →")) }
+                    (count(numbered.len(), lang))
+                }
+            }
+            @for levels in numbered.chunk_by(|(_, one), (_, next)| one.chapter == next.chapter) {
                 (chapter(levels, lang))
             }
+            p.levels-key { (pick(lang, "一次答对、不看提示，可得★；重玩时做到，可得☆。", "Solve a level at the first try, without hints, for a ★. Do it when you play again for a ☆.")) }
         }
     }
 }
 
-/// Levels in a row that name the same chapter, or none.
-fn chapter(levels: &[Filed], lang: Lang) -> Markup {
-    let title = levels[0].chapter.in_lang(lang);
+/// Without scripts, nobody knows how many are solved.
+fn count(levels: usize, lang: Lang) -> Markup {
+    let unit = if levels == 1 { " level" } else { " levels" };
+    html! { span.levels-count { (levels) (pick(lang, "关", unit)) } }
+}
+
+/// Levels in a row that name the same chapter, or none, each with its number.
+fn chapter(levels: &[(usize, &Filed)], lang: Lang) -> Markup {
+    let (first_number, first) = levels[0];
+    let title = first.chapter.in_lang(lang);
     html! {
-        @if !title.is_empty() { h2 { (title) } }
-        ol.lessons {
-            @for filed in levels {
-                li data-level=(filed.id()) {
-                    a href={ (filed.id()) "/" } { (name(filed, lang)) }
-                    p { (filed.must().in_lang(lang)) }
+        section {
+            @if !title.is_empty() {
+                div.levels-chapter { h2 { (title) } (count(levels.len(), lang)) }
+            }
+            ol start=(first_number) {
+                @for (number, filed) in levels {
+                    li data-level=(filed.id()) {
+                        span.level-number { (number) @if filed.is_challenge() { " · SQL" } }
+                        a href={ (filed.id()) "/" } { (in_phrases(filed.title().in_lang(lang))) }
+                        p { (code::inline(filed.must().in_lang(lang))) }
+                    }
                 }
             }
         }

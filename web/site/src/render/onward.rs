@@ -40,7 +40,10 @@ fn after_lesson(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) ->
 
 fn next_level(filed: &Filed, book: &Book, lang: Lang) -> Value {
     match book.levels.iter().skip_while(|other| other.id() != filed.id()).nth(1) {
-        Some(next) => link(&next.path(), &say!(lang, zh: "下一关 →", en: "Next level →")),
+        Some(next) => {
+            let title = next.title().in_lang(lang);
+            link(&next.path(), &say!(lang, zh: "下一关：{title} →", en: "Next level: {title} →"))
+        }
         None => link("levels/", &say!(lang, zh: "全部关卡 →", en: "All levels →")),
     }
 }

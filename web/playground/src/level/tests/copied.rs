@@ -2,7 +2,7 @@
 
 use super::{SYNC, course, open, read};
 use crate::level::{copied::text, state::State};
-use fencelab_lesson::level::{Language, Verdict};
+use fencelab_lesson::level::{Language, Listing, Verdict};
 
 /// What is copied of the right version.
 fn copy(state: &State, language: Language) -> String {
@@ -10,6 +10,10 @@ fn copy(state: &State, language: Language) -> String {
     let right = versions.iter().find(|version| version.verdict == Verdict::Safe).expect("one is");
     let listing = right.listings.iter().find(|listing| listing.language == language);
     text(&state.data, right, listing.expect("it has both languages"))
+}
+
+fn with_helpers(listing: &Listing) -> String {
+    format!("{}{}", listing.helpers, listing.code)
 }
 
 /// The SQL in a listing, with JDBC's placeholders and without what differs between MySQL and PostgreSQL.
@@ -26,7 +30,8 @@ fn statements(code: &str) -> Vec<String> {
 fn every_statement_names_its_row_and_is_the_same_in_both_languages() {
     for (name, state) in course() {
         for version in &state.data.level.versions {
-            let [python, java] = [0, 1].map(|place| statements(&version.listings[place].code));
+            let [python, java] =
+                [0, 1].map(|place| statements(&with_helpers(&version.listings[place])));
             assert!(!python.is_empty() && python == java, "{name} {}: {python:?}", version.id);
             for sql in python.iter().filter(|sql| !sql.starts_with("INSERT")) {
                 assert!(sql.contains("WHERE id = ?") || sql.contains("WHERE user_id = ?"), "{sql}");
@@ -39,13 +44,13 @@ fn every_statement_names_its_row_and_is_the_same_in_both_languages() {
 fn java_checks_the_row_counts_that_python_does_and_unlocks_quietly() {
     for (name, state) in course() {
         for version in &state.data.level.versions {
-            let [python, java] = [0, 1].map(|place| &version.listings[place].code);
+            let [python, java] = [0, 1].map(|place| with_helpers(&version.listings[place]));
             for count in ["0", "1"] {
                 let checks = python.matches(&format!("rowcount == {count}")).count();
                 assert_eq!(java.matches(&format!("rows == {count}")).count(), checks, "{name}");
             }
             assert_eq!(java.contains("unlockQuietly(lock)"), python.contains("release_quietly"));
-            assert!(!java.contains(".unlock()"), "{name}");
+            assert!(!version.listings[1].code.contains(".unlock()"), "{name}");
         }
     }
 }

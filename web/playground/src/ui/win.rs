@@ -1,0 +1,51 @@
+//! The panel that ends a level or a challenge. Water rises in a step for each worker, and the last step carries the star.
+
+use crate::ui::{list::each, listing::marker, stars::Stars};
+use fencelab::{say, wording::Lang};
+use yew::prelude::*;
+
+/// What a win shows.
+pub struct Win<'a> {
+    /// In the order of their colours.
+    pub workers: Vec<&'a str>,
+    /// What was at stake. `None` unless the code on the screen has just been found to keep it.
+    pub holds: Option<Html>,
+    /// What was checked, with its assumptions.
+    pub checked: Html,
+    /// What the reader has earned.
+    pub stars: &'a Stars,
+    /// The way on.
+    pub onward: Html,
+    /// Whether the last act has won. Only then does the water move.
+    pub is_new: bool,
+}
+
+impl Win<'_> {
+    /// The panel.
+    pub fn view(self, lang: Lang) -> Html {
+        let steps = (0..).zip(self.workers).map(|(colour, name)| {
+            html! { <span>{ marker(name, colour) }</span> }
+        });
+        let holds = match self.holds {
+            Some(holds) => html! { <p class="fl-win-holds">{ holds }</p> },
+            None => html! { <p class="fl-hidden" /> },
+        };
+        html! {
+            <div class="fl-win" data-new={self.is_new.then_some("")}>
+                <div class="fl-win-shore">
+                    <p>{ say!(lang, zh: "通关", en: "Solved") }</p>
+                    <div class="fl-win-steps" aria-hidden="true">
+                        { each(steps) }
+                        <span><b class="fl-medal">{ self.stars.sign() }</b></span>
+                    </div>
+                </div>
+                <div class="fl-win-water">
+                    { holds }
+                    { self.checked }
+                    { self.stars.view(true, lang) }
+                    <div class="fl-win-onward">{ self.onward }</div>
+                </div>
+            </div>
+        }
+    }
+}
