@@ -263,7 +263,7 @@ fn components_never_write_markup_and_never_render_nothing() {
 
 /// The parts of the playground that its islands share, from bottom to top. Each may use only those
 /// before it.
-const SHARED_PARTS: [&str; 24] = [
+const SHARED_PARTS: [&str; 25] = [
     "ui/words",
     "ui/list",
     "ui/phrases",
