@@ -83,8 +83,8 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
     const figure = await open(page, "en");
     await page.clock.install();
     await figure.getByRole("button", { name: "Play" }).click();
-    await expect(figure.locator(".fl-handle")).toBeHidden();
-    await expect(figure.locator("[data-band], .fl-value")).toHaveCount(0);
+    await expect(figure.locator(".fl-knob")).toBeHidden();
+    await expect(figure.locator(".fl-value")).toHaveCount(0);
     const said = figure.locator("[data-outcome]");
     const sentences = new Set<string>();
     for (let half = 0; half < 36; half += 1) {
@@ -93,7 +93,7 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
     }
     expect([...sentences].join("\n")).toMatch(/A gets .*paused.*expires.*B gets .*accepts “price 95” from B.*accepts “price 90” from A/s);
     await expect(figure.getByRole("button", { name: "Play" }), "and it ends").toBeVisible();
-    await expect(figure.locator(".fl-handle")).toBeVisible();
+    await expect(figure.locator(".fl-knob")).toBeVisible();
   });
 }
 
@@ -110,9 +110,13 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   const end = (await past.getAttribute("x2")) ?? "";
   await page.clock.runFor(20_000);
   await expect(past).toHaveAttribute("x2", end);
-  await expect(figure.locator(".fl-handle")).toBeHidden();
+  await expect(figure.locator(".fl-knob")).toBeHidden();
   await press("Stop");
-  await expect(figure.locator(".fl-handle")).toBeVisible();
+  await expect(figure.locator(".fl-knob")).toBeVisible();
+  await press("Step");
+  await figure.getByRole("slider").press("Home");
+  await expect(said, "the slider ends the story").toHaveAttribute("data-impact", "nothing");
+  await expect(past).toHaveCount(0);
 });
 
 test("the workbench opens with what the figure shows, and the reader's own version is kept", async ({ page }) => {

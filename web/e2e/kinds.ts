@@ -11,7 +11,7 @@ async function awake(page: Page): Promise<void> {
 
 async function unfold(page: Page): Promise<void> {
   await page.evaluate(() => {
-    for (const it of document.querySelectorAll("details")) it.open = true;
+    for (const it of document.querySelectorAll<HTMLDetailsElement>("main details")) it.open = true;
   });
 }
 
@@ -124,7 +124,11 @@ const opened = (path: string) => async (page: Page): Promise<void> => {
 // Opens a page of each kind.
 export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>> {
   return {
-    "choice of language": opened("/"),
+    "choice of language": async (page) => {
+      await page.addInitScript(() => Object.defineProperty(navigator, "languages", { value: ["fr"] }));
+      await opened("/")(page);
+    },
+    card: opened(`/${lang}/takeaway/`),
     front: opened(`/${lang}/`),
     lesson: (page) => openLesson(page, lang),
     "lesson with SQL": opened(`/${lang}/04-checking/`),

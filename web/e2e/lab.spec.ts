@@ -76,9 +76,10 @@ for (const lang of LANGS) {
     await expect(lab.root.locator(".fl-svg")).toBeVisible();
   });
 
-  test(`${lang}: the lab is one click away from every page`, async ({ page }) => {
+  test(`${lang}: the header leads to the lab, in a lesson through its menu`, async ({ page }) => {
     for (const path of [`/${lang}/`, `/${lang}/02-timeline/`]) {
       await page.goto(path);
+      if (path.includes("02-")) await page.locator(".menu summary").click();
       await page.locator("header").getByRole("link", { name: words.lab, exact: true }).click();
       await expect(page).toHaveURL(new RegExp(`/${lang}/lab/$`));
       await expect(page.getByRole("heading", { level: 1 })).toHaveText(words.lab);

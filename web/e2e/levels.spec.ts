@@ -154,7 +154,7 @@ test("a fix that assumes short pauses says so, is broken by a long one, and lead
   await replay(root, "111x222");
   await expect(said(root)).toHaveText("Broken: B starts the job a second time.");
   await expectOneScreen(root);
-  await root.getByRole("link", { name: "Next lesson" }).click();
+  await root.getByRole("link", { name: "Lesson 2" }).click();
   await expect(page).toHaveURL(/\/en\/02-timeline\/$/);
 });
 

@@ -13,7 +13,7 @@ test("somebody's own lesson can be dragged and answered, and opens offline", asy
   page.on("pageerror", (error) => said.push(error.message));
   await page.goto("/");
   await expect(page).toHaveURL(/\/en\/$/);
-  await expect(page.locator("header.site a")).toHaveText(["Fencelab", "Levels", "Lab", "Check my SQL", "Review", "Search"]);
+  await expect(page.locator("header.site a")).toHaveText(["Fencelab", "Levels", "Lab", "Check my SQL", "Review", "Glossary", "Search"]);
   await page.getByRole("link", { name: "A pause that outlasts its lock" }).click();
 
   const figure = page.locator("fencelab-timeline[name=late]");
@@ -42,7 +42,7 @@ test("a copy of our lesson leads to its terms, and the site has a lab", async ({
   await page.goto("/en/02-timeline/");
   await expect(page.locator("main").getByRole("link", { name: "CC BY 4.0" })).toBeVisible();
   await page.getByRole("link", { name: "watermark", exact: true }).click();
-  await expect(page.locator(":target dfn")).toHaveText("watermark");
+  await expect(page.locator(".aside dfn")).toHaveText("watermark");
   await page.goto("/en/lab/#start=truths/08-lock-service.cured");
   await expect(page.locator(".fl-note-start")).toContainText("is open");
 });
@@ -65,7 +65,7 @@ test("pictures, downloads, footnotes and a question without a timeline work on a
   await page.getByRole("link", { name: "the code" }).click();
   await expect(page.locator("h2:has(:target)")).toHaveText("The code");
   await page.locator("sup a").click();
-  await expect(page.locator(":target")).toContainText("Or lose its network.");
+  await expect(page.locator(".aside")).toContainText("Or lose its network.");
 
   const question = page.locator("[data-item=why-a-lease]");
   await expect(question.locator(".fl-stem code")).toHaveText(["SET lock A NX", "EX"]);

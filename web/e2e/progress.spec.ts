@@ -37,7 +37,7 @@ test("the front page continues after the farthest lesson, then with what was ski
   await expect(page.locator("[data-continue]")).toHaveText("Get your card →");
   await button.click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("You made it. Here's your card");
-  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /fence < :token.*All 8 lessons/s);
+  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /fence <= :token.*All 8 lessons/s);
   const saved = page.waitForEvent("download");
   await page.getByRole("link", { name: "Save the picture" }).click();
   expect((await saved).suggestedFilename()).toBe("fencelab.png");

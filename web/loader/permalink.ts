@@ -105,7 +105,7 @@ function find(name: string): Island | undefined {
 // Lessons change, and timelines leave them. Their links still open, in the lab. Returns false if there's no other page to
 // open them on.
 function openInLab({ state }: Link): boolean {
-  const [lab, hash] = [document.querySelector<HTMLAnchorElement>("a.lab"), encode({ name: "lab", state })];
+  const [lab, hash] = [document.querySelector<HTMLAnchorElement>("header a[href$='/lab/']"), encode({ name: "lab", state })];
   if (lab === null || lab.pathname === location.pathname || hash === undefined) return false;
   location.replace(new URL(hash, lab.href));
   return true;

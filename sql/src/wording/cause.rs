@@ -39,12 +39,12 @@ fn cause(example: &Example, has_lock: bool, lang: Lang) -> String {
     let when = match (example.has_overlap, has_lock) {
         (false, true) => say!(lang, zh: "没有人暂停，", en: "even if nobody is paused, "),
         (false, false) => {
-            say!(lang, zh: "worker轮流执行，", en: "even if the workers take turns, ")
+            say!(lang, zh: "客户端轮流执行，", en: "even if the workers take turns, ")
         }
         (true, true) => {
-            say!(lang, zh: "有worker暂停到租约过期，", en: "after a lease has expired, ")
+            say!(lang, zh: "有客户端暂停到租约过期，", en: "after a lease has expired, ")
         }
-        (true, false) => say!(lang, zh: "worker交错执行，", en: "when the workers overlap, "),
+        (true, false) => say!(lang, zh: "客户端交错执行，", en: "when the workers overlap, "),
     };
     let what = example.damage.as_ref().map(|found| damage(found, lang)).unwrap_or_default();
     match &example.cause {
@@ -199,7 +199,7 @@ fn clue(clue: &Clue, lang: Lang) -> String {
             zh: "第{line}行没有匹配到记录，可是写了`-- 0 rows is fine`，它就继续执行了。",
             en: " Line {line} matches no row, but `-- 0 rows is fine` lets it go on."),
         Clue::NothingChanged(line) => say!(lang,
-            zh: "第{line}行什么都没改，却匹配到了记录，所以worker不会停下。",
+            zh: "第{line}行什么都没改，却匹配到了记录，所以客户端不会停下。",
             en: " Line {line} changes nothing, but it matches a row, so the worker doesn't stop."),
         Clue::ConditionFails(row) => {
             let cells = cells(row);

@@ -93,7 +93,7 @@ fn lines(numbers: &BTreeSet<u32>, lang: Lang) -> Option<String> {
 fn unexercised(report: &Report, lang: Lang) -> String {
     let successes = report.successes_max.map(|most| {
         say!(lang,
-        zh: "注意：最多只有{most}个worker能执行到最后，其余的都被拒绝。",
+        zh: "注意：最多只有{most}个客户端能执行到最后，其余的都被拒绝。",
         en: " Note that no more than {most} of the workers ever succeed: the others are rejected.")
     });
     let result = report.result_never_changes.then(|| say!(lang,
@@ -226,7 +226,7 @@ pub fn result_titles(example: &Example, has_lock: bool, lang: Lang) -> Option<[S
 pub fn note(example: &Example, lang: Lang) -> Option<String> {
     if example.damage.is_none() {
         return Some(say!(lang,
-            zh: "最后的数据是对的。错的是worker报告的成功或失败，和它实际做了什么对不上。",
+            zh: "最后的数据是对的。错的是客户端报告的成功或失败，和它实际做了什么对不上。",
             en: "The rows end up right. But a worker reports a success or a failure that doesn't match what it has done."));
     }
     if example.differs_only_in_ids {
@@ -244,7 +244,7 @@ pub fn note(example: &Example, lang: Lang) -> Option<String> {
     let will_retry = kinds.any(|kind| matches!(kind, EventKind::Rejected { .. }));
     (example.rule == Rule::FirstTries && will_retry).then(|| {
         say!(lang,
-        zh: "被拒绝的worker还会重试，可是重试之前，数据已经错了。",
+        zh: "被拒绝的客户端还会重试，可是重试之前，数据已经错了。",
         en: "A rejected worker will try again, but the rows are wrong before it does.")
     })
 }
@@ -254,14 +254,14 @@ pub fn note(example: &Example, lang: Lang) -> Option<String> {
 pub fn rules(has_lock: bool, lang: Lang) -> String {
     let retries = if has_lock {
         say!(lang,
-            zh: "没成功的worker最后拿新令牌重来一次。令牌按加锁顺序递增。",
+            zh: "没成功的客户端最后拿新令牌重来一次。令牌按加锁顺序递增。",
             en: "A worker that didn't succeed runs again at the end, with a new token. Tokens grow with each grant.")
     } else {
         say!(lang,
-            zh: "没成功的worker最后重来一次。",
+            zh: "没成功的客户端最后重来一次。",
             en: "A worker that didn't succeed runs again at the end.")
     };
     say!(lang,
-        zh: "规则：语句没有找到或没有改动任何行，或者违反约束，worker就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}按PostgreSQL和MySQL的默认隔离级别判断，语句由SQLite执行。",
+        zh: "规则：语句没有找到或没有改动任何行，或者违反约束，客户端就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}按PostgreSQL和MySQL的默认隔离级别判断，语句由SQLite执行。",
         en: "Rules: If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). {retries} SQLite runs the statements, and the default isolation of PostgreSQL and MySQL is assumed.")
 }

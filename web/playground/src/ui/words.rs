@@ -95,7 +95,7 @@ const ZH: Words = Words {
     empty: "空",
     text: "时间线的文本",
     syntax: "语法参考",
-    in_turn: "各进程依次执行时：",
+    in_turn: "各客户端依次执行时：",
     unproved: "这一次没出错，但不能证明安全。",
     show_run: "看依次执行的图",
     goal_met: "这一次达到了目标",

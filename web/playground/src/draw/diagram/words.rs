@@ -369,7 +369,8 @@ pub(super) fn harm(
             (say!(lang, zh: "旧令牌写进去了", en: "old token gets in"), Impact::Risk)
         }
         Property::NonHolderWriteAccepted => {
-            (say!(lang, zh: "没有锁也写进去了", en: "written without the lock"), Impact::Risk)
+            let long = say!(lang, zh: "没有锁也写进去了", en: "written without the lock");
+            return Some((vec![long, say!(lang, zh: "没有锁", en: "had no lock")], Impact::Risk));
         }
         Property::GrantOrderBroken => {
             (say!(lang, zh: "令牌没变大", en: "token not higher"), Impact::Risk)
