@@ -115,7 +115,7 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   await expect(figure.locator(".fl-knob")).toBeVisible();
   await press("Step");
   await figure.getByRole("slider").press("Home");
-  await expect(said, "the slider ends the story").toHaveAttribute("data-impact", "nothing");
+  await expect(said, "the slider ends the story").toHaveAttribute("data-impact", "fine");
   await expect(past).toHaveCount(0);
 });
 
