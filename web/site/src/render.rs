@@ -27,6 +27,7 @@ pub mod review;
 mod sanitize;
 pub mod search;
 pub mod slides;
+mod statement;
 pub mod syntax;
 pub mod takeaway;
 pub mod teach;

@@ -20,7 +20,7 @@ const FIGURE: usize = 60;
 const COVERED_FIGURE: usize = 30;
 const GUESS: usize = 75;
 const QUESTION: usize = 60;
-const TABLE: usize = 45;
+const STATEMENT: usize = 45;
 const LEVEL: usize = 240;
 const CHALLENGE: usize = 300;
 const INTERVIEW: usize = 180;
@@ -58,7 +58,7 @@ fn seconds(lesson: &Lesson, book: &Book, lang: Lang) -> usize {
         Ok(Shown::Timeline { .. }) => FIGURE,
         Ok(Shown::Prediction(_)) => GUESS,
         Ok(Shown::Quiz(quiz)) => quiz.items.len() * QUESTION,
-        Ok(Shown::Sql(_)) => TABLE,
+        Ok(Shown::Sql(_)) => STATEMENT,
         Ok(Shown::Level(filed)) if filed.is_challenge() => CHALLENGE,
         Ok(Shown::Level(_)) => LEVEL,
         Ok(Shown::Interview(_)) => INTERVIEW,

@@ -1,4 +1,4 @@
-//! Executes SQL statements in SQLite while the site is built, for tables with real results.
+//! Executes SQL statements in SQLite while the site is built, so that readers get real results.
 
 use crate::{
     content::{folder::Folder, spot},
@@ -50,12 +50,14 @@ pub struct Case {
     pub note: Words,
 }
 
-/// The row's old balance, and the new one to write. The seed's column has a default; here, it may
-/// be NULL, because that is one of the cases.
+/// The seed's column has a default; here, it may be NULL, because that is one of the cases.
 const TABLE: &str = "CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER, fence INTEGER)";
 const ID: i64 = 1;
-const OLD: i64 = 100;
-const NEW: i64 = 70;
+
+/// What the row holds before the statement.
+pub const OLD_BALANCE: i64 = 100;
+/// What the statement is to write.
+pub const NEW_BALANCE: i64 = 70;
 
 /// How long a statement may run, in thousands of SQLite's instructions: about a second.
 const STEPS_MAX: u32 = 10_000;
@@ -92,10 +94,10 @@ fn execute(statement: &str, case: CaseFile) -> Result<Case, rusqlite::Error> {
     if let Some(fence) = &case.fence {
         // `NULL` doesn't parse as a number.
         let fence: Option<i64> = fence.parse().ok();
-        database.execute("INSERT INTO account VALUES (?1, ?2, ?3)", (ID, OLD, fence))?;
+        database.execute("INSERT INTO account VALUES (?1, ?2, ?3)", (ID, OLD_BALANCE, fence))?;
     }
     let changed = database
-        .execute(statement, &[(":balance", &NEW), (":token", &case.token), (":id", &ID)])?;
+        .execute(statement, &[(":balance", &NEW_BALANCE), (":token", &case.token), (":id", &ID)])?;
     let row = database
         .query_row("SELECT fence, balance FROM account WHERE id = ?1", (ID,), |row| {
             Ok((row.get::<_, Value>(0)?, row.get(1)?))
@@ -131,10 +133,10 @@ mod tests {
     #[test]
     fn a_row_is_changed_by_a_higher_token_alone() {
         let at_42 = || Some("42".to_owned());
-        assert_eq!(executed(Some("42"), 41), (0, at_42(), Some(OLD)), "late");
-        assert_eq!(executed(Some("42"), 42), (0, at_42(), Some(OLD)), "one write per grant");
-        assert_eq!(executed(Some("42"), 43), (1, Some("43".to_owned()), Some(NEW)));
-        assert_eq!(executed(Some("0"), 41), (1, Some("41".to_owned()), Some(NEW)));
+        assert_eq!(executed(Some("42"), 41), (0, at_42(), Some(OLD_BALANCE)), "late");
+        assert_eq!(executed(Some("42"), 42), (0, at_42(), Some(OLD_BALANCE)), "one write per grant");
+        assert_eq!(executed(Some("42"), 43), (1, Some("43".to_owned()), Some(NEW_BALANCE)));
+        assert_eq!(executed(Some("0"), 41), (1, Some("41".to_owned()), Some(NEW_BALANCE)));
     }
 
     #[test]
@@ -160,7 +162,7 @@ mod tests {
 
     #[test]
     fn null_compares_with_nothing_and_no_row_looks_like_late() {
-        assert_eq!(executed(Some("NULL"), 43), (0, Some("NULL".to_owned()), Some(OLD)));
+        assert_eq!(executed(Some("NULL"), 43), (0, Some("NULL".to_owned()), Some(OLD_BALANCE)));
         assert_eq!(executed(None, 43), (0, None, None));
     }
 }

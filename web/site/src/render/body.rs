@@ -6,7 +6,6 @@ use crate::{
         directive::{Shown, resolve},
         lesson::{Card, Lesson},
         prose::{Block, Directive, Placed, is_section, outermost, starts_section},
-        sql::Statement,
     },
     problem::Problem,
     render::{
@@ -16,7 +15,7 @@ use crate::{
         lists,
         markdown::{Markdown, in_phrases},
         page::link,
-        recipe,
+        recipe, statement,
     },
 };
 use fencelab::wording::Lang;
@@ -136,7 +135,7 @@ pub fn directive(
         Shown::Quiz(quiz) => island::quiz(id, quiz, lang),
         Shown::Level(filed) => island::level(Some(id), filed, book, lang),
         Shown::Interview(interview) => island::interview(id, interview, lang),
-        Shown::Sql(statement) => table(statement, lang),
+        Shown::Sql(executed) => statement::to_try(executed, directive.line, lang),
         Shown::Recipe(recipe) => recipe::text(&recipe, lang),
         Shown::Results(results) => recipe::results(&results, lang),
         Shown::Cards => cards(&lesson.cards, lang),
@@ -168,39 +167,6 @@ fn all_cards(book: &Book, lang: Lang) -> Markup {
         @for lesson in book.lessons.iter().filter(|lesson| !lesson.cards.is_empty()) {
             h3 { (lesson.title.in_lang(lang)) }
             (cards(&lesson.cards, lang))
-        }
-    }
-}
-
-/// An SQL statement, and a table of the database's results.
-fn table(statement: &Statement, lang: Lang) -> Markup {
-    let headings = match lang {
-        Lang::Zh => {
-            ["行里的fence", "带来的令牌", "改了几行", "之后的fence", "之后的balance", "意思"]
-        }
-        Lang::En => {
-            ["fence in the row", "token", "rows changed", "fence after", "balance after", "meaning"]
-        }
-    };
-    let none = pick(lang, "没有这一行", "no such row");
-    html! {
-        (code::block(&statement.text, "sql"))
-        div.wide.table.results tabindex="0" {
-            table {
-                thead { tr { @for heading in headings { th scope="col" { (heading) } } } }
-                tbody {
-                    @for case in &statement.cases {
-                        tr data-changed=(case.changed) {
-                            td { (case.before.as_deref().unwrap_or(none)) }
-                            td { (case.token) }
-                            td { (case.changed) }
-                            td { (case.after.as_deref().unwrap_or("–")) }
-                            td { (case.balance.map_or("–".to_owned(), |it| it.to_string())) }
-                            td { (case.note.in_lang(lang)) }
-                        }
-                    }
-                }
-            }
         }
     }
 }

@@ -1,0 +1,99 @@
+//! An SQL statement to try: the reader picks a case, and sees what SQLite answered. Radio buttons and the style sheet
+//! do that, so it needs no script.
+
+use crate::{
+    content::sql::{Case, NEW_BALANCE, OLD_BALANCE, Statement},
+    render::{code, lang::pick},
+};
+use fencelab::{say, wording::Lang};
+use maud::{Markup, html};
+
+/// `line` is where it stands in the prose, which keeps its ids apart from those of another.
+pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
+    let text = code::block(statement.text.trim_end(), "sql");
+    let Some(first) = statement.cases.first() else { return text };
+    // No heading gets an id with a capital letter.
+    let group = format!("Sql{line}");
+    html! {
+        div.try-sql {
+            (text)
+            div.try-cases role="radiogroup" aria-label=(pick(lang, "用哪个令牌执行", "The token to run it with")) {
+                @for (place, case) in statement.cases.iter().enumerate() {
+                    @let id = format!("{group}-{place}");
+                    input type="radio" name=(group) id=(id) aria-describedby={ (id) "-answer" };
+                    label for=(id) { (label(case, first, lang)) }
+                    div.try-answer id={ (id) "-answer" } data-changed=(case.changed) { (answer(case, lang)) }
+                }
+                div.try-answer.try-open { (question(first, lang)) }
+            }
+        }
+    }
+}
+
+/// The token and, if it differs from the first case's, the row.
+fn label(case: &Case, first: &Case, lang: Lang) -> Markup {
+    html! {
+        span { (pick(lang, "令牌", "token ")) b { (case.token) } }
+        @if case.before != first.before {
+            " "
+            small {
+                @match &case.before {
+                    Some(fence) => (say!(lang, zh: "fence是{fence}", en: "fence is {fence}")),
+                    None => (no_row(lang)),
+                }
+            }
+        }
+    }
+}
+
+fn question(case: &Case, lang: Lang) -> Markup {
+    html! {
+        p.try-count { (pick(lang, "会更新几行？", "How many rows change?")) }
+        (row(case, &cells("?", "?"), lang))
+        p {
+            (say!(lang,
+                zh: "要把余额改成{NEW_BALANCE}。先猜，再选一个令牌执行。",
+                en: "The new balance is {NEW_BALANCE}. Guess, and then pick a token to run it."))
+        }
+    }
+}
+
+fn answer(case: &Case, lang: Lang) -> Markup {
+    let (count, rows) = (case.changed, if case.changed == 1 { "row" } else { "rows" });
+    let after = match (case.balance, &case.after) {
+        (Some(balance), Some(fence)) => cells(&balance.to_string(), fence),
+        _ => no_cells(lang),
+    };
+    html! {
+        p.try-count { (say!(lang, zh: "更新了{count}行", en: "{count} {rows} changed")) }
+        (row(case, &after, lang))
+        p { (code::inline(case.note.in_lang(lang))) }
+    }
+}
+
+/// The row before the statement, and after it.
+fn row(case: &Case, after: &Markup, lang: Lang) -> Markup {
+    let before = match &case.before {
+        Some(fence) => cells(&OLD_BALANCE.to_string(), fence),
+        None => no_cells(lang),
+    };
+    html! {
+        table {
+            tr { td {} th scope="col" translate="no" { "balance" } th scope="col" translate="no" { "fence" } }
+            tr { th scope="row" { (pick(lang, "执行前", "before")) } (before) }
+            tr { th scope="row" { (pick(lang, "执行后", "after")) } (after) }
+        }
+    }
+}
+
+fn cells(balance: &str, fence: &str) -> Markup {
+    html! { td { (balance) } td.try-fence { (fence) } }
+}
+
+fn no_cells(lang: Lang) -> Markup {
+    html! { td.try-none colspan="2" { (no_row(lang)) } }
+}
+
+fn no_row(lang: Lang) -> &'static str {
+    pick(lang, "没有这一行", "no such row")
+}
