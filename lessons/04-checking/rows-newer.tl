@@ -1,8 +1,8 @@
 lock L  lease 10s  tokens from 5
-store Seats  accepts token > seen
+store S  accepts token > seen
 
 0s   A acquire
 1s   A pause 12s
-2s   A write "14C"
+2s   A write "for Ann" row seat-7
 10s  B acquire
-11s  B write "14D"
+11s  B write "for Bob" row seat-7

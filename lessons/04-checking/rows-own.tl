@@ -1,6 +1,6 @@
 lock L  lease 10s  tokens from 5
-store Seats  accepts token > seen
+store S  accepts token > seen
 
 0s  A acquire
-2s  A write "14C" reply lost
+2s  A write "for Ann" row seat-7 reply lost
 4s  A retry

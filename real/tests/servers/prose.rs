@@ -2,7 +2,7 @@
 
 use crate::pages;
 use fencelab::{ids::RowId, token::Token};
-use fencelab_real::system::{Store, sql::Client};
+use fencelab_real::system::{Lock, Store, sql::Client};
 
 const DATABASES: [&str; 4] = ["PostgreSQL", "MySQL", "MariaDB", "SQLite"];
 
@@ -37,6 +37,7 @@ pub fn blocks_do_what_their_pages_say(mut client: Client) {
 fn check(client: &mut Client, file: &str, block: &str) {
     match file.rsplit('/').nth(1).expect("it's in a lesson") {
         "04-checking" => assert_eq!(client.ask(block), "0"),
+        "05-scope" => explains_or_ends_an_outage(client, block),
         "04-oversell" | "12-version" => is_applied_once(client, block),
         "05-lost-lock" => {
             let (write, why) = block.split_at(block.find("SELECT").expect("it asks why"));
@@ -69,6 +70,23 @@ fn check(client: &mut Client, file: &str, block: &str) {
         }
         _ => unreachable!("{file}: add what its SQL has to do to this function"),
     }
+}
+
+/// After a restore, the lock's counter is at 41 and the row's watermark at 42.
+fn explains_or_ends_an_outage(client: &mut Client, block: &str) {
+    let token = client.acquire("price", 60_000).expect("the lock is free");
+    assert!(client.release("price", token));
+    client.ask("UPDATE lease SET token = 41; CREATE TABLE product (id int, fence bigint);");
+    client.ask("INSERT INTO product VALUES (7, 42);");
+    // The comments give the answers, and a command line client may take one for the start of a statement.
+    let lines = block.lines().filter_map(|line| line.split("--").next());
+    let answer = client.ask(&lines.collect::<Vec<_>>().join("\n"));
+    if block.contains("SELECT") {
+        assert_eq!(answer, "41\n42");
+    } else {
+        assert_eq!(client.acquire("price", 60_000), Some(Token(1042)));
+    }
+    client.ask("DELETE FROM lease; DROP TABLE product;");
 }
 
 fn changed(client: &mut Client, statement: &str) -> String {
