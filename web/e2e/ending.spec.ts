@@ -48,6 +48,30 @@ test("a mistake stays on the list until it's put right in practice, which has ot
   await expect(page.locator("[data-ideas=held]")).toBeHidden();
 });
 
+test("a belief is named only after an option that states it", async ({ page }) => {
+  for (const [option, count] of [["both-work", 0], ["kept", 1]] as const) {
+    await choose(await question(page, "/zh/01-two-executors/", "leader-steps-down"), option);
+    await page.goto("/zh/review/");
+    const held = page.locator("[data-ideas=held] li");
+    await expect(held.getByRole("link")).toHaveAttribute("href", "../01-two-executors/");
+    await expect(held.getByText("锁就不会丢").filter({ visible: true })).toHaveCount(count);
+    await page.evaluate(() => localStorage.clear());
+  }
+});
+
+test("the front page and the review name the same lesson for each topic", async ({ page }) => {
+  await page.goto("/en/");
+  const onFront = await page.locator("li[data-lesson]").evaluateAll((lessons) =>
+    lessons.flatMap(({ dataset }) => (dataset["beliefs"] ?? "").split(" ").filter(Boolean).map((id) => `${id} ../${dataset["lesson"]}/`)),
+  );
+  await page.goto("/en/review/");
+  const inReview = await page.locator("[data-belief]").evaluateAll((topics) =>
+    topics.map((topic) => `${topic.dataset["belief"]} ${topic.querySelector("a")?.getAttribute("href")}`),
+  );
+  expect(onFront.sort()).toEqual(inReview.sort());
+  expect(inReview).toContain("watermark-restored ../05-scope/");
+});
+
 test("cards of earlier releases are sorted, too", async ({ page }) => {
   await page.addInitScript(() => {
     localStorage.setItem("fencelab:1:card:expiry", "29970820\t0\t1\tasleep-overwrites");

@@ -62,7 +62,7 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
   expect(await page.evaluate("heard")).toEqual([]);
   await page.getByRole("link", { name: "Get your card" }).click();
   await page.getByRole("link", { name: "See how you did" }).click();
-  await expect(page.locator("[data-ideas=held] li")).toHaveText([/my code compares tokens/, /a retry can't run twice/]);
+  await expect(page.locator("[data-ideas=held] li")).toHaveText([/Where the token has to be checked/, /Retries with an equal token/]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
 });
 

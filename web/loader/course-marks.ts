@@ -47,15 +47,15 @@ function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): vo
   for (const lesson of lessons) {
     lesson.element.toggleAttribute("data-finished", isFinished(lesson));
     lesson.element.toggleAttribute("data-next", lesson === next);
-    if (lesson.done > 0) lesson.element.append(markOf(lesson, held, words));
+    const left = wordsIn(lesson.element.dataset["beliefs"]).filter((belief) => held.includes(belief)).length;
+    // A question of a later lesson can lead to one that the reader has skipped.
+    if (lesson.done > 0 || left > 0) lesson.element.append(markOf(lesson, left, words));
   }
   markDue(held.length, words);
   if (lessons.some(({ done }) => done > 0)) offerToContinue(list, lessons, words);
 }
 
-function markOf({ element, done, tasks }: Standing, held: string[], words: Words): HTMLElement {
-  const beliefs = wordsIn(element.dataset["beliefs"]);
-  const left = held.filter((belief) => beliefs.includes(belief)).length;
+function markOf({ element, done, tasks }: Standing, left: number, words: Words): HTMLElement {
   const hasStar = wordsIn(element.dataset["levels"]).some((level) => levelStar(level) === "first");
   const parts = [words.answered(done, tasks) + (hasStar ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
   const mark = make("span", "mark mark-answered", parts.join(" · "));

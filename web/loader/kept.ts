@@ -35,6 +35,8 @@ interface Card {
   wasCertain: boolean;
   // The id of the last question.
   last: string;
+  // The id of the wrong option that the reader chose there. Empty if there was none.
+  option: string;
   // Whether the reader has been right, and not by a guess, since the last wrong answer.
   isKnown: boolean;
 }
@@ -47,9 +49,9 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 export function cards(): Map<string, Card> {
   const prefix = `${PREFIX}card:`;
   const read = ([key, card]: [string, string]): [string, Card] => {
-    const [due, step, certain, last = "", known] = card.split("\t");
-    // Cards of earlier releases lack the last field. Only knowing takes a card up a step.
-    return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, wasCertain: certain === "1", last, isKnown: Number(step) > 0 || known === "1" }];
+    const [due, step, certain, last = "", known, option = ""] = card.split("\t");
+    // Cards of earlier releases lack the last two fields. Only knowing takes a card up a step.
+    return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, wasCertain: certain === "1", last, option, isKnown: Number(step) > 0 || known === "1" }];
   };
   return new Map(all().filter(([key, card]) => key.startsWith(prefix) && CARD.test(card)).map(read));
 }

@@ -1,4 +1,4 @@
-// The end of the course: sorts the misconceptions into those that the reader still holds and those that are gone.
+// The end of the course: sorts the topics into those that the reader knows and those to practice.
 
 import { cards } from "./kept";
 import type { Lang, Tools } from "./notes";
@@ -27,6 +27,7 @@ export function open(at: HTMLElement, tools: Tools): void {
   if (ideas.length === 0) return;
   const show = (): void => {
     const kept = cards();
+    for (const idea of ideas) nameBelief(idea, kept);
     const fill = (list: string, isKnown: boolean | undefined): number => {
       const its = ideas.filter((it) => kept.get(it.dataset["belief"] ?? "")?.isKnown === isKnown);
       at.querySelector(`[data-ideas=${list}] ul`)?.append(...its);
@@ -50,4 +51,13 @@ export function open(at: HTMLElement, tools: Tools): void {
   at.querySelector(".practice")?.replaceChildren(button, " ", said);
   for (const event of ["fencelab-answer", "storage", "pageshow"]) addEventListener(event, show);
   show();
+}
+
+// A wrong answer can have many reasons, so a belief is named only if the chosen option states it.
+function nameBelief(idea: HTMLElement, kept: ReturnType<typeof cards>): void {
+  const belief = idea.querySelector<HTMLElement>("[data-stated-by]");
+  if (!belief) return;
+  const card = kept.get(idea.dataset["belief"] ?? "");
+  const options = belief.dataset["statedBy"]?.split(" ") ?? [];
+  belief.hidden = !card || !options.includes(`${card.last}/${card.option}`);
 }

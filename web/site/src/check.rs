@@ -15,6 +15,7 @@ mod report;
 mod syntax;
 mod teach;
 mod terms;
+mod topics;
 mod words;
 
 use crate::{
@@ -90,6 +91,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     levels::check(book, report);
     ids(book, report);
     beliefs(book, report);
+    topics::check(book, report);
     notes(book, report);
     terms::check(book, report);
     statements(book, report);

@@ -33,4 +33,5 @@ pub mod sql;
 pub mod syntax;
 pub mod takeaway;
 pub mod toml_file;
+pub mod topic;
 pub mod variants;

@@ -111,7 +111,7 @@ fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
     if matches!(act, Act::Go(Stage::FollowUp)) {
         for Point { misconception, .. } in state.missed(&data.interview.points) {
             let last = cards::load(misconception).map(|kept| kept.last).unwrap_or_default();
-            is_saved &= cards::answered(misconception, &last, false, false);
+            is_saved &= cards::answered(misconception, &last, None, false, false);
         }
     }
     is_saved

@@ -149,7 +149,7 @@ fn use_record(
             *has_missed.borrow_mut() |= missed.is_some();
             // What the page opens with was recorded when it was chosen.
             if !is_first.replace(false) && missed.is_some() {
-                review::answered(&props, false, false);
+                review::answered(&props, None, false, false);
                 announce(&props, false, false);
             }
         });
@@ -158,7 +158,7 @@ fn use_record(
         let (props, text, is_lost) = (props.clone(), exercise.text().to_owned(), is_lost.setter());
         Callback::from(move |(is_right, is_guess): (bool, bool)| {
             if !is_recorded.replace(true) {
-                let lost = !review::answered(&props, is_right, is_guess);
+                let lost = !review::answered(&props, None, is_right, is_guess);
                 // A stored text that meets the goal stands for a solved exercise.
                 let given = if is_right { &text } else { &props.item().timeline }.clone();
                 let mut answer = Answer { given, checked: true, lost, ..Answer::default() };

@@ -101,7 +101,8 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
             let is_right = props.is_right(&answer);
             // A prediction says nothing about what the reader knows, so it doesn't count for reviews.
             if props.item().kind != Kind::Predict {
-                answer.lost = !review::answered(&props, is_right, answer.is_lucky());
+                let option = (props.item().kind != Kind::Order).then_some(answer.given.as_str());
+                answer.lost = !review::answered(&props, option, is_right, answer.is_lucky());
             }
             set.emit(answer);
             // When the page hears of it, it's saved.

@@ -4,15 +4,21 @@ use super::question::QuestionProps;
 use crate::ui::cards::{self, Kept, load, now};
 use fencelab_lesson::{Card, ItemView, in_turn};
 
-/// Updates the card of the question's misconception. Returns whether it could be saved.
-pub fn answered(props: &QuestionProps, is_right: bool, is_guess: bool) -> bool {
+/// Updates the card of the question's misconception. `option` is the id of the chosen one, if it has options.
+/// Returns whether it could be saved.
+pub fn answered(
+    props: &QuestionProps,
+    option: Option<&str>,
+    is_right: bool,
+    is_guess: bool,
+) -> bool {
     let item = props.item();
     let is_missed = load(&item.misconception).is_some_and(|kept| !kept.is_known);
     // Only practice clears a miss: in a lesson, the explanation is right above the next question.
     if is_right && !props.data.review && is_missed {
         return true;
     }
-    cards::answered(&item.misconception, &item.id, is_right, is_guess)
+    cards::answered(&item.misconception, &item.id, option, is_right, is_guess)
 }
 
 /// The questions that are due, in order: for each misconception, the one after the last question asked.

@@ -28,14 +28,25 @@ pub fn load(belief: &str) -> Option<Kept> {
     Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last, is_known })
 }
 
-/// Moves a card after an answer to the question `last`. Returns whether it could be saved.
-pub fn answered(belief: &str, last: &str, is_right: bool, is_guess: bool) -> bool {
+/// Moves a card after an answer to the question `last`. `option` is the id of the chosen one, if there was a choice.
+/// Returns whether it could be saved.
+pub fn answered(
+    belief: &str,
+    last: &str,
+    option: Option<&str>,
+    is_right: bool,
+    is_guess: bool,
+) -> bool {
     let before = load(belief);
     let is_known = is_right && (!is_guess || before.as_ref().is_some_and(|kept| kept.is_known));
     let card = review(before.map(|kept| kept.card), is_right, is_guess, now());
     let Card { due, step, sure_and_wrong } = card;
-    let kept =
+    let mut kept =
         format!("{due}\t{step}\t{}\t{last}\t{}", u8::from(sure_and_wrong), u8::from(is_known));
+    // The review page names a belief only after an option that states it.
+    if let Some(option) = option.filter(|_| !is_right) {
+        kept = format!("{kept}\t{option}");
+    }
     storage::save(&key(belief), &kept)
 }
 

@@ -30,7 +30,8 @@ pub fn check(book: &Book, report: &mut Report) {
         [&term.name, &term.meaning].into_iter().for_each(|words| check(&place, words));
     }
     for belief in &book.beliefs {
-        check(&|| format!("misconceptions.toml: {}", belief.id), &belief.belief);
+        let place = || format!("misconceptions.toml: {}", belief.id);
+        belief.topic.iter().chain([&belief.belief]).for_each(|words| check(&place, words));
     }
     for words in book.takeaway.iter().flat_map(Takeaway::words) {
         check(&|| "takeaway.toml".to_owned(), words);

@@ -123,7 +123,12 @@ impl Term {
 #[serde(deny_unknown_fields)]
 pub struct Belief {
     pub id: String,
+    /// What its questions are about, in words that blame nobody.
+    pub topic: Option<Words>,
     pub belief: Words,
+    /// The wrong options that state the belief, as `question/option`.
+    #[serde(default)]
+    pub stated_by: Vec<String>,
     /// The lesson that corrects it.
     pub lesson: String,
     /// The timeline that refutes it, relative to [`Book::root`].

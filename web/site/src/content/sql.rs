@@ -134,7 +134,11 @@ mod tests {
     fn a_row_is_changed_by_a_higher_token_alone() {
         let at_42 = || Some("42".to_owned());
         assert_eq!(executed(Some("42"), 41), (0, at_42(), Some(OLD_BALANCE)), "late");
-        assert_eq!(executed(Some("42"), 42), (0, at_42(), Some(OLD_BALANCE)), "one write per grant");
+        assert_eq!(
+            executed(Some("42"), 42),
+            (0, at_42(), Some(OLD_BALANCE)),
+            "one write per grant"
+        );
         assert_eq!(executed(Some("42"), 43), (1, Some("43".to_owned()), Some(NEW_BALANCE)));
         assert_eq!(executed(Some("0"), 41), (1, Some("41".to_owned()), Some(NEW_BALANCE)));
     }

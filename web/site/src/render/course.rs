@@ -7,12 +7,12 @@ use crate::{
         book::Book,
         lesson::Lesson,
         level::{self, Filed},
-        takeaway,
+        takeaway, topic,
     },
     render::{check_sql, lang::pick, level_pages},
 };
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::{DAYS_MAX, Item};
+use fencelab_lesson::DAYS_MAX;
 use maud::{Markup, html};
 
 /// The id of the list of lessons. No heading gets one with a capital letter.
@@ -47,8 +47,8 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
     html! {
         ol.lessons id=(LESSONS_ID) data-course data-end=(end(book, lang).path) data-end-label=(end(book, lang).label) {
             @for lesson in book.course() {
-                li data-lesson=(lesson.id) data-items=(listed(lesson, |item| &item.id))
-                    data-beliefs=(listed(lesson, |item| &item.misconception)) data-levels=(level_ids(lesson, book, lang)) {
+                li data-lesson=(lesson.id) data-items=(item_ids(lesson))
+                    data-beliefs=(topic::taught_in(lesson, book).join(" ")) data-levels=(level_ids(lesson, book, lang)) {
                     a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
                     p.about { (lesson.description.in_lang(lang)) }
                     p.effort { (effort(lesson, book, lang)) }
@@ -86,8 +86,8 @@ fn effort(lesson: &Lesson, book: &Book, lang: Lang) -> String {
     time.into_iter().chain(task.map(str::to_owned)).collect::<Vec<_>>().join(" · ")
 }
 
-fn listed(lesson: &Lesson, word: fn(&Item) -> &str) -> String {
-    lesson.asked().map(word).collect::<Vec<_>>().join(" ")
+fn item_ids(lesson: &Lesson) -> String {
+    lesson.asked().map(|item| item.id.as_str()).collect::<Vec<_>>().join(" ")
 }
 
 fn level_ids(lesson: &Lesson, book: &Book, lang: Lang) -> String {
@@ -100,7 +100,7 @@ pub fn bar(current: Option<&Lesson>, book: &Book, lang: Lang) -> Markup {
         div.course-bar data-course aria-hidden="true" {
             @for lesson in book.course() {
                 span data-lesson=(lesson.id) data-current[current.is_some_and(|current| current.id == lesson.id)]
-                    data-items=(listed(lesson, |item| &item.id)) data-levels=(level_ids(lesson, book, lang)) {}
+                    data-items=(item_ids(lesson)) data-levels=(level_ids(lesson, book, lang)) {}
             }
         }
     }

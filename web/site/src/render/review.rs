@@ -1,7 +1,11 @@
 //! The review page, its questions, and all cards as a file.
 
 use crate::{
-    content::{book::Book, practice},
+    content::{
+        book::Book,
+        practice,
+        topic::{self, Topic},
+    },
     render::{
         code,
         lang::{html_lang, pick},
@@ -11,16 +15,12 @@ use fencelab::wording::Lang;
 use fencelab_lesson::{DAYS_MAX, ItemView};
 use maud::{Markup, html};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
-        Lang::Zh => ("复习", "看看哪些答对了，哪些还有误区，再换一组数字练习。"),
-        Lang::En => (
-            "Review",
-            "See what you got right and which misconceptions you still hold, and practice with other numbers.",
-        ),
+        Lang::Zh => ("复习", "看看哪些答对了，哪些还要再练。每次练习都换一组数字。"),
+        Lang::En => ("Review", "See what you got right, and practice the rest with other numbers."),
     }
 }
 
@@ -34,7 +34,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         div data-review {
             p.practice {}
             section data-ideas="held" {
-                h2 { (pick(lang, "你还有的误区", "Misconceptions you still hold")) }
+                h2 { (pick(lang, "再练一练", "Worth another try")) }
                 p { (pick(lang, "这些你答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。", "You got these wrong, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
                 ul {}
             }
@@ -44,7 +44,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
             }
             details data-ideas="new" {
                 summary { (pick(lang, "还没做过的", "Not tried yet")) }
-                ul { (ideas(book, lang)) }
+                ul { @for topic in &topic::all(book) { (idea(topic, lang)) } }
             }
         }
         h2 { (pick(lang, "多久复习一次", "When questions come back")) }
@@ -72,23 +72,19 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-/// What the questions test, each with its lesson. Where no misconception is written down, the question stands for it.
-fn ideas(book: &Book, lang: Lang) -> Markup {
-    let mut seen = BTreeSet::new();
-    let items =
-        book.lessons.iter().flat_map(|lesson| lesson.items().map(move |item| (lesson, item)));
+/// A topic with its lesson. The page's script shows its belief to a reader who chose an option that states it.
+fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, lang: Lang) -> Markup {
+    let stated = belief.filter(|belief| !belief.stated_by.is_empty());
     html! {
-        @for (lesson, item) in items.filter(|(_, item)| seen.insert(&item.misconception)) {
-            @let belief = book.beliefs.iter().find(|it| it.id == item.misconception);
-            @let taught = belief.and_then(|belief| book.lessons.iter().find(|it| it.id == belief.lesson));
-            @let lesson = taught.unwrap_or(lesson);
-            li data-belief=(item.misconception) {
-                @match belief {
-                    Some(it) => { b { (pick(lang, "误区：", "Myth: ")) } "“" (it.belief.in_lang(lang)) "”" }
-                    None => (code::inline(item.stem.in_lang(lang))),
+        li data-belief=(id) {
+            (code::inline(name.in_lang(lang)))
+            @if let Some(belief) = stated {
+                small hidden data-stated-by=(belief.stated_by.join(" ")) {
+                    (pick(lang, "你选的答案是个常见的误区：", "Your answer was a common myth: "))
+                    "“" (belief.belief.in_lang(lang)) "”"
                 }
-                a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
             }
+            a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
         }
     }
 }

@@ -77,3 +77,24 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
         "nothing could check other numbers"
     );
 }
+
+#[test]
+fn only_a_wrong_option_can_state_a_belief() {
+    let folder = scratch("stated");
+    let lessons = folder.join("lessons");
+    put(&lessons.join("01-first/en.md"), "{{quiz q}}\n");
+    put(&lessons.join("01-first/lesson.toml"), LESSON);
+    put(&lessons.join("a.tl"), "lock L\n");
+    let stated_by = |option: &str| {
+        let fields = "id = 'concept'\nbelief = 'A token'\nlesson = '01-first'\ntimeline = 'a.tl'";
+        let text = format!("[[misconception]]\n{fields}\nstated_by = ['{option}']\n");
+        put(&lessons.join("misconceptions.toml"), text);
+        told(&folder)
+    };
+    for option in ["concept/a", "concept/c", "other/b"] {
+        assert!(stated_by(option).contains("is no wrong option"), "{option}");
+    }
+    assert!(!stated_by("concept/b").contains("is no wrong option"));
+    let review = &built(&folder)["en/review/index.html"];
+    assert!(review.contains("<small hidden data-stated-by=\"concept/b\">"), "{review}");
+}
