@@ -1,10 +1,10 @@
 lock L  lease 12s
 store disk  accepts any
 
-0s   primary acquire
-3s   primary partition from L
-4s   primary renew
-8s   primary renew
-13s  standby acquire
-14s  standby write "standby"
-16s  primary write "primary"
+0s   A acquire
+3s   A partition from L
+4s   A renew
+8s   A renew
+13s  B acquire
+14s  B write "B"
+16s  A write "A"

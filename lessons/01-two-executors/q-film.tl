@@ -1,7 +1,7 @@
 lock L  lease 30s
 store films  accepts any
 
-0s   worker-1 acquire
-31s  worker-2 acquire
-40s  worker-2 write "worker-2"
-45s  worker-1 write "worker-1"
+0s   A acquire
+31s  B acquire
+40s  B write "B"
+45s  A write "A"

@@ -1,9 +1,9 @@
 lock L  lease 10s
 store S  accepts any
 
-0s   web acquire
-2s   web pause 13s
-3s   web write "web"
+0s   A acquire
+2s   A pause 13s
+3s   A write "A"
 5s   L failover
-11s  cron acquire
-12s  cron write "cron"
+11s  B acquire
+12s  B write "B"

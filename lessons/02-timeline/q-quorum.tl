@@ -1,9 +1,9 @@
 lock L  lease 15s  tokens log from 100
 store S  accepts any
 
-0s   worker-1 acquire
-4s   worker-1 renew
-5s   worker-1 pause 20s
-6s   worker-1 write "worker-1"
-20s  worker-2 acquire
-21s  worker-2 write "worker-2"
+0s   A acquire
+4s   A renew
+5s   A pause 20s
+6s   A write "A"
+20s  B acquire
+21s  B write "B"

@@ -1,8 +1,8 @@
 lock L  lease 9s  tokens from 3  regrant same-token
 store S  accepts token >= seen
 
-0s   worker-1 acquire
-4s   worker-1 write "before" delay 10s
-5s   worker-1 crash 2s
-10s  worker-1 acquire
-11s  worker-1 write "after"
+0s   A acquire
+4s   A write "before" delay 10s
+5s   A crash 2s
+10s  A acquire
+11s  A write "after"

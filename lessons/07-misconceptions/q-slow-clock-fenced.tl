@@ -4,5 +4,5 @@ client A  rate 50%
 
 0s   A acquire
 11s  B acquire
-13s  B write "B"
-16s  A write "A"
+13s  B write "price 95"
+16s  A write "price 90"

@@ -270,13 +270,13 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
                 false => pick!(lang, zh: "这个存储不记令牌", en: "this store keeps no tokens"),
             };
             say!(lang,
-                zh: "{client}向{store}上报令牌{token}，不写数据；{noted}。",
+                zh: "{client}把令牌{token}发给{store}，不写数据；{noted}。",
                 en: "{client} sends {store} its token {token} without writing; {noted}.")
         }
         EventKind::RaiseRejected { store, row, reason, .. } => {
             let (store, why) = (target(store, row, cast, lang), refusal(None, reason, lang));
             say!(lang,
-                zh: "{store}拒绝{client}上报的令牌：{why}。",
+                zh: "{store}拒绝{client}发来的令牌：{why}。",
                 en: "{store} rejects {client}'s token: {why}.")
         }
         EventKind::StoreUnreachable { store, row, .. } => {

@@ -110,7 +110,9 @@ fn final_claim(claim: FinalClaim, cast: &Cast, lang: Lang) -> String {
             let lock = cast.lock(lock);
             let held = match holder.map(|holder| cast.client(holder)) {
                 Some(holder) => {
-                    say!(lang, zh: "{holder}持有锁{lock}", en: "{holder} holds {lock}")
+                    // A figure's own name for a lock says what it is.
+                    let kind = if lock.raw().contains('锁') { "" } else { "锁" };
+                    say!(lang, zh: "{holder}持有{kind}{lock}", en: "{holder} holds {lock}")
                 }
                 None => say!(lang, zh: "{lock}空闲", en: "{lock} is free"),
             };

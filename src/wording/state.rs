@@ -27,7 +27,7 @@ pub fn policy(policy: Policy, lang: Lang) -> &'static str {
             pick!(lang, zh: "令牌 ≥ 水位，幂等键去重", en: "token ≥ watermark, each key once")
         }
         Policy::KeyOnce => pick!(lang, zh: "只用幂等键去重", en: "each key once"),
-        Policy::Holder => pick!(lang, zh: "令牌 = 最近上报的", en: "token = last announced"),
+        Policy::Holder => pick!(lang, zh: "令牌 = 最后发来的", en: "token = last announced"),
         Policy::Version => pick!(lang, zh: "版本 = 读到的版本", en: "version = read"),
         Policy::Content => pick!(lang, zh: "内容 = 读到的内容", en: "content = read"),
         Policy::Absent => pick!(lang, zh: "还不存在", en: "absent"),

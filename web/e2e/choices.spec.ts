@@ -47,7 +47,7 @@ test("with blocked storage, the order survives a reload, too", async ({ page }) 
 
 test("the facts are in words, and the text is one tap away", async ({ page }) => {
   const asked = await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant");
-  await expect(asked.locator(".fl-given")).toHaveText("S accepts only tokens above its watermark.");
+  await expect(asked.locator(".fl-given")).toHaveText("The database accepts only tokens above its watermark.");
   await expect(asked.locator("pre")).toBeHidden();
   await asked.getByText("As text").click();
   await expect(asked.locator("pre")).toBeVisible();

@@ -4,8 +4,8 @@ import { test } from "./fixtures";
 import { LANGS, question, WORDS } from "./lesson";
 
 const SAID = {
-  zh: { goal: "到79s时，B持有锁L", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
-  en: { goal: "at 79s, B holds L", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
+  zh: { goal: "到79s时，B持有锁", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
+  en: { goal: "at 79s, B holds the lock", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
 };
 
 const LESSON = "01-two-executors";
@@ -139,7 +139,7 @@ test("an answer that was saved earlier is there, and isn't counted again", async
 test("a wrong option is a wrong answer, and the right one after it a guess", async ({ page }) => {
   const asked = await question(page, "/en/embed/02-timeline/right-at-every-moment/", "right-at-every-moment");
   await page.evaluate('heard = []; addEventListener("fencelab-answer", (event) => heard.push(event.detail.correct))');
-  for (const name of ["B waits", "S compares", "B waits"]) await asked.getByRole("button", { name }).click();
+  for (const name of ["B waits", "The database compares", "B waits"]) await asked.getByRole("button", { name }).click();
   expect(await page.evaluate("heard")).toEqual([false, true]);
   expect(await saved(page, "fencelab:1:card:consensus-excludes")).toMatch(/\t0\t0\tright-at-every-moment\t0$/);
 });

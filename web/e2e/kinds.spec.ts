@@ -40,7 +40,7 @@ test("what happened is asked of a picture, which says it after the answer", asyn
   await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” \(The results of the last steps aren't shown\.\)$/);
   await asked.getByRole("radio").first().check();
   await check(asked);
-  await expect(asked.getByRole("img")).toHaveAccessibleName(/A overwrote B's acknowledged write in S\.$/);
+  await expect(asked.getByRole("img")).toHaveAccessibleName(/A overwrote B's acknowledged write in the database\.$/);
 });
 
 test("what is due comes back with another question, and steps are put in order by choosing them", async ({ page }) => {

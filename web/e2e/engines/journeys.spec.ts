@@ -159,7 +159,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await ask(site, "/en/embed/02-timeline/right-at-every-moment/", "fix");
       await page.choose(".fl-offers button", "Make the lease half as long");
       await page.reads(".fl-so-far", "A still wrote");
-      await page.choose(".fl-offers button", "S compares each write's token");
+      await page.choose(".fl-offers button", "The database compares each write's token");
       await page.sees(RIGHT);
     });
 

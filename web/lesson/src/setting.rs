@@ -98,7 +98,11 @@ struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    fn add(&mut self, fact: String) {
+    fn add(&mut self, mut fact: String) {
+        // A name such as "the database" can begin a sentence.
+        if fact.starts_with("the ") {
+            fact.replace_range(..1, "T");
+        }
         if !self.all.contains(&fact) {
             self.all.push(fact);
         }
@@ -208,7 +212,7 @@ impl Facts<'_> {
                 tell!(self, zh: "锁就存在{name}里，只有持有者能写。", en: "{name} keeps the lock, and accepts only its holder.")
             }
             Policy::Holder => {
-                tell!(self, zh: "{name}只接受最近上报的令牌。", en: "{name} accepts only the token it was told last.")
+                tell!(self, zh: "{name}只认最后单独发来的令牌。", en: "{name} accepts only the token it was told last.")
             }
             Policy::Version => {
                 tell!(self, zh: "{name}要求版本和读到的一样。", en: "{name} requires the version that was read.")

@@ -10,6 +10,7 @@ use super::{
 use crate::{
     claim::{checked, final_claims, holds},
     lines::{Bare, lines, lines_changed},
+    names::rename,
     view::{ChoiceView, ItemView, Kind},
 };
 use fencelab::{
@@ -72,7 +73,8 @@ impl ItemView {
     #[must_use]
     pub fn grade(&self, text: &str, lang: Lang) -> Grade {
         let goals = |text: &str, counts: bool| {
-            let (parsed, claims) = checked(text, &self.goal).ok()?;
+            let (mut parsed, claims) = checked(text, &self.goal).ok()?;
+            rename(&mut parsed.timeline.cast, &self.names);
             let goal = |it: &Checked| Goal {
                 text: wording::expected(it.expected, &parsed.timeline.cast, lang),
                 is_met: it.passed && counts,

@@ -77,7 +77,7 @@ fn predicted(props: &QuestionProps, chosen: Option<&ChoiceView>) -> Html {
         right,
         html! {
             <>
-                <p><strong>{ verdict }</strong>{ " " }{ props.say(Word::ComesOut) }{ with_code(&comes_true.text) }</p>
+                <p><strong>{ verdict }</strong>{ " " }{ props.say(Word::ComesOut) }{ "“" }{ with_code(&comes_true.text) }{ "”" }</p>
                 <p class={if item.explain.is_empty() { "fl-hidden" } else { "" }}>{ with_code(&item.explain) }</p>
             </>
         },

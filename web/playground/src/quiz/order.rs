@@ -10,8 +10,6 @@ use crate::{
     draw::picture::Picture,
     ui::{list::each, spans::with_code, translatable::translatable},
 };
-use fencelab::timeline::parse;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The steps as toggle buttons. Turning one on gives it the next number; turning it off renumbers those after it.
@@ -78,7 +76,7 @@ struct OrderedProps {
 
 #[component]
 fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
-    let picture = Picture::of(Rc::new(parse(text)));
+    let picture = Picture::with_names(text, &question.item.names);
     let is_right = question.item.grade(text, question.data.lang).is_right();
     let stage = use_stage(question, &picture, None);
     translatable(html! {

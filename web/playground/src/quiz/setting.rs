@@ -4,7 +4,7 @@ use super::{
     answer::Answer, picture::QuestionPicture, question::QuestionProps, shown, words::Word,
 };
 use crate::ui::{list::each, spans::with_code};
-use fencelab_lesson::{ChoiceView, Kind};
+use fencelab_lesson::{ChoiceView, ItemView, Kind};
 use yew::prelude::*;
 
 /// The facts and the picture. Where each choice has its own timeline, the facts that they share.
@@ -35,10 +35,10 @@ pub fn view(props: &QuestionProps, answer: &Answer, is_alive: bool) -> Html {
 /// Where each choice is a timeline, one picture follows the reader's choice. The others lie unseen in its place, so that
 /// nothing moves; on paper and without scripts, they're all seen.
 fn of_choices(props: &QuestionProps, answer: &Answer) -> Html {
-    let choices = &props.item().choices;
+    let ItemView { choices, names, .. } = props.item();
     let chosen = choices.iter().position(|choice| choice.id == answer.given);
     let pictures = choices.iter().enumerate().filter_map(|(place, choice)| {
-        let picture = QuestionPicture::new(choice.timeline.as_ref()?, &[], &choice.claim, true);
+        let picture = QuestionPicture::new(choice.timeline.as_ref()?, names, &choice.claim, true);
         let is_shown = place == chosen.unwrap_or(0);
         Some(html! {
             <div class={is_shown.then_some("fl-on")}>

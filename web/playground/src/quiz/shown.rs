@@ -2,7 +2,7 @@
 
 use super::question::QuestionProps;
 use crate::draw::drawing;
-use js_sys::{JSON, Object, Reflect};
+use js_sys::{Array, JSON, Object, Reflect};
 use yew::prelude::*;
 
 /// The width of a diagram without controls, in pixels.
@@ -22,6 +22,8 @@ pub fn timeline(props: &QuestionProps, name: &str, text: &str) -> Html {
         // Setting a property of a plain object never fails, and neither does writing it as JSON.
         let _ = Reflect::set(&object, &key.into(), &value.into());
     }
+    let names = props.item().names.iter().map(|(old, new)| Array::of2(&old.into(), &new.into()));
+    let _ = Reflect::set(&object, &"names".into(), &names.collect::<Array>());
     let json = JSON::stringify(&object).map(String::from).unwrap_or_default();
     html! { <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={json} /> }
 }

@@ -66,7 +66,7 @@ impl Word {
             Self::Wrong => ["不对。", "No."],
             Self::AsPredicted => ["和你猜的一样。", "As you guessed."],
             Self::NotAsPredicted => ["和你猜的不一样。", "Not what you guessed."],
-            Self::ComesOut => ["答案：", "Answer: "],
+            Self::ComesOut => ["答案是", "The answer is "],
             Self::RefutedBy => {
                 ["这条时间线就是反例，可以改一改：", "This timeline shows why. Try changing it:"]
             }

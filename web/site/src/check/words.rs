@@ -67,6 +67,9 @@ fn texts(lesson: &Lesson) -> Vec<(String, &Words)> {
     for (name, figure) in &lesson.figures {
         all.extend(figure.words().map(|words| (format!("figures.{name}"), words)));
     }
+    for item in lesson.items() {
+        all.extend(item.names.iter().map(|(_, words)| (item.id.clone(), words)));
+    }
     let interview = lesson.interview.iter().flat_map(|interview| interview.words());
     all.extend(interview.map(|words| ("interview".to_owned(), words)));
     for card in &lesson.cards {

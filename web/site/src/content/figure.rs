@@ -133,7 +133,8 @@ impl Figure {
     }
 }
 
-fn missing(name: &str) -> Problem {
+/// The problem of a name that no timeline has.
+pub fn missing(name: &str) -> Problem {
     Problem::new(format!("`{name}` is not in the timeline"), format!("时间线里没有“{name}”"))
 }
 

@@ -1,15 +1,15 @@
 //! Questions as written in `lesson.toml`: predictions and quizzes. Each kind has exactly the fields
 //! that it needs.
 
-use crate::content::figure::Figure;
+use crate::content::figure::{Figure, missing};
 use crate::{
     content::{facts::fill, folder::Folder, memo::Memo, spot},
     problem::Problem,
 };
-use fencelab::wording::Lang;
+use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Change, ChangeKind, Choice, ChooseKind, Controls, Dragged, Item, Kind, MARKED_RIGHT, Offer,
-    Order, Quiz, Step, Task, Words, plan,
+    Order, Quiz, Step, Task, Words, has_name, plan,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -41,6 +41,9 @@ struct PredictedFile {
 #[serde(deny_unknown_fields)]
 pub struct QuizFile {
     id: String,
+    /// The `names` of all its questions.
+    #[serde(default)]
+    names: BTreeMap<String, Words>,
     items: Vec<ItemFile>,
 }
 
@@ -52,6 +55,9 @@ struct ItemFile {
     #[serde(default = "choice")]
     kind: String,
     timeline: Option<String>,
+    /// Other names for what its timelines have, as in a figure.
+    #[serde(default)]
+    names: BTreeMap<String, Words>,
     stem: Words,
     facts: Option<bool>,
     #[serde(default)]
@@ -133,9 +139,44 @@ pub fn predict(
 
 /// Reads a quiz, with the texts of its timelines.
 pub fn quiz(folder: &Folder<'_>, quiz: QuizFile) -> Result<Quiz, Problem> {
-    let QuizFile { id, items } = quiz;
-    let items: Result<_, Problem> = items.into_iter().map(|it| item(folder, it)).collect();
-    Ok(Quiz { id, items: items? })
+    let QuizFile { id, names, items } = quiz;
+    let items = items.into_iter().map(|file| item(folder, file));
+    let mut items = items.collect::<Result<Vec<_>, Problem>>()?;
+    for (name, words) in names {
+        if !items.iter().any(|item| uses_name(item, &name)) {
+            return Err(missing(&name).at(spot::of(&folder.file(), &id)));
+        }
+        for item in &mut items {
+            let has_own = item.names.iter().any(|(own, _)| *own == name);
+            if !has_own && uses_name(item, &name) {
+                item.names.push((name.clone(), words.clone()));
+            }
+        }
+    }
+    Ok(Quiz { id, items })
+}
+
+fn uses_name(item: &Item, name: &str) -> bool {
+    timelines(item).iter().any(|text| has_name(&parse(text).timeline.cast, name))
+}
+
+/// The timelines that a question draws.
+pub fn timelines(item: &Item) -> Vec<String> {
+    let mut texts = vec![item.timeline.clone()];
+    match &item.task {
+        Task::Choose(_, choices) => {
+            texts.extend(choices.iter().filter_map(|choice| choice.timeline.clone()));
+            texts.extend(choices.iter().filter_map(|choice| choice.refute.clone()));
+        }
+        Task::Change(_, change) => {
+            texts.extend(change.controls.versions.iter().map(|version| version.timeline.clone()));
+        }
+        Task::Order(order) => {
+            let lines: Vec<&str> = order.steps.iter().map(|step| step.line.as_str()).collect();
+            texts.push(format!("{}\n{}", item.timeline, lines.join("\n")));
+        }
+    }
+    texts
 }
 
 fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
@@ -218,8 +259,11 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
             Task::Order(Order { goal: goal.clone(), steps })
         }
     };
-    let mut item =
-        Item { id, misconception, stem, timeline, names: Vec::new(), lists_facts, task, explain };
+    let names = file.names.into_iter().collect();
+    let mut item = Item { id, misconception, stem, timeline, names, lists_facts, task, explain };
+    if let Some((name, _)) = item.names.iter().find(|(name, _)| !uses_name(&item, name)) {
+        return Err(missing(name).at(place()));
+    }
     let timelines = BTreeMap::from([("it".to_owned(), item.timeline.clone())]);
     fill_in(&mut item, &timelines, folder.langs).map_err(|why| why.at(place()))?;
     Ok(item)

@@ -1,7 +1,12 @@
 //! Questions that other authors write: without a timeline, with code, and against our rules of style.
 
 use super::{built, put, scratch, told};
-use std::fs;
+use crate::{
+    Author,
+    content::{book::Book, lesson::Lesson, questions},
+};
+use fencelab::{ids::Cast, timeline::parse, wording::Lang};
+use std::{fs, path::Path};
 
 const LESSON: &str = r#"
 title = "t"
@@ -97,4 +102,58 @@ fn only_a_wrong_option_can_state_a_belief() {
     assert!(!stated_by("concept/b").contains("is no wrong option"));
     let review = &built(&folder)["en/review/index.html"];
     assert!(review.contains("<small hidden data-stated-by=\"concept/b\">"), "{review}");
+}
+
+const NAMED: &str = r#"
+title = "t"
+description = "d"
+[[quiz]]
+id = "q"
+names = { S = "the ledger", x = "price 9" }
+[[quiz.items]]
+id = "named"
+timeline = "a.tl"
+names.S = "the database"
+stem = "What happens?"
+choices = [
+  { id = "a", text = "Accepted", claim = "expect A accepted" },
+  { id = "b", text = "Rejected", claim = "expect A rejected" },
+]
+"#;
+
+#[test]
+fn a_question_has_its_own_names_and_those_of_its_quiz() {
+    let folder = scratch("named");
+    let first = folder.join("lessons/01-first");
+    put(&first.join("en.md"), "{{quiz q}}\n");
+    put(&first.join("a.tl"), "lock L\nstore S accepts token > seen\nA acquire\nA write \"x\"\n");
+    for (piece, by) in [("x =", "T ="), ("names.S", "names.T")] {
+        put(&first.join("lesson.toml"), NAMED.replace(piece, by));
+        assert!(told(&folder).contains("`T` is not in the timeline"), "{by}");
+    }
+    put(&first.join("lesson.toml"), NAMED);
+    let page = &built(&folder)["en/01-first/index.html"];
+    assert!(page.contains("The database accepts only") && page.contains("price 9"), "{page}");
+}
+
+#[test]
+fn the_courses_chinese_questions_draw_no_english_words() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let book = Book::read(&folder, Author::Project).expect("the lessons");
+    let mut english = Vec::new();
+    for item in book.lessons.iter().flat_map(Lesson::items) {
+        let names = item.in_lang(Lang::Zh).names;
+        for text in questions::timelines(item) {
+            let mut cast = parse(&text).timeline.cast;
+            fencelab_lesson::rename(&mut cast, &names);
+            let Cast { locks, clients, stores, rows, values, .. } = cast;
+            for name in [locks, clients, stores, rows, values].concat() {
+                let letters = name.chars().filter(char::is_ascii_alphabetic).count();
+                if letters > 1 || name == "S" {
+                    english.push(format!("{}: {name}", item.id));
+                }
+            }
+        }
+    }
+    assert_eq!(english, Vec::<String>::new());
 }

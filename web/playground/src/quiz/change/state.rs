@@ -42,8 +42,8 @@ impl Exercise {
     /// An exercise, with the texts that the reader left.
     pub fn new(item: Rc<ItemView>, text: Option<String>, replaced: Option<String>) -> Self {
         let parsed = Rc::new(parse(&item.timeline));
-        let (picture, found) =
-            (Rc::new(Picture::of(parsed.clone())), item.controls.find(&item.timeline));
+        let picture = Rc::new(Picture::with_names(&item.timeline, &item.names));
+        let found = item.controls.find(&item.timeline);
         let mut new = Self { item, parsed, picture, found, replaced, grab: None };
         if let Some(text) = text {
             new.show(&text);
@@ -78,7 +78,7 @@ impl Exercise {
         self.parsed = Rc::new(parse(text));
         self.found = None;
         if self.parsed.is_readable() {
-            self.picture = Rc::new(Picture::of(self.parsed.clone()));
+            self.picture = Rc::new(Picture::with_names(text, &self.item.names));
             self.found = self.item.controls.find(text);
         }
     }
