@@ -16,9 +16,9 @@ for (const lang of LANGS) {
     await expect(question.locator("[data-right=false]")).toBeVisible();
     const refutation = question.locator(".fl-refutation");
     const outcome = refutation.locator("[data-outcome]");
-    await expect(outcome).toHaveText(WORDS[lang].overwritten);
+    await expect(outcome).toHaveText(WORDS[lang].inFigure.overwritten);
     await otherRule(refutation).click();
-    await expect(outcome).toHaveText(WORDS[lang].refused);
+    await expect(outcome).toHaveText(WORDS[lang].inFigure.refused);
   });
 }
 

@@ -64,7 +64,7 @@ pub fn Change(props: &QuestionProps) -> Html {
 
     let praise = if *gave_up && text == item.solution { Word::Solution } else { Word::Right };
     let [verdict, reason] = match is_right {
-        true => [props.say(praise).to_owned(), exercise.picture.sentence(lang)],
+        true => [props.say(praise).to_owned(), exercise.outcome(lang)],
         false => result::unsolved(props, &exercise, &grade),
     };
     let smaller = if grade.is_smallest { "" } else { props.say(Word::Smaller) };

@@ -54,7 +54,10 @@ fn a_copy_joins_the_lessons_that_are_there() {
     assert_eq!(add("lessons/07-misconceptions/", &folder, Some(Lang::En)), [Lang::Zh]);
     assert_eq!(told(&folder), "");
     let prose = fs::read_to_string(folder.join("lessons/07-misconceptions/zh.md")).expect("copied");
-    assert!(prose.contains("](../05-scope/#auto-increment)") && !prose.contains("06-limits"), "{prose}");
+    assert!(
+        prose.contains("](../05-scope/#auto-increment)") && !prose.contains("06-limits"),
+        "{prose}"
+    );
     let missing = copy_lesson("9", &folder, None).err().expect("there's none").to_string();
     assert!(missing.contains("there are 01-two-executors, "), "{missing}");
     fs::remove_dir_all(folder).expect("removed");

@@ -19,7 +19,7 @@ pub fn unsolved(props: &QuestionProps, exercise: &Exercise, grade: &Grade) -> [S
         let (line, what, help) = (mistake.line + 1, mistake.message(lang), mistake.help(lang));
         return [words::mistake_at(line, &what, lang), help];
     }
-    let (version, outcome) = (exercise.version(), exercise.picture.sentence(lang));
+    let (version, outcome) = (exercise.version(), exercise.outcome(lang));
     let is_untouched = version.is_some_and(|it| it.timeline == exercise.text());
     if let Some((handle, _)) = exercise.handle().filter(|_| is_untouched) {
         return [to_drag(handle, exercise.picture.timeline(), lang), outcome];

@@ -2,11 +2,12 @@
 
 use crate::{
     draw::picture::{HandleId, Picture},
-    figure::grip::Gesture,
+    figure::{grip::Gesture, words::sentence},
 };
 use fencelab::{
     edit::drag::Handle,
     timeline::{Parsed, parse},
+    wording::Lang,
 };
 use fencelab_lesson::{Drag, ItemView, Version};
 use std::rc::Rc;
@@ -53,6 +54,11 @@ impl Exercise {
 
     pub fn text(&self) -> &str {
         self.parsed.text()
+    }
+
+    /// What the run comes down to.
+    pub fn outcome(&self, lang: Lang) -> String {
+        sentence(self.picture.sentence(lang))
     }
 
     pub fn is_changed(&self) -> bool {
