@@ -56,14 +56,13 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
     ] {
         put(&first.join("lesson.toml"), LESSON.replace(piece, by));
         assert!(told(&folder).contains(problem), "{problem}: {}", told(&folder));
-        let is_built = crate::check(&folder.join("lessons"), crate::Author::Anybody).is_ok();
+        let is_built = crate::check(&folder.join("lessons"), Author::Anybody).is_ok();
         assert_eq!(is_built, problem.starts_with("warning"), "{problem}");
     }
     put(&first.join("lesson.toml"), LESSON);
     fs::remove_file(first.join("a.tl")).expect("removed");
     assert_eq!(told(&folder), "");
-    let book = crate::content::book::Book::read(&folder.join("lessons"), crate::Author::Anybody)
-        .expect("it was checked");
+    let book = Book::read(&folder.join("lessons"), Author::Anybody).expect("it was checked");
     let item = book.lessons[0].items().next().expect("a question").in_lang(book.langs[0]);
     assert!(item.choices.iter().all(|it| item.is_right(it) == (it.id == "a")));
     let site = built(&folder);
