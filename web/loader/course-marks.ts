@@ -41,15 +41,16 @@ function fill(piece: HTMLElement, { done, tasks }: Standing): void {
 }
 
 function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): void {
-  for (const old of document.querySelectorAll(".resume, .mark-answered, .mark-count")) old.remove();
+  for (const old of document.querySelectorAll(".resume, .mark-answered, .mark-held, .mark-count")) old.remove();
   const held = [...cards()].filter(([, card]) => !card.isKnown).map(([belief]) => belief);
   const next = nextLesson(lessons);
   for (const lesson of lessons) {
     lesson.element.toggleAttribute("data-finished", isFinished(lesson));
     lesson.element.toggleAttribute("data-next", lesson === next);
     const left = wordsIn(lesson.element.dataset["beliefs"]).filter((belief) => held.includes(belief)).length;
+    if (lesson.done > 0) lesson.element.append(markOf(lesson, left, words));
     // A question of a later lesson can lead to one that the reader has skipped.
-    if (lesson.done > 0 || left > 0) lesson.element.append(markOf(lesson, left, words));
+    else if (left > 0) lesson.element.append(make("span", "mark mark-held", words.held(left)));
   }
   markDue(held.length, words);
   if (lessons.some(({ done }) => done > 0)) offerToContinue(list, lessons, words);
