@@ -13,7 +13,7 @@ test.describe("without scripts", () => {
     const answer = root.locator(".try-answer:visible");
     await expect(answer).toContainText("How many rows change?");
     const height = (await root.boundingBox())?.height;
-    await root.getByText("token 41").click();
+    await root.getByRole("radio", { name: "token 41" }).click();
     await expect(answer).toContainText("0 rows changed");
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("ArrowRight");

@@ -5,7 +5,7 @@ use crate::{
         book::{Author, Book},
         directive::{Shown, resolve},
         lesson::{Card, Lesson},
-        prose::{Block, Directive, Placed, is_section, outermost, starts_section},
+        prose::{Block, Directive, Placed, Prose, is_section, outermost, starts_section},
     },
     problem::Problem,
     render::{
@@ -54,7 +54,13 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
                     }
                 }
             }
-            Block::Directive(it) => append(&mut sections, directive(it, lesson, book, lang)?),
+            Block::Directive(it) => {
+                if is_opening_guess(it, prose) {
+                    let title = pick(lang, "先动手", "Try it first");
+                    append(&mut sections, html! { h2.fl-said { (title) } });
+                }
+                append(&mut sections, directive(it, lesson, book, lang)?);
+            }
             Block::Footnote(events) => footnotes.push(events.as_slice()),
         }
     }
@@ -80,6 +86,12 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             ul { @for source in &lesson.sources { li { (link(&source.url, &source.name)) } } }
         }
     })
+}
+
+/// A question's title is a third-level heading. Above the first section, screen readers need a second-level one before it.
+fn is_opening_guess(directive: &Directive, prose: &Prose) -> bool {
+    directive.name == "predict"
+        && prose.headings.iter().all(|heading| heading.line > directive.line)
 }
 
 /// What stands between two `##` headings.

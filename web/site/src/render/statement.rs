@@ -20,9 +20,11 @@ pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
             div.try-cases role="radiogroup" aria-label=(pick(lang, "用哪个令牌执行", "The token to run it with")) {
                 @for (place, case) in statement.cases.iter().enumerate() {
                     @let id = format!("{group}-{place}");
-                    input type="radio" name=(group) id=(id) aria-describedby={ (id) "-answer" };
-                    label for=(id) { (label(case, first, lang)) }
-                    div.try-answer id={ (id) "-answer" } data-changed=(case.changed) { (answer(case, lang)) }
+                    label {
+                        input type="radio" name=(group) aria-describedby=(id);
+                        (label(case, first, lang))
+                    }
+                    div.try-answer id=(id) data-changed=(case.changed) { (answer(case, lang)) }
                 }
                 div.try-answer.try-open { (question(first, lang)) }
             }
