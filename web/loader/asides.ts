@@ -19,7 +19,7 @@ export function openInPlace(): void {
       shown.delete(other);
     }
     if (wasShown) return;
-    shown.set(link, show(entry, blockOf(link)));
+    shown.set(link, show(entry, link));
     link.setAttribute("aria-expanded", "true");
   });
 }
@@ -28,15 +28,18 @@ function blockOf(link: Element): Element {
   return link.closest(".table") ?? link.closest("p, li, h1, h2, h3, h4") ?? link;
 }
 
-function show(entry: HTMLElement, block: Element): HTMLElement {
+function show(entry: HTMLElement, link: Element): HTMLElement {
+  const block = blockOf(link);
   const aside = document.createElement("div");
   aside.className = "aside";
   aside.setAttribute("role", "note");
   aside.append(...entry.cloneNode(true).childNodes);
+  // A paragraph may have several footnotes.
+  if (!link.matches(".term")) (aside.querySelector("p") ?? aside).prepend(`${link.textContent} `);
   aside.querySelector("a[href^='#fnref:']")?.remove();
   for (const named of aside.querySelectorAll("[id]")) named.removeAttribute("id");
   // The lesson stays where it is.
-  for (const link of aside.querySelectorAll("a[href^='http']")) link.setAttribute("target", "_blank");
+  for (const source of aside.querySelectorAll("a[href^='http']")) source.setAttribute("target", "_blank");
   if (block.matches("li")) block.append(aside);
   else block.after(aside);
   return aside;
