@@ -2,7 +2,7 @@
 
 use crate::{
     content::book::Book,
-    render::{course, glossary, lang::pick, lists, syntax},
+    render::{glossary, lang::pick, lesson_list, lists, syntax},
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
@@ -53,7 +53,7 @@ pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
     );
     let mut all = Vec::new();
     if book.front().is_none() {
-        all.push(list("", lists::about(lang), move || course::list(book, lang)));
+        all.push(list("", lists::about(lang), move || lesson_list::list(book, lang)));
     }
     if !book.notes.is_empty() {
         all.push(list("field/", field, move || lists::notes(book, "", lang)));

@@ -1,16 +1,18 @@
 //! The frame of every page: head, header and footer. `maud` escapes all text.
 
+mod header;
+
 use crate::{
     content::{book::Author, link::is_link},
     render::{
         course::Position,
-        header::header,
         lang::{html_lang, pick},
         notices,
         place::Place,
     },
 };
 use fencelab::wording::Lang;
+use header::header;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Deserialize;
 
@@ -53,7 +55,7 @@ pub struct Site {
 
 impl Site {
     /// The other language, if there are two.
-    pub fn other(&self, lang: Lang) -> Option<Lang> {
+    fn other(&self, lang: Lang) -> Option<Lang> {
         self.langs.iter().copied().find(|it| *it != lang)
     }
 }
@@ -102,7 +104,7 @@ const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'
                     %3Cpath fill='%231a5a9e' d='M0 10h32v2H0z'/%3E%3Ccircle cx='11' cy='11' r='8' fill='%230a6e78'/%3E\
                     %3Ccircle cx='23' cy='23' r='5' fill='%23fff' stroke='%235238d0' stroke-width='2.5'/%3E%3C/svg%3E";
 
-pub const NAME: &str = "Fencelab";
+const NAME: &str = "Fencelab";
 /// Width and height of the card.
 pub const CARD_SIZE: (u32, u32) = (1200, 630);
 
@@ -255,7 +257,7 @@ fn footer(page: &Page, site: &Site) -> Markup {
 }
 
 /// The relative path to the same page in another language.
-pub fn to_lang(page: &Page, lang: Lang) -> String {
+fn to_lang(page: &Page, lang: Lang) -> String {
     format!("{}{}/{}", page.root, lang.as_tag(), page.path)
 }
 

@@ -7,7 +7,7 @@ use crate::{
         room::Area,
         shape::{Shape, group, line, rect, text},
     },
-    ui,
+    ui::words::only_a_part as part_words,
 };
 
 /// The distance between two lines of a name.
@@ -39,7 +39,7 @@ pub(super) fn names(canvas: &Canvas) -> Shape {
 }
 
 fn only_a_part(canvas: &Canvas) -> Shape {
-    let words = ui::words::only_a_part(canvas.lang);
+    let words = part_words(canvas.lang);
     let half = text_width(words, TEXT) / 2.0;
     let x = canvas.layout.first_seen() + 4.0;
     let y = canvas.layout.strips.first().map_or(0.0, |strip| strip.bottom) - 8.0;

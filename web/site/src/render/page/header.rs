@@ -1,10 +1,10 @@
 //! The header of every page: where you are, a few links, and a menu with the rest.
 
+use super::{NAME, Page, Site, to_lang};
 use crate::render::{
     check_sql,
     course::{LESSONS_ID, Position},
     lang::{html_lang, own_name, pick},
-    page::{NAME, Page, Site, to_lang},
 };
 use fencelab::{say, wording::Lang};
 use maud::{Markup, html};

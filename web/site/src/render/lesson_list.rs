@@ -1,0 +1,58 @@
+//! The front page's list of lessons. web/loader/course-marks.ts marks how far the reader has come.
+
+use crate::{
+    content::{book::Book, lesson::Lesson, level, topic},
+    render::{
+        check_sql,
+        course::{LESSONS_ID, end, item_ids, level_ids},
+        lang::pick,
+        level_pages,
+    },
+};
+use fencelab::{say, wording::Lang};
+use fencelab_lesson::DAYS_MAX;
+use maud::{Markup, html};
+
+/// All lessons, and what else there is to do.
+pub fn list(book: &Book, lang: Lang) -> Markup {
+    html! {
+        ol.lessons id=(LESSONS_ID) data-course data-end=(end(book, lang).path) data-end-label=(end(book, lang).label) {
+            @for lesson in book.course() {
+                li data-lesson=(lesson.id) data-items=(item_ids(lesson))
+                    data-beliefs=(topic::taught_in(lesson, book).join(" ")) data-levels=(level_ids(lesson, book, lang)) {
+                    a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
+                    p.about { (lesson.description.in_lang(lang)) }
+                    p.effort { (effort(lesson, book, lang)) }
+                }
+            }
+        }
+        p.due data-due=(DAYS_MAX) {
+            a href="review/" { (pick(lang, "复习", "Review")) }
+        }
+        ul.places {
+            @if !book.levels.is_empty() {
+                (place("levels/", level_pages::about(lang)))
+            }
+            @if book.shelf.is_some() {
+                (place(check_sql::PATH, check_sql::about(lang)))
+                (place("lab/", (pick(lang, "演练场", "Lab"), pick(lang, "写自己的时间线，或者改一条示例。", "Write your own timeline, or change an example."))))
+            }
+        }
+    }
+}
+
+fn place(path: &str, (title, about): (&str, &str)) -> Markup {
+    html! { li { a href=(path) { (title) } p { (about) } } }
+}
+
+/// How long a lesson takes, and what its largest task is.
+fn effort(lesson: &Lesson, book: &Book, lang: Lang) -> String {
+    let minutes = lesson.minutes;
+    let time = (minutes > 0).then(|| say!(lang, zh: "{minutes}分钟", en: "{minutes} min"));
+    let task = match level::shown_in(lesson, &book.levels, lang).next() {
+        Some(filed) if filed.is_challenge() => Some(pick(lang, "自己写SQL", "write the SQL")),
+        Some(_) => Some(pick(lang, "评审一个PR", "review a pull request")),
+        None => lesson.interview.as_ref().map(|_| pick(lang, "模拟面试", "mock interview")),
+    };
+    time.into_iter().chain(task.map(str::to_owned)).collect::<Vec<_>>().join(" · ")
+}
