@@ -170,7 +170,9 @@ fn write(canvas: &Canvas, &Note { event, deed, reply, next }: &Note) -> Option<S
         }
         Lane::Client(client) => (Some(client), vec![above, below, above - 15.2]),
         Lane::Lock(_) => (None, vec![strip.bottom - 7.0, strip.bottom + 8.0]),
-        Lane::Row(..) => (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0]),
+        Lane::Row(..) => {
+            (None, vec![strip.bottom - 7.0, strip.tank().0 + 10.0, strip.tank().1 - 10.0])
+        }
     };
     let class = match deed {
         _ if client.is_none() => "fl-word fl-befalls",
