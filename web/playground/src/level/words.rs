@@ -226,7 +226,7 @@ fn noticed(state: &State, notice: Notice) -> String {
         Notice::Pointed(line, Blame::Harmless) => {
             let line = line + 1;
             let condition = state.data.level.condition(lang);
-            say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。别处呢？", en: "As long as {condition}, a hold-up at line {line} does no harm. Elsewhere?")
+            say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。换一行，或者批准它。", en: "As long as {condition}, a hold-up at line {line} does no harm. Try another line, or approve.")
         }
         Notice::PointAgain => {
             say!(lang, zh: "关键不在这一行，再看看别的行。", en: "That line doesn't decide it. Try another one.")

@@ -107,6 +107,13 @@ mod tests {
     }
 
     #[test]
+    fn a_lease_whose_end_is_open_does_not_seem_to_have_ended() {
+        let text = "lock L lease 10s\n0s A acquire\n5s B acquire\n8s A release";
+        let open = drawn(text, "expect L holder = A at 6s", false);
+        assert!(open.contains("fl-unknown") && !open.contains("fl-belief"), "{open}");
+    }
+
+    #[test]
     fn an_empty_timeline_has_a_picture() {
         assert!(drawn("", "expect tokens-regressed holds", true).contains("<svg"));
     }

@@ -1,6 +1,6 @@
 //! Draws what lasts: the holder of each lock, each client's lease, pauses and jobs, and each row's values.
 
-use super::{Canvas, coloured, drawn::ValueSpan, harm, label, words};
+use super::{Canvas, coloured, deed, drawn::ValueSpan, harm, label, words};
 use crate::draw::{
     layout::{
         Lane,
@@ -11,7 +11,7 @@ use crate::draw::{
 };
 use fencelab::{
     edit::drag::HandleKind,
-    sim::{EventKind, JobSpan, LeaseSpan, PauseSpan},
+    sim::{Event, EventKind, JobSpan, LeaseSpan, PauseSpan, Place},
     time::Ms,
 };
 
@@ -30,7 +30,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         .with(group().with_all(drawn.leases.iter().filter_map(|span| belief(canvas, span))))
         .with(group().with_all(drawn.pauses.iter().filter_map(|span| pause(canvas, span))))
         .with(group().with_all(values))
-        .with(group().with_all(open_values(canvas)))
+        .with(group().with_all(open_bars(canvas)))
 }
 
 /// The left and the right end of what lasts from one time to another.
@@ -131,15 +131,24 @@ fn value(canvas: &Canvas, span: &ValueSpan, is_lost: bool) -> Option<Shape> {
     Some(coloured(canvas.cast, span.writer).class("fl-bar fl-value").with_all(shapes))
 }
 
-/// In a question, what each row holds from the deciding moment on is open.
-fn open_values<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
-    let strips = canvas.layout.strips.iter();
-    let rows =
-        strips.filter(|strip| canvas.reveal.is_question() && matches!(strip.lane, Lane::Row(..)));
-    rows.map(|strip| {
-        let ends = ends(canvas, canvas.reveal.known_until(canvas.run), Ms::FOREVER);
+/// In a question, it's open what each row holds from the deciding moment on, and who holds a lock once that is asked.
+fn open_bars<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
+    let strips = canvas.layout.strips.iter().filter(|_| canvas.reveal.is_question());
+    strips.filter_map(|strip| {
+        let from = match strip.lane {
+            Lane::Row(..) => canvas.reveal.known_until(canvas.run),
+            Lane::Lock(lock) => {
+                let mut untold = canvas.reveal.split(canvas.run).1.iter();
+                let is_asked = |event: &&Event| {
+                    event.kind.place() == Place::Lock(lock) && deed::of(canvas, event).is_some()
+                };
+                untold.find(is_asked)?.at
+            }
+            Lane::Client(_) => return None,
+        };
+        let ends = ends(canvas, from, Ms::FOREVER);
         let shapes = bar(canvas, ends, (strip.y, PAUSE), &["?".to_owned()]);
-        coloured(canvas.cast, None).class("fl-unknown").with_all(shapes)
+        Some(coloured(canvas.cast, None).class("fl-unknown").with_all(shapes))
     })
 }
 

@@ -86,6 +86,7 @@ fn leases(run: &Run, reveal: Reveal) -> Vec<LeaseSpan> {
         let next = untold.iter().find(|next| next.kind.place() == Place::Lock(lease.lock));
         if let Some(next) = next.filter(|next| reveal.is_question() && next.at < lease.until) {
             lease.until = next.at;
+            lease.believed_until = lease.believed_until.min(next.at);
         }
         if now < lease.until {
             lease.believed_until = lease.believed_until.min(lease.until);

@@ -50,6 +50,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let (picture, lang) = (canvas.picture, canvas.lang);
     let missed = picture.headline.events.last().filter(|event| {
         picture.has_goals()
+            && picture.draws_harm
             && picture.headline.impact() == Impact::Harm
             && canvas.reveal.tells(**event)
     });
