@@ -1,5 +1,5 @@
 lock L  lease 10s  tokens from 41
-store S  accepts token > seen  watermark from 40
+store S  accepts token >= seen  watermark from 40
 
 0s   S snapshot
 0s   A acquire

@@ -46,7 +46,7 @@ test("the front page continues after the farthest lesson, then with what was ski
 test("the card claims no lesson that wasn't finished, and no SQL that doesn't pass now", async ({ page }) => {
   await page.goto("/en/takeaway/");
   const card = page.locator(".takeaway img");
-  await expect(card).toHaveAttribute("alt", /Leases expire/);
+  await expect(card).toHaveAttribute("alt", /fencing tokens\nLeases expire/);
   await expect(card).not.toHaveAttribute("alt", /lesson|level|SQL/);
   await finish(page, [4], "UPDATE product SET price = :price WHERE id = :id;");
   await page.goto("/en/takeaway/");

@@ -3,13 +3,16 @@
 import type { Lang } from "./notes";
 
 export interface Card {
+  subject: string;
   title: string;
   points: string[];
   // The reader's own statement, if it's proved.
   sql?: string;
   // What the reader has done. It may be empty.
   record: string;
-  words: { proved: string; rejected: string; watermark: string };
+  // Where a friend finds the course. It may be empty.
+  address: string;
+  words: { proved: string; condition: string; rejected: string; watermark: string };
   lang: Lang;
 }
 
@@ -35,8 +38,10 @@ function paint(pen: Pen, card: Card): number {
   pen.fillStyle = COLOURS.sky;
   pen.fillRect(0, 0, WIDTH, pen.canvas.height);
   pen.textBaseline = "middle";
+  setType(pen, "700 36px", COLOURS.surface);
+  let y = write(pen, card.subject, { x: MARGIN, y: MARGIN - 12, leading: 52 }, card.lang) + 12;
   setType(pen, "700 68px", COLOURS.ink);
-  let y = write(pen, card.title, { x: MARGIN, y: MARGIN, leading: 88 }, card.lang) + 36;
+  y = write(pen, card.title, { x: MARGIN, y, leading: 88 }, card.lang) + 36;
   for (const [place, point] of card.points.entries()) {
     setType(pen, "700 40px", COLOURS.surface);
     pen.fillText(String(place + 1), MARGIN, y + 30);
@@ -51,7 +56,9 @@ function paint(pen: Pen, card: Card): number {
   pen.textAlign = "right";
   pen.fillText(card.record, WIDTH - MARGIN, y + 24);
   pen.textAlign = "left";
-  return y + 48 + 64;
+  y += 48;
+  if (card.address) y = write(pen, card.address, { x: MARGIN, y, leading: 56 }, card.lang);
+  return y + 64;
 }
 
 // Water from `surface` down, with B's 42 on it and A's 41 under it. Returns the y below them.
@@ -83,17 +90,18 @@ function paintToken(pen: Pen, token: string, { x, y }: { x: number; y: number },
 }
 
 function paintSql(pen: Pen, { words, lang }: Card, sql: string, top: number): number {
-  const PADDING = 40;
-  const place = { x: MARGIN, y: top + PADDING + 64, leading: 52 };
-  setType(pen, "400 36px", COLOURS.ink, "--mono");
-  const bottom = place.y + wrapped(pen, sql, WIDTH - 2 * MARGIN, lang).length * place.leading + PADDING;
+  const PADDING = 36;
   pen.fillStyle = COLOURS.deep;
-  pen.fillRect(0, top, WIDTH, bottom - top);
-  pen.fillStyle = COLOURS.ink;
-  write(pen, sql, place, lang);
-  setType(pen, "700 32px", COLOURS.surface);
-  pen.fillText(`✓ ${words.proved}`, MARGIN, top + PADDING + 20);
-  return bottom;
+  pen.fillRect(0, top, WIDTH, pen.canvas.height);
+  setType(pen, "700 34px", COLOURS.surface);
+  let y = write(pen, `✓ ${words.proved}`, { x: MARGIN, y: top + PADDING, leading: 52 }, lang) + 12;
+  setType(pen, "400 36px", COLOURS.ink, "--mono");
+  y = write(pen, sql, { x: MARGIN, y, leading: 52 }, lang) + 12;
+  setType(pen, "400 30px", COLOURS.faint);
+  y = write(pen, words.condition, { x: MARGIN, y, leading: 44 }, lang) + PADDING;
+  pen.fillStyle = COLOURS.water;
+  pen.fillRect(0, y, WIDTH, pen.canvas.height);
+  return y;
 }
 
 function setType(pen: Pen, size: string, colour: string, family = "--sans"): void {

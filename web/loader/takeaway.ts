@@ -12,7 +12,8 @@ const WORDS = {
     finished: "学完了。带走这张卡",
     lessons: (done: number, count: number) => (done === count ? `学完全部${count}课` : `学完${done}课，共${count}课`),
     levels: (count: number) => `通过${count}关`,
-    proved: "我写的SQL，怎样暂停都不出错。更新0行就停",
+    proved: "我写的SQL，怎样暂停都不出错",
+    condition: "前提：没有崩溃和响应丢失，更新0行就停。",
     rejected: "拒绝",
     watermark: "水位42",
     save: "保存图片",
@@ -26,7 +27,8 @@ const WORDS = {
     finished: "You made it. Here's your card",
     lessons: (done: number, count: number) => (done === count ? `All ${count} lessons` : `${done} of ${count} lessons`),
     levels: (count: number) => (count === 1 ? "1 level" : `${count} levels`),
-    proved: "My SQL: safe under pauses. Stop at 0 rows",
+    proved: "My SQL: safe whatever the pauses",
+    condition: "Assumes no crash or lost reply, and that you stop at 0 rows.",
     rejected: "rejected",
     watermark: "watermark 42",
     save: "Save the picture",
@@ -50,6 +52,8 @@ export async function open(root: HTMLElement, tools: Tools): Promise<void> {
   const figure = root.querySelector("figure") ?? root;
   const lessons = standings(document.querySelector("[data-course]") ?? root);
   const card: Card = {
+    subject: figure.querySelector("p")?.textContent ?? "",
+    address: publicAddress(),
     title: figure.querySelector("h2")?.textContent ?? "",
     points: [...figure.querySelectorAll("li")].map((point) => point.textContent),
     record: record(lessons.filter(isFinished).length, lessons.length, wordsIn(root.dataset["levels"]), words),
@@ -61,7 +65,7 @@ export async function open(root: HTMLElement, tools: Tools): Promise<void> {
   save.download = "fencelab.png";
   const show = (shown: Card): void => {
     picture.src = draw(shown).toDataURL();
-    picture.alt = [shown.title, ...shown.points, shown.sql ? `${words.proved}: ${shown.sql}` : "", shown.record].join("\n");
+    picture.alt = [shown.subject, shown.title, ...shown.points, shown.sql ? `${words.proved}: ${shown.sql} ${words.condition}` : "", shown.record].join("\n");
     save.href = picture.src;
   };
   show(card);
@@ -87,6 +91,12 @@ export async function open(root: HTMLElement, tools: Tools): Promise<void> {
     console.error(error);
     said.textContent = words.unchecked;
   }
+}
+
+// Of the site's root. Nobody else can open one on the reader's own machine.
+function publicAddress(): string {
+  const { hostname, host, pathname } = new URL("../../", location.href);
+  return ["localhost", "127.0.0.1", "[::1]", ""].includes(hostname) ? "" : host + pathname.replace(/\/$/, "");
 }
 
 function record(finished: number, count: number, levels: string[], words: Words): string {

@@ -10,6 +10,8 @@ pub const PATH: &str = "takeaway/";
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Takeaway {
+    /// For a friend who sees only the card.
+    pub subject: Words,
     pub title: Words,
     pub points: Vec<Words>,
 }
@@ -17,6 +19,6 @@ pub struct Takeaway {
 impl Takeaway {
     /// All its texts.
     pub fn words(&self) -> impl Iterator<Item = &Words> {
-        self.points.iter().chain([&self.title])
+        self.points.iter().chain([&self.subject, &self.title])
     }
 }

@@ -32,6 +32,7 @@ pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Markup {
         div data-takeaway data-levels=(all_levels.join(" "))
             data-challenge=[first_challenge(book, lang).map(Filed::id)] data-src=(CHALLENGE_FILE) {
             figure.takeaway {
+                p { (takeaway.subject.in_lang(lang)) }
                 h2 { (takeaway.title.in_lang(lang)) }
                 ol { @for point in &takeaway.points { li { (point.in_lang(lang)) } } }
             }
