@@ -99,7 +99,7 @@ test("axe is asked in earnest: a button without a name, a pale text and a scroll
     document.querySelector("main")?.append(document.createElement("button"), text);
   });
   expect((await allFaults(page)).map((it) => it.split(" ")[0]).sort()).toEqual(["button-name", "color-contrast"]);
-  await page.locator("h1").evaluate((heading) => Object.assign(heading.style, { width: "20px", overflow: "auto" }));
+  await page.locator("h1").evaluate((heading) => Object.assign(heading.style, { width: "20px", overflow: "auto", whiteSpace: "nowrap" }));
   expect(await scrollFaults(page)).toEqual(["scrollable-region-focusable at h1"]);
 });
 

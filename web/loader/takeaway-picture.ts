@@ -95,13 +95,22 @@ function paintSql(pen: Pen, { words, lang }: Card, sql: string, top: number): nu
   pen.fillRect(0, top, WIDTH, pen.canvas.height);
   setType(pen, "700 34px", COLOURS.surface);
   let y = write(pen, `✓ ${words.proved}`, { x: MARGIN, y: top + PADDING, leading: 52 }, lang) + 12;
-  setType(pen, "400 36px", COLOURS.ink, "--mono");
+  setType(pen, `400 ${codeSize(pen, sql)}px`, COLOURS.ink, "--mono");
   y = write(pen, sql, { x: MARGIN, y, leading: 52 }, lang) + 12;
-  setType(pen, "400 30px", COLOURS.faint);
+  setType(pen, "400 32px", COLOURS.ink);
   y = write(pen, words.condition, { x: MARGIN, y, leading: 44 }, lang) + PADDING;
   pen.fillStyle = COLOURS.water;
   pen.fillRect(0, y, WIDTH, pen.canvas.height);
   return y;
+}
+
+// Smaller if that keeps its lines whole, as long as a phone can show it.
+function codeSize(pen: Pen, sql: string): number {
+  const [SMALLEST, USUAL] = [28, 36];
+  setType(pen, `400 ${USUAL}px`, COLOURS.ink, "--mono");
+  const widest = Math.max(...sql.split("\n").map((line) => pen.measureText(line).width));
+  const fitting = Math.floor((USUAL * (WIDTH - 2 * MARGIN)) / widest);
+  return fitting < SMALLEST ? USUAL : Math.min(fitting, USUAL);
 }
 
 function setType(pen: Pen, size: string, colour: string, family = "--sans"): void {

@@ -27,7 +27,7 @@ const WORDS = {
     finished: "You made it. Here's your card",
     lessons: (done: number, count: number) => (done === count ? `All ${count} lessons` : `${done} of ${count} lessons`),
     levels: (count: number) => (count === 1 ? "1 level" : `${count} levels`),
-    proved: "My SQL: safe whatever the pauses",
+    proved: "I wrote this. No pause breaks it",
     condition: "Assumes no crash or lost reply, and that you stop at 0 rows.",
     rejected: "rejected",
     watermark: "watermark 42",

@@ -10,7 +10,7 @@ pub fn answer_and_follow_ups(lang: Lang) -> String {
 pub fn instructions(lang: Lang) -> String {
     say!(lang,
         zh: "你有{SECONDS}秒，说出来或者打字都行，然后自己对照要点。不录音，也不计分。",
-        en: "You have {SECONDS} seconds to say it aloud or type it. Then you tick off your own points. Nothing is recorded or scored.")
+        en: "You have {SECONDS} seconds to say it aloud or type it. Then you tick off your own points. There's no microphone and no score.")
 }
 
 pub fn start(lang: Lang) -> String {

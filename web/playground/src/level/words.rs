@@ -91,7 +91,7 @@ pub fn said(state: &State) -> (String, &'static str) {
             (state.version().unmet.in_lang(lang).to_owned(), "bad")
         }
         (false, false) if is_over => (
-            say!(lang, zh: "两个都跑完了，没有出错。撤销几步，换个顺序试试。", en: "Both are done, and nothing went wrong. Undo, and try another order."),
+            say!(lang, zh: "两个都跑完了，这个顺序没有弄坏它。撤销几步，换个顺序试试。", en: "Both are done, and this order didn't break it. Undo, and try another order."),
             "notice",
         ),
         (false, _) => (step, ""),
@@ -226,7 +226,7 @@ fn noticed(state: &State, notice: Notice) -> String {
         Notice::Pointed(line, Blame::Harmless) => {
             let line = line + 1;
             let condition = state.data.level.condition(lang);
-            say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。换一行，或者批准它。", en: "As long as {condition}, a hold-up at line {line} does no harm. Try another line, or approve.")
+            say!(lang, zh: "只要{condition}，卡在第{line}行就不会出事。别的地方有没有问题，一步步试试看。", en: "As long as {condition}, a hold-up at line {line} does no harm. Step the workers, and see if anything else does.")
         }
         Notice::PointAgain => {
             say!(lang, zh: "关键不在这一行，再看看别的行。", en: "That line doesn't decide it. Try another one.")

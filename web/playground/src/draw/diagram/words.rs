@@ -26,11 +26,11 @@ pub(super) fn results_are_open(lang: Lang) -> String {
     say!(lang, zh: "（最后几步的结果没有画出来。）", en: "(The results of the last steps aren't shown.)")
 }
 
-/// A token, short enough for a picture. A UUID has its usual first digits.
+/// A token, short enough for a picture. Of a UUID, it has the first digits that sentences show.
 pub(super) fn token(token: Token, timeline: &Timeline) -> String {
     let digits = token.to_string();
     if has_uuids(timeline) && digits.len() > DIGITS_MAX {
-        return format!("{:08x}", token.0)[..4].to_owned();
+        return digits[..4].to_owned();
     }
     if digits.len() > DIGITS_MAX { format!("…{}", &digits[digits.len() - 4..]) } else { digits }
 }
@@ -213,7 +213,7 @@ pub(super) fn deed(
         }
         (_, Reply::Open) => say!(lang, zh: "{tried}？", en: "{tried}?"),
         (Deed::Check, Reply::Yes) => say!(lang, zh: "查锁：还在", en: "check: still mine"),
-        (Deed::Check, Reply::No) => say!(lang, zh: "查锁：没了", en: "check: lost it"),
+        (Deed::Check, Reply::No) => say!(lang, zh: "查锁：不是我的", en: "check: not mine"),
         (Deed::Acquire, Reply::No) => say!(lang, zh: "没拿到锁", en: "lock denied"),
         (Deed::Job, Reply::No) => say!(lang, zh: "不做任务", en: "skips job"),
         (_, Reply::No) => {
