@@ -9,6 +9,7 @@ interface Version {
   id: string;
   verdict: string;
   schedule: string;
+  listings: { language: string; steps: [number, number][] }[];
 }
 
 // From the click until the page is laid out again.
@@ -22,11 +23,11 @@ function timeToShow(page: Page, selector: string): Promise<number> {
   });
 }
 
-// Taps steps until one is taken: a line that needs a change is asked about again.
-async function requestChanges(page: Page): Promise<void> {
+// Every step is taken for an answer, right or wrong.
+async function requestChanges(page: Page, code: Version | undefined): Promise<void> {
+  const [, line] = code?.listings.find(({ language }) => language === "python")?.steps[0] ?? [];
   await page.locator("[data-awake] [name=reject]").click();
-  const steps = page.locator("[name=line][data-step]");
-  for (let place = 0; (await steps.count()) > 0; place += 1) await steps.nth(place).click();
+  await page.locator(`[name=line][value="${line}"]`).click();
 }
 
 for (const slowdown of [1, 4]) {
@@ -38,7 +39,7 @@ for (const slowdown of [1, 4]) {
       const data = /<script type="application\/json">(.*?)<\/script>/.exec(readFileSync(new URL(`${id}/index.html`, PAGES), "utf8"))?.[1];
       const [code, ...patches] = (JSON.parse(data ?? "") as { level: { versions: Version[] } }).level.versions;
       await page.goto(`/en/levels/${id}/`);
-      await requestChanges(page);
+      await requestChanges(page, code);
       // The first hint is an idea, which needs no search.
       await page.locator("[name=hint]").click();
       hints.push(await timeToShow(page, "[name=hint]"));
