@@ -35,7 +35,9 @@ pub(super) fn before(
         let beside = [half + BESIDE, -half - BESIDE, -half - 3.0 * BESIDE];
         for &y in heights {
             let mut shifts = shifts_over(half, next - x).into_iter().chain(beside);
-            if let Some(text) = shifts.find_map(|shift| centred(canvas, words, x + shift, y)) {
+            if let Some(text) =
+                shifts.find_map(|shift| centred(canvas, words, Area::new(x + shift, y, half, HALF)))
+            {
                 return Some(text);
             }
         }
@@ -55,7 +57,7 @@ pub(super) fn over(
         let half = text_width(words, TEXT) / 2.0;
         let shifts = shifts_over(half, next - x).into_iter();
         let mut modest = shifts.filter(|shift| shift + half < (next - x) / 2.0);
-        modest.find_map(|shift| centred(canvas, words, x + shift, y))
+        modest.find_map(|shift| centred(canvas, words, Area::new(x + shift, y, half, HALF)))
     })
 }
 
@@ -76,16 +78,16 @@ fn is_in_view(canvas: &Canvas, x: f64) -> bool {
     (least - BESIDE..=most).contains(&x)
 }
 
-/// Writes words around this point, or as near to it as the edges allow, if that place is free.
-fn centred(canvas: &Canvas, words: &str, x: f64, y: f64) -> Option<Shape> {
+/// Writes words into their area, or as near to it as the edges allow, if that place is free.
+fn centred(canvas: &Canvas, words: &str, wanted: Area) -> Option<Shape> {
     let (least, most) = limits(canvas);
-    let half = text_width(words, TEXT) / 2.0;
-    let area = Area::new(x.min(most - half).max(least + half), y, half, HALF);
+    let half = wanted.across;
+    let area = Area { x: wanted.x.min(most - half).max(least + half), ..wanted };
     if 2.0 * half > most - least || canvas.room.blocker(&area).is_some() {
         return None;
     }
     canvas.room.take(Area { across: half + APART, ..area });
-    Some(text(area.x, y + 4.0).word("text-anchor", "middle").says(words.to_owned()))
+    Some(text(area.x, area.y + 4.0).word("text-anchor", "middle").says(words.to_owned()))
 }
 
 /// Writes the first of the texts that has room between two x, as far left as it can.
