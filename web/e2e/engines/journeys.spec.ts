@@ -111,7 +111,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.wake(`fencelab-quiz:has(${choice})`);
       await page.click(`${choice} input[value=b-is-safe]`);
       await browser.press("Enter");
-      await page.reads(`${choice} .fl-refutation [data-awake] [data-outcome]`, WORDS.zh.overwritten);
+      await page.reads(`${choice} .fl-refutation [data-awake] [data-outcome]`, WORDS.zh.inFigure.overwritten);
       await page.reload();
       await page.wake(`fencelab-quiz:has(${choice})`);
       await page.sees(`${choice} [data-right=false]`);
