@@ -6,17 +6,26 @@ export const LEVEL = "level:";
 
 // How far the reader is in a level. web/playground/src/level/progress.rs writes it.
 export function levelProgress(id: string): "solved" | "started" | undefined {
-  const kept = new Map(all()).get(PREFIX + LEVEL + id);
+  const kept = stored(PREFIX + LEVEL + id);
   return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";
 }
 
 // What the reader has earned in a level. web/playground/src/ui/stars.rs writes it.
 export function levelStar(id: string): "first" | "again" | undefined {
-  const [star] = new Map(all()).get(`${PREFIX}${LEVEL}${id}:stars`)?.split("\t") ?? [];
+  const [star] = stored(`${PREFIX}${LEVEL}${id}:stars`)?.split("\t") ?? [];
   return star === "first" || star === "again" ? star : undefined;
 }
 
 export const saysSolved = (progress: string): boolean => progress.startsWith("solved\t");
+
+// One entry, without copying all the others. Nothing if storage is blocked.
+export function stored(key: string): string | undefined {
+  try {
+    return localStorage.getItem(key) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 // All stored entries. Empty if storage is blocked.
 export function all(): [string, string][] {

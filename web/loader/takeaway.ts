@@ -2,7 +2,7 @@
 
 import { Client } from "./check-sql-client";
 import { isFinished, nextLesson, standings, wordsIn } from "./course";
-import { all, LEVEL, levelProgress, levelStar, PREFIX } from "./kept";
+import { LEVEL, levelProgress, levelStar, PREFIX, stored } from "./kept";
 import type { Lang, Tools } from "./notes";
 import type { Question } from "./sql-worker";
 import { type Card, draw } from "./takeaway-picture";
@@ -109,8 +109,8 @@ function record(finished: number, count: number, levels: string[], words: Words)
 // What is stored is a draft: the reader may have changed it since it passed, or an earlier release may have passed it wrongly.
 async function provedSql(id: string, src: string, lang: Lang): Promise<string | undefined> {
   if (levelProgress(id) !== "solved") return undefined;
-  const stored = new Map(all()).get(PREFIX + LEVEL + id) ?? "";
-  const answer = stored.slice(stored.indexOf("\t") + 1);
+  const progress = stored(PREFIX + LEVEL + id) ?? "";
+  const answer = progress.slice(progress.indexOf("\t") + 1);
   const challenge = (await (await fetch(src)).json()) as Question;
   const { exercise, furtherData = [], atEveryStep = false, faults } = challenge;
   const client = new Client();

@@ -53,7 +53,7 @@ pub struct LevelFile {
 #[serde(deny_unknown_fields)]
 struct ListingFile {
     code: String,
-    /// A piece of each further line that a reviewer may rightly blame.
+    /// A piece of each further line that a reader may rightly blame.
     #[serde(default)]
     blame: Vec<String>,
     #[serde(default)]

@@ -146,7 +146,7 @@ pub fn TimelineIsland(props: &TimelineProps) -> Html {
                     <div class="fl-link-part">{ context.controls(|| html! { <>{ explore(&root, &model, context) }{ share::link(&props.name, &model, context) }</> }) }</div>
                 </div>
                 <div class="fl-mistake-part">{ editor::first_error(&model.document, props.lang) }</div>
-                <figure class="fl-figure" ref={figure} aria-label={words::diagram(context.lang)}>
+                <figure class="fl-figure" ref={figure} aria-label={words::diagram_name(context.lang)}>
                     { compare::pinned(&model, &layout, context, &pinned) }
                     { live.show(live_part, picture(&model, &layout, context)) }
                 </figure>

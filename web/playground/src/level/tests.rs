@@ -293,7 +293,7 @@ fn tap(state: &Rc<State>, language: Language, piece: &str) -> Rc<State> {
 }
 
 #[test]
-fn each_line_that_a_reviewer_would_blame_is_accepted_at_once() {
+fn each_natural_answer_is_accepted_at_once() {
     // Of each level, pieces of the Java code and of the Python code (model-labelled).
     let natural: [[&[&str]; 2]; 12] = [
         [&["lock(10", "sendInvoices"], &["timeout=10", "acquire()", "send_invoices"]],

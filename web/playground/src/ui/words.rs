@@ -265,7 +265,7 @@ const EN: Words = Words {
 
 /// What a screen reader calls a picture.
 #[must_use]
-pub fn diagram(lang: Lang) -> &'static str {
+pub fn diagram_name(lang: Lang) -> &'static str {
     match lang {
         Lang::Zh => "时空图",
         Lang::En => "Space-time diagram",

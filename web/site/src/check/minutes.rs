@@ -27,7 +27,7 @@ const INTERVIEW: usize = 180;
 
 /// A lesson states the estimate of its slower language, rounded.
 pub fn check(book: &Book, report: &mut Report) {
-    for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
+    for lesson in book.course() {
         let slowest = book.langs.iter().map(|lang| seconds(lesson, book, *lang)).max();
         let minutes = (slowest.unwrap_or(0) + 30) / 60;
         if usize::try_from(lesson.minutes) != Ok(minutes) {

@@ -15,7 +15,7 @@ pub fn check(book: &Book, report: &mut Report) {
     report.counts.add("terms", book.terms.len());
     for lang in book.langs.iter().copied() {
         let mut introduced: Vec<&str> = Vec::new();
-        for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
+        for lesson in book.course() {
             let prose = lesson.prose(lang);
             for (line, said) in lines(prose) {
                 let is_linked = |term: &&Term| prose.links().any(|it| it == (line, &link(term)));

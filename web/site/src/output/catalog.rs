@@ -325,7 +325,7 @@ impl<'a> Lister<'a> {
     /// The SCORM packages of each lesson.
     fn packages(&mut self) {
         let Self { book, bundle, site, lang, .. } = *self;
-        for lesson in book.lessons.iter().filter(|lesson| !lesson.is_front()) {
+        for lesson in book.course() {
             for attempts in Attempts::ALL {
                 let frame =
                     Frame { is_alone: true, ..self.frame("", "lesson", self.about(lesson)) };

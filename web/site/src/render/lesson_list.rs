@@ -15,8 +15,9 @@ use maud::{Markup, html};
 
 /// All lessons, and what else there is to do.
 pub fn list(book: &Book, lang: Lang) -> Markup {
+    let end = end(book, lang);
     html! {
-        ol.lessons id=(LESSONS_ID) data-course data-end=(end(book, lang).path) data-end-label=(end(book, lang).label) {
+        ol.lessons id=(LESSONS_ID) data-course data-end=(end.path) data-end-label=(end.label) {
             @for lesson in book.course() {
                 li data-lesson=(lesson.id) data-items=(item_ids(lesson))
                     data-beliefs=(topic::taught_in(lesson, book).join(" ")) data-levels=(level_ids(lesson, book, lang)) {

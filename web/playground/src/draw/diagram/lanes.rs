@@ -7,7 +7,7 @@ use crate::{
         room::Area,
         shape::{Shape, group, line, rect, text},
     },
-    ui::words::only_a_part as part_words,
+    ui::words::only_a_part,
 };
 
 /// The distance between two lines of a name.
@@ -35,11 +35,11 @@ pub(super) fn names(canvas: &Canvas) -> Shape {
     group()
         .with_all((layout.view.left > 0.0).then_some(cover))
         .with_all(layout.strips.iter().map(|strip| name(canvas, strip)))
-        .with_all(canvas.drawn.is_part.then(|| only_a_part(canvas)))
+        .with_all(canvas.drawn.is_part.then(|| part_notice(canvas)))
 }
 
-fn only_a_part(canvas: &Canvas) -> Shape {
-    let words = part_words(canvas.lang);
+fn part_notice(canvas: &Canvas) -> Shape {
+    let words = only_a_part(canvas.lang);
     let half = text_width(words, TEXT) / 2.0;
     let x = canvas.layout.first_seen() + 4.0;
     let y = canvas.layout.strips.first().map_or(0.0, |strip| strip.bottom) - 8.0;

@@ -34,7 +34,7 @@ use super::{
     room::Room,
     shape::{Shape, group, px},
 };
-use crate::ui::words::diagram as spoken_name;
+use crate::ui::words::diagram_name;
 use drawn::Drawn;
 use fencelab::{
     Run,
@@ -101,7 +101,7 @@ impl<'a> Canvas<'a> {
 
 /// Draws the diagram of a figure or a level.
 pub fn view(canvas: &Canvas) -> Shape {
-    with_names(canvas).word("role", "group").word("aria-label", spoken_name(canvas.lang))
+    with_names(canvas).word("role", "group").word("aria-label", diagram_name(canvas.lang))
 }
 
 /// Draws a question's diagram, which a screen reader tells as a whole.
@@ -121,7 +121,7 @@ pub fn editor(canvas: &Canvas) -> Shape {
     let guides = axis::guides(canvas);
     let svg = without_names(canvas)
         .word("role", "group")
-        .word("aria-label", spoken_name(canvas.lang))
+        .word("aria-label", diagram_name(canvas.lang))
         .with(guides)
         .with(group().class("fl-path-part").with(path::view(canvas)))
         .with(group().class("fl-rings").with_all(path::rings(canvas)));

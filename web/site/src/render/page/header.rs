@@ -15,12 +15,11 @@ type Link = (String, &'static str);
 pub fn header(page: &Page, site: &Site) -> Markup {
     let lang = page.lang;
     let home = format!("{}{}/", page.root, lang.as_tag());
-    let (mut shown, mut folded) = (main_links(site, lang), other_links(site, lang));
+    let (main, others) = (main_links(site, lang), other_links(site, lang));
     // In a lesson, nothing invites the reader to leave.
-    if page.position.is_some() {
-        shown.append(&mut folded);
-        std::mem::swap(&mut shown, &mut folded);
-    }
+    let is_lesson = page.position.is_some();
+    let (shown, folded) =
+        if is_lesson { (Vec::new(), [main, others].concat()) } else { (main, others) };
     html! {
         header.site {
             @if let Some(Position { number, count }) = page.position {
