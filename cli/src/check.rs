@@ -3,12 +3,14 @@
 use crate::{
     Answer, UNMET, UNREADABLE,
     explore::{self, Assumptions},
-    files, report, sql,
+    files, report,
+    sql::{self, Checker, server::Server},
 };
 use fencelab::{
     explore::Explorer,
     printable::visible,
     program::Document,
+    say,
     verdict::Headline,
     wording::{self, Lang},
 };
@@ -22,8 +24,19 @@ use std::{
 /// Runs all files, and checks all folders.
 pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
+    let server = match assumptions.server.server(lang) {
+        Ok(server) => server,
+        Err(why) => return Answer::failure(why),
+    };
     for file in files {
-        if file.is_dir() || fencelab_site::is_level_file(file) {
+        if server.as_ref().is_some_and(Server::is_interrupted) {
+            let why =
+                say!(lang, zh: "没有检查：被中断了", en: "not checked, since it was interrupted");
+            answer.status = worse(answer.status, explore::STOPPED);
+            let _ = writeln!(answer.out, "{}: {why}", files::name(file));
+            continue;
+        }
+        if server.is_none() && (file.is_dir() || fencelab_site::is_level_file(file)) {
             let (status, text) =
                 if file.is_dir() { lessons(file, lang) } else { level(file, lang) };
             answer.status = worse(answer.status, status);
@@ -32,9 +45,14 @@ pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer
         }
         let (status, line) = match files::read(file, lang) {
             Ok(text) if sql::is_sql(file, &text) => match assumptions.for_sql(lang) {
-                Ok(settings) => sql::check_line(&text, settings, lang),
+                Ok(settings) => Checker { settings, server: server.as_ref() }.check_line(
+                    &text,
+                    &mut answer.err,
+                    lang,
+                ),
                 Err(why) => (UNREADABLE, why),
             },
+            Ok(_) if server.is_some() => (UNREADABLE, explore::only_for_sql(lang)),
             Ok(text) => {
                 let document = Document::parse(&text);
                 if document.is_readable() {

@@ -16,7 +16,7 @@ use fencelab_sql::Settings;
 use std::{fmt::Write as _, ops::ControlFlow, path::Path};
 
 /// The exit status for a search that stopped before its end.
-const STOPPED: u8 = 3;
+pub const STOPPED: u8 = 3;
 
 /// The exit status for a timeline in which nothing goes wrong, but that proves nothing.
 const NOTHING_TO_BREAK: u8 = 4;
@@ -42,9 +42,11 @@ pub struct Assumptions {
     /// Of these faults, only try those of clients and messages: the lock service and the stores never fail
     #[arg(long, conflicts_with = "fault_kinds")]
     only_clients_fail: bool,
-    /// Stop after this many states
+    /// Stop after this many states or, with --on, orders
     #[arg(long, default_value_t = Options::default().states_max)]
     states: u32,
+    #[command(flatten)]
+    pub server: sql::server::Flags,
 }
 
 fn fault_kind() -> impl TypedValueParser<Value = FaultKind> {
@@ -98,6 +100,13 @@ pub fn not_for_sql(flag: &str, lang: Lang) -> String {
         en: "{flag} isn't for SQL scripts. They have pauses and, with --faults, the kinds `crash` and `reply-lost`")
 }
 
+/// If `--on` were ignored, a pass would seem to be the server's.
+pub fn only_for_sql(lang: Lang) -> String {
+    say!(lang,
+        zh: "--on只能用于SQL脚本，文件名要以.sql结尾",
+        en: "--on is only for SQL scripts, whose names end in .sql")
+}
+
 /// Other texts that the answer points to.
 #[derive(serde::Serialize, Default)]
 #[serde(rename_all = "camelCase")]
@@ -127,13 +136,21 @@ pub fn file(
         Ok(text) => text,
         Err(error) => return Answer::failure(error),
     };
+    let server = match assumptions.server.server(lang) {
+        Ok(server) => server,
+        Err(why) => return Answer::failure(why),
+    };
     if sql::is_sql(file, &text) {
         let settings =
             if policies { Err(not_for_sql("--policies", lang)) } else { assumptions.for_sql(lang) };
         return match settings {
-            Ok(settings) => sql::explore(file, &text, settings, as_json, lang),
+            Ok(settings) => sql::Checker { settings, server: server.as_ref() }
+                .explore(file, &text, as_json, lang),
             Err(why) => Answer::failure(files::about(file, &why, lang)),
         };
+    }
+    if server.is_some() {
+        return Answer::failure(files::about(file, &only_for_sql(lang), lang));
     }
     let document = match crate::parse(file, &text, lang, as_json) {
         Ok(document) => document,

@@ -71,7 +71,9 @@ enum Command {
     /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches. Exit status: 0 if all
     /// expectations are met, 1 if one isn't, a program or script is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a
     /// search stopped early, 4 if a script isn't proved safe.
-    #[command(after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons")]
+    #[command(
+        after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
+    )]
     Check {
         /// The timelines, programs, SQL scripts, levels, or folders of lessons
         #[arg(required = true)]
@@ -87,7 +89,7 @@ enum Command {
     /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read, 3 when the
     /// search stopped early, 4 when nothing goes wrong but nothing is proved.
     #[command(
-        after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1"
+        after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore claim.sql --on postgresql://localhost/postgres"
     )]
     Explore {
         /// The timeline, program or SQL script (docs/sql.md)
@@ -274,6 +276,15 @@ const UNREADABLE: u8 = 2;
 const NOTICES: &str = include_str!("../../notices/command.txt");
 
 fn main() -> ExitCode {
+    let arguments: Vec<_> =
+        std::env::args_os().map(|own| own.to_string_lossy().into_owned()).collect();
+    if sql::server::has_stray_password(&arguments) {
+        let why = say!(language_of_the_terminal(),
+            zh: "服务器的地址要写在--on后面",
+            en: "a server's address goes after --on");
+        let _ = writeln!(std::io::stderr().lock(), "fencelab: {why}");
+        return ExitCode::from(UNREADABLE);
+    }
     let answer = match Arguments::parse().command {
         Command::Learn { port, language } => {
             let Err(answer) = site::learn(port, language.chosen());

@@ -1,11 +1,15 @@
 //! `explore` and `check` for SQL scripts (docs/sql.md).
 
+pub mod server;
 mod table;
 
 use crate::{Answer, UNREADABLE, explore, files};
 use annotate_snippets::{Level, Origin, Renderer};
 use fencelab::{say, wording::Lang};
-use fencelab_sql::{Exercise, Mistake, Report, Script, Settings, Sqlite, json, wording};
+use fencelab_sql::{
+    Exercise, Mistake, Report, Script, Settings, Sqlite, json, server::NoReport, wording,
+};
+use server::Server;
 use std::path::Path;
 
 /// For each code of a mistake, a script that has it.
@@ -53,27 +57,97 @@ pub fn check(
     fencelab_sql::check(&mut Sqlite::new()?, exercise, answer, settings)
 }
 
-fn check_text(text: &str, settings: Settings) -> Result<Report, Mistake> {
-    check(&Exercise::read(text), None, settings)
+/// Where and how a whole file is checked.
+#[derive(Clone, Copy, Default)]
+pub struct Checker<'s> {
+    pub settings: Settings,
+    /// Without one, SQLite runs it.
+    pub server: Option<&'s Server>,
 }
 
-/// The answer, with an example if there is one.
-pub fn explore(file: &Path, text: &str, settings: Settings, as_json: bool, lang: Lang) -> Answer {
-    let report = match check_text(text, settings) {
-        Ok(report) => report,
-        Err(mistake) if as_json => {
-            return Answer::new(json::unreadable(&mistake, lang), UNREADABLE);
+/// What came of a whole file.
+enum Checked {
+    Report(Box<Report>),
+    Mistake(Mistake),
+    /// Why the server couldn't be asked.
+    Refusal(String),
+}
+
+impl Checker<'_> {
+    /// Adds to `err` what is left on the server.
+    fn check(self, text: &str, err: &mut String, lang: Lang) -> Checked {
+        let Some(server) = self.server else {
+            let report = check(&Exercise::read(text), None, self.settings);
+            return report.map(Box::new).map_or_else(Checked::Mistake, Checked::Report);
+        };
+        let outcome = server.check(text, self.settings, lang);
+        if let Some(database) = &outcome.left_behind {
+            *err += &server.left_behind(database, lang);
         }
-        Err(mistake) => {
-            let all: Vec<_> = mistake.all().map(|one| diagnostic(one, file, lang)).collect();
-            return Answer::new(all.join("\n"), UNREADABLE);
+        match outcome.report {
+            Ok(report) => Checked::Report(Box::new(report)),
+            Err(NoReport::Mistake(mistake)) => Checked::Mistake(mistake),
+            Err(NoReport::Server(error)) => Checked::Refusal(server.refusal(&error, lang)),
         }
-    };
-    let status = explore::status(report.answer);
-    if as_json {
-        return Answer::new(json::report(&report, lang), status);
     }
-    let mut paragraphs = vec![wording::answer(&report, lang) + "\n"];
+
+    /// The answer, with an example if there is one.
+    pub fn explore(self, file: &Path, text: &str, as_json: bool, lang: Lang) -> Answer {
+        let mut err = String::new();
+        let checked = self.check(text, &mut err, lang);
+        let mut out = match &checked {
+            Checked::Report(report) if as_json => json::report(report, lang),
+            Checked::Report(report) => paragraphs(report, lang).join("\n"),
+            Checked::Mistake(mistake) if as_json => json::unreadable(mistake, lang),
+            Checked::Mistake(mistake) => {
+                let all: Vec<_> = mistake.all().map(|one| diagnostic(one, file, lang)).collect();
+                all.join("\n")
+            }
+            Checked::Refusal(why) => {
+                err += &format!("fencelab: {why}\n");
+                String::new()
+            }
+        };
+        if !as_json && self.server.is_none() && checked.needs_server() {
+            out += &ask_a_server(file, lang);
+        }
+        Answer { out, err, status: self.status(&checked) }
+    }
+
+    /// The exit status, and the answer on one line. Adds to `err` what is left on the server.
+    pub fn check_line(self, text: &str, err: &mut String, lang: Lang) -> (u8, String) {
+        let checked = self.check(text, err, lang);
+        let status = self.status(&checked);
+        match checked {
+            Checked::Report(report) => (status, wording::answer(&report, lang)),
+            Checked::Mistake(mistake) => (status, on_one_line(&mistake, lang)),
+            Checked::Refusal(why) => (status, why),
+        }
+    }
+
+    fn status(self, checked: &Checked) -> u8 {
+        match checked {
+            Checked::Report(report) => explore::status(report.answer),
+            Checked::Refusal(_) if self.server.is_some_and(Server::is_interrupted) => {
+                explore::STOPPED
+            }
+            Checked::Mistake(_) | Checked::Refusal(_) => UNREADABLE,
+        }
+    }
+}
+
+impl Checked {
+    fn needs_server(&self) -> bool {
+        match self {
+            Self::Report(report) => report.doubt.is_some(),
+            Self::Mistake(mistake) => mistake.all().any(Mistake::is_dialect),
+            Self::Refusal(_) => false,
+        }
+    }
+}
+
+fn paragraphs(report: &Report, lang: Lang) -> Vec<String> {
+    let mut paragraphs = vec![wording::answer(report, lang) + "\n"];
     if let Some(example) = &report.example {
         if !example.events.is_empty() {
             paragraphs.push(table::events(example, lang));
@@ -82,16 +156,16 @@ pub fn explore(file: &Path, text: &str, settings: Settings, as_json: bool, lang:
         paragraphs.extend(titles.map(|titles| table::results(example, titles)));
         paragraphs.extend(wording::note(example, lang).map(|note| note + "\n"));
     }
-    paragraphs.push(wording::rules(report.has_lock, lang) + "\n");
-    Answer::new(paragraphs.join("\n"), status)
+    paragraphs.push(wording::rules_of(report, lang) + "\n");
+    paragraphs
 }
 
-/// The exit status, and the answer on one line.
-pub fn check_line(text: &str, settings: Settings, lang: Lang) -> (u8, String) {
-    match check_text(text, settings) {
-        Ok(report) => (explore::status(report.answer), wording::answer(&report, lang)),
-        Err(mistake) => (UNREADABLE, on_one_line(&mistake, lang)),
-    }
+fn ask_a_server(file: &Path, lang: Lang) -> String {
+    let name = if files::is_standard_input(file) { "-".to_owned() } else { files::name(file) };
+    let command = format!("fencelab explore {name} --on postgresql://localhost/postgres");
+    say!(lang,
+        zh: "\n也可以让你自己的测试服务器原样执行它（MySQL和MariaDB写mysql://root@127.0.0.1:3306）：\n  {command}\n",
+        en: "\nOr have your own test server run it as it is (for MySQL and MariaDB, mysql://root@127.0.0.1:3306):\n  {command}\n")
 }
 
 /// Each mistake's line, its cause and the way out.
@@ -107,7 +181,7 @@ pub fn on_one_line(mistake: &Mistake, lang: Lang) -> String {
 /// One of the [`EXAMPLES`], with its mistake.
 pub fn explain(script: &str, lang: Lang) -> String {
     let text = format!("CREATE TABLE job (id int, done int);\n-- worker A, B: id = 7\n{script};\n");
-    let told = explore(Path::new("example.sql"), &text, Settings::default(), false, lang);
+    let told = Checker::default().explore(Path::new("example.sql"), &text, false, lang);
     format!("{text}\n{}", told.out)
 }
 

@@ -1,14 +1,15 @@
 //! Finds out why an order goes wrong, and which line is to blame.
 
 use crate::{
-    contents::{Content, Contents, Effect, Halt},
+    contents::{Content, Effect, Halt},
     damage::Damage,
-    model::{Workers, succeeded},
+    engine::Engine,
     plan::Query,
-    replay::{EventKind, Executed, Replay},
     rule::Rule,
+    trace::{EventKind, Executed, Trace},
     value::Value,
 };
+use std::slice;
 
 /// A worker on a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,6 +29,8 @@ pub enum Cause {
     Crash(Fault),
     /// It writes after another worker has changed what it had read.
     StaleRead(StaleRead),
+    /// It's rejected there and starts over, so that this earlier line takes effect twice.
+    RepeatedWrite(Place, u32),
     /// That line changes rows after its lease has expired.
     LateWrite(Place),
     /// It's rejected there even when nothing disturbs it, although the exercise's script lets it succeed.
@@ -80,7 +83,7 @@ pub struct StaleRead {
 }
 
 pub(crate) struct Evidence<'e> {
-    pub(crate) replay: &'e Replay,
+    pub(crate) trace: &'e Trace,
     pub(crate) rule: Rule,
     pub(crate) damage: Option<&'e Damage>,
     /// The workers that the exercise's script lets succeed, if the result is compared with that.
@@ -90,30 +93,36 @@ pub(crate) struct Evidence<'e> {
 /// The place of a statement that may be to blame, and the cause that it would be.
 type Candidate = (Option<usize>, fn(Place) -> Cause);
 
-/// The cause, and the place in [`Replay::executed`] of the statement that it's about.
+/// The cause, and the place in [`Trace::executed`] of the statement that it's about.
 pub(crate) fn cause(
-    model: &mut Workers,
+    engine: &mut dyn Engine,
     evidence: &Evidence,
 ) -> Result<(Cause, Option<usize>), Halt> {
-    let executed = &evidence.replay.executed;
-    let damaging = damaging_write(model, evidence)?;
+    let executed = &evidence.trace.executed;
+    let damaging = damaging_write(engine, evidence)?;
     if let Some(fault) = executed.iter().position(|executed| executed.fault.is_some()) {
-        return Ok(fault_cause(model, executed, fault, damaging));
+        return Ok(fault_cause(engine, executed, fault, damaging));
     }
     // A late write that relies on no read needs no other explanation.
     let is_explained = damaging.is_some_and(|write| executed[write].is_late)
-        && skipped_write(model, evidence).is_none_or(|skipped| Some(skipped) < damaging);
+        && skipped_write(engine, evidence).is_none_or(|skipped| Some(skipped) < damaging);
     let others = (0..executed.len()).rev().filter(|_| !is_explained);
     for write in damaging.into_iter().chain(others) {
-        if let Some((read, stale)) = stale_read(model, executed, write)? {
+        if let Some((read, stale)) = stale_read(engine, executed, write)? {
             return Ok((Cause::StaleRead(stale), Some(read)));
         }
+    }
+    if let Some(write) = damaging
+        && let Some(rejected) = rejection_before_repeat(executed, write)
+    {
+        let line = query(engine, &executed[write]).line();
+        return Ok((Cause::RepeatedWrite(place(engine, &executed[rejected]), line), Some(write)));
     }
     let late_write = executed.iter().rposition(|own| own.is_late && own.is_change());
     let candidates: [Candidate; 7] = [
         (damaging.filter(|_| is_explained), Cause::LateWrite),
         (wrong_rejection(evidence), Cause::AlwaysRejected),
-        (skipped_write(model, evidence), Cause::MissingWrite),
+        (skipped_write(engine, evidence), Cause::MissingWrite),
         (late_write.filter(|_| evidence.damage.is_some()), Cause::LateWrite),
         (damaging, Cause::WrongWrite),
         (wrong_success(evidence), Cause::WrongSuccess),
@@ -121,23 +130,23 @@ pub(crate) fn cause(
     ];
     for (blamed, cause) in candidates {
         if let Some(blamed) = blamed {
-            return Ok((cause(place(model, &executed[blamed])), Some(blamed)));
+            return Ok((cause(place(engine, &executed[blamed])), Some(blamed)));
         }
     }
     Ok((Cause::NoStatement, None))
 }
 
-fn query<'m>(model: &Workers<'m>, executed: &Executed) -> &'m Query<'m> {
-    &model.runner.plan.queries[executed.run.query]
+fn query<'e>(engine: &dyn Engine<'e>, executed: &Executed) -> &'e Query<'e> {
+    &engine.plan().queries[executed.run.query]
 }
 
-fn place(model: &Workers, executed: &Executed) -> Place {
-    let worker = model.runner.exercise.workers[executed.worker].name.clone();
-    Place { worker, line: query(model, executed).line() }
+fn place(engine: &dyn Engine, executed: &Executed) -> Place {
+    let worker = engine.exercise().workers[executed.worker].name.clone();
+    Place { worker, line: query(engine, executed).line() }
 }
 
 fn fault_cause(
-    model: &Workers,
+    engine: &dyn Engine,
     all: &[Executed],
     fault: usize,
     damaging: Option<usize>,
@@ -152,22 +161,51 @@ fn fault_cause(
     let repeated = damaging.filter(|write| repeats.contains(write)).or(repeats.last().copied());
     let rejected = own.find(|place| all[*place].is_retry && all[*place].rejects);
     let after = match (repeated, rejected) {
-        (Some(second), _) => AfterFault::Twice(query(model, &all[second]).line()),
-        (None, Some(retry)) => AfterFault::Rejected(query(model, &all[retry]).line()),
+        (Some(second), _) => AfterFault::Twice(query(engine, &all[second]).line()),
+        (None, Some(retry)) => AfterFault::Rejected(query(engine, &all[retry]).line()),
         (None, None) => AfterFault::Other,
     };
     let is_crash = all[fault].fault == Some(EventKind::Crashed);
     let cause = if is_crash { Cause::Crash } else { Cause::LostAnswer };
-    let step = query(model, &all[fault]);
+    let step = query(engine, &all[fault]);
     let is_commit = all[fault].is_committed && step.transaction.is_some() && step.locks();
-    (cause(Fault { place: place(model, &all[fault]), is_commit, after }), repeated.or(rejected))
+    (cause(Fault { place: place(engine, &all[fault]), is_commit, after }), repeated.or(rejected))
+}
+
+/// If this write is a retry's, and its first try has made it too: where that try was rejected.
+fn rejection_before_repeat(all: &[Executed], write: usize) -> Option<usize> {
+    let repeat = &all[write];
+    let is_first_try = |own: &Executed| own.worker == repeat.worker && !own.is_retry;
+    let mut firsts = all.iter().filter(|own| is_first_try(own));
+    if !repeat.is_retry || !firsts.any(|own| own.is_change() && own.run.query == repeat.run.query) {
+        return None;
+    }
+    all.iter().position(|own| is_first_try(own) && own.rejects)
+}
+
+/// A server shows a transaction's writes all at once. Of those, the last one that has all these
+/// names, or else their first.
+fn write_naming(engine: &dyn Engine, all: &[Executed], write: usize, names: &[String]) -> usize {
+    let contents = [all[write].run.before, all[write].run.effect.content];
+    let mut together: Vec<_> =
+        (0..=write).rev().take_while(|place| all[*place].worker == all[write].worker).collect();
+    together.retain(|place| [all[*place].run.before, all[*place].run.effect.content] == contents);
+    for wanted in [names, &names[..names.len().min(1)]] {
+        for &place in &together {
+            let statement = query(engine, &all[place]).statement;
+            if wanted.iter().all(|name| statement.names(&name.to_lowercase())) {
+                return place;
+            }
+        }
+    }
+    write
 }
 
 /// The last write that has changed the wrong part of the result. When workers take turns, the
 /// earlier ones have left the right result.
-fn damaging_write(model: &mut Workers, evidence: &Evidence) -> Result<Option<usize>, Halt> {
+fn damaging_write(engine: &mut dyn Engine, evidence: &Evidence) -> Result<Option<usize>, Halt> {
     let Some(damage) = evidence.damage else { return Ok(None) };
-    let all = &evidence.replay.executed;
+    let all = &evidence.trace.executed;
     for (place, executed) in all.iter().enumerate().rev() {
         if evidence.rule == Rule::InTurn && executed.worker != all[all.len() - 1].worker {
             break;
@@ -175,32 +213,29 @@ fn damaging_write(model: &mut Workers, evidence: &Evidence) -> Result<Option<usi
         if !executed.is_change() {
             continue;
         }
-        let before = damaged_part(model, evidence.rule, damage, executed.run.before)?;
-        if before != damaged_part(model, evidence.rule, damage, executed.run.effect.content)? {
-            return Ok(Some(place));
+        let before = damaged_part(engine, evidence.rule, damage, executed.run.before)?;
+        if before != damaged_part(engine, evidence.rule, damage, executed.run.effect.content)? {
+            return Ok(Some(write_naming(engine, all, place, &damage.column_names())));
         }
     }
     Ok(None)
 }
 
 fn damaged_part(
-    model: &mut Workers,
+    engine: &mut dyn Engine,
     rule: Rule,
     damage: &Damage,
     content: Content,
 ) -> Result<Vec<Value>, Halt> {
-    let found = if rule == Rule::Never {
-        model.judge.never(&mut model.runner, content)?
-    } else {
-        model.judge.result(&mut model.runner, content)?
-    };
+    let found =
+        if rule == Rule::Never { engine.never(content)? } else { engine.result(content)? };
     Ok(damage.part_of(&found))
 }
 
 /// The rejection of an undisturbed worker that should succeed.
 fn wrong_rejection(evidence: &Evidence) -> Option<usize> {
     let should_succeed = evidence.succeeded.as_ref()?;
-    let all = &evidence.replay.executed;
+    let all = &evidence.trace.executed;
     let place = if evidence.rule == Rule::InTurn {
         all.len().checked_sub(1)?
     } else {
@@ -212,11 +247,11 @@ fn wrong_rejection(evidence: &Evidence) -> Option<usize> {
 }
 
 /// A write that finds no row as the last statement of a worker that still succeeds.
-fn skipped_write(model: &Workers, evidence: &Evidence) -> Option<usize> {
+fn skipped_write(engine: &dyn Engine, evidence: &Evidence) -> Option<usize> {
     evidence.damage?;
-    evidence.replay.executed.iter().rposition(|executed| {
-        let own = query(model, executed);
-        let is_last = executed.run.query + 1 == model.runner.plan.queries.len();
+    evidence.trace.executed.iter().rposition(|executed| {
+        let own = query(engine, executed);
+        let is_last = executed.run.query + 1 == engine.plan().queries.len();
         let goes_on = executed.is_committed && !executed.rejects;
         is_last && goes_on && own.writes && !finds_row(own, &executed.run.effect)
     })
@@ -225,20 +260,20 @@ fn skipped_write(model: &Workers, evidence: &Evidence) -> Option<usize> {
 /// The last statement of a worker that should have been rejected.
 fn wrong_success(evidence: &Evidence) -> Option<usize> {
     let should_succeed = evidence.succeeded.as_ref()?;
-    let mut wrong = succeeded(&evidence.replay.state);
+    let mut wrong = evidence.trace.succeeded.clone();
     wrong.retain(|worker| !should_succeed.contains(worker));
-    evidence.replay.executed.iter().rposition(|executed| wrong.contains(&executed.worker))
+    evidence.trace.executed.iter().rposition(|executed| wrong.contains(&executed.worker))
 }
 
 /// An earlier read of the same try whose answer another worker has changed before this write.
 fn stale_read(
-    model: &mut Workers,
+    engine: &mut dyn Engine,
     all: &[Executed],
     write: usize,
 ) -> Result<Option<(usize, StaleRead)>, Halt> {
     let writer = &all[write];
     // A lost update may write the very value that the other worker has left.
-    let write_query = query(model, writer);
+    let write_query = query(engine, writer);
     let has_written =
         write_query.writes && writer.is_committed && finds_row(write_query, &writer.run.effect);
     if !has_written || writer.is_retry {
@@ -246,21 +281,26 @@ fn stale_read(
     }
     for read in (0..write).rev().filter(|read| all[*read].worker == writer.worker) {
         let reader = &all[read];
-        let read_query = query(model, reader);
-        let later = &model.runner.plan.queries[reader.run.query + 1..=writer.run.query];
+        // On a server, a write counts from its commit, which may follow a later read.
+        if reader.run.query >= writer.run.query {
+            continue;
+        }
+        let read_query = query(engine, reader);
+        let later = &engine.plan().queries[reader.run.query + 1..=writer.run.query];
         let mut used: Vec<_> = read_query.used_columns.iter().collect();
         used.retain(|name| later.iter().any(|query| query.statement.uses_value(name)));
         if read_query.writes && used.is_empty() {
             continue;
         }
-        let mut others = all[read..write].iter().filter(|other| other.worker != writer.worker);
-        while let Some(change) = others.rfind(|other| other.is_change()) {
-            if let Some((name, value)) = what_went_stale(model, reader, &used, change)? {
+        let mut others = (read..write).filter(|other| all[*other].worker != writer.worker);
+        while let Some(change) = others.rfind(|other| all[*other].is_change()) {
+            if let Some((name, value)) = what_went_stale(engine, reader, &used, &all[change])? {
+                let change = &all[write_naming(engine, all, change, slice::from_ref(&name))];
                 let stale = StaleRead {
-                    read: place(model, reader),
+                    read: place(engine, reader),
                     name,
                     value,
-                    change: place(model, change),
+                    change: place(engine, change),
                     write_line: write_query.line(),
                 };
                 return Ok(Some((read, stale)));
@@ -273,21 +313,21 @@ fn stale_read(
 /// Asks the read again, just before and just after the change. `used` are the columns of it that
 /// the write can depend on.
 fn what_went_stale(
-    model: &mut Workers,
+    engine: &mut dyn Engine,
     reader: &Executed,
     used: &[&String],
     change: &Executed,
 ) -> Result<Option<(String, Option<Value>)>, Halt> {
-    let read = query(model, reader);
-    let runner = &mut model.runner;
-    let before = runner.effect(reader.run.query, change.run.before, &reader.run.values)?;
-    let after = runner.effect(reader.run.query, change.run.effect.content, &reader.run.values)?;
-    let has_new_value =
-        used.iter().copied().any(|name| first_cell(&before, name) != first_cell(&after, name));
-    if !has_new_value && finds_row(read, &before) == finds_row(read, &after) {
+    let read = query(engine, reader);
+    let before = engine.effect(reader.run.query, change.run.before, &reader.run.values)?;
+    let after = engine.effect(reader.run.query, change.run.effect.content, &reader.run.values)?;
+    // A read that has waited for that change may have seen it.
+    if is_same_answer(read, used, [&before, &after])
+        || is_same_answer(read, used, [&reader.run.effect, &after])
+    {
         return Ok(None);
     }
-    let changed = changed_names(&runner.contents, change);
+    let changed = changed_names(engine, change);
     let stale = used.iter().copied().find(|name| {
         changed.contains(name)
             || finds_row(read, &after) && first_cell(&before, name) != first_cell(&after, name)
@@ -299,6 +339,11 @@ fn what_went_stale(
     Ok(named.map(|name| (name.clone(), None)))
 }
 
+fn is_same_answer(read: &Query, used: &[&String], [one, other]: [&Effect; 2]) -> bool {
+    finds_row(read, one) == finds_row(read, other)
+        && used.iter().all(|name| first_cell(one, name) == first_cell(other, name))
+}
+
 fn finds_row(query: &Query, effect: &Effect) -> bool {
     effect.outcome.as_ref().is_ok_and(|rows| query.count(rows) > 0)
 }
@@ -308,10 +353,10 @@ fn first_cell<'e>(effect: &'e Effect, column: &str) -> Option<&'e Value> {
 }
 
 /// In small letters: the columns that a write has changed, and then its table.
-fn changed_names(contents: &Contents, write: &Executed) -> Vec<String> {
+fn changed_names(engine: &dyn Engine, write: &Executed) -> Vec<String> {
     let mut names = Vec::new();
-    let tables_after = contents.tables(write.run.effect.content);
-    for (before, after) in contents.tables(write.run.before).iter().zip(&tables_after) {
+    let tables_after = engine.tables(write.run.effect.content);
+    for (before, after) in engine.tables(write.run.before).iter().zip(&tables_after) {
         if before == after {
             continue;
         }

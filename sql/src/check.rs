@@ -3,16 +3,19 @@
 use crate::{
     compile::compile,
     contents::{Contents, Halt, START},
-    database::{Database, Limit, is_same},
+    database::{ColumnName, Database, Limit, is_same},
     doubt::{Doubt, DoubtKind},
+    engine::Engine,
     example::{Example, example},
     file::{Exercise, Script},
     list::inspect,
     mistake::Mistake,
     model::{Trouble, Violation, WRONG, Workers},
+    queries::Queries,
+    replay::replay,
     rule::{Judge, Rule},
     runner::{RejectingLines, Runner},
-    serial::{Queries, Serial, serials},
+    serial::{Serial, serials},
 };
 use fencelab::explore::{Answer, search::search};
 use std::ops::ControlFlow;
@@ -94,6 +97,61 @@ pub struct Report {
     pub has_lock: bool,
     /// What was assumed.
     pub settings: Settings,
+    /// If a server has run the script. Then [`Self::states`] counts orders.
+    pub server: Option<ServerRun>,
+}
+
+/// The server that has run a script, and how far it went.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ServerRun {
+    /// With its version.
+    pub name: String,
+    /// Those of the script's transactions.
+    pub isolation_levels: Vec<String>,
+    /// No order has had more.
+    pub pauses: u8,
+    /// They differ between equal runs, so only whether they're NULL has counted.
+    pub varying_columns: Vec<ColumnName>,
+    /// Its message, if it has refused the statement of the last worker that was rejected.
+    pub last_refusal: Option<String>,
+}
+
+impl Report {
+    /// Without a verdict yet.
+    pub(crate) fn new(exercise: &Exercise, settings: Settings) -> Self {
+        Self {
+            answer: Answer::Stopped,
+            states: 0,
+            example: None,
+            needs_long_pause: false,
+            doubt: None,
+            limit: None,
+            rejecting_lines: RejectingLines::default(),
+            successes_max: None,
+            result_never_changes: false,
+            has_lock: exercise.has_lock(),
+            settings,
+            server: None,
+        }
+    }
+
+    /// Notes what makes a safe answer say less than it seems to.
+    pub(crate) fn note_unexercised(
+        &mut self,
+        engine: &mut dyn Engine,
+        Judge { serials, .. }: &Judge,
+        most_successes: usize,
+        is_answer: bool,
+    ) -> Result<(), Halt> {
+        let at_start = engine.result(START)?;
+        self.result_never_changes =
+            serials.iter().all(|serial| is_same(serial.result(), &at_start));
+        // An answer isn't to blame for the workers that its exercise rejects.
+        let possible = serials.iter().map(|serial| serial.succeeded.len()).max();
+        let expected = possible.filter(|_| is_answer).unwrap_or(engine.exercise().workers.len());
+        self.successes_max = Some(most_successes).filter(|most| *most < expected);
+        Ok(())
+    }
 }
 
 /// Tries every order of the exercise's workers, also with its further data. They run `answer` or,
@@ -107,19 +165,7 @@ pub fn check(
     answer: Option<&Script>,
     settings: Settings,
 ) -> Result<Report, Mistake> {
-    let mut report = Report {
-        answer: Answer::Stopped,
-        states: 0,
-        example: None,
-        needs_long_pause: false,
-        doubt: None,
-        limit: None,
-        rejecting_lines: RejectingLines::default(),
-        successes_max: None,
-        result_never_changes: false,
-        has_lock: exercise.has_lock(),
-        settings,
-    };
+    let mut report = Report::new(exercise, settings);
     match check_all_data(&mut report, database, exercise, answer) {
         Ok(()) => Ok(report),
         Err(Halt::Limit(limit, line)) => {
@@ -151,12 +197,14 @@ fn check_all_data(
         let watch = inspect(data, &schema, &plan, answer.is_none());
         let mut runner =
             Runner::new(data, &plan, Contents::new(database, &schema, runs_max)?, watch);
-        let (serials, result) = match right {
-            Some(right) => right,
+        let serials = match right {
+            Some((serials, result)) => {
+                runner.result = result;
+                serials
+            }
             None => run_serially(&mut runner)?,
         };
-        let judge = Judge::new(&runner, serials, result);
-        let mut model = Workers::new(runner, judge);
+        let mut model = Workers::new(runner, Judge::new(serials));
         check_data(report, &mut model, place.checked_sub(1), answer.is_some())?;
         if report.example.is_some() {
             report.answer = Answer::Broken;
@@ -180,7 +228,12 @@ fn check_data(
         report.rejecting_lines.no_row.append(&mut model.runner.rejecting_lines.no_row);
         report.rejecting_lines.violation.append(&mut model.runner.rejecting_lines.violation);
         if further_data.is_none() {
-            note_unexercised(report, model, is_answer)?;
+            report.note_unexercised(
+                &mut model.runner,
+                &model.judge,
+                model.most_successes,
+                is_answer,
+            )?;
         }
         return Ok(());
     };
@@ -188,18 +241,20 @@ fn check_data(
     if let Some(difference) = &model.runner.watch.doubts.difference {
         report.doubt.get_or_insert_with(|| difference.clone());
     } else {
-        report.example = Some(Example { further_data, ..example(model, &violation)? });
+        let trace = replay(model, &violation.way)?;
+        let example = example(&mut model.runner, &mut model.judge, trace, violation.rule)?;
+        report.example = Some(Example { further_data, ..example });
         report.needs_long_pause = model.trouble.long_pauses && report.has_lock;
     }
     Ok(())
 }
 
-/// The exercise's own script in every order, and the queries that their results come from.
-fn run_serially(runner: &mut Runner) -> Result<(Vec<Serial>, Queries), Halt> {
+/// The exercise's own script in every order. It also gives the runner the queries for the result.
+fn run_serially(runner: &mut Runner) -> Result<Vec<Serial>, Halt> {
     let given = &runner.exercise.result;
-    let mut result =
+    runner.result =
         if given.is_empty() { Queries::of_all_tables(runner)? } else { Queries::of(given) };
-    Ok((serials(runner, &mut result)?, result))
+    serials(runner)
 }
 
 /// The same for an answer, which gets tables of its own.
@@ -212,8 +267,8 @@ fn what_is_right(
     let watch = inspect(exercise, &schema, &plan, true);
     let mut runner =
         Runner::new(exercise, &plan, Contents::new(database, &schema, runs_max)?, watch);
-    let (serials, result) = run_serially(&mut runner)?;
-    Ok((serials, result.reset()))
+    let serials = run_serially(&mut runner)?;
+    Ok((serials, runner.result.reset()))
 }
 
 /// Looks for the gentlest way to violate the rule.
@@ -222,7 +277,7 @@ fn find_violation(
     model: &mut Workers,
     is_answer: bool,
 ) -> Result<Option<Violation>, Halt> {
-    if model.judge.is_forbidden(&mut model.runner, START)? {
+    if model.runner.is_forbidden(START)? {
         return Ok(Some(Violation { way: Vec::new(), rule: Rule::Never }));
     }
     if is_answer && let Some(violation) = model.wrong_in_turn()? {
@@ -273,18 +328,5 @@ fn doubt(model: &Workers) -> Option<Doubt> {
     if model.most_successes > 0 || doubts.difference.is_some() {
         return doubts.unlisted.clone();
     }
-    let RejectingLines { no_row, violation } = &model.runner.rejecting_lines;
-    Some(DoubtKind::NobodySucceeds.at(no_row.union(violation).max().copied().unwrap_or(1)))
-}
-
-/// Notes what makes a safe answer say less than it seems to.
-fn note_unexercised(report: &mut Report, model: &mut Workers, is_answer: bool) -> Result<(), Halt> {
-    let at_start = model.judge.result(&mut model.runner, START)?;
-    let serials = &model.judge.serials;
-    report.result_never_changes = serials.iter().all(|serial| is_same(serial.result(), &at_start));
-    // An answer isn't to blame for the workers that its exercise rejects.
-    let possible = serials.iter().map(|serial| serial.succeeded.len()).max();
-    let expected = possible.filter(|_| is_answer).unwrap_or(model.runner.exercise.workers.len());
-    report.successes_max = Some(model.most_successes).filter(|most| *most < expected);
-    Ok(())
+    Some(DoubtKind::NobodySucceeds.at(model.runner.rejecting_lines.last()))
 }

@@ -5,10 +5,10 @@ use crate::{
     contents::Content,
     damage::{Damage, NamedCells},
     database::Table,
+    engine::Engine,
     lex::{Kind, Token},
-    model::Workers,
-    plan::Query,
-    replay::{Executed, Replay},
+    plan::{Query, is_same_transaction},
+    trace::{Executed, Trace},
     value::{TOKEN, Value},
 };
 
@@ -40,6 +40,8 @@ pub enum Clue {
     ForUpdateWithoutTransaction,
     /// It has `FOR UPDATE`, but its transaction ends before the write.
     CommitBeforeWrite,
+    /// On a server, it has `FOR UPDATE` in the write's transaction, and that hasn't been enough.
+    LockMissesRow,
     /// It's a plain `SELECT` in a transaction.
     PlainReadInTransaction,
     /// The write after it compares the token.
@@ -64,41 +66,41 @@ pub enum Clue {
 
 /// `blamed` is the place of the statement that the cause is about.
 pub(crate) fn clue(
-    model: &Workers,
-    replay: &Replay,
+    engine: &dyn Engine,
+    trace: &Trace,
     cause: &Cause,
     damage: Option<&Damage>,
     blamed: usize,
 ) -> Option<Clue> {
-    let executed = &replay.executed[blamed];
-    let query = &model.runner.plan.queries[executed.run.query];
+    let executed = &trace.executed[blamed];
+    let query = &engine.plan().queries[executed.run.query];
     match cause {
         Cause::StaleRead(stale) => {
-            let queries = &model.runner.plan.queries[executed.run.query..];
+            let queries = &engine.plan().queries[executed.run.query..];
             let write = queries.iter().find(|own| own.writes && own.line() == stale.write_line)?;
             about_stale_read(query, write)
         }
         Cause::LateWrite(_) => {
-            misspelling(query).or_else(|| about_late_write(model, replay, executed, query))
+            misspelling(query).or_else(|| about_late_write(engine, trace, executed, query))
         }
         Cause::AlwaysRejected(_) => misspelling(query)
-            .or_else(|| about_rejection(model, executed, query))
-            .or_else(|| unused_value(model, executed))
-            .or_else(|| failed_condition(model, executed, damage?)),
-        Cause::WrongWrite(_) => misspelling(query).or_else(|| unused_value(model, executed)),
+            .or_else(|| about_rejection(engine, executed, query))
+            .or_else(|| unused_value(engine, executed))
+            .or_else(|| failed_condition(engine, executed, damage?)),
+        Cause::WrongWrite(_) => misspelling(query).or_else(|| unused_value(engine, executed)),
         Cause::MissingWrite(_) => {
-            unused_value(model, executed).or_else(|| idle_write(model, replay, executed.worker))
+            unused_value(engine, executed).or_else(|| idle_write(engine, trace, executed.worker))
         }
-        Cause::WrongSuccess(_) => idle_write(model, replay, executed.worker),
+        Cause::WrongSuccess(_) => idle_write(engine, trace, executed.worker),
         Cause::Crash(fault) | Cause::LostAnswer(fault) => {
             let is_new_try = matches!(fault.after, AfterFault::Twice(_)) && executed.is_retry;
-            let uses_token = model.runner.plan.needed_values[0].contains(TOKEN);
-            if is_new_try && uses_token && model.runner.exercise.has_lock() {
+            let uses_token = engine.plan().needed_values[0].contains(TOKEN);
+            if is_new_try && uses_token && engine.exercise().has_lock() {
                 return Some(Clue::NewToken);
             }
-            idle_write(model, replay, executed.worker)
+            idle_write(engine, trace, executed.worker)
         }
-        Cause::NoStatement => None,
+        Cause::RepeatedWrite(..) | Cause::NoStatement => None,
     }
 }
 
@@ -127,9 +129,9 @@ fn has_at_top(tokens: &[Token], word: &str) -> bool {
     })
 }
 
-fn unused_value(model: &Workers, executed: &Executed) -> Option<Clue> {
-    let exercise = model.runner.exercise;
-    let used = &model.runner.plan.needed_values[0];
+fn unused_value(engine: &dyn Engine, executed: &Executed) -> Option<Clue> {
+    let exercise = engine.exercise();
+    let used = &engine.plan().needed_values[0];
     let mut unused =
         exercise.workers[executed.worker].values.keys().filter(|name| !used.contains(&***name));
     let statements = &exercise.script.statements;
@@ -138,21 +140,22 @@ fn unused_value(model: &Workers, executed: &Executed) -> Option<Clue> {
 }
 
 /// What the rejected statement compares in the row that is wrong.
-fn failed_condition(model: &Workers, rejected: &Executed, damage: &Damage) -> Option<Clue> {
-    let statement = model.runner.plan.queries[rejected.run.query].statement;
+fn failed_condition(engine: &dyn Engine, rejected: &Executed, damage: &Damage) -> Option<Clue> {
+    let statement = engine.plan().queries[rejected.run.query].statement;
     let (key, id) = damage.row.first()?;
-    let tables = model.runner.contents.tables(rejected.run.before);
+    let tables = engine.tables(rejected.run.before);
     let table = &tables.iter().find(|table| statement.names(&table.name.to_lowercase()))?.rows;
     let place = table.place_of(&key.to_lowercase())?;
     let row = table.rows.iter().find(|row| row[place] == *id)?;
     let mut cells: NamedCells = table.columns.iter().cloned().zip(row.iter().cloned()).collect();
-    cells.retain(|(column, _)| is_compared(&model.runner.plan.queries[rejected.run.query], column));
+    cells.retain(|(column, _)| is_compared(&engine.plan().queries[rejected.run.query], column));
     (!cells.is_empty()).then_some(Clue::ConditionFails(cells))
 }
 
 fn about_stale_read(read: &Query, write: &Query) -> Option<Clue> {
     match (read.statement.has("FOR UPDATE"), read.transaction) {
         (true, None) => Some(Clue::ForUpdateWithoutTransaction),
+        (true, Some(_)) if is_same_transaction(read, write) => Some(Clue::LockMissesRow),
         (true, Some(_)) => Some(Clue::CommitBeforeWrite),
         (false, Some(_)) if !read.writes => Some(Clue::PlainReadInTransaction),
         _ => compares_token(write).then_some(Clue::FenceAfterRead),
@@ -160,30 +163,29 @@ fn about_stale_read(read: &Query, write: &Query) -> Option<Clue> {
 }
 
 fn about_late_write(
-    model: &Workers,
-    replay: &Replay,
+    engine: &dyn Engine,
+    trace: &Trace,
     write: &Executed,
     query: &Query,
 ) -> Option<Clue> {
-    let plan = model.runner.plan;
+    let plan = engine.plan();
     if !compares_token(query) {
         // The bare write is the problem as it's given, and no slip.
         let has_tried = plan.queries.len() > 1 || plan.needed_values[0].contains(TOKEN);
         let sets_with_token = query.statement.has("CASE") && query.statement.uses_value(TOKEN);
         return (has_tried && !sets_with_token).then_some(Clue::TokenNotCompared);
     }
-    if !stores_token(model, replay) {
+    if !stores_token(engine, trace) {
         return Some(Clue::TokenNotStored);
     }
-    let contents = &model.runner.contents;
-    let tables = contents.tables(write.run.before);
-    let mut pairs = tables.iter().zip(contents.tables(write.run.effect.content));
+    let tables = engine.tables(write.run.before);
+    let mut pairs = tables.iter().zip(engine.tables(write.run.effect.content));
     let (before, after) = pairs.find(|(before, after)| *before != after)?;
     let row = *before.rows.missing_in(&after.rows).first()?;
     // The key usually comes first, and the fence last.
     let place = before.rows.columns.iter().rposition(|column| is_compared(query, column))?;
     let column = &before.rows.columns[place];
-    if let Some(line) = lowering_line(model, replay, write, &column.to_lowercase()) {
+    if let Some(line) = lowering_line(engine, trace, write, &column.to_lowercase()) {
         return Some(Clue::FenceLowered(line, column.clone()));
     }
     Some(Clue::ConditionHolds {
@@ -194,27 +196,27 @@ fn about_late_write(
 }
 
 /// The line of the last write before `late` that has taken the highest token out of this column.
-fn lowering_line(model: &Workers, replay: &Replay, late: &Executed, column: &str) -> Option<u32> {
-    let earlier = replay.executed.iter().take_while(|executed| !std::ptr::eq(*executed, late));
+fn lowering_line(engine: &dyn Engine, trace: &Trace, late: &Executed, column: &str) -> Option<u32> {
+    let earlier = trace.executed.iter().take_while(|executed| !std::ptr::eq(*executed, late));
     let lowering = earlier.filter(|executed| executed.is_change()).filter(|executed| {
-        let before = highest_token(model, executed.run.before, column);
-        highest_token(model, executed.run.effect.content, column) < before
+        let before = highest_token(engine, executed.run.before, column);
+        highest_token(engine, executed.run.effect.content, column) < before
     });
-    Some(model.runner.plan.queries[lowering.last()?.run.query].line())
+    Some(engine.plan().queries[lowering.last()?.run.query].line())
 }
 
-fn highest_token(model: &Workers, content: Content, column: &str) -> Option<i64> {
-    let tables = model.runner.contents.tables(content);
+fn highest_token(engine: &dyn Engine, content: Content, column: &str) -> Option<i64> {
+    let tables = engine.tables(content);
     let cells: Vec<_> = tables.iter().flat_map(|table| table.rows.cells(column)).collect();
-    let tokens = model.runner.exercise.tokens.into_iter().flatten();
+    let tokens = engine.exercise().tokens.into_iter().flatten();
     tokens.filter(|token| cells.contains(&&Value::Integer(*token))).max()
 }
 
-fn about_rejection(model: &Workers, rejected: &Executed, query: &Query) -> Option<Clue> {
+fn about_rejection(engine: &dyn Engine, rejected: &Executed, query: &Query) -> Option<Clue> {
     if let Err(violation) = &rejected.run.effect.outcome {
         return Some(Clue::Violation(violation.clone()));
     }
-    let tables = model.runner.contents.tables(rejected.run.before);
+    let tables = engine.tables(rejected.run.before);
     let token = rejected.run.values.get(TOKEN).filter(|_| refuses_equal_token(query));
     if let Some(column) = token.and_then(|token| compared_column_with(&tables, query, token)) {
         return Some(Clue::OwnToken(column));
@@ -226,10 +228,10 @@ fn about_rejection(model: &Workers, rejected: &Executed, query: &Query) -> Optio
 }
 
 /// A statement of this worker that has had no effect, and hasn't stopped it.
-fn idle_write(model: &Workers, replay: &Replay, worker: usize) -> Option<Clue> {
-    let own = replay.executed.iter().filter(|executed| executed.worker == worker);
+fn idle_write(engine: &dyn Engine, trace: &Trace, worker: usize) -> Option<Clue> {
+    let own = trace.executed.iter().filter(|executed| executed.worker == worker);
     own.filter(|executed| executed.is_committed).find_map(|executed| {
-        let query = &model.runner.plan.queries[executed.run.query];
+        let query = &engine.plan().queries[executed.run.query];
         if query.count(executed.run.effect.outcome.as_ref().ok()?) == 0 {
             return Some(Clue::ZeroRowsAllowed(query.line()));
         }
@@ -263,10 +265,10 @@ fn compared_column_with(tables: &[Table], query: &Query, value: &Value) -> Optio
     })
 }
 
-fn stores_token(model: &Workers, replay: &Replay) -> bool {
-    let tokens = model.runner.exercise.tokens.into_iter().flatten();
+fn stores_token(engine: &dyn Engine, trace: &Trace) -> bool {
+    let tokens = engine.exercise().tokens.into_iter().flatten();
     let tokens: Vec<_> =
         tokens.flat_map(|token| [Value::Integer(token), Value::Text(token.to_string())]).collect();
-    let tables = replay.events.iter().flat_map(|event| &event.tables).flatten();
+    let tables = trace.events.iter().flat_map(|event| &event.tables).flatten();
     tables.flat_map(|table| &table.rows.rows).flatten().any(|cell| tokens.contains(cell))
 }

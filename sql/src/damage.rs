@@ -57,6 +57,16 @@ impl Damage {
         Some(Self { query, row: named(result, wrong), kind: kind.unwrap_or(DamageKind::Extra) })
     }
 
+    /// Those that a write to blame would name.
+    pub(crate) fn column_names(&self) -> Vec<String> {
+        match self.kind {
+            DamageKind::Cell(place, _) => vec![self.row[place].0.clone()],
+            DamageKind::Extra | DamageKind::Missing | DamageKind::Forbidden => {
+                self.row.iter().rev().map(|(column, _)| column.clone()).collect()
+            }
+        }
+    }
+
     /// The damaged part of what the queries find at some time. A write that changes it is to blame.
     pub(crate) fn part_of(&self, found: &[Rows]) -> Vec<Value> {
         let rows = found[self.query].rows.iter();

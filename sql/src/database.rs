@@ -127,6 +127,38 @@ pub struct Table {
     pub rows: Rows,
 }
 
+/// A column, with its table.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ColumnName {
+    /// As the database spells it.
+    pub table: String,
+    /// As the database spells it.
+    pub column: String,
+}
+
+impl ColumnName {
+    pub(crate) fn new(table: &str, column: &str) -> Self {
+        Self { table: table.to_owned(), column: column.to_owned() }
+    }
+
+    pub(crate) fn all(tables: &[Table]) -> Vec<Self> {
+        let mut all = Vec::new();
+        for table in tables {
+            all.extend(table.rows.columns.iter().map(|column| Self::new(&table.name, column)));
+        }
+        all
+    }
+
+    pub(crate) fn sorted_cells(&self, tables: &[Table]) -> Vec<Value> {
+        let Some(table) = tables.iter().find(|table| table.name == self.table) else {
+            return Vec::new();
+        };
+        let mut cells: Vec<_> = table.rows.cells(&self.column.to_lowercase()).cloned().collect();
+        cells.sort();
+        cells
+    }
+}
+
 /// Why a statement didn't run to its end.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
@@ -155,6 +187,16 @@ pub enum Limit {
     Time,
     /// Of the search.
     States,
+    /// Of the search on a server.
+    Orders,
+    /// Of one statement on a server.
+    ServerTime,
+    /// The connection to the server is lost.
+    Connection,
+    /// The same order has had different ends on a server.
+    Unrepeatable,
+    /// The user has stopped it.
+    Interrupted,
 }
 
 impl Limit {
@@ -164,6 +206,8 @@ impl Limit {
     pub const ALL_INSTRUCTIONS: u32 = 2_000_000;
     /// For one statement.
     pub const STATEMENT_MILLISECONDS: u32 = 500;
+    /// For one statement on a server, unless it waits for a worker.
+    pub const SERVER_SECONDS: u64 = 5;
     /// In one table or one query's result.
     pub const ROWS: usize = 1_000;
     /// Of a value or a row.
@@ -180,8 +224,11 @@ impl Limit {
             Self::Memory | Self::TotalMemory => "memory",
             Self::Statements => "statements",
             Self::Rows => "rows",
-            Self::Time => "time",
-            Self::States => "states",
+            Self::Time | Self::ServerTime => "time",
+            Self::States | Self::Orders => "states",
+            Self::Connection => "connection",
+            Self::Unrepeatable => "unrepeatable",
+            Self::Interrupted => "interrupted",
         }
     }
 }

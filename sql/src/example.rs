@@ -6,10 +6,10 @@ use crate::{
     contents::{Halt, START},
     damage::Damage,
     database::{Rows, Table, is_same},
-    model::{Action, Violation, Workers, content, first_tries, succeeded},
-    replay::{Event, Replay},
-    rule::{Rule, Turn, keeps_grants},
-    serial::{Found, Serial},
+    engine::{Engine, Found},
+    rule::{Judge, Rule, Turn, keeps_grants},
+    serial::Serial,
+    trace::{Event, Trace},
     worker::Worker,
 };
 
@@ -74,20 +74,19 @@ struct Reference {
     succeeded: Option<Vec<usize>>,
 }
 
-pub(crate) fn example(model: &mut Workers, violation: &Violation) -> Result<Example, Halt> {
-    let rule = violation.rule;
-    let replay = Replay::of(model, &violation.way)?;
-    let end = content(&replay.state);
-    let result = if rule == Rule::Never {
-        model.judge.never(&mut model.runner, end)?
-    } else {
-        model.judge.result(&mut model.runner, end)?
-    };
+pub(crate) fn example(
+    engine: &mut dyn Engine,
+    judge: &mut Judge,
+    trace: Trace,
+    rule: Rule,
+) -> Result<Example, Halt> {
+    let end = trace.content;
+    let result = if rule == Rule::Never { engine.never(end)? } else { engine.result(end)? };
     let right = match rule {
         Rule::Never => nothing_found(&result),
-        Rule::InTurn => in_turn(model, &violation.way),
-        Rule::FirstTries => closest_allowed(model, &replay.state, &result)?,
-        Rule::Retries => closest_serial(model, &replay, &result),
+        Rule::InTurn => in_turn(judge, &trace),
+        Rule::FirstTries => closest_allowed(engine, judge, &trace, &result)?,
+        Rule::Retries => closest_serial(engine, judge, &trace, &result),
     };
     let damage = if rule == Rule::Never {
         Damage::forbidden(&result)
@@ -95,23 +94,24 @@ pub(crate) fn example(model: &mut Workers, violation: &Violation) -> Result<Exam
         Damage::between(&result, &right.result)
     };
     let evidence =
-        Evidence { replay: &replay, rule, damage: damage.as_ref(), succeeded: right.succeeded };
-    let (cause, blamed) = cause(model, &evidence)?;
+        Evidence { trace: &trace, rule, damage: damage.as_ref(), succeeded: right.succeeded };
+    let (cause, blamed) = cause(engine, &evidence)?;
     Ok(Example {
         further_data: None,
-        tables: model.runner.contents.tables(START),
-        workers: model.runner.exercise.workers.clone(),
+        tables: engine.tables(START),
+        workers: engine.exercise().workers.clone(),
         rule,
-        right_run: right_run(model, &right.turns),
-        other_order: other_order(model, &replay, rule, &result),
-        differs_only_in_ids: damage.is_some() && differs_only_in_ids(model, &result, &right.result),
-        has_overlap: replay.has_overlap,
-        clue: blamed.and_then(|blamed| clue(model, &replay, &cause, damage.as_ref(), blamed)),
+        right_run: right_run(engine, &right.turns),
+        other_order: other_order(engine, judge, &trace, rule, &result),
+        differs_only_in_ids: damage.is_some()
+            && differs_only_in_ids(engine, &result, &right.result),
+        has_overlap: trace.has_overlap,
+        clue: blamed.and_then(|blamed| clue(engine, &trace, &cause, damage.as_ref(), blamed)),
         cause,
         damage,
         result: result.to_vec(),
         right: right.result.to_vec(),
-        events: replay.events,
+        events: trace.events,
     })
 }
 
@@ -131,18 +131,22 @@ fn serial_reference(serial: &Serial, count: usize) -> Reference {
 }
 
 /// The exercise's script, with the workers in the order in which they've run.
-fn in_turn(model: &Workers, way: &[Action]) -> Reference {
-    let starts = way.iter().filter(|action| matches!(action, Action::Acquire(_)));
-    let order: Vec<_> = starts.map(|action| action.worker()).collect();
-    let serials = &model.judge.serials;
+fn in_turn(judge: &Judge, trace: &Trace) -> Reference {
+    let order: Vec<_> = trace.first_tries.iter().map(|own| own.worker).collect();
+    let serials = &judge.serials;
     let serial = serials.iter().find(|serial| serial.order.starts_with(&order));
     serial_reference(serial.unwrap_or(&serials[0]), order.len())
 }
 
-fn closest_allowed(model: &mut Workers, state: &[u32], result: &[Rows]) -> Result<Reference, Halt> {
+fn closest_allowed(
+    engine: &mut dyn Engine,
+    judge: &mut Judge,
+    trace: &Trace,
+    result: &[Rows],
+) -> Result<Reference, Halt> {
     let mut all = Vec::new();
-    for allowed in model.judge.allowed(&mut model.runner, first_tries(state))?.iter() {
-        let result = model.judge.result(&mut model.runner, allowed.content)?;
+    for allowed in judge.allowed(engine, trace.first_tries.clone())?.iter() {
+        let result = engine.result(allowed.content)?;
         all.push(Reference { result, turns: allowed.turns.clone(), succeeded: None });
     }
     let closest = all.into_iter().min_by_key(|right| wrong_cells(result, &right.result));
@@ -154,56 +158,57 @@ fn wrong_cells(result: &[Rows], right: &[Rows]) -> usize {
     cells.flatten().filter(|is_new| *is_new).count()
 }
 
-fn closest_serial(model: &Workers, replay: &Replay, result: &[Rows]) -> Reference {
-    let tries = first_tries(&replay.state);
+fn closest_serial(engine: &dyn Engine, judge: &Judge, trace: &Trace, result: &[Rows]) -> Reference {
+    let tries = &trace.first_tries;
     let mut last_turns = Vec::new();
-    for executed in &replay.executed {
+    for executed in &trace.executed {
         last_turns.retain(|worker| *worker != executed.worker);
         last_turns.push(executed.worker);
     }
-    let has_lock = model.runner.exercise.has_lock();
-    let serials = &model.judge.serials;
+    let has_lock = engine.exercise().has_lock();
+    let serials = &judge.serials;
     let closest = serials.iter().min_by_key(|serial| {
-        let breaks_grants = has_lock && !keeps_grants(serial, &tries);
+        let breaks_grants = has_lock && !keeps_grants(serial, tries);
         (breaks_grants, !is_same(serial.result(), result), serial.order != last_turns)
     });
     serial_reference(closest.unwrap_or(&serials[0]), tries.len())
 }
 
-fn right_run(model: &Workers, turns: &[Turn]) -> Vec<RightTurn> {
-    let exercise = model.runner.exercise;
+fn right_run(engine: &dyn Engine, turns: &[Turn]) -> Vec<RightTurn> {
+    let exercise = engine.exercise();
     let mut run = Vec::new();
     for turn in turns.iter().filter(|turn| turn.steps > 0) {
         run.push(RightTurn {
             worker: exercise.workers[turn.worker].name.clone(),
             token: exercise.token(turn.grant),
-            stops_before: model.runner.plan.steps.get(turn.steps).map(|step| step.start),
+            stops_before: engine.plan().steps.get(turn.steps).map(|step| step.start),
         });
     }
     run
 }
 
 fn other_order(
-    model: &Workers,
-    replay: &Replay,
+    engine: &dyn Engine,
+    judge: &Judge,
+    trace: &Trace,
     rule: Rule,
     result: &[Rows],
 ) -> Option<Vec<String>> {
-    let workers = &model.runner.exercise.workers;
-    let succeeded = succeeded(&replay.state);
+    let workers = &engine.exercise().workers;
+    let succeeded = &trace.succeeded;
     let have_all_ended = rule == Rule::Retries || succeeded.len() == workers.len();
-    if !have_all_ended || !replay.has_overlap || rule == Rule::Never {
+    if !have_all_ended || !trace.has_overlap || rule == Rule::Never {
         return None;
     }
-    let serial = model.judge.serials.iter().find(|serial| {
+    let serial = judge.serials.iter().find(|serial| {
         is_same(serial.result(), result)
             && succeeded.iter().all(|worker| serial.succeeded.contains(worker))
     })?;
     Some(serial.order.iter().map(|worker| workers[*worker].name.clone()).collect())
 }
 
-fn differs_only_in_ids(model: &Workers, result: &[Rows], right: &[Rows]) -> bool {
-    let ids = model.runner.watch.generated_columns();
+fn differs_only_in_ids(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> bool {
+    let ids = engine.generated_columns();
     let [result, right] = [result, right].map(|tables| without_columns(tables, &ids));
     is_same(&result, &right)
 }

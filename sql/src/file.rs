@@ -2,14 +2,15 @@
 //! that judge it.
 
 use crate::{
-    lex::Token,
+    database::Rows,
+    lex::{Dialect, Token},
     mistake::{Mistake, Problem},
     parts::{Parts, WORKERS, ZERO_ROWS},
     statement::{Role, Statement},
     value::{TOKEN, Value, Values},
     worker::Worker,
 };
-use std::mem::take;
+use std::{collections::BTreeSet, mem::take};
 
 /// Of a script, with its migration.
 pub(crate) const STATEMENTS_MAX: usize = 20;
@@ -70,9 +71,15 @@ impl Exercise {
     /// with those that SQLite finds.
     #[must_use]
     pub fn read(text: &str) -> Self {
-        let mut parts = Parts::of(text);
+        Self::read_in(None, text)
+    }
+
+    /// The same. With a dialect, it's for that server, and not for SQLite.
+    pub(crate) fn read_in(dialect: Option<Dialect>, text: &str) -> Self {
+        let mut parts = Parts::in_dialect(text, dialect);
         parts.check_workers();
-        let has_work = parts.script.iter().any(|own| [Role::Rows, Role::Other].contains(&own.role));
+        let work = [Role::Rows, Role::Command, Role::Other];
+        let has_work = parts.script.iter().any(|own| work.contains(&own.role));
         if !has_work && parts.mistakes.is_empty() {
             parts.mistakes.push(Problem::NoScript.at(parts.last_worker_line));
         }
@@ -146,6 +153,26 @@ impl Exercise {
         }
         values
     }
+
+    /// These columns of the first row that a line has returned become values. Without a row,
+    /// they're NULL.
+    pub(crate) fn learn(
+        &self,
+        columns: &BTreeSet<String>,
+        rows: &Rows,
+        values: &mut Values,
+        line: u32,
+    ) -> Result<(), Mistake> {
+        for name in columns {
+            let cell = rows.cells(name).next();
+            if !self.workers.iter().all(|worker| worker.values.contains_key(name)) {
+                values.insert(name.clone(), cell.cloned().unwrap_or(Value::Null));
+            } else if cell.is_some_and(|cell| Some(cell) != values.get(name)) {
+                return Err(Problem::HiddenValue(name.clone()).at(line));
+            }
+        }
+        Ok(())
+    }
 }
 
 impl Script {
@@ -211,7 +238,7 @@ fn transaction_mistakes(statements: &[Statement]) -> Vec<Mistake> {
             Role::Commit => open = None,
             // It may be meant to begin or end a transaction.
             Role::Other => return mistakes,
-            Role::Rows | Role::Schema => {}
+            Role::Rows | Role::Schema | Role::Command => {}
         }
     }
     mistakes.extend(open.map(|begin| Problem::NoCommit.at(begin)));

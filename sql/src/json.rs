@@ -15,7 +15,7 @@ pub fn report(report: &Report, lang: Lang) -> String {
     let limit = report
         .limit
         .map(|(limit, line)| json!({ "code": limit.as_text(), "line": line.map(|line| line - 1) }));
-    let json = json!({
+    let mut json = json!({
         "version": JSON_VERSION,
         "answer": report.answer,
         "says": wording::answer(report, lang),
@@ -24,12 +24,21 @@ pub fn report(report: &Report, lang: Lang) -> String {
         "example": report.example.as_ref().map(|found| example(found, report.has_lock, lang)),
         "doubt": doubt,
         "limit": limit,
-        "rules": wording::rules(report.has_lock, lang),
+        "rules": wording::rules_of(report, lang),
         "stopsAt": (report.answer == Answer::Safe).then(|| json!({
             "zeroRows": from_zero(&report.rejecting_lines.no_row),
             "violation": from_zero(&report.rejecting_lines.violation),
         })),
     });
+    if let Some(server) = &report.server {
+        let varying = server.varying_columns.iter();
+        json["server"] = json!({
+            "name": server.name,
+            "isolation": server.isolation_levels,
+            "pauses": server.pauses,
+            "varying": varying.map(|own| json!({ "table": own.table, "column": own.column })).collect::<Json>(),
+        });
+    }
     format!("{json:#}\n")
 }
 
@@ -99,6 +108,14 @@ fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> Json {
         EventKind::Succeeded => json!({ "kind": "succeeded" }),
         EventKind::AnswerLost => json!({ "kind": "answer-lost" }),
         EventKind::Crashed => json!({ "kind": "crashed" }),
+        EventKind::Sent { line, text, .. } => {
+            json!({ "kind": "sent", "line": line - 1, "statement": text })
+        }
+        EventKind::Waits { line, text, holders } => {
+            json!({ "kind": "waits", "line": line - 1, "statement": text, "for": holders })
+        }
+        EventKind::Uncommitted => json!({ "kind": "uncommitted" }),
+        EventKind::Committed => json!({ "kind": "committed" }),
     };
     json["worker"] = json!(worker);
     json["says"] = json!(wording::event(kind, lang));

@@ -1,5 +1,9 @@
 //! Splits a text into words, signs, strings and comments. Outside of strings, a Chinese keyboard's signs become ASCII.
 
+mod dialect;
+
+pub use dialect::Dialect;
+
 use crate::{
     mistake::{Mistake, Problem},
     value::Value,
@@ -16,9 +20,11 @@ pub(crate) enum Kind {
     /// The name of a value, in small letters: `:id`, `#{id}` or `%(id)s`.
     Value,
     Sign,
+    /// What only a server reads, as it's written: a function's body, a variable or an escaped string.
+    Verbatim,
     /// What follows `--`, up to the end of the line.
     Comment,
-    /// What couldn't be read. There's a mistake for it.
+    /// What couldn't be read. There's a mistake for it. Only a placeholder keeps its text.
     Invalid,
 }
 
@@ -32,6 +38,14 @@ pub(crate) struct Token {
 }
 
 impl Token {
+    fn invalid(mistake: &Mistake, has_space_before: bool) -> Self {
+        let text = match &mistake.problem {
+            Problem::Placeholder { written, .. } => written.clone(),
+            _ => String::new(),
+        };
+        Self { kind: Kind::Invalid, text, line: mistake.line, has_space_before }
+    }
+
     /// Whether it's this keyword or sign.
     pub(crate) fn is(&self, text: &str) -> bool {
         matches!(self.kind, Kind::Word | Kind::Sign) && self.text.eq_ignore_ascii_case(text)
@@ -56,7 +70,12 @@ impl Token {
             Kind::Word | Kind::QuotedName => {
                 Some(self.text.trim_matches(['`', '"', '[', ']']).to_lowercase())
             }
-            Kind::String | Kind::Value | Kind::Sign | Kind::Comment | Kind::Invalid => None,
+            Kind::String
+            | Kind::Value
+            | Kind::Sign
+            | Kind::Verbatim
+            | Kind::Comment
+            | Kind::Invalid => None,
         }
     }
 }
@@ -88,18 +107,34 @@ fn is_in_word(character: char) -> bool {
 
 /// All tokens, and a mistake for each invalid one. `first_line` is the number of the first line.
 pub(crate) fn tokens(text: &str, first_line: u32) -> (Vec<Token>, Vec<Mistake>) {
+    tokens_in(None, text, first_line)
+}
+
+/// The same, and with a dialect also the tokens that only its servers read.
+pub(crate) fn tokens_in(
+    dialect: Option<Dialect>,
+    text: &str,
+    first_line: u32,
+) -> (Vec<Token>, Vec<Mistake>) {
     let characters: Vec<char> = text.replace("\r\n", "\n").replace('\r', "\n").chars().collect();
-    let mut lexer = Lexer { rest: &characters, line: first_line };
+    let mut lexer = Lexer { dialect, ..Lexer::new(&characters, first_line) };
     let mut tokens = Vec::new();
     let mut mistakes = Vec::new();
     loop {
-        match lexer.next_token() {
-            Ok(Some(token)) => tokens.push(token),
-            Ok(None) => return (tokens, mistakes),
-            Err(mistake) => {
-                let line = mistake.line;
-                let text = String::new();
-                tokens.push(Token { kind: Kind::Invalid, text, line, has_space_before: true });
+        let has_space_before = lexer.skip_space().unwrap_or_else(|mistake| {
+            tokens.push(Token::invalid(&mistake, true));
+            mistakes.push(mistake);
+            true
+        });
+        if lexer.rest.is_empty() {
+            return (tokens, mistakes);
+        }
+        let line = lexer.line;
+        match lexer.token() {
+            Ok((kind, text)) => tokens.push(Token { kind, text, line, has_space_before }),
+            Err(problem) => {
+                let mistake = problem.at(line);
+                tokens.push(Token::invalid(&mistake, has_space_before));
                 mistakes.push(mistake);
             }
         }
@@ -112,7 +147,7 @@ pub(crate) fn spans(text: &str) -> impl Iterator<Item = (Token, std::ops::Range<
     let characters: Vec<char> = text.chars().collect();
     let (mut taken, mut line, mut end) = (0, 1, 0);
     std::iter::from_fn(move || {
-        let mut lexer = Lexer { rest: &characters[taken..], line };
+        let mut lexer = Lexer::new(&characters[taken..], line);
         let before = lexer.rest;
         let has_space_before = lexer.skip_space().ok()?;
         if lexer.rest.is_empty() {
@@ -181,7 +216,7 @@ pub(crate) fn after<'t>(mut tokens: &'t [Token], words: &str) -> Option<&'t [Tok
 /// If a string or a comment is never closed, or a sign has no meaning.
 pub fn with_plain_signs(text: &str) -> Result<String, Mistake> {
     let characters: Vec<char> = text.chars().collect();
-    let mut lexer = Lexer { rest: &characters, line: 1 };
+    let mut lexer = Lexer::new(&characters, 1);
     let mut result = String::new();
     loop {
         let before = lexer.rest;
@@ -197,7 +232,7 @@ pub fn with_plain_signs(text: &str) -> Result<String, Mistake> {
         let written = lexer.taken_since(before);
         match kind {
             Kind::Comment => result += &format!("--{text}"),
-            Kind::Word | Kind::Value | Kind::Invalid => {
+            Kind::Word | Kind::Value | Kind::Verbatim | Kind::Invalid => {
                 result.extend(written.iter().copied().map(plain))
             }
             Kind::Sign | Kind::String | Kind::QuotedName if first.is_ascii() => {
@@ -212,9 +247,15 @@ pub fn with_plain_signs(text: &str) -> Result<String, Mistake> {
 struct Lexer<'t> {
     rest: &'t [char],
     line: u32,
+    dialect: Option<Dialect>,
+    mysql: dialect::MysqlState,
 }
 
-impl Lexer<'_> {
+impl<'t> Lexer<'t> {
+    fn new(rest: &'t [char], line: u32) -> Self {
+        Self { rest, line, dialect: None, mysql: dialect::MysqlState::default() }
+    }
+
     fn taken_since<'b>(&self, before: &'b [char]) -> &'b [char] {
         &before[..before.len() - self.rest.len()]
     }
@@ -255,9 +296,14 @@ impl Lexer<'_> {
         loop {
             self.take_while(char::is_whitespace);
             let line = self.line;
-            if self.sees("```") || self.sees("#") && !self.sees("#{") {
+            if self.skip_mysql_directive() {
+                continue;
+            }
+            let has_hash_comments = self.dialect != Some(Dialect::Postgresql);
+            let is_hint = self.dialect.is_some() && self.sees("/*+");
+            if self.sees("```") || has_hash_comments && self.sees("#") && !self.sees("#{") {
                 self.take_while(|next| next != '\n');
-            } else if self.eat("/*") {
+            } else if !is_hint && self.eat("/*") {
                 while !self.eat("*/") {
                     self.take().ok_or_else(|| Problem::Unclosed("/*".into()).at(line))?;
                 }
@@ -268,19 +314,12 @@ impl Lexer<'_> {
     }
 
     /// After a mistake, it has moved on.
-    fn next_token(&mut self) -> Result<Option<Token>, Mistake> {
-        let has_space_before = self.skip_space()?;
-        if self.rest.is_empty() {
-            return Ok(None);
-        }
-        let line = self.line;
-        let (kind, text) = self.token().map_err(|problem| problem.at(line))?;
-        Ok(Some(Token { kind, text, line, has_space_before }))
-    }
-
     fn token(&mut self) -> Result<(Kind, String), Problem> {
         if self.eat("--") {
             return Ok((Kind::Comment, self.take_while(|next| next != '\n')));
+        }
+        if let Some(token) = self.dialect_token()? {
+            return Ok(token);
         }
         if let Some(name) = self.value()? {
             return Ok((Kind::Value, name.to_lowercase()));
@@ -300,7 +339,7 @@ impl Lexer<'_> {
             '"' | '`' | '[' => self.quoted_name(plain(first)),
             '?' | '$' | '@' => {
                 let name = self.take_while(|next| is_in_word(next) || "{}".contains(next));
-                Err(Problem::Placeholder(format!("{}{name}", plain(first))))
+                Err(Problem::placeholder(format!("{}{name}", plain(first))))
             }
             sign if sign.is_ascii_punctuation() => Ok((Kind::Sign, sign.to_string())),
             other => Err(Problem::Syntax(other.to_string())),
@@ -316,9 +355,13 @@ impl Lexer<'_> {
         if self.rest.get(1).is_some_and(starts_name) && self.eat(":") {
             return Ok(Some(self.word()));
         }
+        // As psql quotes a variable.
+        if self.eat(":'") {
+            return self.quoted('\'', &['\'']).map(Some);
+        }
         if self.sees("%s") && !self.rest.get(2).is_some_and(|next| is_in_word(*next)) {
             self.eat("%s");
-            return Err(Problem::Placeholder("%s".into()));
+            return Err(Problem::placeholder("%s".into()));
         }
         if self.eat("#{") {
             // MyBatis allows an object before a dot, and options after a comma.

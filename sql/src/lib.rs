@@ -7,6 +7,9 @@
 //!    with those of workers that run one after the other (`serial`).
 //! 4. An order that goes wrong becomes an [`Example`] with its [`Cause`]. If there's none, the script
 //!    is safe only if it's on the `list` of what all servers do alike.
+//!
+//! With `--on`, a [`server`] takes the place of SQLite and of the search. The rule and the
+//! explanations are the same, since they know only an `engine`.
 
 mod cause;
 mod check;
@@ -19,6 +22,7 @@ mod database;
 mod ddl;
 mod definition;
 mod doubt;
+mod engine;
 mod example;
 mod file;
 pub mod json;
@@ -27,7 +31,9 @@ mod list;
 mod mistake;
 mod model;
 mod parts;
+mod placeholder;
 mod plan;
+mod queries;
 mod replay;
 mod rule;
 mod runner;
@@ -36,23 +42,25 @@ mod scanner;
 mod schema;
 mod serial;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod server;
+#[cfg(not(target_arch = "wasm32"))]
 mod sqlite;
 mod statement;
+mod trace;
 mod value;
 pub mod wording;
 mod worker;
 
 pub use cause::{AfterFault, Cause, Fault, Place, StaleRead};
-pub use check::{Report, Settings, check};
+pub use check::{Report, ServerRun, Settings, check};
 pub use clue::Clue;
 pub use damage::{Damage, DamageKind, NamedCells};
-pub use database::{Access, Database, Description, Failure, Limit, Rows, Table};
+pub use database::{Access, ColumnName, Database, Description, Failure, Limit, Rows, Table};
 pub use doubt::{Doubt, DoubtKind};
 pub use example::{Example, RightTurn};
 pub use file::{Exercise, Script, setup_and_script};
-pub use lex::with_plain_signs;
+pub use lex::{Dialect, with_plain_signs};
 pub use mistake::Mistake;
-pub use replay::{Event, EventKind};
 pub use rule::Rule;
 pub use runner::RejectingLines;
 #[cfg(not(target_arch = "wasm32"))]
@@ -60,5 +68,6 @@ pub use scanner::Scanner;
 #[cfg(not(target_arch = "wasm32"))]
 pub use sqlite::Sqlite;
 pub use statement::{Role, Statement};
+pub use trace::{Event, EventKind};
 pub use value::{Value, Values};
 pub use worker::Worker;

@@ -7,9 +7,6 @@ use crate::{
 };
 use fencelab::{printable::visible, say, wording::Lang};
 
-/// A text with more is probably no SQL.
-const MISTAKES_MAX: usize = 20;
-
 /// The first mistake in a text, with those that follow it. It's never a verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Mistake {
@@ -28,7 +25,12 @@ pub(crate) enum Problem {
     Unclosed(String),
     /// Near this word. Empty at the end of a statement.
     Syntax(String),
-    Placeholder(String),
+    /// A value without a name.
+    Placeholder {
+        written: String,
+        /// Its line, with names in place of the placeholders.
+        named_line: Option<String>,
+    },
     Unsupported(String),
     WorkerLine,
     WorkerCount(usize),
@@ -51,11 +53,23 @@ pub(crate) enum Problem {
     UnknownTable(String),
     /// SQLite's message.
     Other(String),
+    /// These words would reach beyond the database that we make on a server.
+    OutsideDatabase(String),
+    /// A server's message.
+    Server(String),
+    /// A server's message about a statement that reads or resets the tables.
+    OwnStatement(String),
+    /// This column of the result differs between two equal runs.
+    VaryingResult(String),
 }
 
 impl Problem {
     pub(crate) fn unsupported(words: &str) -> Self {
         Self::Unsupported(words.to_owned())
+    }
+
+    pub(crate) fn placeholder(written: String) -> Self {
+        Self::Placeholder { written, named_line: None }
     }
 
     pub(crate) fn at(self, line: u32) -> Mistake {
@@ -64,12 +78,15 @@ impl Problem {
 }
 
 impl Mistake {
+    /// A text with more is probably no SQL.
+    pub(crate) const MOST: usize = 20;
+
     /// Fails if there's a mistake. They're sorted by line, and each is told once.
     pub(crate) fn any(mut all: Vec<Self>) -> Result<(), Self> {
         all.sort_by_key(|mistake| (mistake.is_in_exercise, mistake.line));
         let mut distinct = Vec::new();
         for mistake in all {
-            if distinct.len() < MISTAKES_MAX && !distinct.contains(&mistake) {
+            if distinct.len() < Self::MOST && !distinct.contains(&mistake) {
                 distinct.push(mistake);
             }
         }
@@ -121,12 +138,12 @@ impl Mistake {
             Problem::Unclosed(_) | Problem::Syntax(_) | Problem::NoCommit | Problem::NoBegin => {
                 "sql-syntax"
             }
-            Problem::Placeholder(_)
+            Problem::Placeholder { .. }
             | Problem::UnknownValue(..)
             | Problem::TokenIsTaken
             | Problem::TokenWithoutLock
             | Problem::HiddenValue(_) => "sql-value",
-            Problem::Unsupported(_) => "sql-unsupported",
+            Problem::Unsupported(_) | Problem::OutsideDatabase(_) => "sql-unsupported",
             Problem::WorkerLine
             | Problem::WorkerCount(_)
             | Problem::LateWorker
@@ -134,10 +151,17 @@ impl Mistake {
             | Problem::NoScript
             | Problem::NoQuery(_)
             | Problem::StrayZeroRows
+            | Problem::VaryingResult(_)
             | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
-            Problem::Other(_) => "sql-error",
+            Problem::Other(_) | Problem::Server(_) | Problem::OwnStatement(_) => "sql-error",
         }
+    }
+
+    /// Whether a server may run what SQLite doesn't.
+    #[must_use]
+    pub fn is_dialect(&self) -> bool {
+        matches!(self.problem, Problem::Unsupported(_) | Problem::Syntax(_) | Problem::Other(_))
     }
 
     /// What is wrong.
@@ -159,7 +183,7 @@ impl Mistake {
             Problem::Syntax(word) => {
                 say!(lang, zh: "`{word}`附近有语法错误", en: "there's a syntax error near `{word}`")
             }
-            Problem::Placeholder(text) => {
+            Problem::Placeholder { written: text, .. } => {
                 say!(lang, zh: "看不出`{text}`是哪个值", en: "`{text}` can't stand for a value here")
             }
             Problem::Unsupported(words) => {
@@ -216,6 +240,18 @@ impl Mistake {
             Problem::Other(message) => {
                 say!(lang, zh: "SQLite执行不了这条语句：{message}", en: "SQLite can't run this: {message}")
             }
+            Problem::OutsideDatabase(words) => say!(lang,
+                zh: "`{words}`会影响到这次检查的数据库之外",
+                en: "`{words}` would reach beyond the database of this check"),
+            Problem::Server(message) => {
+                say!(lang, zh: "服务器报错：{message}", en: "the server says: {message}")
+            }
+            Problem::OwnStatement(message) => say!(lang,
+                zh: "没能读取或还原这些表：{message}",
+                en: "the tables couldn't be read or reset: {message}"),
+            Problem::VaryingResult(column) => say!(lang,
+                zh: "两次相同的运行，结果里的`{column}`却不一样",
+                en: "`{column}` in the result differs between two equal runs"),
         })
     }
 
@@ -265,7 +301,22 @@ impl Mistake {
             Problem::Syntax(_) => {
                 say!(lang, zh: "检查拼写、逗号和括号。语句之间用分号隔开，UPDATE的表要起别名，得写AS", en: "check the spelling, commas, parentheses and semicolons, and write AS before an alias in an UPDATE")
             }
-            Problem::Placeholder(_) => {
+            Problem::Placeholder { named_line: Some(line), .. } => say!(lang,
+                zh: "给值起名字，写在worker那一行：{line}",
+                en: "name the values, and put them on the workers' lines: {line}"),
+            Problem::OutsideDatabase(_) => say!(lang,
+                zh: "删掉它：脚本在专门为它新建的数据库里执行",
+                en: "leave it out: the script runs in a new database of its own"),
+            Problem::Server(_) => say!(lang,
+                zh: "填入值以后，语句是原样发出的。数据库起初是空的，用到的表都要在第一个worker之前建好",
+                en: "the statement is sent as it's written, with its values filled in, to a database that has only what the setup makes"),
+            Problem::OwnStatement(_) => say!(lang,
+                zh: "建表时只保留脚本用得到的东西",
+                en: "keep only what the script needs in the setup"),
+            Problem::VaryingResult(_) => say!(lang,
+                zh: "时间和随机数没法比较：去掉这一列，或者只看它是不是NULL",
+                en: "times and random values can't be compared: leave the column out, or ask whether it IS NULL"),
+            Problem::Placeholder { .. } => {
                 say!(lang, zh: "写出值的名字，例如:id、#{{id}}或%(id)s", en: "name the value, as in :id, #{{id}} or %(id)s")
             }
             Problem::Unsupported(words) => instead_of(words, lang),

@@ -3,6 +3,7 @@
 use crate::{
     contents::{Content, Halt, START},
     database::is_same,
+    engine::Engine,
     rule::{FirstTry, Judge, Rule},
     runner::{Runner, ValuesId},
 };
@@ -213,10 +214,10 @@ impl<'w> Workers<'w> {
     /// It stops at a forbidden content, so that this is what gets judged.
     fn run_again(&mut self, state: &mut [u32], worker: usize) -> Result<(), Halt> {
         let values = self.grant(state, worker)?;
-        let contents = self.runner.run_alone(state[CONTENT], values)?;
+        let contents = self.runner.run_steps(state[CONTENT], values)?;
         for &content in &contents {
             state[CONTENT] = content;
-            if self.judge.is_forbidden(&mut self.runner, content)? {
+            if self.runner.is_forbidden(content)? {
                 break;
             }
         }
@@ -230,7 +231,7 @@ impl<'w> Workers<'w> {
     fn judge(&mut self, state: &[u32], action: Action) -> Result<Option<Rule>, Halt> {
         let Self { runner, judge, .. } = self;
         let content = state[CONTENT];
-        if judge.is_forbidden(runner, content)? {
+        if runner.is_forbidden(content)? {
             return Ok(Some(Rule::Never));
         }
         let have_all_ended = workers(state).all(|(_, own)| own.has_ended_first_try());
@@ -263,14 +264,14 @@ impl<'w> Workers<'w> {
             let mut state = self.start();
             let mut way = Vec::new();
             for (turn, worker) in self.judge.serials[serial].order.clone().into_iter().enumerate() {
-                let before = self.judge.result(&mut self.runner, state[CONTENT])?;
+                let before = self.runner.result(state[CONTENT])?;
                 let mut next = Some(Action::Acquire(worker));
                 while let Some(action) = next {
                     self.perform(&mut state, action)?;
                     way.push(action);
                     next = WorkerState::of(&state, worker).step().map(|_| Action::Step(worker));
                 }
-                let after = self.judge.result(&mut self.runner, state[CONTENT])?;
+                let after = self.runner.result(state[CONTENT])?;
                 let right = &self.judge.serials[serial];
                 let should_succeed = right.succeeded.contains(&worker);
                 // A worker whose work was done already may be rejected.

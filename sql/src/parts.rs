@@ -1,8 +1,9 @@
 //! Splits a text at the comments that mean something.
 
 use crate::{
-    lex::{Kind, Token, tokens},
+    lex::{Dialect, Kind, Token, tokens_in},
     mistake::{Mistake, Problem},
+    placeholder::suggest_names,
     statement::{Role, Statement},
     value::TOKEN,
     worker::{Worker, workers},
@@ -43,6 +44,7 @@ pub(crate) struct Parts {
     has_faulty_worker: bool,
     /// The line of the first worker that has a value `token`.
     token_line: Option<u32>,
+    dialect: Option<Dialect>,
     /// Where the next statement belongs.
     current: Part,
     /// Of the statement that has no semicolon yet.
@@ -52,12 +54,17 @@ pub(crate) struct Parts {
 
 impl Parts {
     pub(crate) fn of(text: &str) -> Self {
+        Self::in_dialect(text, None)
+    }
+
+    pub(crate) fn in_dialect(text: &str, dialect: Option<Dialect>) -> Self {
         if text.len() > TEXT_BYTES_MAX {
             let mistakes = vec![Problem::TextTooLong.at(1)];
             return Self { mistakes, has_faulty_worker: true, ..Self::default() };
         }
-        let (tokens, mistakes) = tokens(text, 1);
-        let mut parts = Self { mistakes, ..Self::default() };
+        let (tokens, mut mistakes) = tokens_in(dialect, text, 1);
+        suggest_names(&tokens, &mut mistakes);
+        let mut parts = Self { mistakes, dialect, ..Self::default() };
         let mut follows_comment = false;
         let mut semicolon_line = None;
         for mut token in tokens {
@@ -91,7 +98,11 @@ impl Parts {
         if self.open_tokens.is_empty() {
             return;
         }
-        let mut statement = Statement::new(take(&mut self.open_tokens), &mut self.mistakes);
+        let tokens = take(&mut self.open_tokens);
+        let mut statement = match self.dialect {
+            Some(dialect) => Statement::in_dialect(tokens, dialect, &mut self.mistakes),
+            None => Statement::new(tokens, &mut self.mistakes),
+        };
         statement.allows_zero_rows = take(&mut self.open_allows_zero_rows);
         if [Part::Result, Part::Never].contains(&self.current) && !is_query(&statement) {
             let comment = if self.current == Part::Result { RESULT } else { NEVER };
@@ -121,7 +132,7 @@ impl Parts {
             self.start_queries(Part::Result, comment.line);
         } else if is_comment(&comment.text, NEVER) {
             self.start_queries(Part::Never, comment.line);
-        } else if let Some(workers) = workers(comment).transpose() {
+        } else if let Some(workers) = workers(comment, self.dialect).transpose() {
             self.end_statement();
             if let Err(mistake) = self.add_workers(workers, comment.line) {
                 self.has_faulty_worker = true;

@@ -50,7 +50,8 @@ impl<'s> Query<'s> {
 
     /// How many rows it has changed or found.
     pub(crate) fn count(&self, rows: &Rows) -> u64 {
-        if self.writes { rows.changed } else { rows.rows.len() as u64 }
+        // MySQL's `SELECT … INTO` returns nothing.
+        if self.writes || rows.columns.is_empty() { rows.changed } else { rows.rows.len() as u64 }
     }
 }
 
@@ -64,7 +65,18 @@ pub(crate) struct Plan<'s> {
 }
 
 impl<'s> Plan<'s> {
+    /// With the steps that SQLite takes.
     pub(crate) fn new(queries: Vec<Query<'s>>) -> Self {
+        Self::grouped(queries, goes_on)
+    }
+
+    /// With a step for each commit. On a server, a worker can also be paused within a step.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn by_commits(queries: Vec<Query<'s>>) -> Self {
+        Self::grouped(queries, is_same_transaction)
+    }
+
+    fn grouped(queries: Vec<Query<'s>>, goes_on: fn(&Query, &Query) -> bool) -> Self {
         let mut steps: Vec<Range<usize>> = Vec::new();
         for (place, query) in queries.iter().enumerate() {
             match steps.last_mut() {
@@ -80,9 +92,11 @@ impl<'s> Plan<'s> {
 
 /// From its first lock on, a transaction is one step.
 fn goes_on(first_of_step: &Query, next: &Query) -> bool {
-    first_of_step.locks()
-        && next.transaction.is_some()
-        && next.transaction == first_of_step.transaction
+    first_of_step.locks() && is_same_transaction(first_of_step, next)
+}
+
+pub(crate) fn is_same_transaction(one: &Query, other: &Query) -> bool {
+    one.transaction.is_some() && one.transaction == other.transaction
 }
 
 fn values_of<'s>(queries: &[Query<'s>]) -> BTreeSet<&'s str> {

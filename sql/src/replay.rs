@@ -1,125 +1,45 @@
 //! Tells a way through the model as events, statement by statement.
 
 use crate::{
-    contents::{Content, Halt, START},
-    database::Table,
-    model::{Action, WorkerState, Workers, content, next_grant},
-    runner::{StatementRun, Stepped, ValuesId},
-    value::Value,
+    contents::{Content, Halt},
+    engine::Engine,
+    model::{Action, WorkerState, Workers, content, first_tries, next_grant, succeeded},
+    runner::{Stepped, ValuesId},
+    trace::{Event, EventKind, Executed, Trace},
 };
 use fencelab::explore::search::Model;
 
-/// Something that a worker does, or that happens to it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Event {
-    /// Its name.
-    pub worker: String,
-    /// What happens.
-    pub kind: EventKind,
-    /// All tables afterwards, if it changes any.
-    pub tables: Option<Vec<Table>>,
-}
-
-/// What happens to a worker.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum EventKind {
-    /// It gets the lock or, after `-- no lock`, just starts.
-    Started {
-        /// Its token, if there's a lock.
-        token: Option<i64>,
-        /// This is its second try, which nothing disturbs.
-        is_again: bool,
-    },
-    /// Its lease expires while it's paused.
-    Expired,
-    /// It runs a statement.
-    Ran {
-        /// From 1.
-        line: u32,
-        /// Where it ends.
-        last_line: u32,
-        /// The statement, with its values filled in.
-        text: String,
-        /// It inserts, updates or deletes. Otherwise, it only reads.
-        writes: bool,
-        /// How many rows it has changed or found.
-        rows: u64,
-        /// The columns of the first row that it has returned.
-        returned: Vec<(String, Value)>,
-        /// SQLite's message, if it has violated a constraint.
-        violated: Option<String>,
-    },
-    /// It stops, because that statement has found or changed no row.
-    Rejected {
-        /// That undoes what its transaction had changed.
-        rolls_back: bool,
-    },
-    /// It has reached the end of the script.
-    Succeeded,
-    /// It never hears of that step, and will send it again.
-    AnswerLost,
-    /// It crashes.
-    Crashed,
-}
-
-/// A statement that has run, with what it takes to find the cause.
-pub(crate) struct Executed {
-    pub(crate) worker: usize,
-    pub(crate) run: StatementRun,
-    pub(crate) is_retry: bool,
-    /// Its worker's lease has expired.
-    pub(crate) is_late: bool,
-    /// Its step wasn't rolled back.
-    pub(crate) is_committed: bool,
-    /// It has rejected its worker.
-    pub(crate) rejects: bool,
-    /// The fault that follows it.
-    pub(crate) fault: Option<EventKind>,
-}
-
-impl Executed {
-    /// Whether it has changed the tables for good.
-    pub(crate) fn is_change(&self) -> bool {
-        self.is_committed && self.run.before != self.run.effect.content
+pub(crate) fn replay(model: &mut Workers, way: &[Action]) -> Result<Trace, Halt> {
+    let mut replay = Replay { state: model.start(), trace: Trace::default(), expired: Vec::new() };
+    for action in way {
+        replay.note(model, *action)?;
+        model.perform(&mut replay.state, *action)?;
     }
+    let mut first_tries = first_tries(&replay.state);
+    // Without a lock, the state doesn't say who has started first.
+    first_tries.sort_by_key(|own| way.iter().position(|action| action.worker() == own.worker));
+    Ok(Trace {
+        content: content(&replay.state),
+        first_tries,
+        succeeded: succeeded(&replay.state),
+        ..replay.trace
+    })
 }
 
-pub(crate) struct Replay {
-    /// At the end.
-    pub(crate) state: Vec<u32>,
-    pub(crate) events: Vec<Event>,
-    pub(crate) executed: Vec<Executed>,
-    /// A worker has started while another one was running.
-    pub(crate) has_overlap: bool,
+struct Replay {
+    state: Vec<u32>,
+    trace: Trace,
     /// The workers whose leases have expired.
     expired: Vec<usize>,
-    /// After the last event.
-    content: Content,
 }
 
 impl Replay {
-    pub(crate) fn of(model: &mut Workers, way: &[Action]) -> Result<Self, Halt> {
-        let mut replay = Self {
-            state: model.start(),
-            events: Vec::new(),
-            executed: Vec::new(),
-            has_overlap: false,
-            expired: Vec::new(),
-            content: START,
-        };
-        for action in way {
-            replay.note(model, *action)?;
-            model.perform(&mut replay.state, *action)?;
-        }
-        Ok(replay)
-    }
-
     /// Adds an event after which the tables have this content.
     fn add(&mut self, model: &Workers, worker: usize, kind: EventKind, content: Content) {
-        let tables = (content != self.content).then(|| model.runner.contents.tables(content));
-        self.content = content;
+        let tables = (content != self.trace.content).then(|| model.runner.contents.tables(content));
+        self.trace.content = content;
         let worker = model.runner.exercise.workers[worker].name.clone();
-        self.events.push(Event { worker, kind, tables });
+        self.trace.events.push(Event { worker, kind, tables });
     }
 
     /// Adds the events of an action that is about to be performed.
@@ -147,7 +67,7 @@ impl Replay {
             if WorkerState::of(&self.state, worker).step().is_none() {
                 continue;
             }
-            self.has_overlap = true;
+            self.trace.has_overlap = true;
             if model.runner.exercise.has_lock() && !self.expired.contains(&worker) {
                 self.expired.push(worker);
                 self.add(model, worker, EventKind::Expired, content(&self.state));
@@ -166,7 +86,7 @@ impl Replay {
         for step in 0..model.runner.plan.steps.len() {
             let stepped = self.step(model, Action::RunAgain(worker), step, values)?;
             let Some(after) = stepped.values else { break };
-            if model.judge.is_forbidden(&mut model.runner, stepped.content)? {
+            if model.runner.is_forbidden(stepped.content)? {
                 break;
             }
             values = after;
@@ -184,7 +104,7 @@ impl Replay {
     ) -> Result<Stepped, Halt> {
         let worker = action.worker();
         let is_retry = action == Action::RunAgain(worker);
-        let (runs, stepped) = model.runner.trace(step, self.content, values)?;
+        let (runs, stepped) = model.runner.trace(step, self.trace.content, values)?;
         let fault = match action {
             Action::LoseAnswer(_) => Some(EventKind::AnswerLost),
             Action::Crash(_) => Some(EventKind::Crashed),
@@ -194,11 +114,12 @@ impl Replay {
         let mut has_written = false;
         let count = runs.len();
         for (place, run) in runs.into_iter().enumerate() {
-            let kind = ran(model, &run);
+            let query = &model.runner.plan.queries[run.query];
+            let kind = EventKind::ran(query, &run.values, &run.effect.outcome);
             has_written |= matches!(kind, EventKind::Ran { writes: true, rows: 1.., .. });
             self.add(model, worker, kind, run.effect.content);
             let is_last = place + 1 == count;
-            self.executed.push(Executed {
+            self.trace.executed.push(Executed {
                 worker,
                 run,
                 is_retry,
@@ -217,19 +138,5 @@ impl Replay {
             self.add(model, worker, kind, stepped.content);
         }
         Ok(stepped)
-    }
-}
-
-fn ran(model: &Workers, run: &StatementRun) -> EventKind {
-    let query = &model.runner.plan.queries[run.query];
-    let rows = run.effect.outcome.clone().unwrap_or_default();
-    EventKind::Ran {
-        line: query.line(),
-        last_line: query.statement.last_line(),
-        text: query.statement.with_values(&run.values),
-        writes: query.writes,
-        rows: query.count(&rows),
-        returned: rows.columns.into_iter().zip(rows.rows.into_iter().flatten()).collect(),
-        violated: run.effect.outcome.clone().err(),
     }
 }

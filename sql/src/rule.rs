@@ -3,8 +3,8 @@
 use crate::{
     contents::{Content, Halt, START},
     database::is_same,
-    runner::Runner,
-    serial::{Found, Queries, Serial, orders},
+    engine::Engine,
+    serial::{Serial, orders},
 };
 use std::{
     collections::{HashMap, HashSet},
@@ -60,53 +60,30 @@ pub(crate) struct Allowed {
     pub(crate) turns: Vec<Turn>,
 }
 
-/// Judges the contents of one runner.
+/// Judges the contents of one engine.
 pub(crate) struct Judge {
     pub(crate) serials: Vec<Serial>,
-    result: Queries,
-    never: Queries,
-    has_never: bool,
     allowed: HashMap<Vec<FirstTry>, Rc<[Allowed]>>,
 }
 
 impl Judge {
-    pub(crate) fn new(runner: &Runner, serials: Vec<Serial>, result: Queries) -> Self {
-        let never = &runner.exercise.never;
-        let has_never = !never.is_empty();
-        Self { serials, result, never: Queries::of(never), has_never, allowed: HashMap::new() }
-    }
-
-    pub(crate) fn result(&mut self, runner: &mut Runner, content: Content) -> Result<Found, Halt> {
-        self.result.run(&mut runner.contents, content)
-    }
-
-    /// What the queries below `-- never` find.
-    pub(crate) fn never(&mut self, runner: &mut Runner, content: Content) -> Result<Found, Halt> {
-        self.never.run(&mut runner.contents, content)
-    }
-
-    pub(crate) fn is_forbidden(
-        &mut self,
-        runner: &mut Runner,
-        content: Content,
-    ) -> Result<bool, Halt> {
-        Ok(self.has_never
-            && self.never(runner, content)?.iter().any(|found| !found.rows.is_empty()))
+    pub(crate) fn new(serials: Vec<Serial>) -> Self {
+        Self { serials, allowed: HashMap::new() }
     }
 
     pub(crate) fn is_right_before_retries(
         &mut self,
-        runner: &mut Runner,
+        engine: &mut dyn Engine,
         content: Content,
         tries: Vec<FirstTry>,
     ) -> Result<bool, Halt> {
-        let allowed = self.allowed(runner, tries)?;
+        let allowed = self.allowed(engine, tries)?;
         if allowed.iter().any(|allowed| allowed.content == content) {
             return Ok(true);
         }
-        let result = self.result(runner, content)?;
+        let result = engine.result(content)?;
         for allowed in allowed.iter() {
-            if is_same(&self.result(runner, allowed.content)?, &result) {
+            if is_same(&engine.result(allowed.content)?, &result) {
                 return Ok(true);
             }
         }
@@ -115,16 +92,16 @@ impl Judge {
 
     /// `succeeded` are the workers that have got to the end at any try.
     pub(crate) fn is_right_after_retries(
-        &mut self,
-        runner: &mut Runner,
+        &self,
+        engine: &mut dyn Engine,
         content: Content,
         tries: &[FirstTry],
         succeeded: &[usize],
     ) -> Result<bool, Halt> {
-        let result = self.result(runner, content)?;
+        let result = engine.result(content)?;
         Ok(self.serials.iter().any(|serial| {
             succeeded.iter().all(|worker| serial.succeeded.contains(worker))
-                && (!runner.exercise.has_lock() || keeps_grants(serial, tries))
+                && (!engine.exercise().has_lock() || keeps_grants(serial, tries))
                 && is_same(serial.result(), &result)
         }))
     }
@@ -133,21 +110,21 @@ impl Judge {
     /// succeeded may stop after any step, or do nothing. Runs in which they do less come first.
     pub(crate) fn allowed(
         &mut self,
-        runner: &mut Runner,
+        engine: &mut dyn Engine,
         tries: Vec<FirstTry>,
     ) -> Result<Rc<[Allowed]>, Halt> {
         if let Some(known) = self.allowed.get(&tries) {
             return Ok(Rc::clone(known));
         }
         let mut orders = orders(tries.len());
-        if runner.exercise.has_lock() {
+        if engine.exercise().has_lock() {
             orders.truncate(1);
         }
         let mut all = Vec::new();
         for order in orders {
             let mut allowed = vec![Allowed { content: START, turns: Vec::new() }];
             for (grant, place) in order.into_iter().enumerate() {
-                allowed = after_turn(runner, &allowed, tries[place], grant)?;
+                allowed = after_turn(engine, &allowed, tries[place], grant)?;
             }
             all.append(&mut allowed);
         }
@@ -159,24 +136,24 @@ impl Judge {
 
 /// Each content that one more worker can leave.
 fn after_turn(
-    runner: &mut Runner,
+    engine: &mut dyn Engine,
     before: &[Allowed],
     FirstTry { worker, has_succeeded }: FirstTry,
     grant: usize,
 ) -> Result<Vec<Allowed>, Halt> {
-    let values = runner.first_values(worker, grant)?;
+    let values = engine.exercise().first_values(worker, grant);
     let mut after = Vec::new();
     let mut seen = HashSet::new();
     for Allowed { content, turns } in before {
         let mut contents = vec![*content];
-        contents.extend(runner.run_alone(*content, values)?);
+        contents.extend(engine.run_alone(*content, values.clone())?.contents);
         let fewest_steps = if has_succeeded { contents.len() - 1 } else { 0 };
         for (steps, content) in contents.into_iter().enumerate().skip(fewest_steps) {
             if seen.insert(content) {
                 // If it's rejected in this run, that's a part of the run.
-                let steps = if has_succeeded { runner.plan.steps.len() } else { steps };
+                let steps = if has_succeeded { engine.plan().steps.len() } else { steps };
                 let turns = [&turns[..], &[Turn { worker, grant, steps }]].concat();
-                runner.contents.spend(size_of::<Allowed>() + size_of_val(&turns[..]))?;
+                engine.spend(size_of::<Allowed>() + size_of_val(&turns[..]))?;
                 after.push(Allowed { content, turns });
             }
         }

@@ -2,10 +2,13 @@
 
 use crate::{
     contents::{Content, Contents, Effect, Halt},
+    database::Table,
+    engine::{Engine, Found, RunAlone},
     file::Exercise,
     list::Watch,
-    mistake::Problem,
     plan::{Plan, Query},
+    queries::Queries,
+    trace::StatementRun,
     value::{Value, Values},
 };
 use rustc_hash::FxHashMap;
@@ -29,16 +32,6 @@ pub(crate) struct Stepped {
     pub(crate) values: Option<ValuesId>,
 }
 
-/// One statement of a step.
-pub(crate) struct StatementRun {
-    /// Its place in the plan.
-    pub(crate) query: usize,
-    /// What the worker knew before it.
-    pub(crate) values: Values,
-    pub(crate) before: Content,
-    pub(crate) effect: Rc<Effect>,
-}
-
 /// The lines that have rejected a worker in some order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RejectingLines {
@@ -48,12 +41,22 @@ pub struct RejectingLines {
     pub violation: BTreeSet<u32>,
 }
 
+impl RejectingLines {
+    /// The line that workers have got furthest to.
+    pub(crate) fn last(&self) -> u32 {
+        self.no_row.union(&self.violation).max().copied().unwrap_or(1)
+    }
+}
+
 pub(crate) struct Runner<'r> {
     pub(crate) exercise: &'r Exercise,
     pub(crate) plan: &'r Plan<'r>,
     pub(crate) contents: Contents<'r>,
     pub(crate) watch: Watch<'r>,
     pub(crate) rejecting_lines: RejectingLines,
+    /// Empty until [`crate::check`] knows what matters.
+    pub(crate) result: Queries,
+    never: Queries,
     values: Vec<Rc<Values>>,
     values_ids: HashMap<Rc<Values>, ValuesId>,
     /// By worker and grant.
@@ -75,6 +78,8 @@ impl<'r> Runner<'r> {
             contents,
             watch,
             rejecting_lines: RejectingLines::default(),
+            result: Queries::default(),
+            never: Queries::of(&exercise.never),
             values: Vec::new(),
             values_ids: HashMap::new(),
             first_values: FxHashMap::default(),
@@ -94,7 +99,7 @@ impl<'r> Runner<'r> {
     }
 
     /// Numbers those of the values that this step or a later one uses.
-    pub(crate) fn keep_for(&mut self, step: usize, mut values: Values) -> Result<ValuesId, Halt> {
+    fn keep_for(&mut self, step: usize, mut values: Values) -> Result<ValuesId, Halt> {
         values.retain(|name, _| self.plan.needed_values[step].contains(&**name));
         if let Some(&known) = self.values_ids.get(&values) {
             return Ok(known);
@@ -125,7 +130,7 @@ impl<'r> Runner<'r> {
     }
 
     /// Runs the script for one worker. Returns the content after each step that wasn't rejected.
-    pub(crate) fn run_alone(
+    pub(crate) fn run_steps(
         &mut self,
         mut content: Content,
         mut values: ValuesId,
@@ -159,15 +164,58 @@ impl<'r> Runner<'r> {
             if self.rejects(query, &own_effect) {
                 return Ok((runs, Stepped { content, values: None }));
             }
-            self.learn(query, &own_effect, &mut values)?;
+            if let Ok(rows) = &own_effect.outcome {
+                self.exercise.learn(&query.used_columns, rows, &mut values, query.line())?;
+            }
             before = own_effect.content;
         }
         let values = Some(self.keep_for(step + 1, values)?);
         Ok((runs, Stepped { content: before, values }))
     }
 
-    /// Runs the statement at this place in the plan.
-    pub(crate) fn effect(
+    fn rejects(&mut self, query: &Query, effect: &Effect) -> bool {
+        let lines = match &effect.outcome {
+            Ok(rows) if query.count(rows) > 0 || query.statement.allows_zero_rows => return false,
+            Ok(_) => &mut self.rejecting_lines.no_row,
+            Err(_) => &mut self.rejecting_lines.violation,
+        };
+        lines.insert(query.line());
+        true
+    }
+}
+
+impl<'r> Engine<'r> for Runner<'r> {
+    fn exercise(&self) -> &'r Exercise {
+        self.exercise
+    }
+
+    fn plan(&self) -> &'r Plan<'r> {
+        self.plan
+    }
+
+    fn tables(&self, content: Content) -> Vec<Table> {
+        self.contents.tables(content)
+    }
+
+    fn generated_columns(&self) -> Vec<&str> {
+        self.watch.generated_columns()
+    }
+
+    fn result(&mut self, content: Content) -> Result<Found, Halt> {
+        self.result.run(&mut self.contents, content)
+    }
+
+    fn never(&mut self, content: Content) -> Result<Found, Halt> {
+        self.never.run(&mut self.contents, content)
+    }
+
+    fn run_alone(&mut self, content: Content, values: Values) -> Result<RunAlone, Halt> {
+        let values = self.keep_for(0, values)?;
+        let contents = self.run_steps(content, values)?;
+        Ok(RunAlone { has_succeeded: contents.len() == self.plan.steps.len(), contents })
+    }
+
+    fn effect(
         &mut self,
         place: usize,
         content: Content,
@@ -189,28 +237,7 @@ impl<'r> Runner<'r> {
         Ok(effect)
     }
 
-    fn rejects(&mut self, query: &Query, effect: &Effect) -> bool {
-        let lines = match &effect.outcome {
-            Ok(rows) if query.count(rows) > 0 || query.statement.allows_zero_rows => return false,
-            Ok(_) => &mut self.rejecting_lines.no_row,
-            Err(_) => &mut self.rejecting_lines.violation,
-        };
-        lines.insert(query.line());
-        true
-    }
-
-    /// The columns of the first returned row become values. Without a row, they're NULL.
-    fn learn(&self, query: &Query, effect: &Effect, values: &mut Values) -> Result<(), Halt> {
-        let Ok(rows) = &effect.outcome else { return Ok(()) };
-        let workers = &self.exercise.workers;
-        for name in &query.used_columns {
-            let cell = rows.cells(name).next();
-            if !workers.iter().all(|worker| worker.values.contains_key(name)) {
-                values.insert(name.clone(), cell.cloned().unwrap_or(Value::Null));
-            } else if cell.is_some_and(|cell| Some(cell) != values.get(name)) {
-                return Err(Problem::HiddenValue(name.clone()).at(query.line()).into());
-            }
-        }
-        Ok(())
+    fn spend(&mut self, bytes: usize) -> Result<(), Halt> {
+        self.contents.spend(bytes)
     }
 }

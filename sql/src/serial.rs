@@ -2,20 +2,14 @@
 //! every order.
 
 use crate::{
-    contents::{Content, Contents, Halt, START, quoted},
-    database::Rows,
-    runner::Runner,
-    statement::{Statement, sqlite_text},
+    contents::{Content, Halt, START},
+    database::{ColumnName, Table},
+    engine::{Engine, Found},
     value::{TOKEN, Value},
 };
-use rustc_hash::FxHashMap;
-use std::rc::Rc;
 
 /// With tokens that are higher by this much, only the cells that hold a token change.
 const OTHER_TOKENS: i64 = 1_000;
-
-/// What each of some queries returns.
-pub(crate) type Found = Rc<[Rows]>;
 
 /// One order of the workers, and what comes of it.
 pub(crate) struct Serial {
@@ -32,72 +26,15 @@ impl Serial {
     }
 }
 
-/// Some queries, and what they've returned for each content.
-pub(crate) struct Queries {
-    /// Each with its statement, if the text has one.
-    texts: Vec<(String, Option<Statement>)>,
-    found: FxHashMap<Content, Found>,
-}
-
-impl Queries {
-    pub(crate) fn of(statements: &[Statement]) -> Self {
-        let texts =
-            statements.iter().map(|own| (sqlite_text(&own.tokens), Some(own.clone()))).collect();
-        Self { texts, found: FxHashMap::default() }
-    }
-
-    /// The same queries, for contents that are numbered anew.
-    pub(crate) fn reset(self) -> Self {
-        Self { found: FxHashMap::default(), ..self }
-    }
-
-    pub(crate) fn run(&mut self, contents: &mut Contents, content: Content) -> Result<Found, Halt> {
-        if let Some(known) = self.found.get(&content) {
-            return Ok(Rc::clone(known));
-        }
-        let found =
-            self.texts.iter().map(|(text, own)| contents.query(content, text, own.as_ref()));
-        let found: Found = found.collect::<Result<_, _>>().map_err(Halt::in_exercise)?;
-        contents.spend(found.iter().map(Rows::bytes).sum())?;
-        self.found.insert(content, Rc::clone(&found));
-        Ok(found)
-    }
-
-    /// All tables, less the columns that only ever get tokens.
-    pub(crate) fn of_all_tables(runner: &mut Runner) -> Result<Self, Halt> {
-        let mut ends = Vec::new();
-        for order in orders(runner.exercise.workers.len()) {
-            let own = run_in_order(runner, &order, 0)?;
-            let other = run_in_order(runner, &order, OTHER_TOKENS)?;
-            ends.extend(own.last().zip(other.last()).map(|(own, other)| [own.0, other.0]));
-        }
-        let tokens = runner.exercise.tokens.unwrap_or_default().map(|token| token + OTHER_TOKENS);
-        let mut texts = Vec::new();
-        for table in runner.contents.tables(START) {
-            let mut kept = Vec::new();
-            for column in &table.rows.columns {
-                if !only_gets_tokens(&runner.contents, [&table.name, column], &ends, &tokens) {
-                    kept.push(quoted(column));
-                }
-            }
-            if !kept.is_empty() {
-                let text = format!("SELECT {} FROM {}", kept.join(", "), quoted(&table.name));
-                texts.push((text, None));
-            }
-        }
-        Ok(Self { texts, found: FxHashMap::default() })
-    }
-}
-
-/// Every order of the exercise's workers. The runner has the exercise's own script.
-pub(crate) fn serials(runner: &mut Runner, result: &mut Queries) -> Result<Vec<Serial>, Halt> {
+/// Every order of the exercise's workers. The engine has the exercise's own script.
+pub(crate) fn serials(engine: &mut dyn Engine) -> Result<Vec<Serial>, Halt> {
     let mut serials = Vec::new();
-    for order in orders(runner.exercise.workers.len()) {
+    for order in orders(engine.exercise().workers.len()) {
         let mut succeeded = Vec::new();
         let mut results = Vec::new();
-        for (worker, (content, has_succeeded)) in order.iter().zip(run_in_order(runner, &order, 0)?)
+        for (worker, (content, has_succeeded)) in order.iter().zip(run_in_order(engine, &order, 0)?)
         {
-            results.push(result.run(&mut runner.contents, content)?);
+            results.push(engine.result(content)?);
             if has_succeeded {
                 succeeded.push(*worker);
             }
@@ -122,56 +59,61 @@ pub(crate) fn orders(count: usize) -> Vec<Vec<usize>> {
 }
 
 /// For each worker: the content after it, and whether it has succeeded.
-fn run_in_order(
-    runner: &mut Runner,
+pub(crate) fn run_in_order(
+    engine: &mut dyn Engine,
     order: &[usize],
     token_offset: i64,
 ) -> Result<Vec<(Content, bool)>, Halt> {
     let mut content = START;
     let mut turns = Vec::new();
     for (grant, &worker) in order.iter().enumerate() {
-        let mut values = runner.exercise.workers[worker].values.clone();
-        if let Some(token) = runner.exercise.token(grant) {
+        let mut values = engine.exercise().workers[worker].values.clone();
+        if let Some(token) = engine.exercise().token(grant) {
             values.insert(TOKEN.to_owned(), Value::Integer(token + token_offset));
         }
-        let values = runner.keep_for(0, values)?;
-        let contents = runner.run_alone(content, values)?;
-        content = contents.last().copied().unwrap_or(content);
-        turns.push((content, contents.len() == runner.plan.steps.len()));
+        let run = engine.run_alone(content, values)?;
+        content = run.contents.last().copied().unwrap_or(content);
+        turns.push((content, run.has_succeeded));
     }
     Ok(turns)
 }
 
+/// The columns that only ever get tokens.
+pub(crate) fn token_columns(engine: &mut dyn Engine) -> Result<Vec<ColumnName>, Halt> {
+    let mut ends = Vec::new();
+    for order in orders(engine.exercise().workers.len()) {
+        let own = run_in_order(engine, &order, 0)?;
+        let other = run_in_order(engine, &order, OTHER_TOKENS)?;
+        if let Some((own, other)) = own.last().zip(other.last()) {
+            ends.push([engine.tables(own.0), engine.tables(other.0)]);
+        }
+    }
+    let tokens = engine.exercise().tokens.unwrap_or_default().map(|token| token + OTHER_TOKENS);
+    let start = engine.tables(START);
+    let mut columns = ColumnName::all(&start);
+    columns.retain(|column| only_gets_tokens(column, &start, &ends, &tokens));
+    Ok(columns)
+}
+
 /// `ends` has the end of each order, with the usual tokens and with `other_tokens`.
 fn only_gets_tokens(
-    contents: &Contents,
-    names: [&String; 2],
-    ends: &[[Content; 2]],
+    column: &ColumnName,
+    start: &[Table],
+    ends: &[[Vec<Table>; 2]],
     other_tokens: &[i64],
 ) -> bool {
-    let mut explained = sorted_cells(contents, START, names);
+    let mut explained = column.sorted_cells(start);
     explained.extend([Value::Null, Value::Integer(0)]);
     for token in other_tokens {
         explained.extend([Value::Integer(*token), Value::Text(token.to_string())]);
     }
     let mut has_token = false;
-    for &[own, other] in ends {
-        let other = sorted_cells(contents, other, names);
+    for [own, other] in ends {
+        let other = column.sorted_cells(other);
         if !other.iter().all(|cell| explained.contains(cell)) {
             return false;
         }
-        has_token |= sorted_cells(contents, own, names) != other;
+        has_token |= column.sorted_cells(own) != other;
     }
     has_token
-}
-
-fn sorted_cells(
-    contents: &Contents,
-    content: Content,
-    [table, column]: [&String; 2],
-) -> Vec<Value> {
-    let Some(rows) = contents.table(content, &table.to_lowercase()) else { return Vec::new() };
-    let mut cells: Vec<_> = rows.cells(&column.to_lowercase()).cloned().collect();
-    cells.sort();
-    cells
 }

@@ -1,10 +1,12 @@
 //! One statement: its role, its text for SQLite, and what is refused before SQLite sees it.
 
+mod dialect;
+
 use crate::{
     definition,
     lex::{Kind, Token, find},
     mistake::{Mistake, Problem},
-    value::Values,
+    value::{Value, Values},
 };
 
 /// What a statement is for.
@@ -18,6 +20,8 @@ pub enum Role {
     Begin,
     /// It commits one.
     Commit,
+    /// Anything else that a server runs, such as `SET`, `LOCK` or `CALL`. It needn't find a row.
+    Command,
     /// We don't run it, so it's a mistake.
     Other,
 }
@@ -222,10 +226,7 @@ impl Statement {
     #[must_use]
     pub fn with_values(&self, values: &Values) -> String {
         text(&self.written, |_, token| {
-            let literal =
-                values.get(&token.text).filter(|_| token.kind == Kind::Value)?.to_string();
-            // After a minus sign, it would start a comment.
-            Some(if literal.starts_with('-') { format!("({literal})") } else { literal })
+            values.get(&token.text).filter(|_| token.kind == Kind::Value).map(Value::as_operand)
         })
     }
 }

@@ -41,6 +41,12 @@ impl fmt::Display for Value {
 }
 
 impl Value {
+    /// As a literal that can follow any sign. Two minus signs would start a comment.
+    pub(crate) fn as_operand(&self) -> String {
+        let literal = self.to_string();
+        if literal.starts_with('-') { format!("({literal})") } else { literal }
+    }
+
     /// About how much memory it takes.
     pub(crate) fn bytes(&self) -> usize {
         let own = match self {

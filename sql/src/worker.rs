@@ -1,7 +1,7 @@
 //! Reads a `-- worker` line.
 
 use crate::{
-    lex::{Kind, Token, tokens},
+    lex::{Dialect, Kind, Token, tokens},
     mistake::{Mistake, Problem},
     value::{Value, Values},
 };
@@ -16,7 +16,10 @@ pub struct Worker {
 }
 
 /// The workers of `-- worker A, B: id = 7`. `None` for any other comment.
-pub(crate) fn workers(comment: &Token) -> Result<Option<Vec<Worker>>, Mistake> {
+pub(crate) fn workers(
+    comment: &Token,
+    dialect: Option<Dialect>,
+) -> Result<Option<Vec<Worker>>, Mistake> {
     let Some((keyword, rest)) = comment.text.trim().split_once(char::is_whitespace) else {
         return Ok(None);
     };
@@ -43,7 +46,7 @@ pub(crate) fn workers(comment: &Token) -> Result<Option<Vec<Worker>>, Mistake> {
     for assignment in
         tokens.split(|token| token.is_any(&[",", ";"])).filter(|tokens| !tokens.is_empty())
     {
-        let (name, value) = assigned(assignment).ok_or_else(|| malformed.clone())?;
+        let (name, value) = assigned(assignment, dialect).ok_or_else(|| malformed.clone())?;
         if all.insert(name.clone(), value).is_some() {
             return Err(Problem::Twice(name).at(comment.line));
         }
@@ -57,7 +60,7 @@ pub(crate) fn workers(comment: &Token) -> Result<Option<Vec<Worker>>, Mistake> {
 }
 
 /// `id = 7`
-fn assigned(tokens: &[Token]) -> Option<(String, Value)> {
+fn assigned(tokens: &[Token], dialect: Option<Dialect>) -> Option<(String, Value)> {
     let [name, equals, literal @ ..] = tokens else { return None };
     let name = if name.kind == Kind::Value { name.text.clone() } else { name.name()? };
     let value = match literal {
@@ -65,6 +68,10 @@ fn assigned(tokens: &[Token]) -> Option<(String, Value)> {
         [text] if text.kind == Kind::String => Value::Text(text.text.clone()),
         [text] if text.text.starts_with('"') => Value::Text(text.text.trim_matches('"').to_owned()),
         [word] if word.is("NULL") => Value::Null,
+        // PostgreSQL takes a text for a boolean, but no number.
+        [word] if word.is_any(&["TRUE", "FALSE"]) && dialect == Some(Dialect::Postgresql) => {
+            Value::Text(word.text.to_lowercase())
+        }
         [word] if word.is_any(&["TRUE", "FALSE"]) => Value::Integer(word.is("TRUE").into()),
         [_, more @ ..] if more.iter().all(|token| !token.has_space_before) => {
             number(&literal.iter().map(|token| &*token.text).collect::<String>())?

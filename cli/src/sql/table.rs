@@ -1,7 +1,7 @@
 //! An example as tables for a terminal.
 
 use fencelab::{printable::visible, say, wording::Lang};
-use fencelab_sql::{Event, EventKind, Example, Rows, wording};
+use fencelab_sql::{Event, Example, Rows, wording};
 use unicode_width::UnicodeWidthStr;
 
 /// Who runs which line, and what comes of it.
@@ -12,8 +12,7 @@ pub fn events(example: &Example, lang: Lang) -> String {
         say!(lang, zh: "发生了什么", en: "what"),
     ];
     let row = |Event { worker, kind, .. }: &Event| {
-        let line =
-            if let EventKind::Ran { line, .. } = kind { line.to_string() } else { String::new() };
+        let line = kind.line().map(|line| line.to_string()).unwrap_or_default();
         vec![worker.clone(), line, wording::event(kind, lang)]
     };
     let rows: Vec<_> = [header].into_iter().chain(example.events.iter().map(row)).collect();

@@ -27,6 +27,7 @@ pub(super) fn sentences(example: &Example, has_lock: bool, lang: Lang) -> String
 fn is_worth_adding(example: &Example, damage: &Damage) -> bool {
     match example.cause {
         Cause::WrongWrite(_) | Cause::MissingWrite(_) | Cause::NoStatement => false,
+        Cause::RepeatedWrite(..) => true,
         Cause::LateWrite(_) | Cause::StaleRead(_) => damage.kind == DamageKind::Forbidden,
         Cause::LostAnswer(ref fault) | Cause::Crash(ref fault) => {
             !matches!(fault.after, AfterFault::Twice(_))
@@ -73,6 +74,9 @@ fn cause(example: &Example, has_lock: bool, lang: Lang) -> String {
             }
         }
         Cause::StaleRead(stale) => stale_read(stale, lang),
+        Cause::RepeatedWrite(Place { worker, line }, write_line) => say!(lang,
+            zh: "{worker}在第{line}行被拒绝，从头再来，第{write_line}行就生效了两次。",
+            en: "{worker} is rejected on line {line} and starts over, so line {write_line} takes effect twice."),
         Cause::LateWrite(Place { worker, line }) => say!(lang,
             zh: "{worker}的租约已经过期，第{line}行却照样写入了。",
             en: "{worker}'s lease has expired, but its write on line {line} still gets through."),
@@ -186,6 +190,9 @@ fn clue(clue: &Clue, lang: Lang) -> String {
         Clue::CommitBeforeWrite => say!(lang,
             zh: "`FOR UPDATE`的锁到`COMMIT`就释放了，写入却在那之后。",
             en: " The lock of `FOR UPDATE` ends at `COMMIT`, and the write comes after that."),
+        Clue::LockMissesRow => say!(lang,
+            zh: "`FOR UPDATE`只锁它找到的行，而且表要支持事务；等到锁以后，它也不一定重新挑选。先按主键锁住一行大家都要用的记录。",
+            en: " `FOR UPDATE` locks only the rows that it finds, in a table with transactions, and may not choose them again after a wait. Lock a row that all workers need first, by its key."),
         Clue::PlainReadInTransaction => say!(lang,
             zh: "普通的SELECT在事务里也不加锁。",
             en: " A plain SELECT locks nothing, even in a transaction."),

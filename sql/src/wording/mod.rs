@@ -2,23 +2,38 @@
 
 mod cause;
 mod doubt;
+mod server;
 
 use crate::{
     check::{Report, Settings},
     database::Limit,
     example::Example,
-    replay::EventKind,
     rule::Rule,
     runner::RejectingLines,
+    trace::EventKind,
     worker::Worker,
 };
-use fencelab::{printable::visible, say, wording::Lang};
+use fencelab::{explore::Answer, printable::visible, say, wording::Lang};
 use std::collections::BTreeSet;
 
 /// The answer, in a few sentences.
 #[must_use]
 pub fn answer(report: &Report, lang: Lang) -> String {
-    visible(&if let Some(example) = &report.example {
+    let verdict = verdict(report, lang);
+    let Some(run) = &report.server else { return visible(&verdict) };
+    let details = match report.answer {
+        Answer::Safe => String::new(),
+        Answer::Broken => server::found(report, run, lang),
+        Answer::Stopped => server::tried(report, run, lang),
+        Answer::NothingToBreak => {
+            server::last_refusal(run, lang) + &server::tried(report, run, lang)
+        }
+    };
+    visible(&[verdict, details, server::varying_columns(run, lang)].concat())
+}
+
+fn verdict(report: &Report, lang: Lang) -> String {
+    if let Some(example) = &report.example {
         let what = cause::sentences(example, report.has_lock, lang);
         if example.further_data.is_some() {
             say!(lang, zh: "换一组数据就会出错：{what}", en: "It can go wrong with other data: {what}")
@@ -36,16 +51,14 @@ pub fn answer(report: &Report, lang: Lang) -> String {
         );
         say!(lang, zh: "提前停止{place}：{why}。这不是结论。", en: "Stopped early{place}: {why}. That's no verdict.")
     } else {
-        [
-            safe(report, lang),
-            where_to_stop(&report.rejecting_lines, lang),
-            unexercised(report, lang),
-        ]
-        .concat()
-    })
+        [safe(report, lang), where_to_stop(report, lang), unexercised(report, lang)].concat()
+    }
 }
 
 fn safe(report: &Report, lang: Lang) -> String {
+    if let Some(run) = &report.server {
+        return server::held(report, run, lang);
+    }
     let Report { states, settings, .. } = report;
     let faults = faults(*settings, lang);
     if !report.has_lock {
@@ -64,12 +77,17 @@ fn safe(report: &Report, lang: Lang) -> String {
 }
 
 /// What the user's own code has to check.
-fn where_to_stop(RejectingLines { no_row, violation }: &RejectingLines, lang: Lang) -> String {
+fn where_to_stop(report: &Report, lang: Lang) -> String {
+    let RejectingLines { no_row, violation } = &report.rejecting_lines;
     let counts = lines(no_row, lang).map(|lines| {
         say!(lang,
         zh: "你的代码要检查{lines}语句匹配到几条记录，是0就停止。",
         en: " Your code has to check the row count of {lines}, and stop at 0.")
     });
+    if report.server.is_some() {
+        let errors = server::where_to_retry(&report.rejecting_lines, lang);
+        return counts.into_iter().chain(errors).collect();
+    }
     let errors = lines(violation, lang).map(|lines| {
         say!(lang,
         zh: "{lines}违反约束时，你的代码要停止。",
@@ -153,6 +171,21 @@ fn limit(limit: Limit, settings: Settings, lang: Lang) -> String {
             let most = settings.states_max;
             say!(lang, zh: "超过了状态数上限（{most}个）", en: "the limit on states was reached ({most})")
         }
+        Limit::Orders => {
+            let most = settings.states_max;
+            say!(lang, zh: "顺序的数目超过了--states（{most}种）", en: "there are more orders than --states allows ({most})")
+        }
+        Limit::ServerTime => {
+            let most = Limit::SERVER_SECONDS;
+            say!(lang, zh: "一条语句过了{most}秒还没有结束", en: "a statement hasn't ended after {most} s")
+        }
+        Limit::Connection => {
+            say!(lang, zh: "和服务器的连接断了", en: "the connection to the server was lost")
+        }
+        Limit::Unrepeatable => say!(lang,
+            zh: "同样的顺序，两次的结果却不一样。脚本可能依赖时钟、随机数或行的先后：把期限放长，给LIMIT加上ORDER BY",
+            en: "the same order had different ends. The script may depend on the clock, on chance or on the order of rows: make deadlines long, and give a LIMIT an ORDER BY"),
+        Limit::Interrupted => say!(lang, zh: "检查被中断了", en: "it was interrupted"),
     }
 }
 
@@ -193,6 +226,17 @@ pub fn event(kind: &EventKind, lang: Lang) -> String {
             say!(lang, zh: "没有收到响应，会再发一次", en: "gets no answer, and will send it again")
         }
         EventKind::Crashed => say!(lang, zh: "崩溃", en: "crashes"),
+        EventKind::Sent { text, violated: None, .. } => text.replace('\n', "␊"),
+        EventKind::Sent { text, violated: Some(message), .. } => {
+            format!("{text}  → {message}").replace('\n', "␊")
+        }
+        EventKind::Waits { text, holders, .. } => {
+            let holders = holders.join(&say!(lang, zh: "或", en: " or "));
+            let outcome = say!(lang, zh: "等{holders}释放锁", en: "waits for {holders}");
+            format!("{text}  → {outcome}").replace('\n', "␊")
+        }
+        EventKind::Uncommitted => say!(lang, zh: "还没有提交", en: "hasn't committed yet"),
+        EventKind::Committed => say!(lang, zh: "提交", en: "commits"),
     })
 }
 
@@ -252,7 +296,23 @@ pub fn note(example: &Example, lang: Lang) -> Option<String> {
 /// What every answer relies on.
 #[must_use]
 pub fn rules(has_lock: bool, lang: Lang) -> String {
-    let retries = if has_lock {
+    let retries = retries(has_lock, lang);
+    say!(lang,
+        zh: "规则：语句没有找到或没有改动任何行，或者违反约束，客户端就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}按PostgreSQL和MySQL的默认隔离级别判断，语句由SQLite执行。",
+        en: "Rules: If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). {retries} SQLite runs the statements, and the default isolation of PostgreSQL and MySQL is assumed.")
+}
+
+/// The same for the engine that has made this report.
+#[must_use]
+pub fn rules_of(report: &Report, lang: Lang) -> String {
+    match report.server {
+        Some(_) => server::rules(&retries(report.has_lock, lang), lang),
+        None => rules(report.has_lock, lang),
+    }
+}
+
+fn retries(has_lock: bool, lang: Lang) -> String {
+    if has_lock {
         say!(lang,
             zh: "没成功的客户端最后拿新令牌重来一次。令牌按加锁顺序递增。",
             en: "A worker that didn't succeed runs again at the end, with a new token. Tokens grow with each grant.")
@@ -260,8 +320,5 @@ pub fn rules(has_lock: bool, lang: Lang) -> String {
         say!(lang,
             zh: "没成功的客户端最后重来一次。",
             en: "A worker that didn't succeed runs again at the end.")
-    };
-    say!(lang,
-        zh: "规则：语句没有找到或没有改动任何行，或者违反约束，客户端就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}按PostgreSQL和MySQL的默认隔离级别判断，语句由SQLite执行。",
-        en: "Rules: If a statement finds or changes no row, or violates a constraint, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). {retries} SQLite runs the statements, and the default isolation of PostgreSQL and MySQL is assumed.")
+    }
 }

@@ -1,0 +1,137 @@
+//! `--on`: checks SQL scripts on the user's own server.
+
+use fencelab::{printable::visible, say, wording::Lang};
+use fencelab_sql::{
+    Dialect, Settings,
+    server::{self, Connector, Outcome, Progress, ServerError, ServerSettings},
+};
+use indicatif::{ProgressBar, ProgressStyle};
+use std::{
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::{Duration, Instant},
+};
+
+/// A quicker check shows no progress.
+const QUIET_TIME: Duration = Duration::from_secs(1);
+
+/// Which server to ask, if any.
+#[derive(clap::Args)]
+pub struct Flags {
+    /// Run SQL scripts on this PostgreSQL, MySQL or MariaDB, in a database that is made for them and dropped:
+    /// postgresql://user@localhost/postgres or mysql://root@127.0.0.1:3306. They run with the user's rights, so use
+    /// a test server. The password can be in PGPASSWORD or MYSQL_PWD
+    #[arg(long, value_name = "URL")]
+    on: Option<String>,
+    /// With --on, try every order with up to this many pauses [default: 2]
+    #[arg(long, value_name = "N", requires = "on", value_parser = clap::value_parser!(u8).range(1..=100))]
+    pauses: Option<u8>,
+}
+
+impl Flags {
+    /// Nothing connects yet. From now on, Ctrl+C lets a check drop its database first.
+    pub fn server(&self, lang: Lang) -> Result<Option<Server>, String> {
+        let Some(url) = &self.on else { return Ok(None) };
+        let connector = fencelab_sql_drivers::connector(url, &|name| std::env::var(name).ok())
+            .map_err(|error| format!("fencelab: --on: {}\n", error.message(lang)))?;
+        let is_interrupted = Arc::new(AtomicBool::new(false));
+        let flag = Arc::clone(&is_interrupted);
+        // `try_set_handler` would refuse a background job, and leave its database after a SIGTERM.
+        ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed))
+            .map_err(|error| format!("fencelab: {error}\n"))?;
+        let pauses = self.pauses.unwrap_or(ServerSettings::PAUSES);
+        Ok(Some(Server { connector, pauses, is_interrupted }))
+    }
+}
+
+pub struct Server {
+    connector: Arc<dyn Connector>,
+    pauses: u8,
+    is_interrupted: Arc<AtomicBool>,
+}
+
+impl Server {
+    pub fn is_interrupted(&self) -> bool {
+        self.is_interrupted.load(Ordering::Relaxed)
+    }
+
+    /// In a terminal, a bar shows how far it is.
+    pub fn check(&self, text: &str, assumptions: Settings, lang: Lang) -> Outcome {
+        let is_interrupted = Arc::clone(&self.is_interrupted);
+        let settings = ServerSettings { assumptions, pauses: self.pauses, is_interrupted };
+        let start = Instant::now();
+        let mut bar = None;
+        let outcome = server::check(&self.connector, text, &settings, &mut |progress: Progress| {
+            if start.elapsed() > QUIET_TIME {
+                let bar = bar.get_or_insert_with(|| progress_bar(lang));
+                bar.set_length(progress.known_orders.into());
+                bar.set_position(progress.orders.into());
+            }
+        });
+        if let Some(bar) = bar {
+            bar.finish_and_clear();
+        }
+        outcome
+    }
+
+    /// Why a check couldn't begin, and the way out.
+    pub fn refusal(&self, error: &ServerError, lang: Lang) -> String {
+        let address = self.connector.address();
+        let (variable, rights) = match self.connector.dialect() {
+            Dialect::Postgresql => ("PGPASSWORD", "ALTER ROLE … CREATEDB"),
+            Dialect::Mysql => {
+                ("MYSQL_PWD", "GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …")
+            }
+        };
+        visible(&match error {
+            ServerError::Unreachable(why) => say!(lang,
+                zh: "连不上{address}：{why}。服务器在运行吗？端口对吗？",
+                en: "can't reach {address}: {why}. Is the server running, and on this port?"),
+            ServerError::TimedOut => say!(lang,
+                zh: "{address}没有响应。端口对吗？那里是这种数据库吗？",
+                en: "{address} doesn't answer. Is that the port, and this kind of server?"),
+            ServerError::NeedsTls(why) => say!(lang,
+                zh: "{address}不接受不加密的连接：{why}。fencelab不支持TLS，请用本机的测试服务器",
+                en: "{address} takes no connection without TLS: {why}. fencelab doesn't speak TLS, so use a test server on your own machine"),
+            ServerError::Login(why) => say!(lang,
+                zh: "{address}拒绝登录：{why}。用户名写在地址里（://user@host），密码可以放进{variable}",
+                en: "{address} refuses the login: {why}. Name the user in the address (://user@host); the password can be in {variable}"),
+            ServerError::NoRight(why) => say!(lang,
+                zh: "在{address}上权限不够：{why}。检查要自己建一个数据库，还要查看谁在等锁：{rights}",
+                en: "a right is missing on {address}: {why}. A check makes a database of its own, and asks who waits for a lock: {rights}"),
+            ServerError::Rejected(why) | ServerError::Statement { message: why, .. } => say!(lang,
+                zh: "没能在{address}上新建数据库：{why}",
+                en: "no database could be made on {address}: {why}"),
+            ServerError::Interrupted => say!(lang, zh: "检查被中断了", en: "it was interrupted"),
+        })
+    }
+
+    /// For standard error.
+    pub fn left_behind(&self, database: &str, lang: Lang) -> String {
+        let address = self.connector.address();
+        say!(lang,
+            zh: "fencelab: 这次检查的数据库可能还留在{address}上。请删除它：DROP DATABASE {database};\n",
+            en: "fencelab: this check's database may be left on {address}. To remove it: DROP DATABASE {database};\n")
+    }
+}
+
+/// It's drawn on standard error, and only if that's a terminal.
+fn progress_bar(lang: Lang) -> ProgressBar {
+    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} {msg}, {elapsed}");
+    let orders = say!(lang, zh: "种顺序", en: "orders");
+    let style = style.unwrap_or_else(|_| ProgressStyle::default_bar());
+    ProgressBar::no_length().with_style(style).with_message(orders)
+}
+
+/// Whether an address with a password stands anywhere but after `--on`. Each message about such
+/// an argument would repeat it.
+pub fn has_stray_password(arguments: &[String]) -> bool {
+    arguments.windows(2).any(|pair| {
+        let login = pair[1].split_once("://").and_then(|(_, rest)| rest.rsplit_once('@'));
+        let has_password = login.is_some_and(|(login, _)| login.contains(':'));
+        let is_address = ["postgres", "mysql", "mariadb"].iter().any(|own| pair[1].contains(own));
+        has_password && is_address && pair[0] != "--on" && !pair[1].starts_with("--on=")
+    })
+}

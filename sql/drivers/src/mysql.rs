@@ -1,0 +1,176 @@
+//! MySQL and MariaDB, through the text protocol: the server gets the text as it is.
+
+use crate::{UrlError, cell::number};
+use fencelab_sql::{
+    Dialect, Rows, Value,
+    server::{Connection, Connector, ServerError},
+};
+use mysql::{
+    Column, Conn, Error, Opts, OptsBuilder,
+    consts::{CapabilityFlags, ColumnType},
+    prelude::Queryable,
+};
+
+/// The server's defaults may differ, and come back with each reset.
+const SESSION: &str = "SET NAMES utf8mb4, autocommit = 1";
+
+/// The character set of bytes, and of numbers and times.
+const BINARY: u16 = 63;
+
+/// [Errors](https://dev.mysql.com/doc/mysql-errors/8.4/en/server-error-reference.html) that reject a
+/// worker, whatever their SQLSTATE: a row changed since the snapshot, a lock wait that timed out,
+/// an unsigned number below 0, `NOWAIT`, and a `CHECK`.
+const REJECTIONS: [u16; 5] = [1020, 1205, 1690, 3572, 3819];
+const MISSING_RIGHTS: [u16; 4] = [1044, 1142, 1227, 1419];
+const INSECURE_TRANSPORT: u16 = 3159;
+/// The server shuts down, or has ended the connection.
+const FAREWELLS: [u16; 3] = [1053, 1927, 4031];
+
+pub(crate) struct Server {
+    options: Opts,
+}
+
+impl Server {
+    /// `url` is what follows the scheme.
+    pub(crate) fn new(
+        url: &str,
+        variable: &dyn Fn(&str) -> Option<String>,
+    ) -> Result<Self, UrlError> {
+        let parameters = url.split_once('?').map_or("", |(_, parameters)| parameters);
+        if ["mode=required", "mode=verify"]
+            .iter()
+            .any(|own| parameters.to_lowercase().contains(own))
+        {
+            return Err(UrlError::Tls);
+        }
+        let given = Opts::from_url(&format!("mysql://{url}")).map_err(|_| UrlError::Malformed)?;
+        let user = given.get_user().unwrap_or("root").to_owned();
+        let password = given.get_pass().map(str::to_owned).or_else(|| variable("MYSQL_PWD"));
+        let options = OptsBuilder::from_opts(given)
+            .user(Some(user))
+            .pass(password)
+            // Otherwise, it opens the socket file that the server names, which may be another server's.
+            .prefer_socket(false)
+            // An UPDATE counts the rows that it matches, as on PostgreSQL.
+            .additional_capabilities(CapabilityFlags::CLIENT_FOUND_ROWS)
+            .init(vec![SESSION]);
+        Ok(Self { options: options.into() })
+    }
+}
+
+impl Connector for Server {
+    fn dialect(&self) -> Dialect {
+        Dialect::Mysql
+    }
+
+    fn address(&self) -> String {
+        format!("{}:{}", self.options.get_ip_or_hostname(), self.options.get_tcp_port())
+    }
+
+    fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError> {
+        let options = OptsBuilder::from_opts(self.options.clone()).db_name(database);
+        Ok(Box::new(Link(Conn::new(options).map_err(login_error)?)))
+    }
+}
+
+struct Link(Conn);
+
+impl Link {
+    fn results(&mut self, text: &str) -> Result<Vec<Rows>, Error> {
+        let mut answer = self.0.query_iter(text)?;
+        let mut results = Vec::new();
+        while let Some(set) = answer.iter() {
+            let columns = set.columns().as_ref().to_vec();
+            let mut rows = Rows {
+                columns: columns.iter().map(|column| column.name_str().into_owned()).collect(),
+                rows: Vec::new(),
+                changed: set.affected_rows(),
+            };
+            for row in set {
+                let row = row?;
+                let cells = columns.iter().enumerate();
+                rows.rows
+                    .push(cells.map(|(place, column)| cell(row.as_ref(place), column)).collect());
+            }
+            results.push(rows);
+        }
+        Ok(results)
+    }
+}
+
+impl Connection for Link {
+    fn run(&mut self, statements: &[String]) -> Result<Vec<Rows>, ServerError> {
+        self.results(&statements.join("; ")).map_err(run_error)
+    }
+
+    fn reset(&mut self) -> Result<(), ServerError> {
+        self.0.reset().map_err(run_error)
+    }
+}
+
+fn cell(value: Option<&mysql::Value>, column: &Column) -> Value {
+    let Some(mysql::Value::Bytes(bytes)) = value else { return Value::Null };
+    let kind = column.column_type();
+    let may_be_bytes = kind.is_character_type()
+        || [ColumnType::MYSQL_TYPE_BIT, ColumnType::MYSQL_TYPE_GEOMETRY].contains(&kind);
+    match str::from_utf8(bytes) {
+        Ok(text) if kind.is_numeric_type() => number(text),
+        Ok(text) if !may_be_bytes || column.character_set() != BINARY => Value::Text(text.into()),
+        _ => Value::Blob(bytes.clone()),
+    }
+}
+
+fn unreachable(error: &Error) -> ServerError {
+    ServerError::Unreachable(match error {
+        Error::IoError(cause) => cause.to_string(),
+        Error::CodecError(cause) => cause.to_string(),
+        Error::DriverError(mysql::DriverError::CouldNotConnect(Some((_, cause, _)))) => {
+            cause.clone()
+        }
+        Error::DriverError(cause) => cause.to_string(),
+        _ => error.to_string(),
+    })
+}
+
+fn login_error(error: Error) -> ServerError {
+    match error {
+        Error::MySqlError(refusal) if refusal.code == INSECURE_TRANSPORT => {
+            ServerError::NeedsTls(refusal.message)
+        }
+        Error::MySqlError(refusal) if MISSING_RIGHTS.contains(&refusal.code) => {
+            ServerError::NoRight(refusal.message)
+        }
+        Error::MySqlError(refusal) => ServerError::Login(refusal.message),
+        _ => unreachable(&error),
+    }
+}
+
+fn run_error(error: Error) -> ServerError {
+    let Error::MySqlError(mysql::MySqlError { state, message, code }) = error else {
+        return unreachable(&error);
+    };
+    if ["23", "40", "45"].iter().any(|class| state.starts_with(class)) && !is_ambiguous_name(code)
+        || REJECTIONS.contains(&code)
+    {
+        return ServerError::Rejected(message);
+    }
+    if MISSING_RIGHTS.contains(&code) {
+        return ServerError::NoRight(message);
+    }
+    if FAREWELLS.contains(&code) {
+        return ServerError::Unreachable(message);
+    }
+    // A syntax error counts the lines of its statement, and the reader those of the file.
+    let place = message.rsplit_once(" at line ");
+    match place.and_then(|(what, line)| Some((what, line.parse::<u32>().ok()?))) {
+        Some((what, line)) => {
+            ServerError::Statement { message: what.to_owned(), line: line.saturating_sub(1) }
+        }
+        None => ServerError::Statement { message, line: 0 },
+    }
+}
+
+/// That has the SQLSTATE of a violated constraint.
+fn is_ambiguous_name(code: u16) -> bool {
+    code == 1052
+}

@@ -1,0 +1,63 @@
+//! The queries that judge a script, as SQLite runs them.
+
+use crate::{
+    contents::{Content, Contents, Halt, START, quoted},
+    database::{ColumnName, Rows},
+    engine::{Engine, Found},
+    serial::token_columns,
+    statement::{Statement, sqlite_text},
+};
+use rustc_hash::FxHashMap;
+use std::rc::Rc;
+
+/// Some queries, and what they've returned for each content.
+#[derive(Default)]
+pub(crate) struct Queries {
+    /// Each with its statement, if the text has one.
+    texts: Vec<(String, Option<Statement>)>,
+    found: FxHashMap<Content, Found>,
+}
+
+impl Queries {
+    pub(crate) fn of(statements: &[Statement]) -> Self {
+        let texts =
+            statements.iter().map(|own| (sqlite_text(&own.tokens), Some(own.clone()))).collect();
+        Self { texts, found: FxHashMap::default() }
+    }
+
+    /// The same queries, for contents that are numbered anew.
+    pub(crate) fn reset(self) -> Self {
+        Self { found: FxHashMap::default(), ..self }
+    }
+
+    pub(crate) fn run(&mut self, contents: &mut Contents, content: Content) -> Result<Found, Halt> {
+        if let Some(known) = self.found.get(&content) {
+            return Ok(Rc::clone(known));
+        }
+        let found =
+            self.texts.iter().map(|(text, own)| contents.query(content, text, own.as_ref()));
+        let found: Found = found.collect::<Result<_, _>>().map_err(Halt::in_exercise)?;
+        contents.spend(found.iter().map(Rows::bytes).sum())?;
+        self.found.insert(content, Rc::clone(&found));
+        Ok(found)
+    }
+
+    /// All tables, less the columns that only ever get tokens.
+    pub(crate) fn of_all_tables(engine: &mut dyn Engine) -> Result<Self, Halt> {
+        let ignored = token_columns(engine)?;
+        let mut texts = Vec::new();
+        for table in engine.tables(START) {
+            let mut kept = Vec::new();
+            for column in &table.rows.columns {
+                if !ignored.contains(&ColumnName::new(&table.name, column)) {
+                    kept.push(quoted(column));
+                }
+            }
+            if !kept.is_empty() {
+                let text = format!("SELECT {} FROM {}", kept.join(", "), quoted(&table.name));
+                texts.push((text, None));
+            }
+        }
+        Ok(Self { texts, found: FxHashMap::default() })
+    }
+}

@@ -1,0 +1,60 @@
+//! What the engine needs of a driver. This crate has none, so that the site builds without them.
+
+use crate::{database::Rows, lex::Dialect};
+
+/// A server, and the login for it.
+pub trait Connector: Send + Sync {
+    /// Whose SQL it takes.
+    fn dialect(&self) -> Dialect;
+
+    /// Its host and port, for messages. It never has the password.
+    fn address(&self) -> String;
+
+    /// Connects to this database or, without one, only so as to make and drop ours.
+    ///
+    /// # Errors
+    /// If the server isn't there, or turns us away.
+    fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError>;
+}
+
+/// One connection.
+pub trait Connection {
+    /// Sends statements in one message, and returns what each one has returned or changed.
+    ///
+    /// # Errors
+    /// Those of the first statement that fails.
+    fn run(&mut self, statements: &[String]) -> Result<Vec<Rows>, ServerError>;
+
+    /// Forgets the session's settings, locks and temporary tables. It's in no transaction.
+    ///
+    /// # Errors
+    /// If the connection is lost.
+    fn reset(&mut self) -> Result<(), ServerError>;
+}
+
+/// Why a server has given no answer. Each text is the server's or the driver's own message.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ServerError {
+    /// There's no connection, or no longer.
+    Unreachable(String),
+    /// It takes only encrypted connections.
+    NeedsTls(String),
+    /// It doesn't accept the user, the password or the database.
+    Login(String),
+    /// The user lacks a right.
+    NoRight(String),
+    /// What a correct statement has to expect: a violated constraint, a deadlock, a serialisation
+    /// failure, a lock that isn't free, or an exception from a trigger.
+    Rejected(String),
+    /// Any other error.
+    Statement {
+        /// What's wrong.
+        message: String,
+        /// Where in the statement, from 0.
+        line: u32,
+    },
+    /// It hasn't answered in time.
+    TimedOut,
+    /// The user has stopped the check.
+    Interrupted,
+}

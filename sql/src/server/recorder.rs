@@ -1,0 +1,173 @@
+//! Writes down an order while the server runs it.
+
+use super::client::{Client, Message, Response};
+use crate::{
+    contents::{Content, Effect},
+    engine::Engine,
+    file::Exercise,
+    plan::Plan,
+    statement::Role,
+    trace::{Event, EventKind, Executed, StatementRun, Trace},
+};
+use std::{mem::take, rc::Rc};
+
+#[derive(Default)]
+struct WorkerNotes {
+    has_expired: bool,
+    /// How many statements had been executed when it sent its message.
+    sent_after: usize,
+    is_waiting: bool,
+    /// Others see them only when it commits, so that's where they go among the executed ones.
+    open_writes: Vec<Executed>,
+    /// The events say that those aren't committed.
+    is_told_uncommitted: bool,
+}
+
+pub(super) struct Recorder<'r> {
+    exercise: &'r Exercise,
+    plan: &'r Plan<'r>,
+    pub(super) trace: Trace,
+    workers: Vec<WorkerNotes>,
+    is_retrying: bool,
+}
+
+impl<'r> Recorder<'r> {
+    pub(super) fn new(exercise: &'r Exercise, plan: &'r Plan) -> Self {
+        let workers = exercise.workers.iter().map(|_| WorkerNotes::default()).collect();
+        Self { exercise, plan, trace: Trace::default(), workers, is_retrying: false }
+    }
+
+    fn add(&mut self, worker: usize, kind: EventKind) {
+        let worker = self.exercise.workers[worker].name.clone();
+        self.trace.events.push(Event { worker, kind, tables: None });
+    }
+
+    /// Tells whose writes are still open when this worker acts.
+    fn switch_to(&mut self, worker: usize) {
+        for other in (0..self.workers.len()).filter(|other| *other != worker) {
+            let notes = &self.workers[other];
+            if !notes.is_told_uncommitted && !notes.is_waiting && self.has_written(other) {
+                self.workers[other].is_told_uncommitted = true;
+                self.add(other, EventKind::Uncommitted);
+            }
+        }
+    }
+
+    fn has_written(&self, worker: usize) -> bool {
+        self.workers[worker].open_writes.iter().any(|write| self.changes_rows(write))
+    }
+
+    fn changes_rows(&self, write: &Executed) -> bool {
+        let is_command = self.plan.queries[write.run.query].statement.role == Role::Command;
+        write.run.effect.outcome.as_ref().is_ok_and(|rows| rows.changed > 0 || is_command)
+    }
+
+    pub(super) fn start(&mut self, worker: usize, grant: usize, is_again: bool, running: &[usize]) {
+        self.switch_to(worker);
+        self.is_retrying = is_again;
+        self.trace.has_overlap |= !running.is_empty();
+        for &other in running.iter().filter(|_| self.exercise.has_lock()) {
+            if !self.workers[other].has_expired {
+                self.workers[other].has_expired = true;
+                self.add(other, EventKind::Expired);
+            }
+        }
+        self.workers[worker] = WorkerNotes::default();
+        self.add(worker, EventKind::Started { token: self.exercise.token(grant), is_again });
+    }
+
+    pub(super) fn send(&mut self, worker: usize) {
+        self.switch_to(worker);
+        self.workers[worker].sent_after = self.trace.executed.len();
+    }
+
+    pub(super) fn knows_wait(&self, worker: usize) -> bool {
+        self.workers[worker].is_waiting
+    }
+
+    pub(super) fn wait(&mut self, worker: usize, client: &Client, holders: &[usize]) {
+        self.workers[worker].is_waiting = true;
+        let statement = client.statement();
+        let holders = holders.iter().map(|holder| self.exercise.workers[*holder].name.clone());
+        let text = statement.with_values(&client.values);
+        self.add(
+            worker,
+            EventKind::Waits { line: statement.line(), text, holders: holders.collect() },
+        );
+    }
+
+    pub(super) fn respond(&mut self, worker: usize, client: &Client, response: &Response) {
+        self.workers[worker].is_waiting = false;
+        let place = match (response.message, &response.outcome) {
+            (Message::Query(place), _) => place,
+            (Message::Commit, Ok(_)) => return,
+            (Message::Commit, Err(why)) => {
+                let line = client.statement().line();
+                let violated = Some(why.clone());
+                return self
+                    .add(worker, EventKind::Sent { line, text: "COMMIT".to_owned(), violated });
+            }
+        };
+        let query = &self.plan.queries[place];
+        self.add(worker, EventKind::ran(query, &response.values, &response.outcome));
+        let content = self.trace.content;
+        let effect = Effect { content, outcome: response.outcome.clone(), rounding_tie: false };
+        let values = response.values.clone();
+        let executed = Executed {
+            worker,
+            run: StatementRun { query: place, values, before: content, effect: Rc::new(effect) },
+            is_retry: self.is_retrying,
+            is_late: self.workers[worker].has_expired,
+            is_committed: !query.writes,
+            rejects: response.rejects,
+            fault: None,
+        };
+        if query.writes {
+            self.workers[worker].open_writes.push(executed);
+        } else {
+            // One that has waited may return the rows from before that.
+            self.trace.executed.insert(self.workers[worker].sent_after, executed);
+        }
+    }
+
+    /// `content` is what has been committed afterwards.
+    pub(super) fn end_step(
+        &mut self,
+        worker: usize,
+        commits: bool,
+        content: Content,
+        mut ending: Option<EventKind>,
+        engine: &dyn Engine,
+    ) {
+        if let Some(EventKind::Rejected { rolls_back }) = &mut ending {
+            *rolls_back &= self.has_written(worker);
+        }
+        if take(&mut self.workers[worker].is_told_uncommitted) && commits {
+            self.add(worker, EventKind::Committed);
+        }
+        let tables = engine.tables(content);
+        let changes_tables = tables != engine.tables(self.trace.content);
+        if let Some(event) = self.trace.events.last_mut().filter(|_| changes_tables) {
+            event.tables = Some(tables);
+        }
+        for mut write in take(&mut self.workers[worker].open_writes) {
+            let before = self.trace.content;
+            let after = if changes_tables && self.changes_rows(&write) { content } else { before };
+            let outcome = write.run.effect.outcome.clone();
+            write.run.before = before;
+            write.run.effect = Rc::new(Effect { content: after, outcome, rounding_tie: false });
+            write.is_committed = commits;
+            write.is_late = self.workers[worker].has_expired;
+            self.trace.executed.push(write);
+        }
+        self.trace.content = content;
+        if let Some(EventKind::AnswerLost | EventKind::Crashed) = ending
+            && let Some(last) = self.trace.executed.iter_mut().rfind(|own| own.worker == worker)
+        {
+            last.fault.clone_from(&ending);
+        }
+        if let Some(kind) = ending {
+            self.add(worker, kind);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! The statements of our own that PostgreSQL and MySQL spell differently.
+
+mod mysql;
+mod postgresql;
+
+use super::{
+    connection::ServerError,
+    session::{Session, text},
+};
+use crate::{database::Rows, file::Exercise, lex::Dialect, value::Value};
+
+pub(super) fn vendor(dialect: Dialect) -> &'static dyn Vendor {
+    match dialect {
+        Dialect::Postgresql => &postgresql::Postgresql,
+        Dialect::Mysql => &mysql::Mysql,
+    }
+}
+
+/// The number by which the server knows a connection.
+pub(super) type ConnectionId = i64;
+
+/// A connection that waits for a lock.
+#[derive(PartialEq, Eq)]
+pub(super) struct Wait {
+    pub(super) waiter: ConnectionId,
+    /// Empty if the server doesn't say.
+    pub(super) holders: Vec<ConnectionId>,
+}
+
+pub(super) trait Vendor {
+    /// Such as `PostgreSQL 15.18`.
+    fn name(&self, session: &Session) -> Result<String, ServerError>;
+
+    /// The session's isolation level, in the server's spelling.
+    fn isolation(&self, session: &Session) -> Result<String, ServerError>;
+
+    fn connection_id(&self) -> &'static str;
+
+    /// What begins and what commits a statement that is a transaction by itself.
+    fn autocommit_halves(&self) -> [&'static str; 2];
+
+    /// Keeps a query from waiting long for a table that a worker has locked.
+    fn short_lock_timeout(&self) -> &'static str;
+
+    fn create_database(&self, name: &str) -> String;
+
+    /// It ends the connections to it first.
+    fn drop_database(&self, session: &Session, name: &str) -> Result<(), ServerError>;
+
+    /// Those that a statement could reach by their names.
+    fn reachable_databases(&self, session: &Session) -> Result<Vec<String>, ServerError>;
+
+    fn catalog(&self, session: &Session, exercise: &Exercise) -> Result<Catalog, ServerError>;
+
+    /// The statements that give the tables these rows, and the counters these values. With
+    /// `truncates`, nothing is left of earlier rows, which takes longer.
+    fn restore(&self, catalog: &Catalog, image: &Image, truncates: bool) -> Vec<String>;
+
+    /// Which of these connections wait for a lock right now. To ask `with_holders` may take long.
+    fn waits(
+        &self,
+        session: &Session,
+        connections: &[ConnectionId],
+        with_holders: bool,
+    ) -> Result<Vec<Wait>, ServerError>;
+
+    /// The statement that makes a connection give way in a deadlock, unless the server does that
+    /// at once.
+    fn cancel(&self, victim: ConnectionId) -> Option<String>;
+}
+
+/// What the setup has made.
+#[derive(Default)]
+pub(super) struct Catalog {
+    pub(super) tables: Vec<CatalogTable>,
+    /// Of generated ids.
+    pub(super) counters: Vec<Counter>,
+    /// Triggers mustn't fire while we restore rows.
+    pub(super) triggers_off: Vec<String>,
+    pub(super) triggers_on: Vec<String>,
+}
+
+pub(super) struct CatalogTable {
+    pub(super) name: String,
+    /// Its name as SQL.
+    pub(super) sql: String,
+    pub(super) columns: Vec<CatalogColumn>,
+    /// Deleted rows would change what the next order locks.
+    pub(super) always_truncates: bool,
+}
+
+pub(super) struct CatalogColumn {
+    pub(super) name: String,
+    /// Its name as SQL.
+    pub(super) sql: String,
+    /// The server computes it from other columns.
+    pub(super) is_computed: bool,
+    pub(super) has_generated_ids: bool,
+}
+
+pub(super) struct Counter {
+    /// Its sequence or its table, as SQL.
+    pub(super) owner: String,
+    /// It returns the counter's state, in one row.
+    pub(super) query: String,
+}
+
+/// All that it takes to restore the database.
+#[derive(Clone, Default)]
+pub(super) struct Image {
+    /// For each table of the catalog, in the order in which the server returns them.
+    pub(super) tables: Vec<Rows>,
+    /// For each counter of the catalog.
+    pub(super) counters: Vec<Vec<Value>>,
+}
+
+impl Catalog {
+    /// Each row has a table's name and that as SQL, then the same for a column, and whether it's
+    /// computed and has generated ids, as 0 or 1.
+    fn of_columns(rows: &[Vec<Value>]) -> Self {
+        let mut tables = Vec::new();
+        for rows in rows.chunk_by(|one, other| one[1] == other[1]) {
+            let columns = rows.iter().map(|row| CatalogColumn {
+                name: text(&row[2]),
+                sql: text(&row[3]),
+                is_computed: row[4] == Value::Integer(1),
+                has_generated_ids: row[5] == Value::Integer(1),
+            });
+            tables.push(CatalogTable {
+                name: text(&rows[0][0]),
+                sql: text(&rows[0][1]),
+                columns: columns.collect(),
+                always_truncates: false,
+            });
+        }
+        Self { tables, ..Self::default() }
+    }
+}
+
+impl CatalogTable {
+    /// `None` without rows. `clause` goes before `VALUES`.
+    fn insert(&self, rows: &Rows, clause: &str, dialect: Dialect) -> Option<String> {
+        if rows.rows.is_empty() {
+            return None;
+        }
+        let mut tuples = Vec::new();
+        for row in &rows.rows {
+            let stored = row.iter().zip(&self.columns).filter(|(_, column)| !column.is_computed);
+            let literals: Vec<_> = stored.map(|(cell, _)| dialect.literal(cell)).collect();
+            tuples.push(format!("({})", literals.join(", ")));
+        }
+        let stored = self.columns.iter().filter(|column| !column.is_computed);
+        let names = stored.map(|column| &*column.sql).collect::<Vec<_>>().join(", ");
+        Some(format!("INSERT INTO {} ({names}) {clause} VALUES {}", self.sql, tuples.join(", ")))
+    }
+}
