@@ -31,6 +31,9 @@ pub enum Cause {
     StaleRead(StaleRead),
     /// It's rejected there and starts over, so that this earlier line takes effect twice.
     RepeatedWrite(Place, u32),
+    /// On a server, that write waits for a lock and then matches so many rows, where it would
+    /// match that many if it began anew.
+    MissedRows(Place, [u64; 2]),
     /// That line changes rows after its lease has expired.
     LateWrite(Place),
     /// It's rejected there even when nothing disturbs it, although the exercise's script lets it succeed.
@@ -118,6 +121,11 @@ pub(crate) fn cause(
         let line = query(engine, &executed[write]).line();
         return Ok((Cause::RepeatedWrite(place(engine, &executed[rejected]), line), Some(write)));
     }
+    for (blamed, write) in executed.iter().enumerate() {
+        if let Some(counts) = missed_rows(engine, write)? {
+            return Ok((Cause::MissedRows(place(engine, write), counts), Some(blamed)));
+        }
+    }
     let late_write = executed.iter().rposition(|own| own.is_late && own.is_change());
     let candidates: [Candidate; 7] = [
         (damaging.filter(|_| is_explained), Cause::LateWrite),
@@ -170,6 +178,15 @@ fn fault_cause(
     let step = query(engine, &all[fault]);
     let is_commit = all[fault].is_committed && step.transaction.is_some() && step.locks();
     (cause(Fault { place: place(engine, &all[fault]), is_commit, after }), repeated.or(rejected))
+}
+
+/// How many rows a write has matched after a wait, and how many it should have, if those differ.
+fn missed_rows(engine: &mut dyn Engine, write: &Executed) -> Result<Option<[u64; 2]>, Halt> {
+    let own = query(engine, write);
+    let Some(content) = write.after_wait.filter(|_| own.writes) else { return Ok(None) };
+    let anew = engine.effect(write.run.query, content, &write.run.values)?;
+    let (Ok(rows), Ok(anew)) = (&write.run.effect.outcome, &anew.outcome) else { return Ok(None) };
+    Ok((rows.changed != anew.changed).then_some([rows.changed, anew.changed]))
 }
 
 /// If this write is a retry's, and its first try has made it too: where that try was rejected.

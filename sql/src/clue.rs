@@ -100,7 +100,7 @@ pub(crate) fn clue(
             }
             idle_write(engine, trace, executed.worker)
         }
-        Cause::RepeatedWrite(..) | Cause::NoStatement => None,
+        Cause::RepeatedWrite(..) | Cause::MissedRows(..) | Cause::NoStatement => None,
     }
 }
 

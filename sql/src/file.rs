@@ -75,7 +75,8 @@ impl Exercise {
     }
 
     /// The same. With a dialect, it's for that server, and not for SQLite.
-    pub(crate) fn read_in(dialect: Option<Dialect>, text: &str) -> Self {
+    #[must_use]
+    pub fn read_in(dialect: Option<Dialect>, text: &str) -> Self {
         let mut parts = Parts::in_dialect(text, dialect);
         parts.check_workers();
         let work = [Role::Rows, Role::Command, Role::Other];

@@ -126,6 +126,7 @@ impl Replay {
                 is_late: !is_retry && self.expired.contains(&worker),
                 is_committed,
                 rejects: is_last && !is_committed,
+                after_wait: None,
                 fault: fault.clone().filter(|_| is_last),
             });
         }

@@ -138,6 +138,9 @@ pub(crate) struct Executed {
     pub(crate) is_committed: bool,
     /// It has rejected its worker.
     pub(crate) rejects: bool,
+    /// It has waited for a lock, before any write of its own transaction. This was committed when
+    /// it went on.
+    pub(crate) after_wait: Option<Content>,
     /// The fault that follows it.
     pub(crate) fault: Option<EventKind>,
 }

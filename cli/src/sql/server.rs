@@ -2,7 +2,7 @@
 
 use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_sql::{
-    Dialect, Settings,
+    Dialect, Exercise, Settings,
     server::{self, Connector, Outcome, Progress, ServerError, ServerSettings},
 };
 use indicatif::{ProgressBar, ProgressStyle};
@@ -61,15 +61,17 @@ impl Server {
     pub fn check(&self, text: &str, assumptions: Settings, lang: Lang) -> Outcome {
         let is_interrupted = Arc::clone(&self.is_interrupted);
         let settings = ServerSettings { assumptions, pauses: self.pauses, is_interrupted };
+        let exercise = Exercise::read_in(Some(self.connector.dialect()), text);
         let start = Instant::now();
         let mut bar = None;
-        let outcome = server::check(&self.connector, text, &settings, &mut |progress: Progress| {
-            if start.elapsed() > QUIET_TIME {
-                let bar = bar.get_or_insert_with(|| progress_bar(lang));
-                bar.set_length(progress.known_orders.into());
-                bar.set_position(progress.orders.into());
-            }
-        });
+        let outcome =
+            server::check(&self.connector, &exercise, &settings, &mut |progress: Progress| {
+                if start.elapsed() > QUIET_TIME {
+                    let bar = bar.get_or_insert_with(|| progress_bar(lang));
+                    bar.set_length(progress.known_orders.into());
+                    bar.set_position(progress.orders.into());
+                }
+            });
         if let Some(bar) = bar {
             bar.finish_and_clear();
         }

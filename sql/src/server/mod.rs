@@ -90,16 +90,15 @@ pub struct Outcome {
     pub left_behind: Option<String>,
 }
 
-/// Tries the orders of a file's workers on a server.
+/// Tries the orders of a file's workers on a server. [`Exercise::read_in`] reads its dialect.
 pub fn check(
     connector: &Arc<dyn Connector>,
-    text: &str,
+    exercise: &Exercise,
     settings: &ServerSettings,
     show: &mut dyn FnMut(Progress),
 ) -> Outcome {
-    let exercise = Exercise::read_in(Some(connector.dialect()), text);
     let mut database = ScratchDatabase::new(connector);
-    let report = check_in(&mut database, connector, &exercise, settings, show);
+    let report = check_in(&mut database, connector, exercise, settings, show);
     Outcome { report, left_behind: database.remove() }
 }
 

@@ -113,7 +113,7 @@ impl<'o, 'r> Order<'o, 'r> {
         settings: Settings,
         recorder: Option<&'o mut Recorder<'r>>,
     ) -> Result<Self, Halt> {
-        runner.tables.restore(START)?;
+        runner.tables.restore_for_an_order()?;
         let ending = Ending { is_forbidden: runner.is_forbidden(START)?, ..Ending::default() };
         Ok(Self {
             stages: vec![Stage::NotStarted; runner.clients.len()],

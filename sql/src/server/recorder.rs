@@ -97,7 +97,7 @@ impl<'r> Recorder<'r> {
     }
 
     pub(super) fn respond(&mut self, worker: usize, client: &Client, response: &Response) {
-        self.workers[worker].is_waiting = false;
+        let has_waited = take(&mut self.workers[worker].is_waiting);
         let place = match (response.message, &response.outcome) {
             (Message::Query(place), _) => place,
             (Message::Commit, Ok(_)) => return,
@@ -120,6 +120,7 @@ impl<'r> Recorder<'r> {
             is_late: self.workers[worker].has_expired,
             is_committed: !query.writes,
             rejects: response.rejects,
+            after_wait: (has_waited && !self.has_written(worker)).then_some(content),
             fault: None,
         };
         if query.writes {

@@ -149,7 +149,7 @@ impl<'r> Engine<'r> for ServerRunner<'r> {
     }
 
     fn run_alone(&mut self, mut content: Content, values: Values) -> Result<RunAlone, Halt> {
-        self.tables.restore(content)?;
+        self.tables.restore_for_one_worker(content)?;
         let client = &mut self.clients[0];
         client.start(values);
         let mut contents = Vec::new();
@@ -158,7 +158,7 @@ impl<'r> Engine<'r> for ServerRunner<'r> {
             let response = client.receive(client.session.wait())?;
             if response.rejects || response.commits && !client.go_to_next_step() {
                 client.end_try()?;
-                let end = self.tables.keep()?.unwrap_or(content);
+                let end = self.tables.keep_end()?.unwrap_or(content);
                 // A rollback takes back neither a generated id, nor a write to a MyISAM table.
                 if !response.rejects || end != content {
                     contents.push(end);
@@ -178,7 +178,7 @@ impl<'r> Engine<'r> for ServerRunner<'r> {
         content: Content,
         values: &Values,
     ) -> Result<Rc<Effect>, Halt> {
-        self.tables.restore(content)?;
+        self.tables.restore_for_one_worker(content)?;
         let statement = self.plan.queries[place].statement;
         let text = statement.for_server(values, self.dialect)?;
         let client = &mut self.clients[0];

@@ -4,10 +4,10 @@
 use super::{
     connection::ServerError,
     session::Session,
-    vendor::{Catalog, Image, vendor},
+    vendor::{Care, Catalog, Image, vendor},
 };
 use crate::{
-    contents::{Content, Halt},
+    contents::{Content, Halt, START},
     database::{ColumnName, Limit, Rows, Table},
     engine::Found,
     file::Exercise,
@@ -22,8 +22,8 @@ use std::collections::HashMap;
 pub(super) const BEFORE_RETRIES: Content = 1;
 pub(super) const LATEST: Content = 2;
 
-/// Deleted rows slow a table down, and could get between new ones.
-const RESTORES_PER_TRUNCATE: u32 = 50;
+/// Every so many orders, the restore is thorough.
+const THOROUGH_INTERVAL: u32 = 50;
 
 /// What has been committed at some time.
 #[derive(Clone, Default)]
@@ -46,12 +46,14 @@ pub(super) struct Tables<'t> {
     snapshots: Vec<Snapshot>,
     /// By sorted rows and counters.
     numbers: HashMap<(Vec<Rows>, Vec<Vec<Value>>), Content>,
-    restores: u32,
+    /// What the tables hold, if no worker has run since they were read.
+    current: Option<Content>,
+    orders: u32,
     bytes: usize,
 }
 
 impl<'t> Tables<'t> {
-    /// Runs the setup and the migration. What they leave is [`crate::contents::START`].
+    /// Runs the setup and the migration. What they leave is [`START`].
     pub(super) fn set_up(
         session: Session,
         exercise: &'t Exercise,
@@ -78,7 +80,8 @@ impl<'t> Tables<'t> {
             judging_queries,
             snapshots: Vec::new(),
             numbers: HashMap::new(),
-            restores: 0,
+            current: None,
+            orders: 0,
             bytes: 0,
         };
         tables.keep()?;
@@ -104,12 +107,30 @@ impl<'t> Tables<'t> {
         all
     }
 
-    pub(super) fn restore(&mut self, content: Content) -> Result<(), Halt> {
-        self.restores += 1;
-        let truncates = self.restores.is_multiple_of(RESTORES_PER_TRUNCATE);
+    pub(super) fn restore_for_one_worker(&mut self, content: Content) -> Result<(), Halt> {
+        if self.current.take() == Some(content) {
+            return Ok(());
+        }
+        self.restore(content, Care::ForOneWorker)
+    }
+
+    pub(super) fn restore_for_an_order(&mut self) -> Result<(), Halt> {
+        self.current = None;
+        self.orders += 1;
+        let is_thorough = self.orders.is_multiple_of(THOROUGH_INTERVAL);
+        self.restore(START, if is_thorough { Care::Thorough } else { Care::ForAnOrder })
+    }
+
+    fn restore(&self, content: Content, care: Care) -> Result<(), Halt> {
         let image = &self.snapshot(content).image;
-        self.session.run(vendor(self.dialect).restore(&self.catalog, image, truncates))?;
+        self.session.run(vendor(self.dialect).restore(&self.catalog, image, care))?;
         Ok(())
+    }
+
+    /// Numbers what a worker that has run alone has left.
+    pub(super) fn keep_end(&mut self) -> Result<Option<Content>, Halt> {
+        self.current = self.keep()?;
+        Ok(self.current)
     }
 
     /// Numbers what is committed now. `None` while a worker has locked a whole table.

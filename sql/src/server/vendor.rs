@@ -52,9 +52,8 @@ pub(super) trait Vendor {
 
     fn catalog(&self, session: &Session, exercise: &Exercise) -> Result<Catalog, ServerError>;
 
-    /// The statements that give the tables these rows, and the counters these values. With
-    /// `truncates`, nothing is left of earlier rows, which takes longer.
-    fn restore(&self, catalog: &Catalog, image: &Image, truncates: bool) -> Vec<String>;
+    /// The statements that give the tables these rows, and the counters these values.
+    fn restore(&self, catalog: &Catalog, image: &Image, care: Care) -> Vec<String>;
 
     /// Which of these connections wait for a lock right now. To ask `with_holders` may take long.
     fn waits(
@@ -67,6 +66,17 @@ pub(super) trait Vendor {
     /// The statement that makes a connection give way in a deadlock, unless the server does that
     /// at once.
     fn cancel(&self, victim: ConnectionId) -> Option<String>;
+}
+
+/// How little may be left of earlier rows after a restore. To truncate takes longer than to delete.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Care {
+    /// One worker will run alone.
+    ForOneWorker,
+    /// Workers will lock what's there.
+    ForAnOrder,
+    /// Now and then, since deleted rows slow a table down, and could get between new ones.
+    Thorough,
 }
 
 /// What the setup has made.
@@ -86,7 +96,7 @@ pub(super) struct CatalogTable {
     pub(super) sql: String,
     pub(super) columns: Vec<CatalogColumn>,
     /// Deleted rows would change what the next order locks.
-    pub(super) always_truncates: bool,
+    pub(super) keeps_deleted_keys: bool,
 }
 
 pub(super) struct CatalogColumn {
@@ -130,7 +140,7 @@ impl Catalog {
                 name: text(&rows[0][0]),
                 sql: text(&rows[0][1]),
                 columns: columns.collect(),
-                always_truncates: false,
+                keeps_deleted_keys: false,
             });
         }
         Self { tables, ..Self::default() }

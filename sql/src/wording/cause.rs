@@ -27,7 +27,7 @@ pub(super) fn sentences(example: &Example, has_lock: bool, lang: Lang) -> String
 fn is_worth_adding(example: &Example, damage: &Damage) -> bool {
     match example.cause {
         Cause::WrongWrite(_) | Cause::MissingWrite(_) | Cause::NoStatement => false,
-        Cause::RepeatedWrite(..) => true,
+        Cause::RepeatedWrite(..) | Cause::MissedRows(..) => true,
         Cause::LateWrite(_) | Cause::StaleRead(_) => damage.kind == DamageKind::Forbidden,
         Cause::LostAnswer(ref fault) | Cause::Crash(ref fault) => {
             !matches!(fault.after, AfterFault::Twice(_))
@@ -77,6 +77,9 @@ fn cause(example: &Example, has_lock: bool, lang: Lang) -> String {
         Cause::RepeatedWrite(Place { worker, line }, write_line) => say!(lang,
             zh: "{worker}在第{line}行被拒绝，从头再来，第{write_line}行就生效了两次。",
             en: "{worker} is rejected on line {line} and starts over, so line {write_line} takes effect twice."),
+        Cause::MissedRows(Place { worker, line }, [rows, anew]) => say!(lang,
+            zh: "{worker}在第{line}行等锁，等到以后却没有看到别人这期间的全部写入：它匹配了{rows}行，而不是{anew}行。",
+            en: "{worker} waits for a lock on line {line}, and then doesn't see all that was written meanwhile: its row count is {rows} instead of {anew}."),
         Cause::LateWrite(Place { worker, line }) => say!(lang,
             zh: "{worker}的租约已经过期，第{line}行却照样写入了。",
             en: "{worker}'s lease has expired, but its write on line {line} still gets through."),
