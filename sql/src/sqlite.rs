@@ -1,4 +1,4 @@
-//! The database for native programs. `web/loader/sqlite.ts` does the same in a browser.
+//! The database for native programs. `web/loader/sql/sqlite.ts` does the same in a browser.
 
 use crate::{
     database::{Access, Database, Description, Failure, Limit, Rows},

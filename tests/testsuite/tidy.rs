@@ -237,6 +237,36 @@ fn assert_no_cycle(mut uses: BTreeMap<String, BTreeSet<String>>) {
     assert!(uses.is_empty(), "some of these import each other: {:?}", uses.keys());
 }
 
+/// The folders of the pages' scripts, from bottom to top. Each may use only those before it.
+const SCRIPT_FOLDERS: [&str; 11] = [
+    "page", "link", "sql", "islands", "explore", "lab", "course", "frame", "teach", "search",
+    "tests",
+];
+
+#[test]
+fn the_scripts_imports_point_down() {
+    let loader = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/loader");
+    let mut count = 0;
+    for (path, text) in sources(&["ts"]) {
+        let Ok(file) = path.strip_prefix(&loader) else { continue };
+        let file = file.to_string_lossy().replace('\\', "/");
+        if file == "main.ts" || file.ends_with(".d.ts") {
+            continue;
+        }
+        let own = script_height(&file).expect("a script is in a folder");
+        let imports = text.split(" from \"../").skip(1).chain(text.split("import(\"../").skip(1));
+        for used in imports.filter_map(script_height) {
+            assert!(used < own, "{file} uses {}, which is above it", SCRIPT_FOLDERS[used]);
+            count += 1;
+        }
+    }
+    assert!(count > 50, "{count} imports: are they still found?");
+}
+
+fn script_height(path: &str) -> Option<usize> {
+    SCRIPT_FOLDERS.iter().position(|folder| path.starts_with(&format!("{folder}/")))
+}
+
 #[test]
 fn machines_hold_no_hash_maps() {
     let machines = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/machine");

@@ -2,8 +2,8 @@
 import { type Browser, test, type Page } from "@playwright/test";
 import type { ExploreOptions } from "fencelab-lab/lab.js";
 import { readdirSync, readFileSync } from "node:fs";
-import { filled } from "../loader/case-text";
-import type { Reply } from "../loader/explore-worker";
+import { filled } from "../loader/lab/case-text";
+import type { Reply } from "../loader/explore/explore-worker";
 import { Table } from "./figures";
 import { inTurns } from "./sites";
 

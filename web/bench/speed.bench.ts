@@ -4,7 +4,7 @@ import { expect, test, type Browser, type Locator, type Page } from "@playwright
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
-import { encode } from "../loader/codec";
+import { encode } from "../loader/link/codec";
 import { Table } from "./figures";
 import { openPackage } from "./package";
 import { install, record, settle, totals, type Recorded, type Totals } from "./recorder";

@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Challenge } from "../e2e/challenge";
 import { askWorker, CASES, labelledCases } from "../e2e/sql";
-import type { Question } from "../loader/sql-worker";
+import type { Question } from "../loader/sql/sql-worker";
 import { Table } from "./figures";
 
 const SITE = new URL("../../target/site/", import.meta.url);
@@ -107,7 +107,7 @@ async function timeButton(root: HTMLElement): Promise<number> {
 }
 
 async function timeChecks([address, questions]: readonly [string, Question[]]): Promise<number[]> {
-  const { startEngine } = (await import(address)) as typeof import("../loader/sql-engine");
+  const { startEngine } = (await import(address)) as typeof import("../loader/sql/sql-engine");
   const ask = await startEngine();
   return questions.map((question) => {
     const from = performance.now();

@@ -1,6 +1,6 @@
 // Opens challenges, and checks scripts in them.
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { Question } from "../loader/sql-worker";
+import type { Question } from "../loader/sql/sql-worker";
 import { press } from "./level";
 
 export interface Challenge extends Required<Pick<Question, "exercise" | "furtherData" | "atEveryStep" | "faults">> {

@@ -1,6 +1,6 @@
 // "Copy link" in frames and packages gives something that opens the reader's edit anywhere.
 import { expect, type FrameLocator, type Locator, mergeTests, type Page } from "@playwright/test";
-import frozen from "../loader/links.frozen.json" with { type: "json" };
+import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { test as withCourse } from "./course";
 import { unfoldControls, WORDS } from "./lesson";
 import { test as withLms } from "./lms";

@@ -1,6 +1,6 @@
 // Figures and questions in pages of other sites, which must not notice more of them than they asked for.
 import { expect, type FrameLocator, type Page } from "@playwright/test";
-import frozen from "../loader/links.frozen.json" with { type: "json" };
+import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
 import { LANGS, WORDS, otherRule } from "./lesson";
 import { ownSite } from "./scorm-package";

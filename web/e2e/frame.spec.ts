@@ -1,6 +1,6 @@
 // A lesson embedded in another page: its questions work, and it leaves that page alone.
 import { expect, type FrameLocator, type Page } from "@playwright/test";
-import frozen from "../loader/links.frozen.json" with { type: "json" };
+import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
 import { WORDS, type Lang } from "./lesson";
 

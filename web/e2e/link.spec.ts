@@ -1,6 +1,6 @@
 // Permalinks: a link restores the whole state, and never overwrites the reader's saved version.
 import { expect, type Page } from "@playwright/test";
-import frozen from "../loader/links.frozen.json" with { type: "json" };
+import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { test } from "./fixtures";
 import { LANGS, question, Timeline } from "./lesson";
 

@@ -1,7 +1,7 @@
 // Programs in the workbench: writing them, keeping them, and passing them on.
 import { expect } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { encode } from "../loader/codec";
+import { encode } from "../loader/link/codec";
 import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 

@@ -1,6 +1,6 @@
 // What people type who have never heard of fencing, and the page that has to come first.
 import { expect } from "@playwright/test";
-import { type Entry, Index } from "../loader/search-rank";
+import { type Entry, Index } from "../loader/search/search-rank";
 import { test } from "./fixtures";
 import { LANGS } from "./lesson";
 

@@ -1,7 +1,7 @@
 // The labelled SQL cases, and a way to ask the site's worker without its page.
 import { readdirSync, readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { Question, Reply } from "../loader/sql-worker";
+import type { Question, Reply } from "../loader/sql/sql-worker";
 
 export const CASES = new URL("../../tests/cases/sql/", import.meta.url);
 

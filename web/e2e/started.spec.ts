@@ -3,7 +3,7 @@ import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/te
 import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
 import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "json" };
 import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
-import { pack } from "../loader/codec";
+import { pack } from "../loader/link/codec";
 import { test as inCourse } from "./course";
 import { test as inLms, type TestLms, type Values } from "./lms";
 import { answer, download, type Files, type Item } from "./scorm-package";

@@ -1,7 +1,7 @@
 // The events of timelines on a page, with their details.
 
-import type { Verdict } from "./check-sql-verdict";
-import type { State } from "./codec";
+import type { State } from "./link/codec";
+import type { Verdict } from "./sql/verdict";
 
 declare global {
   interface GlobalEventHandlersEventMap {

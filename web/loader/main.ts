@@ -1,15 +1,15 @@
 // Loaded by every page: starts the islands, and loads everything else only if it's needed.
 
-import { openInPlace } from "./asides";
-import { offerCopies, startWrite } from "./copy";
-import { calm, define, Island, painted, waitFor } from "./island";
-import type { ExportRequest } from "./export";
-import { keepFocus } from "./focus";
-import { closeMenu, keepPlace, leadToLanguage } from "./header";
-import { openBeside } from "./links";
-import { langOf, note, tools } from "./notes";
-import { shuffled, shuffleStatic } from "./shuffle";
-import { markReturn, printAll, showResults, uncoverTargets } from "./view";
+import { calm, define, Island, painted, waitFor } from "./islands/island";
+import { shuffled, shuffleStatic } from "./islands/shuffle";
+import type { ExportRequest } from "./lab/export";
+import { openInPlace } from "./page/asides";
+import { offerCopies, startWrite } from "./page/copy";
+import { keepFocus } from "./page/focus";
+import { closeMenu, keepPlace, leadToLanguage } from "./page/header";
+import { openBeside } from "./page/links";
+import { langOf, note, tools } from "./page/notes";
+import { markReturn, printAll, showResults, uncoverTargets } from "./page/view";
 
 leadToLanguage();
 markReturn();
@@ -19,7 +19,7 @@ for (const note of document.querySelectorAll(".fl-note-scripts")) note.remove();
 
 // In a frame, the site around it may have something to say about what islands show, and wants to hear of it.
 const isGuest = self !== top || "alone" in document.body.dataset;
-if (isGuest) waitFor(import("./frame").then((part) => shuffleStatic(part.start(tools))).catch(console.error));
+if (isGuest) waitFor(import("./frame/frame").then((part) => shuffleStatic(part.start(tools))).catch(console.error));
 else shuffleStatic();
 
 define("fencelab-timeline", {
@@ -60,7 +60,7 @@ const main = document.querySelector("main") ?? document.body;
 function arrive(): void {
   if (!/^#v\d+\./.test(location.hash) || "alone" in document.body.dataset) return;
   removeEventListener("hashchange", arrive);
-  lazily(main, () => import("./permalink"), (part) => part.follow(main, tools));
+  lazily(main, () => import("./lab/permalink"), (part) => part.follow(main, tools));
 }
 addEventListener("hashchange", arrive);
 arrive();
@@ -74,7 +74,7 @@ addEventListener("fencelab-open", (event) => {
   if (text === null || isAsOnPage) void island.openWorkbench();
   // No link leads to a question's timeline, because it isn't there before the answer, nor to a page for frames.
   else if (island.closest("fencelab-quiz") || "alone" in document.body.dataset) void island.openWorkbench(text);
-  else lazily(island, () => import("./codec"), ({ encode }) => {
+  else lazily(island, () => import("./link/codec"), ({ encode }) => {
     // As if it came from a link: the reader's own version stays as it is.
     location.hash = encode({ name: island.getAttribute("name") ?? "", state: { text } }) ?? "";
   });
@@ -97,29 +97,29 @@ addEventListener("fencelab-export", (event) => {
   if (!(root && said)) return;
   const request = event.detail as ExportRequest;
   const write = request.format === "link" ? startWrite() : undefined;
-  lazily(said, () => import("./export"), (part) => void part.handleExport(request, root, said, tools, write));
+  lazily(said, () => import("./lab/export"), (part) => void part.handleExport(request, root, said, tools, write));
 });
 
 addEventListener("fencelab-explore", (event) => {
   const root = event.target;
   const place = root instanceof HTMLElement ? root.querySelector<HTMLElement>(".fl-explore-part") : null;
   if (!(root instanceof HTMLElement && place)) return;
-  lazily(place, () => import("./explore"), (part) => part.open(root, place, event.detail, tools));
+  lazily(place, () => import("./explore/explore"), (part) => part.open(root, place, event.detail, tools));
 });
 
 // Parts that only some pages need.
 const lazyParts: [string, (at: HTMLElement) => void][] = [
-  ["[data-cases]", (at) => lazily(at, () => import("./cases"), (part) => part.open(at, tools))],
-  ["[data-check-sql]", (at) => lazily(at, () => import("./check-sql"), (part) => part.open(at, tools))],
-  ["[data-progress]", (at) => lazily(at, () => import("./progress"), (part) => part.offer(at, tools))],
-  ["[data-course]", (at) => lazily(main, () => import("./course-marks"), (part) => part.open(at, tools))],
-  ["[data-takeaway]", (at) => lazily(at, () => import("./takeaway"), (part) => void part.open(at, tools))],
-  [".levels", (at) => lazily(at, () => import("./level-map"), (part) => part.open(at, tools))],
-  ["[data-review]", (at) => lazily(at, () => import("./review"), (part) => part.open(at, tools))],
-  ["[data-embeds]", (at) => lazily(at, () => import("./teach"), (part) => part.open(at, tools))],
-  ["[data-search]", (at) => lazily(at, () => import("./search"), (part) => part.open(at, tools))],
-  ["[data-slides]", (at) => lazily(at, () => import("./teach-slides"), (part) => part.open(at, tools))],
-  ["[data-variants]", (at) => lazily(at, () => import("./variants-page"), (part) => part.open(at, tools))],
+  ["[data-cases]", (at) => lazily(at, () => import("./lab/cases"), (part) => part.open(at, tools))],
+  ["[data-check-sql]", (at) => lazily(at, () => import("./sql/check-sql"), (part) => part.open(at, tools))],
+  ["[data-progress]", (at) => lazily(at, () => import("./course/progress"), (part) => part.offer(at, tools))],
+  ["[data-course]", (at) => lazily(main, () => import("./course/course-marks"), (part) => part.open(at, tools))],
+  ["[data-takeaway]", (at) => lazily(at, () => import("./course/takeaway"), (part) => void part.open(at, tools))],
+  [".levels", (at) => lazily(at, () => import("./course/level-map"), (part) => part.open(at, tools))],
+  ["[data-review]", (at) => lazily(at, () => import("./course/review"), (part) => part.open(at, tools))],
+  ["[data-embeds]", (at) => lazily(at, () => import("./teach/teach"), (part) => part.open(at, tools))],
+  ["[data-search]", (at) => lazily(at, () => import("./search/search"), (part) => part.open(at, tools))],
+  ["[data-slides]", (at) => lazily(at, () => import("./teach/teach-slides"), (part) => part.open(at, tools))],
+  ["[data-variants]", (at) => lazily(at, () => import("./teach/variants-page"), (part) => part.open(at, tools))],
 ];
 for (const [where, use] of lazyParts) {
   const at = document.querySelector<HTMLElement>(where);
@@ -127,11 +127,11 @@ for (const [where, use] of lazyParts) {
 }
 
 const shelf = document.querySelector<HTMLElement>("[data-shelf]");
-if (shelf) void painted.then(() => lazily(shelf, () => import("./shelf"), (part) => part.open(shelf, tools)));
+if (shelf) void painted.then(() => lazily(shelf, () => import("./lab/shelf"), (part) => part.open(shelf, tools)));
 
 // Last, so that nothing visible waits for it. A page in a frame doesn't store the site.
 if (!isGuest && "serviceWorker" in navigator) {
   void calm.then(() => {
-    setTimeout(() => void import("./offline").then((part) => part.start(tools), () => {}), QUIET_MS);
+    setTimeout(() => void import("./page/offline").then((part) => part.start(tools), () => {}), QUIET_MS);
   });
 }

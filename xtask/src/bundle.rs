@@ -37,8 +37,8 @@ pub fn all(profile: Profile) -> Outcome {
     let outputs = hashed(scripts, profile)?;
     // These have names that stay the same: other sites load the last one.
     script("web/worker/sw.ts", "iife", &out.join("sw.js"))?;
-    script("web/loader/reload.ts", "esm", &out.join("reload.js"))?;
-    script("web/loader/embed.ts", "iife", &out.join("embed.js"))?;
+    script("web/loader/page/reload.ts", "esm", &out.join("reload.js"))?;
+    script("web/loader/frame/embed.ts", "iife", &out.join("embed.js"))?;
     let figure = for_first_figure(&outputs)?;
     write_list(profile, &json!({ "script": figure[0], "style": style(profile)?, "figure": figure }))
 }

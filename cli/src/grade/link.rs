@@ -1,4 +1,4 @@
-//! Finds the site's links in a text, and decodes them as `web/loader/codec.ts` does. Nothing is fetched: the student's
+//! Finds the site's links in a text, and decodes them as `web/loader/link/codec.ts` does. Nothing is fetched: the student's
 //! text is in the link.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
@@ -12,7 +12,7 @@ const SIZE_MAX: usize = 256 * 1024;
 
 /// The only template literal of the page's own file, escaped as in JSON.
 static DICTIONARY: LazyLock<String> = LazyLock::new(|| {
-    let source = include_str!("../../../web/loader/dictionary.ts");
+    let source = include_str!("../../../web/loader/link/dictionary.ts");
     let typical = source.split('`').nth(1).unwrap_or_default().replace("\r\n", "\n");
     let json = Value::from(typical).to_string();
     json[1..json.len() - 1].to_owned()
@@ -169,7 +169,7 @@ mod tests {
 
     #[test]
     fn the_links_of_the_page_open_and_no_part_of_one_does() {
-        let frozen = include_str!("../../../web/loader/links.frozen.json");
+        let frozen = include_str!("../../../web/loader/link/links.frozen.json");
         // One text has half of a surrogate pair, which no Rust string can hold.
         let frozen = frozen.replace("\\ud800", "HALF");
         let frozen: Vec<Value> = serde_json::from_str(&frozen).expect("it is JSON");

@@ -29,7 +29,7 @@ store S  accepts any
 expect S = \"B\"
 ";
 
-/// Made by `web/loader/codec.ts`: lesson 2's first timeline, with `accepts token > seen`.
+/// Made by `web/loader/link/codec.ts`: lesson 2's first timeline, with `accepts token > seen`.
 const FENCED: &str = "https://a.example/en/lab/#v1.seed.d.i1YCe5xCfxNZXBqixQGdy0-lWABlsQ";
 
 /// What that link repairs.

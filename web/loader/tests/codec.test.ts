@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { deflateSync } from "fflate";
-import { decode, encode, type Link } from "../codec";
-import { DICTIONARY } from "../dictionary";
-import frozen from "../links.frozen.json";
+import { decode, encode, type Link } from "../link/codec";
+import { DICTIONARY } from "../link/dictionary";
+import frozen from "../link/links.frozen.json";
 
 const links = frozen as unknown as ({ link: string } & Link)[];
 const longest = links.at(-1)?.state.text ?? "";

@@ -6,9 +6,9 @@ import test from "node:test";
 import { pathToFileURL } from "node:url";
 import { parse as parseGift, type MultipleChoice } from "../../e2e/node_modules/gift-pegjs";
 import { parse as parseToml } from "../../e2e/node_modules/smol-toml";
-import { decode, encode } from "../codec";
-import { question, sign, type Answer, type Choice, type Run, type Templates } from "../variants";
-import { gift } from "../variants-gift";
+import { decode, encode } from "../link/codec";
+import { question, sign, type Answer, type Choice, type Run, type Templates } from "../teach/variants";
+import { gift } from "../teach/variants-gift";
 
 const package_ = pathToFileURL(resolve("target/npm/fencelab/index.js")).href;
 const { run } = (await import(package_)) as { run: Run };

@@ -233,7 +233,7 @@ pub fn question_id(id: &str) -> String {
     format!("level-{id}")
 }
 
-/// Where its progress is stored: the same on every page that shows it. web/loader/kept.ts reads it, too.
+/// Where its progress is stored: the same on every page that shows it. web/loader/page/kept.ts reads it, too.
 #[must_use]
 pub fn progress_key(id: &str) -> String {
     format!("fencelab:1:level:{id}")

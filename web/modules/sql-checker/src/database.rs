@@ -1,4 +1,4 @@
-//! Translates between the checker and the class `Sqlite` of `web/loader/sqlite.ts`.
+//! Translates between the checker and the class `Sqlite` of `web/loader/sql/sqlite.ts`.
 
 use fencelab_sql::{Access, Database, Description, Failure, Limit, Rows, Value};
 use js_sys::{Array, Uint8Array};

@@ -1,4 +1,4 @@
-//! Checks SQL scripts in a browser. SQLite is another module, which `web/loader/sqlite.ts` drives.
+//! Checks SQL scripts in a browser. SQLite is another module, which `web/loader/sql/sqlite.ts` drives.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -41,7 +41,7 @@ pub fn limits() -> Limits {
     }
 }
 
-/// `Question` of `web/loader/sql-worker.ts`.
+/// `Question` of `web/loader/sql/sql-worker.ts`.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Question {

@@ -1,5 +1,5 @@
 //! A challenge: the reader edits an SQL script until no order breaks it. The page runs the checker in a worker, and makes
-//! the keys type (web/loader/challenge.ts).
+//! the keys type (web/loader/islands/challenge.ts).
 
 mod editor;
 mod ending;

@@ -1,4 +1,4 @@
-//! What the checker has said, as web/loader/check-sql-verdict.ts passes it on.
+//! What the checker has said, as web/loader/sql/verdict.ts passes it on.
 
 use super::{Parts, words};
 use crate::ui::{list::each, props::read, spans::with_code};

@@ -1,4 +1,4 @@
-//! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/level.ts).
+//! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/islands/level.ts).
 
 use super::{Parts, copied, progress, state::Act, words};
 use crate::ui::{listing::whole, share::tell, stars::Move, win::Win};

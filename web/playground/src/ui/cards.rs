@@ -11,7 +11,7 @@ pub struct Kept {
     pub is_known: bool,
 }
 
-/// The storage key of a card. The page's script reads cards, too (web/loader/kept.ts).
+/// The storage key of a card. The page's script reads cards, too (web/loader/page/kept.ts).
 fn key(belief: &str) -> String {
     ["fencelab:1:card:", belief].concat()
 }

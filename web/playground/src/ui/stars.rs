@@ -6,7 +6,7 @@ use fencelab_lesson::level::progress_key;
 use yew::prelude::*;
 
 fencelab::words! {
-    /// The best that a reader has earned in a level. web/loader/kept.ts reads it, too.
+    /// The best that a reader has earned in a level. web/loader/page/kept.ts reads it, too.
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
     pub enum Star;
 

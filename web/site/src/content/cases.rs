@@ -108,7 +108,7 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Case>, Problem> {
 }
 
 impl Case {
-    /// The template that the page's script fills in. `web/loader/case-text.ts` does it as
+    /// The template that the page's script fills in. `web/loader/lab/case-text.ts` does it as
     /// [`Self::text`] does. Its comment tells apart designs that have the same program.
     pub fn template(&self, design: &Design, lang: Lang) -> String {
         let [title, label] = [&self.title, &design.label].map(|words| words.in_lang(lang));

@@ -144,7 +144,7 @@ fn in_both(words: &Words, names: &Named, story: &Words) -> Result<Words, String>
     Ok(Words { zh: fill(&words.zh, &story.zh)?, en: fill(&words.en, &story.en)? })
 }
 
-/// Replaces `{lease}` by its value, and `{lease+pause+1}` by the sum, as web/loader/variants.ts does.
+/// Replaces `{lease}` by its value, and `{lease+pause+1}` by the sum, as web/loader/teach/variants.ts does.
 fn filled(text: &str, names: &Named) -> Result<String, String> {
     let mut pieces = text.split('{');
     let mut filled = pieces.next().unwrap_or_default().to_owned();

@@ -1,7 +1,7 @@
 //! What a reader may look up without leaving a page: its terms and its sources.
 //!
 //! Each is a link to a folded list at the end of the page, so it works without scripts, in packages and on paper.
-//! web/loader/asides.ts shows the entry in place instead.
+//! web/loader/page/asides.ts shows the entry in place instead.
 
 use crate::{
     content::{

@@ -1,4 +1,4 @@
-//! The page "Check my SQL". `web/loader/check-sql.ts` makes its controls work.
+//! The page "Check my SQL". `web/loader/sql/check-sql.ts` makes its controls work.
 
 use crate::render::lang::pick;
 use fencelab::wording::Lang;

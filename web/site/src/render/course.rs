@@ -1,6 +1,6 @@
 //! The lessons as a course: their numbers, their progress bar, and the way from each to the next.
 //!
-//! web/loader/course-marks.ts marks how far the reader has come.
+//! web/loader/course/course-marks.ts marks how far the reader has come.
 
 use crate::{
     content::{

@@ -276,7 +276,7 @@ pub fn files<'a>(lesson: &'a Lesson, book: &'a Book, lang: Lang) -> Vec<DataFile
 }
 
 /// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
-/// need them (web/loader/attempt-page.ts).
+/// need them (web/loader/frame/attempt-page.ts).
 pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     let is_shown = |quiz: &Quiz| lesson.prose(lang).shown("quiz").any(|id| id == quiz.id);
     let mut spare = Vec::new();

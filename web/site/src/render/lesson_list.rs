@@ -1,4 +1,4 @@
-//! The front page's list of lessons. web/loader/course-marks.ts marks how far the reader has come.
+//! The front page's list of lessons. web/loader/course/course-marks.ts marks how far the reader has come.
 
 use crate::{
     content::{book::Book, lesson::Lesson, level, topic},

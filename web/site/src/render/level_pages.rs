@@ -30,7 +30,7 @@ pub fn name(filed: &Filed, lang: Lang) -> String {
     format!("{kind}{}", filed.title().in_lang(lang))
 }
 
-/// The content of the list's page: a map of tiles, which web/loader/level-map.ts fills.
+/// The content of the list's page: a map of tiles, which web/loader/course/level-map.ts fills.
 pub fn list(book: &Book, lang: Lang) -> Markup {
     let (title, about) = about(lang);
     let numbered: Vec<(usize, &Filed)> = (1..).zip(&book.levels).collect();

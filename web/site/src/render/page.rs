@@ -170,7 +170,7 @@ pub fn document(page: &Page, site: &Site) -> String {
     .into_string()
 }
 
-/// Where "Copy link" leads for a timeline without a page of its own (web/loader/copy-link.ts).
+/// Where "Copy link" leads for a timeline without a page of its own (web/loader/link/copy-link.ts).
 fn link_page(page: &Page, site: &Site) -> Option<String> {
     way_to(if site.has_lab { "lab" } else { "embed" }, page, site)
 }

@@ -1,4 +1,4 @@
-//! The page after the last lesson. web/loader/takeaway.ts turns its card into a picture, with what the learner did.
+//! The page after the last lesson. web/loader/course/takeaway.ts turns its card into a picture, with what the learner did.
 
 use crate::{
     content::{

@@ -1,0 +1,93 @@
+// Shows the reader's progress: in the bar above a lesson, and on the front page, which then continues the course.
+
+import { cards, due, levelStar } from "../page/kept";
+import type { Lang, Tools } from "../page/notes";
+import { isFinished, nextLesson, type Standing, standings, wordsIn } from "./course";
+
+const WORDS = {
+  zh: {
+    answered: (done: number, all: number) => (done === all ? "已学完" : `答过${done}道题，共${all}道`),
+    held: (count: number) => `${count}个要点要再练`,
+    due: (count: number) => (count === 0 ? "现在没有到期的题。" : `${count}张卡片到期了。`),
+    soFar: (done: number, all: number) => (done === all ? `${all}课都学完了` : done === 0 ? "接着上次学" : `共${all}课，学完了${done}课`),
+    goOn: (number: number) => `继续第${number}课 →`,
+  },
+  en: {
+    answered: (done: number, all: number) => (done === all ? "finished" : `${done} of ${all} questions answered`),
+    held: (count: number) => `${count} to practice`,
+    due: (count: number) => (count === 0 ? "Nothing is due now." : count === 1 ? "One card is due." : `${count} cards are due.`),
+    soFar: (done: number, all: number) =>
+      done === all ? "You've finished the course" : done === 0 ? "Pick up where you left off" : `${done} of ${all} lessons finished`,
+    goOn: (number: number) => `Continue with lesson ${number} →`,
+  },
+} satisfies Record<Lang, object>;
+
+type Words = (typeof WORDS)[Lang];
+
+export function open(course: HTMLElement, tools: Tools): void {
+  const words = WORDS[tools.langOf(course)];
+  const show = (): void => {
+    const lessons = standings(course);
+    if (course.matches(".lessons")) markFrontPage(course, lessons, words);
+    else for (const lesson of lessons) fill(lesson.element, lesson);
+  };
+  show();
+  // An island stores its answer after it has told of it. "Back" may bring the page as it was before a lesson.
+  for (const event of ["fencelab-answer", "storage", "pageshow"]) addEventListener(event, () => setTimeout(show));
+}
+
+function fill(piece: HTMLElement, { done, tasks }: Standing): void {
+  piece.style.setProperty("--done", String(tasks === 0 ? 0 : done / tasks));
+}
+
+function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): void {
+  for (const old of document.querySelectorAll(".resume, .mark-answered, .mark-held, .mark-count")) old.remove();
+  const held = [...cards()].filter(([, card]) => !card.isKnown).map(([belief]) => belief);
+  const next = nextLesson(lessons);
+  for (const lesson of lessons) {
+    lesson.element.toggleAttribute("data-finished", isFinished(lesson));
+    lesson.element.toggleAttribute("data-next", lesson === next);
+    const left = wordsIn(lesson.element.dataset["beliefs"]).filter((belief) => held.includes(belief)).length;
+    if (lesson.done > 0) lesson.element.append(markOf(lesson, left, words));
+    // A question of a later lesson can lead to one that the reader has skipped.
+    else if (left > 0) lesson.element.append(make("span", "mark mark-held", words.held(left)));
+  }
+  markDue(held.length, words);
+  if (lessons.some(({ done }) => done > 0)) offerToContinue(list, lessons, words);
+}
+
+function markOf({ element, done, tasks }: Standing, left: number, words: Words): HTMLElement {
+  const hasStar = wordsIn(element.dataset["levels"]).some((level) => levelStar(level) === "first");
+  const parts = [words.answered(done, tasks) + (hasStar ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
+  const mark = make("span", "mark mark-answered", parts.join(" · "));
+  mark.prepend(Object.assign(document.createElement("progress"), { max: tasks, value: done, ariaHidden: "true" }));
+  return mark;
+}
+
+function markDue(held: number, words: Words): void {
+  const place = document.querySelector<HTMLElement>("[data-due]");
+  const times = due(Number(place?.dataset["due"]));
+  const count = times.filter((time) => time <= new Date()).length;
+  const said = count === 0 && held > 0 ? words.held(held) : words.due(count);
+  if (times.length > 0) place?.append(make("span", "mark mark-count", said));
+}
+
+// A reader who comes back shouldn't have to scroll past the figure to find the way on.
+function offerToContinue(list: HTMLElement, lessons: Standing[], words: Words): void {
+  const next = nextLesson(lessons);
+  const button = make("a", "go", "");
+  for (const link of [button, ...document.querySelectorAll("[data-continue]")]) {
+    link.setAttribute("href", next ? `${next.id}/` : (list.dataset["end"] ?? ""));
+    link.textContent = next ? words.goOn(next.number) : (list.dataset["endLabel"] ?? "");
+  }
+  const bar = make("div", "course-bar", "");
+  for (const lesson of lessons) fill(bar.appendChild(document.createElement("span")), lesson);
+  const box = make("div", "resume", "");
+  const count = lessons.filter(({ tasks }) => tasks > 0).length;
+  box.append(make("p", "", words.soFar(lessons.filter(isFinished).length, count)), bar, button);
+  document.querySelector("main > h1")?.before(box);
+}
+
+function make(tag: string, className: string, textContent: string): HTMLElement {
+  return Object.assign(document.createElement(tag), { className, textContent });
+}

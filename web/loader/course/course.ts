@@ -1,0 +1,37 @@
+// How far the reader has come in the course, from what is stored. web/site/src/render/course.rs writes what a lesson asks for.
+
+import { all, levelProgress, PREFIX } from "../page/kept";
+
+export interface Standing {
+  element: HTMLElement;
+  id: string;
+  // From 1.
+  number: number;
+  // Of its questions and levels.
+  done: number;
+  tasks: number;
+}
+
+export const wordsIn = (list: string | undefined): string[] => (list ?? "").split(" ").filter(Boolean);
+
+export const isFinished = ({ done, tasks }: Standing): boolean => tasks > 0 && done === tasks;
+
+// `course` is the list of lessons, or the bar.
+export function standings(course: Element): Standing[] {
+  const kept = new Map(all());
+  return [...course.querySelectorAll<HTMLElement>("[data-lesson]")].map((element, place) => {
+    const id = element.dataset["lesson"] ?? "";
+    const [items, levels] = [wordsIn(element.dataset["items"]), wordsIn(element.dataset["levels"])];
+    const answered = items.filter((item) => kept.has(`${PREFIX}${id}:quiz:${item}`));
+    const solved = levels.filter((level) => levelProgress(level) === "solved");
+    return { element, id, number: place + 1, done: answered.length + solved.length, tasks: items.length + levels.length };
+  });
+}
+
+// The lesson to go on with: the farthest that was begun or, if that's finished, the one after it. What was skipped comes last.
+export function nextLesson(lessons: Standing[]): Standing | undefined {
+  const farthest = lessons.filter(({ done }) => done > 0).at(-1);
+  if (!farthest) return lessons[0];
+  if (!isFinished(farthest)) return farthest;
+  return lessons[farthest.number] ?? lessons.find(({ done, tasks }) => done < tasks);
+}

@@ -1,0 +1,195 @@
+// Exports the reader's progress to a file, and imports it into another browser.
+
+import { all, due, keepAll, PREFIX, type Entry } from "../page/kept";
+import type { Lang, Tools } from "../page/notes";
+
+interface Words {
+  out: string;
+  into: string;
+  ask: (differ: number, all: number) => string;
+  replace: string;
+  add: string;
+  cancel: string;
+  done: (count: number) => string;
+  undo: string;
+  undone: string;
+  none: string;
+  same: string;
+  bad: string;
+  full: string;
+  next: (count: number, day: string) => string;
+}
+
+const WORDS: Record<Lang, Words> = {
+  zh: {
+    out: "把进度导出成文件",
+    into: "从文件导入进度",
+    ask: (differ, all) => `文件里有${all}条记录，其中${differ}条和这个浏览器里的不一样。`,
+    replace: "换成文件里的",
+    add: "保留我的，只补上缺的",
+    cancel: "取消",
+    done: (count) => `导入了${count}条。重新加载页面就能看到。`,
+    undo: "撤销上次导入",
+    undone: "进度已经恢复到导入之前。重新加载页面就能看到。",
+    none: "还没有可导出的进度。",
+    same: "文件里的进度这里都有了。",
+    bad: "这个文件不是从这里导出的进度。什么也没有改动。",
+    full: "浏览器不让保存，可能是隐私模式，也可能是空间满了。什么也没有改动。",
+    next: (count, day) => `有${count}张卡片要复习，最早的一张在${day}。`,
+  },
+  en: {
+    out: "Save progress as a file",
+    into: "Read progress from a file",
+    ask: (differ, all) => `The file has ${all} ${all === 1 ? "entry" : "entries"}, and ${differ} ${differ === 1 ? "differs" : "differ"} from what this browser has.`,
+    replace: "Replace mine",
+    add: "Keep mine, add what's missing",
+    cancel: "Cancel",
+    done: (count) => `${count} ${count === 1 ? "entry was" : "entries were"} read. Reload the page to see ${count === 1 ? "it" : "them"}.`,
+    undo: "Undo the last import",
+    undone: "Your progress is back to what it was before the import. Reload the page to see it.",
+    none: "There is no progress to save yet.",
+    same: "This browser already has everything in the file.",
+    bad: "This isn't a progress file from this site. Nothing was changed.",
+    full: "This browser can't save it: the window is private, or there's no room left. Nothing was changed.",
+    next: (count, day) => `${count === 1 ? "One card is" : `${count} cards are`} waiting. The next one comes back on ${day}.`,
+  },
+};
+
+// Maximum file size. A larger file can't be saved progress.
+const SIZE_MAX = 4 * 1024 * 1024;
+
+export function offer(at: HTMLElement, tools: Tools): void {
+  const words = WORDS[tools.langOf(at)];
+  const said = document.createElement("p");
+  said.setAttribute("role", "status");
+  const field = document.createElement("input");
+  field.type = "file";
+  field.accept = "application/json,.json";
+  field.hidden = true;
+  const out = tools.button(words.out, () => {
+    const kept = all();
+    said.textContent = kept.length === 0 ? words.none : "";
+    if (kept.length > 0) save(JSON.stringify({ fencelab: 1, kept: Object.fromEntries(kept) }, null, 1));
+  });
+  const into = tools.button(words.into, () => field.click());
+  const undo = tools.button(words.undo, () => {
+    said.textContent = undone() ? words.undone : words.full;
+    undo.hidden = !canUndo();
+    into.focus();
+  });
+  undo.hidden = !canUndo();
+
+  const take = (entries: readonly Entry[]): void => {
+    said.textContent = imported(entries) ? words.done(entries.length) : words.full;
+    undo.hidden = !canUndo();
+  };
+  // What is stored here may be newer than the file. Only the reader knows, so ask.
+  const ask = (entries: readonly Entry[]): void => {
+    const kept = new Map(all());
+    const missing = entries.filter(([key]) => !kept.has(key));
+    const differ = entries.filter(([key, value]) => kept.has(key) && kept.get(key) !== value);
+    if (differ.length === 0) {
+      if (missing.length === 0) said.textContent = words.same;
+      else take(missing);
+      return;
+    }
+    const choice = (label: string, entries: readonly Entry[]): HTMLButtonElement =>
+      tools.button(label, () => {
+        said.textContent = "";
+        if (entries.length > 0) take(entries);
+        into.focus();
+      });
+    const choices = [choice(words.replace, [...missing, ...differ]), choice(words.add, missing), choice(words.cancel, [])];
+    said.replaceChildren(words.ask(differ.length, entries.length), ...choices.flatMap((it) => [" ", it]));
+  };
+  field.addEventListener("change", () => {
+    const file = field.files?.[0];
+    if (!file) return;
+    void read(file).then((entries) => {
+      // Lets the reader choose the same file again.
+      field.value = "";
+      if (entries) ask(entries);
+      else said.textContent = words.bad;
+    });
+  });
+  at.replaceChildren(out, " ", into, " ", undo, field, said);
+  sayNext(tools.langOf(at), words, Number(at.dataset["progress"]));
+}
+
+// What the last import changed, with the values from before it, to undo it. It's stored for this
+// tab, because the page has to reload to show the imported progress. If it can't be stored, it's
+// lost on reload.
+type Change = readonly [key: string, before: string | undefined, after: string | undefined];
+const CHANGES = `${PREFIX}import`;
+let changes: readonly Change[] = stored();
+
+function stored(): Change[] {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(CHANGES) ?? "[]") as [string, string | null, string][];
+    return kept.map(([key, before, after]) => [key, before ?? undefined, after]);
+  } catch {
+    return [];
+  }
+}
+
+function remember(made: readonly Change[]): void {
+  changes = made;
+  try {
+    // If the new changes don't fit, the older ones must not stay in their place.
+    sessionStorage.removeItem(CHANGES);
+    sessionStorage.setItem(CHANGES, JSON.stringify(made));
+  } catch {}
+}
+
+const canUndo = (): boolean => changes.length > 0;
+
+function imported(entries: readonly Entry[]): boolean {
+  const kept = new Map(all());
+  if (!keepAll(entries)) return false;
+  remember(entries.map(([key, value]) => [key, kept.get(key), value]));
+  return true;
+}
+
+// Undoes the last import, except for entries that have changed since.
+function undone(): boolean {
+  const kept = new Map(all());
+  const untouched = changes.filter(([key, , after]) => kept.get(key) === after);
+  if (!keepAll(untouched.map(([key, before]) => [key, before]))) return false;
+  remember([]);
+  return true;
+}
+
+// Says when the next card is due, so that waiting cards don't seem lost.
+function sayNext(lang: Lang, words: Words, daysMax: number): void {
+  const waiting = due(daysMax).filter((time) => time > new Date());
+  const next = waiting.sort((one, other) => one.getTime() - other.getTime())[0];
+  if (!next) return;
+  const day = new Intl.DateTimeFormat(lang === "zh" ? "zh-CN" : "en", { dateStyle: "long" }).format(next);
+  document.querySelector(".nothing-due")?.append(" ", words.next(waiting.length, day));
+}
+
+function save(text: string): void {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
+  link.download = "fencelab-progress.json";
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 1_000);
+}
+
+async function read(file: File): Promise<Entry[] | undefined> {
+  return file.size > SIZE_MAX ? undefined : entries(await file.text());
+}
+
+// Reads a file from anywhere. It's accepted only if every entry belongs to this site and has the
+// saved format.
+function entries(text: string): Entry[] | undefined {
+  try {
+    const { fencelab, kept } = JSON.parse(text) as { fencelab?: unknown; kept?: unknown };
+    if (fencelab !== 1 || typeof kept !== "object" || kept === null) return undefined;
+    const found = Object.entries(kept as Record<string, unknown>);
+    const isGood = ([key, value]: [string, unknown]): boolean => key.startsWith(PREFIX) && typeof value === "string";
+    return found.length > 0 && found.every(isGood) ? (found as Entry[]) : undefined;
+  } catch {
+    return undefined;
+  }
+}

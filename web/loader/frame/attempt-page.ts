@@ -1,0 +1,90 @@
+// Finds a page's questions, and replaces them with those of an attempt that began with an earlier version of the lesson.
+
+import type { Island } from "../islands/island";
+import type { Lang, Tools } from "../page/notes";
+import { type Questions, SCORED } from "./attempt";
+
+const ADDED_LATER: Record<Lang, string> = {
+  zh: "这部分是你开始作答之后才加入本课的，不属于本次作答。",
+  en: "This part was added to the lesson after you began, so it isn't in your attempt.",
+};
+
+// A question or a level, and the file that has its data.
+interface Source {
+  id: string;
+  src: string;
+}
+
+interface QuizFile {
+  lesson: string;
+  quiz: { items: { id: string }[] };
+}
+
+// It lists what the lesson has but doesn't show. web/site/src/render/island.rs writes it.
+const spareList = (): HTMLElement | null => document.querySelector("[data-spare]");
+const spareSources = (): (Source & { once: boolean })[] => JSON.parse(spareList()?.dataset["spare"] ?? "[]");
+
+// The id of the lesson whose questions the page has, if it has any.
+export const pageLesson = (): string | undefined => (document.querySelector<HTMLElement>(SCORED) ?? spareList())?.dataset["lesson"];
+
+// A prediction is right or wrong by luck, so it doesn't count.
+const scoredIn = (island: Element): HTMLElement[] => [...island.querySelectorAll<HTMLElement>("[data-item]:not([data-kind=predict])")];
+const idOf = (question: HTMLElement): string => question.dataset["item"] ?? "";
+const isLevel = ({ src }: Source): boolean => src.startsWith("level-");
+
+// Not by `:has()`: a browser without it may still show questions, and their grade would get lost.
+export function pageQuestions(): Questions {
+  const shown = [...document.querySelectorAll(SCORED)].flatMap(scoredIn);
+  const spare = spareSources();
+  // Only where the question says so: what has to be dragged or ordered is solved by trying.
+  const once = shown.filter((question) => question.querySelector(".fl-first-counts")).map(idOf);
+  once.push(...spare.filter((source) => source.once).map((source) => source.id));
+  const firstCounts = document.querySelector("[data-attempts=first]") !== null;
+  return { current: shown.map(idOf), spare: spare.map((source) => source.id), once: firstCounts ? once : [] };
+}
+
+// Has the page show these questions and no others. Spare ones join its last quiz.
+export function showQuestions(asked: string[], tools: Tools): void {
+  const islands = [...document.querySelectorAll<Island>(SCORED)].filter((island) => scoredIn(island).length > 0);
+  const last = islands.at(-1) ?? spareList();
+  if (!last) return;
+  const spare = spareSources().filter((source) => asked.includes(source.id));
+  const spareItems = spare.filter((source) => !isLevel(source));
+  const lastQuiz = islands.filter((island) => island.localName === "fencelab-quiz").at(-1);
+  last.after(...spare.filter(isLevel).map(({ src }) => islandLike(last, "fencelab-level", src)));
+  if (!lastQuiz && spareItems.length > 0) last.after(quizOf(spareItems, asked, last));
+  for (const island of islands) {
+    const own = scoredIn(island).map((question) => ({ id: idOf(question), src: island.dataset["src"] ?? "" }));
+    const kept = own.filter((source) => asked.includes(source.id));
+    const added = island === lastQuiz ? spareItems : [];
+    if (kept.length === own.length && added.length === 0) continue;
+    const lang = tools.langOf(island);
+    const all = [...kept, ...added];
+    island.replaceWith(all.length > 0 ? quizOf(all, asked, island) : tools.notice(lang, "later", ADDED_LATER[lang]));
+  }
+  // New islands have no first picture, so they can't wait until the student scrolls to them.
+  for (const island of document.querySelectorAll<Island>(`:is(${SCORED}):empty`)) void island.wake();
+}
+
+// A new island of the same lesson, with the same options.
+function islandLike(model: HTMLElement, tag: string, src: string): Island {
+  const island = document.createElement(tag) as Island;
+  island.dataset["lesson"] = model.dataset["lesson"];
+  island.dataset["src"] = src;
+  if ("workbench" in model.dataset) island.dataset["workbench"] = "";
+  return island;
+}
+
+// A quiz of these questions, in the order of `asked`.
+function quizOf(sources: Source[], asked: string[], model: HTMLElement): Island {
+  const files = [...new Set(sources.map((source) => source.src))];
+  const ids = asked.filter((id) => sources.some((source) => source.id === id));
+  const island = islandLike(model, "fencelab-quiz", files.join(" "));
+  const fetchFile = island.fetchProps;
+  island.fetchProps = async (): Promise<QuizFile> => {
+    const [first, ...others] = (await Promise.all(files.map(fetchFile))) as [QuizFile, ...QuizFile[]];
+    const items = [first, ...others].flatMap((file) => file.quiz.items);
+    return { ...first, quiz: { items: ids.flatMap((id) => items.filter((item) => item.id === id)) } };
+  };
+  return island;
+}

@@ -1,0 +1,159 @@
+// A student's work on the questions of a page: its score, and the state that an LMS or a SPLICE host keeps of it.
+
+import { pack, unpack } from "../link/codec";
+import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "../page/kept";
+import { unlistedQuestions } from "./attempt-v1";
+import { firstAnswer, keepFirstAnswer } from "./first-answers";
+
+// SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
+const STATE_MAX = 4_095;
+
+// The islands whose answers count.
+export const SCORED = "fencelab-quiz, fencelab-level";
+
+type State = [answered: string[], right: string[], kept: Entry[], began?: string[]];
+
+// The ids of a lesson's questions and levels.
+export interface Questions {
+  // Those that the page shows to a new attempt.
+  current: string[];
+  // Those that it can show as well.
+  spare: string[];
+  // Those of which only the first answer counts.
+  once: string[];
+}
+
+export class Attempt {
+  readonly #answered = new Set<string>();
+  // A question that was answered correctly once counts, whatever comes after.
+  readonly #right = new Set<string>();
+  // The storage keys of what was answered since the page was opened.
+  readonly #newKeys = new Set<string>();
+  readonly #prefix: string;
+  #isApart = false;
+  // The questions that the attempt began with. It keeps them, however the lesson changes.
+  #began: string[];
+
+  constructor(
+    readonly lesson: string,
+    readonly questions: Questions,
+  ) {
+    this.#prefix = `${PREFIX}${lesson}:`;
+    this.#began = questions.current;
+  }
+
+  // The questions that the page has to show.
+  get asked(): string[] {
+    return this.#began.filter((id) => this.#canShow(id));
+  }
+
+  // A question that the author has deleted can't be put right, so it counts only if its answer is final.
+  get #counted(): string[] {
+    const final = this.questions.once.length > 0 ? this.#answered : this.#right;
+    return this.#began.filter((id) => this.#canShow(id) || final.has(id));
+  }
+
+  #canShow(id: string): boolean {
+    return this.questions.current.includes(id) || this.questions.spare.includes(id);
+  }
+
+  // Grows when a state brings answers that the attempt didn't have.
+  get progress(): number {
+    return this.#answered.size + this.#right.size;
+  }
+
+  record(question: string, isRight: boolean): void {
+    const isOnce = this.questions.once.includes(question);
+    if (isOnce && !this.#isApart) keepFirstAnswer(this.lesson, question, isRight);
+    if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
+    this.#answered.add(question);
+    this.#newKeys.add(`${this.#prefix}quiz:${question}`).add(this.#prefix + question);
+    if (question.startsWith("level-")) {
+      const progress = PREFIX + question.replace("level-", LEVEL);
+      this.#newKeys.add(progress).add(`${progress}:stars`);
+    }
+  }
+
+  // From 0 to 1. There's none before the first answer that counts.
+  get score(): number | undefined {
+    if (!this.#counted.some((id) => this.#answered.has(id))) return undefined;
+    return this.#counted.filter((id) => this.#isRight(id)).length / this.#counted.length;
+  }
+
+  // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
+  #isRight(id: string): boolean {
+    const first = this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
+    return first ?? this.#right.has(id);
+  }
+
+  get isComplete(): boolean {
+    return this.#counted.every((id) => this.#answered.has(id));
+  }
+
+  get hasNewAnswers(): boolean {
+    return this.#newKeys.size > 0;
+  }
+
+  // Answers come first. Of the changed timelines and scripts, the longest are left out if there's no room.
+  state(): string {
+    const isMine = (key: string): boolean => (this.#isApart ? key.startsWith(this.#prefix) || isOfLevel(key) : this.#newKeys.has(key));
+    const entries = all().filter(([key]) => isMine(key) && !key.endsWith(":before"));
+    const kept = entries.map(([key, value]): Entry => [key.slice(isOfLevel(key) ? PREFIX.length : this.#prefix.length), value]);
+    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") ? 0 : value.length);
+    kept.sort((one, other) => rank(one) - rank(other));
+    for (;;) {
+      const state = pack(new TextEncoder().encode(JSON.stringify([[...this.#answered], [...this.#right], kept, this.#began] satisfies State)));
+      if (state.length <= STATE_MAX || kept.length === 0) return state;
+      kept.pop();
+    }
+  }
+
+  // Adds the answers of a state. What was answered since the page was opened stays.
+  restore(state: string): void {
+    if (!this.#isApart) this.#storeApart();
+    try {
+      const [codec, data = ""] = state.split(".");
+      const bytes = unpack(codec, data);
+      if (typeof bytes === "string") return;
+      const [answered, right, kept, listed] = JSON.parse(new TextDecoder().decode(bytes)) as State;
+      for (const id of answered) this.#answered.add(id);
+      // The state's answers came first.
+      for (const id of answered) if (this.questions.once.includes(id)) this.#right.delete(id);
+      for (const id of right) this.#right.add(id);
+      const began = listed ?? unlistedQuestions(this.lesson, answered, this.questions);
+      // If none of them is left, the lesson is a new one.
+      if (answered.length > 0 && began.some((id) => this.#canShow(id))) this.#began = began;
+      const entries = kept.map(([key, value]): Entry => [(key.startsWith(LEVEL) ? PREFIX : this.#prefix) + key, value]);
+      keepAll(entries.filter(([key, value = ""]) => !this.#newKeys.has(key) || (isOfLevel(key) && saysSolved(value))));
+    } catch {
+      // Another version has written it, or something else did.
+    }
+  }
+
+  // What a system keeps stays out of what readers have stored in this browser: that may be somebody else's, and is none of
+  // the system's business. Only what was answered since the page was opened comes along.
+  #storeApart(): void {
+    const kept = new Map(all().filter(([key]) => this.#newKeys.has(key)));
+    this.#isApart = true;
+    Object.defineProperty(window, "localStorage", { configurable: true, value: memory(kept) });
+  }
+}
+
+// A level's key has no lesson, because several pages show it.
+const isOfLevel = (key: string): boolean => key.startsWith(PREFIX + LEVEL);
+
+// Like the browser's storage, for this page only.
+function memory(kept: Map<string, string>): Storage {
+  const methods = {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => void kept.set(key, value),
+    removeItem: (key: string) => void kept.delete(key),
+    key: (place: number) => [...kept.keys()][place] ?? null,
+    clear: () => kept.clear(),
+  };
+  return new Proxy(methods as unknown as Storage, {
+    get: (_, name) => (name === "length" ? kept.size : (methods[name as keyof typeof methods] ?? kept.get(String(name)))),
+    ownKeys: () => [...kept.keys()],
+    getOwnPropertyDescriptor: (_, name) => ({ configurable: true, enumerable: true, value: kept.get(String(name)) }),
+  });
+}

@@ -1,0 +1,81 @@
+// What a page does in a frame of another site: it follows the options in its address, and tells that site its height
+// and what happens in it.
+
+import type { Island } from "../islands/island";
+import { decode, type State } from "../link/codec";
+import type { Lang, Tools } from "../page/notes";
+import { reportScore } from "./score";
+import { tell } from "./splice";
+
+// The site around it is told of a new height no more often than this.
+const PAUSE_MS = 250;
+
+// Returns the student's id, if there's an LMS.
+export function start(tools: Tools): string | undefined {
+  const options = new URLSearchParams(location.search);
+  const theme = options.get("theme");
+  if (theme === "light" || theme === "dark") setTheme(theme);
+  if (options.get("verdict") === "hidden") document.body.classList.add("fl-untold");
+  if (options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
+  const own = document.querySelector<HTMLElement>("[data-own]");
+  if (own) showOwn(own, tools.langOf(own));
+  if (options.has("workbench")) {
+    for (const island of document.querySelectorAll<HTMLElement>("fencelab-timeline, fencelab-quiz")) island.dataset["workbench"] = "";
+  }
+  if ("alone" in document.body.dataset) openLink();
+  if (document.body.classList.contains("embed")) reportHeight();
+  addEventListener("fencelab-change", (event) => {
+    if (!(event instanceof CustomEvent && event.target instanceof Element)) return;
+    // A workbench doesn't send its outcome: its event is the state of a link.
+    const shown = event.target.closest("fencelab-timeline")?.querySelector("[data-outcome]")?.getAttribute("data-outcome");
+    const { text, outcome = shown } = event.detail as State & { outcome?: string };
+    tell("change", { text, outcome });
+  });
+  return reportScore(tools);
+}
+
+// The style sheet has the dark colours for readers who prefer them: now they are for everybody, or for nobody.
+function setTheme(theme: "light" | "dark"): void {
+  const change = (rules: CSSRuleList): void => {
+    for (const rule of rules) {
+      if (rule instanceof CSSMediaRule && rule.media.mediaText.includes("prefers-color-scheme: dark")) {
+        rule.media.mediaText = theme === "dark" ? "screen" : "not all";
+      } else if (rule instanceof CSSGroupingRule) change(rule.cssRules);
+    }
+  };
+  document.documentElement.style.colorScheme = theme;
+  for (const sheet of document.styleSheets) change(sheet.cssRules);
+}
+
+// The timeline of the link in the address. Its name is the link, so that readers' versions of two such timelines
+// don't mix.
+function showOwn(own: HTMLElement, lang: Lang): void {
+  const link = decode(location.hash);
+  if (typeof link === "string") return;
+  const [island, name] = [document.createElement("fencelab-timeline"), location.hash.slice(1)];
+  [island.lang, island.dataset["props"]] = [lang, JSON.stringify({ lang, lesson: "embed", name, text: link.state.text })];
+  // The name that "Copy link" uses where a site has no lab. Other links show a figure, as instructors expect.
+  island.setAttribute("name", "shared-link");
+  own.replaceChildren(island);
+}
+
+// Opens a link to one of the page's timelines, with its pinned run and its moment.
+function openLink(): void {
+  const link = decode(location.hash);
+  if (typeof link === "string") return;
+  const islands = [...document.querySelectorAll<Island>("fencelab-timeline")];
+  void islands.find((it) => it.getAttribute("name") === link.name)?.show(link.state);
+}
+
+function reportHeight(): void {
+  let last = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const report = (): void => {
+    timer = undefined;
+    // Of the content: the height of the window would only ever grow.
+    const height = Math.ceil(document.body.getBoundingClientRect().height);
+    if (height !== last) parent.postMessage({ subject: "lti.frameResize", height }, "*");
+    last = height;
+  };
+  new ResizeObserver(() => (timer ??= setTimeout(report, PAUSE_MS))).observe(document.body);
+}

@@ -1,0 +1,135 @@
+// A lesson's session in an LMS: restores the student's answers, and saves each new one until the LMS has it.
+
+import type { Tools } from "../page/notes";
+import type { Attempt } from "./attempt";
+import { EXIT, hasGoneOffline, isReachable, isStandIn, type Lms, SCORE, STATE, STATUS, type Values } from "./scorm-api";
+import { Backup } from "./scorm-backup";
+import { gradeNote, type Message } from "./scorm-note";
+
+const RETRY_MS = 4_000;
+
+const isStarted = (status: string): boolean => status !== "" && status !== "not attempted";
+const isFinished = (status: string): boolean => ["completed", "passed", "failed"].includes(status);
+
+// Returns what to call after each answer.
+export function connectScorm(lms: Lms, attempt: Attempt, tools: Tools): () => void {
+  lms.initialize();
+  const backup = new Backup(lms.get("cmi.core.student_id"), attempt.lesson);
+  attempt.restore(lms.get(STATE));
+  const say = gradeNote(tools);
+  // The browser's "Back" may bring back a page whose session has ended.
+  addEventListener("pageshow", ({ persisted }) => {
+    if (persisted) location.reload();
+  });
+  if (lms.get("cmi.core.credit") === "no-credit" || ["review", "browse"].includes(lms.get("cmi.core.lesson_mode"))) {
+    say("noCredit");
+    // Moodle marks a lesson without a status as completed when its session ends, even in a preview.
+    if (isStarted(lms.get(STATUS))) addEventListener("pagehide", () => lms.finish());
+    return () => {};
+  }
+  const session = new GradedSession(lms, attempt, backup, say);
+  session.start();
+  return () => session.save();
+}
+
+class GradedSession {
+  // What the LMS had at the launch. The grade never falls below it, even if the state is damaged or the questions changed.
+  readonly #launch: { score: string; status: string };
+  // The attempt's progress that this grade stands for. None if the LMS has no grade, or only its stand-in.
+  readonly #gradedProgress: number | undefined;
+  // The last status that is known to have arrived.
+  #status: string;
+  // Counts answers and failures. Everything is saved once a commit has arrived with none of them in between.
+  #version = 0;
+  #savedVersion = 0;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    readonly lms: Lms,
+    readonly attempt: Attempt,
+    readonly backup: Backup,
+    readonly say: (message?: Message) => void,
+  ) {
+    this.#status = lms.get(STATUS);
+    this.#launch = { score: lms.get(SCORE), status: this.#status };
+    const hasGrade = this.#launch.score !== "" && isStarted(this.#status) && !isStandIn(lms.get(STATE));
+    this.#gradedProgress = hasGrade ? attempt.progress : undefined;
+  }
+
+  start(): void {
+    const { lms, attempt, backup } = this;
+    lms.markSent({ [STATE]: attempt.state(), [SCORE]: this.#launch.score, [STATUS]: this.#status });
+    this.#restoreBackup();
+    // Otherwise the tab with fewer answers would overwrite the other's score.
+    backup.onOtherTab((state) => attempt.restore(state));
+    addEventListener("online", () => {
+      if (this.#isUnsaved) this.save();
+    });
+    addEventListener("pagehide", () => {
+      if (this.#isUnsaved || hasGoneOffline()) this.#backUp();
+      lms.finish(this.#values());
+    });
+    void this.#send();
+  }
+
+  // Gives the LMS nothing while its server can't be reached: it would take the values for sent.
+  save(): void {
+    clearTimeout(this.#retry);
+    const version = ++this.#version;
+    this.#backUp();
+    void isReachable().then((isThere) => {
+      if (version !== this.#version) return;
+      if (isThere) void this.#send();
+      else this.#retryLater();
+    });
+  }
+
+  get #isUnsaved(): boolean {
+    return this.#version !== this.#savedVersion;
+  }
+
+  #restoreBackup(): void {
+    const unsent = this.backup.read();
+    // If the LMS's record is gone, this is a new attempt, which starts empty.
+    if (!unsent || (unsent.isStarted && !isStarted(this.#status))) return;
+    this.attempt.restore(unsent.state);
+    // Only this frame was loaded again, so the interface answers with what it was told, not with what its server has.
+    if (unsent.playerId === this.lms.playerId) this.lms.markUnsent(this.#values());
+  }
+
+  async #send(): Promise<void> {
+    const [version, values] = [this.#version, this.#values()];
+    await this.lms.send(values, () => this.#retryLater());
+    if (version !== this.#version) return;
+    this.#savedVersion = version;
+    this.#status = values[STATUS];
+    this.backup.clear();
+    this.say();
+  }
+
+  #retryLater(): void {
+    this.#version += 1;
+    // A finished lesson opens for review next time, and then the backup can't be sent.
+    this.say(this.#backUp() && !isFinished(this.#status) ? "backedUp" : "unsaved");
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => this.save(), RETRY_MS);
+  }
+
+  #backUp(): boolean {
+    return this.backup.write({ state: this.attempt.state(), isStarted: isStarted(this.#status), playerId: this.lms.playerId });
+  }
+
+  #values(): Values & { [STATUS]: string } {
+    const { score, isComplete, progress, hasNewAnswers } = this.attempt;
+    // Only an answer changes a grade, even if the lesson has lost questions since.
+    const isAsGraded = !hasNewAnswers && progress === this.#gradedProgress;
+    // Without a status, the LMS takes the lesson for completed as soon as it's closed.
+    const reached = isComplete ? "completed" : "incomplete";
+    const status = isAsGraded || isFinished(this.#launch.status) ? this.#launch.status : reached;
+    const values = { [STATE]: this.attempt.state(), [EXIT]: "suspend", [STATUS]: status };
+    if (score === undefined) return values;
+    const earned = isAsGraded ? 0 : Math.round(100 * score);
+    const best = Math.max(earned, Number(this.#launch.score) || 0);
+    return { "cmi.core.score.min": "0", "cmi.core.score.max": "100", [SCORE]: String(best), ...values };
+  }
+}

@@ -1,0 +1,348 @@
+// Islands, the interactive parts of a page: each wakes up when it comes near the view.
+
+import type { State } from "../link/codec";
+import { button, failure, langOf, note, type Lang } from "../page/notes";
+import { focusOn, keepQuestion, scrollTo } from "../page/view";
+import { load, settled, type Part, type Parts } from "./modules";
+import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
+
+interface Props {
+  lesson: string;
+  name?: string;
+  text?: string;
+  figure?: object;
+  names?: object;
+}
+interface App {
+  destroy: () => void;
+  open?: (text: string) => void;
+}
+// How each part of the playground shows this kind of island.
+type Mounts = { [P in Part]?: (playground: Parts[P], element: HTMLElement, props: object) => App };
+
+const CLOSE: Record<Lang, string> = { zh: "← 回到图", en: "← Back to the figure" };
+
+// How far from the view an island wakes up, and how long its module may load before a note says so.
+const NEAR = "400px";
+const SLOW_MS = 8_000;
+
+// How long to wait for the first paint, if the browser doesn't report it.
+const UNPAINTED_MS = 2_000;
+
+// A figure's module can't read programs. This guess only chooses the workbench, which reads every text.
+const looksLikeProgram = (text = ""): boolean => /^[^\S\n]*workers?\s[^#"\n]*[:：]/im.test(text);
+
+// The data that the page was built with for this element, or that a quiz gave it.
+function read(element: HTMLElement): Props | undefined {
+  const data = element.dataset["props"] ?? element.querySelector('script[type="application/json"]')?.textContent;
+  return data ? (JSON.parse(data) as Props) : undefined;
+}
+
+// The same from a file, if it's too much for the page.
+async function fetchProps(address: string): Promise<Props> {
+  const answer = await fetch(address);
+  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  return (await answer.json()) as Props;
+}
+
+// Resolves when the page can be read: anything fetched earlier would keep the reader waiting.
+export const painted = new Promise<void>((resolve) => {
+  const isTold = PerformanceObserver.supportedEntryTypes.includes("paint");
+  if (isTold) new PerformanceObserver(() => resolve()).observe({ type: "paint", buffered: true });
+  setTimeout(resolve, isTold ? UNPAINTED_MS : 0);
+});
+
+// What islands wait for before they wake up.
+let ready: Promise<unknown> = painted;
+export function waitFor(more: Promise<unknown>): void {
+  ready = Promise.all([ready, more]);
+}
+
+// Resolves when the islands near the view have their modules, or can't get them: anything else fetched
+// earlier would make them come later.
+export const calm = painted.then(() => ready).then(look).then(settled);
+
+// Observers hear of the page in the order they were made, so by then the islands have asked.
+function look(): Promise<void> {
+  return new Promise((resolve) => {
+    if (typeof IntersectionObserver !== "function") return resolve();
+    const last = new IntersectionObserver(() => {
+      last.disconnect();
+      resolve();
+    });
+    last.observe(document.body);
+  });
+}
+
+const living = new Set<Island>();
+
+// An element with a first picture, and the data for its component as JSON.
+export class Island extends HTMLElement {
+  static mounts: Mounts;
+  #app: App | undefined;
+  // The part that shows it: a timeline is a figure until somebody opens the workbench.
+  #part: Part | undefined;
+  #props: Props | undefined;
+  #opened: State | undefined;
+  #watch: IntersectionObserver | undefined;
+  #waking: Promise<void> | undefined;
+  // Counts what was asked for: only the last counts.
+  #turn = 0;
+  // The text that the figure had when the workbench was opened from it: so it comes back.
+  left: string | undefined;
+  // How it gets the data of `data-src`. A quiz that an attempt has put together gets it from several files.
+  fetchProps = fetchProps;
+  // The first picture and everything next to it, shown while no component runs here.
+  #first: ChildNode[] | undefined;
+
+  connectedCallback(): void {
+    this.#props ??= read(this);
+    if (!this.#hasProps || this.#app !== undefined) return;
+    if (typeof IntersectionObserver !== "function") {
+      void this.wake();
+      return;
+    }
+    this.#watch = new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) void ready.then(() => this.wake());
+      },
+      { rootMargin: NEAR },
+    );
+    this.#watch.observe(this);
+  }
+
+  disconnectedCallback(): void {
+    this.#watch?.disconnect();
+    this.#sleep();
+    this.#part = undefined;
+  }
+
+  wake(): Promise<void> {
+    this.#watch?.disconnect();
+    if (this.#app !== undefined || !this.#hasProps || hasStopped()) return Promise.resolve();
+    this.#waking ??= this.#mount().finally(() => (this.#waking = undefined));
+    return this.#waking;
+  }
+
+  // Opens it again, with the state from a link or else the reader's own version. Returns whether it
+  // could be tried.
+  async show(opened: State | undefined): Promise<boolean> {
+    if (hasStopped()) return false;
+    await this.#change(opened ? "workbench" : this.#home, opened);
+    return true;
+  }
+
+  // What was typed in a workbench that was opened with a text isn't stored: the figure has it after the way back.
+  noteChange({ text }: State): void {
+    if (this.#opened && !this.#isOfAddress) this.left = text;
+  }
+
+  // Opens the workbench with this text or, without one, with the reader's own version or the page's.
+  async openWorkbench(text?: string): Promise<void> {
+    await this.#change("workbench", text === undefined ? undefined : { text });
+    this.enter();
+  }
+
+  // Replaces the text in the workbench or the figure. Returns whether it was there to take it.
+  async put(text: string): Promise<boolean> {
+    await this.wake();
+    if (this.#part === "figure") {
+      this.left = text;
+      await this.#change("figure");
+      return true;
+    }
+    this.#app?.open?.(text);
+    return this.#app?.open !== undefined;
+  }
+
+  // The text that the page has for it.
+  get text(): string | undefined {
+    return this.#props?.text;
+  }
+
+  // The text of the workbench, or the one that the figure started with. None before it's awake.
+  get shown(): string | undefined {
+    if (!this.#app) return undefined;
+    return this.#part === "figure" ? (this.#leftTimeline ?? this.text) : this.querySelector<HTMLTextAreaElement>(".fl-text")?.value;
+  }
+
+  get #leftTimeline(): string | undefined {
+    return looksLikeProgram(this.left) ? undefined : this.left;
+  }
+
+  // Whether the page shows it as a figure.
+  get isFigure(): boolean {
+    return this.#home === "figure";
+  }
+
+  get figure(): object | undefined {
+    return this.#props?.figure;
+  }
+
+  // What a figure calls the names of its timeline.
+  get names(): object | undefined {
+    return this.#props?.names;
+  }
+
+  // The storage key of the reader's own version.
+  get key(): string {
+    return `fencelab:1:${this.#props?.lesson}:${this.#props?.name}`;
+  }
+
+  get hasOwn(): boolean {
+    try {
+      return localStorage.getItem(this.key) !== null;
+    } catch {
+      return false;
+    }
+  }
+
+  // Moves the keyboard focus here, so that a screen reader says where that is.
+  enter(): void {
+    const part = this.querySelector<HTMLElement>(".fl");
+    part?.setAttribute("tabindex", "-1");
+    focusOn(part);
+    scrollTo(this);
+  }
+
+  get #home(): Part {
+    const needsWorkbench = "workbench" in this.dataset || looksLikeProgram(this.text);
+    const { figure, level } = (this.constructor as typeof Island).mounts;
+    return level ? "level" : figure && !needsWorkbench ? "figure" : "workbench";
+  }
+
+  // Shows it by another part, or anew by the same. Until that is loaded, the old one stays.
+  async #change(part: Part, opened?: State): Promise<void> {
+    const turn = (this.#turn += 1);
+    this.ariaBusy = "true";
+    try {
+      await load(part);
+      await this.#waking;
+    } catch (error) {
+      // What's there goes on. Without anything there, `wake` says what is wrong.
+      if (this.#app && turn === this.#turn) {
+        console.error(error);
+        note(this, langOf(this), failure(), () => void this.#change(part, opened));
+        return;
+      }
+    } finally {
+      if (turn === this.#turn) this.ariaBusy = null;
+    }
+    // Meanwhile, something else was asked for.
+    if (turn !== this.#turn) return;
+    this.#sleep();
+    [this.#part, this.#opened] = [part, opened];
+    await this.wake();
+  }
+
+  get #hasProps(): boolean {
+    return this.#props !== undefined || "src" in this.dataset;
+  }
+
+  // The module has stopped: what it drew may be half of one picture and half of another.
+  stop(): void {
+    const lang = langOf(this);
+    const card = this.#app
+      ? stoppedNote(lang, this.querySelectorAll("textarea"), this.#opened?.text)
+      : failedStartNote(lang, this.key);
+    this.#app = undefined;
+    this.#sleep();
+    this.append(card);
+  }
+
+  #sleep(): void {
+    this.#app?.destroy();
+    this.#app = undefined;
+    delete this.dataset["awake"];
+    delete this.dataset["part"];
+    living.delete(this);
+    if (this.#first) this.replaceChildren(...this.#first);
+  }
+
+  // Whether it shows what the address is about. Questions, counterexamples and pages for frames have no such address.
+  get #isOfAddress(): boolean {
+    return this.#opened !== undefined && !this.closest("fencelab-quiz, .fl-explored") && !("alone" in document.body.dataset);
+  }
+
+  // The way back from the workbench to the figure. What the address is about has its own.
+  #closing(): HTMLElement {
+    const close = button(CLOSE[langOf(this)], () => {
+      this.#keepProgram();
+      void this.#change(this.#home).then(() => scrollTo(this));
+    });
+    close.className = "fl-close";
+    return close;
+  }
+
+  // The figure can't take a program along, so it becomes the reader's own version, as it does from a link.
+  #keepProgram(): void {
+    try {
+      if (this.#opened && this.left && looksLikeProgram(this.left) && !this.hasOwn) localStorage.setItem(this.key, this.left);
+    } catch {
+      // This browser stores nothing.
+    }
+  }
+
+  async #load<P extends Part>(part: P): Promise<(element: HTMLElement, props: object) => App> {
+    const playground = await load(part);
+    const mount = (this.constructor as typeof Island).mounts[part];
+    if (!mount) throw new Error(`${this.localName} is no ${part}`);
+    return (element, props) => mount(playground, element, props);
+  }
+
+  async #mount(): Promise<void> {
+    const at = (this.#part ??= this.#home);
+    const slow = setTimeout(() => note(this, langOf(this), "slow"), SLOW_MS);
+    try {
+      const { src } = this.dataset;
+      const props = src === undefined ? undefined : (this.#props ?? this.fetchProps(src));
+      const [mount, fetched] = await Promise.all([this.#load(at), props]);
+      this.#props ??= fetched;
+      if (!this.isConnected || hasStopped()) return;
+      living.add(this);
+      const part = document.createElement("div");
+      // What the author chose for the timeline of a prediction comes with the question.
+      const question = this.parentElement?.closest<Island>("fencelab-quiz");
+      const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
+      const app = mount(part, { ...question?.figure, ...this.#props, ...here, showsText: "workbench" in this.dataset });
+      // Keep the first picture until the component has drawn its own, a moment later.
+      await undefined;
+      while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));
+      if (hasStopped()) return;
+      this.querySelector(":scope > .fl-note")?.remove();
+      this.#first = [...this.childNodes];
+      const parts = at === this.#home || this.#isOfAddress ? [part] : [this.#closing(), part];
+      keepQuestion(this, () => this.replaceChildren(...parts));
+      this.#app = app;
+      this.dataset["awake"] = "";
+      this.dataset["part"] = at;
+      // What a component says before it's on the page, nobody hears.
+      const text = this.shown;
+      if (text !== undefined) this.dispatchEvent(new CustomEvent<State>("fencelab-shown", { detail: { text } }));
+    } catch (error) {
+      // The module has stopped: `watch` handles that error.
+      if (error instanceof Error && error.name === "RuntimeError") throw error;
+      living.delete(this);
+      console.error(error);
+      note(this, langOf(this), failure(), () => void this.wake());
+    } finally {
+      clearTimeout(slow);
+    }
+  }
+}
+
+// If another script of the page has taken the name, the first pictures stay as they are.
+export function define(name: string, mounts: Mounts): void {
+  if (customElements.get(name)) return;
+  customElements.define(
+    name,
+    class extends Island {
+      static override mounts = mounts;
+      },
+  );
+}
+
+// A panic may leave more behind than the island that it happened in, so they all stop.
+watch(() => {
+  for (const island of living) island.stop();
+});

@@ -1,0 +1,71 @@
+// The search page: finds words in all pages of its language. The query is in the address.
+
+import type { Lang, Tools } from "../page/notes";
+import { type Entry, fromBestSentence, Index } from "./search-rank";
+
+// Maximum number of results, and how much text to show of each.
+const LISTED_MAX = 40;
+const EXCERPT = 160;
+
+const WORDS: Record<Lang, { label: string; found: (count: number) => string; failed: string }> = {
+  zh: {
+    label: "查找",
+    found: (count) =>
+      count === 0 ? "没有找到。换个说法试试。" : `找到${count}处。${count > LISTED_MAX ? `列出前${LISTED_MAX}处。` : ""}`,
+    failed: "搜索用的索引没能加载。",
+  },
+  en: {
+    label: "Search for",
+    found: (count) =>
+      count === 0
+        ? "Nothing found. Try other words."
+        : `${count} ${count === 1 ? "place" : "places"} found.${count > LISTED_MAX ? ` The first ${LISTED_MAX} are listed.` : ""}`,
+    failed: "The search index couldn't be loaded.",
+  },
+};
+
+export function open(at: HTMLElement, tools: Tools): void {
+  const words = WORDS[tools.langOf(at)];
+  const [label, field] = [document.createElement("label"), document.createElement("input")];
+  const [said, list] = [document.createElement("p"), document.createElement("ol")];
+  label.className = "shelf-search";
+  field.type = "search";
+  field.value = new URLSearchParams(location.search).get("q") ?? "";
+  said.setAttribute("role", "status");
+  list.className = "found";
+  label.append(words.label, " ", field);
+  at.replaceChildren(label, said, list);
+  const index = load(at.dataset["search"] ?? "");
+  const show = async (): Promise<void> => {
+    try {
+      const asked = field.value.trim();
+      const found = asked.length === 0 ? [] : (await index).find(asked);
+      if (field.value.trim() !== asked) return;
+      said.textContent = asked.length === 0 ? "" : words.found(found.length);
+      list.replaceChildren(...found.slice(0, LISTED_MAX).map((entry) => item(entry, asked)));
+      const query = field.value === "" ? "" : `?${new URLSearchParams({ q: field.value }).toString()}`;
+      history.replaceState(history.state, "", location.pathname + query);
+    } catch (error) {
+      console.error(error);
+      said.textContent = words.failed;
+    }
+  };
+  field.addEventListener("input", () => void show());
+  void show();
+}
+
+async function load(address: string): Promise<Index> {
+  const answer = await fetch(address);
+  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  return new Index((await answer.json()) as Entry[]);
+}
+
+function item(entry: Entry, query: string): HTMLElement {
+  const [item, link, text] = [document.createElement("li"), document.createElement("a"), document.createElement("p")];
+  link.href = `../${entry.path}`;
+  link.textContent = entry.title;
+  const rest = fromBestSentence(entry.text, query);
+  text.textContent = rest.length > EXCERPT ? `${rest.slice(0, EXCERPT)}…` : rest;
+  item.append(link, text);
+  return item;
+}

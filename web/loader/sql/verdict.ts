@@ -1,0 +1,65 @@
+// Turns the SQL worker's reply into what a page says, in "Check my SQL" and in challenges.
+
+import type { Lang } from "../page/notes";
+import type { Example, Mistake, Reply } from "./sql-worker";
+
+export interface Remark {
+  says: string;
+  // The way out of a mistake.
+  help: string;
+  // The line that it's about, from 0.
+  line: number | null;
+}
+
+export interface Verdict extends Remark {
+  answer: "safe" | "broken" | "unproved" | "stopped" | "mistake";
+  // The mistakes after the first one.
+  later: Remark[];
+  // What the answer relies on.
+  rules: string;
+  // The answer that was checked, to be copied.
+  runnable: string;
+  example: Example | null;
+}
+
+const WORDS = {
+  zh: {
+    failed: "检查没能运行。第一次使用要联网下载SQLite，请再试一次。",
+    mistake: (line: number, message: string): string => `第${line}行：${message}`,
+    count: (count: number): string => `有${count}处错误。`,
+    noResult: (message: string): string => `改了表之后，结果查不出来了：${message}`,
+    keepTables: "保留原有的表和列",
+  },
+  en: {
+    failed: "The check couldn't run. The first time, it needs the network to load SQLite. Try again.",
+    mistake: (line: number, message: string): string => `Line ${line}: ${message}`,
+    count: (count: number): string => `There are ${count} mistakes. `,
+    noResult: (message: string): string => `After your changes to the tables, the result can't be read: ${message}`,
+    keepTables: "keep the tables and columns that are there",
+  },
+};
+
+export function verdictOf(reply: Reply, lang: Lang): Verdict {
+  const words = WORDS[lang];
+  const bare = { help: "", rules: "", runnable: "", line: null, later: [], example: null };
+  if ("error" in reply) {
+    console.error(reply.error);
+    return { ...bare, answer: "stopped", says: words.failed };
+  }
+  if ("diagnostics" in reply) {
+    const [mistake, ...others] = reply.diagnostics;
+    const first = remarkOn(mistake, lang);
+    const later = others.filter(({ inExercise }) => !inExercise).map((other) => remarkOn(other, lang));
+    const count = later.length > 0 ? words.count(later.length + 1) : "";
+    return { ...bare, ...first, answer: "mistake", says: count + first.says, later };
+  }
+  const { says, rules, example, runnable = "" } = reply;
+  const answer = reply.answer === "nothing-to-break" ? "unproved" : reply.answer;
+  return { ...bare, answer, says, rules, runnable, example, line: reply.doubt?.line ?? reply.limit?.line ?? null };
+}
+
+function remarkOn({ line, message, help, inExercise }: Mistake, lang: Lang): Remark {
+  const words = WORDS[lang];
+  if (inExercise) return { says: words.noResult(message), help: words.keepTables, line: null };
+  return { says: words.mistake(line + 1, message), help, line };
+}

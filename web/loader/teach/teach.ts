@@ -1,0 +1,48 @@
+// The instructor page: shows a figure, question or lesson as a course page would, and copies what to paste there.
+
+import type { Lang, Tools } from "../page/notes";
+
+const WORDS: Record<Lang, Record<"page" | "lms" | "copied", string>> = {
+  zh: { page: "复制到网页", lms: "复制到教学平台", copied: "已复制" },
+  en: { page: "Copy for a web page", lms: "Copy for an LMS", copied: "Copied" },
+};
+
+// The height of a frame that can't fit its content, in pixels. On a phone, the same words need more lines.
+const HEIGHT = { least: 300, most: 1_100, more: 1.25 };
+
+export function open(at: HTMLElement, tools: Tools): void {
+  const [lang, words] = [tools.langOf(at), WORDS[tools.langOf(at)]];
+  const [choice, preview, copies] = [at.querySelector("select"), at.querySelector(".preview"), at.querySelector(".copies")];
+  const first = at.querySelector<HTMLInputElement>("[name=attempts]");
+  if (!choice || !preview || !copies || !first) return;
+
+  // This page is at `en/teach/`, below the site.
+  const site = new URL("../../", location.href);
+  const script = document.createElement("script");
+  script.async = true;
+  script.src = new URL("embed.js", site).href;
+
+  const show = (): void => {
+    const [lesson = "", name = ""] = choice.value.split("/");
+    const attempts = first.checked && choice.selectedOptions[0]?.hasAttribute("data-scored") ? "first" : "";
+    const figure = document.createElement("fencelab-figure");
+    for (const [key, value] of Object.entries({ lesson, name, lang, attempts })) if (value !== "") figure.setAttribute(key, value);
+    // As it is now: once it's on the page, the element may change itself.
+    const page = `${script.outerHTML.replace('async=""', "async")}\n${figure.outerHTML}`;
+    const lms = (): string => {
+      const frame = document.createElement("iframe");
+      frame.src = new URL(name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`, site).href;
+      if (attempts) frame.src += `?attempts=${attempts}`;
+      frame.title = choice.selectedOptions[0]?.text ?? "";
+      frame.allow = "clipboard-write";
+      frame.width = "100%";
+      frame.height = String(Math.min(HEIGHT.most, Math.max(HEIGHT.least, Math.round(figure.clientHeight * HEIGHT.more))));
+      return frame.outerHTML;
+    };
+    preview.replaceChildren(figure);
+    copies.replaceChildren(tools.copyButton(words.page, words.copied, () => page), tools.copyButton(words.lms, words.copied, lms));
+  };
+  for (const field of [choice, first]) field.addEventListener("change", show);
+  document.head.append(script);
+  show();
+}
