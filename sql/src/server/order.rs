@@ -170,9 +170,14 @@ impl<'o, 'r> Order<'o, 'r> {
             action,
             is_pause: current.is_some_and(|current| current != action.worker()),
         });
-        // Without a lock, a pause before the first statement is only a later start.
-        let allows_pause = has_lock || !matches!(self.last, Some(Action::Acquire(_)));
-        choices.filter(|choice| allows_pause || !choice.is_pause).collect()
+        choices.filter(|choice| !self.is_only_a_later_start(*choice)).collect()
+    }
+
+    /// A pause before a worker's first statement matters only if a newer token is granted in it.
+    fn is_only_a_later_start(&self, choice: Choice) -> bool {
+        let grants_token =
+            self.runner.exercise.has_lock() && matches!(choice.action, Action::Acquire(_));
+        choice.is_pause && matches!(self.last, Some(Action::Acquire(_))) && !grants_token
     }
 
     fn steps_of(&self, worker: usize) -> Vec<Action> {

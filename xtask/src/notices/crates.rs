@@ -71,8 +71,10 @@ fn component(package: &Value) -> Outcome<Component> {
 
 /// The licence of a crate that was published without its text.
 fn text_without_files(name: &str, licence: &str) -> Outcome<String> {
+    // Older crates write `MIT/Apache-2.0`.
+    let choices = licence.replace('/', " OR ");
     let offers_apache =
-        !licence.contains(" AND ") && licence.split(" OR ").any(|choice| choice == "Apache-2.0");
+        !choices.contains(" AND ") && choices.split(" OR ").any(|choice| choice == "Apache-2.0");
     if offers_apache { apache() } else { upstream::of_crate(name) }
 }
 
@@ -82,8 +84,10 @@ mod tests {
 
     #[test]
     fn a_crate_without_a_licence_text_is_an_error() {
-        let apache = text_without_files("new", "MIT OR Apache-2.0").expect("we have that text");
-        assert!(apache.contains("Apache License"));
+        for licence in ["MIT OR Apache-2.0", "MIT/Apache-2.0"] {
+            let apache = text_without_files("new", licence).expect("we have that text");
+            assert!(apache.contains("Apache License"));
+        }
         for licence in ["MIT", "", "BSD-3-Clause AND (MIT OR Apache-2.0 OR Zlib)"] {
             let Failure(why) = text_without_files("new", licence).expect_err(licence);
             assert!(why.contains("`new` has no licence file"), "{why}");

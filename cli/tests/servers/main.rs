@@ -1,0 +1,243 @@
+//! `--on` harms nothing, and says what's wrong. Each test has a server to itself, since it counts
+//! databases, changes settings and ends that server.
+
+use fencelab_real::{
+    server::{Server, Setup},
+    system::{mysql, postgresql},
+};
+use fencelab_sql::Value;
+use std::{
+    io::Write,
+    net::TcpListener,
+    process::{Child, Command, Stdio},
+    thread::sleep,
+    time::Duration,
+};
+
+const PASSWORD: &str = "swordfish";
+
+/// Its table has the name of the one in the user's own database.
+const ACCOUNTS: &str = "CREATE TABLE account (id int PRIMARY KEY, balance int);
+INSERT INTO account VALUES (7, 100);
+-- worker A, B: id = 7, amount = 30
+";
+const HOLDS: &str = "UPDATE account SET balance = balance - :amount WHERE id = :id;";
+const BREAKS: &str = "SELECT balance FROM account WHERE id = :id;
+UPDATE account SET balance = :balance - :amount WHERE id = :id;";
+
+/// What differs between the servers.
+struct System {
+    scheme: &'static str,
+    administrator: &'static str,
+    /// The user `li` has the rights that docs/sql.md names, `guest` has none, and `tls` needs TLS.
+    users: &'static [&'static str],
+    require_tls: &'static [&'static str],
+    password_variable: &'static str,
+    scratch_databases: &'static str,
+    sleep: &'static str,
+}
+
+const POSTGRESQL_SETUP: Setup = Setup {
+    prepare: "initdb --pgdata $data --username postgres --encoding UTF8 --no-locale --no-sync && \
+              printf 'host all %s 127.0.0.1/32 %s\\n' postgres trust li,guest scram-sha-256 >$data/pg_hba.conf && \
+              echo 'hostssl all tls 127.0.0.1/32 trust' >>$data/pg_hba.conf",
+    ..postgresql::SETUP
+};
+
+const POSTGRESQL: System = System {
+    scheme: "postgresql",
+    administrator: "postgres",
+    users: &[
+        "CREATE USER li CREATEDB PASSWORD 'swordfish'",
+        "CREATE USER guest PASSWORD 'swordfish'",
+        "CREATE USER tls PASSWORD 'swordfish'",
+    ],
+    require_tls: &[],
+    password_variable: "PGPASSWORD",
+    scratch_databases: "SELECT datname FROM pg_database WHERE datname LIKE 'fencelab%'",
+    sleep: "SELECT pg_sleep(600);",
+};
+
+const MYSQL_SETUP: Setup = Setup {
+    serve: "\"$mysql/mysqld\" --no-defaults --datadir=$data --tmpdir=$data --socket=$data/socket \
+            --bind-address=127.0.0.1 --port=$port --mysqlx=OFF --performance-schema=OFF \
+            --innodb-flush-method=nosync --innodb-redo-log-capacity=16M --skip-log-bin",
+    ..mysql::SETUP
+};
+
+const MYSQL: System = System {
+    scheme: "mysql",
+    administrator: "root",
+    users: &[
+        "CREATE USER li IDENTIFIED BY 'swordfish', guest IDENTIFIED BY 'swordfish'",
+        "CREATE USER tls IDENTIFIED BY 'swordfish'",
+        "GRANT ALL ON `fencelab\\_%`.* TO li",
+        "GRANT PROCESS ON *.* TO li",
+    ],
+    require_tls: &["SET GLOBAL require_secure_transport = ON"],
+    password_variable: "MYSQL_PWD",
+    scratch_databases: "SHOW DATABASES LIKE 'fencelab%'",
+    sleep: "SELECT SLEEP(600);",
+};
+
+#[test]
+fn postgresql_comes_to_no_harm() {
+    comes_to_no_harm(&POSTGRESQL_SETUP, &POSTGRESQL);
+}
+
+#[test]
+fn mysql_comes_to_no_harm() {
+    comes_to_no_harm(&MYSQL_SETUP, &MYSQL);
+}
+
+fn comes_to_no_harm(setup: &Setup, system: &'static System) {
+    let server = Server::start(setup);
+    let shop = Shop { system, port: server.port() };
+    shop.ask(None, &["CREATE DATABASE shop"]);
+    shop.ask(None, system.users);
+    let table = ["CREATE TABLE account (id int, balance int)", "INSERT INTO account VALUES (7, 1)"];
+    shop.ask(Some("shop"), &table);
+
+    two_runs_do_not_meet(&shop);
+    drops_its_database_after_a_mistake(&shop);
+    stops_a_statement_that_never_ends(&shop);
+    drops_its_database_after_ctrl_c(&shop);
+    takes_a_password_and_never_prints_it(&shop);
+    names_a_wrong_port(&shop);
+    let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
+    assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);
+
+    let run = shop.start_endless_run();
+    let database = shop.scratch_databases().concat();
+    shop.ask(None, system.require_tls);
+    let (status, told) = end(shop.start(&shop.url(&format!("tls:{PASSWORD}")), HOLDS, None));
+    assert!(status == 2 && told.contains("takes no connection without TLS"), "{told}");
+
+    drop(server);
+    let (status, told) = end(run);
+    assert!(status == 3 && told.contains("the connection to the server was lost"), "{told}");
+    assert!(told.contains(&format!("DROP DATABASE {database};")), "{told}");
+}
+
+fn two_runs_do_not_meet(shop: &Shop) {
+    let runs = [HOLDS, BREAKS].map(|script| shop.start(&shop.url_of_li(), script, None));
+    let [(held, holds), (broke, breaks)] = runs.map(end);
+    assert!(held == 0 && holds.contains("with up to 2 pauses"), "{holds}");
+    assert!(broke == 1 && breaks.contains("It can go wrong"), "{breaks}");
+    shop.assert_nothing_is_left();
+}
+
+fn drops_its_database_after_a_mistake(shop: &Shop) {
+    let (status, told) = end(shop.start(&shop.url_of_li(), "DELETE FORM account;", None));
+    assert!(status == 2 && told.contains("syntax") && told.contains(":4"), "{told}");
+    shop.assert_nothing_is_left();
+}
+
+fn stops_a_statement_that_never_ends(shop: &Shop) {
+    let (status, told) = end(shop.start_endless_run());
+    assert!(status == 3 && told.contains("hasn't ended after 5 s"), "{told}");
+    shop.assert_nothing_is_left();
+}
+
+fn drops_its_database_after_ctrl_c(shop: &Shop) {
+    let run = shop.start_endless_run();
+    let signal = Command::new("sh").args(["-c", "kill -INT $0", &run.id().to_string()]).status();
+    assert!(signal.expect("there is a shell").success());
+    let (status, told) = end(run);
+    assert!(status == 3 && told.contains("interrupted"), "{told}");
+    shop.assert_nothing_is_left();
+}
+
+fn takes_a_password_and_never_prints_it(shop: &Shop) {
+    let (status, told) = end(shop.start(&shop.url("li"), HOLDS, Some(PASSWORD)));
+    assert_eq!(status, 0, "{told}");
+    let variable = shop.system.password_variable;
+    for login in ["li".to_owned(), format!("li:wrong{PASSWORD}")] {
+        let (status, told) = end(shop.start(&shop.url(&login), HOLDS, None));
+        assert!(
+            status == 2 && told.contains("refuses the login") && told.contains(variable),
+            "{told}"
+        );
+    }
+    let (status, told) = end(shop.start(&shop.url("guest"), HOLDS, Some(PASSWORD)));
+    assert!(status == 2 && told.contains("a right is missing"), "{told}");
+    shop.assert_nothing_is_left();
+}
+
+fn names_a_wrong_port(shop: &Shop) {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("some port is free");
+    let address = listener.local_addr().expect("it's bound");
+    let url = format!("{}://li:{PASSWORD}@{address}", shop.system.scheme);
+    let run = shop.start(&url, HOLDS, None);
+    drop(listener.accept());
+    let (status, told) = end(run);
+    assert!(status == 2 && told.contains(&format!("can't reach {address}")), "{told}");
+}
+
+/// A server with a database of the user's own.
+struct Shop {
+    system: &'static System,
+    port: String,
+}
+
+impl Shop {
+    fn url(&self, login: &str) -> String {
+        format!("{}://{login}@127.0.0.1:{}/shop", self.system.scheme, self.port)
+    }
+
+    fn url_of_li(&self) -> String {
+        self.url(&format!("li:{PASSWORD}"))
+    }
+
+    /// The rows of the last statement, as the administrator.
+    fn ask(&self, database: Option<&str>, statements: &[&str]) -> Vec<Vec<Value>> {
+        let url = self.url(self.system.administrator).replace("/shop", "");
+        let connector = fencelab_sql_drivers::connector(&url, &|_| None).expect("it's an address");
+        let mut connection = connector.connect(database).expect("the server runs");
+        let mut rows = Vec::new();
+        for statement in statements {
+            let mut results = connection.run(&[(*statement).to_owned()]).expect(statement);
+            rows = results.remove(0).rows;
+        }
+        rows
+    }
+
+    fn scratch_databases(&self) -> Vec<String> {
+        let names = self.ask(None, &[self.system.scratch_databases]).concat();
+        names.iter().map(|name| name.to_string().replace('\'', "")).collect()
+    }
+
+    fn assert_nothing_is_left(&self) {
+        assert_eq!(self.scratch_databases(), [""; 0]);
+    }
+
+    fn start(&self, url: &str, script: &str, password: Option<&str>) -> Child {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+        command.args(["explore", "-", "--lang", "en", "--on", url]).env_clear();
+        command.envs(password.map(|password| (self.system.password_variable, password)));
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut run = command.spawn().expect("the command was built");
+        let mut input = run.stdin.take().expect("it's piped");
+        write!(input, "{ACCOUNTS}{script}").expect("it reads its input");
+        run
+    }
+
+    /// Returns once its database is there.
+    fn start_endless_run(&self) -> Child {
+        let script = format!("{}\n{HOLDS}", self.system.sleep);
+        let mut run = self.start(&self.url_of_li(), &script, None);
+        while self.scratch_databases().is_empty() {
+            assert_eq!(run.try_wait().expect("it has started"), None);
+            sleep(Duration::from_millis(20));
+        }
+        run
+    }
+}
+
+/// The exit status, and all that it has printed.
+fn end(run: Child) -> (i32, String) {
+    let output = run.wait_with_output().expect("it ends");
+    let told = String::from_utf8([output.stdout, output.stderr].concat()).expect("it's UTF-8");
+    assert!(!told.contains(PASSWORD), "{told}");
+    (output.status.code().expect("no signal has ended it"), told)
+}

@@ -1,0 +1,103 @@
+//! Times `--on` on servers of its own, beside the bare round trips of the same orders.
+
+use fencelab_real::{
+    server::{Server, Setup},
+    system::{mariadb, mysql, postgresql},
+};
+use fencelab_sql::{
+    Dialect, Exercise, Report, Settings,
+    server::{self, Connector, ServerSettings},
+};
+use std::{fs, sync::Arc, time::Instant};
+
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/servers");
+
+/// It holds, so every order is tried. Each statement writes, so a pause can come before its commit.
+const THREE_WORKERS: &str = "
+CREATE TABLE account (id int PRIMARY KEY, balance int, visits int, fence bigint NOT NULL);
+INSERT INTO account VALUES (7, 100, 0, 0), (8, 500, 0, 0);
+-- worker A: amount = 10
+-- worker B: amount = 20
+-- worker C: amount = 30
+UPDATE account SET visits = visits + 1 WHERE id = 7;
+UPDATE account SET balance = balance - :amount WHERE id = 7;
+UPDATE account SET visits = visits + 1 WHERE id = 8;
+UPDATE account SET balance = balance + :amount WHERE id = 8;
+";
+
+const BARE_ORDERS: u32 = 500;
+
+fn main() {
+    measure(&postgresql::SETUP, "postgresql://postgres");
+    measure(&mysql::SETUP, "mysql://root");
+    measure(&mariadb::SETUP, "mysql://root");
+    let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+    println!("most memory: {}", peak.map_or("unknown", str::trim));
+}
+
+fn measure(setup: &Setup, login: &str) {
+    let server = Server::start(setup);
+    let url = format!("{login}@127.0.0.1:{}", server.port());
+    let connector = fencelab_sql_drivers::connector(&url, &|_| None).expect("it's an address");
+    println!("{}", setup.name);
+    if let Some(seconds) = slowest_case(&connector, setup.name) {
+        println!("  the slowest of its cases: {seconds:.2} s");
+    }
+    let (report, seconds) = check(&connector, THREE_WORKERS);
+    let rate = f64::from(report.states) / seconds;
+    let bare_rate = bare_orders_per_second(&*connector);
+    println!("  three workers, four statements: {} orders in {seconds:.1} s", report.states);
+    println!("  orders a second: {rate:.0}, bare {bare_rate:.0} ({:.2} times)", bare_rate / rate);
+}
+
+/// Its report, and how many seconds it took.
+fn check(connector: &Arc<dyn Connector>, text: &str) -> (Report, f64) {
+    let start = Instant::now();
+    let exercise = Exercise::read_in(Some(connector.dialect()), text);
+    let settings = ServerSettings::new(Settings::default());
+    let report = server::check(connector, &exercise, &settings, &mut |_| {}).report.expect(text);
+    assert_eq!(report.limit, None);
+    (report, start.elapsed().as_secs_f64())
+}
+
+fn slowest_case(connector: &Arc<dyn Connector>, server: &str) -> Option<f64> {
+    let mut times = Vec::new();
+    for file in fs::read_dir(CASES).expect("it's a folder") {
+        let path = file.expect("it's listed").path();
+        if path.display().to_string().contains(&format!(".{server}.")) {
+            times.push(check(connector, &fs::read_to_string(path).expect("it's text")).1);
+        }
+    }
+    times.into_iter().reduce(f64::max)
+}
+
+/// On one connection, where nobody waits and nothing is judged.
+fn bare_orders_per_second(connector: &dyn Connector) -> f64 {
+    let exercise = Exercise::read(THREE_WORKERS);
+    let [table, rows] = [0, 1].map(|place| exercise.setup[place].with_values(&Default::default()));
+    let mut messages = vec![vec!["DELETE FROM account".to_owned(), rows]];
+    if connector.dialect() == Dialect::Mysql {
+        messages[0].insert(0, "BEGIN".to_owned());
+        messages[0].push("COMMIT".to_owned());
+    }
+    for worker in &exercise.workers {
+        for statement in &exercise.script.statements {
+            messages.push(vec!["BEGIN".to_owned(), statement.with_values(&worker.values)]);
+            messages.push(vec!["COMMIT".to_owned()]);
+        }
+    }
+    messages.push(vec!["SELECT * FROM account".to_owned()]);
+
+    let mut administrator = connector.connect(None).expect("the server runs");
+    administrator.run(&["CREATE DATABASE bare".to_owned()]).expect("it may");
+    let mut connection = connector.connect(Some("bare")).expect("it's there");
+    connection.run(&[table]).expect("it's a table");
+    let start = Instant::now();
+    for _ in 0..BARE_ORDERS {
+        for message in &messages {
+            connection.run(message).expect("it runs");
+        }
+    }
+    f64::from(BARE_ORDERS) / start.elapsed().as_secs_f64()
+}

@@ -1,0 +1,209 @@
+//! What only a server can run: its own locks, isolation levels, routines and errors.
+
+use super::Database;
+use fencelab::{explore::Answer, wording::Lang};
+use fencelab_real::system::recipe_text;
+use fencelab_sql::{
+    Dialect, EventKind, Exercise, Mistake, Report, Settings,
+    server::{NoReport, ServerSettings},
+    wording,
+};
+
+/// A script below it starts on line 6.
+const ACCOUNTS: &str = "-- no lock
+CREATE TABLE account (id int PRIMARY KEY, balance int NOT NULL);
+INSERT INTO account VALUES (1, 100), (2, 100);
+-- worker A: id = 1, other = 2, amount = 70
+-- worker B: id = 1, other = 2, amount = 50
+";
+
+const WITHDRAWAL: &str = "SELECT balance FROM account WHERE id = :id AND balance >= :amount;
+UPDATE account SET balance = :balance - :amount WHERE id = :id;";
+
+impl Database {
+    fn report(&self, text: &str) -> Report {
+        self.check(text).expect(text)
+    }
+
+    fn withdrawal_between(&self, before: &str, after: &str) -> Report {
+        self.report(&format!("{ACCOUNTS}{before}\n{WITHDRAWAL}\n{after}"))
+    }
+
+    fn mistake(&self, script: &str) -> Mistake {
+        match self.check(&format!("{ACCOUNTS}{script}")) {
+            Err(NoReport::Mistake(mistake)) => mistake,
+            other => unreachable!("{script}: {other:?}"),
+        }
+    }
+}
+
+#[test]
+fn postgresql_runs_what_every_server_has() {
+    runs_what_every_server_has(&Database::postgresql());
+}
+
+#[test]
+fn mysql_runs_what_every_server_has() {
+    runs_what_every_server_has(&Database::mysql());
+}
+
+#[test]
+fn mariadb_runs_what_every_server_has() {
+    runs_what_every_server_has(&Database::mariadb());
+}
+
+fn runs_what_every_server_has(database: &Database) {
+    rejects_a_deadlock_and_tells_who_waits(database);
+    tries_faults(database);
+    says_when_it_is_cut_short(database);
+    places_a_syntax_error(database);
+    stays_in_its_database(database);
+}
+
+fn rejects_a_deadlock_and_tells_who_waits(database: &Database) {
+    let transfer = "UPDATE account SET balance = balance - :amount WHERE id = :id;
+        UPDATE account SET balance = balance + :amount WHERE id = :other;";
+    let crossed = ACCOUNTS.replace("B: id = 1, other = 2", "B: id = 2, other = 1");
+    let report = database.report(&format!("{crossed}BEGIN;\n{transfer}\nCOMMIT;"));
+    assert_eq!(report.answer, Answer::Safe);
+    assert!(report.rejecting_lines.violation.contains(&8), "{report:?}");
+
+    // The retry repeats the fee.
+    let fee = "UPDATE account SET balance = balance - 1 WHERE id = :id;";
+    let report = database.report(&format!("{crossed}{fee}\nBEGIN;\n{transfer}\nCOMMIT;"));
+    let events = report.example.expect("it's broken").events;
+    let wait = events.iter().find_map(|event| match &event.kind {
+        EventKind::Waits { holders, .. } => Some((&event.worker, holders)),
+        _ => None,
+    });
+    let (waiter, holders) = wait.expect("somebody waits");
+    assert_eq!(holders, &[if waiter == "A" { "B" } else { "A" }]);
+}
+
+fn tries_faults(database: &Database) {
+    let text = format!("{ACCOUNTS}UPDATE account SET balance = balance - :amount WHERE id = :id;");
+    assert_eq!(database.report(&text).answer, Answer::Safe);
+    let exercise = Exercise::read_in(Some(database.dialect()), &text);
+    for (kind, event) in [("crash", EventKind::Crashed), ("reply-lost", EventKind::AnswerLost)] {
+        let faults = Settings::default().with_one_fault(&[kind.to_owned()]).expect("it's a kind");
+        let report = database.run(&exercise, &ServerSettings::new(faults)).expect(kind);
+        let events = report.example.expect(kind).events;
+        assert!(events.iter().any(|own| own.kind == event), "{events:?}");
+    }
+}
+
+fn says_when_it_is_cut_short(database: &Database) {
+    let text = format!("{ACCOUNTS}{WITHDRAWAL}");
+    let exercise = Exercise::read_in(Some(database.dialect()), &text);
+    let settings = ServerSettings::new(Settings { states_max: 2, ..Settings::default() });
+    let report = database.run(&exercise, &settings).expect("it runs");
+    assert_eq!((report.answer, report.states), (Answer::Stopped, 2));
+}
+
+fn places_a_syntax_error(database: &Database) {
+    let mistake = database.mistake("UPDATE account\nSET balance = 0\nWHER id = :id;");
+    assert_eq!(mistake.line, 8);
+    assert!(mistake.message(Lang::En).contains("WHER"), "{mistake:?}");
+
+    let mistake = database.mistake("UPDATE account SET balance = ? WHERE id = ?;");
+    let help = mistake.help(Lang::En);
+    assert!(help.contains("SET balance = :balance WHERE id = :id"), "{help}");
+}
+
+fn stays_in_its_database(database: &Database) {
+    let mut scripts = vec!["DROP DATABASE bank;", "GRANT ALL ON account TO app;"];
+    if database.dialect() == Dialect::Mysql {
+        scripts.extend(["USE bank;", "DELETE FROM bank.account WHERE id = 0;"]);
+    }
+    for script in scripts {
+        let message = database.mistake(&format!("{script}\n{WITHDRAWAL}")).message(Lang::En);
+        assert!(message.contains("database"), "{script}: {message}");
+    }
+}
+
+#[test]
+fn postgresql_runs_its_isolation_levels_and_locks() {
+    let database = Database::postgresql();
+    for (before, after, answer, level) in [
+        ("BEGIN;", "COMMIT;", Answer::Broken, "READ COMMITTED"),
+        ("BEGIN ISOLATION LEVEL SERIALIZABLE;", "COMMIT;", Answer::Safe, "SERIALIZABLE"),
+        ("BEGIN; LOCK TABLE account;", "COMMIT;", Answer::Safe, "READ COMMITTED"),
+        ("BEGIN; SELECT pg_advisory_xact_lock(:id);", "COMMIT;", Answer::Safe, "READ COMMITTED"),
+        ("SELECT pg_advisory_xact_lock(:id);", "", Answer::Broken, "READ COMMITTED"),
+        ("SELECT pg_advisory_lock(:id);", "", Answer::Safe, "READ COMMITTED"),
+    ] {
+        let report = database.withdrawal_between(before, after);
+        let says = wording::answer(&report, Lang::En);
+        assert_eq!(report.answer, answer, "{before}: {says}");
+        assert!(says.contains("PostgreSQL 1") && says.contains(level), "{says}");
+    }
+}
+
+#[test]
+fn mysql_runs_its_isolation_levels_and_locks() {
+    runs_innodb_locks(&Database::mysql());
+}
+
+#[test]
+fn mariadb_runs_its_isolation_levels_and_locks() {
+    runs_innodb_locks(&Database::mariadb());
+}
+
+fn runs_innodb_locks(database: &Database) {
+    for (before, after, answer) in [
+        ("BEGIN;", "COMMIT;", Answer::Broken),
+        ("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; BEGIN;", "COMMIT;", Answer::Safe),
+        ("LOCK TABLES account WRITE;", "UNLOCK TABLES;", Answer::Safe),
+        ("SELECT GET_LOCK(DATABASE(), 60);", "SELECT RELEASE_LOCK(DATABASE());", Answer::Safe),
+        ("SELECT GET_LOCK(DATABASE(), 0);", "SELECT RELEASE_LOCK(DATABASE());", Answer::Broken),
+    ] {
+        let report = database.withdrawal_between(before, after);
+        assert_eq!(report.answer, answer, "{before}: {}", wording::answer(&report, Lang::En));
+    }
+}
+
+/// Without the trigger, A's late write lands.
+fn is_fenced_by(database: &Database, trigger: &str) {
+    let file = |trigger: &str| {
+        format!(
+            "CREATE TABLE product (id int PRIMARY KEY, price int, fence bigint NOT NULL);
+             INSERT INTO product VALUES (7, 100, 0);\n{trigger}
+             -- worker A: price = 90
+             -- worker B: price = 95
+             UPDATE product SET price = :price, fence = :token WHERE id = 7;"
+        )
+    };
+    assert_eq!(database.report(&file("")).answer, Answer::Broken);
+    assert_eq!(database.report(&file(trigger)).answer, Answer::Safe);
+}
+
+#[test]
+fn postgresql_runs_a_trigger() {
+    let trigger = "CREATE FUNCTION fenced() RETURNS trigger AS $$ BEGIN
+            IF NEW.fence < OLD.fence THEN RAISE 'stale token'; END IF;
+            RETURN NEW;
+        END $$ LANGUAGE plpgsql;
+        CREATE TRIGGER fenced BEFORE UPDATE ON product FOR EACH ROW EXECUTE FUNCTION fenced();";
+    is_fenced_by(&Database::postgresql(), trigger);
+}
+
+#[test]
+fn mysql_runs_a_trigger() {
+    let trigger = "DELIMITER //
+        CREATE TRIGGER fenced BEFORE UPDATE ON product FOR EACH ROW BEGIN
+            IF NEW.fence < OLD.fence THEN SIGNAL SQLSTATE '45000'; END IF;
+        END //
+        DELIMITER ;";
+    is_fenced_by(&Database::mysql(), trigger);
+}
+
+#[test]
+fn postgresql_checks_our_recipe_for_a_lock() {
+    let [schema, acquire] =
+        ["schema", "acquire"].map(|name| recipe_text(&format!("postgresql/{name}.sql")));
+    let file =
+        format!("{schema}\n-- no lock\n-- worker A, B: name = 'report', ms = 60000\n{acquire}");
+    let database = Database::postgresql();
+    let report = database.report(&file);
+    assert_eq!((report.answer, report.successes_max), (Answer::Safe, Some(1)));
+}
