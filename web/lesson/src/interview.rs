@@ -63,3 +63,9 @@ impl Interview<crate::Words> {
         [&self.question, &self.answer].into_iter().chain(points)
     }
 }
+
+/// What a review card stores in place of a wrong option, after an answer that left out this point.
+#[must_use]
+pub fn missed_point(lesson: &str, point: &str) -> String {
+    format!("{lesson}:{point}")
+}

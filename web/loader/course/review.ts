@@ -27,7 +27,10 @@ export function open(at: HTMLElement, tools: Tools): void {
   if (ideas.length === 0) return;
   const show = (): void => {
     const kept = cards();
-    for (const idea of ideas) nameBelief(idea, kept);
+    for (const idea of ideas) {
+      nameBelief(idea, kept);
+      quoteMissedPoint(idea, kept);
+    }
     const fill = (list: string, isKnown: boolean | undefined): number => {
       const its = ideas.filter((it) => kept.get(it.dataset["belief"] ?? "")?.isKnown === isKnown);
       at.querySelector(`[data-ideas=${list}] ul`)?.append(...its);
@@ -60,4 +63,11 @@ function nameBelief(idea: HTMLElement, kept: ReturnType<typeof cards>): void {
   const card = kept.get(idea.dataset["belief"] ?? "");
   const options = belief.dataset["statedBy"]?.split(" ") ?? [];
   belief.hidden = !card || !options.includes(`${card.last}/${card.option}`);
+}
+
+function quoteMissedPoint(idea: HTMLElement, kept: ReturnType<typeof cards>): void {
+  const card = kept.get(idea.dataset["belief"] ?? "");
+  for (const point of idea.querySelectorAll<HTMLElement>("[data-missed]")) {
+    point.hidden = point.dataset["missed"] !== card?.option;
+  }
 }

@@ -44,7 +44,8 @@ interface Card {
   wasCertain: boolean;
   // The id of the last question.
   last: string;
-  // The id of the wrong option that the reader chose there. Empty if there was none.
+  // The id of the wrong option that the reader chose there, or `LESSON:POINT` after an interview answer that left that
+  // point out. Empty if there was neither.
   option: string;
   // Whether the reader has been right, and not by a guess, since the last wrong answer.
   isKnown: boolean;

@@ -15,7 +15,7 @@ use crate::ui::{
     translatable::translatable,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::interview::{Interview, Point};
+use fencelab_lesson::interview::{Interview, Point, missed_point};
 use gloo_timers::callback::Interval;
 use serde::Deserialize;
 use state::{Act, SECONDS, Stage, State};
@@ -109,9 +109,10 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
 fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
     let mut is_saved = storage::save(&data.key(), &state.to_text());
     if matches!(act, Act::Go(Stage::FollowUp)) {
-        for Point { misconception, .. } in state.missed(&data.interview.points) {
+        for Point { id, misconception, .. } in state.missed(&data.interview.points) {
             let last = cards::load(misconception).map(|kept| kept.last).unwrap_or_default();
-            is_saved &= cards::answered(misconception, &last, None, false, false);
+            let mistake = missed_point(&data.lesson, id);
+            is_saved &= cards::answered(misconception, &last, Some(&mistake), false, false);
         }
     }
     is_saved

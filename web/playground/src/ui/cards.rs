@@ -28,8 +28,8 @@ pub fn load(belief: &str) -> Option<Kept> {
     Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last, is_known })
 }
 
-/// Moves a card after an answer to the question `last`. `option` is the id of the chosen one, if there was a choice.
-/// Returns whether it could be saved.
+/// Moves a card after an answer to the question `last`. `option` is the id of the chosen one, if there was a choice,
+/// or names the point that an interview answer left out. Returns whether it could be saved.
 pub fn answered(
     belief: &str,
     last: &str,

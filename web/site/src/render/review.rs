@@ -3,6 +3,7 @@
 use crate::{
     content::{
         book::Book,
+        lesson::Lesson,
         practice,
         topic::{self, Topic},
     },
@@ -12,7 +13,7 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{DAYS_MAX, ItemView};
+use fencelab_lesson::{DAYS_MAX, ItemView, interview::missed_point};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -44,7 +45,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
             }
             details data-ideas="new" {
                 summary { (pick(lang, "还没做过的", "Not tried yet")) }
-                ul { @for topic in &topic::all(book) { (idea(topic, lang)) } }
+                ul { @for topic in &topic::all(book) { (idea(topic, book, lang)) } }
             }
         }
         h2 { (pick(lang, "多久复习一次", "When questions come back")) }
@@ -73,7 +74,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
 }
 
 /// A topic with its lesson. The page's script shows its belief to a reader who chose an option that states it.
-fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, lang: Lang) -> Markup {
+fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, book: &Book, lang: Lang) -> Markup {
     let stated = belief.filter(|belief| !belief.stated_by.is_empty());
     html! {
         li data-belief=(id) {
@@ -84,7 +85,21 @@ fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, lang: Lang) -> Markup {
                     "“" (belief.belief.in_lang(lang)) "”"
                 }
             }
+            @for asking in &book.lessons { (points(id, asking, lang)) }
             a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
+        }
+    }
+}
+
+/// The points of a lesson's interview that are about this topic. The page's script shows the one that the reader missed.
+fn points(topic: &str, lesson: &Lesson, lang: Lang) -> Markup {
+    let points = lesson.interview.iter().flat_map(|interview| &interview.points);
+    html! {
+        @for point in points.filter(|point| point.misconception == topic) {
+            small hidden data-missed=(missed_point(&lesson.id, &point.id)) {
+                (pick(lang, "面试题里，你漏了这一点：", "Your interview answer left this out: "))
+                "“" (code::inline(point.text.in_lang(lang))) "”"
+            }
         }
     }
 }
