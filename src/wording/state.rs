@@ -24,9 +24,9 @@ pub fn policy(policy: Policy, lang: Lang) -> &'static str {
             pick!(lang, zh: "先比令牌，再比操作编号", en: "token, then operation number")
         }
         Policy::Keyed => {
-            pick!(lang, zh: "令牌 ≥ 水位，幂等键去重", en: "token ≥ watermark, each key once")
+            pick!(lang, zh: "令牌 ≥ 水位，幂等键去重", en: "token ≥ watermark, skip repeated keys")
         }
-        Policy::KeyOnce => pick!(lang, zh: "只用幂等键去重", en: "each key once"),
+        Policy::KeyOnce => pick!(lang, zh: "只用幂等键去重", en: "skip repeated keys"),
         Policy::Holder => pick!(lang, zh: "令牌 = 最后发来的", en: "token = last announced"),
         Policy::Version => pick!(lang, zh: "版本 = 读到的版本", en: "version = read"),
         Policy::Content => pick!(lang, zh: "内容 = 读到的内容", en: "content = read"),

@@ -113,10 +113,10 @@ impl Stars {
         match self.at_stake() {
             star if star <= self.best => String::new(),
             Star::First => {
-                say!(lang, zh: "一次答对、不看提示，可得★。", en: "Get it right at the first try, without hints, for a ★.")
+                say!(lang, zh: "一次答对、不看提示，可得一颗星★。", en: "Earn a star ★: get it right first try, no hints.")
             }
             Star::Again | Star::None => {
-                say!(lang, zh: "不答错、不看提示，可得☆。", en: "Solve it without a wrong answer or a hint for a ☆.")
+                say!(lang, zh: "不答错、不看提示，可得一颗重玩星☆。", en: "Solve it without a wrong answer or a hint to earn a replay star ☆.")
             }
         }
     }
@@ -136,8 +136,8 @@ impl Stars {
             Star::None => String::new(),
         };
         say!(lang,
-            zh: "✓ 已通关{how}。重玩时不答错、不看提示，可得☆。",
-            en: "✓ Solved{how}. Start over, with no wrong answer and no hint, for a ☆.")
+            zh: "✓ 已通关{how}。重玩时不答错、不看提示，可得一颗重玩星☆。",
+            en: "✓ Solved{how}. Start over, with no wrong answer and no hint, to earn a replay star ☆.")
     }
 }
 

@@ -47,7 +47,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
             @for levels in numbered.chunk_by(|(_, one), (_, next)| one.chapter == next.chapter) {
                 (chapter(levels, lang))
             }
-            p.levels-key { (pick(lang, "一次答对、不看提示，可得★；重玩时做到，可得☆。", "Solve a level at the first try, without hints, for a ★. Do it when you play again for a ☆.")) }
+            p.levels-key { (pick(lang, "一次答对、不看提示，可得一颗星★；重玩时做到，可得一颗重玩星☆。", "Solve a level at the first try, without hints, to earn a star ★. Do it when you play again to earn a replay star ☆.")) }
         }
     }
 }

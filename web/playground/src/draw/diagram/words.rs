@@ -396,6 +396,7 @@ pub(super) fn why_not_higher(lock: &LockSpec, lang: Lang) -> Option<String> {
 /// An outcome on the track. Colour mustn't be the only sign of a narrow band.
 pub(super) fn outcome(outcome: Outcome, lang: Lang) -> Vec<String> {
     let shorter = match outcome.impact() {
+        _ if matches!(outcome, Outcome::LetIn { .. }) => Some(say!(lang, zh: "迟到", en: "late")),
         Impact::Risk => Some(say!(lang, zh: "危险", en: "risky")),
         Impact::Harm => Some(say!(lang, zh: "出错", en: "harm")),
         _ => None,
