@@ -6,7 +6,8 @@ import { LANGS, wake } from "./lesson";
 import { press, readLevel, solve } from "./level";
 
 const PHONE = { width: 390, height: 844 };
-const SCREENS_MAX = 60;
+// With sections closed, as they load.
+const SCREENS_MAX = { zh: 34, en: 38 };
 // Of each lesson before the last.
 const LEVELS = ["invoices", "payout", "price", "sql-price", undefined, "charge", "tickets"];
 
@@ -18,7 +19,7 @@ async function screens(page: Page): Promise<number> {
 }
 
 for (const lang of LANGS) {
-  test(`${lang}: the big buttons lead from the front page to the interview, in at most ${SCREENS_MAX} screens`, async ({ page }) => {
+  test(`${lang}: the big buttons lead from the front page to the interview, in at most ${SCREENS_MAX[lang]} screens`, async ({ page }) => {
     test.slow();
     await page.goto(`/${lang}/`);
     await page.locator("main .go").first().click();
@@ -37,7 +38,7 @@ for (const lang of LANGS) {
     }
     await page.waitForURL("**/08-remember/");
     await expect(page.locator(".fl-interview [name=answer]")).toBeInViewport();
-    expect(length + (await screens(page))).toBeLessThanOrEqual(SCREENS_MAX);
+    expect(length + (await screens(page))).toBeLessThanOrEqual(SCREENS_MAX[lang]);
   });
 }
 
@@ -63,6 +64,7 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
   await page.getByRole("link", { name: "Get your card" }).click();
   await page.getByRole("link", { name: "See how you did" }).click();
   await expect(page.locator("[data-ideas=held] li")).toHaveText([/Where the token has to be checked/, /Retries with an equal token/]);
+  await expect(page.locator("[data-missed]:visible")).toHaveText([/left this out: “The check: /, /left this out: “The limit: /]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
 });
 
@@ -114,4 +116,11 @@ test("no Chinese headline of the course wraps inside a word", async ({ page }) =
     broken.push(...(await page.locator("h1, h2, .fl-result p").evaluateAll(brokenWords)));
   }
   expect(broken).toEqual([]);
+});
+
+test("the front page says what a token is above its figure, whose track names each outcome", async ({ page }) => {
+  await page.goto("/en/");
+  await wake(page, "main > fencelab-timeline");
+  await expect(page.locator(".short")).toContainText("a higher number, its token");
+  await expect(page.locator(".fl-band text")).toHaveText(["in order", "late", "write lost"]);
 });

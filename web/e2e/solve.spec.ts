@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, wake } from "./lesson";
+import { LANGS, type Lang, question, wake } from "./lesson";
 
 const LESSONS = new URL("../../lessons/", import.meta.url);
 const EXERCISES = readdirSync(LESSONS)
@@ -147,3 +147,13 @@ for (const lang of LANGS) {
     });
   }
 }
+
+test("a wrong order gets a hint, and the right one doesn't", async ({ page }) => {
+  const asked = await question(page, "/en/03-token/", "upside-down");
+  for (const step of ["one-acquires", "one-mints", "one-releases", "two-acquires", "two-mints"]) await asked.locator(`button[value=${step}]`).click();
+  await asked.locator("button[type=submit]").click();
+  await expect(asked.locator("[data-right=false]")).toContainText("How late can A fetch?");
+  await asked.getByRole("button", { name: "Try again" }).click();
+  await order(asked, "upside-down");
+  await expect(asked.locator("[data-right=true]")).not.toContainText("How late");
+});

@@ -30,3 +30,12 @@ test("paper has every case", async ({ page }) => {
   await page.emulateMedia({ media: "print" });
   await expect(page.locator(".try-count:visible")).toHaveText([0, 0, 1, 0, 0].map((count) => `更新了${count}行`));
 });
+
+test("the challenge's answer stands only below it", async ({ page }) => {
+  const html = await (await page.request.get("/en/04-checking/")).text();
+  const [above, below] = [html.split("<fencelab-level")[0], html.split("</fencelab-level>")[1]].map((part) => part?.replaceAll(/<[^>]*>/g, ""));
+  for (const part of ["fence = :token", "fence &lt; :token"]) {
+    expect(above).not.toContain(part);
+    expect(below).toContain(part);
+  }
+});

@@ -158,6 +158,7 @@ impl Problems<'_> {
             Task::Order(order) => {
                 reasons.push(&item.explain);
                 all.extend(order.steps.iter().map(|step| &step.text));
+                all.extend(Some(&order.hint).filter(|hint| **hint != Words::default()));
             }
         }
         let is_missing = |words: &&Words| words.missing(self.langs).is_some();

@@ -111,6 +111,8 @@ pub struct Order {
     pub goal: String,
     /// The steps, in an order that doesn't meet the goal.
     pub steps: Vec<Step>,
+    /// What to think about after a wrong order. It may be empty.
+    pub hint: Words,
 }
 
 /// One step.

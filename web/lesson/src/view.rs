@@ -53,6 +53,9 @@ pub struct ItemView {
     pub controls: Controls<String>,
     /// The steps to put in order.
     pub steps: Vec<StepView>,
+    /// What to think about after a wrong order.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub hint: String,
     /// Why the right answer is right.
     pub explain: String,
 }
@@ -162,6 +165,7 @@ impl Item {
             smallest: String::new(),
             controls: Controls::default(),
             steps: Vec::new(),
+            hint: String::new(),
             explain: self.explain.in_lang(lang).to_owned(),
         };
         match &self.task {
@@ -181,6 +185,7 @@ impl Item {
             Task::Order(order) => {
                 view.goal.clone_from(&order.goal);
                 view.steps = order.steps.iter().map(|step| step.in_lang(lang)).collect();
+                order.hint.in_lang(lang).clone_into(&mut view.hint);
             }
         }
         view

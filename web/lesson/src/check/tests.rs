@@ -74,7 +74,11 @@ fn order(steps: &[&str]) -> Order {
         line: (*line).to_owned(),
         text: words("a step"),
     };
-    Order { goal: "expect S = \"y\"".to_owned(), steps: steps.iter().map(step).collect() }
+    Order {
+        goal: "expect S = \"y\"".to_owned(),
+        steps: steps.iter().map(step).collect(),
+        hint: Words::default(),
+    }
 }
 
 fn spoilt_order(steps: &[&str]) -> Vec<ProblemCode> {

@@ -358,6 +358,7 @@ mod tests {
             steps: ["B acquire", "A write \"x\"", "B write \"y\"", "A acquire", "A release"]
                 .map(step)
                 .into(),
+            hint: Words::default(),
         };
         let item = item("lock L\nstore S accepts any\n", Task::Order(order));
         assert!(!item.is_right_order(&[3, 0, 2, 1, 4]));

@@ -45,17 +45,18 @@ pub fn view(props: &QuestionProps, answer: &Answer, set: &Callback<Answer>) -> H
     }
 }
 
-/// Whether the order works.
+/// Whether the order works and, if it doesn't, the author's hint.
 pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     let item = props.item();
     let grade = item.grade(&item.shown_in_order(&answer.order(item)), props.data.lang);
     let right = grade.is_right();
+    let hint = if right { "" } else { &item.hint };
     feedback(
         props,
         right,
         html! {
             <>
-                <p><strong>{ props.say(if right { Word::Right } else { Word::Wrong }) }</strong></p>
+                <p><strong>{ props.say(if right { Word::Right } else { Word::Wrong }) }</strong>{ " " }{ with_code(hint) }</p>
                 { goals(&grade) }
             </>
         },

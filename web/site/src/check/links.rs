@@ -3,15 +3,16 @@
 use crate::{
     check::report::Report,
     content::{
-        book::Book,
+        book::{Author, Book},
         lesson::Source,
         link::{self, Target},
-        prose::Heading,
+        prose::{Heading, Prose},
         spot,
     },
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use pulldown_cmark::{Event, Tag};
 
 /// Checks every link in the prose, the incidents' sources and the field notes.
 pub fn check(book: &Book, report: &mut Report) {
@@ -45,11 +46,34 @@ pub fn check(book: &Book, report: &mut Report) {
     for (_, lesson) in book.prose() {
         sources(&lesson.sources, &|| spot::of(&lesson.file, "source"), report);
     }
+    if book.author == Author::Project {
+        for lesson in book.course() {
+            for lang in book.langs.iter().copied() {
+                titles(lesson.prose(lang), report);
+            }
+        }
+    }
     for note in &book.notes {
         let place = || format!("field/{}.toml", note.id);
         sources(&note.links, &place, report);
         if note.links.is_empty() {
             report.problem(place(), "no link says where it comes from", "没有写出处");
+        }
+    }
+}
+
+/// In the course, a link to the web becomes a footnote, which shows the link's title.
+fn titles(prose: &Prose, report: &mut Report) {
+    for (line, event) in prose.events() {
+        if let Event::Start(Tag::Link { dest_url, title, .. }) = event
+            && link::target(dest_url) == Target::Web
+            && title.is_empty()
+        {
+            report.problem(
+                prose.place(*line),
+                &format!("this source needs a title: write ({dest_url} \"what it is\")"),
+                &format!("这个出处缺少标题：写成({dest_url} \"标题\")"),
+            );
         }
     }
 }

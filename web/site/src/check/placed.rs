@@ -1,9 +1,10 @@
-//! Checks that the prose of a lesson shows each of its questions.
+//! Checks that the prose of a lesson shows each of its questions, and has the sections that they name.
 
 use crate::{
     check::report::Report,
     content::{book::Book, files::name_of, lesson::Lesson, spot},
 };
+use fencelab::wording::Lang;
 use fencelab_lesson::Quiz;
 
 /// The quiz for questions that aren't on the page: for reviews, and for attempts that began with them.
@@ -30,6 +31,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     }
     for lang in book.langs.iter().copied() {
         let prose = lesson.prose(lang);
+        covers(lesson, lang, report);
         // A question that names its misconception is asked in reviews, in place of another one.
         let is_for_reviews = |quiz: &Quiz| {
             !book.beliefs.is_empty() || quiz.items.iter().all(|it| it.misconception != it.id)
@@ -63,6 +65,27 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                     &format!("这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉。{zh}"),
                 );
             }
+        }
+    }
+}
+
+/// Checks that the cover of each guess can end where its author says.
+fn covers(lesson: &Lesson, lang: Lang, report: &mut Report) {
+    let prose = lesson.prose(lang);
+    for guess in prose.directives().filter(|directive| directive.name == "predict") {
+        let Some(name) = lesson.covers_until.get(&guess.argument) else { continue };
+        if prose.is_covered(guess.line) {
+            report.problem(
+                prose.place(guess.line),
+                "a guess in a covered section can't cover other sections: take out its `covers_until`",
+                "折叠的小节里，预测题不能遮住别的小节：删掉它的covers_until",
+            );
+        } else if lesson.end_of_cover(guess, lang).is_none() {
+            report.problem(
+                prose.place(guess.line),
+                &format!("`covers_until` names no section between this guess and the next directive: end a `##` heading there with {{#{name}}}"),
+                &format!("这道预测题和下一条指令之间，没有covers_until指定的小节：在那里的一个“##”标题末尾写上{{#{name}}}"),
+            );
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::{
         files::{Root, name_of},
         folder::Folder,
         layout,
-        prose::Prose,
+        prose::{Directive, Heading, Prose},
         questions::{self, PredictFile, QuizFile},
         spot,
         sql::{self, SqlFile, Statement},
@@ -46,6 +46,8 @@ pub struct Lesson {
     pub figures: BTreeMap<String, Figure>,
     /// Predictions: questions that are asked before a timeline is run, by name.
     pub predictions: BTreeMap<String, Item>,
+    /// For a prediction that covers whole sections, the name of the first one that it leaves open.
+    pub covers_until: BTreeMap<String, String>,
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
     /// The ids of levels that it no longer shows, for attempts that began with them.
@@ -107,6 +109,12 @@ impl Lesson {
                 matches!(event, Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) if **dest_url == ***path)
             })
         })
+    }
+
+    /// The heading at which the cover of this guess ends, if its author named one that the cover can reach.
+    pub fn end_of_cover(&self, guess: &Directive, lang: Lang) -> Option<&Heading> {
+        let name = self.covers_until.get(&guess.argument)?;
+        self.prose(lang).sections_after(guess).find(|heading| heading.slug == *name)
     }
 
     /// All its questions.
@@ -265,7 +273,11 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     figure::share_names(&file.names, &timelines, &mut figures)
         .map_err(|why| why.at(spot::of(&path, "names")))?;
     let mut predictions = BTreeMap::new();
+    let mut covers_until = BTreeMap::new();
     for predict in file.predict {
+        if let Some(section) = &predict.covers_until {
+            covers_until.insert(predict.id.clone(), section.clone());
+        }
         let item = questions::predict(&folder, predict, &figures, &timelines)?;
         is_name(&path, &item.id)?;
         if let Some(item) = predictions.insert(item.id.clone(), item) {
@@ -315,6 +327,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         timeline_files,
         figures,
         predictions,
+        covers_until,
         quizzes,
         former_levels: file.former_levels,
         former_predictions: file.former_predictions,

@@ -157,6 +157,14 @@ impl Prose {
         self.directives().filter(move |it| it.name == name).map(|it| it.argument.as_str())
     }
 
+    /// The `##` headings between this directive and the next.
+    pub fn sections_after(&self, directive: &Directive) -> impl Iterator<Item = &Heading> {
+        let next = self.directives().find(|other| other.line > directive.line);
+        let lines = directive.line..next.map_or(usize::MAX, |next| next.line);
+        let sections = self.headings.iter().filter(|heading| heading.level == HeadingLevel::H2);
+        sections.filter(move |heading| lines.contains(&heading.line))
+    }
+
     /// Whether this line is in a covered section.
     pub fn is_covered(&self, line: usize) -> bool {
         let parts = self.blocks.iter().flat_map(|block| outermost(block.events()));

@@ -27,6 +27,8 @@ pub struct PredictFile {
     choices: Vec<PredictedFile>,
     #[serde(default)]
     explain: Words,
+    /// The name of the first section that can be read before the guess.
+    pub covers_until: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -70,6 +72,7 @@ struct ItemFile {
     drag: Option<Dragged>,
     options: Option<Vec<Offer>>,
     steps: Option<Vec<StepFile>>,
+    hint: Option<Words>,
 }
 
 fn choice() -> String {
@@ -106,7 +109,7 @@ pub fn predict(
     figures: &BTreeMap<String, Figure>,
     timelines: &BTreeMap<String, String>,
 ) -> Result<Item, Problem> {
-    let PredictFile { id, timeline, question, facts, choices, explain } = predict;
+    let PredictFile { id, timeline, question, facts, choices, explain, .. } = predict;
     let place = || spot::of(&folder.file(), &id);
     let text = timelines.get(&timeline).ok_or_else(|| {
         Problem::new(
@@ -198,10 +201,12 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         ("drag", file.drag.is_some()),
         ("options", file.options.is_some()),
         ("steps", file.steps.is_some()),
+        ("hint", file.hint.is_some()),
     ];
     for (name, is_there) in has {
         let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution")
-            || name == "timeline" && kind == Kind::Choice;
+            || name == "timeline" && kind == Kind::Choice
+            || name == "hint" && kind == Kind::Order;
         if is_there != needs(kind, name) && !is_optional {
             let kind = kind.as_text();
             let problem = match is_there {
@@ -256,7 +261,7 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         Kind::Order => {
             let steps = file.steps.unwrap_or_default().into_iter();
             let steps = steps.map(|StepFile { id, line, text }| Step { id, line, text }).collect();
-            Task::Order(Order { goal: goal.clone(), steps })
+            Task::Order(Order { goal: goal.clone(), steps, hint: file.hint.unwrap_or_default() })
         }
     };
     let names = file.names.into_iter().collect();
@@ -346,7 +351,10 @@ fn fill_in(
             let versions = change.controls.versions.iter_mut();
             all.extend(versions.flat_map(|it| [&mut it.text, &mut it.feedback]));
         }
-        Task::Order(order) => all.extend(order.steps.iter_mut().map(|step| &mut step.text)),
+        Task::Order(order) => {
+            all.push(&mut order.hint);
+            all.extend(order.steps.iter_mut().map(|step| &mut step.text));
+        }
     }
     // Where there's one language, a text may not say that it's in that.
     let [zh, en] = match langs {

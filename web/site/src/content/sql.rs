@@ -14,6 +14,9 @@ use serde::Deserialize;
 pub struct SqlFile {
     id: String,
     file: String,
+    /// Parts of the statement that the reader doesn't see.
+    #[serde(default)]
+    hide: Vec<String>,
     cases: Vec<CaseFile>,
 }
 
@@ -27,7 +30,7 @@ struct CaseFile {
 
 /// A statement and its results.
 pub struct Statement {
-    /// The exact text that was executed.
+    /// The text that was executed, with `…` for each part that its author hides.
     pub text: String,
     /// One result for each row that it was executed on.
     pub cases: Vec<Case>,
@@ -76,7 +79,24 @@ pub fn read(folder: &Folder<'_>, file: SqlFile) -> Result<(String, Statement), P
     let cases = cases.map_err(|error| {
         Problem::from(format!("{}: {error}", file.file)).at(spot::of(&folder.file(), &file.id))
     })?;
+    let text =
+        without(text, &file.hide).map_err(|why| why.at(spot::of(&folder.file(), &file.id)))?;
     Ok((file.id, Statement { text, cases }))
+}
+
+fn without(mut statement: String, hidden: &[String]) -> Result<String, Problem> {
+    for part in hidden {
+        if part.is_empty() || !statement.contains(part) {
+            return Err(Problem::new(
+                format!(
+                    "`hide` has \"{part}\", which is no part of the statement: copy it from there"
+                ),
+                format!("hide里的“{part}”不是语句的一部分：从语句里原样复制"),
+            ));
+        }
+        statement = statement.replace(part, "…");
+    }
+    Ok(statement)
 }
 
 fn execute(statement: &str, case: CaseFile) -> Result<Case, rusqlite::Error> {
@@ -141,6 +161,15 @@ mod tests {
         );
         assert_eq!(executed(Some("42"), 43), (1, Some("43".to_owned()), Some(NEW_BALANCE)));
         assert_eq!(executed(Some("0"), 41), (1, Some("41".to_owned()), Some(NEW_BALANCE)));
+    }
+
+    #[test]
+    fn only_a_part_of_the_statement_can_be_hidden() {
+        let shown = without(FENCE.to_owned(), &["fence < :token".to_owned()]).expect("it's there");
+        assert!(shown.contains("WHERE id = :id AND …;"), "{shown}");
+        for part in ["fence<:token", ""] {
+            assert!(without(FENCE.to_owned(), &[part.to_owned()]).is_err(), "{part}");
+        }
     }
 
     #[test]

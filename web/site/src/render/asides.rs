@@ -15,8 +15,8 @@ use maud::{Markup, html};
 
 struct Source {
     url: String,
-    /// The link's title, such as "read, not run".
-    remark: String,
+    /// The link's title, which says what it is.
+    title: String,
 }
 
 /// The terms and sources of one page, in the order in which it names them.
@@ -62,10 +62,10 @@ impl<'a> Asides<'a> {
         Some(Around { before: empty.replace("</a>", ""), after: "</a>".to_owned() })
     }
 
-    fn add_source(&mut self, url: &str, remark: &str) -> Option<Around> {
+    fn add_source(&mut self, url: &str, title: &str) -> Option<Around> {
         let first_number = self.first_number?;
         let place = self.sources.iter().position(|source| source.url == url).unwrap_or_else(|| {
-            self.sources.push(Source { url: url.to_owned(), remark: remark.to_owned() });
+            self.sources.push(Source { url: url.to_owned(), title: title.to_owned() });
             self.sources.len() - 1
         });
         let number = first_number + place;
@@ -93,10 +93,10 @@ impl<'a> Asides<'a> {
                 }
                 @if !self.sources.is_empty() {
                     ol start=(first_number) {
-                        @for (number, Source { url, remark }) in (first_number..).zip(&self.sources) {
+                        @for (number, Source { url, title }) in (first_number..).zip(&self.sources) {
                             li id={ "fn:" (number) } {
-                                a href=(url) translate="no" { (url.trim_start_matches("https://")) }
-                                @if !remark.is_empty() { " · " (remark) }
+                                a href=(url) { (title) }
+                                " " small translate="no" { (host(url)) }
                             }
                         }
                     }
@@ -104,6 +104,10 @@ impl<'a> Asides<'a> {
             }
         }
     }
+}
+
+fn host(url: &str) -> &str {
+    url.split('/').nth(2).unwrap_or(url)
 }
 
 #[cfg(test)]
@@ -121,7 +125,7 @@ mod tests {
         for _ in 0..2 {
             let term = asides.add("../glossary/#lease", "").expect("it is a term");
             assert_eq!(term.before, "<a class=\"term\" href=\"#term:lease\">");
-            let source = asides.add("https://example.org/a", "read, not run").expect("a source");
+            let source = asides.add("https://example.org/a", "A guide").expect("a source");
             assert!(source.before.is_empty() && source.after.contains("href=\"#fn:3\""));
         }
         for other in ["../glossary/", "../02-timeline/#lease", "#lease", "mailto:a@example.org"] {
@@ -129,9 +133,8 @@ mod tests {
         }
         let lists = asides.lists(Lang::En).into_string();
         assert_eq!(lists.matches(" id=").count(), 2, "{lists}");
-        assert!(
-            lists.contains("a &lt;b&gt;") && lists.contains("example.org/a</a> · read, not run")
-        );
+        assert!(lists.contains("a &lt;b&gt;"));
+        assert!(lists.contains("A guide</a> <small translate=\"no\">example.org</small>"));
     }
 
     #[test]

@@ -36,23 +36,11 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
     for (place, block) in blocks.iter().enumerate() {
         match block {
             Block::Markdown(events) => {
-                // Only a heading ends the short version, or the explanation of a guess.
-                let is_covered = events.first().is_some_and(|(line, _)| prose.is_covered(*line));
-                let is_lead_over = if is_covered { starts_section } else { is_section };
-                let length =
-                    outermost(events).take_while(|part| !is_lead_over(part)).map(<[_]>::len).sum();
-                let (lead, rest) = events.split_at(length);
-                append(&mut sections, lead_text(lead, blocks[..place].last(), &mut markdown, lang));
-                for part in outermost(rest) {
-                    let html = markdown.html(part);
-                    if prose.covers(part) {
-                        sections.push(Section { cover: Some(html), parts: Vec::new() });
-                    } else if starts_section(part) {
-                        sections.push(Section { cover: None, parts: vec![html] });
-                    } else {
-                        append(&mut sections, html);
-                    }
-                }
+                let before = blocks[..place].last();
+                let (lead, rest) = events.split_at(lead_length(events, before, lesson, lang));
+                let lead = lead_text(lead, before, prose, &mut markdown, lang);
+                append(&mut sections, lead);
+                append_prose(&mut sections, rest, prose, &mut markdown);
             }
             Block::Directive(it) => {
                 if is_opening_guess(it, prose) {
@@ -71,13 +59,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
         @if lesson.minutes > 0 {
             p.minutes { (pick(lang, "约", "about ")) (lesson.minutes) (pick(lang, "分钟", " minutes")) }
         }
-        @for Section { cover, parts } in &sections {
-            @if let Some(heading) = cover {
-                details.covered { summary { (heading) } @for part in parts { (part) } }
-            } @else {
-                @for part in parts { (part) }
-            }
-        }
+        (joined(&sections))
         (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         (asides.lists(lang))
@@ -108,23 +90,80 @@ fn append(sections: &mut [Section], part: Markup) {
     }
 }
 
-/// The text from the start of the page, or from a directive, to the next heading.
+fn append_prose(
+    sections: &mut Vec<Section>,
+    events: &[Placed],
+    prose: &Prose,
+    markdown: &mut Markdown<'_>,
+) {
+    for part in outermost(events) {
+        let html = markdown.html(part);
+        if prose.covers(part) {
+            sections.push(Section { cover: Some(html), parts: Vec::new() });
+        } else if starts_section(part) {
+            sections.push(Section { cover: None, parts: vec![html] });
+        } else {
+            append(sections, html);
+        }
+    }
+}
+
+fn joined(sections: &[Section]) -> Markup {
+    html! {
+        @for Section { cover, parts } in sections {
+            @if let Some(heading) = cover {
+                details.covered { summary { (heading) } @for part in parts { (part) } }
+            } @else {
+                @for part in parts { (part) }
+            }
+        }
+    }
+}
+
+fn as_guess(block: &Block) -> Option<&Directive> {
+    match block {
+        Block::Directive(directive) if directive.name == "predict" => Some(directive),
+        _ => None,
+    }
+}
+
+/// How many of these events come before the next heading or, after a guess, before the one that its author named.
+fn lead_length(events: &[Placed], before: Option<&Block>, lesson: &Lesson, lang: Lang) -> usize {
+    let guess = before.and_then(as_guess);
+    if let Some(end) = guess.and_then(|guess| lesson.end_of_cover(guess, lang)) {
+        let parts = outermost(events).take_while(|part| part[0].0 < end.line);
+        return parts.map(<[_]>::len).sum();
+    }
+    // Only a heading ends the short version, or the explanation of a guess.
+    let is_covered = events.first().is_some_and(|(line, _)| lesson.prose(lang).is_covered(*line));
+    let is_lead_over = if is_covered { starts_section } else { is_section };
+    outermost(events).take_while(|part| !is_lead_over(part)).map(<[_]>::len).sum()
+}
+
+/// The text at the start of the page, or right after a directive.
 fn lead_text(
     events: &[Placed],
     before: Option<&Block>,
+    prose: &Prose,
     markdown: &mut Markdown<'_>,
     lang: Lang,
 ) -> Markup {
-    let text = markdown.html(events);
     match before {
-        _ if events.is_empty() => text,
+        _ if events.is_empty() => html! {},
         // The text above the first heading is the short version.
-        None => html! { div.short { (text) } },
+        None => html! { div.short { (markdown.html(events)) } },
         // The text below a guess explains its answer, so the style sheet covers it until then.
-        Some(Block::Directive(it)) if it.name == "predict" => html! {
-            div.after-guess data-cover=(pick(lang, "猜过或跳过之后，这里会显示解释", "Guess or skip to see the explanation")) { (text) }
-        },
-        Some(_) => text,
+        Some(block) if as_guess(block).is_some() => {
+            let mut sections = vec![Section::default()];
+            append_prose(&mut sections, events, prose, markdown);
+            let label = pick(
+                lang,
+                "猜过或跳过之后，这里会显示解释",
+                "Guess or skip to see the explanation",
+            );
+            html! { div.after-guess data-cover=(label) { (joined(&sections)) } }
+        }
+        Some(_) => markdown.html(events),
     }
 }
 

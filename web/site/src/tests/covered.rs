@@ -53,6 +53,34 @@ fn a_former_prediction_keeps_its_page_for_frames() {
 }
 
 #[test]
+fn a_guess_covers_the_sections_before_the_one_that_it_names() {
+    let folder = starter("covers-until", "en");
+    let choices = "choices = [{ text = \"A\", claim = 'expect S = \"a\"' }, { text = \"B\", claim = 'expect S = \"b\"' }]";
+    let settings = format!(
+        "title = \"t\"\ndescription = \"d\"\n[timelines]\nx = \"x.tl\"\n[[predict]]\nid = \"who\"\ntimeline = \"x\"\nquestion = \"Who?\"\ncovers_until = \"open\"\n{choices}\n"
+    );
+    put(&folder.join("lessons/01-first/lesson.toml"), settings);
+    put(&folder.join("lessons/01-first/x.tl"), "store S\nA write \"a\"\n");
+    let prose = folder.join("lessons/01-first/en.md");
+    for (text, problem) in [
+        ("{{predict who}}\n\n## Other\n", "names no section"),
+        ("## Open\n\n{{predict who}}\n", "names no section"),
+        ("{{predict who}}\n\n{{timeline x}}\n\n## Open\n", "names no section"),
+        ("## One {.covered}\n\n{{predict who}}\n\n## Open\n", "in a covered section"),
+    ] {
+        put(&prose, text);
+        assert!(told(&folder).contains(problem), "{text}");
+    }
+    put(&prose, "{{predict who}}\n\n## Why\n\nfirst\n\n## More {.covered}\n\nsecond\n\n## Open\n");
+    assert_eq!(told(&folder), "");
+    let page = &built(&folder)["en/01-first/index.html"];
+    let (_, below) = page.split_once("class=\"after-guess\"").expect("it has a cover");
+    let (covered, open) = below.split_once("</details></div>").expect("the cover ends");
+    assert!(covered.contains("first") && covered.contains("second"), "{covered}");
+    assert!(open.contains("Open</h2>"), "{open}");
+}
+
+#[test]
 fn an_interview_folds_its_answer_away_and_needs_questions_for_the_review() {
     let folder = starter("interview", "en");
     append(&folder.join("lessons/01-first/en.md"), "\n{{interview}}\n");
