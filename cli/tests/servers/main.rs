@@ -35,6 +35,7 @@ struct System {
     password_variable: &'static str,
     scratch_databases: &'static str,
     sleep: &'static str,
+    sleepers: &'static str,
 }
 
 const POSTGRESQL_SETUP: Setup = Setup {
@@ -56,6 +57,7 @@ const POSTGRESQL: System = System {
     password_variable: "PGPASSWORD",
     scratch_databases: "SELECT datname FROM pg_database WHERE datname LIKE 'fencelab%'",
     sleep: "SELECT pg_sleep(600);",
+    sleepers: "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'",
 };
 
 const MYSQL_SETUP: Setup = Setup {
@@ -78,6 +80,7 @@ const MYSQL: System = System {
     password_variable: "MYSQL_PWD",
     scratch_databases: "SHOW DATABASES LIKE 'fencelab%'",
     sleep: "SELECT SLEEP(600);",
+    sleepers: "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'",
 };
 
 #[test]
@@ -209,6 +212,7 @@ impl Shop {
 
     fn assert_nothing_is_left(&self) {
         assert_eq!(self.scratch_databases(), [""; 0]);
+        assert!(self.ask(None, &[self.system.sleepers]).is_empty());
     }
 
     fn start(&self, url: &str, script: &str, password: Option<&str>) -> Child {
@@ -222,11 +226,11 @@ impl Shop {
         run
     }
 
-    /// Returns once its database is there.
+    /// Returns once its first statement runs.
     fn start_endless_run(&self) -> Child {
         let script = format!("{}\n{HOLDS}", self.system.sleep);
         let mut run = self.start(&self.url_of_li(), &script, None);
-        while self.scratch_databases().is_empty() {
+        while self.ask(None, &[self.system.sleepers]).is_empty() {
             assert_eq!(run.try_wait().expect("it has started"), None);
             sleep(Duration::from_millis(20));
         }

@@ -54,6 +54,8 @@ pub(super) struct Client<'c> {
     /// What it sends next, or is waiting for the answer to.
     pub(super) message: Message,
     pub(super) is_in_transaction: bool,
+    /// With MySQL's `LOCK TABLES`. To try to read them would cost a second.
+    pub(super) has_locked_tables: bool,
     /// We have cancelled its statement, to end a deadlock.
     pub(super) is_victim: bool,
 }
@@ -81,6 +83,7 @@ impl<'c> Client<'c> {
             step: 0,
             message: Message::Query(0),
             is_in_transaction: false,
+            has_locked_tables: false,
             is_victim: false,
         };
         client.end_try()?;
@@ -118,6 +121,7 @@ impl<'c> Client<'c> {
         if take(&mut self.is_in_transaction) {
             self.session.ask("ROLLBACK")?;
         }
+        self.has_locked_tables = false;
         self.is_victim = false;
         self.session.reset()?;
         for setting in self.exercise.setup.iter().filter(|own| own.written[0].is("SET")) {
@@ -215,6 +219,9 @@ impl<'c> Client<'c> {
     /// Learns what a statement has returned. Returns whether the worker may go on.
     fn go_on(&mut self, place: usize, rows: &Rows) -> Result<bool, Halt> {
         let query = &self.plan.queries[place];
+        if query.statement.written[0].is_any(&["LOCK", "UNLOCK"]) {
+            self.has_locked_tables = query.statement.has("WRITE");
+        }
         let needs_row = query.statement.role == Role::Rows && !query.statement.allows_zero_rows;
         if needs_row && query.count(rows) == 0 {
             return Ok(false);

@@ -2,7 +2,7 @@
 //! lock, as the server says. So no timer decides what comes next.
 
 use super::{
-    client::Response,
+    client::{Message, Response},
     recorder::Recorder,
     runner::ServerRunner,
     session::STATEMENT_TIMEOUT,
@@ -23,6 +23,9 @@ use std::time::{Duration, Instant};
 /// How long we wait for an answer before we first ask whether a lock is in the way, and at most.
 const FIRST_PATIENCE: Duration = Duration::from_micros(500);
 const LONGEST_PATIENCE: Duration = Duration::from_millis(20);
+
+/// In place of [`FIRST_PATIENCE`], if a wait is unlikely.
+const CONFIDENT_PATIENCE: Duration = Duration::from_millis(10);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
@@ -265,6 +268,9 @@ impl<'o, 'r> Order<'o, 'r> {
 
     /// What is committed now. An order that isn't recorded puts it in that place.
     fn observe(&mut self, place: Content) -> Result<Option<Content>, Halt> {
+        if self.runner.clients.iter().any(|client| client.has_locked_tables) {
+            return Ok(None);
+        }
         if self.recorder.is_some() {
             return self.runner.tables.keep();
         }
@@ -290,7 +296,7 @@ impl<'o, 'r> Order<'o, 'r> {
     /// `mover` has acted last.
     fn settle(&mut self, mover: usize) -> Result<(), Halt> {
         let start = Instant::now();
-        let mut patience = if self.has_sent(mover) { FIRST_PATIENCE } else { Duration::ZERO };
+        let mut patience = self.first_patience(mover);
         let mut busy = Some(mover).filter(|mover| self.has_sent(*mover));
         loop {
             if let Some(worker) = busy {
@@ -318,6 +324,20 @@ impl<'o, 'r> Order<'o, 'r> {
                 return Err(Halt::Limit(Limit::ServerTime, Some(line)));
             }
             patience = (2 * patience).clamp(FIRST_PATIENCE, LONGEST_PATIENCE);
+        }
+    }
+
+    fn first_patience(&self, mover: usize) -> Duration {
+        if !self.has_sent(mover) {
+            return Duration::ZERO;
+        }
+        let clients = &self.runner.clients;
+        let mut others = self.started.iter().filter(|other| **other != mover);
+        let may_meet_lock = others.any(|other| clients[*other].is_in_transaction);
+        if may_meet_lock && clients[mover].message != Message::Commit {
+            FIRST_PATIENCE
+        } else {
+            CONFIDENT_PATIENCE
         }
     }
 

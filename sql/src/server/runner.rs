@@ -166,7 +166,9 @@ impl<'r> Engine<'r> for ServerRunner<'r> {
                 return Ok(RunAlone { contents, has_succeeded: !response.rejects });
             }
             if response.commits {
-                content = self.tables.keep()?.unwrap_or(content);
+                if !client.has_locked_tables {
+                    content = self.tables.keep()?.unwrap_or(content);
+                }
                 contents.push(content);
             }
         }

@@ -8,8 +8,8 @@ const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases");
 const LEVELS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons/levels");
 
 const ONLY_POSTGRESQL: [&str; 2] = ["ON CONFLICT", "RETURNING"];
-const ONLY_MYSQL: [&str; 7] =
-    ["ENGINE=", "UNIQUE KEY", "INSERT IGNORE", "IFNULL", "IF(", "MODIFY", "REPLACE INTO"];
+const ONLY_MYSQL: [&str; 8] =
+    ["ENGINE=", "UNIQUE KEY", "INSERT IGNORE", "IFNULL", "IF(", "MODIFY", "REPLACE INTO", "\n# "];
 
 pub struct Case {
     file: String,
