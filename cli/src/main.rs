@@ -69,7 +69,7 @@ enum Command {
     /// lessons: timelines, answer keys, links
     ///
     /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches. Exit status: 0 if all
-    /// expectations are met, 1 if one isn't, a program or script is broken or a lesson has a mistake, 2 if a file can't be read, 3 if a
+    /// expectations are met, 1 if one isn't, a program or script is broken or a lesson has a mistake, 2 if a file can't be read or the server can't be used, 3 if a
     /// search stopped early, 4 if a script isn't proved safe.
     #[command(
         after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
@@ -86,7 +86,7 @@ enum Command {
     /// Try every order of a program, a timeline or an SQL script, and print one in which something goes wrong
     ///
     /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
-    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read, 3 when the
+    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read or the server can't be used, 3 when the
     /// search stopped early, 4 when nothing goes wrong but nothing is proved.
     #[command(
         after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore claim.sql --on postgresql://localhost/postgres"

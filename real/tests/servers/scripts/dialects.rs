@@ -207,3 +207,23 @@ fn postgresql_checks_our_recipe_for_a_lock() {
     let report = database.report(&file);
     assert_eq!((report.answer, report.successes_max), (Answer::Safe, Some(1)));
 }
+
+#[test]
+fn postgresql_gives_the_answers_in_the_manual() {
+    let manual = include_str!("../../../../docs/sql.md");
+    let (_, section) = manual.split_once("## On a server").expect("it has that section");
+    let block = |language: &str, place: usize| {
+        let rest = section.split(language).nth(place + 1).expect(language);
+        rest.split("\n```").next().unwrap_or_default()
+    };
+    let broken = block("```sql\n", 0);
+    let fixed =
+        broken.replace("SELECT id FROM", "BEGIN; SELECT id FROM").replace(":id;", ":id; COMMIT;");
+    let database = Database::postgresql();
+    for (place, script) in [broken, &fixed].into_iter().enumerate() {
+        let report = database.report(script);
+        let server = &report.server.as_ref().expect("a server has run it").name;
+        let says = wording::answer(&report, Lang::En).replace(server, "PostgreSQL 15.18");
+        assert!(says.starts_with(block("```text\n", place)), "{says}");
+    }
+}

@@ -20,6 +20,9 @@ const SAFE_SCRIPTS: usize = 80;
 /// A search ends at the first order that goes wrong, so a broken script can afford more.
 const PAUSES_TO_BREAK: u8 = 6;
 
+/// A safe script needs every order, and three workers have thousands with two pauses.
+const PAUSES_OF_MANY_WORKERS: u8 = 1;
+
 struct Database(Arc<dyn Connector>);
 
 impl Database {
@@ -58,11 +61,14 @@ impl Database {
     /// What the server says, if that isn't SQLite's answer.
     fn disagreement(&self, case: &Case) -> Option<String> {
         let expected = &case.report;
+        let exercise = case.exercise(Some(self.dialect()));
         let mut settings = ServerSettings::new(expected.settings);
         if expected.answer == Answer::Broken {
             settings.pauses = PAUSES_TO_BREAK;
+        } else if exercise.workers.len() > 2 {
+            settings.pauses = PAUSES_OF_MANY_WORKERS;
         }
-        let told = match self.run(&case.exercise(Some(self.dialect())), &settings) {
+        let told = match self.run(&exercise, &settings) {
             Ok(report) if report.answer == expected.answer => return None,
             Ok(report) => wording::answer(&report, Lang::En),
             Err(why) => format!("{why:?}"),
