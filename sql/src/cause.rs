@@ -346,8 +346,10 @@ fn what_went_stale(
     }
     let changed = changed_names(engine, change);
     let stale = used.iter().copied().find(|name| {
+        let differs = first_cell(&before, name) != first_cell(&after, name);
+        // If no cell of that column has changed, the read now picks another row.
         changed.contains(name)
-            || finds_row(read, &after) && first_cell(&before, name) != first_cell(&after, name)
+            || finds_row(read, &after) && differs && !keeps_column(engine, change, name)
     });
     if let Some(name) = stale {
         return Ok(Some((name.clone(), first_cell(&reader.run.effect, name).cloned())));
@@ -367,6 +369,17 @@ fn finds_row(query: &Query, effect: &Effect) -> bool {
 
 fn first_cell<'e>(effect: &'e Effect, column: &str) -> Option<&'e Value> {
     effect.outcome.as_ref().ok()?.cells(column).next()
+}
+
+/// Whether a table has this column, and the write leaves it as it is.
+fn keeps_column(engine: &dyn Engine, write: &Executed, name: &str) -> bool {
+    let [before, after] = [write.run.before, write.run.effect.content].map(|content| {
+        let tables = engine.tables(content);
+        let mut cells: Vec<_> = tables.iter().flat_map(|table| table.rows.cells(name)).collect();
+        cells.sort();
+        cells.into_iter().cloned().collect::<Vec<_>>()
+    });
+    !before.is_empty() && before == after
 }
 
 /// In small letters: the columns that a write has changed, and then its table.

@@ -49,6 +49,17 @@ fn a_lost_update_is_a_stale_read_even_if_both_write_the_same_value() {
 }
 
 #[test]
+fn a_read_that_would_now_pick_another_row_has_no_changed_value() {
+    let report = explored(
+        "CREATE TABLE mail (id int PRIMARY KEY, sends int); INSERT INTO mail VALUES (1, 0), (2, 0);
+        -- worker A, B
+        SELECT id FROM mail WHERE sends = 0 ORDER BY id LIMIT 1;
+        UPDATE mail SET sends = sends + 1 WHERE id = :id;",
+    );
+    assert_says(&report, "A's check on line 3 passes, B then changes `sends` on line 4");
+}
+
+#[test]
 fn what_fails_to_protect_a_read_is_named() {
     let fenced = WRITE.replace(" WHERE", ", fence = :token WHERE fence < :token AND");
     for (script, clue) in [
