@@ -2,6 +2,7 @@
 
 use crate::{Event, EventKind, Example, Mistake, Report, Rows, Table, Value, wording};
 use fencelab::{JSON_VERSION, explore::Answer, wording::Lang};
+use serde::Serialize;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
@@ -46,22 +47,44 @@ fn from_zero(lines: &BTreeSet<u32>) -> Json {
     lines.iter().map(|line| line - 1).collect()
 }
 
+#[derive(Serialize)]
+struct Unreadable {
+    diagnostics: Vec<Diagnostic>,
+    version: u32,
+}
+
+/// `json!` would sort the fields. Here the released ones keep their places, and new ones go last.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Diagnostic {
+    code: &'static str,
+    help: String,
+    in_exercise: bool,
+    line: u32,
+    message: String,
+    severity: &'static str,
+    dialect: bool,
+}
+
 /// Why there's no answer.
 #[must_use]
 pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
-    let diagnostics: Json = mistake.all().map(|mistake| diagnostic(mistake, lang)).collect();
-    format!("{:#}\n", json!({ "version": JSON_VERSION, "diagnostics": diagnostics }))
+    let diagnostics = mistake.all().map(|mistake| diagnostic(mistake, lang)).collect();
+    let unreadable = Unreadable { diagnostics, version: JSON_VERSION };
+    // Strings and numbers always serialise.
+    serde_json::to_string_pretty(&unreadable).unwrap_or_default() + "\n"
 }
 
-fn diagnostic(mistake: &Mistake, lang: Lang) -> Json {
-    json!({
-        "code": mistake.code(),
-        "severity": "error",
-        "line": mistake.line - 1,
-        "message": mistake.message(lang),
-        "help": mistake.help(lang),
-        "inExercise": mistake.is_in_exercise,
-    })
+fn diagnostic(mistake: &Mistake, lang: Lang) -> Diagnostic {
+    Diagnostic {
+        code: mistake.code(),
+        help: mistake.help(lang),
+        in_exercise: mistake.is_in_exercise,
+        line: mistake.line - 1,
+        message: mistake.message(lang),
+        severity: "error",
+        dialect: mistake.is_dialect(),
+    }
 }
 
 fn example(example: &Example, has_lock: bool, lang: Lang) -> Json {

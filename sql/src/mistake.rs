@@ -1,5 +1,7 @@
 //! What keeps a text from being checked: its line, its cause and a way out, in both languages.
 
+mod dialect;
+
 use crate::{
     file::STATEMENTS_MAX,
     parts::TEXT_BYTES_MAX,
@@ -15,6 +17,8 @@ pub struct Mistake {
     /// An answer was checked, and the line is one of its exercise.
     pub is_in_exercise: bool,
     pub(crate) problem: Problem,
+    /// SQLite has refused its statement, which has words that only a server knows.
+    has_server_syntax: bool,
     later: Vec<Mistake>,
 }
 
@@ -73,7 +77,13 @@ impl Problem {
     }
 
     pub(crate) fn at(self, line: u32) -> Mistake {
-        Mistake { line, is_in_exercise: false, problem: self, later: Vec::new() }
+        Mistake {
+            line,
+            is_in_exercise: false,
+            problem: self,
+            has_server_syntax: false,
+            later: Vec::new(),
+        }
     }
 }
 
@@ -127,7 +137,8 @@ impl Mistake {
             (message.to_owned(), Problem::Other)
         };
         let line = statement.line_of(&word);
-        problem(word).at(line)
+        let has_server_syntax = dialect::has_server_syntax(statement, &word);
+        Self { has_server_syntax, ..problem(word).at(line) }
     }
 
     /// As in JSON.
@@ -156,12 +167,6 @@ impl Mistake {
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
             Problem::Other(_) | Problem::Server(_) | Problem::OwnStatement(_) => "sql-error",
         }
-    }
-
-    /// Whether a server may run what SQLite doesn't.
-    #[must_use]
-    pub fn is_dialect(&self) -> bool {
-        matches!(self.problem, Problem::Unsupported(_) | Problem::Syntax(_) | Problem::Other(_))
     }
 
     /// What is wrong.

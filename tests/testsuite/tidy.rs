@@ -293,7 +293,7 @@ fn components_never_write_markup_and_never_render_nothing() {
 
 /// The parts of the playground that its islands share, from bottom to top. Each may use only those
 /// before it.
-const SHARED_PARTS: [&str; 25] = [
+const SHARED_PARTS: [&str; 26] = [
     "ui/words",
     "ui/list",
     "ui/phrases",
@@ -319,10 +319,12 @@ const SHARED_PARTS: [&str; 25] = [
     "draw/context",
     "draw/diagram",
     "draw/drawing",
+    "sql",
 ];
 
 /// The playground's islands. Each may use all shared parts.
-const ISLANDS: [&str; 6] = ["figure", "lab", "quiz", "level", "challenge", "interview"];
+const ISLANDS: [&str; 7] =
+    ["figure", "lab", "quiz", "level", "challenge", "check_sql", "interview"];
 
 /// The only imports between islands: the first shows the picture of the second.
 const SHOWS: [(&str, &str); 2] = [("quiz", "figure"), ("level", "figure")];

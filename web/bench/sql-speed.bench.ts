@@ -99,7 +99,7 @@ async function timeCommand(script: string): Promise<{ time: number; megabytes: n
 }
 
 async function timeButton(root: HTMLElement): Promise<number> {
-  const shown = new Promise((resolve) => root.parentElement?.addEventListener("fencelab-challenge-news", resolve));
+  const shown = new Promise((resolve) => root.parentElement?.addEventListener("fencelab-sql-news", resolve));
   const from = performance.now();
   root.querySelector<HTMLElement>("[name=check]")?.click();
   await shown;

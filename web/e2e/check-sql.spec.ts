@@ -11,11 +11,13 @@ const PRICE = read("price.broken.sql");
 const FENCED = PRICE.replace(/UPDATE.*/, read("price-fence.safe.sql"));
 
 const field = (page: Page): Locator => page.locator("#sql-text");
-const verdict = (page: Page): Locator => page.locator(".sql-verdict p");
+const verdict = (page: Page): Locator => page.locator(".sql-verdict > :not([data-outdated]) .fl-tried").first();
+const sample = (page: Page, name: string): Locator => page.getByRole("button", { name, exact: true });
+const offer = (page: Page): Locator => page.locator(".fl-sql-server");
 
 async function check(page: Page, text: string, answer: string): Promise<void> {
   await field(page).fill(text);
-  await expect(verdict(page), "no verdict about another text").toHaveCount(0);
+  await expect(verdict(page), "a verdict about another text says so").toHaveCount(0);
   await page.locator("[name=check]").click();
   await expect(verdict(page)).toHaveAttribute("data-answer", answer);
 }
@@ -67,22 +69,91 @@ for (const lang of LANGS) {
     await field(page).press("Control+Enter");
     await expect(verdict(page)).toHaveAttribute("data-answer", "broken");
     await expect(page.locator("[data-kind=expired]")).toContainText({ zh: "租约过期", en: "lease expires" }[lang]);
-    await expect(page.locator(".sql-results mark")).toHaveText(["70", "20"]);
+    await expect(page.locator(".fl-sql-results mark")).toHaveText(["70", "20"]);
 
     await check(page, FENCED.replace(":id", "?").replace("SELECT id", "SELECT di"), "mistake");
-    await expect(page.locator(".sql-details [data-answer=mistake]")).toContainText("di");
-    await page.locator(".sql-details button").first().click();
+    await expect(page.locator("[data-answer=mistake]").nth(1)).toContainText("di");
+    await expect(offer(page), "a typo is wrong on a server, too").toHaveCount(0);
+    await page.locator("[name=line]").first().click();
     await expect(field(page)).toBeFocused();
     expect(await field(page).evaluate((area: HTMLTextAreaElement) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/^UPDATE.*\?.*;$/);
 
     await check(page, read("voucher-never.broken.sql"), "broken");
-    await expect(page.locator(".sql-order")).toBeVisible();
-    await expect(page.locator(".sql-results"), "no result is the right one").toHaveCount(0);
+    await expect(page.locator(".fl-sql-order")).toBeVisible();
+    await expect(page.locator(".fl-sql-results"), "no result is the right one").toHaveCount(0);
 
     await check(page, FENCED, "safe");
-    await expect(page.locator(".sql-order")).toHaveCount(0);
+    await expect(page.locator(".fl-sql-order")).toHaveCount(0);
   });
 }
+
+test("the replay marks each statement in the coloured script, and shows the rows after it", async ({ page }) => {
+  await page.goto("/en/lab/sql/");
+  await check(page, PRICE, "broken");
+  await expect(page.locator(".fl-sql-field .keyword").first()).toHaveText("CREATE");
+  const running = page.locator(".fl-sql-field .fl-at");
+  const changed = page.locator(".fl-at-hand mark");
+  for (let step = 0; step < 4; step += 1) await page.locator("[name=next]").click();
+  await expect(running).toContainText("UPDATE product");
+  await expect(changed).toHaveText("95");
+
+  await field(page).fill(FENCED);
+  await expect(page.locator(".sql-verdict")).toContainText("Before your change");
+  await expect(changed, "the order helps with the fix").toHaveText("95");
+  await expect(running, "its lines may have moved").toHaveCount(0);
+});
+
+test("an example opens with a click, and never replaces the reader's own script", async ({ page }) => {
+  await page.goto("/en/lab/sql/");
+  const answers = { "Fenced write": "safe", "Lock in a table": "broken", "Job queue": "broken" };
+  for (const [name, answer] of Object.entries(answers)) {
+    await sample(page, name).click();
+    await expect(sample(page, name)).toHaveAttribute("aria-current");
+    await page.locator("[name=check]").click();
+    await expect(verdict(page)).toHaveAttribute("data-answer", answer);
+    await expect(offer(page)).toHaveCount(0);
+  }
+
+  await field(page).fill(PRICE);
+  await sample(page, "Job queue").click();
+  await expect(field(page)).toHaveValue(/CREATE TABLE mail/);
+  await page.goBack();
+  await expect(field(page)).toHaveValue(PRICE);
+
+  await sample(page, "Job queue").click();
+  await field(page).fill("-- changed");
+  await page.reload();
+  await expect(field(page)).toHaveValue("-- changed");
+  await page.getByRole("button", { name: "Back to my draft" }).click();
+  await expect(field(page)).toHaveValue(PRICE);
+});
+
+test("what SQLite can't decide comes with its file, and the command for a server", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("/en/lab/sql/");
+  await sample(page, "SKIP LOCKED").click();
+  await page.locator("[name=check]").click();
+  await expect(offer(page).locator(".fl-sql-command code")).toHaveText([
+    "fencelab explore script.sql --on postgresql://localhost/postgres",
+    "fencelab explore script.sql --on mysql://root@127.0.0.1:3306",
+  ]);
+
+  await page.goto("/zh/lab/sql/");
+  const unproved = read("../servers/id-reuse.postgresql.holds.sql");
+  await page.locator("[name=faults]").check();
+  await page.locator("[name=short-pauses]").check();
+  await check(page, unproved, "unproved");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.locator("[name=download]").click()]);
+  expect(download.suggestedFilename()).toBe("script.sql");
+  expect(readFileSync(await download.path(), "utf8")).toBe(unproved);
+  await offer(page).locator("[name=copy]").first().click();
+  await expect(offer(page).getByRole("status")).toHaveText("命令已复制。");
+  const command = await page.evaluate(() => navigator.clipboard.readText());
+  expect(command).toBe("fencelab explore script.sql --on postgresql://localhost/postgres --faults 1 --short-pauses --lang zh");
+
+  await field(page).fill(PRICE);
+  await expect(offer(page), "it was about another script").toHaveCount(0);
+});
 
 test("a draft survives a reload, and a link neither replaces it nor runs as markup", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -98,7 +169,7 @@ test("a draft survives a reload, and a link neither replaces it nor runs as mark
 
   await page.goto(link);
   await expect(verdict(page)).toContainText("sends it again");
-  await expect(page.locator(".sql-order")).toContainText("'<b>'");
+  await expect(page.locator(".fl-sql-order")).toContainText("'<b>'");
   await field(page).fill(`${shared}-- changed`);
   await page.reload();
   await expect(field(page)).toHaveValue(`${shared}-- changed`);
@@ -107,7 +178,7 @@ test("a draft survives a reload, and a link neither replaces it nor runs as mark
   await expect(field(page)).toHaveValue(FENCED);
 
   await page.goto(link.slice(0, -9));
-  await expect(page.locator(".sql-link")).toContainText("incomplete");
+  await expect(page.locator("fencelab-sql")).toContainText("incomplete");
   await expect(field(page)).toHaveValue(FENCED);
 });
 

@@ -113,7 +113,7 @@ async function openTeaching(page: Page, lang: Lang): Promise<void> {
 async function openSql(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/lab/sql/`);
   await page.locator("[name=check]").click();
-  await expect(page.locator(".sql-results")).toBeVisible();
+  await expect(page.locator(".fl-sql-results")).toBeVisible();
 }
 
 const opened = (path: string) => async (page: Page): Promise<void> => {

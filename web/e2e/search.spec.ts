@@ -25,6 +25,7 @@ const QUERIES = {
     "field/postgresql/": ["pg"],
     "field/mysql/": ["mysql实现分布式锁"],
     "lab/": ["演练场"],
+    "lab/sql/": ["SKIP LOCKED", "FOR UPDATE", "重复领取"],
   },
   en: {
     "questions/unlock/": ["I deleted another client's lock", "reentrant"],
@@ -44,6 +45,7 @@ const QUERIES = {
     "field/postgresql/": ["postgres"],
     "glossary/": ["what is a fencing token", "lease", "OCC"],
     "lab/": ["playground"],
+    "lab/sql/": ["SKIP LOCKED", "FOR UPDATE", "重复领取"],
   },
 };
 

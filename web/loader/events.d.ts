@@ -1,6 +1,7 @@
 // The events of timelines on a page, with their details.
 
 import type { State } from "./link/codec";
+import type { Change, Draft } from "./sql/draft";
 import type { Verdict } from "./sql/verdict";
 
 declare global {
@@ -18,11 +19,18 @@ declare global {
     // The reader of a level wants this text copied, or this program opened in the lab.
     "fencelab-level-copy": CustomEvent<string>;
     "fencelab-level-lab": CustomEvent<string>;
-    // A challenge wants this script checked, or a link to it copied.
-    "fencelab-challenge-check": CustomEvent<{ script: string; hear: (verdict: Verdict) => void }>;
-    "fencelab-challenge-share": CustomEvent<string>;
+    // A challenge or "Check my SQL" wants this script checked.
+    "fencelab-sql-check": CustomEvent<{ script: string; hear: (verdict: Verdict) => void }>;
     // It has a verdict, or shows another screen or script.
-    "fencelab-challenge-news": CustomEvent<null>;
+    "fencelab-sql-news": CustomEvent<null>;
+    // A challenge wants a link to this script copied.
+    "fencelab-challenge-share": CustomEvent<string>;
+    // "Check my SQL" shows this script.
+    "fencelab-sql-draft": CustomEvent<Draft & { change: Change }>;
+    // It wants a link to that script copied, the script saved under this name, or this command copied.
+    "fencelab-sql-link": CustomEvent<string>;
+    "fencelab-sql-download": CustomEvent<string>;
+    "fencelab-sql-copy": CustomEvent<string>;
     // An island has become a figure or a workbench with this text. It doesn't bubble.
     "fencelab-shown": CustomEvent<State>;
   }

@@ -28,6 +28,7 @@ define("fencelab-timeline", {
 });
 define("fencelab-quiz", { workbench: (playground, element, props) => playground.mount_quiz(element, shuffled(props)) });
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
+define("fencelab-sql", { sql: (mount, element, props) => mount(element, props, tools) });
 define("fencelab-interview", { workbench: (playground, element, props) => playground.mount_interview(element, props) });
 keepPlace();
 closeMenu();
@@ -110,7 +111,6 @@ addEventListener("fencelab-explore", (event) => {
 // Parts that only some pages need.
 const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-cases]", (at) => lazily(at, () => import("./lab/cases"), (part) => part.open(at, tools))],
-  ["[data-check-sql]", (at) => lazily(at, () => import("./sql/check-sql"), (part) => part.open(at, tools))],
   ["[data-progress]", (at) => lazily(at, () => import("./course/progress"), (part) => part.offer(at, tools))],
   ["[data-course]", (at) => lazily(main, () => import("./course/course-marks"), (part) => part.open(at, tools))],
   ["[data-takeaway]", (at) => lazily(at, () => import("./course/takeaway"), (part) => void part.open(at, tools))],

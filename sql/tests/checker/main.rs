@@ -2,6 +2,7 @@
 
 mod advice;
 mod causes;
+mod dialect;
 mod limits;
 mod list;
 mod mistakes;

@@ -97,7 +97,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.sees("[name=check]:enabled");
       await page.click("[name=check]");
       await page.sees("[data-answer=broken]");
-      await page.reads(".sql-results", /70.*20/s);
+      await page.reads(".fl-sql-results", /70.*20/s);
     });
 
     test("in a lesson, a prediction runs, a wrong choice is refuted, and a reload keeps the answer", async ({ site }) => {

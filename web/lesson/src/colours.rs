@@ -1,4 +1,4 @@
-//! The colours of code in a level or a challenge. The build finds them, so pages need no highlighter.
+//! The colours of code in a listing. The build finds those of a level, so pages need no grammars.
 
 /// A line of code without its indentation, and a letter for each of its bytes: `k` in a keyword, `s` in a string, `n` in
 /// a number, `c` in a comment, and `.` elsewhere.

@@ -2,10 +2,9 @@
 
 import { copy } from "../link/copy-link";
 import type { Lang, Tools } from "../page/notes";
-import { Client } from "../sql/client";
+import { offerChecks } from "../sql/checks";
 import { fromHash, isLink, toHash } from "../sql/draft";
 import type { Question } from "../sql/sql-worker";
-import { verdictOf } from "../sql/verdict";
 import { offerKeys } from "./challenge-keys";
 import type { Lab } from "./lab-module";
 
@@ -33,14 +32,14 @@ const MARGIN_PX = 8;
 const hashOf = (text: string): string => toHash({ text, faults: 0, shortPauses: false });
 
 export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, props: ChallengeProps, tools: Tools): { destroy: () => void } {
-  const client = new Client();
+  const { exercise, furtherData = [], atEveryStep = false, faults } = props.challenge;
+  const client = offerChecks(root, (answer) => ({ exercise, furtherData, atEveryStep, answer, faults, shortPauses: false, lang: props.lang }));
   const listeners = new AbortController();
   const linked = fromHash(location.hash)?.text;
   const app = mount_challenge(root, { ...props, linked });
   offerKeys(root, listeners.signal);
-  offerChecks(root, client, props);
   offerLinks(root, props);
-  root.addEventListener("fencelab-challenge-news", () => showNews(root, tools));
+  root.addEventListener("fencelab-sql-news", () => showNews(root, tools));
   if (isLink(location.hash) && linked === undefined) root.prepend(tools.notice(props.lang, "link", WORDS[props.lang].damaged));
   return {
     destroy(): void {
@@ -49,19 +48,6 @@ export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, prop
       app.destroy();
     },
   };
-}
-
-function offerChecks(root: HTMLElement, client: Client, { lang, challenge }: ChallengeProps): void {
-  const { exercise, furtherData = [], atEveryStep = false, faults } = challenge;
-  root.addEventListener("fencelab-challenge-check", ({ detail: { script, hear } }) => {
-    client.ask({ exercise, furtherData, atEveryStep, answer: script, faults, shortPauses: false, lang }, (reply) => hear(verdictOf(reply, lang)));
-  });
-  // "Stop" and "Restart" are news, too.
-  root.addEventListener("fencelab-challenge-news", () => client.stop());
-  root.addEventListener("input", () => void client.prepare());
-  root.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
-    if (key === "Enter" && (ctrlKey || metaKey)) root.querySelector<HTMLElement>("[name=check]")?.click();
-  });
 }
 
 function offerLinks(root: HTMLElement, { lang, home, challenge }: ChallengeProps): void {
@@ -76,7 +62,7 @@ function offerLinks(root: HTMLElement, { lang, home, challenge }: ChallengeProps
     // Changes to a link's script stay in the address, so that they don't replace the reader's own.
     if (target instanceof HTMLTextAreaElement && root.querySelector("[name=leave]")) setHash(hashOf(target.value));
   });
-  root.addEventListener("fencelab-challenge-news", () => {
+  root.addEventListener("fencelab-sql-news", () => {
     clearCopied(root);
     if (isLink(location.hash) && !root.querySelector("[name=leave]")) setHash("");
   });

@@ -207,7 +207,8 @@ export class Island extends HTMLElement {
 
   get #home(): Part {
     const needsWorkbench = "workbench" in this.dataset || looksLikeProgram(this.text);
-    const { figure, level } = (this.constructor as typeof Island).mounts;
+    const { figure, level, sql } = (this.constructor as typeof Island).mounts;
+    if (sql) return "sql";
     return level ? "level" : figure && !needsWorkbench ? "figure" : "workbench";
   }
 

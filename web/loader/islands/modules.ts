@@ -11,6 +11,7 @@ export interface Parts {
   figure: { mount_figure: typeof mount_figure };
   workbench: Lab;
   level: Mount;
+  sql: Mount;
 }
 export type Part = keyof Parts;
 
@@ -31,6 +32,10 @@ const STARTS: { [P in Part]: () => Promise<Parts[P]> } = {
   },
   async level() {
     const [{ start }, lab] = await Promise.all([import("./level"), load("workbench")]);
+    return start(lab);
+  },
+  async sql() {
+    const [{ start }, lab] = await Promise.all([import("./check-sql"), load("workbench")]);
     return start(lab);
   },
 };

@@ -4,6 +4,7 @@ import type { State } from "../link/codec";
 import { copyLink } from "../link/copy-link";
 import type { Write } from "../page/copy";
 import type { Lang, Tools } from "../page/notes";
+import { save } from "../page/save";
 import { TooLarge, drawn, runningLab, standAlone } from "./picture";
 
 export interface ExportRequest extends State {
@@ -95,13 +96,4 @@ async function run(text: string): Promise<string> {
   const lab = await runningLab();
   const withDecimalTokens = (_: string, value: unknown): unknown => (typeof value === "bigint" ? String(value) : value);
   return `${JSON.stringify(lab.run(text), withDecimalTokens, 2)}\n`;
-}
-
-function save(file: Blob, name: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(file);
-  link.download = name;
-  link.click();
-  // Wait until the browser has saved the file.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -1,4 +1,4 @@
-// Makes the elements of "Try to break it".
+// Makes elements, for the parts that have no Yew.
 
 export type Content = (string | Node)[];
 

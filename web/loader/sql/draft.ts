@@ -9,6 +9,9 @@ export interface Draft {
   shortPauses: boolean;
 }
 
+// How the script on the page has come about: `Change` in web/playground/src/check_sql/state.rs.
+export type Change = "loaded" | "edited" | "opened" | "left";
+
 const KEY = `${PREFIX}sql:lab`;
 const LINK = "#sql1.";
 

@@ -45,6 +45,8 @@ export interface Mistake {
   help: string;
   // The line is one of the exercise, not of the answer.
   inExercise: boolean;
+  // A server may run what SQLite doesn't.
+  dialect: boolean;
 }
 export type Checked = Report | { diagnostics: [Mistake, ...Mistake[]] };
 export type Reply = Checked | { error: string };

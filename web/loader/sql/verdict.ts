@@ -3,7 +3,7 @@
 import type { Lang } from "../page/notes";
 import type { Example, Mistake, Reply } from "./sql-worker";
 
-export interface Remark {
+interface Remark {
   says: string;
   // The way out of a mistake.
   help: string;
@@ -17,6 +17,8 @@ export interface Verdict extends Remark {
   later: Remark[];
   // What the answer relies on.
   rules: string;
+  // SQLite can't decide it, and a server can.
+  needsServer: boolean;
   // The answer that was checked, to be copied.
   runnable: string;
   example: Example | null;
@@ -41,7 +43,7 @@ const WORDS = {
 
 export function verdictOf(reply: Reply, lang: Lang): Verdict {
   const words = WORDS[lang];
-  const bare = { help: "", rules: "", runnable: "", line: null, later: [], example: null };
+  const bare = { help: "", rules: "", needsServer: false, runnable: "", line: null, later: [], example: null };
   if ("error" in reply) {
     console.error(reply.error);
     return { ...bare, answer: "stopped", says: words.failed };
@@ -51,11 +53,13 @@ export function verdictOf(reply: Reply, lang: Lang): Verdict {
     const first = remarkOn(mistake, lang);
     const later = others.filter(({ inExercise }) => !inExercise).map((other) => remarkOn(other, lang));
     const count = later.length > 0 ? words.count(later.length + 1) : "";
-    return { ...bare, ...first, answer: "mistake", says: count + first.says, later };
+    const needsServer = reply.diagnostics.some(({ dialect }) => dialect);
+    return { ...bare, ...first, answer: "mistake", says: count + first.says, later, needsServer };
   }
   const { says, rules, example, runnable = "" } = reply;
   const answer = reply.answer === "nothing-to-break" ? "unproved" : reply.answer;
-  return { ...bare, answer, says, rules, runnable, example, line: reply.doubt?.line ?? reply.limit?.line ?? null };
+  const line = reply.doubt?.line ?? reply.limit?.line ?? null;
+  return { ...bare, answer, says, rules, runnable, example, line, needsServer: reply.doubt !== null };
 }
 
 function remarkOn({ line, message, help, inExercise }: Mistake, lang: Lang): Remark {

@@ -2,6 +2,7 @@
 
 import { encode } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
+import { save } from "../page/save";
 import { question, sign, type Run, type Templates } from "./variants";
 import { gift, type Group } from "./variants-gift";
 import * as kept from "./variants-kept";
@@ -119,7 +120,7 @@ export function open(at: HTMLElement, tools: Tools): void {
       const name = `fencelab-${sign(word)}-${part}`;
       show(pages);
       if (isFile) {
-        save(asFile(pages, name, lang), `${name}.html`, "text/html");
+        saveText(asFile(pages, name, lang), `${name}.html`, "text/html");
         return words.file(`${name}.html`);
       }
       // Once the browser has drawn them.
@@ -137,7 +138,7 @@ export function open(at: HTMLElement, tools: Tools): void {
         const [name, file] = [`Fencelab ${sign(word)}`, `fencelab-${sign(word)}.txt`];
         const lab = new URL("../lab/", location.href).href;
         const link = (text: string): string => lab + (encode({ name: "lab", state: { text } }) ?? "");
-        save(gift(groups, name, words.see, link), file, "text/plain");
+        saveText(gift(groups, name, words.see, link), file, "text/plain");
         return words.saved(file);
       }),
   };
@@ -181,11 +182,6 @@ function printAs(name: string): void {
   print();
 }
 
-function save(text: string, name: string, type: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type: `${type};charset=utf-8` }));
-  link.download = name;
-  link.click();
-  // Wait until the browser has saved the file.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+function saveText(text: string, name: string, type: string): void {
+  save(new Blob([text], { type: `${type};charset=utf-8` }), name);
 }

@@ -4,6 +4,7 @@
 //! static HTML rendered when the site was built. Once they are near the view, a loader mounts them (`mount.rs`).
 
 mod challenge;
+mod check_sql;
 mod draw;
 mod figure;
 mod interview;
@@ -12,11 +13,13 @@ mod level;
 #[cfg(feature = "csr")]
 mod mount;
 mod quiz;
+mod sql;
 #[cfg(feature = "ssr")]
 mod still;
 mod ui;
 
 pub use challenge::{ChallengeData, ChallengeIsland, ChallengeProps};
+pub use check_sql::{CheckSqlData, CheckSqlIsland, CheckSqlProps, Sample};
 #[cfg(feature = "ssr")]
 pub use draw::picture::HandleId;
 pub use draw::{diagram, drawing::svg, layout, picture};
@@ -33,6 +36,7 @@ pub use mount::*;
 pub use quiz::{QuizData, QuizIsland, QuizProps};
 #[cfg(feature = "ssr")]
 pub use still::{
-    still_challenge, still_figure, still_interview, still_level, still_quiz, still_timeline,
+    still_challenge, still_check_sql, still_figure, still_interview, still_level, still_quiz,
+    still_timeline,
 };
 pub use ui::{onward::Onward, words};

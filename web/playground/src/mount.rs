@@ -1,9 +1,9 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeIsland, ChallengeProps, FigureIsland, Given, InterviewIsland, InterviewProps,
-    LevelIsland, QuizIsland, TimelineIsland, TimelineProps, figure, lab, level, quiz,
-    ui::props::read,
+    ChallengeIsland, ChallengeProps, CheckSqlIsland, CheckSqlProps, FigureIsland, Given,
+    InterviewIsland, InterviewProps, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
+    figure, lab, level, quiz, ui::props::read,
 };
 use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
@@ -108,6 +108,17 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
     let props = ChallengeProps { data: Rc::new(read(props)?) };
     announce_panics();
     let app = Renderer::<ChallengeIsland>::with_root_and_props(element, props).render();
+    Ok(Island(Box::new(app)))
+}
+
+/// Mounts "Check my SQL" in `element` and replaces its content.
+///
+/// # Errors
+/// If `props` lacks a field or has a wrong one: says which.
+pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    let props = CheckSqlProps { data: Rc::new(read(props)?) };
+    announce_panics();
+    let app = Renderer::<CheckSqlIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))
 }
 

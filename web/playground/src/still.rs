@@ -1,12 +1,13 @@
 //! Renders islands as static HTML when the site is built.
 
 use crate::{
-    ChallengeData, ChallengeIsland, ChallengeProps, FigureIsland, FigureProps, InterviewData,
-    InterviewIsland, InterviewProps, LevelData, LevelIsland, LevelProps, QuizData, QuizIsland,
-    QuizProps, TimelineIsland, TimelineProps,
+    ChallengeData, ChallengeIsland, ChallengeProps, CheckSqlData, CheckSqlIsland, CheckSqlProps,
+    FigureIsland, FigureProps, InterviewData, InterviewIsland, InterviewProps, LevelData,
+    LevelIsland, LevelProps, QuizData, QuizIsland, QuizProps, Sample, TimelineIsland,
+    TimelineProps,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Colours, challenge::ChallengeView};
+use fencelab_lesson::challenge::ChallengeView;
 use std::rc::Rc;
 use yew::LocalServerRenderer;
 
@@ -35,9 +36,15 @@ pub async fn still_level(data: LevelData) -> String {
 }
 
 /// The static HTML of a challenge: its tables and its script, without working controls.
-pub async fn still_challenge(challenge: ChallengeView, colours: Colours, lang: Lang) -> String {
-    let props = ChallengeProps { data: Rc::new(ChallengeData::still(challenge, colours, lang)) };
+pub async fn still_challenge(challenge: ChallengeView, lang: Lang) -> String {
+    let props = ChallengeProps { data: Rc::new(ChallengeData::still(challenge, lang)) };
     LocalServerRenderer::<ChallengeIsland>::with_props(props).hydratable(false).render().await
+}
+
+/// The static HTML of "Check my SQL": its first sample, without working controls.
+pub async fn still_check_sql(samples: Vec<Sample>, lang: Lang) -> String {
+    let props = CheckSqlProps { data: Rc::new(CheckSqlData::still(samples, lang)) };
+    LocalServerRenderer::<CheckSqlIsland>::with_props(props).hydratable(false).render().await
 }
 
 /// The static HTML of the interview: its question and, folded, its answers.

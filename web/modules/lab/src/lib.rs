@@ -33,6 +33,12 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
     fencelab_playground::mount_challenge(element, props)
 }
 
+/// See [`fencelab_playground::mount_check_sql`].
+#[wasm_bindgen]
+pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    fencelab_playground::mount_check_sql(element, props)
+}
+
 /// See [`fencelab_playground::mount_interview`].
 #[wasm_bindgen]
 pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {

@@ -1,12 +1,14 @@
 //! The win, and what a reader takes along.
 
-use super::{ChallengeData, Parts, state::Stage, verdict, words};
-use crate::ui::{
-    list::each,
-    listing,
-    spans::with_code,
-    stars::{Move, Stars},
-    win::Win,
+use super::{ChallengeData, Parts, state::Stage, words};
+use crate::{
+    sql::{highlight, verdict},
+    ui::{
+        list::each,
+        spans::with_code,
+        stars::{Move, Stars},
+        win::Win,
+    },
 };
 use yew::prelude::*;
 
@@ -15,7 +17,7 @@ pub fn win(parts: &Parts, stars: &Stars) -> Html {
     let Parts { state, data, lang, .. } = *parts;
     let is_checked = state.stage == Stage::Done;
     let checked = if is_checked {
-        verdict::view(parts)
+        verdict::view(&parts.sql).unwrap_or_default()
     } else {
         html! { <p>{ words::solved_earlier(lang) }</p> }
     };
@@ -32,18 +34,19 @@ pub fn win(parts: &Parts, stars: &Stars) -> Html {
 
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
-    let verdict = state.verdict.as_ref();
+    let verdict = state.check.verdict.as_ref();
     let text = verdict.map(|verdict| copied(data, &verdict.remarks[0].says, &verdict.runnable));
     let label = words::copy_script(lang);
-    parts.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default())
+    parts.sql.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default())
 }
 
 /// Why it works, what the reader's own code has to do, and the fixes that the reader hasn't written.
 pub fn lesson(Parts { state, data, lang, .. }: &Parts) -> Html {
-    let fixes = data.challenge.fixes.iter().filter(|fix| !is_same(&fix.script, &state.script));
+    let fixes =
+        data.challenge.fixes.iter().filter(|fix| !is_same(&fix.script, &state.check.script));
     let fixes = fixes.map(|fix| {
         let title = words::other_fix(&fix.title, *lang);
-        html! { <li><b>{ title }</b>{ listing::whole(&fix.script, &data.colours) }</li> }
+        html! { <li><b>{ title }</b>{ highlight::whole(&fix.script) }</li> }
     });
     html! {
         <>

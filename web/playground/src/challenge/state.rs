@@ -1,8 +1,14 @@
-//! What the reader has written, and what the checker has said about it.
+//! The reader's way through a challenge: its screens, hints and progress.
 
-use super::{ChallengeData, verdict::Verdict};
-use crate::ui::stars::Move;
-use std::{mem::replace, rc::Rc};
+use super::ChallengeData;
+use crate::{
+    sql::{
+        check::{Check, CheckAct},
+        verdict::Verdict,
+    },
+    ui::stars::Move,
+};
+use std::rc::Rc;
 use yew::Reducible;
 
 fencelab::words! {
@@ -17,12 +23,7 @@ fencelab::words! {
 
 #[derive(Clone)]
 pub enum Act {
-    Edit(String),
-    Check,
-    Stop,
-    Hear(Rc<Verdict>),
-    /// Shows this many events of the order that breaks it.
-    Replay(usize),
+    Check(CheckAct),
     EndReplay,
     /// Shows the next hint, then a solution, and then none.
     Hint,
@@ -35,16 +36,11 @@ pub enum Act {
 pub struct State {
     pub data: Rc<ChallengeData>,
     pub stage: Stage,
-    pub script: String,
+    pub check: Check,
     /// The reader's draft, while the script is that of a link. A link changes no progress or score.
     pub own_script: Option<String>,
     /// The draft before a restart, until the next edit.
     pub discarded: Option<String>,
-    pub is_checking: bool,
-    pub verdict: Option<Rc<Verdict>>,
-    /// The script has changed since the verdict.
-    pub is_outdated: bool,
-    pub replayed: usize,
     pub hints: usize,
     is_solved: bool,
     /// It was solved before the page was opened, and the reader has neither checked nor restarted since.
@@ -69,12 +65,8 @@ impl State {
         Self {
             stage: Stage::Edit,
             own_script: data.linked.as_ref().map(|_| draft.clone()),
-            script: data.linked.clone().unwrap_or(draft),
+            check: Check::new(data.linked.clone().unwrap_or(draft)),
             discarded: None,
-            is_checking: false,
-            verdict: None,
-            is_outdated: false,
-            replayed: 0,
             hints: 0,
             is_solved: stored.is_some_and(says_solved),
             is_resumed: stored.is_some_and(says_solved),
@@ -90,22 +82,33 @@ impl State {
     /// `solved` or `started`, a tab, and the draft. `stored` is the text that it replaces: another tab may have solved it.
     pub fn progress_over(&self, stored: Option<&str>) -> String {
         let is_solved = self.is_solved || stored.is_some_and(says_solved);
-        format!("{}\t{}", if is_solved { "solved" } else { "started" }, self.script)
+        format!("{}\t{}", if is_solved { "solved" } else { "started" }, self.check.script)
     }
 
-    /// Returns the script that it replaces.
-    fn edit(&mut self, script: String) -> String {
-        // Why it was wrong helps with the fix, but "safe" must never stand beside another script.
-        self.verdict.take_if(|verdict| verdict.is_safe());
-        self.is_outdated = true;
-        self.is_checking = false;
+    fn apply_to_check(&mut self, act: CheckAct) {
+        match &act {
+            CheckAct::Edit(_) => self.note_edit(),
+            CheckAct::Start => {
+                self.is_resumed = false;
+                self.stage = Stage::Edit;
+            }
+            CheckAct::Stop | CheckAct::Hear(_) | CheckAct::Replay(_) => {}
+        }
+        self.has_news = self.check.apply(act);
+        if self.has_news
+            && let Some(verdict) = self.check.verdict.clone()
+        {
+            self.hear(&verdict);
+        }
+    }
+
+    fn note_edit(&mut self) {
         self.stage = Stage::Edit;
         self.discarded = None;
         self.needs_saving = self.own_script.is_none();
-        replace(&mut self.script, script)
     }
 
-    fn hear(&mut self, verdict: Rc<Verdict>) {
+    fn hear(&mut self, verdict: &Verdict) {
         self.stage = if verdict.is_safe() {
             Stage::Done
         } else if verdict.example.is_some() {
@@ -114,45 +117,32 @@ impl State {
             Stage::Edit
         };
         // Checking the given script is how a reader sees its bug.
-        let is_attempt = self.own_script.is_none() && self.script != self.data.challenge.script;
-        if is_attempt && self.stage != Stage::Edit {
+        let is_given = self.check.script == self.data.challenge.script;
+        if self.own_script.is_none() && !is_given && self.stage != Stage::Edit {
             self.answer = Some(verdict.is_safe());
             self.made = Some(if verdict.is_safe() { Move::Solve } else { Move::WrongAnswer });
             self.is_solved |= verdict.is_safe();
             self.needs_saving = verdict.is_safe();
         }
-        self.verdict = Some(verdict);
-        self.is_checking = false;
-        self.is_outdated = false;
-        self.replayed = 0;
     }
 
     fn restart(&mut self) {
         self.is_resumed = false;
-        if let Some(draft) = self.discarded.take() {
-            self.edit(draft);
+        let discarded = self.discarded.take();
+        self.note_edit();
+        if let Some(draft) = discarded {
+            self.check.replace(draft);
         } else {
-            let draft = self.edit(self.data.challenge.script.clone());
-            self.discarded = Some(draft);
+            self.discarded = Some(self.check.script.clone());
+            self.check.replace(self.data.challenge.script.clone());
             self.made = self.is_solved.then_some(Move::PlayAgain);
             self.hints = 0;
         }
-        self.verdict = None;
     }
 
     /// Whether the reader has won, now or earlier. A link's script wins nothing.
     pub fn shows_win(&self) -> bool {
         self.own_script.is_none() && (self.stage == Stage::Done || self.is_resumed)
-    }
-
-    /// Whether a button would do nothing, because there's no event to show.
-    pub fn is_pointless(&self, act: &Act) -> bool {
-        matches!(act, Act::Replay(shown) if *shown == self.replayed || *shown > self.events())
-    }
-
-    fn events(&self) -> usize {
-        let example = self.verdict.as_ref().and_then(|verdict| verdict.example.as_ref());
-        example.map_or(0, |example| example.events.len())
     }
 }
 
@@ -169,22 +159,9 @@ impl Reducible for State {
         state.answer = None;
         state.made = None;
         state.needs_saving = false;
-        state.has_news = !matches!(act, Act::Edit(_) | Act::Check | Act::Replay(_) | Act::Hint);
+        state.has_news = !matches!(act, Act::Hint);
         match act {
-            Act::Edit(script) => {
-                state.edit(script);
-            }
-            Act::Check => {
-                state.is_checking = true;
-                state.is_resumed = false;
-                state.verdict = None;
-                state.stage = Stage::Edit;
-            }
-            Act::Stop => state.is_checking = false,
-            Act::Hear(verdict) if state.is_checking => state.hear(verdict),
-            // It's about an earlier script.
-            Act::Hear(_) => state.has_news = false,
-            Act::Replay(shown) => state.replayed = shown.min(state.events()),
+            Act::Check(act) => state.apply_to_check(act),
             Act::EndReplay => state.stage = Stage::Edit,
             Act::Hint if state.hints > state.data.challenge.hints.len() => state.hints = 0,
             Act::Hint => {
@@ -193,9 +170,9 @@ impl Reducible for State {
             }
             Act::Restart => state.restart(),
             Act::LeaveLink => {
-                state.edit(state.own_script.clone().unwrap_or_default());
-                state.own_script = None;
-                state.verdict = None;
+                state.note_edit();
+                let draft = state.own_script.take().unwrap_or_default();
+                state.check.replace(draft);
             }
         }
         Rc::new(state)

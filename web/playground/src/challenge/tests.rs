@@ -3,6 +3,9 @@
 use super::{
     ChallengeData, ending,
     state::{Act, Stage, State},
+};
+use crate::sql::{
+    check::CheckAct,
     verdict::{Example, Verdict},
 };
 use fencelab::wording::Lang;
@@ -10,10 +13,12 @@ use fencelab_lesson::challenge::ChallengeView;
 use std::rc::Rc;
 use yew::Reducible;
 
+const START: Act = Act::Check(CheckAct::Start);
+
 fn data() -> ChallengeData {
     let challenge =
         ChallengeView { title: "Two\nlines".into(), script: "given".into(), ..Default::default() };
-    ChallengeData::still(challenge, fencelab_lesson::Colours::default(), Lang::En)
+    ChallengeData::still(challenge, Lang::En)
 }
 
 fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {
@@ -25,12 +30,13 @@ fn fresh() -> State {
 }
 
 fn edit(script: &str) -> Act {
-    Act::Edit(script.to_owned())
+    Act::Check(CheckAct::Edit(script.to_owned()))
 }
 
 fn hear(answer: &str) -> Act {
     let example = (answer == "broken").then(Example::default);
-    Act::Hear(Rc::new(Verdict { answer: answer.to_owned(), example, ..Verdict::default() }))
+    let verdict = Verdict { answer: answer.to_owned(), example, ..Verdict::default() };
+    Act::Check(CheckAct::Hear(Rc::new(verdict)))
 }
 
 #[test]
@@ -42,51 +48,51 @@ fn only_a_verdict_on_the_readers_own_script_is_an_answer() {
         ("stopped", None),
         ("mistake", None),
     ] {
-        assert_eq!(after(fresh(), [edit("mine"), Act::Check, hear(answer)]).answer, counts);
+        assert_eq!(after(fresh(), [edit("mine"), START, hear(answer)]).answer, counts);
     }
-    let given = after(fresh(), [Act::Check, hear("broken")]);
+    let given = after(fresh(), [START, hear("broken")]);
     assert_eq!((given.stage, given.answer), (Stage::Replay, None));
 }
 
 #[test]
 fn safe_never_stands_beside_another_script() {
-    let late = after(fresh(), [edit("right"), Act::Check, edit("wrong"), hear("safe")]);
-    assert!(late.verdict.is_none() && late.answer.is_none());
+    let late = after(fresh(), [edit("right"), START, edit("wrong"), hear("safe")]);
+    assert!(late.check.verdict.is_none() && late.answer.is_none());
     assert_eq!(late.progress_over(None), "started\twrong");
-    let edited = after(fresh(), [edit("right"), Act::Check, hear("safe"), edit("wrong")]);
-    assert!(edited.verdict.is_none() && edited.stage == Stage::Edit);
+    let edited = after(fresh(), [edit("right"), START, hear("safe"), edit("wrong")]);
+    assert!(edited.check.verdict.is_none() && edited.stage == Stage::Edit);
     assert_eq!(edited.progress_over(None), "solved\twrong");
 }
 
 #[test]
 fn a_draft_comes_back_whole_and_what_was_solved_stays_solved() {
     let state = State::new(Rc::new(data()), Some("solved\ta\tb\n'价格'"));
-    assert_eq!(state.script, "a\tb\n'价格'");
+    assert_eq!(state.check.script, "a\tb\n'价格'");
     assert_eq!(state.progress_over(None), "solved\ta\tb\n'价格'");
     assert_eq!(fresh().progress_over(Some("solved\tin another tab")), "solved\tgiven");
-    assert_eq!(State::new(Rc::new(data()), Some("damaged")).script, "given");
+    assert_eq!(State::new(Rc::new(data()), Some("damaged")).check.script, "given");
 }
 
 #[test]
 fn only_an_edit_or_a_win_replaces_what_another_tab_has_saved() {
     let edited = || after(fresh(), [edit("mine")]);
-    assert!(edited().needs_saving && after(edited(), [Act::Check, hear("safe")]).needs_saving);
+    assert!(edited().needs_saving && after(edited(), [START, hear("safe")]).needs_saving);
     assert!(!after(edited(), [Act::Hint]).needs_saving);
-    assert!(!after(edited(), [Act::Check, hear("broken")]).needs_saving);
+    assert!(!after(edited(), [START, hear("broken")]).needs_saving);
 }
 
 #[test]
 fn a_restart_can_be_undone() {
     let restarted = after(fresh(), [edit("mine"), Act::Restart]);
-    assert_eq!(restarted.script, "given");
-    assert_eq!(after(restarted, [Act::Restart]).script, "mine");
+    assert_eq!(restarted.check.script, "given");
+    assert_eq!(after(restarted, [Act::Restart]).check.script, "mine");
 }
 
 #[test]
 fn a_link_changes_no_progress() {
     let data = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
-    let won = after(State::new(Rc::new(data), Some("started\tmine")), [Act::Check, hear("safe")]);
-    assert_eq!((&*won.script, won.stage, won.answer), ("theirs", Stage::Done, None));
+    let won = after(State::new(Rc::new(data), Some("started\tmine")), [START, hear("safe")]);
+    assert_eq!((&*won.check.script, won.stage, won.answer), ("theirs", Stage::Done, None));
     assert!(!won.needs_saving && !after(won.clone(), [edit("more")]).needs_saving);
     assert_eq!(after(won, [Act::LeaveLink]).progress_over(None), "started\tmine");
 }
@@ -103,12 +109,12 @@ fn the_copy_has_its_assumptions_as_comments() {
 #[test]
 fn a_stored_win_is_shown_until_the_next_check_and_a_link_wins_nothing() {
     let resumed = || State::new(Rc::new(data()), Some("solved\tmine"));
-    assert!(resumed().shows_win() && resumed().verdict.is_none());
+    assert!(resumed().shows_win() && resumed().check.verdict.is_none());
     assert!(after(resumed(), [edit("more")]).shows_win());
-    assert!(!after(resumed(), [Act::Check, hear("broken")]).shows_win());
+    assert!(!after(resumed(), [START, hear("broken")]).shows_win());
     assert!(!after(resumed(), [Act::Restart]).shows_win());
     assert!(!State::new(Rc::new(data()), Some("started\tmine")).shows_win());
     let linked = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
     let linked = State::new(Rc::new(linked), Some("solved\tmine"));
-    assert!(!after(linked, [Act::Check, hear("safe")]).shows_win());
+    assert!(!after(linked, [START, hear("safe")]).shows_win());
 }

@@ -8,10 +8,6 @@ pub fn must_hold(lang: Lang) -> String {
     say!(lang, zh: "必须保证：", en: "Must hold: ")
 }
 
-pub fn back_to_draft(lang: Lang) -> String {
-    say!(lang, zh: "回到我的草稿", en: "Back to my draft")
-}
-
 pub fn undo_restart(lang: Lang) -> String {
     say!(lang, zh: "撤销重来", en: "Undo restart")
 }
@@ -36,20 +32,8 @@ pub fn table_definitions(lang: Lang) -> String {
 
 // The editor.
 
-pub fn script_field(lang: Lang) -> String {
-    say!(lang, zh: "SQL脚本", en: "SQL script")
-}
-
 pub fn insert_keys(lang: Lang) -> String {
     say!(lang, zh: "插入到脚本里", en: "Insert into the script")
-}
-
-pub fn stop(lang: Lang) -> String {
-    say!(lang, zh: "停止", en: "Stop")
-}
-
-pub fn try_every_order(lang: Lang) -> String {
-    say!(lang, zh: "试遍所有顺序", en: "Try every order")
 }
 
 pub fn hint(lang: Lang) -> String {
@@ -66,16 +50,6 @@ pub fn hide_hints(lang: Lang) -> String {
 
 // The verdict.
 
-pub fn before_change(lang: Lang) -> String {
-    say!(lang, zh: "修改之前：", en: "Before your change: ")
-}
-
-pub fn checking(lang: Lang) -> String {
-    say!(lang,
-        zh: "正在尝试所有顺序……第一次要先加载SQLite。",
-        en: "Trying every order… The first time, SQLite has to load.")
-}
-
 pub fn script_is_linked(lang: Lang) -> String {
     say!(lang,
         zh: "这是链接里的脚本，不影响你自己的草稿和成绩。",
@@ -90,20 +64,8 @@ pub fn further_data(lang: Lang) -> String {
 
 // The replay.
 
-pub fn back(lang: Lang) -> String {
-    say!(lang, zh: "上一步", en: "Back")
-}
-
-pub fn next(shown: usize, all: usize, lang: Lang) -> String {
-    say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}")
-}
-
 pub fn edit_script(lang: Lang) -> String {
     say!(lang, zh: "修改脚本", en: "Edit the script")
-}
-
-pub fn press_next(lang: Lang) -> String {
-    say!(lang, zh: "点“下一步”，看这些行怎样变化。", en: "Press “Next”, and watch the rows change.")
 }
 
 pub fn result(lang: Lang) -> String {

@@ -1,7 +1,7 @@
 //! The lines of a listing, and the markers of workers.
 
 use crate::ui::list::each;
-use fencelab_lesson::{Colours, comment_start};
+use fencelab_lesson::Colours;
 use yew::prelude::*;
 
 /// A line in a list.
@@ -12,21 +12,23 @@ pub fn line(class: &'static str, gutter: Html, text: &str, colours: &Colours) ->
 /// The indentation stands apart, so that a long line wraps below its own start.
 pub fn content(gutter: Html, text: &str, colours: &Colours) -> Html {
     let (indent, rest) = text.split_at(text.len() - text.trim_start().len());
-    // Only SQL that the reader has typed has no colours.
-    let pieces = colours.pieces(rest).unwrap_or_else(|| {
-        let (code, comment) = rest.split_at(comment_start(rest, "sql").unwrap_or(rest.len()));
-        vec![(b'.', code), (b'c', comment)]
-    });
-    let pieces = pieces.into_iter();
-    let pieces = pieces
-        .map(|(letter, piece)| html! { <span class={Colours::class(letter)}>{ piece }</span> });
+    let pieces = colours.pieces(rest).unwrap_or_else(|| vec![(b'.', rest)]);
     html! {
         <>
             <span class="fl-signs">{ gutter }</span>
             <span class="fl-indent">{ indent }</span>
-            <code>{ each(pieces) }</code>
+            <code>{ coloured(pieces) }</code>
         </>
     }
+}
+
+/// Takes the pieces of a line, each with its letter of [`Colours`].
+pub fn coloured(pieces: Vec<(u8, &str)>) -> Html {
+    let pieces = pieces.into_iter();
+    each(
+        pieces
+            .map(|(letter, piece)| html! { <span class={Colours::class(letter)}>{ piece }</span> }),
+    )
 }
 
 /// Code that can't be edited.

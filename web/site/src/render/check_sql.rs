@@ -1,29 +1,13 @@
-//! The page "Check my SQL". `web/loader/sql/check-sql.ts` makes its controls work.
+//! The page "Check my SQL".
 
-use crate::render::lang::pick;
+mod samples;
+
+use crate::render::{island, lang::pick};
 use fencelab::wording::Lang;
 use maud::{Markup, html};
 
 /// Below the root of a language.
 pub const PATH: &str = "lab/sql/";
-
-/// What the field holds at first.
-const EXAMPLE: &str = "\
-CREATE TABLE account (
-  id int PRIMARY KEY,
-  balance int);
-INSERT INTO account
-  VALUES (7, 100), (8, 500);
-
--- worker A: id = 7, amount = 30
--- worker B: id = 7, amount = 50
-SELECT balance FROM account
-  WHERE id = :id
-  AND balance >= :amount;
-UPDATE account
-  SET balance = :balance - :amount
-  WHERE id = :id;
-";
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
@@ -36,29 +20,22 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
     }
 }
 
+/// Other words that people search for.
+pub fn search_words(lang: Lang) -> &'static str {
+    pick(
+        lang,
+        "FOR UPDATE, SKIP LOCKED, NOWAIT, 重复领取, 认领, 行锁, 悲观锁",
+        "FOR UPDATE, SKIP LOCKED, NOWAIT, claim, pessimistic, 重复领取",
+    )
+}
+
 /// The content of the page.
 pub fn body(lang: Lang) -> Markup {
     let (title, about) = about(lang);
     html! {
         h1 { (title) }
         div.short { p { (about) } }
-        div.check-sql data-check-sql {
-            p.sql-link {}
-            // Until the script has put the reader's draft in.
-            fieldset disabled {
-                label for="sql-text" { (pick(lang, "先写表，再给每个请求写一行“-- worker”，最后是它们都要执行的语句：", "First the tables, then a “-- worker” line for each request, and then the statements that they all run:")) }
-                textarea #sql-text rows="16" placeholder=(EXAMPLE) dir="ltr" translate="no" spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" { (EXAMPLE) }
-                label { input type="checkbox" name="faults" autocomplete="off"; (pick(lang, "可能有一次崩溃或响应丢失", "One crash or lost answer can happen")) }
-                label { input type="checkbox" name="short-pauses" autocomplete="off"; (pick(lang, "假设暂停不会超过租约", "Assume that no pause outlasts a lease")) }
-                p.sql-buttons {
-                    button type="button" name="check" { (pick(lang, "试遍所有顺序", "Try every order")) }
-                    button type="button" name="link" { (pick(lang, "复制链接", "Copy link")) }
-                }
-            }
-            p.sql-said role="status" {}
-            div.sql-verdict role="status" {}
-            div.sql-details {}
-        }
+        (island::check_sql(samples::all(lang), lang))
         h2 { (pick(lang, "怎么写", "How to write it")) }
         (format(lang))
         nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {

@@ -1,7 +1,7 @@
 //! Finds the keywords, strings, numbers and comments in code.
 
-use crate::content::{level::LevelKind, memo::Memo};
-use fencelab_lesson::{Colours, comment_start};
+use crate::content::memo::Memo;
+use fencelab_lesson::{Colours, comment_start, level::Level};
 use std::sync::LazyLock;
 use syntect::{
     easy::ScopeRegionIterator,
@@ -90,8 +90,8 @@ pub fn lines<'c>(code: &'c str, language: &str) -> Vec<(&'c str, String)> {
     lines
 }
 
-/// The colours of all code that a level or a challenge shows.
-pub fn of_level(kind: &LevelKind) -> Colours {
+/// The colours of all code that a level shows.
+pub fn of_level(level: &Level) -> Colours {
     let mut colours = Colours::default();
     let mut add = |code: &str, language: &str| {
         for (line, letters) in lines(code, language) {
@@ -101,18 +101,9 @@ pub fn of_level(kind: &LevelKind) -> Colours {
             }
         }
     };
-    match kind {
-        LevelKind::Review(level) => {
-            for listing in level.versions.iter().flat_map(|version| &version.listings) {
-                add(&listing.code, listing.language.as_text());
-                add(&listing.helpers, listing.language.as_text());
-            }
-        }
-        LevelKind::Challenge(challenge) => {
-            let view = challenge.view(fencelab::wording::Lang::En);
-            add(&view.setup, "sql");
-            view.fixes.iter().for_each(|fix| add(&fix.script, "sql"));
-        }
+    for listing in level.versions.iter().flat_map(|version| &version.listings) {
+        add(&listing.code, listing.language.as_text());
+        add(&listing.helpers, listing.language.as_text());
     }
     colours
 }

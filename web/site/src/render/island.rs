@@ -20,8 +20,9 @@ use fencelab::{
 };
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task, Words, interview::Interview};
 use fencelab_playground::{
-    FigureProps, HandleId, InterviewData, LevelData, Onward, QuizData, Setup, TimelineProps,
-    still_challenge, still_figure, still_interview, still_level, still_quiz, still_timeline,
+    FigureProps, HandleId, InterviewData, LevelData, Onward, QuizData, Sample, Setup,
+    TimelineProps, still_challenge, still_check_sql, still_figure, still_interview, still_level,
+    still_quiz, still_timeline,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -147,13 +148,12 @@ pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Prob
 /// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
 pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
     let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
-    let colours = highlight::of_level(&filed.kind);
     let still = match &filed.kind {
         LevelKind::Review(level) => rendered(still_level(LevelData {
             lang,
             lesson: lesson.to_owned(),
             level: (**level).clone(),
-            colours,
+            colours: highlight::of_level(level),
             onward: Onward::default(),
             after_pause: Onward::default(),
             is_run: book.author == Author::Project,
@@ -161,9 +161,7 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
             hash: String::new(),
             still: true,
         })),
-        LevelKind::Challenge(challenge) => {
-            rendered(still_challenge(challenge.view(lang), colours, lang))
-        }
+        LevelKind::Challenge(challenge) => rendered(still_challenge(challenge.view(lang), lang)),
     };
     html! {
         fencelab-level lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
@@ -185,18 +183,25 @@ pub fn interview(lesson: &str, interview: &Interview<Words>, lang: Lang) -> Mark
     html! { fencelab-interview lang=(html_lang(lang)) { (island(&still, &data, lang)) } }
 }
 
+/// The editor of "Check my SQL".
+pub fn check_sql(samples: Vec<Sample>, lang: Lang) -> Markup {
+    let data = json!({ "lang": lang, "samples": samples });
+    let still = rendered(still_check_sql(samples, lang));
+    html! { fencelab-sql lang=(html_lang(lang)) { (island(&still, &data, lang)) } }
+}
+
 fn level_file(filed: &Filed) -> String {
     format!("{}.json", filed.question_id())
 }
 
 fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
     let onward = onward::after_win(filed, lesson, book, lang);
-    let colours = highlight::of_level(&filed.kind);
-    let mut data = json!({ "lang": lang, "lesson": lesson, "onward": onward, "colours": colours });
+    let mut data = json!({ "lang": lang, "lesson": lesson, "onward": onward });
     match &filed.kind {
         LevelKind::Challenge(challenge) => data["challenge"] = json!(challenge.view(lang)),
         LevelKind::Review(level) => {
             data["level"] = json!(level);
+            data["colours"] = json!(highlight::of_level(level));
             data["afterPause"] = onward::after_pause(filed, book, lang);
             data["isRun"] = json!(book.author == Author::Project);
         }

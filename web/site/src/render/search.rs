@@ -83,7 +83,7 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
             title: title.to_owned(),
             path: check_sql::PATH.to_owned(),
             text: text.to_owned(),
-            also: String::new(),
+            also: check_sql::search_words(lang).to_owned(),
         });
     }
     for term in &book.terms {

@@ -1,6 +1,6 @@
 //! What the checker has said, as web/loader/sql/verdict.ts passes it on.
 
-use super::{Parts, words};
+use super::{SqlParts, check::Progress, editor, words};
 use crate::ui::{list::each, props::read, spans::with_code};
 use fencelab_lesson::challenge::{Request, Table};
 use serde::Deserialize;
@@ -8,12 +8,17 @@ use wasm_bindgen::{JsError, JsValue};
 use yew::prelude::*;
 
 #[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Verdict {
     /// `safe`, `broken`, `unproved`, `stopped` or `mistake`.
     pub answer: String,
     /// Its sentence or, for mistakes, one remark for each.
     #[serde(rename = "later")]
     pub remarks: Vec<Remark>,
+    /// What it relies on.
+    pub rules: String,
+    /// SQLite can't decide it, and a server can.
+    pub needs_server: bool,
     /// The script, with the signs that a server expects.
     pub runnable: String,
     /// If it's broken.
@@ -43,7 +48,7 @@ pub struct Example {
     pub right: Vec<Table>,
     /// Those two have titles if comparing them shows what's wrong.
     pub titles: Option<[String; 2]>,
-    /// What's wrong otherwise.
+    /// What they don't tell.
     pub note: Option<String>,
 }
 
@@ -78,29 +83,42 @@ impl Event {
     pub fn lines(&self) -> Option<(usize, usize)> {
         self.line.zip(self.last_line)
     }
+
+    pub fn changes_rows(&self) -> bool {
+        !self.tables.is_empty()
+    }
 }
 
-/// The verdict's sentence, or what stands in its place.
-pub fn view(Parts { state, lang, .. }: &Parts) -> Html {
-    if let Some(verdict) = &state.verdict {
-        let mut when = state.is_outdated.then(|| words::before_change(*lang));
-        let remarks = verdict.remarks.iter().map(|Remark { says, help, .. }| {
-            let says = when.take().unwrap_or_default() + says;
-            html! {
-                <>
-                    <p class="fl-tried" data-answer={verdict.answer.clone()}>{ with_code(&says) }</p>
-                    <p class="fl-sql-help">{ with_code(help) }</p>
-                </>
-            }
-        });
-        return html! { <div data-outdated={state.is_outdated.then_some("")}>{ each(remarks) }</div> };
-    }
-    let says = if state.is_checking {
-        words::checking(*lang)
-    } else if state.own_script.is_some() {
-        words::script_is_linked(*lang)
-    } else {
-        String::new()
+/// The verdict's sentence, or how far the check is. `None` before a check.
+pub fn view(parts: &SqlParts) -> Option<Html> {
+    let SqlParts { check, lang, .. } = *parts;
+    let Some(verdict) = &check.verdict else {
+        let sentence = match check.progress {
+            Progress::Idle => return None,
+            Progress::Running => headline("checking", &words::checking(lang)),
+            Progress::Stopped => headline("stopped", &words::stopped(lang)),
+        };
+        return Some(html! { <div>{ sentence }</div> });
     };
-    html! { <p>{ says }</p> }
+    let mut when = check.is_outdated.then(|| words::before_change(lang));
+    let remarks = verdict.remarks.iter().map(|remark| {
+        let says = when.take().unwrap_or_default() + &remark.says;
+        html! { <>{ headline(&verdict.answer, &says) }{ way_out(parts, remark) }</> }
+    });
+    Some(html! { <div data-outdated={check.is_outdated.then_some("")}>{ each(remarks) }</div> })
+}
+
+fn headline(answer: &str, sentence: &str) -> Html {
+    html! { <p class="fl-tried" data-answer={answer.to_owned()}>{ with_code(sentence) }</p> }
+}
+
+/// A remark's help, and the way to its line. After an edit, that line may be elsewhere.
+fn way_out(parts: &SqlParts, remark: &Remark) -> Html {
+    let help = (!remark.help.is_empty()).then(|| html! { <div>{ with_code(&remark.help) }</div> });
+    let button = remark.line.filter(|_| !parts.check.is_outdated).map(|line| {
+        let field = parts.field.clone();
+        let onclick = Callback::from(move |_| editor::select_line(&field, line));
+        parts.button("line", words::go_to_line(line + 1, parts.lang), onclick)
+    });
+    html! { <div class="fl-sql-help">{ each(help.into_iter().chain(button)) }</div> }
 }

@@ -1,6 +1,5 @@
 //! The tables and the requests.
 
-use super::{Parts, replay, words};
 use crate::{
     draw::diagram::colour,
     ui::{list::each, listing},
@@ -9,37 +8,22 @@ use fencelab::ids::ClientId;
 use fencelab_lesson::challenge::{Request, Table};
 use yew::prelude::*;
 
-/// Those of the order that is being replayed, or else the challenge's own.
-pub fn requests<'p>(parts: &Parts<'p>) -> &'p [Request] {
-    let example = replay::example(parts.state);
-    example.map_or(&parts.data.challenge.requests, |example| &example.requests)
-}
-
-/// Above the script: the rows as they are now, and what each worker is asked to do.
-pub fn at_hand(parts: &Parts) -> Html {
-    let Parts { state, data, lang, .. } = *parts;
-    let (tables, are_new) = replay::tables(state).unwrap_or((&data.challenge.tables, false));
-    let requests = requests(parts).iter().map(|request| {
-        html! { <li>{ marker(parts, &request.worker) }{ &request.values }</li> }
-    });
-    let about = replay::example(state).filter(|example| example.further_data.is_some()).map(|_| {
-        let text = words::further_data(lang);
-        html! { <p class="fl-further">{ text }</p> }
+/// The rows as they are now, and what each worker is asked to do.
+pub fn at_hand(tables: &[Table], has_marks: bool, requests: &[Request]) -> Html {
+    let asked = requests.iter().map(|request| {
+        html! { <li>{ marker(requests, &request.worker) }{ &request.values }</li> }
     });
     html! {
-        <>
-            <div>{ about }</div>
-            <div class="fl-at-hand" translate="no">
-                { view(tables, are_new) }
-                <ul>{ each(requests) }</ul>
-            </div>
-        </>
+        <div class="fl-at-hand" translate="no">
+            { view(tables, has_marks) }
+            <ul>{ each(asked) }</ul>
+        </div>
     }
 }
 
 /// A worker's name on a badge of its colour.
-pub fn marker(parts: &Parts, worker: &str) -> Html {
-    let mut places = (0..).zip(requests(parts));
+pub fn marker(requests: &[Request], worker: &str) -> Html {
+    let mut places = (0..).zip(requests);
     let place = places.find(|(_, request)| request.worker == worker).map_or(0, |(place, _)| place);
     listing::marker(worker, colour(ClientId(place)))
 }

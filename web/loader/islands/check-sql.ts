@@ -1,0 +1,91 @@
+// Mounts "Check my SQL", and does what it asks of the page: keeps the draft, copies, saves a file, and shows a verdict.
+
+import { copy } from "../link/copy-link";
+import type { Lang, Tools } from "../page/notes";
+import { save } from "../page/save";
+import { offerChecks } from "../sql/checks";
+import { type Change, type Draft, fromHash, isLink, keep, kept, toHash } from "../sql/draft";
+import type { Island } from "./island";
+import type { Lab } from "./lab-module";
+import type { Mount } from "./level";
+
+const WORDS = {
+  zh: {
+    damaged: "链接不完整或被改过，没有打开。",
+    notKept: "这个浏览器存不了草稿。要保留它，请复制链接。",
+    link: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
+    command: { copied: "命令已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "命令" },
+  },
+  en: {
+    damaged: "The link is incomplete or was changed, so it wasn't opened.",
+    notKept: "This browser can't store your draft. To keep it, copy the link.",
+    link: { copied: "The link is copied.", byHand: "The link can't be copied automatically. Copy it from this field:", label: "Link" },
+    command: { copied: "The command is copied.", byHand: "This can't be copied automatically. Copy it from this field:", label: "Command" },
+  },
+};
+
+// The reader's draft, if the browser can't store it. It outlasts a visit to a link.
+let unstored: Draft | undefined;
+
+export function start(module: Lab): Mount {
+  addEventListener("hashchange", ({ oldURL }) => {
+    if (isLink(location.hash) || isLink(new URL(oldURL).hash)) void document.querySelector<Island>("fencelab-sql")?.show(undefined);
+  });
+  return (root, props, tools) => mount(module, root, props as { lang: Lang }, tools);
+}
+
+function mount({ mount_check_sql }: Lab, root: HTMLElement, props: { lang: Lang }, tools: Tools): { destroy: () => void } {
+  const { lang } = props;
+  const words = WORDS[lang];
+  const said = (): HTMLElement => root.querySelector(".sql-said") ?? root;
+  // The island tells it first of all, and after each change.
+  let shown: Draft = { text: "", faults: 0, shortPauses: false };
+  const client = offerChecks(root, (exercise) => ({ exercise, faults: shown.faults > 0 ? ["crash", "reply-lost"] : [], shortPauses: shown.shortPauses, lang }));
+  root.addEventListener("fencelab-sql-draft", ({ detail: { change, ...draft } }) => {
+    shown = draft;
+    client.stop();
+    said().replaceChildren(follow(change, draft) ? "" : words.notKept);
+  });
+  root.addEventListener("fencelab-sql-link", () => void copy(new URL(toHash(shown), location.href).href, "input", said(), words.link));
+  root.addEventListener("fencelab-sql-copy", ({ detail: command }) => {
+    void copy(command, "textarea", root.querySelector(".fl-level-copied") ?? said(), words.command);
+  });
+  root.addEventListener("fencelab-sql-download", ({ detail: name }) => save(new Blob([shown.text], { type: "application/sql" }), name));
+  root.addEventListener("fencelab-sql-news", () => showNews(root));
+  const linked = fromHash(location.hash);
+  const app = mount_check_sql(root, { ...props, own: unstored ?? kept(), linked });
+  if (isLink(location.hash) && !linked) root.prepend(tools.notice(lang, "link", words.damaged));
+  return {
+    destroy(): void {
+      client.end();
+      app.destroy();
+    },
+  };
+}
+
+// Brings the storage or the address up to date. Returns whether that worked.
+function follow(change: Change, draft: Draft): boolean {
+  switch (change) {
+    case "loaded":
+      return true;
+    case "edited": {
+      const isKept = keep(draft);
+      if (!fromHash(location.hash)) unstored = isKept ? undefined : draft;
+      return isKept;
+    }
+    case "opened":
+      history.pushState(null, "", toHash(draft));
+      return true;
+    case "left":
+      history.pushState(null, "", location.pathname + location.search);
+      return true;
+  }
+}
+
+function showNews(root: HTMLElement): void {
+  root.querySelector(".sql-verdict")?.scrollIntoView({ block: "nearest" });
+  // A wide result shows the first cell that is wrong.
+  const cell = root.querySelector(".fl-sql-results mark");
+  const frame = cell?.closest(".fl-sql-scroll");
+  if (cell && frame) frame.scrollLeft += cell.getBoundingClientRect().right - frame.getBoundingClientRect().right;
+}

@@ -1,0 +1,161 @@
+//! The script on the page, its assumptions, and the reader's draft while another script is shown.
+
+use super::CheckSqlData;
+use crate::sql::check::{Check, CheckAct};
+use serde::Deserialize;
+use std::rc::Rc;
+use yew::Reducible;
+
+/// As in web/loader/sql/draft.ts.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Draft {
+    pub text: String,
+    pub faults: u8,
+    pub short_pauses: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Assumptions {
+    /// One crash or lost answer can happen.
+    pub has_fault: bool,
+    pub short_pauses: bool,
+}
+
+/// Where the script on the page is from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Origin {
+    Draft,
+    Link,
+    /// A sample that is shown like a link, so that it doesn't replace the reader's work.
+    Sample,
+}
+
+fencelab::words! {
+    /// How the script on the page has come about, which tells the page where to keep it.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+    pub enum Change;
+
+    Loaded = "loaded",
+    Edited = "edited",
+    Opened = "opened",
+    Left = "left",
+}
+
+#[derive(Clone)]
+pub enum Act {
+    Check(CheckAct),
+    Assume(Assumptions),
+    OpenSample(usize),
+    /// Goes back to the reader's draft.
+    Leave,
+}
+
+#[derive(Clone)]
+pub struct State {
+    pub data: Rc<CheckSqlData>,
+    pub check: Check,
+    pub assumptions: Assumptions,
+    pub origin: Origin,
+    /// The reader's draft, while the script has another origin.
+    pub own: Option<Draft>,
+    /// Counts acts.
+    pub turn: u32,
+    /// What the last act has done to the script or its assumptions.
+    pub change: Option<Change>,
+    /// The last act has ended a check.
+    pub has_news: bool,
+}
+
+impl State {
+    /// A link's script is checked at once.
+    pub fn new(data: Rc<CheckSqlData>) -> Self {
+        let mut state = Self {
+            data,
+            check: Check::default(),
+            assumptions: Assumptions::default(),
+            origin: Origin::Draft,
+            own: None,
+            turn: 0,
+            change: Some(Change::Loaded),
+            has_news: false,
+        };
+        if let Some(linked) = state.data.linked.clone() {
+            state.origin = Origin::Link;
+            state.own = state.data.own.clone();
+            state.show(linked);
+            state.check.apply(CheckAct::Start);
+        } else {
+            state.show(state.data.own.clone().unwrap_or_else(|| state.sample(0)));
+        }
+        state
+    }
+
+    pub fn draft(&self) -> Draft {
+        Draft {
+            text: self.check.script.clone(),
+            faults: self.assumptions.has_fault.into(),
+            short_pauses: self.assumptions.short_pauses,
+        }
+    }
+
+    fn sample(&self, place: usize) -> Draft {
+        let text = self.data.samples.get(place).map(|sample| sample.text.clone());
+        Draft { text: text.unwrap_or_default(), ..Draft::default() }
+    }
+
+    fn show(&mut self, Draft { text, faults, short_pauses }: Draft) {
+        self.check.replace(text);
+        self.assumptions = Assumptions { has_fault: faults > 0, short_pauses };
+    }
+
+    /// It becomes the draft only if the reader has written nothing there.
+    fn open_sample(&mut self, place: usize) {
+        if self.origin == Origin::Draft && !self.has_own_text() {
+            self.change = Some(Change::Edited);
+        } else {
+            if self.origin == Origin::Draft {
+                self.own = Some(self.draft());
+            }
+            self.origin = Origin::Sample;
+            self.change = Some(Change::Opened);
+        }
+        self.show(self.sample(place));
+    }
+
+    fn has_own_text(&self) -> bool {
+        let script = &self.check.script;
+        !script.trim().is_empty() && self.data.samples.iter().all(|sample| sample.text != *script)
+    }
+}
+
+impl Reducible for State {
+    type Action = Act;
+
+    fn reduce(self: Rc<Self>, act: Act) -> Rc<Self> {
+        let mut state = Rc::unwrap_or_clone(self);
+        state.turn += 1;
+        state.change = None;
+        state.has_news = false;
+        match act {
+            Act::Check(act) => {
+                state.change = matches!(act, CheckAct::Edit(_)).then_some(Change::Edited);
+                state.has_news = state.check.apply(act);
+            }
+            Act::Assume(assumptions) => {
+                state.assumptions = assumptions;
+                state.check.outdate();
+                state.change = Some(Change::Edited);
+            }
+            Act::OpenSample(place) => state.open_sample(place),
+            Act::Leave => {
+                if let Some(own) = state.own.take() {
+                    state.show(own);
+                    state.origin = Origin::Draft;
+                    state.change = Some(Change::Left);
+                }
+            }
+        }
+        Rc::new(state)
+    }
+}

@@ -1,0 +1,79 @@
+//! The sentences of "Check my SQL".
+
+use fencelab::{say, wording::Lang};
+
+// Around the editor.
+
+pub fn title(lang: Lang) -> String {
+    say!(lang, zh: "脚本和检查结果", en: "Your script and its verdict")
+}
+
+pub fn samples(lang: Lang) -> String {
+    say!(lang, zh: "从例子开始：", en: "Start from:")
+}
+
+pub fn script_is_linked(lang: Lang) -> String {
+    say!(lang,
+        zh: "这是链接里的脚本，你自己的草稿还在。",
+        en: "This script is from a link. Your own draft is still there.")
+}
+
+pub fn script_is_sample(lang: Lang) -> String {
+    say!(lang,
+        zh: "这是例子，对它的修改只存在网址里。你自己的草稿还在。",
+        en: "This is an example, and your changes to it stay in the address. Your own draft is still there.")
+}
+
+pub fn format(lang: Lang) -> String {
+    say!(lang,
+        zh: "先写表，再给每个请求写一行`-- worker`，最后是它们都要执行的语句。",
+        en: "First the tables, then a `-- worker` line for each request, and then the statements that they all run.")
+}
+
+pub fn one_fault(lang: Lang) -> String {
+    say!(lang, zh: "可能有一次崩溃或响应丢失", en: "One crash or lost answer can happen")
+}
+
+pub fn short_pauses(lang: Lang) -> String {
+    say!(lang, zh: "假设暂停不会超过租约", en: "Assume that no pause outlasts a lease")
+}
+
+pub fn copy_link(lang: Lang) -> String {
+    say!(lang, zh: "复制链接", en: "Copy link")
+}
+
+// The replay.
+
+pub fn results(lang: Lang) -> String {
+    say!(lang, zh: "结果和正确的结果", en: "The result and the right one")
+}
+
+pub fn rows(lang: Lang) -> String {
+    say!(lang, zh: "这一步之后的行", en: "The rows after this step")
+}
+
+// The way to a server.
+
+pub fn ask_server(lang: Lang) -> String {
+    say!(lang, zh: "到你自己的数据库上检查", en: "Check it on your own server")
+}
+
+pub fn about_server(lang: Lang) -> String {
+    say!(lang,
+        zh: "这个页面用的是SQLite，它下不了结论。Fencelab的命令行工具能在你的数据库上原样执行这些语句。下载脚本，在它所在的目录里运行：",
+        en: "This page runs SQLite, which can't decide this. Fencelab's command runs your statements on your server, as they're written. Download the script, and run this in its folder:")
+}
+
+pub fn download(file: &str, lang: Lang) -> String {
+    say!(lang, zh: "下载{file}", en: "Download {file}")
+}
+
+pub fn copy(lang: Lang) -> String {
+    say!(lang, zh: "复制命令", en: "Copy the command")
+}
+
+pub fn use_test_server(lang: Lang) -> String {
+    say!(lang,
+        zh: "命令会新建一个数据库，用完就删。脚本以你的权限执行，所以请用测试服务器。安装方法见Fencelab的README。",
+        en: "It makes a database of its own, and drops it afterwards. The script runs with your rights, so use a test server. Fencelab's README says how to install the command.")
+}

@@ -1,0 +1,89 @@
+//! What challenges and "Check my SQL" share: a script's editor, its check, and the replay of an order that breaks it.
+//! The page runs the checker in a worker (web/loader/sql/checks.ts).
+
+pub mod check;
+pub mod editor;
+pub mod highlight;
+pub mod replay;
+pub mod tables;
+pub mod verdict;
+pub mod words;
+
+use crate::ui::share::{set, tell};
+use check::{Check, CheckAct, Progress};
+use fencelab::wording::Lang;
+use js_sys::Object;
+use std::rc::Rc;
+use verdict::Verdict;
+use wasm_bindgen::{JsValue, closure::Closure};
+use yew::prelude::*;
+
+/// What each of these views needs.
+pub struct SqlParts<'a> {
+    pub check: &'a Check,
+    pub lang: Lang,
+    /// Whether to render static HTML, without working controls.
+    pub is_still: bool,
+    pub act: Callback<CheckAct>,
+    pub root: NodeRef,
+    pub field: NodeRef,
+}
+
+impl SqlParts<'_> {
+    pub fn button(&self, name: &'static str, label: String, onclick: Callback<MouseEvent>) -> Html {
+        html! { <button type="button" {name} disabled={self.is_still} {onclick}>{ label }</button> }
+    }
+
+    /// A button that hands a text to the page.
+    pub fn asking(
+        &self,
+        name: &'static str,
+        label: String,
+        event: &'static str,
+        text: String,
+    ) -> Html {
+        let root = self.root.clone();
+        self.button(name, label, (move |_| tell(&root, event, &text.as_str().into())).into())
+    }
+
+    /// Starts a check, or stops the one that's running.
+    pub fn check_button(&self) -> Html {
+        if self.check.progress == Progress::Running {
+            self.button("stop", words::stop(self.lang), self.act.reform(|_| CheckAct::Stop))
+        } else {
+            let label = words::try_every_order(self.lang);
+            self.button("check", label, self.act.reform(|_| CheckAct::Start))
+        }
+    }
+}
+
+/// Keeps the field's text that of the script, and has the page run each check that is started.
+#[hook]
+pub fn use_check(parts: &SqlParts<'_>) {
+    let field = parts.field.clone();
+    use_effect_with(parts.check.script.clone(), move |script| editor::fill(&field, script));
+    let root = parts.root.clone();
+    let act = parts.act.clone();
+    let script = parts.check.script.clone();
+    use_effect_with(parts.check.starts, move |starts| {
+        if *starts > 0 {
+            ask(&root, &script, act);
+        }
+    });
+}
+
+fn ask(root: &NodeRef, script: &str, act: Callback<CheckAct>) {
+    let hear = Closure::once_into_js(move |verdict: JsValue| {
+        let verdict = Verdict::read(&verdict);
+        act.emit(verdict.map_or(CheckAct::Stop, |verdict| CheckAct::Hear(Rc::new(verdict))));
+    });
+    let detail = Object::new();
+    set(&detail, "script", script.into());
+    set(&detail, "hear", hear);
+    tell(root, "fencelab-sql-check", &detail);
+}
+
+/// Tells the page that there's something to bring into view, and that no check is running.
+pub fn announce_news(root: &NodeRef) {
+    tell(root, "fencelab-sql-news", &JsValue::NULL);
+}

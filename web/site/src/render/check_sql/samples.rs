@@ -1,0 +1,179 @@
+//! The scripts that "Check my SQL" offers to start from.
+
+use crate::render::lang::pick;
+use fencelab::wording::Lang;
+use fencelab_playground::Sample;
+
+const WITHDRAWAL: &str = "\
+CREATE TABLE account (
+  id int PRIMARY KEY,
+  balance int);
+INSERT INTO account
+  VALUES (7, 100), (8, 500);
+
+-- worker A: id = 7, amount = 30
+-- worker B: id = 7, amount = 50
+SELECT balance FROM account
+  WHERE id = :id
+  AND balance >= :amount;
+UPDATE account
+  SET balance = :balance - :amount
+  WHERE id = :id;
+";
+
+const FENCED_WRITE: &str = "\
+CREATE TABLE product (
+  id int PRIMARY KEY,
+  price int,
+  fence bigint NOT NULL);
+INSERT INTO product
+  VALUES (7, 100, 0), (8, 500, 0);
+
+-- worker A: id = 7, price = 90
+-- worker B: id = 7, price = 95
+UPDATE product
+  SET price = :price,
+    fence = :token
+  WHERE id = :id
+  AND fence < :token;
+";
+
+const LOCK_IN_TABLE: &str = "\
+CREATE TABLE job_lock (
+  id int PRIMARY KEY,
+  owner varchar(20));
+CREATE TABLE report (author text);
+INSERT INTO job_lock
+  VALUES (1, NULL), (2, NULL);
+
+-- no lock
+-- worker A: me = 'a'
+-- worker B: me = 'b'
+SELECT id FROM job_lock
+  WHERE id = 1 AND owner IS NULL;
+UPDATE job_lock SET owner = :me
+  WHERE id = 1;
+INSERT INTO report VALUES (:me);
+";
+
+const JOB_QUEUE: &str = "\
+CREATE TABLE mail (
+  id int PRIMARY KEY,
+  taken int NOT NULL,
+  sends int NOT NULL);
+INSERT INTO mail
+  VALUES (1, 0, 0), (2, 0, 0);
+
+-- no lock
+-- worker A, B
+SELECT id FROM mail
+  WHERE taken = 0
+  ORDER BY id LIMIT 1;
+UPDATE mail SET taken = 1
+  WHERE id = :id;
+UPDATE mail
+  SET sends = sends + 1
+  WHERE id = :id;
+";
+
+const SKIP_LOCKED: &str = "\
+CREATE TABLE mail (
+  id int PRIMARY KEY,
+  taken int NOT NULL,
+  sends int NOT NULL);
+INSERT INTO mail
+  VALUES (1, 0, 0), (2, 0, 0);
+
+-- no lock
+-- worker A, B
+SELECT id FROM mail
+  WHERE taken = 0
+  ORDER BY id LIMIT 1
+  FOR UPDATE SKIP LOCKED;
+UPDATE mail SET taken = 1
+  WHERE id = :id;
+UPDATE mail
+  SET sends = sends + 1
+  WHERE id = :id;
+";
+
+/// The first is on the page at first.
+pub fn all(lang: Lang) -> Vec<Sample> {
+    let samples = [
+        (
+            pick(lang, "扣款", "Withdrawal"),
+            pick(lang, "持锁时先读余额，再写回去。", "Read, then write it back."),
+            WITHDRAWAL,
+        ),
+        (
+            pick(lang, "带令牌的写入", "Fenced write"),
+            pick(lang, "这一行记着见过的最大令牌。", "Reject stale tokens."),
+            FENCED_WRITE,
+        ),
+        (
+            pick(lang, "用表当锁", "Lock in a table"),
+            pick(lang, "抢到第1行的客户端写报表。", "Take row 1, then report."),
+            LOCK_IN_TABLE,
+        ),
+        (
+            pick(lang, "任务队列", "Job queue"),
+            pick(lang, "各领一封邮件，再发出去。", "Claim a mail, and send it."),
+            JOB_QUEUE,
+        ),
+        (
+            "SKIP LOCKED",
+            pick(lang, "领取时跳过被锁住的行。", "Claims skip locked rows."),
+            SKIP_LOCKED,
+        ),
+    ];
+    let samples = samples.into_iter().map(|(title, about, script)| Sample {
+        title: title.to_owned(),
+        text: format!("-- {about}\n{script}"),
+    });
+    samples.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use fencelab::explore::Answer;
+    use fencelab_sql::{Exercise, Mistake, Report, Settings, Sqlite, check, wording};
+
+    fn checked(text: &str) -> Result<Report, Mistake> {
+        check(&mut Sqlite::new()?, &Exercise::read(text), None, Settings::default())
+    }
+
+    #[track_caller]
+    fn assert_answer(text: &str, answer: Answer) {
+        let report = checked(text).expect(text);
+        assert_eq!(report.answer, answer, "{text}{}", wording::answer(&report, Lang::En));
+    }
+
+    #[test]
+    fn one_is_safe_three_are_broken_and_one_needs_a_server() {
+        for lang in [Lang::Zh, Lang::En] {
+            let [withdrawal, fenced, lock, queue, skipping] = &all(lang)[..] else {
+                panic!("each sample needs its result here")
+            };
+            assert_answer(&fenced.text, Answer::Safe);
+            for broken in [withdrawal, lock, queue] {
+                assert_answer(&broken.text, Answer::Broken);
+            }
+            let mistake = checked(&skipping.text).expect_err("SQLite has no SKIP LOCKED");
+            assert!(mistake.all().all(Mistake::is_dialect));
+        }
+    }
+
+    #[test]
+    fn a_condition_in_the_write_decides_each_of_them() {
+        let fixes = [
+            (WITHDRAWAL, "WHERE id = :id;", "WHERE id = :id AND balance = :balance;"),
+            (LOCK_IN_TABLE, "WHERE id = 1;", "WHERE id = 1 AND owner IS NULL;"),
+            (JOB_QUEUE, "WHERE id = :id;", "WHERE id = :id AND taken = 0;"),
+        ];
+        for (script, condition, fixed) in fixes {
+            assert_answer(&script.replacen(condition, fixed, 1), Answer::Safe);
+        }
+        assert_answer(&FENCED_WRITE.replace("AND fence < :token", ""), Answer::Broken);
+    }
+}
