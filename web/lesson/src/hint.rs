@@ -54,6 +54,7 @@ mod tests {
                 smallest: String::new(),
                 controls: Controls::default(),
                 steps: Vec::new(),
+                hint: String::new(),
                 explain: String::new(),
             };
             let Hint { line, part } = item.hint();
