@@ -20,10 +20,10 @@ fn assert_tells(mistake: &Mistake, line: u32, cause: &str, way_out: &str) {
 #[test]
 fn in_an_answer() {
     for (second_line, cause, way_out) in [
-        ("price = ?", "`?`", ":id"),
-        ("price = $1", "`$1`", ":id"),
-        ("price = %s", "`%s`", ":id"),
-        ("price = ${price}", "`${price}`", "#{id}"),
+        ("price = ?", "`?`", "price = :price"),
+        ("price = $1", "`$1`", "price = :price"),
+        ("price = %s", "`%s`", "price = :price"),
+        ("price = ${price}", "`${price}`", "price = :price"),
         ("price = :prise", "`:prise`", ":id, :price, :token"),
         ("price = token", "column `token`", "write :token"),
         ("fence = :token", "column `fence`", "ALTER TABLE"),
