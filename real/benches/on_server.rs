@@ -1,4 +1,5 @@
-//! Times `--on` on servers of its own, beside the bare round trips of the same orders.
+//! Times `--on` on servers of its own, beside the bare round trips of the same orders. Run it with
+//! `--profile release`, which is how the command is built.
 
 use fencelab_real::{
     server::{Server, Setup},

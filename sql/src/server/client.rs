@@ -2,7 +2,7 @@
 
 use super::{
     connection::ServerError,
-    script::has_own_commit,
+    script::{has_own_commit, needs_separate_commits},
     session::{Reply, Session},
     vendor::{ConnectionId, vendor},
 };
@@ -47,6 +47,9 @@ pub(super) struct Client<'c> {
     dialect: Dialect,
     /// For each step: it's one statement that we begin and commit, so that a pause can come between.
     splits_autocommit: Vec<bool>,
+    needs_separate_commits: bool,
+    /// Its statement has gone without `BEGIN`, so there's no commit left to send.
+    pub(super) has_autocommitted: bool,
     pub(super) values: Values,
     /// For sending a step again.
     values_before_step: Values,
@@ -78,6 +81,8 @@ impl<'c> Client<'c> {
             plan,
             dialect,
             splits_autocommit: splits.collect(),
+            needs_separate_commits: needs_separate_commits(exercise),
+            has_autocommitted: false,
             values: Values::new(),
             values_before_step: Values::new(),
             step: 0,
@@ -140,6 +145,10 @@ impl<'c> Client<'c> {
         &self.plan.queries[self.plan.steps[self.step].start]
     }
 
+    fn is_split(&self) -> bool {
+        self.splits_autocommit[self.step] && !self.has_autocommitted
+    }
+
     fn has_commit(&self) -> bool {
         self.first_query().transaction.is_some() || self.splits_autocommit[self.step]
     }
@@ -162,6 +171,14 @@ impl<'c> Client<'c> {
         }
     }
 
+    /// Saves a round trip where it can. Only for when no lock is held and its commit comes next.
+    pub(super) fn send_undisturbed(&mut self) -> Result<(), Halt> {
+        self.has_autocommitted = self.splits_autocommit[self.step]
+            && self.message != Message::Commit
+            && !self.needs_separate_commits;
+        self.send()
+    }
+
     /// Doesn't wait for the answer.
     pub(super) fn send(&mut self) -> Result<(), Halt> {
         let [begin, commit] = vendor(self.dialect).autocommit_halves().map(str::to_owned);
@@ -172,7 +189,7 @@ impl<'c> Client<'c> {
             return Err(Problem::TokenWithoutLock.at(value.line).into());
         }
         let text = statement.for_server(&self.values, self.dialect)?;
-        let statements = match (self.splits_autocommit[self.step], self.message) {
+        let statements = match (self.is_split(), self.message) {
             (true, Message::Query(_)) => vec![begin, text],
             (true, Message::Commit) => vec![commit],
             (false, _) => vec![text],
@@ -180,7 +197,7 @@ impl<'c> Client<'c> {
         if let Some(begin) = self.first_query().transaction.filter(|_| !self.is_in_transaction) {
             self.run(&self.exercise.script.statements[begin])?;
         }
-        self.is_in_transaction = self.has_commit();
+        self.is_in_transaction = self.has_commit() && !self.has_autocommitted;
         self.session.send(statements);
         Ok(())
     }
@@ -188,7 +205,7 @@ impl<'c> Client<'c> {
     /// Takes the server's reply to its message.
     pub(super) fn receive(&mut self, reply: Reply) -> Result<Response, Halt> {
         let message = self.message;
-        let is_split = self.splits_autocommit[self.step];
+        let is_split = self.is_split();
         let own_result = usize::from(is_split && message != Message::Commit);
         let outcome = match reply {
             Ok(results) => Ok(results.into_iter().nth(own_result).unwrap_or_default()),
@@ -212,7 +229,9 @@ impl<'c> Client<'c> {
                 response.commits = !self.receive(self.session.wait())?.rejects;
             }
         }
+        response.commits |= response.rejects && self.has_autocommitted;
         self.is_in_transaction &= !response.commits;
+        self.has_autocommitted &= !response.commits;
         Ok(response)
     }
 

@@ -199,17 +199,18 @@ impl<'o, 'r> Order<'o, 'r> {
         !earlier.any(|other| workers[other].values == workers[worker].values)
     }
 
-    pub(super) fn perform(&mut self, action: Action) -> Result<(), Halt> {
+    /// `goes_on` promises that the first choice comes next.
+    pub(super) fn perform(&mut self, action: Action, goes_on: bool) -> Result<(), Halt> {
         self.last = Some(action);
         match action {
             Action::Acquire(worker) => {
                 self.grant(worker);
                 self.started.push(worker);
             }
-            Action::Step(_) => self.send(action)?,
+            Action::Step(_) => self.send(action, goes_on)?,
             Action::LoseAnswer(_) | Action::Crash(_) => {
                 self.faults += 1;
-                self.send(action)?;
+                self.send(action, false)?;
             }
             Action::RunAgain(worker) => {
                 if !self.is_retrying {
@@ -219,7 +220,7 @@ impl<'o, 'r> Order<'o, 'r> {
                 }
                 self.grant(worker);
                 while self.stages[worker] == Stage::Ready && !self.ending.is_forbidden {
-                    self.send(Action::Step(worker))?;
+                    self.send(Action::Step(worker), true)?;
                 }
             }
         }
@@ -277,13 +278,23 @@ impl<'o, 'r> Order<'o, 'r> {
         self.runner.tables.overwrite(place)
     }
 
-    fn send(&mut self, action: Action) -> Result<(), Halt> {
+    fn send(&mut self, action: Action, goes_on: bool) -> Result<(), Halt> {
         let worker = action.worker();
         if let Some(recorder) = &mut self.recorder {
             recorder.send(worker);
         }
-        self.runner.clients[worker].send()?;
         self.stages[worker] = Stage::Sent(action);
+        let clients = &mut self.runner.clients;
+        if clients[worker].has_autocommitted {
+            let response = clients[worker].receive(Ok(Vec::new()))?;
+            return self.take_response(worker, &response);
+        }
+        let may_meet_lock = clients.iter().any(|client| client.is_in_transaction);
+        if goes_on && !may_meet_lock && self.recorder.is_none() {
+            clients[worker].send_undisturbed()?;
+        } else {
+            clients[worker].send()?;
+        }
         if self.running() == [worker] {
             let client = &mut self.runner.clients[worker];
             let response = client.receive(client.session.wait())?;

@@ -92,6 +92,16 @@ pub(super) fn has_own_commit(exercise: &Exercise, query: &Query) -> bool {
     (query.writes || !called.is_empty()) && !commits
 }
 
+/// Whether a statement outside a transaction may wait for a lock of a session, or its commit may fail.
+pub(super) fn needs_separate_commits(exercise: &Exercise) -> bool {
+    let script = &exercise.script;
+    let all = exercise.setup.iter().chain(&script.migration).chain(&script.statements);
+    let mut tokens = all.flat_map(|statement| &statement.tokens);
+    defines_routines(exercise)
+        || script.statements.iter().any(|statement| statement.role == Role::Command)
+        || tokens.any(|token| token.is("DEFERRED") || token.text.to_lowercase().contains("_lock"))
+}
+
 fn calls(statement: &Statement, routine: &Statement) -> bool {
     let head = routine.tokens.iter().take_while(|token| !token.is("("));
     head.last().and_then(Token::name).is_some_and(|name| statement.names(&name))

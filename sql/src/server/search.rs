@@ -115,7 +115,7 @@ impl<'s, 'r> Search<'s, 'r> {
             if matches!(action, Action::RunAgain(_)) && !with_retries {
                 break;
             }
-            order.perform(action)?;
+            order.perform(action, action_at(deviations, all_choices.len() + 1).is_none())?;
             all_choices.push(choices);
         }
         Ok((order.end()?, all_choices))
