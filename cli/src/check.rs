@@ -22,9 +22,14 @@ use std::{
 };
 
 /// Runs all files, and checks all folders.
-pub fn files(files: &[PathBuf], assumptions: &Assumptions, lang: Lang) -> Answer {
+pub fn files(
+    files: &[PathBuf],
+    assumptions: &Assumptions,
+    server: &sql::server::Flags,
+    lang: Lang,
+) -> Answer {
     let mut answer = Answer::new(String::new(), 0);
-    let server = match assumptions.server.server(lang) {
+    let server = match server.server(lang) {
         Ok(server) => server,
         Err(why) => return Answer::failure(why),
     };

@@ -45,8 +45,6 @@ pub struct Assumptions {
     /// Stop after this many states or, with --on, orders
     #[arg(long, default_value_t = Options::default().states_max)]
     states: u32,
-    #[command(flatten)]
-    pub server: sql::server::Flags,
 }
 
 fn fault_kind() -> impl TypedValueParser<Value = FaultKind> {
@@ -129,6 +127,7 @@ struct Change {
 pub fn file(
     file: &Path,
     assumptions: &Assumptions,
+    server: &sql::server::Flags,
     (policies, as_json): (bool, bool),
     lang: Lang,
 ) -> Answer {
@@ -136,7 +135,7 @@ pub fn file(
         Ok(text) => text,
         Err(error) => return Answer::failure(error),
     };
-    let server = match assumptions.server.server(lang) {
+    let server = match server.server(lang) {
         Ok(server) => server,
         Err(why) => return Answer::failure(why),
     };

@@ -68,9 +68,10 @@ enum Command {
     /// Run many timelines, and print one line for each: are its expectations met? Or check a folder of
     /// lessons: timelines, answer keys, links
     ///
-    /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches. Exit status: 0 if all
-    /// expectations are met, 1 if one isn't, a program or script is broken or a lesson has a mistake, 2 if a file can't be read or the server can't be used, 3 if a
-    /// search stopped early, 4 if a script isn't proved safe.
+    /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches.
+    /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken or a lesson has
+    /// a mistake, 2 if a file can't be read or the server can't be used, 3 if a search stopped early, 4 if a
+    /// script isn't proved safe.
     #[command(
         after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
     )]
@@ -80,14 +81,16 @@ enum Command {
         files: Vec<PathBuf>,
         #[command(flatten, next_help_heading = "For programs and SQL scripts")]
         assumptions: explore::Assumptions,
+        #[command(flatten)]
+        server: sql::server::Flags,
         #[command(flatten, next_help_heading = None)]
         language: Language,
     },
     /// Try every order of a program, a timeline or an SQL script, and print one in which something goes wrong
     ///
     /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
-    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read or the server can't be used, 3 when the
-    /// search stopped early, 4 when nothing goes wrong but nothing is proved.
+    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read or the
+    /// server can't be used, 3 when the search stopped early, 4 when nothing goes wrong but nothing is proved.
     #[command(
         after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore claim.sql --on postgresql://localhost/postgres"
     )]
@@ -96,6 +99,8 @@ enum Command {
         file: PathBuf,
         #[command(flatten)]
         assumptions: explore::Assumptions,
+        #[command(flatten)]
+        server: sql::server::Flags,
         /// Also try every policy of the first store
         #[arg(long)]
         policies: bool,
@@ -291,11 +296,11 @@ fn main() -> ExitCode {
             answer
         }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
-        Command::Check { files, assumptions, language } => {
-            check::files(&files, &assumptions, language.chosen())
+        Command::Check { files, assumptions, server, language } => {
+            check::files(&files, &assumptions, &server, language.chosen())
         }
-        Command::Explore { file, assumptions, policies, language, json } => {
-            explore::file(&file, &assumptions, (policies, json), language.chosen())
+        Command::Explore { file, assumptions, server, policies, language, json } => {
+            explore::file(&file, &assumptions, &server, (policies, json), language.chosen())
         }
         Command::Fmt { files, check, language } => fmt::files(&files, check, language.chosen()),
         Command::Draw { file, output, theme, width, language } => {

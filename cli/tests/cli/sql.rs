@@ -339,3 +339,11 @@ fn the_challenges_catch_the_usual_slips() {
         assert!(out.contains(&format!(",{result},")), "{script}\n{out}{err}");
     }
 }
+
+#[test]
+fn grade_takes_no_server() {
+    let (status, _, err) =
+        fencelab(&["grade", "sql-price", "-", "--on", "mysql://127.0.0.1:1"], "");
+    assert_eq!(status, Some(2));
+    assert!(err.contains("unexpected argument '--on'"), "{err}");
+}
