@@ -20,8 +20,49 @@
 //! # Ok::<(), fencelab::Unreadable>(())
 //! ```
 //!
-//! [`check`] takes any text. For a program, it tries every order. [`run()`] runs whatever
-//! [`timeline::parse`] has understood, even of a text with errors, as an editor needs it.
+//! # What you need
+//!
+//! Most of this crate's items serve its editors and pictures. These are enough to use it:
+//!
+//! | to | take |
+//! |---|---|
+//! | check a timeline or a program | [`check`], which gives a [`Check`] or [`Unreadable`] |
+//! | choose what it assumes | [`explore::Options`], and [`explore::Explorer`] with [`explore::FaultKind`] |
+//! | read what came of every order | [`explore::Report`], which can be printed, with its [`explore::Answer`] and [`explore::Finding`]s |
+//! | look at one run | [`timeline::parse`], [`run()`], and the [`Run`] with its [`sim::Event`]s and [`verdict::Verdict`]s |
+//! | say it in Chinese or English | [`wording::event`], [`wording::report::answer`] and [`wording::Lang`] |
+//! | test your code against a lock service | [`lease::LeaseManager`], [`lease::AcquireRequest`] and [`token::Token`] |
+//! | test it against a store | [`store::FencedStore`], [`store::Policy`] and [`store::WriteRequest`] |
+//!
+//! # Trying every order
+//!
+//! Take [`check`]. It reads any text, and tries every order of a program:
+//!
+//! ```
+//! let program = "
+//! lock L  lease 10s
+//! store Stock = 1
+//! worker A, B:
+//!   acquire
+//!   read
+//!   if value > 0: write -1
+//!   release
+//! always Stock >= 0";
+//! let report = fencelab::check(program, Default::default())?.report.expect("it's a program");
+//! let printed = report.to_string();
+//! assert!(printed.starts_with("It can go wrong: Stock is -1"));
+//! assert!(printed.contains("A pause") && printed.contains("Not tried:"));
+//! # Ok::<(), fencelab::Unreadable>(())
+//! ```
+//!
+//! | the other ways | are for |
+//! |---|---|
+//! | [`Explorer::check`](explore::Explorer::check) | the same, with only some kinds of fault |
+//! | [`explore::report`], [`Explorer::report`](explore::Explorer::report) | every order of a *timeline*, which `check` runs once; progress, and stopping early |
+//! | [`explore::policy_reports`] | a report for each policy that a store could have |
+//! | [`explore::explore`], [`explore::policies`] | programs that were written for earlier releases. They say less |
+//!
+//! # A lock and a store without a timeline
 //!
 //! The guarantee is that accepted tokens never go backward on a row, and nothing more. Until the
 //! store has *seen* 42, it accepts 41, so raise its watermark first:
@@ -54,7 +95,8 @@
 //! The state machines ([`token`], [`lease`], [`store`], [`client`], [`clock`]) decide what a grant,
 //! an expiry or a write does. They have no clock: time is an argument. The simulation ([`sim`])
 //! drives them through a [`timeline`], [`verdict`] judges the run, and [`wording`] puts it into
-//! words.
+//! words. [`run()`] runs whatever [`timeline::parse`] has understood, even of a text with errors, as
+//! an editor needs it.
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 

@@ -14,6 +14,19 @@ use crate::{
     timeline::{ast::Property, parse},
     verdict::{Headline, deadlock, starved},
 };
+use std::fmt;
+
+/// In English: [`answer`], the first order that goes wrong, and what was and wasn't tried.
+impl fmt::Display for Report {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(formatter, "{}\n", answer(self, Lang::En))?;
+        if let Some(finding) = self.broken.first() {
+            writeln!(formatter, "{}\n", finding.text.trim_end())?;
+        }
+        writeln!(formatter, "Rules: {}", assumptions(self, Lang::En).join(" "))?;
+        formatter.write_str(&faults(self, Lang::En))
+    }
+}
 
 /// The answer in one sentence, and another for each catch.
 #[must_use]

@@ -9,6 +9,7 @@ mod files;
 mod grade;
 mod gradebook;
 mod lessons;
+mod manual;
 mod sql;
 mod students;
 mod wrapped;

@@ -1,6 +1,6 @@
 // The package as its users get it: packed, installed, imported or required by name, with its types.
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { output, project, tool } from "./project.mjs";
@@ -54,6 +54,16 @@ test("the readme's examples that import it pass `tsc --strict`", () => {
   assert.ok(files.length >= 5);
   const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
   output(tool("web/e2e", "tsc"), ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", ...node, ...files], place);
+});
+
+test("the readme's function loses a visit under fast-check unless it raises first", () => {
+  const [, example] = file("README.md").match(/```ts\n(.*?)```/s);
+  writeFileSync(join(place, "visits.mts"), example);
+  symlinkSync(join(root, "web/e2e/node_modules/fast-check"), join(place, "node_modules/fast-check"));
+  const options = ["--strict", "--module", "nodenext", "--target", "es2022", "--types", ""];
+  output(tool("web/e2e", "tsc"), [...options, "visits.mts"], place);
+  assert.equal(output("node", ["visits.mjs"], place), "true\nfalse\n");
+  assert.match(example, /\/\/ true\n.*\/\/ false\n$/);
 });
 
 test("its types need nothing that a project may not have, and no `skipLibCheck`", () => {
