@@ -112,6 +112,10 @@ pub struct ServerRun {
     pub pauses: u8,
     /// They differ between equal runs, so only whether they're NULL has counted.
     pub varying_columns: Vec<ColumnName>,
+    /// The first line that compares with the clock, which no pause moves on by much.
+    pub clock_line: Option<u32>,
+    /// The first line that has returned several rows, of which only the first gave values.
+    pub several_rows_line: Option<u32>,
     /// Its message, if it has refused the statement of the last worker that was rejected.
     pub last_refusal: Option<String>,
 }

@@ -154,7 +154,7 @@ fn failed_condition(engine: &dyn Engine, rejected: &Executed, damage: &Damage) -
 
 fn about_stale_read(read: &Query, write: &Query) -> Option<Clue> {
     match (read.statement.has("FOR UPDATE"), read.transaction) {
-        (true, None) => Some(Clue::ForUpdateWithoutTransaction),
+        (true, None) if !read.writes => Some(Clue::ForUpdateWithoutTransaction),
         (true, Some(_)) if is_same_transaction(read, write) => Some(Clue::LockMissesRow),
         (true, Some(_)) => Some(Clue::CommitBeforeWrite),
         (false, Some(_)) if !read.writes => Some(Clue::PlainReadInTransaction),
@@ -233,7 +233,7 @@ fn idle_write(engine: &dyn Engine, trace: &Trace, worker: usize) -> Option<Clue>
     own.filter(|executed| executed.is_committed).find_map(|executed| {
         let query = &engine.plan().queries[executed.run.query];
         if query.count(executed.run.effect.outcome.as_ref().ok()?) == 0 {
-            return Some(Clue::ZeroRowsAllowed(query.line()));
+            return query.statement.allows_zero_rows.then(|| Clue::ZeroRowsAllowed(query.line()));
         }
         (query.writes && !executed.is_change()).then(|| Clue::NothingChanged(query.line()))
     })

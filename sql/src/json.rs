@@ -38,6 +38,8 @@ pub fn report(report: &Report, lang: Lang) -> String {
             "isolation": server.isolation_levels,
             "pauses": server.pauses,
             "varying": varying.map(|own| json!({ "table": own.table, "column": own.column })).collect::<Json>(),
+            "clockLine": server.clock_line.map(|line| line - 1),
+            "severalRowsLine": server.several_rows_line.map(|line| line - 1),
         });
     }
     format!("{json:#}\n")

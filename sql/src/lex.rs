@@ -296,7 +296,7 @@ impl<'t> Lexer<'t> {
         loop {
             self.take_while(char::is_whitespace);
             let line = self.line;
-            if self.skip_mysql_directive() {
+            if self.skip_mysql_directive() || self.skip_psql_directive() {
                 continue;
             }
             let has_hash_comments = self.dialect != Some(Dialect::Postgresql);

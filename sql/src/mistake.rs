@@ -65,6 +65,8 @@ pub(crate) enum Problem {
     OwnStatement(String),
     /// This column of the result differs between two equal runs.
     VaryingResult(String),
+    /// A comment that is almost this one.
+    NearComment(&'static str),
 }
 
 impl Problem {
@@ -163,6 +165,7 @@ impl Mistake {
             | Problem::NoQuery(_)
             | Problem::StrayZeroRows
             | Problem::VaryingResult(_)
+            | Problem::NearComment(_)
             | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
             Problem::Other(_) | Problem::Server(_) | Problem::OwnStatement(_) => "sql-error",
@@ -254,6 +257,9 @@ impl Mistake {
             Problem::OwnStatement(message) => say!(lang,
                 zh: "没能读取或还原这些表：{message}",
                 en: "the tables couldn't be read or reset: {message}"),
+            Problem::NearComment(words) => say!(lang,
+                zh: "这条注释很像`-- {words}`，但不完全一样",
+                en: "this comment is almost `-- {words}`"),
             Problem::VaryingResult(column) => say!(lang,
                 zh: "两次相同的运行，结果里的`{column}`却不一样",
                 en: "`{column}` in the result differs between two equal runs"),
@@ -318,6 +324,9 @@ impl Mistake {
             Problem::OwnStatement(_) => say!(lang,
                 zh: "建表时只保留脚本用得到的东西",
                 en: "keep only what the script needs in the setup"),
+            Problem::NearComment(words) => say!(lang,
+                zh: "原样写`-- {words}`；如果只是普通注释，换个说法",
+                en: "write exactly `-- {words}` or, if it's only a remark, other words"),
             Problem::VaryingResult(_) => say!(lang,
                 zh: "时间和随机数没法比较：去掉这一列，或者只看它是不是NULL",
                 en: "times and random values can't be compared: leave the column out, or ask whether it IS NULL"),
@@ -431,6 +440,9 @@ fn instead_of(words: &str, lang: Lang) -> String {
         "ALTER COLUMN" | "MODIFY COLUMN" => {
             say!(lang, zh: "加一个新列，用`ADD CHECK (…)`限制取值，或者用COALESCE处理NULL", en: "add a new column, limit its values with `ADD CHECK (…)`, or handle NULL with COALESCE")
         }
+        "COPY" => say!(lang,
+            zh: "用INSERT写入记录；pg_dump加上--inserts就会这样导出",
+            en: "write the rows as an INSERT, as `pg_dump --inserts` does"),
         "ROLLBACK" | "IF" | "SAVEPOINT" => say!(lang,
             zh: "条件写在WHERE里：语句没有找到或没有改动任何行，worker就自动回滚并停止",
             en: "put the condition into WHERE: if a statement finds or changes no row, its worker rolls back and stops"),

@@ -5,7 +5,7 @@ use crate::{
     mistake::{Mistake, Problem},
     placeholder::suggest_names,
     statement::{Role, Statement},
-    value::TOKEN,
+    value::{TOKEN, Values},
     worker::{Worker, workers},
 };
 use std::{mem::take, ops::RangeInclusive};
@@ -138,6 +138,9 @@ impl Parts {
                 self.has_faulty_worker = true;
                 self.mistakes.push(mistake);
             }
+        } else if let Some(words) = near_comment(&comment.text).filter(|_| self.dialect.is_some()) {
+            // Without a server, stored scripts may have such a remark.
+            self.mistakes.push(Problem::NearComment(words).at(comment.line));
         }
     }
 
@@ -185,12 +188,30 @@ impl Parts {
         }
         // The setup is one thing anyway.
         self.setup.retain(|statement| !matches!(statement.role, Role::Begin | Role::Commit));
+        if self.dialect == Some(Dialect::Postgresql) {
+            self.setup.retain(|statement| !empties_search_path(statement));
+        }
     }
 }
 
 /// Whether a comment is these words, and nothing else.
 fn is_comment(comment: &str, words: &str) -> bool {
     comment.split_whitespace().map(str::to_lowercase).eq(words.split(' '))
+}
+
+/// The comment of the format that this one differs from only in punctuation or a plural.
+fn near_comment(comment: &str) -> Option<&'static str> {
+    let letters =
+        |text: &str| text.to_lowercase().replace(|sign: char| !sign.is_alphanumeric(), "");
+    let written = letters(comment);
+    let singular = written.strip_suffix('s').unwrap_or(&written);
+    [RESULT, NEVER, NO_LOCK, ZERO_ROWS].into_iter().find(|words| letters(words) == singular)
+}
+
+/// `pg_dump` writes this, since it names the schema of everything. A script needn't.
+fn empties_search_path(statement: &Statement) -> bool {
+    let text = statement.with_values(&Values::new());
+    text == "SELECT pg_catalog.set_config('search_path', '', false)"
 }
 
 /// One that we don't run has its own mistake.

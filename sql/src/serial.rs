@@ -4,7 +4,7 @@
 use crate::{
     contents::{Content, Halt, START},
     database::{ColumnName, Table},
-    engine::{Engine, Found},
+    engine::{Engine, Found, RunAlone},
     value::{TOKEN, Value},
 };
 
@@ -65,7 +65,21 @@ pub(crate) fn run_in_order(
     token_offset: i64,
 ) -> Result<Vec<(Content, bool)>, Halt> {
     let mut content = START;
-    let mut turns = Vec::new();
+    let turns = runs_in_order(engine, order, token_offset)?.into_iter().map(|run| {
+        content = run.contents.last().copied().unwrap_or(content);
+        (content, run.has_succeeded)
+    });
+    Ok(turns.collect())
+}
+
+/// The same, with the content after each step.
+pub(crate) fn runs_in_order(
+    engine: &mut dyn Engine,
+    order: &[usize],
+    token_offset: i64,
+) -> Result<Vec<RunAlone>, Halt> {
+    let mut content = START;
+    let mut runs = Vec::new();
     for (grant, &worker) in order.iter().enumerate() {
         let mut values = engine.exercise().workers[worker].values.clone();
         if let Some(token) = engine.exercise().token(grant) {
@@ -73,9 +87,9 @@ pub(crate) fn run_in_order(
         }
         let run = engine.run_alone(content, values)?;
         content = run.contents.last().copied().unwrap_or(content);
-        turns.push((content, run.has_succeeded));
+        runs.push(run);
     }
-    Ok(turns)
+    Ok(runs)
 }
 
 /// The columns that only ever get tokens.

@@ -42,6 +42,16 @@ impl Lexer<'_> {
         true
     }
 
+    /// Skips a line with which `pg_dump` guards `psql`. Returns whether there was one.
+    pub(super) fn skip_psql_directive(&mut self) -> bool {
+        let is_guard = self.sees("\\restrict ") || self.sees("\\unrestrict ");
+        if self.dialect != Some(Dialect::Postgresql) || !is_guard {
+            return false;
+        }
+        self.take_while(|next| next != '\n');
+        true
+    }
+
     fn delimiter_line(&self) -> Option<String> {
         if !self.sees("DELIMITER ") && !self.sees("delimiter ") {
             return None;

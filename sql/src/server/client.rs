@@ -61,6 +61,8 @@ pub(super) struct Client<'c> {
     pub(super) has_locked_tables: bool,
     /// We have cancelled its statement, to end a deadlock.
     pub(super) is_victim: bool,
+    /// It has taken values from the first of several rows there, in some try.
+    pub(super) several_rows_line: Option<u32>,
 }
 
 impl<'c> Client<'c> {
@@ -90,6 +92,7 @@ impl<'c> Client<'c> {
             is_in_transaction: false,
             has_locked_tables: false,
             is_victim: false,
+            several_rows_line: None,
         };
         client.end_try()?;
         Ok(client)
@@ -250,6 +253,9 @@ impl<'c> Client<'c> {
         used.retain(|name| later.iter().any(|later| later.statement.uses_value(name)));
         if used.contains(TOKEN) && self.exercise.has_lock() {
             return Err(Problem::TokenIsTaken.at(query.line()).into());
+        }
+        if !used.is_empty() && rows.rows.len() > 1 {
+            self.several_rows_line.get_or_insert(query.line());
         }
         self.exercise.learn(&used, rows, &mut self.values, query.line())?;
         let is_last = place + 1 == self.plan.steps[self.step].end;

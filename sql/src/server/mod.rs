@@ -119,6 +119,8 @@ fn check_in(
         isolation_levels: script::isolation_levels(exercise, &vendor.isolation(&administrator)?),
         pauses: settings.pauses,
         varying_columns: Vec::new(),
+        clock_line: script::clock_line(exercise),
+        several_rows_line: None,
         last_refusal: None,
     };
     // A missing right shows now, and not in the first order in which somebody waits.
@@ -164,6 +166,8 @@ fn try_orders(
     if let Some(server) = &mut report.server {
         server.isolation_levels = script::isolation_levels(exercise, &isolation);
         server.varying_columns = search.runner.varying_columns();
+        let clients = search.runner.clients.iter();
+        server.several_rows_line = clients.filter_map(|client| client.several_rows_line).min();
         server.last_refusal = search.runner.last_refusal.take();
     }
     if let Some(example) = found? {

@@ -15,7 +15,7 @@ use crate::{
     mistake::Problem,
     plan::Plan,
     runner::RejectingLines,
-    serial::{orders, run_in_order, token_columns},
+    serial::{orders, runs_in_order, token_columns},
     value::{TOKEN, Values},
 };
 use std::rc::Rc;
@@ -31,9 +31,8 @@ pub(super) struct ServerRunner<'r> {
     pub(super) rejecting_lines: RejectingLines,
     /// Why the server has last refused a statement.
     pub(super) last_refusal: Option<String>,
-    /// For each order of the workers, the first time that they took turns: the content after each
-    /// one, and whether it has succeeded.
-    first_runs: Vec<Vec<(Content, bool)>>,
+    /// Each worker's turn in each order of the workers, the first time that they took turns.
+    first_runs: Vec<RunAlone>,
 }
 
 impl<'r> ServerRunner<'r> {
@@ -63,25 +62,32 @@ impl<'r> ServerRunner<'r> {
         Ok(runner)
     }
 
-    fn run_in_turns(&mut self) -> Result<Vec<Vec<(Content, bool)>>, Halt> {
-        let orders = orders(self.exercise.workers.len());
-        orders.iter().map(|order| run_in_order(self, order, 0)).collect()
+    fn run_in_turns(&mut self) -> Result<Vec<RunAlone>, Halt> {
+        let mut runs = Vec::new();
+        for order in orders(self.exercise.workers.len()) {
+            runs.extend(runs_in_order(self, &order, 0)?);
+        }
+        Ok(runs)
     }
 
     /// Lets the workers take turns again, and compares that with the first time. Returns whether
     /// another column has turned out to vary. A clock that counts seconds may show only now.
     pub(super) fn learn_what_varies(&mut self) -> Result<bool, Halt> {
-        let again = self.run_in_turns()?.concat();
-        let mut has_learned = false;
-        for (first, again) in self.first_runs.concat().into_iter().zip(again) {
-            if first.1 != again.1 {
+        let mut pairs = Vec::new();
+        for (again, first) in self.run_in_turns()?.into_iter().zip(&self.first_runs) {
+            if first.has_succeeded != again.has_succeeded {
                 return Err(Halt::Limit(Limit::Unrepeatable, None));
             }
+            // Every step counts: a crash leaves a time that the last step would have cleared.
+            pairs.extend(first.contents.iter().copied().zip(again.contents));
+        }
+        let mut has_learned = false;
+        for (first, again) in pairs {
             if self.exercise.result.is_empty() {
-                let [first, again] = [first.0, again.0].map(|content| self.tables.sorted(content));
+                let [first, again] = [first, again].map(|content| self.tables.sorted(content));
                 has_learned |= self.comparison.note_equal_runs(&first, &again);
             }
-            let [first, again] = [self.result(first.0)?, self.result(again.0)?];
+            let [first, again] = [self.result(first)?, self.result(again)?];
             if !is_same(&first, &again) {
                 return Err(self.varying_result(&first, &again));
             }

@@ -16,6 +16,24 @@ use std::collections::BTreeSet;
 const ISOLATION_LEVELS: [&str; 4] =
     ["READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"];
 
+/// What PostgreSQL and MySQL call the current time.
+const CLOCKS: [&str; 14] = [
+    "CLOCK_TIMESTAMP",
+    "CURDATE",
+    "CURRENT_DATE",
+    "CURRENT_TIME",
+    "CURRENT_TIMESTAMP",
+    "CURTIME",
+    "LOCALTIME",
+    "LOCALTIMESTAMP",
+    "NOW",
+    "STATEMENT_TIMESTAMP",
+    "SYSDATE",
+    "TRANSACTION_TIMESTAMP",
+    "UNIX_TIMESTAMP",
+    "UTC_TIMESTAMP",
+];
+
 pub(super) fn plan(exercise: &Exercise) -> Plan<'_> {
     let statements = &exercise.script.statements;
     let mut queries = Vec::new();
@@ -105,6 +123,17 @@ pub(super) fn needs_separate_commits(exercise: &Exercise) -> bool {
 fn calls(statement: &Statement, routine: &Statement) -> bool {
     let head = routine.tokens.iter().take_while(|token| !token.is("("));
     head.last().and_then(Token::name).is_some_and(|name| statement.names(&name))
+}
+
+/// Of the first statement that may compare with the clock: it has one, and also a `<`, a `>` or a
+/// `BETWEEN`.
+pub(super) fn clock_line(exercise: &Exercise) -> Option<u32> {
+    let has = |statement: &Statement, words| statement.tokens.iter().any(|own| own.is_any(words));
+    let mut statements = exercise.script.statements.iter();
+    let found = statements.find(|statement| {
+        has(statement, &CLOCKS) && has(statement, &["<", "<=", ">", ">=", "BETWEEN"])
+    });
+    found.map(Statement::line)
 }
 
 /// The levels that the script sets, and the session's unless they're for every transaction.

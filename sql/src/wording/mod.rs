@@ -22,7 +22,7 @@ pub fn answer(report: &Report, lang: Lang) -> String {
     let verdict = verdict(report, lang);
     let Some(run) = &report.server else { return visible(&verdict) };
     let details = match report.answer {
-        Answer::Safe => String::new(),
+        Answer::Safe => server::untried(run, lang),
         Answer::Broken => server::found(report, run, lang),
         Answer::Stopped => server::tried(report, run, lang),
         Answer::NothingToBreak => {

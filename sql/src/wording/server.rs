@@ -38,6 +38,17 @@ fn bound(report: &Report, ServerRun { pauses, .. }: &ServerRun, lang: Lang) -> S
     say!(lang, zh: "最多暂停{pauses}次时", en: "with up to {pauses} pause{plural}")
 }
 
+/// What the script seems to do, and no order has tried.
+pub(super) fn untried(server: &ServerRun, lang: Lang) -> String {
+    let clock = server.clock_line.map(|line| say!(lang,
+        zh: "第{line}行要看时钟，而这里的暂停只有几毫秒，更长的租约不会过期。要试过期，把租约设成0秒。",
+        en: " Line {line} looks at the clock, and these pauses last only milliseconds, so no longer lease has expired. To try that, make the lease 0 seconds long."));
+    let rows = server.several_rows_line.map(|line| say!(lang,
+        zh: "第{line}行返回了多条记录，后面的语句只用了第一条的值。",
+        en: " Line {line} has returned several rows, and later statements got only the first one's values."));
+    clock.into_iter().chain(rows).collect()
+}
+
 /// Where an order that goes wrong was found.
 pub(super) fn found(report: &Report, server: &ServerRun, lang: Lang) -> String {
     let name = name(server, lang);

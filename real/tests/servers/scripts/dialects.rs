@@ -227,3 +227,77 @@ fn postgresql_gives_the_answers_in_the_manual() {
         assert!(says.starts_with(block("```text\n", place)), "{says}");
     }
 }
+
+/// A worker leases a job, sends its mail, and clears the lease.
+fn leased_job(seconds: u32) -> String {
+    format!(
+        "CREATE TABLE job (id int PRIMARY KEY, sends int, is_done bool, locked_until timestamptz);
+        INSERT INTO job VALUES (1, 0, false, NULL);
+        -- no lock
+        -- worker A, B
+        UPDATE job SET locked_until = now() + interval '{seconds} seconds' WHERE id = (
+            SELECT id FROM job WHERE NOT is_done AND coalesce(locked_until < now(), true) FOR UPDATE
+        ) RETURNING id;
+        UPDATE job SET sends = sends + 1 WHERE id = :id;
+        UPDATE job SET is_done = true, locked_until = NULL WHERE id = :id;"
+    )
+}
+
+#[test]
+fn postgresql_says_that_no_lease_has_expired() {
+    let database = Database::postgresql();
+    let says = wording::answer(&database.report(&leased_job(30)), Lang::En);
+    assert!(says.starts_with("Held") && says.contains("Line 5 looks at the clock"), "{says}");
+
+    let says = wording::answer(&database.report(&leased_job(0)), Lang::En);
+    assert!(says.starts_with("It can go wrong") && !says.contains("BEGIN"), "{says}");
+}
+
+#[test]
+fn postgresql_compares_no_time_that_only_a_crash_leaves() {
+    let database = Database::postgresql();
+    let exercise = Exercise::read_in(Some(Dialect::Postgresql), &leased_job(30));
+    let crash = Settings::default().with_one_fault(&["crash".to_owned()]).expect("it's a kind");
+    let report = database.run(&exercise, &ServerSettings::new(crash)).expect("it runs");
+    let varying = report.server.expect("a server has run it").varying_columns;
+    assert_eq!(Vec::from_iter(varying.iter().map(|own| &*own.column)), ["locked_until"]);
+}
+
+#[test]
+fn postgresql_says_that_only_the_first_row_gave_values() {
+    let script = "SELECT id AS first FROM account ORDER BY id;
+        UPDATE account SET balance = balance - :amount WHERE id = :first;";
+    let report = Database::postgresql().report(&format!("{ACCOUNTS}{script}"));
+    let says = wording::answer(&report, Lang::En);
+    assert!(says.contains("Line 6 has returned several rows"), "{says}");
+}
+
+#[test]
+fn postgresql_reads_what_pg_dump_writes() {
+    let dump = "\\restrict abc\nSELECT pg_catalog.set_config('search_path', '', false);\n";
+    let text = format!("{dump}\\unrestrict abc\n{ACCOUNTS}{WITHDRAWAL}");
+    let database = Database::postgresql();
+    assert_eq!(database.report(&text).answer, Answer::Broken);
+    assert!(database.mistake("COPY account FROM stdin;").help(Lang::En).contains("--inserts"));
+}
+
+#[test]
+fn postgresql_names_a_comment_that_is_almost_ours() {
+    for (written, meant) in [("never:", "never"), ("No-Locks", "no lock"), ("results", "result")] {
+        let mistake = Database::postgresql().mistake(&format!("{WITHDRAWAL}\n-- {written}"));
+        assert_eq!(mistake.message(Lang::En), format!("this comment is almost `-- {meant}`"));
+    }
+}
+
+#[test]
+fn postgresql_blames_no_comment_that_the_script_lacks() {
+    let script = "SELECT balance FROM account WHERE id = :id;
+        UPDATE account SET balance = :balance - :amount WHERE id = :id AND balance = :balance;";
+    let exercise = Exercise::read_in(Some(Dialect::Postgresql), &format!("{ACCOUNTS}{script}"));
+    let lost = Settings::default().with_one_fault(&["reply-lost".to_owned()]).expect("it's a kind");
+    let report =
+        Database::postgresql().run(&exercise, &ServerSettings::new(lost)).expect("it runs");
+    let note = wording::note(report.example.as_ref().expect("it's broken"), Lang::En);
+    let says = wording::answer(&report, Lang::En) + &note.unwrap_or_default();
+    assert!(!says.contains("0 rows is fine"), "{says}");
+}
