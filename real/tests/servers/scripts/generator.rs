@@ -94,6 +94,11 @@ const RULES: [Rule; 17] = [
         ],
         &[
             "BEGIN;\n<write>\n<read>\n<write>\nCOMMIT;",
+            "BEGIN;\nUPDATE account SET balance = balance - :amount WHERE id = :id;\n\
+             SELECT balance AS seen FROM account WHERE id = :other;\n\
+             INSERT INTO note (worker, seen) VALUES (:me, :seen);\nCOMMIT;",
+            "BEGIN;\nINSERT INTO entry VALUES (:me, 1);\nSELECT COUNT(*) AS seen FROM entry;\n\
+             INSERT INTO note (worker, seen) VALUES (:me, :seen);\nCOMMIT;",
             "BEGIN;\n<locking read>\n<read>\n<write>\nCOMMIT;",
             "BEGIN;\n<read>\nUPDATE account SET team = team WHERE id = :id;\n\
              SELECT balance AS seen FROM account WHERE id = :id;\n<write>\nCOMMIT;",
