@@ -12,7 +12,7 @@ export async function startEngine(): Promise<(question: Question) => Checked> {
   return (question) => {
     const sqlite = new Sqlite(library, allowed);
     try {
-      const checked = JSON.parse(check(sqlite, JSON.stringify(question))) as Checked;
+      const checked = JSON.parse(check(sqlite, question)) as Checked;
       return question.answer === undefined ? checked : { ...checked, runnable: runnable(question.answer) };
     } finally {
       sqlite.close();

@@ -56,13 +56,13 @@ struct Question {
     lang: String,
 }
 
-/// Answers a question, which is JSON, on an empty database. Returns the JSON of `explore --json`.
+/// Answers a question on an empty database. Returns the JSON of `explore --json`.
 ///
 /// # Errors
 /// If that's no question.
 #[wasm_bindgen]
-pub fn check(sqlite: Sqlite, question: &str) -> Result<String, JsError> {
-    let question: Question = serde_json::from_str(question)?;
+pub fn check(sqlite: Sqlite, question: JsValue) -> Result<String, JsError> {
+    let question: Question = serde_wasm_bindgen::from_value(question)?;
     let lang = question.lang.parse().unwrap_or(Lang::En);
     let settings = Settings { short_pauses: question.short_pauses, ..Settings::default() };
     let settings = settings.with_one_fault(&question.faults);
