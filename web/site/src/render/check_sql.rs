@@ -35,7 +35,7 @@ pub fn body(lang: Lang) -> Markup {
     html! {
         h1 { (title) }
         div.short { p { (about) } }
-        (island::check_sql(samples::all(lang), lang))
+        (island::check_sql(samples::all(lang).into(), lang))
         h2 { (pick(lang, "怎么写", "How to write it")) }
         (format(lang))
         nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {

@@ -98,7 +98,7 @@ UPDATE mail
 ";
 
 /// The first is on the page at first.
-pub fn all(lang: Lang) -> Vec<Sample> {
+pub fn all(lang: Lang) -> [Sample; 5] {
     let samples = [
         (
             pick(lang, "扣款", "Withdrawal"),
@@ -126,11 +126,10 @@ pub fn all(lang: Lang) -> Vec<Sample> {
             SKIP_LOCKED,
         ),
     ];
-    let samples = samples.into_iter().map(|(title, about, script)| Sample {
+    samples.map(|(title, about, script)| Sample {
         title: title.to_owned(),
         text: format!("-- {about}\n{script}"),
-    });
-    samples.collect()
+    })
 }
 
 #[cfg(test)]
@@ -152,9 +151,7 @@ mod tests {
     #[test]
     fn one_is_safe_three_are_broken_and_one_needs_a_server() {
         for lang in [Lang::Zh, Lang::En] {
-            let [withdrawal, fenced, lock, queue, skipping] = &all(lang)[..] else {
-                panic!("each sample needs its result here")
-            };
+            let [withdrawal, fenced, lock, queue, skipping] = all(lang);
             assert_answer(&fenced.text, Answer::Safe);
             for broken in [withdrawal, lock, queue] {
                 assert_answer(&broken.text, Answer::Broken);
