@@ -170,7 +170,7 @@ fn clue(clue: &Clue, lang: Lang) -> String {
             zh: "这条语句的WHERE没有比较令牌，数据库看不出它迟到了。",
             en: " Its WHERE doesn't compare the token, so the database can't tell that it's late."),
         Clue::TokenNotStored => say!(lang,
-            zh: "它比较了令牌，可是从来没有哪一行存下过令牌。",
+            zh: "它比较了令牌，可是从来没有把令牌存进表里。",
             en: " It compares the token, but no row ever stores one."),
         Clue::ConditionHolds { token, column, value } => say!(lang,
             zh: "这时`{column}`是{value}，它的WHERE对令牌{token}仍然成立。",

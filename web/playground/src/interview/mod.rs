@@ -213,9 +213,9 @@ fn follow_up(parts: &Parts) -> Html {
     };
     html! {
         <>
+            <p><b>{ words::good_answer(lang) }</b>{ with_code(answer) }</p>
             <p>{ summary }</p>
             <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
-            <p><b>{ words::good_answer(lang) }</b>{ with_code(answer) }</p>
             { parts.button("", words::answer_again(lang), Stage::Answer) }
         </>
     }
