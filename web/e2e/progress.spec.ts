@@ -1,7 +1,8 @@
 // The course knows where its reader is: from the root's language to the card at the end.
 import { expect, type Page } from "@playwright/test";
-import { FENCED } from "./challenge";
+import { check, FENCED } from "./challenge";
 import { test } from "./fixtures";
+import { question, wake } from "./lesson";
 
 test.use({ viewport: { width: 390, height: 844 } });
 
@@ -37,10 +38,75 @@ test("the front page continues after the farthest lesson, then with what was ski
   await expect(page.locator("[data-continue]")).toHaveText("Get your card →");
   await button.click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("You made it. Here's your card");
-  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /fence <= :token.*All 8 lessons/s);
+  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /I wrote this.*fence <= :token.*All 8 lessons/s);
   const saved = page.waitForEvent("download");
   await page.getByRole("link", { name: "Save the picture" }).click();
   expect((await saved).suggestedFilename()).toBe("fencelab.png");
+});
+
+test("a begun lesson continues at the first thing that's left, and its end links to each", async ({ page }) => {
+  await finish(page, [3]);
+  await page.evaluate(() => localStorage.removeItem("fencelab:1:level:price"));
+  for (const path of ["", "takeaway/"]) {
+    await page.goto(`/en/${path}`);
+    await page.getByRole("link", { name: "Continue with lesson 3" }).first().click();
+    await expect(page.locator("[data-awake] .fl-level .fl-must")).toBeInViewport();
+  }
+  const links = page.locator(".still-to-do a");
+  await expect(links).toHaveText([/^Review “.+”$/]);
+
+  const items = await page.locator("[data-current]").getAttribute("data-items");
+  const [item] = items?.split(" ") ?? [];
+  await page.evaluate((item) => localStorage.removeItem(`fencelab:1:03-token:quiz:${item}`), item);
+  await page.evaluate(() => localStorage.setItem("fencelab:1:level:price", "solved\t"));
+  await page.reload();
+  await expect(links).toHaveText([/^Question/]);
+  await links.press("Enter");
+  await expect(page.locator(`[data-item=${item}] .fl-title`)).toBeInViewport();
+  await finish(page, [3]);
+  await page.goto("/en/03-token/");
+  await expect(page.locator("[data-current]")).toHaveAttribute("style", /--done: 1/);
+  await expect(links).toHaveCount(0);
+});
+
+test("a lesson whose level was solved elsewhere continues at its top", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("fencelab:1:level:invoices", "solved\t"));
+  await page.goto("/en/");
+  await expect(page.locator(".resume a")).toHaveAttribute("href", "01-two-executors/");
+});
+
+test("a solved level leads to the next one that isn't solved", async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const id of ["sql-price", "sql-null", "sql-coupon", "invoices"]) localStorage.setItem(`fencelab:1:level:${id}`, "solved\t");
+  });
+  for (const [solved, next] of [["sql-price", "sql-two-writes"], ["sql-coupon", "sync"]]) {
+    await page.goto(`/en/levels/${solved}/`);
+    await page.getByRole("link", { name: "Next level" }).click();
+    await expect(page).toHaveURL(`/en/levels/${next}/`);
+  }
+});
+
+for (const [when, star, claim] of [["before", "none", /No pause breaks this SQL/], ["after", "first", /I wrote this/]] as const) {
+  test(`the star and the card are true of a reader who opens lesson 4's statement ${when} the win`, async ({ page }) => {
+    await page.goto("/en/04-checking/");
+    await wake(page, "main > fencelab-level");
+    const root = page.locator(".fl-challenge");
+    const statement = page.getByRole("heading", { name: "The whole statement" });
+    if (when === "before") await statement.click();
+    await check(root, "safe", FENCED);
+    if (when === "after") await statement.click();
+    await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", star);
+    await page.goto("/en/takeaway/");
+    await expect(page.locator(".takeaway img")).toHaveAttribute("alt", claim);
+  });
+}
+
+test("a wrong choice takes the colour of its feedback", async ({ page }) => {
+  const asked = await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant");
+  await asked.locator("input:not([value=accepted])").first().check();
+  await asked.locator("button[type=submit]").click();
+  const colour = await asked.locator(".fl-wrong").evaluate((feedback) => getComputedStyle(feedback).backgroundColor);
+  await expect(asked.locator(".fl-answer-part .fl-on")).toHaveCSS("background-color", colour);
 });
 
 test("the card claims no lesson that wasn't finished, and no SQL that doesn't pass now", async ({ page }) => {

@@ -1,8 +1,8 @@
-// Shows the reader's progress: in the bar above a lesson, and on the front page, which then continues the course.
+// Shows the reader's progress: above and below a lesson, and on the front page, which then continues the course.
 
 import { cards, due, levelStar } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
-import { isFinished, nextLesson, type Standing, standings, wordsIn } from "./course";
+import { continuePath, isFinished, nextLesson, type Standing, standings, wordsIn } from "./course";
 
 const WORDS = {
   zh: {
@@ -11,6 +11,10 @@ const WORDS = {
     due: (count: number) => (count === 0 ? "现在没有到期的题。" : `${count}张卡片到期了。`),
     soFar: (done: number, all: number) => (done === all ? `${all}课都学完了` : done === 0 ? "接着上次学" : `共${all}课，学完了${done}课`),
     goOn: (number: number) => `继续第${number}课 →`,
+    left: "这一课还差：",
+    comma: "、",
+    review: (title: string) => `评审“${title}”`,
+    write: (title: string) => `给“${title}”写SQL`,
   },
   en: {
     answered: (done: number, all: number) => (done === all ? "finished" : `${done} of ${all} questions answered`),
@@ -19,6 +23,10 @@ const WORDS = {
     soFar: (done: number, all: number) =>
       done === all ? "You've finished the course" : done === 0 ? "Pick up where you left off" : `${done} of ${all} lessons finished`,
     goOn: (number: number) => `Continue with lesson ${number} →`,
+    left: "Left in this lesson: ",
+    comma: ", ",
+    review: (title: string) => `Review “${title}”`,
+    write: (title: string) => `Write the SQL for “${title}”`,
   },
 } satisfies Record<Lang, object>;
 
@@ -29,7 +37,7 @@ export function open(course: HTMLElement, tools: Tools): void {
   const show = (): void => {
     const lessons = standings(course);
     if (course.matches(".lessons")) markFrontPage(course, lessons, words);
-    else for (const lesson of lessons) fill(lesson.element, lesson);
+    else markBar(lessons, words);
   };
   show();
   // An island stores its answer after it has told of it. "Back" may bring the page as it was before a lesson.
@@ -38,6 +46,33 @@ export function open(course: HTMLElement, tools: Tools): void {
 
 function fill(piece: HTMLElement, { done, tasks }: Standing): void {
   piece.style.setProperty("--done", String(tasks === 0 ? 0 : done / tasks));
+}
+
+function markBar(lessons: Standing[], words: Words): void {
+  for (const lesson of lessons) fill(lesson.element, lesson);
+  const current = lessons.find(({ element }) => "current" in element.dataset);
+  if (current) listWhatIsLeft(current, words);
+}
+
+// At the end of a lesson that was begun.
+function listWhatIsLeft({ done, left }: Standing, words: Words): void {
+  document.querySelector(".still-to-do")?.remove();
+  if (done === 0 || left.length === 0) return;
+  const list = make("p", "still-to-do", words.left);
+  for (const [place, anchor] of left.entries()) {
+    const link = make("a", "", nameOfTask(anchor, words));
+    link.setAttribute("href", `#${anchor}`);
+    list.append(place === 0 ? "" : words.comma, link);
+  }
+  document.querySelector("nav.steps")?.before(list);
+}
+
+function nameOfTask(anchor: string, words: Words): string {
+  const target = document.getElementById(anchor);
+  const level = target?.querySelector(".fl-level");
+  if (!level) return target?.closest(".fl-question")?.querySelector(".fl-title")?.textContent ?? "";
+  const title = level.getAttribute("aria-label") ?? "";
+  return level.matches(".fl-challenge") ? words.write(title) : words.review(title);
 }
 
 function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): void {
@@ -77,7 +112,7 @@ function offerToContinue(list: HTMLElement, lessons: Standing[], words: Words): 
   const next = nextLesson(lessons);
   const button = make("a", "go", "");
   for (const link of [button, ...document.querySelectorAll("[data-continue]")]) {
-    link.setAttribute("href", next ? `${next.id}/` : (list.dataset["end"] ?? ""));
+    link.setAttribute("href", next ? continuePath(next) : (list.dataset["end"] ?? ""));
     link.textContent = next ? words.goOn(next.number) : (list.dataset["endLabel"] ?? "");
   }
   const bar = make("div", "course-bar", "");

@@ -10,6 +10,9 @@ export interface Standing {
   // Of its questions and levels.
   done: number;
   tasks: number;
+  // The anchors of those that aren't done, in the lesson's page.
+  left: string[];
+  hasAnswers: boolean;
 }
 
 export const wordsIn = (list: string | undefined): string[] => (list ?? "").split(" ").filter(Boolean);
@@ -22,10 +25,17 @@ export function standings(course: Element): Standing[] {
   return [...course.querySelectorAll<HTMLElement>("[data-lesson]")].map((element, place) => {
     const id = element.dataset["lesson"] ?? "";
     const [items, levels] = [wordsIn(element.dataset["items"]), wordsIn(element.dataset["levels"])];
-    const answered = items.filter((item) => kept.has(`${PREFIX}${id}:quiz:${item}`));
-    const solved = levels.filter((level) => levelProgress(level) === "solved");
-    return { element, id, number: place + 1, done: answered.length + solved.length, tasks: items.length + levels.length };
+    const unanswered = items.filter((item) => !kept.has(`${PREFIX}${id}:quiz:${item}`));
+    const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
+    const left = [...unanswered.map((item) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
+    const tasks = items.length + levels.length;
+    return { element, id, number: place + 1, done: tasks - left.length, tasks, left, hasAnswers: unanswered.length < items.length };
   });
+}
+
+// Below the root of a language. A level can be solved on its own page, so only an answer shows that the lesson was read.
+export function continuePath({ id, left: [first], hasAnswers }: Standing): string {
+  return hasAnswers && first ? `${id}/#${first}` : `${id}/`;
 }
 
 // The lesson to go on with: the farthest that was begun or, if that's finished, the one after it. What was skipped comes last.

@@ -1,10 +1,10 @@
 // The page after the last lesson: makes the card a picture, which says only what this reader has done.
 
-import { LEVEL, levelProgress, levelStar, PREFIX, stored } from "../page/kept";
+import { hasSeenHint, LEVEL, levelProgress, levelStar, PREFIX, stored } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 import { Client } from "../sql/client";
 import type { Question } from "../sql/sql-worker";
-import { isFinished, nextLesson, standings, wordsIn } from "./course";
+import { continuePath, isFinished, nextLesson, standings, wordsIn } from "./course";
 import { type Card, draw } from "./takeaway-picture";
 
 const WORDS = {
@@ -13,6 +13,7 @@ const WORDS = {
     lessons: (done: number, count: number) => (done === count ? `学完全部${count}课` : `学完${done}课，共${count}课`),
     levels: (count: number) => `通过${count}关`,
     proved: "我写的SQL，怎样暂停都不出错",
+    provedWithHint: "这条SQL，怎样暂停都不出错",
     condition: "前提：没有崩溃和响应丢失，更新0行就停。",
     rejected: "拒绝",
     watermark: "水位42",
@@ -28,6 +29,7 @@ const WORDS = {
     lessons: (done: number, count: number) => (done === count ? `All ${count} lessons` : `${done} of ${count} lessons`),
     levels: (count: number) => (count === 1 ? "1 level" : `${count} levels`),
     proved: "I wrote this. No pause breaks it",
+    provedWithHint: "No pause breaks this SQL",
     condition: "Assumes no crash or lost reply, and that you stop at 0 rows.",
     rejected: "rejected",
     watermark: "watermark 42",
@@ -65,13 +67,13 @@ export async function open(root: HTMLElement, tools: Tools): Promise<void> {
   save.download = "fencelab.png";
   const show = (shown: Card): void => {
     picture.src = draw(shown).toDataURL();
-    picture.alt = [shown.subject, shown.title, ...shown.points, shown.sql ? `${words.proved}: ${shown.sql} ${words.condition}` : "", shown.record].join("\n");
+    picture.alt = [shown.subject, shown.title, ...shown.points, shown.sql ? `${shown.words.proved}: ${shown.sql} ${words.condition}` : "", shown.record].join("\n");
     save.href = picture.src;
   };
   show(card);
   figure.replaceChildren(picture);
   const next = nextLesson(lessons);
-  root.querySelector(".ways")?.prepend(save, ...(next ? [link(words.goOn(next.number), `../${next.id}/`, "go quiet")] : []));
+  root.querySelector(".ways")?.prepend(save, ...(next ? [link(words.goOn(next.number), `../${continuePath(next)}`, "go quiet")] : []));
   if (!next) document.querySelector("h1")?.replaceChildren(words.finished);
 
   const challenge = root.dataset["challenge"];
@@ -84,7 +86,8 @@ export async function open(root: HTMLElement, tools: Tools): Promise<void> {
     if (sql === undefined) said.replaceChildren(link(words.noSql, `../levels/${challenge}/`, ""));
     else if (sql.length > SQL_LENGTH_MAX || sql.split("\n").length > SQL_LINES_MAX) said.textContent = words.tooLong;
     else {
-      show({ ...card, sql });
+      const isUnaided = levelStar(challenge) !== undefined || !hasSeenHint(challenge);
+      show({ ...card, sql, words: { ...words, proved: isUnaided ? words.proved : words.provedWithHint } });
       said.textContent = "";
     }
   } catch (error) {

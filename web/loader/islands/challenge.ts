@@ -1,6 +1,7 @@
 // Mounts challenges, and does what they ask of the page: checks, links, and bringing a verdict into view.
 
 import { copy } from "../link/copy-link";
+import { levelProgress, noteHint } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 import { offerChecks } from "../sql/checks";
 import { fromHash, isLink, toHash } from "../sql/draft";
@@ -39,6 +40,7 @@ export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, prop
   const app = mount_challenge(root, { ...props, linked });
   offerKeys(root, listeners.signal);
   offerLinks(root, props);
+  watchSolution(props.challenge.id, listeners.signal);
   root.addEventListener("fencelab-sql-news", () => showNews(root, tools));
   if (isLink(location.hash) && linked === undefined) root.prepend(tools.notice(props.lang, "link", WORDS[props.lang].damaged));
   return {
@@ -48,6 +50,17 @@ export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, prop
       app.destroy();
     },
   };
+}
+
+// Covered code right below a lesson's challenge gives it away, so opening that before the win counts as a hint.
+function watchSolution(id: string, signal: AbortSignal): void {
+  const section = document.getElementById(`Level-${id}`)?.nextElementSibling;
+  if (!(section instanceof HTMLDetailsElement && section.querySelector("pre"))) return;
+  const note = (): void => {
+    if (section.open && levelProgress(id) !== "solved") noteHint(id);
+  };
+  section.addEventListener("toggle", note, { signal });
+  note();
 }
 
 function offerLinks(root: HTMLElement, { lang, home, challenge }: ChallengeProps): void {

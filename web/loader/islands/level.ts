@@ -2,6 +2,7 @@
 
 import { encode } from "../link/codec";
 import { copy, type CopyWords, lab } from "../link/copy-link";
+import { levelProgress } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 import { isLink } from "../sql/draft";
 import { type ChallengeProps, mountChallenge } from "./challenge";
@@ -10,9 +11,18 @@ import type { Lab } from "./lab-module";
 
 export type Mount = (element: HTMLElement, props: object, tools: Tools) => { destroy: () => void };
 
+// web/site/src/render/onward.rs writes it.
+interface Onward {
+  path: string;
+  label: string;
+  levels?: (Onward & { id: string })[];
+}
+
 interface Props {
   lang: Lang;
-  // A challenge has none.
+  onward: Onward;
+  // A challenge has neither.
+  afterPause?: Onward;
   level?: { short_pauses: boolean };
 }
 
@@ -31,17 +41,20 @@ const PICTURE_PX = 240;
 
 const hasSchedule = (): boolean => location.hash.startsWith("#order=");
 
+const unsolvedOr = (onward: Onward): Onward => onward.levels?.find(({ id }) => levelProgress(id) !== "solved") ?? onward;
+
 export function start(module: Lab): Mount {
   addEventListener("hashchange", () => {
     if (hasSchedule() || isLink(location.hash)) void document.querySelector<Island>("fencelab-level")?.show(undefined);
   });
   return (element, props, tools) => {
-    const { lang, level } = props as Props;
+    const { lang, level, onward, afterPause = onward } = props as Props;
     const labPage = lab()?.page;
     const home = labPage && new URL("../", labPage).href;
+    const links = { home, onward: unsolvedOr(onward), afterPause: unsolvedOr(afterPause) };
     listen(element, level?.short_pauses ?? false, lang, tools);
-    if (!level) return mountChallenge(module, element, { ...(props as ChallengeProps), home }, tools);
-    return module.mount_level(element, { ...props, hash: location.hash, home });
+    if (!level) return mountChallenge(module, element, { ...(props as ChallengeProps), ...links }, tools);
+    return module.mount_level(element, { ...props, ...links, hash: location.hash });
   };
 }
 

@@ -10,10 +10,23 @@ export function levelProgress(id: string): "solved" | "started" | undefined {
   return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";
 }
 
-// What the reader has earned in a level. web/playground/src/ui/stars.rs writes it.
+// The best star, a tab, and a letter for each thing that has happened in the current play, as in web/playground/src/ui/stars.rs.
+const starsKey = (id: string): string => `${PREFIX}${LEVEL}${id}:stars`;
+const HINTED = "h";
+
+// What the reader has earned in a level.
 export function levelStar(id: string): "first" | "again" | undefined {
-  const [star] = stored(`${PREFIX}${LEVEL}${id}:stars`)?.split("\t") ?? [];
+  const [star] = stored(starsKey(id))?.split("\t") ?? [];
   return star === "first" || star === "again" ? star : undefined;
+}
+
+export function hasSeenHint(id: string): boolean {
+  const [, history = ""] = stored(starsKey(id))?.split("\t") ?? [];
+  return history.includes(HINTED);
+}
+
+export function noteHint(id: string): void {
+  if (!hasSeenHint(id)) keep(starsKey(id), (stored(starsKey(id)) ?? "none\t") + HINTED);
 }
 
 export const saysSolved = (progress: string): boolean => progress.startsWith("solved\t");

@@ -147,6 +147,8 @@ pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Prob
 
 /// A level that counts for a lesson, with its data in a separate file. Without a lesson, the data is in the page.
 pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Markup {
+    // The scripts find a lesson's level by this, and link to it.
+    let id = lesson.map(|_| format!("Level-{}", filed.id()));
     let (src, lesson) = (lesson.map(|_| level_file(filed)), lesson.unwrap_or("levels"));
     let still = match &filed.kind {
         LevelKind::Review(level) => rendered(still_level(LevelData {
@@ -164,7 +166,7 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
         LevelKind::Challenge(challenge) => rendered(still_challenge(challenge.view(lang), lang)),
     };
     html! {
-        fencelab-level lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
+        fencelab-level id=[id] lang=(html_lang(lang)) data-lesson=(lesson) data-src=[&src] {
             @if src.is_some() {
                 (PreEscaped(still)) (without_script(lang))
             } @else {

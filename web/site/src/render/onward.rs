@@ -1,4 +1,4 @@
-//! Chooses where a solved level leads: from a lesson to the next lesson, and from its own page to the next level.
+//! Chooses where a solved level leads: from a lesson to the next lesson, and from its own page to the next unsolved level.
 
 use crate::{
     content::{
@@ -33,12 +33,17 @@ fn after_lesson(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) ->
     course::after(is_wanted, book, lang).map(|next| link(&next.path, &next.label))
 }
 
+/// The list of levels, and the other levels from this one on. web/loader/islands/level.ts takes the first unsolved one instead.
 fn next_level(filed: &Filed, book: &Book, lang: Lang) -> Value {
-    match book.levels.iter().skip_while(|other| other.id() != filed.id()).nth(1) {
-        Some(next) => {
-            let title = next.title().in_lang(lang);
-            link(&next.path(), &say!(lang, zh: "下一关：{title} →", en: "Next level: {title} →"))
-        }
-        None => link("levels/", &say!(lang, zh: "全部关卡 →", en: "All levels →")),
-    }
+    let is_other = |other: &&Filed| other.id() != filed.id();
+    let earlier = book.levels.iter().take_while(is_other);
+    let later = book.levels.iter().skip_while(is_other).skip(1);
+    let levels = later.chain(earlier).map(|next| {
+        let title = next.title().in_lang(lang);
+        let label = say!(lang, zh: "下一关：{title} →", en: "Next level: {title} →");
+        json!({ "id": next.id(), "path": next.path(), "label": label })
+    });
+    let mut onward = link("levels/", &say!(lang, zh: "全部关卡 →", en: "All levels →"));
+    onward["levels"] = levels.collect();
+    onward
 }
