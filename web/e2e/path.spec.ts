@@ -122,5 +122,7 @@ test("the front page says what a token is above its figure, whose track names ea
   await page.goto("/en/");
   await wake(page, "main > fencelab-timeline");
   await expect(page.locator(".short")).toContainText("a higher number, its token");
-  await expect(page.locator(".fl-band text")).toHaveText(["in order", "late", "write lost"]);
+  const fromLeft = (labels: Element[]): string[] =>
+    labels.sort((one, other) => one.getBoundingClientRect().x - other.getBoundingClientRect().x).map((label) => label.textContent);
+  await expect.poll(() => page.locator(".fl-band text").evaluateAll(fromLeft)).toEqual(["in order", "late", "write lost"]);
 });
