@@ -116,6 +116,13 @@ async function openSql(page: Page, lang: Lang): Promise<void> {
   await expect(page.locator(".fl-sql-results")).toBeVisible();
 }
 
+async function openSqlForServer(page: Page, lang: Lang): Promise<void> {
+  await page.goto(`/${lang}/lab/sql/`);
+  await page.getByRole("button", { name: "SKIP LOCKED" }).click();
+  await page.locator("[name=check]").click();
+  await expect(page.locator(".fl-sql-server")).toBeVisible();
+}
+
 const opened = (path: string) => async (page: Page): Promise<void> => {
   await page.goto(path);
   await awake(page);
@@ -141,6 +148,7 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     editor: (page) => openEditor(page, lang),
     "case of the lab": (page) => openCase(page, lang),
     "checked SQL": (page) => openSql(page, lang),
+    "SQL for a server": (page) => openSqlForServer(page, lang),
     levels: opened(`/${lang}/levels/`),
     "lines of a level": (page) => openScreen(page, lang, "point"),
     "broken level": (page) => openScreen(page, lang, "break"),
