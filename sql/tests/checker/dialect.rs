@@ -110,8 +110,9 @@ fn json_says_it_last_for_each_mistake() {
 #[test]
 fn each_case_for_a_server_leads_to_one() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/servers");
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
+    for entry in std::fs::read_dir(folder).expect(folder) {
+        let path = entry.expect(folder).path();
+        let text = std::fs::read_to_string(path).expect("a case is text");
         match checked(&text, None, Settings::default()) {
             Ok(report) => assert!(report.doubt.is_some(), "{text}"),
             Err(mistake) => assert!(mistake.all().any(Mistake::is_dialect), "{text}"),
