@@ -336,6 +336,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         smallest: String::new(),
         controls: fencelab_lesson::Controls::default(),
         steps: Vec::new(),
+        hint: String::new(),
         explain: "because".to_owned(),
     };
     let root = place();
