@@ -60,10 +60,13 @@ pub(crate) enum Problem {
     /// These words would reach beyond the database that we make on a server.
     OutsideDatabase(String),
     /// A server's message.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
     Server(String),
     /// A server's message about a statement that reads or resets the tables.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
     OwnStatement(String),
     /// This column of the result differs between two equal runs.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
     VaryingResult(String),
     /// A comment that is almost this one.
     NearComment(&'static str),
