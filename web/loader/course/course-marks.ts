@@ -58,7 +58,7 @@ function markBar(lessons: Standing[], words: Words): void {
 function listWhatIsLeft({ done, left }: Standing, words: Words): void {
   document.querySelector(".still-to-do")?.remove();
   if (done === 0 || left.length === 0) return;
-  const list = make("p", "still-to-do", words.left);
+  const list = make("div", "still-to-do", words.left);
   for (const [place, anchor] of left.entries()) {
     const link = make("a", "", nameOfTask(anchor, words));
     link.setAttribute("href", `#${anchor}`);
