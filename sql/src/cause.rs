@@ -312,13 +312,22 @@ fn stale_read(
         let mut others = (read..write).filter(|other| all[*other].worker != writer.worker);
         while let Some(change) = others.rfind(|other| all[*other].is_change()) {
             if let Some((name, value)) = what_went_stale(engine, reader, &used, &all[change])? {
+                let after_change = change + 1;
                 let change = &all[write_naming(engine, all, change, slice::from_ref(&name))];
+                let mut own = all[..write].iter().skip(after_change);
+                let first_use = own.find(|other| {
+                    let query = query(engine, other);
+                    other.worker == writer.worker
+                        && query.writes
+                        && query.statement.uses_value(&name)
+                });
+                let write_line = first_use.map_or(write_query, |own| query(engine, own)).line();
                 let stale = StaleRead {
                     read: place(engine, reader),
                     name,
                     value,
                     change: place(engine, change),
-                    write_line: write_query.line(),
+                    write_line,
                 };
                 return Ok(Some((read, stale)));
             }

@@ -18,7 +18,7 @@ use crate::{
     serial::{Serial, serials},
 };
 use fencelab::explore::{Answer, search::search};
-use std::ops::ControlFlow;
+use std::{collections::BTreeMap, ops::ControlFlow};
 
 /// What to assume, and how far to go.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -116,6 +116,8 @@ pub struct ServerRun {
     pub clock_line: Option<u32>,
     /// The first line that has returned several rows, of which only the first gave values.
     pub several_rows_line: Option<u32>,
+    /// Its first message for each line that it has refused in some order.
+    pub refusals: BTreeMap<u32, String>,
     /// Its message, if it has refused the statement of the last worker that was rejected.
     pub last_refusal: Option<String>,
 }

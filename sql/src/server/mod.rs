@@ -31,7 +31,11 @@ use runner::ServerRunner;
 use scratch::ScratchDatabase;
 use search::Search;
 use session::Session;
-use std::sync::{Arc, atomic::AtomicBool};
+use std::{
+    collections::BTreeMap,
+    mem::take,
+    sync::{Arc, atomic::AtomicBool},
+};
 use tables::Tables;
 use vendor::vendor;
 
@@ -116,11 +120,16 @@ fn check_in(
     Mistake::any(script::foreign_names(exercise, &databases)).map_err(NoReport::Mistake)?;
     let server = ServerRun {
         name: vendor.name(&administrator)?,
-        isolation_levels: script::isolation_levels(exercise, &vendor.isolation(&administrator)?),
+        isolation_levels: script::isolation_levels(
+            exercise,
+            connector.dialect(),
+            &vendor.isolation(&administrator)?,
+        ),
         pauses: settings.pauses,
         varying_columns: Vec::new(),
         clock_line: script::clock_line(exercise),
         several_rows_line: None,
+        refusals: BTreeMap::new(),
         last_refusal: None,
     };
     // A missing right shows now, and not in the first order in which somebody waits.
@@ -164,10 +173,11 @@ fn try_orders(
     let found = search.run(show);
     report.states = search.orders;
     if let Some(server) = &mut report.server {
-        server.isolation_levels = script::isolation_levels(exercise, &isolation);
+        server.isolation_levels = script::isolation_levels(exercise, dialect, &isolation);
         server.varying_columns = search.runner.varying_columns();
         let clients = search.runner.clients.iter();
         server.several_rows_line = clients.filter_map(|client| client.several_rows_line).min();
+        server.refusals = take(&mut search.runner.refusals);
         server.last_refusal = search.runner.last_refusal.take();
     }
     if let Some(example) = found? {

@@ -18,7 +18,7 @@ use crate::{
     serial::{orders, runs_in_order, token_columns},
     value::{TOKEN, Values},
 };
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 
 pub(super) struct ServerRunner<'r> {
     pub(super) exercise: &'r Exercise,
@@ -29,6 +29,8 @@ pub(super) struct ServerRunner<'r> {
     pub(super) clients: Vec<Client<'r>>,
     pub(super) comparison: Comparison,
     pub(super) rejecting_lines: RejectingLines,
+    /// The server's first message for each line that it has refused.
+    pub(super) refusals: BTreeMap<u32, String>,
     /// Why the server has last refused a statement.
     pub(super) last_refusal: Option<String>,
     /// Each worker's turn in each order of the workers, the first time that they took turns.
@@ -51,6 +53,7 @@ impl<'r> ServerRunner<'r> {
             tables,
             clients,
             rejecting_lines: RejectingLines::default(),
+            refusals: BTreeMap::new(),
             last_refusal: None,
             first_runs: Vec::new(),
         };
@@ -123,6 +126,9 @@ impl<'r> ServerRunner<'r> {
             Err(_) => self.rejecting_lines.violation.insert(line),
         };
         self.last_refusal = response.outcome.clone().err();
+        if let Some(message) = &self.last_refusal {
+            self.refusals.entry(line).or_insert_with(|| message.clone());
+        }
     }
 }
 

@@ -137,13 +137,24 @@ pub(super) fn clock_line(exercise: &Exercise) -> Option<u32> {
 }
 
 /// The levels that the script sets, and the session's unless they're for every transaction.
-pub(super) fn isolation_levels(exercise: &Exercise, of_session: &str) -> Vec<String> {
+pub(super) fn isolation_levels(
+    exercise: &Exercise,
+    dialect: Dialect,
+    of_session: &str,
+) -> Vec<String> {
     let mut levels = BTreeSet::new();
     let mut transactions = 0;
     let mut settings = 0;
+    let mut is_in_transaction = false;
     for statement in &exercise.script.statements {
         transactions += usize::from(statement.role == Role::Begin);
-        if statement.role == Role::Begin || statement.written[0].is("SET") {
+        is_in_transaction |= statement.role == Role::Begin;
+        is_in_transaction &= statement.role != Role::Commit;
+        // MySQL takes it for the next transaction, and PostgreSQL only warns.
+        let is_ignored = dialect == Dialect::Postgresql
+            && !is_in_transaction
+            && statement.has("SET TRANSACTION");
+        if statement.role == Role::Begin || statement.written[0].is("SET") && !is_ignored {
             let level = isolation_level(&statement.with_values(&Default::default()));
             settings += usize::from(level.is_some());
             levels.extend(level);

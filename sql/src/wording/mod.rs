@@ -84,9 +84,8 @@ fn where_to_stop(report: &Report, lang: Lang) -> String {
         zh: "你的代码要检查{lines}语句匹配到几条记录，是0就停止。",
         en: " Your code has to check the row count of {lines}, and stop at 0.")
     });
-    if report.server.is_some() {
-        let errors = server::where_to_retry(&report.rejecting_lines, lang);
-        return counts.into_iter().chain(errors).collect();
+    if let Some(run) = &report.server {
+        return counts.unwrap_or_default() + &server::where_to_roll_back(run, lang);
     }
     let errors = lines(violation, lang).map(|lines| {
         say!(lang,

@@ -1,10 +1,7 @@
 //! What a report says about the server that has run the script.
 
-use super::{faults, lines};
-use crate::{
-    check::{Report, ServerRun},
-    runner::RejectingLines,
-};
+use super::faults;
+use crate::check::{Report, ServerRun};
 use fencelab::{say, wording::Lang};
 
 /// `PostgreSQL 15.18 (READ COMMITTED)`
@@ -41,8 +38,8 @@ fn bound(report: &Report, ServerRun { pauses, .. }: &ServerRun, lang: Lang) -> S
 /// What the script seems to do, and no order has tried.
 pub(super) fn untried(server: &ServerRun, lang: Lang) -> String {
     let clock = server.clock_line.map(|line| say!(lang,
-        zh: "第{line}行要看时钟，而这里的暂停只有几毫秒，更长的租约不会过期。要试过期，把租约设成0秒。",
-        en: " Line {line} looks at the clock, and these pauses last only milliseconds, so no longer lease has expired. To try that, make the lease 0 seconds long."));
+        zh: "第{line}行要看时钟，而这里的暂停只有几毫秒：只有把租约设成0秒，才算试过了过期。",
+        en: " Line {line} looks at the clock, and these pauses last only milliseconds: a lease's expiry was tried only if it's 0 seconds long."));
     let rows = server.several_rows_line.map(|line| say!(lang,
         zh: "第{line}行返回了多条记录，后面的语句只用了第一条的值。",
         en: " Line {line} has returned several rows, and later statements got only the first one's values."));
@@ -73,11 +70,13 @@ pub(super) fn last_refusal(server: &ServerRun, lang: Lang) -> String {
     say!(lang, zh: "服务器报错：{message}。", en: " The server says: {message}.")
 }
 
-pub(super) fn where_to_retry(rejecting: &RejectingLines, lang: Lang) -> Option<String> {
-    let lines = lines(&rejecting.violation, lang)?;
-    Some(say!(lang,
-        zh: "服务器可能拒绝{lines}，这时你的代码要回滚，再从头开始。",
-        en: " The server may refuse {lines}: then your code has to roll back, and start over."))
+pub(super) fn where_to_roll_back(server: &ServerRun, lang: Lang) -> String {
+    let sentences = server.refusals.iter().map(|(line, message)| {
+        say!(lang,
+        zh: "服务器可能拒绝第{line}行（{message}），这时你的代码要回滚。",
+        en: " The server may refuse line {line} ({message}): then your code has to roll back.")
+    });
+    sentences.collect()
 }
 
 pub(super) fn varying_columns(server: &ServerRun, lang: Lang) -> String {

@@ -60,6 +60,21 @@ fn a_read_that_would_now_pick_another_row_has_no_changed_value() {
 }
 
 #[test]
+fn the_write_that_uses_a_stale_value_is_named() {
+    let report = explored(
+        "CREATE TABLE item (id int PRIMARY KEY, stock int CHECK (stock >= 0));
+        CREATE TABLE a_sale (id int PRIMARY KEY); INSERT INTO item VALUES (7, 1);
+        -- no lock
+        -- worker A: sale = 1
+        -- worker B: sale = 2
+        SELECT stock FROM item WHERE id = 7;
+        UPDATE item SET stock = :stock - 1 WHERE id = 7;
+        INSERT INTO a_sale VALUES (:sale);",
+    );
+    assert_says(&report, "write on line 7 still relies on the old value");
+}
+
+#[test]
 fn what_fails_to_protect_a_read_is_named() {
     let fenced = WRITE.replace(" WHERE", ", fence = :token WHERE fence < :token AND");
     for (script, clue) in [

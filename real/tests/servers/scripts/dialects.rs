@@ -67,6 +67,8 @@ fn rejects_a_deadlock_and_tells_who_waits(database: &Database) {
     let report = database.report(&format!("{crossed}BEGIN;\n{transfer}\nCOMMIT;"));
     assert_eq!(report.answer, Answer::Safe);
     assert!(report.rejecting_lines.violation.contains(&8), "{report:?}");
+    let says = wording::answer(&report, Lang::En);
+    assert!(says.to_lowercase().contains("may refuse line 8 (deadlock"), "{says}");
 
     // The retry repeats the fee.
     let fee = "UPDATE account SET balance = balance - 1 WHERE id = :id;";
@@ -127,6 +129,18 @@ fn postgresql_runs_its_isolation_levels_and_locks() {
     for (before, after, answer, level) in [
         ("BEGIN;", "COMMIT;", Answer::Broken, "READ COMMITTED"),
         ("BEGIN ISOLATION LEVEL SERIALIZABLE;", "COMMIT;", Answer::Safe, "SERIALIZABLE"),
+        (
+            "BEGIN; SET TRANSACTION ISOLATION LEVEL SERIALIZABLE;",
+            "COMMIT;",
+            Answer::Safe,
+            "SERIALIZABLE",
+        ),
+        (
+            "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; BEGIN;",
+            "COMMIT;",
+            Answer::Broken,
+            "READ COMMITTED",
+        ),
         ("BEGIN; LOCK TABLE account;", "COMMIT;", Answer::Safe, "READ COMMITTED"),
         ("BEGIN; SELECT pg_advisory_xact_lock(:id);", "COMMIT;", Answer::Safe, "READ COMMITTED"),
         ("SELECT pg_advisory_xact_lock(:id);", "", Answer::Broken, "READ COMMITTED"),
