@@ -91,7 +91,7 @@ pub(crate) fn inspect<'w>(
         }
     }
     for (query, shape) in plan.queries.iter().zip(&shapes) {
-        if is_id_in_result(exercise, query, shape) {
+        if is_id_in_result(exercise, query, shape) || is_id_copy_read(exercise, shape) {
             doubts.add_unlisted(DoubtKind::GeneratedId.at(query.line()));
         }
     }
@@ -151,4 +151,20 @@ fn is_id_in_result(exercise: &Exercise, query: &Query, shape: &Shape) -> bool {
     let mut queries = exercise.result.iter().filter(|result| result.names(&table.name));
     exercise.result.is_empty()
         || ids.any(|id| queries.any(|result| result.names(&id.name) || result.has_star()))
+}
+
+/// Whether it stores a generated id in a column that somebody reads. A server may generate another.
+fn is_id_copy_read(exercise: &Exercise, shape: &Shape) -> bool {
+    let Some(table) = shape.table else { return false };
+    shape.facts.id_copies.iter().any(|column| {
+        let mut all =
+            exercise.script.statements.iter().chain(&exercise.result).chain(&exercise.never);
+        exercise.result.is_empty()
+            || all.any(|statement| {
+                let is_read = !statement.written[0].is("INSERT") || statement.has("SELECT");
+                is_read
+                    && statement.names(&table.name)
+                    && (statement.names(column) || statement.has_star())
+            })
+    })
 }

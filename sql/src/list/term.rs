@@ -133,6 +133,8 @@ pub(super) struct Facts {
     pub(super) difference: Option<DoubtKind>,
     /// Sums and products of whole numbers. They mustn't overflow.
     pub(super) calculations: Vec<Term>,
+    /// The columns that get a generated id.
+    pub(super) id_copies: Vec<String>,
     /// The texts that are compared.
     pub(super) compared_texts: Vec<Operand>,
     /// The spans of the computed decimals that are compared.

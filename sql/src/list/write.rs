@@ -52,7 +52,7 @@ impl<'s> Parser<'_, 's> {
             column.is_unsigned || checks.any(|word| word.name().as_deref() == Some(name));
         match &term.kind {
             Type::UnsignedDifference if column.is_unsigned => {}
-            Type::GeneratedId => {}
+            Type::GeneratedId => self.facts.id_copies.push(name.to_owned()),
             Type::Other(_) if !column.is_plain => {}
             Type::ComputedDecimal if is_checked => self.facts.doubt(DoubtKind::Decimal),
             kind if kind.is_decimal() && matches!(column.kind, ColumnType::Text(_)) => {

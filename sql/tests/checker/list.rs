@@ -237,6 +237,17 @@ fn what_is_on_the_list_is_safe() {
 }
 
 #[test]
+fn a_copy_of_a_generated_id_that_is_read() {
+    let copy =
+        "INSERT INTO g (a) VALUES (1) RETURNING id AS new; INSERT INTO u VALUES (2, :new, 0)";
+    assert_doubt(TABLES, &format!("{copy}; SELECT max(a) FROM u"), "generated-id");
+
+    let script = file(TABLES, &format!("BEGIN; {copy}; COMMIT"));
+    let report = explored(&script.replace("SELECT 1;", "SELECT a FROM u;"));
+    assert_eq!(report.doubt.map(|doubt| doubt.kind.code()), Some("generated-id"));
+}
+
+#[test]
 fn what_sqlite_alone_computes_breaks_nothing() {
     let late_write = |column: &str, value: &str, change: &str| {
         let tables = one_column(column, value);
