@@ -34,7 +34,7 @@ pub fn which_points(lang: Lang) -> String {
 }
 
 pub fn hear_follow_up(lang: Lang) -> String {
-    say!(lang, zh: "看追问", en: "Hear the follow-up")
+    say!(lang, zh: "记下，看追问", en: "Save, and hear the follow-up")
 }
 
 pub fn all_points_made(lang: Lang) -> String {

@@ -213,7 +213,7 @@ fn noticed(state: &State, notice: Notice) -> String {
     let (lang, position) = (state.data.lang, state.position.as_ref());
     match notice {
         Notice::WronglyApproved => {
-            say!(lang, zh: "先别合并：有一种顺序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: some order breaks it. You decide who goes next, so find it.")
+            say!(lang, zh: "先别合并：几个客户端同时执行这段代码，有一种顺序会出错。谁先走由你定，把它找出来。", en: "Don't merge yet: when several workers run this code, some order breaks it. You decide who goes next, so find it.")
         }
         Notice::Pointed(line, Blame::Weak) => {
             let line = line + 1;
