@@ -30,9 +30,9 @@ pub struct Example {
     pub result: Vec<Rows>,
     /// What they should return.
     pub right: Vec<Rows>,
-    /// The run that gives `right`: of the checked script for [`Rule::FirstTries`], and otherwise of
-    /// the exercise's.
-    pub right_run: Vec<RightTurn>,
+    /// The workers of the run that gives `right`: of the checked script for [`Rule::FirstTries`], and
+    /// otherwise of the exercise's.
+    pub right_order: Vec<String>,
     /// An order in which the result would be right, if the lock had been granted in it.
     pub other_order: Option<Vec<String>>,
     /// Only generated ids make the result wrong.
@@ -45,25 +45,6 @@ pub struct Example {
     pub clue: Option<Clue>,
     /// The first wrong row. `None` if the rows are right.
     pub damage: Option<Damage>,
-}
-
-/// A worker's part in a run with one worker after the other.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RightTurn {
-    /// Its name.
-    pub worker: String,
-    /// Its token, if there's a lock.
-    pub token: Option<i64>,
-    /// It stops before the statement with this place among those that read or write rows.
-    pub stops_before: Option<usize>,
-}
-
-impl Example {
-    /// The names of the workers in the right run.
-    #[must_use]
-    pub fn right_order(&self) -> Vec<&str> {
-        self.right_run.iter().map(|turn| &*turn.worker).collect()
-    }
 }
 
 /// What a result is compared with.
@@ -101,7 +82,7 @@ pub(crate) fn example(
         tables: engine.tables(START),
         workers: engine.exercise().workers.clone(),
         rule,
-        right_run: right_run(engine, &right.turns),
+        right_order: right_order(engine, &right.turns),
         other_order: other_order(engine, judge, &trace, rule, &result),
         differs_only_in_ids: damage.is_some()
             && differs_only_in_ids(engine, &result, &right.result),
@@ -122,10 +103,10 @@ fn nothing_found(found: &[Rows]) -> Reference {
 
 /// The first `count` turns of a serial run.
 fn serial_reference(serial: &Serial, count: usize) -> Reference {
-    let turns = serial.order[..count].iter().enumerate();
+    let turns = serial.order[..count].iter();
     Reference {
         result: Found::clone(&serial.results[count - 1]),
-        turns: turns.map(|(grant, &worker)| Turn { worker, grant, steps: usize::MAX }).collect(),
+        turns: turns.map(|&worker| Turn { worker, steps: usize::MAX }).collect(),
         succeeded: Some(serial.succeeded.clone()),
     }
 }
@@ -174,17 +155,10 @@ fn closest_serial(engine: &dyn Engine, judge: &Judge, trace: &Trace, result: &[R
     serial_reference(closest.unwrap_or(&serials[0]), tries.len())
 }
 
-fn right_run(engine: &dyn Engine, turns: &[Turn]) -> Vec<RightTurn> {
-    let exercise = engine.exercise();
-    let mut run = Vec::new();
-    for turn in turns.iter().filter(|turn| turn.steps > 0) {
-        run.push(RightTurn {
-            worker: exercise.workers[turn.worker].name.clone(),
-            token: exercise.token(turn.grant),
-            stops_before: engine.plan().steps.get(turn.steps).map(|step| step.start),
-        });
-    }
-    run
+fn right_order(engine: &dyn Engine, turns: &[Turn]) -> Vec<String> {
+    let workers = &engine.exercise().workers;
+    let active = turns.iter().filter(|turn| turn.steps > 0);
+    active.map(|turn| workers[turn.worker].name.clone()).collect()
 }
 
 fn other_order(

@@ -108,7 +108,7 @@ fn example(example: &Example, has_lock: bool, lang: Lang) -> Json {
         "events": events,
         "result": example.result.iter().zip(&example.right).map(table).collect::<Json>(),
         "right": example.right.iter().zip(&example.result).map(table).collect::<Json>(),
-        "rightOrder": example.right_order(),
+        "rightOrder": example.right_order,
         "note": wording::note(example, lang),
         "titles": wording::result_titles(example, has_lock, lang),
         "violates": example.rule.as_text(),

@@ -57,7 +57,7 @@ pub use clue::Clue;
 pub use damage::{Damage, DamageKind, NamedCells};
 pub use database::{Access, ColumnName, Database, Description, Failure, Limit, Rows, Table};
 pub use doubt::{Doubt, DoubtKind};
-pub use example::{Example, RightTurn};
+pub use example::Example;
 pub use file::{Exercise, Script, setup_and_script};
 pub use lex::{Dialect, with_plain_signs};
 pub use mistake::Mistake;

@@ -48,7 +48,6 @@ pub(crate) struct FirstTry {
 #[derive(Clone, Copy)]
 pub(crate) struct Turn {
     pub(crate) worker: usize,
-    pub(crate) grant: usize,
     /// It stops after so many.
     pub(crate) steps: usize,
 }
@@ -152,7 +151,7 @@ fn after_turn(
             if seen.insert(content) {
                 // If it's rejected in this run, that's a part of the run.
                 let steps = if has_succeeded { engine.plan().steps.len() } else { steps };
-                let turns = [&turns[..], &[Turn { worker, grant, steps }]].concat();
+                let turns = [&turns[..], &[Turn { worker, steps }]].concat();
                 engine.spend(size_of::<Allowed>() + size_of_val(&turns[..]))?;
                 after.push(Allowed { content, turns });
             }

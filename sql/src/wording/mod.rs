@@ -253,7 +253,7 @@ pub fn result_titles(example: &Example, has_lock: bool, lang: Lang) -> Option<[S
     if example.damage.is_none() || example.rule == Rule::Never {
         return None;
     }
-    let order = visible(&example.right_order().join(", "));
+    let order = visible(&example.right_order.join(", "));
     let right = if order.is_empty() {
         say!(lang, zh: "正确的结果", en: "the right result")
     } else if has_lock {

@@ -23,7 +23,7 @@ fn graded_by(exercise: &Exercise, answer: &str) -> Report {
 fn a_late_write_is_harm_even_if_a_retry_would_paint_over_it() {
     let example =
         graded(PRICE, &format!("{FENCE} {UNFENCED} {FENCED}")).example.expect("it's broken");
-    assert_eq!((example.rule, example.right_order()), (Rule::FirstTries, vec!["B"]));
+    assert_eq!((example.rule, example.right_order), (Rule::FirstTries, vec!["B".to_owned()]));
     assert_eq!(example.result[0].rows[0][1], Value::Integer(90));
     assert_eq!(example.right[0].rows[0][1], Value::Integer(95));
     let own_script = PRICE.replace(UNFENCED, &format!("{FENCE} {UNFENCED} {FENCED}"));
