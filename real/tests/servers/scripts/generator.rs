@@ -8,6 +8,9 @@ use proptest::{
 };
 use std::{collections::BTreeSet, iter};
 
+/// As many as a long run has.
+const SCRIPTS_TO_COVER_THE_LIST: usize = 3000;
+
 /// What `<symbol>` can become. A choice that is there twice is twice as likely.
 struct Rule {
     symbol: &'static str,
@@ -171,6 +174,7 @@ const RULES: [Rule; 17] = [
             "",
             " AND balance >= :amount",
             " AND balance = :seen",
+            " AND balance = :seen",
             " AND balance BETWEEN 50 AND 120",
             " AND team IN (1, 3)",
             " AND (code <> 'wang' OR credit > 0.15)",
@@ -246,6 +250,10 @@ fn generate(random: &mut TestRng) -> GeneratedScript {
             choices.push(choice);
         }
     }
+    if text.contains("MyISAM") {
+        // MySQL can't create a foreign key to such a table.
+        text = text.replace(", FOREIGN KEY (account) REFERENCES account (id)", "");
+    }
     let faults = u8::from(random.random_ratio(1, 8));
     GeneratedScript { text: with_known_values(&text), faults, choices }
 }
@@ -272,7 +280,10 @@ fn generated_scripts_cover_the_list_in_sqlite() {
     let mut unused: BTreeSet<_> = RULES.iter().flat_map(|rule| rule.listed).collect();
     let mut codes = documented_codes();
     assert!(codes.len() > 10, "{codes:?}");
-    for script in scripts().take(1000) {
+    for script in scripts().take(SCRIPTS_TO_COVER_THE_LIST) {
+        if unused.is_empty() && codes.is_empty() {
+            break;
+        }
         let report = Case::new(&script.text, None, script.faults).report;
         if report.answer == Answer::Safe {
             unused.retain(|choice| !script.choices.contains(choice));
