@@ -2,7 +2,7 @@
 
 use super::{
     connection::ServerError,
-    script::{has_own_commit, needs_separate_commits},
+    script::{has_own_commit, needs_separate_commits, uses_session_state},
     session::{Reply, Session},
     vendor::{ConnectionId, vendor},
 };
@@ -48,6 +48,7 @@ pub(super) struct Client<'c> {
     /// For each step: it's one statement that we begin and commit, so that a pause can come between.
     splits_autocommit: Vec<bool>,
     needs_separate_commits: bool,
+    uses_session_state: bool,
     /// Its statement has gone without `BEGIN`, so there's no commit left to send.
     pub(super) has_autocommitted: bool,
     pub(super) values: Values,
@@ -84,6 +85,7 @@ impl<'c> Client<'c> {
             dialect,
             splits_autocommit: splits.collect(),
             needs_separate_commits: needs_separate_commits(exercise),
+            uses_session_state: uses_session_state(exercise),
             has_autocommitted: false,
             values: Values::new(),
             values_before_step: Values::new(),
@@ -94,7 +96,7 @@ impl<'c> Client<'c> {
             is_victim: false,
             several_rows_line: None,
         };
-        client.end_try()?;
+        client.reset_session()?;
         Ok(client)
     }
 
@@ -126,11 +128,20 @@ impl<'c> Client<'c> {
 
     /// Rolls back, and leaves the connection as a new one would be after the setup's settings.
     pub(super) fn end_try(&mut self) -> Result<(), Halt> {
-        if take(&mut self.is_in_transaction) {
+        let rolls_back = take(&mut self.is_in_transaction);
+        if rolls_back {
             self.session.ask("ROLLBACK")?;
         }
         self.has_locked_tables = false;
         self.is_victim = false;
+        // On MySQL, a rollback may leave autocommit off.
+        if self.uses_session_state || rolls_back {
+            self.reset_session()?;
+        }
+        Ok(())
+    }
+
+    fn reset_session(&self) -> Result<(), Halt> {
         self.session.reset()?;
         for setting in self.exercise.setup.iter().filter(|own| own.written[0].is("SET")) {
             self.run(setting)?;

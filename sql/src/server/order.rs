@@ -21,7 +21,7 @@ use crate::{
 use std::time::{Duration, Instant};
 
 /// How long we wait for an answer before we first ask whether a lock is in the way, and at most.
-const FIRST_PATIENCE: Duration = Duration::from_micros(500);
+const FIRST_PATIENCE: Duration = Duration::from_micros(300);
 const LONGEST_PATIENCE: Duration = Duration::from_millis(20);
 
 /// In place of [`FIRST_PATIENCE`], if a wait is unlikely.

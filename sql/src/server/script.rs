@@ -120,6 +120,17 @@ pub(super) fn needs_separate_commits(exercise: &Exercise) -> bool {
         || tokens.any(|token| token.is("DEFERRED") || token.text.to_lowercase().contains("_lock"))
 }
 
+/// Whether a try can leave something in its session, or see what an earlier one has left.
+pub(super) fn uses_session_state(exercise: &Exercise) -> bool {
+    let functions = ["CURRVAL", "LASTVAL", "LAST_INSERT_ID", "SET_CONFIG", "TEMP", "TEMPORARY"];
+    let mut tokens = exercise.script.statements.iter().flat_map(|statement| &statement.tokens);
+    // A sequence may keep its next numbers in the session.
+    let caches_ids = exercise.setup.iter().any(|statement| statement.has("CACHE"));
+    needs_separate_commits(exercise)
+        || caches_ids
+        || tokens.any(|token| token.is_any(&functions) || token.text.starts_with('@'))
+}
+
 fn calls(statement: &Statement, routine: &Statement) -> bool {
     let head = routine.tokens.iter().take_while(|token| !token.is("("));
     head.last().and_then(Token::name).is_some_and(|name| statement.names(&name))

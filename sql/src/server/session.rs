@@ -25,6 +25,9 @@ pub(super) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(Limit::SERVER
 /// How soon we notice Ctrl+C.
 const INTERRUPT_INTERVAL: Duration = Duration::from_millis(50);
 
+/// Waking a thread can take longer than a local server's answer, so we stay awake this long.
+const AWAKE_TIME: Duration = Duration::from_micros(300);
+
 pub(super) type Reply = Result<Vec<Rows>, ServerError>;
 
 enum Request {
@@ -70,7 +73,11 @@ impl Session {
         if self.is_interrupted.load(Ordering::Relaxed) {
             return Some(Err(ServerError::Interrupted));
         }
-        match self.replies.recv_timeout(patience) {
+        let awake_time = patience.min(AWAKE_TIME);
+        if let Some(reply) = receive_awake(&self.replies, awake_time) {
+            return Some(reply);
+        }
+        match self.replies.recv_timeout(patience.saturating_sub(awake_time)) {
             Ok(reply) => Some(reply),
             Err(RecvTimeoutError::Timeout) => None,
             Err(error) => Some(Err(ServerError::Unreachable(error.to_string()))),
@@ -113,12 +120,24 @@ impl Session {
 fn serve(mut connection: Box<dyn Connection>, requests: &Receiver<Request>, out: &Sender<Reply>) {
     let mut reply = Ok(Vec::new());
     while out.send(reply).is_ok() {
-        reply = match requests.recv() {
+        let request = receive_awake(requests, AWAKE_TIME).map_or_else(|| requests.recv(), Ok);
+        reply = match request {
             Ok(Request::Run(statements)) => connection.run(&statements),
             Ok(Request::Reset) => connection.reset().map(|()| Vec::new()),
             Err(_) => return,
         };
     }
+}
+
+fn receive_awake<T>(messages: &Receiver<T>, time: Duration) -> Option<T> {
+    let start = Instant::now();
+    while start.elapsed() < time {
+        if let Ok(message) = messages.try_recv() {
+            return Some(message);
+        }
+        thread::yield_now();
+    }
+    None
 }
 
 /// A cell without quotes. MySQL has some of its own texts as bytes.
