@@ -77,7 +77,7 @@ impl<'c> Client<'c> {
         let firsts = plan.steps.iter().map(|step| &plan.queries[step.start]);
         let splits =
             firsts.map(|first| first.transaction.is_none() && has_own_commit(exercise, first));
-        let mut client = Self {
+        let client = Self {
             session,
             id: id.parse().unwrap_or_default(),
             exercise,
