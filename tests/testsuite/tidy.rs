@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 18] = [
+const FOLDERS: [&str; 19] = [
     "src",
     "tests",
     "examples",
@@ -17,6 +17,7 @@ const FOLDERS: [&str; 18] = [
     "docs",
     "lessons",
     "web/bindings",
+    "web/element",
     "web/lesson",
     "web/modules",
     "web/picture",

@@ -62,7 +62,8 @@ fn style(profile: Profile) -> Outcome<String> {
     Ok(below_site(output_of(&outputs, STYLE)?))
 }
 
-fn esbuild(entry: &str) -> Command {
+/// The bundler, with the options for what a browser loads.
+pub fn esbuild(entry: &str) -> Command {
     let mut esbuild = npm_program(Tools::Site, "esbuild");
     esbuild.args([entry, "--bundle", "--minify", "--target=es2022", "--log-level=warning"]);
     // SQLite's script has `function () {}.bind(…)`, which Safari 16 needs in parentheses.

@@ -3,6 +3,7 @@
 mod background;
 mod bundle;
 mod deny;
+mod element;
 mod lighthouse;
 mod lint;
 mod measure;
@@ -18,6 +19,7 @@ mod site;
 mod source;
 mod speed;
 mod stamp;
+mod start_page;
 mod steps;
 mod trial;
 mod wasm;
@@ -30,8 +32,8 @@ use std::{path::Path, process::ExitCode};
 const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
-  serve [--port N]   installs what is missing, builds the site, serves it at
-                     http://127.0.0.1:8080 and builds it again when a file changes; open pages follow
+  serve [--port N]   answers at http://127.0.0.1:8080 at once, installs what is missing, builds the site,
+                     and builds it again when a file changes; open pages follow
   test [--only STEP] installs what is missing and runs every check; --list names the steps
   step STEP          runs one step of the tests, and doesn't install browsers or servers first
   build [OPTIONS]    writes the site, ready for any static host
@@ -50,7 +52,7 @@ Usage: cargo xtask COMMAND
     --against DIR    measures the site in DIR in the same run, and compares
   release            builds what is published, in target/release-files: the `fencelab` command, the site,
                      the npm package, the crate. Then tries each way to install, outside the checkout
-    try WAY          only tries one: zip, path, git, npm-tarball or npm-git
+    try WAY          only tries one: zip, path, git, npm-tarball, npm-git or frameworks
     macos            on a Mac, adds the command for it
   notices            writes the licences of all dependencies to notices/; run it when they change
   deny               checks licences, sources and known faults of all dependencies

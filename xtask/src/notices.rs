@@ -59,7 +59,7 @@ fn generate() -> Outcome<[(&'static str, String); 3]> {
     site.extend(upstream::in_sqlite_wasm()?);
 
     let mut package = everywhere;
-    let bindings = ["--package=fencelab-bindings", "--features=draw"];
+    let bindings = ["--package=fencelab-bindings", "--package=fencelab-element", "--features=draw"];
     package.extend(crates::linked(&bindings, &[WASM])?);
     package.extend(scripts.into_iter().filter(|script| script.name == crate::npm::DEPENDENCY));
 

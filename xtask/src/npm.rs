@@ -1,10 +1,10 @@
 //! Puts the npm package together from what wasm-bindgen has made and the hand-written files.
 
 use crate::{
-    notices,
+    element, notices,
     run::{Failure, Outcome, Tools, about, npm_program, output, program, root, run, target},
     stamp::sorted,
-    wasm,
+    wasm::{self, Profile},
 };
 use std::path::{Path, PathBuf};
 
@@ -40,6 +40,7 @@ fn package_with(more: Vec<(&str, PathBuf)>) -> Outcome<PathBuf> {
         inline(folder)?;
     }
     bundle(&package, &drawing)?;
+    add_element(&package)?;
     Ok(package)
 }
 
@@ -104,6 +105,15 @@ fn bundle(package: &Path, drawing: &Path) -> Outcome {
     }
     // Without this, Node would take them for ES modules.
     write(&scripts.join("package.json"), "{ \"type\": \"commonjs\" }\n")
+}
+
+/// Adds `fencelab/element`, for `import` and for `require` and script tags.
+fn add_element(package: &Path) -> Outcome {
+    element::build(Profile::Release)?;
+    element::bundle(Profile::Release, "esm", &package.join("element.js"))?;
+    element::bundle(Profile::Release, "iife", &package.join("script/element.js"))?;
+    let types = package.join("element.d.ts");
+    about(&types, std::fs::copy(&types, package.join("script/element.d.ts"))).map(drop)
 }
 
 fn esbuild(entry: &Path, out: &Path, options: &[&str]) -> Outcome {

@@ -165,6 +165,7 @@ fn clippy() -> Outcome {
         .args(["clippy", "--all-targets"])
         .args(wasm::TESTED)
         .args(wasm::packages())
+        .arg("--package=fencelab-element")
         .args(deny))
 }
 

@@ -1,6 +1,7 @@
 //! Installs Fencelab in each way that the README names, outside the checkout, and uses it there.
 
 use crate::{
+    npm,
     release::{self, VERSION},
     run::{Failure, Outcome, cargo, clear, output, program, root, run, show},
     steps::playwright,
@@ -11,7 +12,7 @@ use std::{path::Path, process::Command};
 type Try = fn(&Path) -> Outcome;
 
 /// The ways with a git URL get the last commit, and build their own modules.
-const WAYS: [(&str, Try); 5] = [
+const WAYS: [(&str, Try); 6] = [
     ("zip", |folder| {
         run(program("unzip").arg("-q").arg(release::linux_zip()).arg("-d").arg(folder))?;
         command(&folder.join("fencelab"))
@@ -19,6 +20,10 @@ const WAYS: [(&str, Try); 5] = [
     ("npm-tarball", |folder| {
         let tarball = release::folder().join(format!("fencelab-{VERSION}.tgz"));
         package(folder, &[&tarball.to_string_lossy()])
+    }),
+    ("frameworks", |_| {
+        npm::package()?;
+        run(program("node").args(["--test", "web/bindings/tests/frameworks.slow.mjs"]))
     }),
     ("path", |folder| {
         let cli = root().join("cli");

@@ -1,16 +1,18 @@
 //! Compiles Rust crates to WebAssembly modules and their JavaScript.
 
 use crate::{
-    run::{Failure, Outcome, Tools, about, cargo, joined, npm_program, run, target, together},
+    run::{
+        Failure, Outcome, Tools, about, built, cargo, joined, npm_program, run, target, together,
+    },
     setup::WASM,
     stamp::Stamp,
 };
 use std::{
     fs,
     path::{Path, PathBuf},
+    process::Command,
     thread,
 };
-use wasm_bindgen_cli_support::Bindgen;
 
 /// How the modules are built.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +39,16 @@ pub const UNOPTIMISED_CORE: &str = "--config=profile.dev.package.fencelab.opt-le
 /// The site's modules: each is the crate `fencelab-NAME`, in `web/modules/NAME`.
 pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
 
-/// Cargo's arguments for those crates.
+/// The module of the npm package's element, named in the same way.
+pub const ELEMENT: &str = "element";
+
+/// Cargo's argument for the modules that have no explorer.
+const SMALLEST_CORE: &str = "--config=profile.web.package.fencelab.opt-level='z'";
+
+/// The program that writes a module's JavaScript.
+const BINDGEN: &str = "fencelab-bindgen";
+
+/// Cargo's arguments for the site's modules.
 pub fn packages() -> [String; 3] {
     OF_SITE.map(|name| format!("--package=fencelab-{name}"))
 }
@@ -56,35 +67,46 @@ pub const TESTED: [&str; 8] = [
 
 /// Builds the site's modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm.
 pub fn build_for_site(profile: Profile) -> Outcome {
-    let compile = || {
-        let mut command = cargo();
-        command.args(["build", "--target", WASM]);
-        command
-    };
+    build_bindgen()?;
     if profile == Profile::Dev {
-        // wasm-bindgen would drop the line tables.
-        let no_lines = "--config=profile.dev.debug=false";
-        run(compile().args(packages()).args([UNOPTIMISED_CORE, no_lines]))?;
-        return together(&OF_SITE, |name| finish_for_site(name, profile));
+        run(compile(profile).args(packages()))?;
+        return together(&OF_SITE, |name| finish(name, profile));
     }
     // One profile for all, so that their dependencies are compiled once.
-    run(compile().args([
-        "--profile=web",
-        "--package=fencelab-lab",
-        "--package=fencelab-sql-checker",
-    ]))?;
+    run(compile(profile).args(["--package=fencelab-lab", "--package=fencelab-sql-checker"]))?;
     thread::scope(|scope| {
-        let lab = scope.spawn(|| finish_for_site("lab", profile));
-        let smallest_core = "--config=profile.web.package.fencelab.opt-level='z'";
-        run(compile().args(["--profile=web", "--package=fencelab-figure", smallest_core]))?;
-        finish_for_site("figure", profile)?;
-        finish_for_site("sql-checker", profile)?;
+        let lab = scope.spawn(|| finish("lab", profile));
+        run(compile(profile).args(["--package=fencelab-figure", SMALLEST_CORE]))?;
+        finish("figure", profile)?;
+        finish("sql-checker", profile)?;
         joined(lab)
     })
 }
 
+/// Builds the element's module, as [`build_for_site`] does the others.
+pub fn build_element(profile: Profile) -> Outcome {
+    build_bindgen()?;
+    run(compile(profile).args(["--package=fencelab-element", SMALLEST_CORE]))?;
+    finish(ELEMENT, profile)
+}
+
+fn build_bindgen() -> Outcome {
+    run(cargo().args(["build", "--package", BINDGEN]))
+}
+
+fn compile(profile: Profile) -> Command {
+    let mut command = cargo();
+    command.args(["build", "--target", WASM]);
+    match profile {
+        // wasm-bindgen would drop the line tables.
+        Profile::Dev => command.args([UNOPTIMISED_CORE, "--config=profile.dev.debug=false"]),
+        Profile::Release => command.arg("--profile=web"),
+    };
+    command
+}
+
 /// Turns cargo's output into a module that a page can load, unless it's as before.
-fn finish_for_site(name: &str, profile: Profile) -> Outcome {
+fn finish(name: &str, profile: Profile) -> Outcome {
     let cargo_folder = match profile {
         Profile::Dev => "debug",
         Profile::Release => "web",
@@ -100,7 +122,7 @@ fn finish_for_site(name: &str, profile: Profile) -> Outcome {
     }
     stamp.clear()?;
     module.bind(&raw)?;
-    if name == "figure" {
+    if ["figure", ELEMENT].contains(&name) {
         module.rename_yew_properties()?;
     }
     if profile == Profile::Release {
@@ -111,6 +133,7 @@ fn finish_for_site(name: &str, profile: Profile) -> Outcome {
 
 /// Builds the npm package's module with each of these features, into the folder beside it.
 pub fn build_for_package(variants: &[(&str, PathBuf)]) -> Outcome {
+    build_bindgen()?;
     thread::scope(|scope| {
         let mut optimising = Vec::new();
         for (feature, folder) in variants {
@@ -156,12 +179,9 @@ impl Module<'_> {
         self.folder.join(format!("{}_bg.wasm", self.name))
     }
 
-    /// Writes the module and its JavaScript. This library has the same version as `wasm-bindgen` in Cargo.lock.
+    /// Writes the module and its JavaScript.
     fn bind(&self, raw: &Path) -> Outcome {
-        let mut bindgen = Bindgen::new();
-        bindgen.input_path(raw).out_name(self.name).omit_default_module_path(true).typescript(true);
-        let made = bindgen.web(true).and_then(|bindgen| bindgen.generate(&self.folder));
-        made.map_err(|error| Failure(format!("{}: {error:#}", raw.display())))
+        run(built(BINDGEN).arg(raw).arg(&self.folder).arg(self.name))
     }
 
     /// Yew finds an event's listener by numbers that it stores on the elements, and each module counts from zero. Under

@@ -1,9 +1,10 @@
 //! `serve`: builds and serves the site. After a change it does only what that change needs.
 
 use crate::{
-    bundle,
-    run::{Failure, Outcome, cargo, root, run, target},
+    bundle, element,
+    run::{Failure, Outcome, cargo, root, run},
     setup, site,
+    start_page::{self, Stage, StartPage},
     wasm::{self, Profile},
 };
 use fencelab_server::{changed, changes};
@@ -47,13 +48,10 @@ const SOURCES: [(&str, Work); 15] = [
 
 /// Serves the site until it's stopped. If a build fails, the last good site stays.
 pub fn serve(port: u16) -> Outcome {
-    setup::for_the_site()?;
     let root = root();
     let watched = SOURCES.map(|(path, _)| root.join(path));
     let mut seen = changes(&watched);
-    let start = Instant::now();
-    build()?;
-    println!("Built in {:.0} s.", start.elapsed().as_secs_f32());
+    let port = first_build(port)?;
     let mut server = Server::start(port)?;
     // What a failed build has left undone.
     let mut owed = None;
@@ -75,21 +73,23 @@ pub fn serve(port: u16) -> Outcome {
     }
 }
 
-/// Builds what `serve` needs, and says what it's doing.
-fn build() -> Outcome {
-    let is_first = !target().join("debug").join(site::WRITER).exists();
-    let say = |step: &str, at_first: &str| {
-        if is_first {
-            println!(
-                "\n{step}, with {at_first}. The first time, this takes about a minute on two cores."
-            );
-        } else {
-            println!("\n{step}.");
-        }
-    };
-    say("1 of 2: compiling for the browser", "the core and Yew");
+/// Builds all that `serve` needs, while a start page answers. Returns the port that it had, which is free again.
+fn first_build(port: u16) -> Outcome<u16> {
+    let start = Instant::now();
+    let page = StartPage::serve(port)?;
+    page.announce(Stage::Figure);
+    setup::for_the_site()?;
+    element::build(Profile::Dev)?;
+    element::bundle(Profile::Dev, "esm", &start_page::element_script())?;
+    page.announce(Stage::Modules);
     wasm::build_for_site(Profile::Dev)?;
-    say("2 of 2: compiling the program that makes the pages", "the core, Yew and SQLite");
+    page.announce(Stage::Pages);
+    build_pages()?;
+    println!("Built in {:.0} s.", start.elapsed().as_secs_f32());
+    Ok(page.stop())
+}
+
+fn build_pages() -> Outcome {
     run(cargo().args(["build", "--package", site::WRITER, wasm::UNOPTIMISED_CORE]))?;
     bundle::all(Profile::Dev)
 }
@@ -101,7 +101,11 @@ fn update(work: Work, style_first: bool, server: &mut Server) -> Outcome {
     match work {
         Work::Style => bundle::style_only(Profile::Dev),
         Work::Scripts => bundle::all(Profile::Dev),
-        Work::Compile => build().and_then(|()| server.restart()),
+        Work::Compile => {
+            wasm::build_for_site(Profile::Dev)?;
+            build_pages()?;
+            server.restart()
+        }
     }
 }
 

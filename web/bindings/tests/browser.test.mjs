@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
-import { imported, output, project, tool } from "./project.mjs";
+import { imported, launchBrowser, output, project, tool } from "./project.mjs";
 import { folder, folderThatPanics, seed } from "./support.mjs";
 
 const { place } = project();
@@ -48,11 +48,7 @@ const said = [];
 before(async () => {
   await new Promise((listens) => server.listen(0, "127.0.0.1", listens));
   home = `http://127.0.0.1:${server.address().port}`;
-  const { chromium } = (await imported("playwright-core")).default;
-  browser = await chromium.launch({
-    executablePath: process.env.FENCELAB_CHROMIUM ?? "/usr/bin/chromium-headless-shell",
-    args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu"],
-  });
+  browser = await launchBrowser();
   tab = await browser.newPage();
   tab.on("console", (message) => said.push(message.text()));
   tab.on("pageerror", (error) => said.push(String(error)));

@@ -15,4 +15,7 @@ for (const { run } of [await import("fencelab"), require("fencelab"), slim, ...d
   );
 }
 for (const { draw } of drawing) assert.match(draw(text), /<svg/);
+// Without a page, it only has to be there.
+await import("fencelab/element");
+require("fencelab/element");
 console.log("Each entry of the package works.");

@@ -14,6 +14,15 @@ export const tool = (tools, name) => join(root, tools, "node_modules/.bin", name
 export const imported = (name) =>
   import(createRequire(join(root, "web/e2e/package.json")).resolve(name));
 
+/** Starts Chromium. */
+export const launchBrowser = async () => {
+  const { chromium } = (await imported("playwright-core")).default;
+  return chromium.launch({
+    executablePath: process.env.FENCELAB_CHROMIUM ?? "/usr/bin/chromium-headless-shell",
+    args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu"],
+  });
+};
+
 /** Runs a program, and gives what it prints. What it prints when it fails is part of the error. */
 export const output = (program, args, cwd) => {
   try {

@@ -27,7 +27,12 @@ pub use draw::{diagram, drawing::svg, layout, picture};
 pub use figure::sweep::sweep;
 #[cfg(feature = "csr")]
 pub use figure::warm_up::warm_up;
-pub use figure::{FigureIsland, FigureProps, Fix, NOTHING, Setup, planned};
+pub use figure::{
+    FigureIsland, FigureProps, Fix, NOTHING, Setup,
+    choices::{Choices, missing_name},
+    element::{Mistake, element_setup},
+    planned,
+};
 pub use interview::{InterviewData, InterviewIsland, InterviewProps};
 pub use lab::{Given, Opened, TimelineIsland, TimelineProps, model};
 pub use level::{LevelData, LevelIsland, LevelProps};

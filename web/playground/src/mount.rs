@@ -1,10 +1,12 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeIsland, ChallengeProps, CheckSqlIsland, CheckSqlProps, FigureIsland, Given,
-    InterviewIsland, InterviewProps, LevelIsland, QuizIsland, TimelineIsland, TimelineProps,
-    figure, lab, level, quiz, ui::props::read,
+    ChallengeIsland, ChallengeProps, CheckSqlIsland, CheckSqlProps, FigureIsland, FigureProps,
+    Given, InterviewIsland, InterviewProps, LevelIsland, Mistake, QuizIsland, TimelineIsland,
+    TimelineProps, element_setup, figure, lab, level, quiz, ui::props::read,
 };
+use fencelab::wording::Lang;
+use js_sys::Array;
 use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
@@ -65,6 +67,36 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
     announce_panics();
     let app = Renderer::<FigureIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))
+}
+
+/// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes.
+///
+/// # Errors
+/// The author's mistakes, as an array of `[message, line, help]`.
+pub fn mount_element(
+    root: Element,
+    host: &Element,
+    text: String,
+    is_chinese: bool,
+    width: f64,
+) -> Result<Island, JsValue> {
+    announce_panics();
+    let lang = if is_chinese { Lang::Zh } else { Lang::En };
+    let setup = element_setup(&text, &|name| host.get_attribute(name), lang);
+    let setup = Rc::new(setup.map_err(mistakes_for_script)?);
+    // Its shadow root keeps it apart from other figures, so it needs no name.
+    let (lesson, name) = Default::default();
+    let props = FigureProps { lang, lesson, name, text, setup, width, now: None, still: false };
+    let app = Renderer::<FigureIsland>::with_root_and_props(root, props).render();
+    Ok(Island(Box::new(app)))
+}
+
+fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {
+    let all = Array::new();
+    for Mistake { message, line, help } in mistakes {
+        all.push(&Array::of3(&message.into(), &line.into(), &help.into()));
+    }
+    all.into()
 }
 
 /// Mounts a workbench in `element` and replaces its content.

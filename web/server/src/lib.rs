@@ -7,10 +7,13 @@ use percent_encoding::percent_decode_str;
 use request::{Request, read};
 use std::{
     io::{BufReader, Error, ErrorKind, Write},
-    net::{TcpListener, TcpStream},
+    net::{SocketAddr, TcpListener, TcpStream},
     path::{Path, PathBuf},
-    sync::Arc,
-    thread,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    thread::{self, JoinHandle},
     time::Duration,
 };
 pub use watch::{Snapshot, changed, changes};
@@ -36,19 +39,62 @@ pub fn start_with(
     files: impl Fn(&str) -> Option<Vec<u8>> + Send + Sync + 'static,
     port: u16,
 ) -> std::io::Result<String> {
-    let listener = listen(port)?;
-    let address = format!("http://{}", listener.local_addr()?);
-    let files = Arc::new(files);
-    thread::spawn(move || {
-        for stream in listener.incoming().flatten() {
-            let files = Arc::clone(&files);
-            thread::spawn(move || {
-                // A client that hangs up early gets no reply. Other connections continue.
-                let _ = answer_all(stream, &*files);
-            });
-        }
-    });
-    Ok(address)
+    Ok(Server::start(files, port)?.address())
+}
+
+/// A server that can give up its port. Otherwise it runs until the program ends, even if this is dropped.
+pub struct Server {
+    socket: SocketAddr,
+    is_stopped: Arc<AtomicBool>,
+    listening: JoinHandle<()>,
+}
+
+impl Server {
+    /// As [`start_with`].
+    ///
+    /// # Errors
+    /// As [`start`].
+    pub fn start(
+        files: impl Fn(&str) -> Option<Vec<u8>> + Send + Sync + 'static,
+        port: u16,
+    ) -> std::io::Result<Self> {
+        let listener = listen(port)?;
+        let socket = listener.local_addr()?;
+        let is_stopped = Arc::new(AtomicBool::new(false));
+        let shared = Arc::new((files, Arc::clone(&is_stopped)));
+        let listening = thread::spawn(move || {
+            for stream in listener.incoming().flatten() {
+                let (_, is_stopped) = &*shared;
+                if is_stopped.load(Ordering::SeqCst) {
+                    return;
+                }
+                let shared = Arc::clone(&shared);
+                thread::spawn(move || {
+                    let (files, is_stopped) = &*shared;
+                    // A client that hangs up early gets no reply. Other connections continue.
+                    let _ = answer_all(stream, files, is_stopped);
+                });
+            }
+        });
+        Ok(Self { socket, is_stopped, listening })
+    }
+
+    /// Its address, such as `http://127.0.0.1:8080`.
+    #[must_use]
+    pub fn address(&self) -> String {
+        format!("http://{}", self.socket)
+    }
+
+    /// Frees the port, and returns its number. Open connections get no more replies, so browsers connect again.
+    #[must_use]
+    pub fn stop(self) -> u16 {
+        self.is_stopped.store(true, Ordering::SeqCst);
+        // The listener waits for a connection. If this one fails, another has already ended it.
+        let _ = TcpStream::connect(self.socket);
+        // Even after a panic, the port is free.
+        let _ = self.listening.join();
+        self.socket.port()
+    }
 }
 
 /// Gives the content of a file by its path below the site.
@@ -71,11 +117,16 @@ fn listen(port: u16) -> std::io::Result<TcpListener> {
 }
 
 /// Replies to requests on a connection until the browser has no more.
-fn answer_all(mut stream: TcpStream, site: Files<'_>) -> std::io::Result<()> {
+fn answer_all(
+    mut stream: TcpStream,
+    site: Files<'_>,
+    is_stopped: &AtomicBool,
+) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(10)))?;
     let mut reader = BufReader::new(stream.try_clone()?);
     loop {
         match read(&mut reader) {
+            Ok(_) if is_stopped.load(Ordering::SeqCst) => return Ok(()),
             Ok(Some(request)) => {
                 answer(&mut stream, site, &request)?;
                 if request.is_last {
@@ -278,6 +329,22 @@ mod tests {
         // The connection may end before all of it was read.
         let _ = stream.read_to_end(&mut answers);
         assert_eq!(String::from_utf8_lossy(&answers).matches("HTTP/1.1 ").count(), 1);
+    }
+
+    #[test]
+    fn a_stopped_server_leaves_its_port_and_its_connections_to_the_next() {
+        let request = b"HEAD / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        let first = Server::start(|_| None, 0).expect("some port is free");
+        let address = first.address();
+        let mut stream = TcpStream::connect(first.socket).expect("it listens");
+        stream.write_all(request).expect("it is sent");
+        stream.read_exact(&mut [0]).expect("it is answered");
+        let port = first.stop();
+        stream.write_all(request).expect("it is sent");
+        let mut rest = String::new();
+        stream.read_to_string(&mut rest).expect("the connection ends");
+        assert!(!rest.contains("HTTP/1.1"), "{rest}");
+        assert_eq!(start_with(|_| None, port).expect("it listens"), address);
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the workbench.
 
+pub mod choices;
+pub mod element;
 pub mod grip;
 pub mod picture;
 mod plan;
@@ -188,27 +190,12 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
         true => Act::Pause,
         false => Act::Play(0, wants_less_motion()),
     });
-    // The page opens it: with this text or, without one, with the reader's last version.
-    let open = |text: Option<String>| {
-        let root = root.clone();
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
-    };
-    let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
-    let on_explore = {
-        let (root, text) = (root.clone(), figure.text().to_owned());
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
-    };
-    let has_own = !still && storage::load(&key).is_some();
     let (play, class) =
         if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
     let is_unchanged = on_back == Act::Reset && !figure.is_changed();
     let step = button(words.step, "", still, act.reform(|_| Act::Step(wants_less_motion())));
-    let leave = html! {
-        <>
-            { button(words.explore, "fl-break", still, on_explore) }
-            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
-        </>
-    };
+    let [own, leave] =
+        if props.setup.is_standalone { Default::default() } else { exits(props, figure, root) };
     let [before_reset, after_own] = if props.setup.is_folded {
         let fold = html! {
             <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }</div></details>
@@ -222,10 +209,34 @@ fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRe
             { button(play, class, still, on_play) }
             { before_reset }
             { button(back, "", is_unchanged, act.reform(move |_| on_back)) }
-            { button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None)) }
+            { own }
             { after_own }
         </>
     }
+}
+
+/// The button to the reader's last version, and those to the explorer and the lab.
+fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
+    let (words, still) = (words(props.lang), props.still);
+    // The page opens it: with this text or, without one, with the reader's last version.
+    let open = |text: Option<String>| {
+        let root = root.clone();
+        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
+    };
+    let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
+    let on_explore = {
+        let (root, text) = (root.clone(), figure.text().to_owned());
+        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
+    };
+    let has_own = !still && storage::load(&key).is_some();
+    let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
+    let leave = html! {
+        <>
+            { button(words.explore, "fl-break", still, on_explore) }
+            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
+        </>
+    };
+    [own, leave]
 }
 
 fn button(

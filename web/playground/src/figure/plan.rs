@@ -33,6 +33,8 @@ pub struct Setup {
     pub fix: Option<Fix>,
     /// Whether the controls that few learners need are folded away.
     pub is_folded: bool,
+    /// Whether it's on somebody else's page, which has no lab and no explorer.
+    pub is_standalone: bool,
 }
 
 /// The timeline with its problem solved. The switch shows one or the other.

@@ -54,6 +54,7 @@ pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
         names: data.names.unwrap_or_default(),
         fix,
         is_folded: data.folded.unwrap_or_default(),
+        is_standalone: false,
     };
     Ok(FigureProps {
         lang: data.lang,

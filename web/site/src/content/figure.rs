@@ -1,9 +1,9 @@
 //! What an author chooses for a figure: `[figures.NAME]` in `lesson.toml`, for the timeline with this name.
 
 use crate::{content::memo::Memo, problem::Problem};
-use fencelab::{ids::StoreId, store::Policy, timeline::parse, wording::Lang};
-use fencelab_lesson::{Words, handle, has_name};
-use fencelab_playground::{Fix, NOTHING, Setup, planned};
+use fencelab::{timeline::parse, wording::Lang};
+use fencelab_lesson::{Words, has_name};
+use fencelab_playground::{Choices, Setup, missing_name, planned};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -49,40 +49,6 @@ impl Figure {
         timelines: &BTreeMap<String, String>,
         lang: Lang,
     ) -> Result<Setup, Problem> {
-        let cast = parse(text).timeline.cast;
-        let handle_in = |text: &str| match self.handle.as_deref() {
-            None => Ok(None),
-            Some("") => Ok(Some(NOTHING)),
-            Some(line) => match handle(text, line) {
-                Ok(handle) => Ok(Some(handle.into())),
-                Err(Words { zh, en }) => {
-                    Err(Problem::new(format!("handle: {en}"), format!("handle：{zh}")))
-                }
-            },
-        };
-        let store = |name: &String| {
-            let place = cast.stores.iter().position(|store| store == name);
-            let place = place.and_then(|place| u32::try_from(place).ok());
-            place.map(StoreId).ok_or_else(|| missing(name))
-        };
-        let policy = |text: &String| {
-            let known = Policy::ALL.map(Policy::as_text).join(", ");
-            text.parse().map_err(|_| {
-                Problem::new(
-                    format!("accepts: `{text}` is not one of {known}"),
-                    format!("accepts：没有“{text}”，只能写{known}"),
-                )
-            })
-        };
-        let fixed = self.fixed.as_ref().and_then(|name| timelines.get(name));
-        let fixed = fixed.map(|text| parse(text).timeline.cast).unwrap_or_default();
-        let is_unknown = |name: &&String| !has_name(&cast, name) && !has_name(&fixed, name);
-        if let Some(name) = self.names.keys().find(is_unknown) {
-            return Err(missing(name));
-        }
-        let words = |words: &Option<Words>| {
-            words.as_ref().map_or_else(String::new, |words| words.in_lang(lang).to_owned())
-        };
         let fix = match (&self.fixed, &self.fix) {
             (None, None) => None,
             (Some(name), Some(label)) => {
@@ -92,8 +58,7 @@ impl Figure {
                         format!("fixed：没有时间线{name}，写到[timelines]里"),
                     )
                 })?;
-                let (label, text) = (label.in_lang(lang).to_owned(), text.clone());
-                Some(Fix { label, handle: handle_in(&text)?, text })
+                Some((label.in_lang(lang).to_owned(), text.clone()))
             }
             _ => {
                 return Err(Problem::new(
@@ -102,24 +67,17 @@ impl Figure {
                 ));
             }
         };
-        Ok(Setup {
-            handle: handle_in(text)?,
-            store: self.store.as_ref().map(store).transpose()?,
-            accepts: self
-                .accepts
-                .as_ref()
-                .map(|all| all.iter().map(policy).collect())
-                .transpose()?,
-            say: words(&self.say),
-            ask: words(&self.ask),
-            names: self
-                .names
-                .iter()
-                .map(|(name, own)| (name.clone(), own.in_lang(lang).to_owned()))
-                .collect(),
+        let in_lang = |words: &Words| words.in_lang(lang).to_owned();
+        let choices = Choices {
+            handle: self.handle.clone(),
+            store: self.store.clone(),
+            accepts: self.accepts.clone(),
             fix,
-            ..Setup::default()
-        })
+            say: self.say.as_ref().map(in_lang).unwrap_or_default(),
+            ask: self.ask.as_ref().map(in_lang).unwrap_or_default(),
+            names: self.names.iter().map(|(name, own)| (name.clone(), in_lang(own))).collect(),
+        };
+        Ok(choices.setup(text)?)
     }
 
     /// Names in the timeline, and what they are called here.
@@ -135,7 +93,7 @@ impl Figure {
 
 /// The problem of a name that no timeline has.
 pub fn missing(name: &str) -> Problem {
-    Problem::new(format!("`{name}` is not in the timeline"), format!("时间线里没有“{name}”"))
+    missing_name(name).into()
 }
 
 /// Gives each figure the names of its lesson that it has a use for. Its own come first.

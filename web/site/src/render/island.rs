@@ -67,7 +67,7 @@ pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) ->
 
 /// A figure's data, as the page's script reads it.
 fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) -> Value {
-    let Setup { handle, store, accepts, say, ask, names, fix, is_folded } = setup;
+    let Setup { handle, store, accepts, say, ask, names, fix, is_folded, .. } = setup;
     let said =
         |handle: Option<_>| handle.map(|HandleId { kind, line }| json!([kind.as_text(), line]));
     let policies = accepts.iter().flatten().map(|policy| policy.as_text());

@@ -1,0 +1,78 @@
+// The types of `<fencelab-timeline>`. Importing this entry defines the element.
+
+/** What the reader has made of a timeline. */
+export interface FencelabChange {
+  /** The whole timeline. */
+  text: string;
+  /** What comes of it, such as `"late-refused"`. */
+  outcome: string;
+}
+
+/** A figure of a timeline that can be dragged. */
+export interface FencelabTimeline extends HTMLElement {
+  /** The timeline, with the reader's changes. Setting it shows another one. */
+  text: string;
+  addEventListener(
+    type: "change",
+    listener: (this: FencelabTimeline, event: CustomEvent<FencelabChange>) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener<Type extends keyof HTMLElementEventMap>(
+    type: Type,
+    listener: (this: FencelabTimeline, event: HTMLElementEventMap[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | AddEventListenerOptions): void;
+  removeEventListener(
+    type: "change",
+    listener: (this: FencelabTimeline, event: CustomEvent<FencelabChange>) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | EventListenerOptions): void;
+}
+
+/** The element's attributes. What is left out is found from the timeline and the page. */
+export interface FencelabAttributes {
+  /** The timeline, in place of the element's content. */
+  text?: string | undefined;
+  /** A language tag. Chinese ones show Chinese, and all others English. */
+  lang?: string | undefined;
+  theme?: "light" | "dark" | undefined;
+  /** The question above the figure. */
+  ask?: string | undefined;
+  /** What to do, in front of the question. */
+  say?: string | undefined;
+  /** How the line begins whose number is dragged: `"A pause"`. `""` is no slider. */
+  handle?: string | undefined;
+  /** A button for each rule: `"any, token > seen"`. `""` is none. */
+  accepts?: string | undefined;
+  /** The store with those buttons. */
+  store?: string | undefined;
+  /** Other names: `"S=the database, A=worker A"`. */
+  names?: string | undefined;
+  /** A second timeline, in which the problem is solved. */
+  fixed?: string | undefined;
+  /** The label of the button that shows it. */
+  fix?: string | undefined;
+  /** Hides the sentence with the outcome. */
+  verdict?: "hidden" | undefined;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "fencelab-timeline": FencelabTimeline;
+  }
+}
+
+// TypeScript skips this in a project without React.
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements {
+      "fencelab-timeline": FencelabAttributes & {
+        /** React 19 passes this to `addEventListener`. */
+        onchange?: ((event: CustomEvent<FencelabChange>) => void) | undefined;
+        [other: string]: unknown;
+      };
+    }
+  }
+}

@@ -1,0 +1,202 @@
+// <fencelab-timeline> from the packed package, in files on disk. `frameworks.slow.mjs` has the bundlers.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { brotliCompressSync } from "node:zlib";
+import { DARK_PAPER, example, hasPaper, LATE, LIGHT_PAPER, openTab, shortenPause, showsOutcome } from "./figure.mjs";
+import { launchBrowser, output, project, tool } from "./project.mjs";
+import { read, root } from "./support.mjs";
+
+const { place } = project();
+const SCRIPT = '<script src="node_modules/fencelab/script/element.js"></script>';
+const element = (attributes = "", text = LATE) => `<fencelab-timeline ${attributes}>\n${text}\n</fencelab-timeline>`;
+
+let browser;
+before(async () => {
+  browser = await launchBrowser();
+});
+after(() => browser?.close());
+
+/** Opens a page from disk. It has to report no errors, unless the test takes them out of the list. */
+const open = async (context, html, options) => {
+  const file = join(place, "page.html");
+  writeFileSync(file, html.startsWith("<!doctype") ? html : `<!doctype html><meta charset="utf-8">${html}`);
+  const { tab, errors } = await openTab(browser, options);
+  const requests = [];
+  tab.on("request", (request) => requests.push(request.url().split("/").pop()));
+  context.after(async () => {
+    await tab.close();
+    assert.deepEqual(errors, []);
+  });
+  await tab.goto(pathToFileURL(file).href);
+  return { tab, errors, requests, figure: tab.locator("fencelab-timeline").first() };
+};
+
+const recordChanges = (tab) =>
+  tab.evaluate(() => {
+    globalThis.changes = [];
+    document.addEventListener("change", (event) => changes.push(event.detail));
+  });
+
+test("the pages of the readmes and the tutorial can be dragged, and load only the script", async (context) => {
+  const inDocs = ["README.md", "docs/tutorial.md"].map((name) => read(name).match(/```html\n([^`]*<fencelab-timeline[^`]*)```/)[1]);
+  for (const html of [example("script/element.js"), ...inDocs]) {
+    const { figure, requests } = await open(context, html);
+    await shortenPause(figure);
+    assert.deepEqual(requests, ["page.html", "element.js"]);
+    assert.deepEqual(await figure.getByRole("button").allTextContents(), ["Play", "Step", "Reset"]);
+  }
+});
+
+test("a drag, a key and a rule each fire one change, and a touch alone fires none", async (context) => {
+  const { tab, figure } = await open(context, SCRIPT + element());
+  await recordChanges(tab);
+  await figure.getByRole("slider").click();
+  await shortenPause(figure);
+  await figure.getByRole("slider").press("End");
+  await figure.getByLabel("reject older tokens").check();
+  await showsOutcome(figure, "late-refused");
+  const changes = await tab.evaluate("changes");
+  assert.deepEqual(changes.map((change) => change.outcome), ["in-order", "overwritten", "late-refused"]);
+  assert.equal(await figure.evaluate((it) => it.text), changes[2].text);
+  assert.match(changes[2].text, /^lock L.*\nstore S {2}accepts token >= seen\n/);
+});
+
+test("a script sets the text before or after the element is defined, and may hand a change back", async (context) => {
+  const early = `<script>document.querySelector("fencelab-timeline").text = ${JSON.stringify(LATE)}</script>`;
+  const { tab, figure } = await open(context, element("", "") + early + SCRIPT);
+  await shortenPause(figure);
+  await figure.evaluate((it, text) => Object.assign(it, { text }), LATE);
+  await showsOutcome(figure, "overwritten");
+  await figure.evaluate((it) => it.addEventListener("change", (event) => it.setAttribute("text", event.detail.text)));
+  await figure.getByRole("slider").press("Home");
+  await showsOutcome(figure, "in-order");
+  await tab.keyboard.press("End");
+  await showsOutcome(figure, "overwritten");
+  await figure.evaluate((it, text) => Object.assign(it, { text }), LATE.replace("any", "token > seen"));
+  await showsOutcome(figure, "late-refused");
+});
+
+test("it follows its content and attributes, and keeps its state when it's moved", async (context) => {
+  const { figure } = await open(context, `${SCRIPT}<div lang="zh-CN">${element('names="S=订单库"')}</div>`);
+  await figure.getByText("订单库", { exact: true }).waitFor();
+  await figure.getByRole("button", { name: "播放" }).waitFor();
+  await figure.evaluate((it) => it.setAttribute("lang", "en"));
+  await figure.getByRole("button", { name: "Play" }).waitFor();
+  await shortenPause(figure);
+  await figure.evaluate((it) => document.body.append(it));
+  assert.equal(await figure.locator("[data-outcome]").getAttribute("data-outcome"), "in-order");
+  await figure.evaluate((it, text) => it.replaceChildren(text), LATE.replace("any", "token > seen"));
+  await showsOutcome(figure, "late-refused");
+  await figure.evaluate((it) => it.setAttribute("verdict", "hidden"));
+  assert.ok(await figure.locator("[data-outcome]").isHidden());
+});
+
+test("`fixed` is a button to a second timeline", async (context) => {
+  const fixed = LATE.replace("10s", "60s").replace("11s  B", "61s  B").replace("13s", "63s");
+  const { figure } = await open(context, SCRIPT + element(`fix="a longer lease" fixed='${fixed}'`));
+  await showsOutcome(figure, "overwritten");
+  await figure.getByLabel("a longer lease", { exact: true }).last().check();
+  await showsOutcome(figure, "in-order");
+});
+
+test("a mistake shows its line as text, and goes away when it's mended", async (context) => {
+  const wrong = LATE.replace("A pause 18s", "A &lt;b>pause 18s").replaceAll("\n", "\r\n    ");
+  const { figure } = await open(context, SCRIPT + element("", `\n    ${wrong}`));
+  assert.match(await figure.getByRole("alert").innerText(), /^Line 5: .*\n+1s {3}A <b>pause 18s\n/);
+  await figure.evaluate((it, text) => Object.assign(it, { text }), LATE);
+  await showsOutcome(figure, "overwritten");
+  assert.equal(await figure.getByRole("alert").count(), 0);
+});
+
+test("the page's styles don't get in, and its own don't get out", async (context) => {
+  const hostile = `<style>
+    html { font-size: 62.5%; --paper: red; --ink: red; --sans: serif }
+    body { font: italic 700 30px/3 serif; letter-spacing: 4px; text-transform: uppercase; text-align: right; white-space: pre }
+    p, button, svg, text, .fl-do { color: red !important; fill: red !important; margin: 40px !important }
+  </style>`;
+  const pictures = [];
+  for (const style of ["", hostile]) {
+    const html = SCRIPT + style + element('style="position: absolute; top: 0; left: 0; width: 600px"');
+    const { tab, figure } = await open(context, `${html}<p class="fl-hidden">outside</p>`, { reducedMotion: "reduce" });
+    await showsOutcome(figure, "overwritten");
+    assert.ok(await tab.locator("body > p").isVisible());
+    await tab.locator("body > p").evaluate((it) => it.remove());
+    pictures.push(await figure.screenshot());
+  }
+  assert.ok(pictures[0].equals(pictures[1]));
+});
+
+test("it has the page's theme, not the system's, and follows a switch", async (context) => {
+  const style = "<style>.night { color: oklch(0.9 0 0); transition: color 50ms } .system { color-scheme: light dark }</style>";
+  const { tab, figure } = await open(context, SCRIPT + style + element(), { colorScheme: "dark" });
+  await showsOutcome(figure, "overwritten");
+  await hasPaper(figure, LIGHT_PAPER);
+  await tab.evaluate(() => document.body.classList.add("night"));
+  await hasPaper(figure, DARK_PAPER);
+  await figure.evaluate((it) => it.setAttribute("theme", "light"));
+  await hasPaper(figure, LIGHT_PAPER);
+  await figure.evaluate((it) => it.removeAttribute("theme"));
+  await tab.evaluate(() => document.body.classList.remove("night"));
+  await tab.evaluate(() => document.documentElement.classList.add("system"));
+  await hasPaper(figure, DARK_PAPER);
+  await tab.emulateMedia({ colorScheme: "light" });
+  await hasPaper(figure, LIGHT_PAPER);
+});
+
+test("ten share one module, also with the script twice and beside embed.js", async (context) => {
+  const embed = ["web/loader/frame/embed.ts", "--bundle", '--define:SITE_LANGS=["en"]', `--outfile=${join(place, "embed.js")}`];
+  output(tool("web", "esbuild"), embed, root);
+  const count = `<script>
+    let modules = 0;
+    const { instantiate } = WebAssembly;
+    WebAssembly.instantiate = (...all) => { modules += 1; return instantiate(...all); };
+  </script>`;
+  const { tab } = await open(context, `${count}<script src="embed.js"></script>${SCRIPT}${SCRIPT}${element().repeat(10)}`);
+  const figures = tab.locator("fencelab-timeline");
+  await figures.nth(3).getByLabel("reject older tokens").check();
+  await shortenPause(figures.nth(9));
+  const outcomes = await tab.locator("[data-outcome]").evaluateAll((all) => all.map((it) => it.dataset.outcome));
+  assert.deepEqual(outcomes, Array(10).fill("overwritten").with(3, "late-refused").with(9, "in-order"));
+  assert.equal(await tab.locator("input:checked").count(), 10);
+  assert.equal(await tab.evaluate("modules"), 1);
+  assert.ok(await tab.evaluate(() => customElements.get("fencelab-figure") !== undefined));
+});
+
+test("a strict policy only has to allow WebAssembly, and the element says so", async (context) => {
+  const page = (more) => `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src file: ${more}">`;
+  const allowed = await open(context, page("'wasm-unsafe-eval'") + SCRIPT + element());
+  await shortenPause(allowed.figure);
+  await hasPaper(allowed.figure, LIGHT_PAPER);
+  const { figure, errors } = await open(context, page("") + SCRIPT + element());
+  assert.match(await figure.getByRole("alert").innerText(), /'wasm-unsafe-eval'.*A pause 18s/s);
+  assert.match(errors.splice(0).join(), /WebAssembly/);
+});
+
+test("the readme's script turns a code block into a figure", async (context) => {
+  const block = `<pre><code class="language-timeline">${LATE}</code></pre>`;
+  const { tab, figure } = await open(context, `${SCRIPT}${block}<script>${example("// figures.js")}</script>`);
+  await shortenPause(figure);
+  assert.equal(await tab.locator("pre").count(), 0);
+});
+
+test("it has types", () => {
+  writeFileSync(
+    join(place, "element.mts"),
+    `import "fencelab/element";
+    const figure = document.createElement("fencelab-timeline");
+    figure.addEventListener("change", (event) => { figure.text = event.detail.text + event.detail.outcome; });
+    figure.addEventListener("click", (event) => event.clientX);
+    // @ts-expect-error it's a string
+    figure.text = 1;`,
+  );
+  output(tool("web/e2e", "tsc"), ["--noEmit", "--strict", "--types", "", "--module", "nodenext", "element.mts"], place);
+});
+
+test("it's within the gate of the site's first figure", () => {
+  const gate = Number(read("xtask/src/measure.rs").match(/FIGURE_MAX: usize = ([\d_]+)/)[1].replaceAll("_", ""));
+  const size = brotliCompressSync(readFileSync(join(place, "node_modules/fencelab/script/element.js"))).length;
+  assert.ok(size <= gate, `${size} bytes after brotli, of ${gate}`);
+});

@@ -1,0 +1,8 @@
+// `fencelab/element`: defines <fencelab-timeline>, the course's figure on any page.
+
+import { Timeline } from "./timeline";
+
+// A server that renders the page has no elements, and a page may have this script twice.
+if (typeof customElements === "object" && !customElements.get("fencelab-timeline")) {
+  customElements.define("fencelab-timeline", Timeline);
+}
