@@ -20,6 +20,11 @@ fn folder(name: &str) -> PathBuf {
     target().join("npm").join(name)
 }
 
+/// The package's element for a script tag, as last built.
+pub fn element_script() -> PathBuf {
+    folder("fencelab").join("script/element.js")
+}
+
 /// Builds the package. Returns its folder.
 pub fn package() -> Outcome<PathBuf> {
     package_with(Vec::new())
@@ -111,7 +116,7 @@ fn bundle(package: &Path, drawing: &Path) -> Outcome {
 fn add_element(package: &Path) -> Outcome {
     element::build(Profile::Release)?;
     element::bundle(Profile::Release, "esm", &package.join("element.js"))?;
-    element::bundle(Profile::Release, "iife", &package.join("script/element.js"))?;
+    element::bundle(Profile::Release, "iife", &element_script())?;
     let types = package.join("element.d.ts");
     about(&types, std::fs::copy(&types, package.join("script/element.d.ts"))).map(drop)
 }

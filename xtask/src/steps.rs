@@ -289,7 +289,8 @@ fn browser() -> Outcome {
 
 fn engines() -> Outcome {
     setup::engines()?;
-    run(&mut playwright("engines")?)
+    build_package()?;
+    run(playwright("engines")?.env("FENCELAB_ELEMENT", npm::element_script()))
 }
 
 /// Serves the site, and returns the command that runs a project of `playwright.config.ts` on it.

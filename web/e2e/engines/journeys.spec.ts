@@ -1,8 +1,11 @@
 // The main journeys, in Firefox and in WebKit. The other specs cover the details, in Chromium.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { test as base, expect } from "@playwright/test";
 import { WORDS } from "../lesson";
 import { actions, type Level } from "../level";
-import type { Browser } from "./browser";
+import type { Browser, Point } from "./browser";
 import { startFirefox } from "./firefox";
 import { Mirror } from "./mirror";
 import { View } from "./view";
@@ -241,7 +244,36 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await frame.reads("[data-outcome]", WORDS.en.inOrder);
       await page.reads("output", "in-order");
     });
+
+    test("the npm package's element works in a file on disk, and follows the page's theme", async () => {
+      const script = pathToFileURL(process.env["FENCELAB_ELEMENT"] ?? "");
+      const text = readFileSync(join(import.meta.dirname, "../../../lessons/00-front/price.tl"), "utf8");
+      const file = test.info().outputPath("post.html");
+      writeFileSync(file, `<!doctype html><script src="${script}"></script><fencelab-timeline>${text}</fencelab-timeline>`);
+      await page.open(pathToFileURL(file).href);
+      const shows = (expected: object): Promise<void> => page.until(async () => expect(await page.run(elementState)).toMatchObject(expected));
+      await shows({ outcome: "overwritten", paper: "rgb(253, 252, 249)" });
+      const { thumb } = await page.run(elementState);
+      await browser.moveTo(thumb);
+      await browser.down();
+      await page.slide(thumb, -350);
+      await browser.up();
+      await shows({ outcome: "in-order" });
+      await page.run(() => document.body.style.setProperty("color", "white"));
+      await shows({ paper: "rgb(21, 23, 28)" });
+    });
   });
+}
+
+// Runs in the page: what the shadow root of the npm package's element shows.
+function elementState(): { outcome: string; paper: string; thumb: Point } {
+  const root = document.querySelector("fencelab-timeline")?.shadowRoot;
+  const { x, y, width, height } = root?.querySelector(".fl-thumb")?.getBoundingClientRect() ?? new DOMRect();
+  return {
+    outcome: root?.querySelector("[data-outcome]")?.getAttribute("data-outcome") ?? "",
+    paper: getComputedStyle(root?.querySelector(".fl-card") ?? document.body).backgroundColor,
+    thumb: { x: Math.round(x + width / 2), y: Math.round(y + height / 2) },
+  };
 }
 
 // Runs in the page: the pixels of a second on the first axis.
