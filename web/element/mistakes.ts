@@ -13,6 +13,14 @@ const STOPPED = {
   zh: "这张图出错停止了。刷新页面可以重新开始。",
   en: "This figure has stopped after an error. Reload the page to start again.",
 };
+const SWALLOWED = {
+  zh: "`<fencelab-timeline>`里有段落。如果这是Markdown，请删掉标签之间的空行：有空行，后面的正文也会被算进来。",
+  en: "There are paragraphs inside `<fencelab-timeline>`. If this is Markdown, delete the empty lines between its tags: they make it take in the text below.",
+};
+
+export function swallowedText(isChinese: boolean): Mistake {
+  return [isChinese ? SWALLOWED.zh : SWALLOWED.en, "", ""];
+}
 
 // The module couldn't be compiled. The reader gets the timeline as text.
 export function failedToLoad(text: string, isChinese: boolean): Mistake {

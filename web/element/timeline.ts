@@ -3,7 +3,8 @@
 import { type Island, mount_element } from "fencelab-element/element.js";
 import type { FencelabChange, FencelabTimeline } from "../bindings/package/element";
 import { make } from "../loader/page/dom";
-import { failedToLoad, type Mistake, mistakeNote, stopped } from "./mistakes";
+import { hasParagraphs, textOf, unindented } from "./content";
+import { failedToLoad, type Mistake, mistakeNote, stopped, swallowedText } from "./mistakes";
 import { loadModule } from "./module";
 import { applyStyle } from "./style";
 import { colourWatcher, themeOfPage } from "./theme";
@@ -22,6 +23,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #card = make("div", "fl-card");
+  readonly #content = make("slot");
   #figure: Island | undefined;
   // What a script has set, if anything.
   #assignedText: string | undefined;
@@ -75,7 +77,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   }
 
   get #authorText(): string {
-    return unindented(this.#assignedText ?? this.textContent ?? "");
+    return unindented(this.#assignedText ?? textOf(this));
   }
 
   get #isChinese(): boolean {
@@ -109,6 +111,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     this.#figure?.destroy();
     this.#figure = undefined;
     this.#card.replaceChildren();
+    this.#content.remove();
     if (this.isConnected && this.#authorText !== "") this.#draw();
   }
 
@@ -118,8 +121,15 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
       this.#figure = mount_element(place, this, this.#authorText, this.#isChinese, place.clientWidth || FIRST_WIDTH);
     } catch (error) {
       if (!Array.isArray(error)) throw error;
-      this.#showMistakes(error);
+      if (this.#assignedText === undefined && hasParagraphs(this)) this.#showSwallowed(error);
+      else this.#showMistakes(error);
     }
+  }
+
+  // Its content may be the rest of a post, so that stays readable. Only the first mistake can be a real one.
+  #showSwallowed(mistakes: Mistake[]): void {
+    this.#showMistakes([swallowedText(this.#isChinese), ...mistakes.slice(0, 1)]);
+    this.#root.append(this.#content);
   }
 
   #showMistakes(mistakes: Mistake[]): void {
@@ -133,7 +143,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   };
 
   readonly #applyTheme = (): void => {
-    const chosen = this.getAttribute("theme");
+    const chosen = this.getAttribute("theme")?.toLowerCase();
     applyStyle(this.#root, chosen === "light" || chosen === "dark" ? chosen : themeOfPage(this));
   };
 
@@ -152,12 +162,4 @@ function languageOf(element: Element): string {
   if (marked) return marked.getAttribute("lang") ?? "";
   const root = element.getRootNode();
   return root instanceof ShadowRoot ? languageOf(root.host) : "";
-}
-
-// Removes the indentation of the page's HTML and the empty lines around the text, so that line 1 is its first line.
-function unindented(text: string): string {
-  const lines = text.replace(/^\s*\n/, "").trimEnd().split("\n");
-  const indents = lines.filter((line) => line.trim() !== "").map((line) => line.search(/\S/));
-  const shared = indents.reduce((least, indent) => Math.min(least, indent), Number.POSITIVE_INFINITY);
-  return lines.map((line) => line.slice(shared)).join("\n");
 }

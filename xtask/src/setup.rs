@@ -2,12 +2,16 @@
 
 use crate::{
     run::{Failure, Outcome, Tools, about, cargo, output, program, root, run, show, target, works},
+    stamp::Stamp,
     steps::CHROMIUM,
 };
 use std::{path::PathBuf, process::Command};
 
 /// The compilation target for browsers.
 pub const WASM: &str = "wasm32-unknown-unknown";
+
+/// The program that writes a module's JavaScript.
+pub const BINDGEN: &str = "fencelab-bindgen";
 
 /// Debian packages for the browser tests. Without the font, Chinese text is shown as boxes.
 const APT: [&str; 3] = ["chromium-headless-shell", "chromium-driver", "fonts-noto-cjk"];
@@ -19,7 +23,18 @@ const ENGINES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
 pub fn for_the_site() -> Outcome {
     node()?;
     rust_target(WASM)?;
-    npm(Tools::Site)
+    npm(Tools::Site)?;
+    bindgen()
+}
+
+fn bindgen() -> Outcome {
+    // Even with nothing to do, cargo would wait for the builds of other test steps.
+    let stamp = Stamp::new(BINDGEN, &[&root().join("Cargo.lock")])?;
+    if stamp.is_fresh(&[&target().join("debug").join(BINDGEN)]) {
+        return Ok(());
+    }
+    run(cargo().args(["build", "--package", BINDGEN]))?;
+    stamp.set()
 }
 
 fn node() -> Outcome {

@@ -14,12 +14,13 @@ pub struct Stamp {
 }
 
 impl Stamp {
-    /// The stamp of a step with these input files and folders. A change of this program counts,
-    /// too.
+    /// The stamp of a step with these input files and folders. A change of this program or of
+    /// `xtask/bindgen` counts, too.
     pub fn new(step: &str, inputs: &[&Path]) -> Outcome<Self> {
         let mut hasher = DefaultHasher::new();
         let own = std::env::current_exe()?;
-        for input in inputs.iter().copied().chain([own.as_path()]) {
+        let bindgen = root().join("xtask/bindgen");
+        for input in inputs.iter().copied().chain([own.as_path(), bindgen.as_path()]) {
             hash(input, &mut hasher)?;
         }
         let file = target().join("xtask").join(format!("{step}.stamp"));

@@ -4,7 +4,7 @@ use crate::{
     run::{
         Failure, Outcome, Tools, about, built, cargo, joined, npm_program, run, target, together,
     },
-    setup::WASM,
+    setup::{BINDGEN, WASM},
     stamp::Stamp,
 };
 use std::{
@@ -45,9 +45,6 @@ pub const ELEMENT: &str = "element";
 /// Cargo's argument for the modules that have no explorer.
 const SMALLEST_CORE: &str = "--config=profile.web.package.fencelab.opt-level='z'";
 
-/// The program that writes a module's JavaScript.
-const BINDGEN: &str = "fencelab-bindgen";
-
 /// Cargo's arguments for the site's modules.
 pub fn packages() -> [String; 3] {
     OF_SITE.map(|name| format!("--package=fencelab-{name}"))
@@ -67,7 +64,6 @@ pub const TESTED: [&str; 8] = [
 
 /// Builds the site's modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm.
 pub fn build_for_site(profile: Profile) -> Outcome {
-    build_bindgen()?;
     if profile == Profile::Dev {
         run(compile(profile).args(packages()))?;
         return together(&OF_SITE, |name| finish(name, profile));
@@ -85,13 +81,8 @@ pub fn build_for_site(profile: Profile) -> Outcome {
 
 /// Builds the element's module, as [`build_for_site`] does the others.
 pub fn build_element(profile: Profile) -> Outcome {
-    build_bindgen()?;
     run(compile(profile).args(["--package=fencelab-element", SMALLEST_CORE]))?;
     finish(ELEMENT, profile)
-}
-
-fn build_bindgen() -> Outcome {
-    run(cargo().args(["build", "--package", BINDGEN]))
 }
 
 fn compile(profile: Profile) -> Command {
@@ -133,7 +124,6 @@ fn finish(name: &str, profile: Profile) -> Outcome {
 
 /// Builds the npm package's module with each of these features, into the folder beside it.
 pub fn build_for_package(variants: &[(&str, PathBuf)]) -> Outcome {
-    build_bindgen()?;
     thread::scope(|scope| {
         let mut optimising = Vec::new();
         for (feature, folder) in variants {

@@ -111,6 +111,29 @@ test("a mistake shows its line as text, and goes away when it's mended", async (
   assert.equal(await figure.getByRole("alert").count(), 0);
 });
 
+test("an editor's tags end lines, and what Markdown has put inside stays readable", async (context) => {
+  const lines = LATE.split("\n");
+  const asMarkdown = `<fencelab-timeline>${LATE.replace("\n\n", "<p>")}</fencelab-timeline></p><p>Rest of my post.</p>`;
+  const edited = [lines.join("<br>"), lines.join("<br>\n"), lines.map((line) => `<p>${line}</p>`).join("")];
+  const { tab } = await open(context, SCRIPT + edited.map((text) => element("", text)).join("") + asMarkdown);
+  const figures = tab.locator("fencelab-timeline");
+  for (const index of edited.keys()) await showsOutcome(figures.nth(index), "overwritten");
+  assert.match(await figures.last().getByRole("alert").first().innerText(), /delete the empty lines/);
+  assert.ok(await tab.locator("p", { hasText: "Rest of my post." }).isVisible());
+});
+
+test("it fills a place that takes its width from its content, also on a phone", async (context) => {
+  const places = ["display: flex", "display: flex; flex-direction: column; align-items: center", "display: table", "display: grid"];
+  const html = SCRIPT + places.map((style) => `<div style="${style}">${element()}</div>`).join("");
+  const { tab } = await open(context, html, { viewport: { width: 800, height: 600 } });
+  await showsOutcome(tab.locator("fencelab-timeline").last(), "overwritten");
+  for (const width of [800, 360]) {
+    await tab.setViewportSize({ width, height: 600 });
+    const widths = await tab.locator("fencelab-timeline").evaluateAll((all) => all.map((it) => it.offsetWidth));
+    assert.deepEqual(widths, places.map(() => width - 16));
+  }
+});
+
 test("the page's styles don't get in, and its own don't get out", async (context) => {
   const hostile = `<style>
     html { font-size: 62.5%; --paper: red; --ink: red; --sans: serif }

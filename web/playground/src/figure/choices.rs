@@ -39,7 +39,7 @@ impl Choices {
         let fixed_cast = fixed_cast.unwrap_or_default();
         for (name, _) in &self.names {
             if !has_name(&cast, name) && !has_name(&fixed_cast, name) {
-                return Err(missing_name(name));
+                return Err(about("names", missing_name(name)));
             }
         }
         let statement = self.handle.as_deref();
@@ -67,16 +67,14 @@ fn handle_in(text: &str, statement: Option<&str>) -> Result<Option<HandleId>, Wo
         Some("") => Ok(Some(NOTHING)),
         Some(statement) => match handle(text, statement) {
             Ok(handle) => Ok(Some(handle.into())),
-            Err(Words { zh, en }) => {
-                Err(Words { zh: format!("handle：{zh}"), en: format!("handle: {en}") })
-            }
+            Err(why) => Err(about("handle", why)),
         },
     }
 }
 
 fn store(cast: &Cast, name: &str) -> Result<StoreId, Words> {
     let found = (0..).map(StoreId).zip(&cast.stores).find(|(_, store)| *store == name);
-    found.map(|(id, _)| id).ok_or_else(|| missing_name(name))
+    found.map(|(id, _)| id).ok_or_else(|| about("store", missing_name(name)))
 }
 
 fn policy(text: &str) -> Result<Policy, Words> {
@@ -87,6 +85,10 @@ fn policy(text: &str) -> Result<Policy, Words> {
             en: format!("accepts: `{text}` is not one of {known}"),
         }
     })
+}
+
+fn about(choice: &str, Words { zh, en }: Words) -> Words {
+    Words { zh: format!("{choice}：{zh}"), en: format!("{choice}: {en}") }
 }
 
 /// Says that no timeline has this name.

@@ -7,7 +7,7 @@ use super::{
 use fencelab::{
     program::is_program,
     say,
-    timeline::{Severity, parse},
+    timeline::{Diagnostic, Severity, parse},
     wording::Lang,
 };
 
@@ -55,8 +55,8 @@ fn check_text(text: &str, prefix: &str, lang: Lang) -> Result<(), Vec<Mistake>> 
     }
     if is_program(text) {
         let message = say!(lang,
-            zh: "{prefix}这是程序，而图画的是时间线。请用`explore`给出的那条时间线",
-            en: "{prefix}This is a program, and a figure shows a timeline. Use the one that `explore` answers with");
+            zh: "{prefix}这是程序（有`worker`），而图只能画时间线。运行`fencelab explore 文件名`，把它输出的时间线贴到这里",
+            en: "{prefix}This is a program (it has `worker`), but a figure needs a timeline. Run `fencelab explore FILE`, and paste the timeline that it prints.");
         return Err(vec![message.into()]);
     }
     let mut mistakes = Vec::new();
@@ -65,16 +65,25 @@ fn check_text(text: &str, prefix: &str, lang: Lang) -> Result<(), Vec<Mistake>> 
         mistakes.push(Mistake {
             message: say!(lang, zh: "{prefix}第{number}行：{what}", en: "{prefix}Line {number}: {what}"),
             line: parsed.whole_line(diagnostic.line).of(text).trim().to_owned(),
-            help: diagnostic.help(lang),
+            help: help(diagnostic, lang),
         });
     }
-    if !text.trim().contains('\n') {
+    if prefix.is_empty() && !text.trim().contains('\n') {
         let message = say!(lang,
             zh: "整段文本只有一行。如果是JSX或模板去掉了换行，请改用`text`属性",
             en: "The whole text is one line. If JSX or a template has joined its lines, use the attribute `text`");
         mistakes.push(message.into());
     }
     Err(mistakes)
+}
+
+/// The likely fix, and then the advice for all such mistakes.
+fn help(diagnostic: &Diagnostic, lang: Lang) -> String {
+    let advice = diagnostic.help(lang);
+    match diagnostic.fix_label(lang) {
+        Some(fix) => say!(lang, zh: "{fix}？\n{advice}", en: "{fix}?\n{advice}"),
+        None => advice,
+    }
 }
 
 fn read_attributes(
@@ -179,6 +188,7 @@ mod tests {
             let mistakes = read(&text, &[], lang).expect_err("two lines are wrong");
             let lines: Vec<_> = mistakes.iter().map(|mistake| mistake.line.as_str()).collect();
             assert_eq!(lines, ["0s A aquire", "1s A pause 7"]);
+            assert!(mistakes[0].help.lines().next().is_some_and(|fix| fix.contains("acquire")));
             for (mistake, place) in mistakes.iter().zip(places) {
                 assert!(mistake.message.starts_with(place), "{mistake:?}");
             }
@@ -195,8 +205,8 @@ mod tests {
     fn an_attribute_that_would_do_nothing_is_a_mistake() {
         for (attribute, expected) in [
             (("handle", "C pause"), "handle: there is no `C pause`"),
-            (("store", "Db"), "`Db` is not in the timeline"),
-            (("names", "Db=orders"), "`Db` is not in the timeline"),
+            (("store", "Db"), "store: `Db` is not in the timeline"),
+            (("names", "Db=orders"), "names: `Db` is not in the timeline"),
             (("names", "S"), "names: `S` has no `=`"),
             (("accepts", "any, newer"), "accepts: `newer` is not one of"),
             (("accepts", "token > seen"), "accepts: list the rule"),

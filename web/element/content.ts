@@ -1,0 +1,36 @@
+// Reads a timeline from an element's content, as HTML files, Markdown and rich-text editors leave it.
+
+const BLOCKS = "p, div, pre, li, h1, h2, h3, h4, h5, h6";
+
+// Stands where a tag ends a line.
+const BREAK = "\u2029";
+
+// Like `textContent`, but `<br>` and blocks end a line. The spaces around those tags add no more lines.
+export function textOf(element: Element): string {
+  return markedText(element).replace(/\s*\u2029(\s*[\n\u2029])?/g, "\n");
+}
+
+function markedText(parent: Node): string {
+  let text = "";
+  for (const node of parent.childNodes) {
+    if (node instanceof Text) text += node.data;
+    if (!(node instanceof Element)) continue;
+    if (node.matches("br")) text += BREAK;
+    else if (node.matches(BLOCKS)) text += BREAK + markedText(node) + BREAK;
+    else text += markedText(node);
+  }
+  return text;
+}
+
+// Whether a Markdown renderer may have taken a part of it for prose.
+export function hasParagraphs(element: Element): boolean {
+  return element.querySelector("p") !== null;
+}
+
+// Removes the indentation of the page's HTML and the empty lines around the text, so that line 1 is its first line.
+export function unindented(text: string): string {
+  const lines = text.replace(/^\s*\n/, "").trimEnd().split("\n");
+  const indents = lines.filter((line) => line.trim() !== "").map((line) => line.search(/\S/));
+  const shared = indents.reduce((least, indent) => Math.min(least, indent), Number.POSITIVE_INFINITY);
+  return lines.map((line) => line.slice(shared)).join("\n");
+}
