@@ -42,9 +42,6 @@ static STEPS: [Step; 17] = [
         run: servers::test,
     },
     Step { name: "lessons", about: "everything in the lessons is executed", run: lessons },
-    Step { name: "site", about: "the optimised site is built", run: build_site },
-    Step { name: "types", about: "TypeScript agrees", run: types },
-    Step { name: "node", about: "the npm package and the links in Node", run: node },
     Step {
         name: "wasm",
         about: "components and bindings in a headless browser",
@@ -55,6 +52,10 @@ static STEPS: [Step; 17] = [
         about: "the modules and scripts that `serve` builds",
         run: || site::build_bundle(wasm::Profile::Dev),
     },
+    // The steps from here on need the optimised modules, which are built beside those above.
+    Step { name: "site", about: "the optimised site is built", run: build_site },
+    Step { name: "types", about: "TypeScript agrees", run: types },
+    Step { name: "node", about: "the npm package and the links in Node", run: node },
     Step { name: "compat", about: "programs and data of releases still work", run: compat },
     Step { name: "browser", about: "the pages in a headless browser", run: browser },
     Step { name: "engines", about: "the main journeys in Firefox and WebKit", run: engines },

@@ -251,7 +251,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       const file = test.info().outputPath("post.html");
       writeFileSync(file, `<!doctype html><script src="${script}"></script><fencelab-timeline>${text}</fencelab-timeline>`);
       await page.open(pathToFileURL(file).href);
-      const shows = (expected: object): Promise<void> => page.until(async () => expect(await page.run(elementState)).toMatchObject(expected));
+      const shows = (expected: Record<string, string>): Promise<void> => page.until(async () => expect(await page.run(elementState)).toMatchObject(expected));
       await shows({ outcome: "overwritten", paper: "rgb(253, 252, 249)" });
       const { thumb } = await page.run(elementState);
       await browser.moveTo(thumb);
