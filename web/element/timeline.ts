@@ -36,6 +36,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     super();
     this.#root.append(colourWatcher(this.#applyTheme), make("div", "fl-reset", this.#card));
     this.#card.addEventListener("fencelab-change", this.#reportChange);
+    this.#card.addEventListener("click", this.#keepFocus);
     // While a page is being parsed, an element gets its content after it has been connected.
     const content = new MutationObserver(() => void this.#update());
     content.observe(this, { childList: true, characterData: true, subtree: true });
@@ -95,7 +96,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     void this.#update();
   }
 
-  // It waits first, so several changes in a row are drawn once, and an element that's only moved keeps its state.
+  // It waits first, so several changes in a row are drawn once. A removed element frees its figure, but keeps the reader's text.
   async #update(): Promise<void> {
     try {
       await loadModule();
@@ -104,10 +105,10 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
       this.#showMistakes([failedToLoad(this.text, this.#isChinese)]);
       return;
     }
-    const inputs = this.isConnected ? this.#inputs : undefined;
-    if (this.isConnected && inputs === this.#drawnFrom) return;
-    this.#drawnFrom = inputs;
-    this.#changedText = undefined;
+    const isSame = this.#inputs === this.#drawnFrom;
+    if (isSame && this.isConnected && this.#card.hasChildNodes()) return;
+    if (!isSame) this.#changedText = undefined;
+    this.#drawnFrom = this.#inputs;
     this.#figure?.destroy();
     this.#figure = undefined;
     this.#card.replaceChildren();
@@ -118,7 +119,8 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   #draw(): void {
     const place = this.#card.appendChild(make("div"));
     try {
-      this.#figure = mount_element(place, this, this.#authorText, this.#isChinese, place.clientWidth || FIRST_WIDTH);
+      const width = place.clientWidth || FIRST_WIDTH;
+      this.#figure = mount_element(place, this, this.#authorText, this.#changedText, this.#isChinese, width);
     } catch (error) {
       if (!Array.isArray(error)) throw error;
       if (this.#assignedText === undefined && hasParagraphs(this)) this.#showSwallowed(error);
@@ -145,6 +147,13 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   readonly #applyTheme = (): void => {
     const chosen = this.getAttribute("theme")?.toLowerCase();
     applyStyle(this.#root, chosen === "light" || chosen === "dark" ? chosen : themeOfPage(this));
+  };
+
+  // "Reset" disables itself, and the keyboard would be back at the top of the page.
+  readonly #keepFocus = ({ target }: Event): void => {
+    setTimeout(() => {
+      if (target instanceof Element && target.closest(":disabled")) this.#card.querySelector("button")?.focus({ preventScroll: true });
+    });
   };
 
   readonly #reportChange = (event: Event): void => {

@@ -79,7 +79,7 @@ test("a script sets the text before or after the element is defined, and may han
   await showsOutcome(figure, "late-refused");
 });
 
-test("it follows its content and attributes, and keeps its state when it's moved", async (context) => {
+test("it follows its content and attributes, and keeps its state when it's moved or put back", async (context) => {
   const { figure } = await open(context, `${SCRIPT}<div lang="zh-CN">${element('names="S=订单库"')}</div>`);
   await figure.getByText("订单库", { exact: true }).waitFor();
   await figure.getByRole("button", { name: "播放" }).waitFor();
@@ -88,6 +88,15 @@ test("it follows its content and attributes, and keeps its state when it's moved
   await shortenPause(figure);
   await figure.evaluate((it) => document.body.append(it));
   assert.equal(await figure.locator("[data-outcome]").getAttribute("data-outcome"), "in-order");
+  await figure.evaluate(async (it) => {
+    it.remove();
+    await new Promise((resolve) => setTimeout(resolve));
+    document.body.append(it);
+  });
+  await showsOutcome(figure, "in-order");
+  await figure.getByRole("button", { name: "Reset" }).press("Enter");
+  await showsOutcome(figure, "overwritten");
+  await figure.locator("button:focus", { hasText: "Play" }).waitFor();
   await figure.evaluate((it, text) => it.replaceChildren(text), LATE.replace("any", "token > seen"));
   await showsOutcome(figure, "late-refused");
   await figure.evaluate((it) => it.setAttribute("verdict", "hidden"));

@@ -69,7 +69,8 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
     Ok(Island(Box::new(app)))
 }
 
-/// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes.
+/// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes. `now` is
+/// what the reader had made of `text`.
 ///
 /// # Errors
 /// The author's mistakes, as an array of `[message, line, help]`.
@@ -77,6 +78,7 @@ pub fn mount_element(
     root: Element,
     host: &Element,
     text: String,
+    now: Option<String>,
     is_chinese: bool,
     width: f64,
 ) -> Result<Island, JsValue> {
@@ -86,7 +88,7 @@ pub fn mount_element(
     let setup = Rc::new(setup.map_err(mistakes_for_script)?);
     // Its shadow root keeps it apart from other figures, so it needs no name.
     let (lesson, name) = Default::default();
-    let props = FigureProps { lang, lesson, name, text, setup, width, now: None, still: false };
+    let props = FigureProps { lang, lesson, name, text, setup, width, now, still: false };
     let app = Renderer::<FigureIsland>::with_root_and_props(root, props).render();
     Ok(Island(Box::new(app)))
 }

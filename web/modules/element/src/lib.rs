@@ -13,8 +13,9 @@ pub fn mount_element(
     root: Element,
     host: &Element,
     text: String,
+    now: Option<String>,
     is_chinese: bool,
     width: f64,
 ) -> Result<Island, JsValue> {
-    fencelab_playground::mount_element(root, host, text, is_chinese, width)
+    fencelab_playground::mount_element(root, host, text, now, is_chinese, width)
 }

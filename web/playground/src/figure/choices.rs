@@ -78,7 +78,10 @@ fn store(cast: &Cast, name: &str) -> Result<StoreId, Words> {
 }
 
 fn policy(text: &str) -> Result<Policy, Words> {
-    text.parse().map_err(|_| {
+    let without_spaces = text.replace(' ', "");
+    let found =
+        Policy::ALL.into_iter().find(|rule| rule.as_text().replace(' ', "") == without_spaces);
+    text.parse().ok().or(found).ok_or_else(|| {
         let known = Policy::ALL.map(Policy::as_text).join(", ");
         Words {
             zh: format!("accepts：没有“{text}”，只能写{known}"),

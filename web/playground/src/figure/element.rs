@@ -170,7 +170,7 @@ mod tests {
     fn lists_are_read_as_people_type_them() {
         let attributes = [
             ("names", "S＝数据库， A = 进程A;\n"),
-            ("accepts", "any,token > seen, "),
+            ("accepts", "any,token>seen, "),
             ("handle", ""),
         ];
         let setup = read(LATE, &attributes, Lang::Zh).expect("it is right");

@@ -88,7 +88,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let (root, place, easel) = (use_node_ref(), use_node_ref(), use_easel());
     let width = use_view(&place, *width).width;
     let worst = &figure.picture.headline;
-    let outcome = words::sentence(figure.picture.sentence(lang));
+    let outcome = words::sentence(figure.picture.sentence(lang), lang);
     let shown = headline(figure, &outcome, lang);
     // A reader who steps hears each step.
     let said =
@@ -178,7 +178,7 @@ fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
     let Some(playing) = figure.playing else { return outcome.to_owned() };
     let last = playing.about.and_then(|event| figure.picture.run.event(event));
     let sentence = last.map(|event| wording::event(event, figure.picture.cast(), lang));
-    words::sentence(sentence.unwrap_or_default())
+    words::sentence(sentence.unwrap_or_default(), lang)
 }
 
 fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRef) -> Html {

@@ -5,9 +5,10 @@ use super::{
     plan::{Fix, NOTHING, Setting, Setup},
     play::Playback,
     state::{Act, Figure},
+    words::sentence,
 };
 use crate::draw::picture::HandleId;
-use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms};
+use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms, wording::Lang};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -156,4 +157,10 @@ fn steps_visit_each_stop_and_playing_goes_on_from_there() {
     let on = after(stepped(5), &[Act::Play(0, false)]);
     assert_eq!(now(&on), Some(10_000));
     assert_eq!(after(on.clone(), &[Act::Pause, Act::Play(0, false)]).playing, on.playing);
+}
+
+#[test]
+fn a_name_keeps_its_small_letter_in_a_chinese_sentence() {
+    assert_eq!(sentence("cron1写入".to_owned(), Lang::Zh), "cron1写入");
+    assert_eq!(sentence("the job wrote".to_owned(), Lang::En), "The job wrote");
 }

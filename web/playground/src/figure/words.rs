@@ -144,9 +144,11 @@ pub fn checks(store: &str, lang: Lang) -> String {
     say!(lang, zh: "{store}检查什么", en: "What {store} checks")
 }
 
-/// A sentence that may begin with a name.
-pub fn sentence(mut text: String) -> String {
-    if let Some(first) = text.get_mut(..1) {
+/// A sentence that may begin with a name. Only English gives that a capital.
+pub fn sentence(mut text: String, lang: Lang) -> String {
+    if lang == Lang::En
+        && let Some(first) = text.get_mut(..1)
+    {
         first.make_ascii_uppercase();
     }
     text

@@ -58,7 +58,7 @@ impl Exercise {
 
     /// What the run comes down to.
     pub fn outcome(&self, lang: Lang) -> String {
-        sentence(self.picture.sentence(lang))
+        sentence(self.picture.sentence(lang), lang)
     }
 
     pub fn is_changed(&self) -> bool {
