@@ -178,3 +178,22 @@ export class Timeline {
 
 // The button of the rule that a figure with two doesn't have now.
 export const otherRule = (figure: Pick<Locator, "locator">): Locator => figure.locator(".fl-switch input:not(:checked)");
+
+// Scrolls until an element stays this far below the top of the window. Islands near it wake up meanwhile, and move it.
+export async function scrollToTop(element: Locator, below: number): Promise<void> {
+  const sleepingOrMoved = (): Promise<string[]> =>
+    element.evaluate(async (it, below) => {
+      scrollBy(0, it.getBoundingClientRect().top - below);
+      const { top } = it.getBoundingClientRect();
+      for (const _ of ["laid out", "drawn"]) await new Promise(requestAnimationFrame);
+      // A little less than `NEAR` in island.ts.
+      const near = 390;
+      const sleeping = [...document.querySelectorAll(":is(fencelab-timeline, fencelab-quiz, fencelab-level):not([data-awake])")].filter((island) => {
+        const box = island.getBoundingClientRect();
+        return island.checkVisibility() && box.bottom > -near && box.top < innerHeight + near;
+      });
+      const names = sleeping.map((island) => `${island.localName} sleeps`);
+      return it.getBoundingClientRect().top === top ? names : [...names, "it has moved"];
+    }, below);
+  await expect.poll(sleepingOrMoved, { intervals: [20, 50, 100] }).toEqual([]);
+}

@@ -3,7 +3,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
-import { type Lang, paste, Timeline } from "./lesson";
+import { type Lang, paste, scrollToTop, Timeline } from "./lesson";
 
 const SEED = `lock L  lease 10s  tokens from 41
 store S  accepts token > seen
@@ -52,7 +52,7 @@ const LOOKS = [
 async function look(page: Page, top: Locator, height: number, name: string): Promise<void> {
   // The picture doesn't stay in view here, or it would cover what is below it.
   await page.locator(".fl-view").evaluateAll((all) => all.forEach((it) => (it as HTMLElement).style.setProperty("position", "static")));
-  await top.evaluate((it) => window.scrollTo(0, it.getBoundingClientRect().top + window.scrollY - 8));
+  await scrollToTop(top, 8);
   // Content above it may end on a fraction of a pixel, which would blur the screenshot.
   await top.evaluate((it) => {
     if (!(it instanceof HTMLElement)) return;

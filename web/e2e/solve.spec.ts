@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, question, wake } from "./lesson";
+import { LANGS, type Lang, question, scrollToTop, wake } from "./lesson";
 
 const LESSONS = new URL("../../lessons/", import.meta.url);
 const EXERCISES = readdirSync(LESSONS)
@@ -125,7 +125,7 @@ async function byPage(page: Page, lang: Lang, lesson: string): Promise<Map<strin
 async function solve(page: Page, { id, kind }: Exercise, showsAll: boolean): Promise<void> {
   await wake(page, `fencelab-quiz:has([data-item=${id}])`);
   const asked = page.locator(`[data-item=${id}]`);
-  await asked.locator(".fl-stem").evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 2));
+  await scrollToTop(asked.locator(".fl-stem"), 2);
   await (kind === "order" ? order(asked, id) : change(asked));
   await expect(asked.locator("[data-right=true]")).toBeInViewport(WHOLE);
   expect(await cutOff(asked)).toEqual([]);
