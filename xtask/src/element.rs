@@ -16,7 +16,8 @@ pub fn build(profile: Profile) -> Outcome {
     let folder = folder(profile);
     let module = folder.join("element_bg.wasm");
     let text = folder.join("module.txt");
-    about(&text, fs::write(&text, as_ascii(&about(&module, fs::read(&module))?)))?;
+    let bytes = about(&module, fs::read(&module))?;
+    about(&text, fs::write(&text, as_ascii(&bytes)))?;
     let style = folder.join("style.txt");
     run(esbuild("web/element/element.css").arg(format!("--outfile={}", style.display())))
 }
@@ -33,8 +34,9 @@ fn folder(profile: Profile) -> PathBuf {
     profile.folder().join(ELEMENT)
 }
 
-/// Bytes as ASCII, which `web/element/module.ts` reads: a digit of base 80 and, for a byte from 80 on, a character for its
-/// eighties in front of it. Base64 would hide the bytes' borders from a host's compression, and make the download a quarter larger.
+/// Encodes bytes for `web/element/module.ts`. A byte below 80 takes one character, and a larger one gets a prefix.
+///
+/// Base64 mixes neighbouring bytes, so it compresses a quarter worse.
 fn as_ascii(bytes: &[u8]) -> Vec<u8> {
     let mut text = Vec::new();
     for byte in bytes {

@@ -1,6 +1,9 @@
 //! The page that `serve` shows until the site is built: what's being built and, as soon as it can, a figure.
 
-use crate::{run::Outcome, wasm::Profile};
+use crate::{
+    run::{Outcome, root},
+    wasm::Profile,
+};
 use fencelab_server::Server;
 use std::{
     fs,
@@ -10,8 +13,8 @@ use std::{
 
 const PAGE: &str = include_str!("../start/index.html");
 const SCRIPT: &str = include_str!("../start/start.js");
-/// The timeline of the course's front page.
-const TIMELINE: &str = include_str!("../../lessons/00-front/price.tl");
+/// The timeline of the course's front page. If it were compiled in, editing it would rebuild `xtask` and every module.
+const TIMELINE: &str = "lessons/00-front/price.tl";
 
 /// What is being built, in this order. The page has a list item for each.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,7 +69,7 @@ fn file(name: &str, stage: Stage) -> Option<Vec<u8>> {
     match name {
         "start/stage.txt" => Some((stage as u8).to_string().into()),
         "start/start.js" => Some(SCRIPT.into()),
-        "start/first.tl" => Some(TIMELINE.into()),
+        "start/first.tl" => fs::read(root().join(TIMELINE)).ok(),
         "start/element.js" => fs::read(element_script()).ok(),
         // It stands in for every page. The server also tries a file's name as a folder's.
         _ if name.strip_suffix("index.html").is_some_and(|folder| !folder.contains('.')) => {
@@ -88,6 +91,11 @@ mod tests {
         for other in ["zh", "sw.js", "sw.js/index.html", "version.txt/index.html"] {
             assert_eq!(file(other, Stage::Figure), None, "{other}");
         }
+    }
+
+    #[test]
+    fn its_timeline_is_there() {
+        assert!(file("start/first.tl", Stage::Modules).is_some(), "{TIMELINE} has moved");
     }
 
     #[test]

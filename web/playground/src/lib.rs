@@ -29,8 +29,8 @@ pub use figure::sweep::sweep;
 pub use figure::warm_up::warm_up;
 pub use figure::{
     FigureIsland, FigureProps, Fix, NOTHING, Setup,
-    choices::{Choices, missing_name},
     element::{Mistake, element_setup},
+    options::{FigureOptions, missing_name},
     planned,
 };
 pub use interview::{InterviewData, InterviewIsland, InterviewProps};

@@ -87,8 +87,16 @@ pub fn mount_element(
     let setup = element_setup(&text, &|name| host.get_attribute(name), lang);
     let setup = Rc::new(setup.map_err(mistakes_for_script)?);
     // Its shadow root keeps it apart from other figures, so it needs no name.
-    let (lesson, name) = Default::default();
-    let props = FigureProps { lang, lesson, name, text, setup, width, now, still: false };
+    let props = FigureProps {
+        lang,
+        lesson: String::new(),
+        name: String::new(),
+        text,
+        setup,
+        width,
+        now,
+        still: false,
+    };
     let app = Renderer::<FigureIsland>::with_root_and_props(root, props).render();
     Ok(Island(Box::new(app)))
 }

@@ -61,21 +61,8 @@ impl Server {
         let listener = listen(port)?;
         let socket = listener.local_addr()?;
         let is_stopped = Arc::new(AtomicBool::new(false));
-        let shared = Arc::new((files, Arc::clone(&is_stopped)));
-        let listening = thread::spawn(move || {
-            for stream in listener.incoming().flatten() {
-                let (_, is_stopped) = &*shared;
-                if is_stopped.load(Ordering::SeqCst) {
-                    return;
-                }
-                let shared = Arc::clone(&shared);
-                thread::spawn(move || {
-                    let (files, is_stopped) = &*shared;
-                    // A client that hangs up early gets no reply. Other connections continue.
-                    let _ = answer_all(stream, files, is_stopped);
-                });
-            }
-        });
+        let stop_flag = Arc::clone(&is_stopped);
+        let listening = thread::spawn(move || accept_all(&listener, files, &stop_flag));
         Ok(Self { socket, is_stopped, listening })
     }
 
@@ -114,6 +101,26 @@ fn listen(port: u16) -> std::io::Result<TcpListener> {
         }
     }
     Err(Error::new(ErrorKind::AddrInUse, format!("ports {port} to {last} are taken")))
+}
+
+/// Gives each connection a thread, until the server is stopped.
+fn accept_all(
+    listener: &TcpListener,
+    files: impl Fn(&str) -> Option<Vec<u8>> + Send + Sync + 'static,
+    is_stopped: &Arc<AtomicBool>,
+) {
+    let files = Arc::new(files);
+    for stream in listener.incoming().flatten() {
+        if is_stopped.load(Ordering::SeqCst) {
+            return;
+        }
+        let files = Arc::clone(&files);
+        let is_stopped = Arc::clone(is_stopped);
+        thread::spawn(move || {
+            // A client that hangs up early gets no reply. Other connections continue.
+            let _ = answer_all(stream, &*files, &is_stopped);
+        });
+    }
 }
 
 /// Replies to requests on a connection until the browser has no more.

@@ -1,7 +1,7 @@
 //! Reads the text and the attributes of the npm package's `<fencelab-timeline>`. No build has checked them.
 
 use super::{
-    choices::Choices,
+    options::FigureOptions,
     plan::{Setup, planned},
 };
 use fencelab::{
@@ -100,7 +100,7 @@ fn read_attributes(
                 en: "`fixed` is the solved timeline and `fix` the button to it: write both"));
         }
     };
-    let choices = Choices {
+    let options = FigureOptions {
         handle: attribute("handle"),
         store: attribute("store"),
         accepts: attribute("accepts").map(|list| items(&list).map(str::to_owned).collect()),
@@ -109,7 +109,7 @@ fn read_attributes(
         ask: attribute("ask").unwrap_or_default(),
         names: names(&attribute("names").unwrap_or_default(), lang)?,
     };
-    let chosen = choices.setup(text).map_err(|words| words.in_lang(lang).to_owned())?;
+    let chosen = options.setup(text).map_err(|words| words.in_lang(lang).to_owned())?;
     let wants_buttons = chosen.accepts.as_ref().is_some_and(|rules| !rules.is_empty());
     let setup = planned(text, chosen);
     if wants_buttons && setup.fix.is_none() && setup.store.is_none() {

@@ -1,8 +1,8 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the workbench.
 
-pub mod choices;
 pub mod element;
 pub mod grip;
+pub mod options;
 pub mod picture;
 mod plan;
 mod play;

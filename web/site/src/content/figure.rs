@@ -3,7 +3,7 @@
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{Words, has_name};
-use fencelab_playground::{Choices, Setup, missing_name, planned};
+use fencelab_playground::{FigureOptions, Setup, missing_name, planned};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -68,7 +68,7 @@ impl Figure {
             }
         };
         let in_lang = |words: &Words| words.in_lang(lang).to_owned();
-        let choices = Choices {
+        let options = FigureOptions {
             handle: self.handle.clone(),
             store: self.store.clone(),
             accepts: self.accepts.clone(),
@@ -77,7 +77,7 @@ impl Figure {
             ask: self.ask.as_ref().map(in_lang).unwrap_or_default(),
             names: self.names.iter().map(|(name, own)| (name.clone(), in_lang(own))).collect(),
         };
-        Ok(choices.setup(text)?)
+        Ok(options.setup(text)?)
     }
 
     /// Names in the timeline, and what they are called here.

@@ -9,9 +9,8 @@ use fencelab::{
 };
 use fencelab_lesson::{Words, handle, has_name};
 
-/// The choices, as written and in one language. What is left out is found from the timeline.
-#[derive(Default)]
-pub struct Choices {
+/// The options, as written and in one language. What is left out is found from the timeline.
+pub struct FigureOptions {
     /// How the statement begins whose number can be dragged. Empty for none.
     pub handle: Option<String>,
     /// The name of the store with the switch.
@@ -28,8 +27,8 @@ pub struct Choices {
     pub names: Vec<(String, String)>,
 }
 
-impl Choices {
-    /// Applies the choices to a timeline.
+impl FigureOptions {
+    /// Applies the options to a timeline.
     ///
     /// # Errors
     /// When the timeline lacks what they name: says what, in both languages.
@@ -39,7 +38,7 @@ impl Choices {
         let fixed_cast = fixed_cast.unwrap_or_default();
         for (name, _) in &self.names {
             if !has_name(&cast, name) && !has_name(&fixed_cast, name) {
-                return Err(about("names", missing_name(name)));
+                return Err(prefixed("names", missing_name(name)));
             }
         }
         let statement = self.handle.as_deref();
@@ -67,14 +66,14 @@ fn handle_in(text: &str, statement: Option<&str>) -> Result<Option<HandleId>, Wo
         Some("") => Ok(Some(NOTHING)),
         Some(statement) => match handle(text, statement) {
             Ok(handle) => Ok(Some(handle.into())),
-            Err(why) => Err(about("handle", why)),
+            Err(why) => Err(prefixed("handle", why)),
         },
     }
 }
 
 fn store(cast: &Cast, name: &str) -> Result<StoreId, Words> {
     let found = (0..).map(StoreId).zip(&cast.stores).find(|(_, store)| *store == name);
-    found.map(|(id, _)| id).ok_or_else(|| about("store", missing_name(name)))
+    found.map(|(id, _)| id).ok_or_else(|| prefixed("store", missing_name(name)))
 }
 
 fn policy(text: &str) -> Result<Policy, Words> {
@@ -90,8 +89,8 @@ fn policy(text: &str) -> Result<Policy, Words> {
     })
 }
 
-fn about(choice: &str, Words { zh, en }: Words) -> Words {
-    Words { zh: format!("{choice}：{zh}"), en: format!("{choice}: {en}") }
+fn prefixed(option: &str, Words { zh, en }: Words) -> Words {
+    Words { zh: format!("{option}：{zh}"), en: format!("{option}: {en}") }
 }
 
 /// Says that no timeline has this name.
