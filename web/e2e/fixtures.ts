@@ -24,6 +24,15 @@ function pausePulse(): void {
   document.adoptedStyleSheets.push(sheet);
 }
 
+// Runs in the page. A new reader's order of choices comes from `Math.random`, and a test must get the same one in each run.
+function seedRandom(): void {
+  let state = 1;
+  Math.random = () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state / 2_147_483_647;
+  };
+}
+
 // A browser context with one page.
 export class Tab {
   // The running test's. The context still has that of the test which opened it.
@@ -69,6 +78,7 @@ export class Tab {
   static async open(browser: Browser, hasTouch: boolean): Promise<Tab> {
     const context = await browser.newContext();
     await context.addInitScript(pausePulse);
+    await context.addInitScript(seedRandom);
     const page = await context.newPage();
     return new Tab(context, page, await context.newCDPSession(page), hasTouch);
   }

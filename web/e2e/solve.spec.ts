@@ -75,6 +75,8 @@ async function change(asked: Locator): Promise<void> {
   await expect(asked.locator("[data-band], [data-right], textarea:visible")).toHaveCount(0);
   expect(await asked.locator(":is(button:enabled, summary, [tabindex='0']):visible").count(), "tab stops").toBeLessThan(7);
   const options = await asked.locator(".fl-offers button").all();
+  // For some readers the right one is last, and the browser scrolls to keep a margin below it.
+  await options.at(-1)?.scrollIntoViewIfNeeded();
   if (options.length === 0) await sweep(asked);
   for (const option of options) {
     await option.click();
@@ -106,6 +108,13 @@ function outOfView(asked: Element): string[] {
     return (shownWidth * shownHeight) / (width * height) >= 0.99;
   };
   return parts.filter((part) => !isWhole(part)).map((part) => part.outerHTML.slice(0, 80));
+}
+
+// Runs in the page. A row of options is as high as its longer one, so the reader's order decides the height. No order needs more than this.
+function makeOptionsHighest(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(".fl-offers { grid-auto-rows: 1fr }");
+  document.adoptedStyleSheets.push(sheet);
 }
 
 type Exercise = (typeof EXERCISES)[number];
@@ -140,6 +149,7 @@ for (const lang of LANGS) {
         for (const { showsAll, ...size } of SCREENS) {
           await page.setViewportSize(size);
           await page.goto(path);
+          await page.evaluate(makeOptionsHighest);
           for (const exercise of exercises) await test.step(`${exercise.id} at ${size.width} px`, () => solve(page, exercise, showsAll));
           await page.evaluate(() => localStorage.clear());
         }
