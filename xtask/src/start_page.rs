@@ -1,6 +1,7 @@
 //! The page that `serve` shows until the site is built: what's being built and, as soon as it can, a figure.
 
 use crate::{
+    element,
     run::{Outcome, root},
     wasm::Profile,
 };
@@ -60,8 +61,13 @@ impl StartPage {
     }
 }
 
-/// Where the page expects the script of `<fencelab-timeline>`, after [`Stage::Figure`].
-pub fn element_script() -> PathBuf {
+/// Builds the script of `<fencelab-timeline>`, which the page loads after [`Stage::Figure`].
+pub fn build_figure() -> Outcome {
+    element::build(Profile::Dev)?;
+    element::bundle(Profile::Dev, "esm", &element_script())
+}
+
+fn element_script() -> PathBuf {
     Profile::Dev.folder().join("element.js")
 }
 

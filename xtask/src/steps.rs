@@ -10,7 +10,7 @@ use crate::{
     servers, setup,
     site::{self, Site},
     stamp::sorted,
-    wasm,
+    start_page, wasm,
 };
 use std::{
     path::PathBuf,
@@ -47,11 +47,7 @@ static STEPS: [Step; 17] = [
         about: "components and bindings in a headless browser",
         run: browser_units,
     },
-    Step {
-        name: "serve",
-        about: "the modules and scripts that `serve` builds",
-        run: || site::build_bundle(wasm::Profile::Dev),
-    },
+    Step { name: "serve", about: "the modules and scripts that `serve` builds", run: serve },
     // The steps from here on need the optimised modules, which are built beside those above.
     Step { name: "site", about: "the optimised site is built", run: build_site },
     Step { name: "types", about: "TypeScript agrees", run: types },
@@ -197,6 +193,11 @@ fn test_program(name: &str) -> Outcome<Command> {
 
 fn lessons() -> Outcome {
     run(test_program(site::WRITER)?.arg("--check").arg("--lessons").arg(root().join("lessons")))
+}
+
+fn serve() -> Outcome {
+    start_page::build_figure()?;
+    site::build_bundle(wasm::Profile::Dev)
 }
 
 fn build_site() -> Outcome {

@@ -1,7 +1,7 @@
 //! `serve`: builds and serves the site. After a change it does only what that change needs.
 
 use crate::{
-    bundle, element,
+    bundle,
     run::{Failure, Outcome, cargo, root, run},
     setup, site,
     start_page::{self, Stage, StartPage},
@@ -79,8 +79,7 @@ fn first_build(port: u16) -> Outcome<u16> {
     let page = StartPage::serve(port)?;
     page.announce(Stage::Figure);
     setup::for_the_site()?;
-    element::build(Profile::Dev)?;
-    element::bundle(Profile::Dev, "esm", &start_page::element_script())?;
+    start_page::build_figure()?;
     page.announce(Stage::Modules);
     wasm::build_for_site(Profile::Dev)?;
     page.announce(Stage::Pages);
