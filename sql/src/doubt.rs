@@ -32,7 +32,7 @@ pub enum DoubtKind {
     NobodySucceeds,
     /// A write or a `FOR UPDATE` names no row of this table by a whole unique key.
     NoKey(String),
-    /// A transaction can deadlock after the write on this line, which a retry would repeat.
+    /// A step can meet a deadlock after the write on this line, which a retry would repeat.
     Deadlock(u32),
     /// A transaction goes on without the row that a statement would have locked.
     ZeroRows,

@@ -2,7 +2,7 @@
 //! holds. Then a server runs each of our steps as if it were alone.
 
 use super::{
-    Doubts,
+    Doubts, deadlock,
     shape::{Shape, Verb},
     term::{Pin, names_one_row},
 };
@@ -14,17 +14,17 @@ use crate::{
 };
 
 /// A query with its shape.
-type Shaped<'a> = (&'a Query<'a>, &'a Shape<'a>);
+pub(super) type Shaped<'a> = (&'a Query<'a>, &'a Shape<'a>);
 
 /// A row that a statement names.
 #[derive(Clone, Copy)]
-struct Row<'a> {
+pub(super) struct Row<'a> {
     table: &'a TableSchema,
-    pins: &'a [Pin],
+    pub(super) pins: &'a [Pin],
 }
 
 impl Row<'_> {
-    fn is_in(self, rows: &[Self]) -> bool {
+    pub(super) fn is_in(self, rows: &[Self]) -> bool {
         rows.iter().any(|other| {
             let shared: Vec<_> =
                 self.pins.iter().filter(|pin| other.pins.contains(pin)).cloned().collect();
@@ -33,7 +33,7 @@ impl Row<'_> {
     }
 }
 
-fn rows<'a>(shape: &'a Shape) -> Vec<Row<'a>> {
+pub(super) fn rows<'a>(shape: &'a Shape) -> Vec<Row<'a>> {
     let Some(table) = shape.table else { return Vec::new() };
     shape.rows.iter().map(|pins| Row { table, pins }).collect()
 }
@@ -55,12 +55,13 @@ pub(super) fn inspect(plan: &Plan, shapes: &[Shape], doubts: &mut Doubts) {
             inspect_transaction(transaction, doubts);
         }
     }
-    for step in &plan.steps {
-        let earlier_write = plan.queries[..step.start].iter().find(|query| query.writes);
-        let own = &all[step.clone()];
-        let is_crossed = plan.steps.iter().any(|other| crosses(own, &all[other.clone()]));
-        if let Some(write) = earlier_write.filter(|_| is_crossed || can_deadlock(own)) {
-            doubts.add_unlisted(DoubtKind::Deadlock(write.line()).at(own[0].0.line()));
+    let steps: Vec<&[Shaped]> = plan.steps.iter().map(|step| &all[step.clone()]).collect();
+    for (places, step) in plan.steps.iter().zip(&steps) {
+        let earlier_write = plan.queries[..places.start].iter().find(|query| query.writes);
+        if let Some(write) = earlier_write
+            && deadlock::can_reject(step, &steps)
+        {
+            doubts.add_unlisted(DoubtKind::Deadlock(write.line()).at(step[0].0.line()));
         }
     }
 }
@@ -136,7 +137,7 @@ fn assigns(script: &[Shape], table: &str, column: &String) -> bool {
     on_table(script, table).any(|shape| shape.assigned.contains(column))
 }
 
-fn assigns_key(shape: &Shape) -> bool {
+pub(super) fn assigns_key(shape: &Shape) -> bool {
     shape.table.is_some_and(|table| shape.assigned.iter().any(|column| table.is_in_key(column)))
 }
 
@@ -175,40 +176,4 @@ fn inspect_transaction(statements: &[Shaped], doubts: &mut Doubts) {
             held.extend(own_rows);
         }
     }
-}
-
-/// The rows for which a step may have to wait, in order. A new row without a key blocks nobody.
-fn awaited_rows<'a>(step: &[Shaped<'a>]) -> Vec<Row<'a>> {
-    let mut awaited = Vec::new();
-    for (_, shape) in step.iter().filter(|(query, _)| query.locks()) {
-        for row in rows(shape) {
-            let can_block = shape.verb != Verb::Insert || names_one_row(row.table, row.pins);
-            if can_block && !row.is_in(&awaited) {
-                awaited.push(row);
-            }
-        }
-    }
-    awaited
-}
-
-/// Whether two workers can wait for each other within this step.
-fn can_deadlock(step: &[Shaped]) -> bool {
-    let tables: Vec<_> = awaited_rows(step).iter().map(|row| &row.table.name).collect();
-    let has_two_rows_of_a_table =
-        (0..tables.len()).any(|place| tables[..place].contains(&tables[place]));
-    has_two_rows_of_a_table || step.len() > 1 && step.iter().any(takes_hidden_lock)
-}
-
-/// Whether it locks more than the row that it names: a parent, a key's new value, or a duplicate.
-fn takes_hidden_lock(&(query, shape): &Shaped) -> bool {
-    let has_parent = shape.table.is_some_and(|table| !table.foreign_keys.is_empty());
-    let meets_duplicate = shape.verb == Verb::Insert && query.statement.allows_zero_rows;
-    query.writes && (has_parent || assigns_key(shape) || meets_duplicate)
-}
-
-/// Whether two steps lock two tables in opposite orders.
-fn crosses(one: &[Shaped], other: &[Shaped]) -> bool {
-    let others = awaited_rows(other);
-    let place_in_other = |row: Row| others.iter().position(|own| own.table.name == row.table.name);
-    !awaited_rows(one).into_iter().filter_map(place_in_other).is_sorted()
 }

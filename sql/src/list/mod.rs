@@ -2,8 +2,10 @@
 //!
 //! Its grammar is small on purpose: whatever `shape`, `select`, `write` and `expression` don't know
 //! is off the list.
-//! `locks` has the rules about keys and transactions, and `watch` those that depend on the rows.
+//! `locks` and `deadlock` have the rules about keys and transactions, and `watch` those that depend
+//! on the rows.
 
+mod deadlock;
 mod expression;
 mod locks;
 mod parser;

@@ -116,6 +116,39 @@ fn a_transaction_that_can_deadlock_follows_no_write() {
 }
 
 #[test]
+fn a_step_that_another_can_draw_into_a_deadlock_follows_no_write() {
+    let tables = "\
+        CREATE TABLE t (id int PRIMARY KEY, code int UNIQUE, a int); INSERT INTO t VALUES (1, 1, 0), (2, 2, 0); \
+        CREATE TABLE k (id int PRIMARY KEY, code int UNIQUE, a int); INSERT INTO k VALUES (1, 1, 0); \
+        CREATE TABLE u (id int PRIMARY KEY, a int); INSERT INTO u VALUES (1, 0); \
+        CREATE TABLE child (id bigint PRIMARY KEY, t int, FOREIGN KEY (t) REFERENCES t (id));";
+    let [one, two, by_code] =
+        ["id = 1", "id = 2", "code = 1"].map(|row| format!("UPDATE t SET a = a + 1 WHERE {row};"));
+    let other = "UPDATE k SET a = a + 1 WHERE id = 1;";
+    let third = "UPDATE u SET a = a + 1 WHERE id = 1;";
+    let child = "INSERT INTO child VALUES (:token, 1);";
+    for script in [
+        format!("BEGIN; {one} {by_code} COMMIT; {by_code}"),
+        format!("BEGIN; {one} {other} {two} COMMIT; BEGIN; {two} {other} COMMIT;"),
+        "UPDATE k SET a = 1 WHERE code = 1; DELETE FROM k WHERE id = 1".to_owned(),
+        format!("BEGIN; {child} {one} COMMIT; {one}"),
+        format!(
+            "BEGIN; {one} {other} COMMIT; BEGIN; {other} {third} COMMIT; BEGIN; {third} {one} COMMIT"
+        ),
+    ] {
+        assert_doubt(tables, script.trim_end_matches(';'), "deadlock");
+    }
+    for script in [
+        format!("BEGIN; {one} {two} COMMIT; {one}"),
+        format!("BEGIN; {one} {by_code} COMMIT; {other}"),
+        format!("{one} {by_code}"),
+        format!("BEGIN; {one} {two} COMMIT; BEGIN; {one} {other} COMMIT"),
+    ] {
+        assert_safe(&explored(&file(tables, script.trim_end_matches(';'))));
+    }
+}
+
+#[test]
 fn other_statements_that_servers_run_differently() {
     let insert = "INSERT INTO g (a) VALUES (1) RETURNING id AS new";
     for (script, code) in [
