@@ -149,7 +149,7 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
             for (const node of words.slice(-1)) node.textContent = text;
           }
         }, SENTENCE[lang]);
-        // What lies under the mouse after scrolling depends on when the islands above woke up.
+        // The page scrolls under the mouse, and nothing may look hovered.
         await page.mouse.move(0, 0);
         await look(page, question, isPhone ? 720 : 520, as("answered"));
       });

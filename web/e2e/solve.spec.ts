@@ -111,7 +111,7 @@ function outOfView(asked: Element): string[] {
 }
 
 // Runs in the page. A row of options is as high as its longer one, so the reader's order decides the height. No order needs more than this.
-function makeOptionsHighest(): void {
+function useTallestLayout(): void {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(".fl-offers { grid-auto-rows: 1fr }");
   document.adoptedStyleSheets.push(sheet);
@@ -149,7 +149,7 @@ for (const lang of LANGS) {
         for (const { showsAll, ...size } of SCREENS) {
           await page.setViewportSize(size);
           await page.goto(path);
-          await page.evaluate(makeOptionsHighest);
+          await page.evaluate(useTallestLayout);
           for (const exercise of exercises) await test.step(`${exercise.id} at ${size.width} px`, () => solve(page, exercise, showsAll));
           await page.evaluate(() => localStorage.clear());
         }

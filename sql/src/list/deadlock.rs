@@ -16,27 +16,29 @@ enum Lock<'a> {
     KeyEntry(&'a str),
 }
 
-/// Whether this step can deadlock with other workers, who may be at any step of the script.
-pub(super) fn can_reject(step: &[Shaped], script: &[&[Shaped]]) -> bool {
-    let own = locks(step, script);
-    let orders: Vec<_> = script.iter().map(|other| locks(other, script)).collect();
-    let is_in_circle =
-        (0..own.len()).any(|held| awaited_through(&own[held + 1..], &orders).contains(&own[held]));
-    // A step that holds a shared lock and asks for more can queue behind one that holds nothing.
-    let blocks_upgrade = script.iter().zip(&orders).any(|(other, order)| {
-        let holds_hidden_lock = other.len() > 1 && other.iter().any(takes_hidden_lock);
-        holds_hidden_lock && order.iter().any(|lock| own.contains(lock))
-    });
-    is_in_circle || blocks_upgrade
+/// For each step: whether it can deadlock with other workers, who may be at any step.
+pub(super) fn possible_victims(script: &[&[Shaped]]) -> Vec<bool> {
+    let locks_by_step: Vec<_> = script.iter().map(|step| locks_of(step, script)).collect();
+    let is_victim = |own: &Vec<Lock>| {
+        let is_in_circle = (0..own.len())
+            .any(|held| awaited_through(&own[held + 1..], &locks_by_step).contains(&own[held]));
+        // A step that holds a shared lock and asks for more can queue behind one that holds nothing.
+        let blocks_upgrade = script.iter().zip(&locks_by_step).any(|(other, locks)| {
+            let holds_hidden_lock = other.len() > 1 && other.iter().any(takes_hidden_lock);
+            holds_hidden_lock && locks.iter().any(|lock| own.contains(lock))
+        });
+        is_in_circle || blocks_upgrade
+    };
+    locks_by_step.iter().map(is_victim).collect()
 }
 
 /// These locks, and all that their holders may wait for in turn.
-fn awaited_through<'a>(first: &[Lock<'a>], orders: &[Vec<Lock<'a>>]) -> Vec<Lock<'a>> {
+fn awaited_through<'a>(first: &[Lock<'a>], locks_by_step: &[Vec<Lock<'a>>]) -> Vec<Lock<'a>> {
     let mut awaited = first.to_vec();
     let mut place = 0;
     while let Some(&held) = awaited.get(place) {
-        for order in orders {
-            for lock in order.iter().skip_while(|lock| **lock != held) {
+        for locks in locks_by_step {
+            for lock in locks.iter().skip_while(|lock| **lock != held) {
                 if !awaited.contains(lock) {
                     awaited.push(*lock);
                 }
@@ -48,7 +50,7 @@ fn awaited_through<'a>(first: &[Lock<'a>], orders: &[Vec<Lock<'a>>]) -> Vec<Lock
 }
 
 /// The locks of a step, in order.
-fn locks<'a>(step: &[Shaped<'a>], script: &[&[Shaped]]) -> Vec<Lock<'a>> {
+fn locks_of<'a>(step: &[Shaped<'a>], script: &[&[Shaped]]) -> Vec<Lock<'a>> {
     let mut locks = Vec::new();
     let mut held = Vec::new();
     for &(query, shape) in step.iter().filter(|(query, _)| query.locks()) {

@@ -56,12 +56,11 @@ pub(super) fn inspect(plan: &Plan, shapes: &[Shape], doubts: &mut Doubts) {
         }
     }
     let steps: Vec<&[Shaped]> = plan.steps.iter().map(|step| &all[step.clone()]).collect();
-    for (places, step) in plan.steps.iter().zip(&steps) {
-        let earlier_write = plan.queries[..places.start].iter().find(|query| query.writes);
-        if let Some(write) = earlier_write
-            && deadlock::can_reject(step, &steps)
-        {
-            doubts.add_unlisted(DoubtKind::Deadlock(write.line()).at(step[0].0.line()));
+    for (step, is_victim) in plan.steps.iter().zip(deadlock::possible_victims(&steps)) {
+        let earlier_write = plan.queries[..step.start].iter().find(|query| query.writes);
+        if let Some(write) = earlier_write.filter(|_| is_victim) {
+            let line = plan.queries[step.start].line();
+            doubts.add_unlisted(DoubtKind::Deadlock(write.line()).at(line));
         }
     }
 }
