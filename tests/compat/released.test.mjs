@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { output, project, tool } from "../../web/bindings/tests/project.mjs";
 import { folder, load, root, target } from "../../web/bindings/tests/support.mjs";
-import { fields } from "./fields.mjs";
+import { brokenOrders, fields } from "./fields.mjs";
 
 const api = await load(folder, "index.js");
 // Commands write files, so everything runs in a copy.
@@ -37,7 +37,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c"]) {
+for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -62,7 +62,7 @@ for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c"]) {
   }
 }
 
-for (const release of ["b0b87db", "aae5069", "c7b2835c"]) {
+for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc"]) {
   for (const { call, args, fields } of json(`${release}/calls.json`)) {
     test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
   }
@@ -81,6 +81,33 @@ test("b0b87db: the fields of every kind of event, in the command and in the pack
   const frozen = json("b0b87db/run-fields.json");
   hasFields(texts.map((text) => JSON.parse(fencelab("b0b87db", "run - --json", text).stdout)), frozen.command);
   hasFields(texts.map((text) => api.run(text)), frozen.package);
+});
+
+const order = json("64b823dc/field-order.json");
+
+function hasOrders(result, frozen) {
+  assert.deepEqual(brokenOrders(result, frozen), [], "these fields are gone, or in another order");
+}
+
+for (const { release, line, input, orders } of order.commands) {
+  test(`64b823dc: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab(release, line, input).stdout), orders));
+}
+
+for (const { call, args, orders } of order.calls) {
+  test(`64b823dc: the order of the fields of ${call}()`, () => hasOrders(api[call](...args), orders));
+}
+
+test("64b823dc: the order of the fields of every kind of event, in the command and in the package", () => {
+  const texts = Object.values(json("b0b87db/timelines.json"));
+  hasOrders(texts.map((text) => JSON.parse(fencelab("b0b87db", "run - --json", text).stdout)), order.runs.command);
+  hasOrders(texts.map((text) => api.run(text)), order.runs.package);
+});
+
+test("an order allows new fields, but none that are swapped or gone", () => {
+  const frozen = ["list[]: a b"];
+  assert.deepEqual(brokenOrders({ list: [{ a: 1, added: 1, b: 1 }, { b: 1 }] }, frozen), []);
+  assert.deepEqual(brokenOrders({ list: [{ a: 1, b: 1 }, { b: 1, a: 1 }] }, frozen), frozen);
+  assert.deepEqual(brokenOrders({ list: [{ a: 1 }] }, frozen), frozen);
 });
 
 // The table may gain columns at its end, and `why` is a sentence.

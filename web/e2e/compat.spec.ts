@@ -16,6 +16,9 @@ import sqlLinks from "../../tests/compat/c7b2835c/links.json" with { type: "json
 import sqlScorm from "../../tests/compat/c7b2835c/scorm.json" with { type: "json" };
 import sqlSplice from "../../tests/compat/c7b2835c/splice.json" with { type: "json" };
 import sqlStorage from "../../tests/compat/c7b2835c/storage.json" with { type: "json" };
+import topicScorm from "../../tests/compat/64b823dc/scorm.json" with { type: "json" };
+import topicSplice from "../../tests/compat/64b823dc/splice.json" with { type: "json" };
+import topicStorage from "../../tests/compat/64b823dc/storage.json" with { type: "json" };
 import { check } from "./challenge";
 import { test } from "./course";
 import { LANGS, Timeline, otherRule } from "./lesson";
@@ -404,5 +407,44 @@ test.describe("c7b2835c", () => {
       answer: [{ ...answer, correct: false }, { ...answer, correct: true }],
       score: [{ score: 0 }, { score: 1 }],
     });
+  });
+});
+
+test.describe("64b823dc", () => {
+  const ANSWERED = [{ question: "asked-first", right: true, choice: "overwritten" }];
+
+  async function expectTopics(page: Page): Promise<void> {
+    await page.goto("/en/review/");
+    await expect(page.locator("[data-ideas=known] [data-belief=keep-alive]")).toBeVisible();
+    // The card remembers the chosen option, which states the myth.
+    await expect(page.locator("[data-ideas=held] [data-belief=renew-first] [data-stated-by]")).toBeVisible();
+  }
+
+  test("the site opens in the stored language, and the review knows the topics of cards", async ({ page }) => {
+    await store(page, topicStorage);
+    await page.goto("/");
+    await expect(page).toHaveURL(/\/zh\/$/);
+    await expectTopics(page);
+    await page.goto("/en/02-timeline/");
+    await expectAnswers(page, [{ question: "asked-first", right: false, choice: "b-is-safe" }]);
+    expect(await stored(page)).toMatchObject(topicStorage);
+  });
+
+  test("a progress file brings back the topics of cards", async ({ page }) => {
+    await page.goto("/en/review/");
+    await page.locator("[data-progress] input").setInputFiles(frozen("64b823dc/progress.json"));
+    await expect.poll(() => stored(page)).toHaveProperty(["fencelab:1:card:renew-first"]);
+    await expectTopics(page);
+  });
+
+  test("a partly answered lesson keeps its answer and its score in an LMS", async ({ page, course }) => {
+    const record = topicScorm["02-timeline"];
+    await expectAnswers(await course.open(await lmsPage(page, "02-timeline", record), "here"), ANSWERED);
+    await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+    expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
+  });
+
+  test("an answer that a SPLICE host kept", async ({ course, baseURL }) => {
+    await expectAnswers(await course.open(spliceHost(`${baseURL}/en/02-timeline/`, topicSplice["02-timeline"].state)), ANSWERED);
   });
 });

@@ -1,5 +1,6 @@
 // A started attempt shows the questions that it began with, and is scored by them, however its lesson has changed.
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
+import of64b823dc from "../../tests/compat/64b823dc/questions.json" with { type: "json" };
 import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
 import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "json" };
 import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
@@ -60,15 +61,17 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
 }
 
 // Some of these lessons have only one question, and most have two.
-for (const [lesson, ids] of Object.entries(c7b2835c)) {
-  test(`c7b2835c, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({ page, lms }) => {
-    lms.files = await download(page, `/en/scorm/${lesson}.zip`);
-    const first = ids.slice(0, 1);
-    const status = ids.length === 1 ? "completed" : "incomplete";
-    lms.records["ada"] = { ...record(state(first, first, ids), 0, status), [SCORE]: "" };
-    await expectShown(await lms.launch(page), ids);
-    expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(Math.round(100 / ids.length)), [STATUS]: status });
-  });
+for (const [release, lessons] of Object.entries({ c7b2835c, "64b823dc": of64b823dc })) {
+  for (const [lesson, ids] of Object.entries(lessons)) {
+    test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({ page, lms }) => {
+      lms.files = await download(page, `/en/scorm/${lesson}.zip`);
+      const first = ids.slice(0, 1);
+      const status = ids.length === 1 ? "completed" : "incomplete";
+      lms.records["ada"] = { ...record(state(first, first, ids), 0, status), [SCORE]: "" };
+      await expectShown(await lms.launch(page), ids);
+      expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(Math.round(100 / ids.length)), [STATUS]: status });
+    });
+  }
 }
 
 test("a wrong answer to a question that has moved can be put right, over two sessions", async ({ page, lms }) => {

@@ -276,7 +276,10 @@ fn compat() -> Outcome {
     build_site()?;
     build_package()?;
     run(program("node")
-        .args(["--test", "tests/compat/released.test.mjs"])
+        .arg("--test")
+        .args(
+            ["released", "figures", "element"].map(|name| format!("tests/compat/{name}.test.mjs")),
+        )
         .env("FENCELAB_CLI", command_with_bundle()?.get_program()))?;
     run(&mut playwright("compat")?)
 }

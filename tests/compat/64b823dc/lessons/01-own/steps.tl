@@ -1,0 +1,4 @@
+lock L  lease 10s
+store S  accepts any
+
+A acquire

@@ -1,0 +1,54 @@
+// A page that was written for the released <fencelab-timeline> gets the same figures and events.
+import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { DARK_PAPER, hasPaper, LIGHT_PAPER, openTab, showsOutcome } from "../../web/bindings/tests/figure.mjs";
+import { launchBrowser, project } from "../../web/bindings/tests/project.mjs";
+import { root } from "../../web/bindings/tests/support.mjs";
+
+const { place } = project();
+const page = join(place, "64b823dc/element.html");
+cpSync(join(root, "tests/compat/64b823dc/element.html"), page);
+
+async function open(context, id) {
+  const browser = await launchBrowser();
+  context.after(() => browser.close());
+  const { tab, errors } = await openTab(browser);
+  await tab.goto(pathToFileURL(page).href);
+  return { errors, figure: tab.locator(`#${id}`), heard: () => tab.evaluate("heard") };
+}
+
+test("64b823dc: the element's question, slider, rules and names, and its event", async (context) => {
+  const { errors, figure, heard } = await open(context, "rules");
+  await showsOutcome(figure, "overwritten");
+  await hasPaper(figure, LIGHT_PAPER);
+  assert.equal(await figure.getByRole("group", { name: "Drag it. How long?" }).count(), 1);
+  assert.match(await figure.locator("[data-outcome]").innerText(), /worker A.*the database/i);
+  assert.equal(await figure.getByRole("radio").count(), 3);
+
+  await figure.getByRole("radio").nth(1).check();
+  await showsOutcome(figure, "late-refused");
+  await figure.getByRole("slider").press("Home");
+  await showsOutcome(figure, "in-order");
+  const [rule, drag] = await heard();
+  assert.deepEqual([rule.id, rule.outcome, drag.outcome], ["rules", "late-refused", "in-order"]);
+  assert.match(rule.text, /store Db +accepts token > seen/);
+  assert.doesNotMatch(drag.text, /A pause 18s/);
+  assert.equal(await figure.evaluate((element) => element.text), drag.text);
+  assert.deepEqual(errors, []);
+});
+
+test("64b823dc: the element's text, language, theme, solution and hidden verdict", async (context) => {
+  const { errors, figure, heard } = await open(context, "fixed");
+  await figure.getByRole("button", { name: "播放" }).waitFor();
+  await hasPaper(figure, DARK_PAPER);
+  assert.equal(await figure.getByRole("slider").count(), 0);
+  assert.equal(await figure.locator('[data-outcome="overwritten"]').isVisible(), false);
+
+  await figure.getByRole("radio", { name: "校验令牌" }).check();
+  await figure.locator('[data-outcome="late-refused"]').waitFor({ state: "attached" });
+  assert.deepEqual((await heard()).map(({ id, outcome }) => [id, outcome]), [["fixed", "late-refused"]]);
+  assert.deepEqual(errors, []);
+});
