@@ -2,9 +2,11 @@
 
 mod faults;
 mod parts;
+mod without_tokens;
 
 pub(super) use faults::{lock_fault, store_fault};
 pub(super) use parts::{client, denied, target, token_text};
+pub use without_tokens::event_without_tokens;
 
 use super::{Lang, pick, say};
 use crate::{

@@ -146,18 +146,25 @@ pub(super) fn granted(grant: &Grant, lang: Lang) -> String {
 
 /// What a write carries: token, operation number, idempotency key. Also says if it's a copy.
 fn with(request: &Request, cast: &Cast, lang: Lang) -> String {
-    let mut with = carrying(request.token, lang);
+    let mut all = vec![carrying(request.token, lang)];
+    all.extend(marks(request, cast, lang));
+    all.join(pick!(lang, zh: "，", en: ", "))
+}
+
+/// The same without the token.
+pub(super) fn marks(request: &Request, cast: &Cast, lang: Lang) -> Vec<String> {
+    let mut marks = Vec::new();
     if let Some(operation) = request.operation {
-        with += &say!(lang, zh: "，操作编号{operation}", en: ", operation {operation}");
+        marks.push(say!(lang, zh: "操作编号{operation}", en: "operation {operation}"));
     }
     if let Some(key) = request.key {
         let key = cast.key(key);
-        with += &say!(lang, zh: "，幂等键“{key}”", en: ", key “{key}”");
+        marks.push(say!(lang, zh: "幂等键“{key}”", en: "key “{key}”"));
     }
     if request.copy {
-        with += pick!(lang, zh: "，重复送达", en: ", a duplicate");
+        marks.push(pick!(lang, zh: "重复送达", en: "a duplicate").to_owned());
     }
-    with
+    marks
 }
 
 pub(super) fn later(at: Ms, arrives_at: Ms, lang: Lang) -> String {

@@ -305,7 +305,8 @@ export class Island extends HTMLElement {
       // What the author chose for the timeline of a prediction comes with the question.
       const question = this.parentElement?.closest<Island>("fencelab-quiz");
       const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
-      const app = mount(part, { ...question?.figure, ...this.#props, ...here, showsText: "workbench" in this.dataset });
+      const untold = document.body.classList.contains("fl-untold");
+      const app = mount(part, { ...question?.figure, ...this.#props, ...here, untold, showsText: "workbench" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));

@@ -34,7 +34,7 @@ use crate::{
         share::{tell, use_changes},
         storage,
         translatable::translatable,
-        words::{colon, handle_name},
+        words::handle_name,
     },
 };
 use fencelab::{
@@ -147,7 +147,7 @@ fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Opti
         step: figure.step(),
         spoken: [
             handle_name(handle.kind, handle.place, handle.line, picture.cast(), lang),
-            [&words::value(handle, lang), colon(lang), &picture.sentence(lang)].concat(),
+            figure.spoken_value(handle, lang),
         ],
         is_held: figure.is_held(),
         is_used: figure.is_changed(),
@@ -177,7 +177,7 @@ fn room(figure: &Figure, lang: Lang) -> Html {
 fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
     let Some(playing) = figure.playing else { return outcome.to_owned() };
     let last = playing.about.and_then(|event| figure.picture.run.event(event));
-    let sentence = last.map(|event| wording::event(event, figure.picture.cast(), lang));
+    let sentence = last.map(|event| figure.picture.event_sentence(event, lang));
     words::sentence(sentence.unwrap_or_default(), lang)
 }
 

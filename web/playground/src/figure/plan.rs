@@ -35,6 +35,8 @@ pub struct Setup {
     pub is_folded: bool,
     /// Whether it's on somebody else's page, which has no lab and no explorer.
     pub is_standalone: bool,
+    /// Whether its page hides the outcome, so that students find it out.
+    pub hides_outcome: bool,
 }
 
 /// The timeline with its problem solved. The switch shows one or the other.

@@ -27,6 +27,7 @@ struct PageData {
     names: Option<Vec<(String, String)>>,
     fix: Option<PageFix>,
     folded: Option<bool>,
+    untold: Option<bool>,
     width: Option<f64>,
     now: Option<String>,
 }
@@ -55,6 +56,7 @@ pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
         fix,
         is_folded: data.folded.unwrap_or_default(),
         is_standalone: false,
+        hides_outcome: data.untold.unwrap_or_default(),
     };
     Ok(FigureProps {
         lang: data.lang,

@@ -4,9 +4,13 @@ use super::{
     grip::Gesture,
     plan::{self, NOTHING, Setting, Setup, Switch},
     play::Playback,
+    words,
 };
-use crate::draw::picture::{Choice, Picture};
-use fencelab::{edit::drag::Handle, time::Ms, timeline::set_policy};
+use crate::{
+    draw::picture::{Choice, Picture},
+    ui::words::colon,
+};
+use fencelab::{edit::drag::Handle, time::Ms, timeline::set_policy, wording::Lang};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -108,6 +112,16 @@ impl Figure {
     #[must_use]
     pub fn handle(&self) -> Option<&Handle> {
         self.picture.handle(self.choice.handle()?)
+    }
+
+    /// What a screen reader says of the slider: its number and, unless that's hidden, the outcome.
+    #[must_use]
+    pub fn spoken_value(&self, handle: &Handle, lang: Lang) -> String {
+        let value = words::value(handle, lang);
+        if self.setup.hides_outcome {
+            return value;
+        }
+        format!("{value}{}{}", colon(lang), self.picture.sentence(lang))
     }
 
     /// Whether the handle is being dragged.

@@ -164,3 +164,22 @@ fn a_name_keeps_its_small_letter_in_a_chinese_sentence() {
     assert_eq!(sentence("cron1写入".to_owned(), Lang::Zh), "cron1写入");
     assert_eq!(sentence("the job wrote".to_owned(), Lang::En), "The job wrote");
 }
+
+#[test]
+fn events_mention_tokens_only_where_the_picture_draws_them() {
+    let plain = "lock L  lease 10s\nstore S  accepts any\n0s A acquire\n1s A renew\n\
+                 2s A write \"A\" key \"k\" delay 1s\n4s A crash 2s\n12s B acquire\n";
+    let fenced = plain.replace("accepts any", "accepts token > seen");
+    for (lang, token, key) in
+        [(Lang::En, "token", "(key “k”)"), (Lang::Zh, "令牌", "（幂等键“k”）")]
+    {
+        assert!(!story(plain, lang).contains(token), "{}", story(plain, lang));
+        assert!(story(plain, lang).contains(key));
+        assert!(story(&fenced, lang).contains(token));
+    }
+}
+
+fn story(text: &str, lang: Lang) -> String {
+    let picture = &figure(text).picture;
+    picture.run.events.iter().map(|event| picture.event_sentence(event, lang)).collect()
+}

@@ -15,7 +15,6 @@ use crate::draw::{
 use fencelab::{
     sim::{Event, EventKind, Place},
     time::Ms,
-    wording,
 };
 
 /// The lane in which a deed is told: its worker's, unless a lock or a store does it by itself.
@@ -68,7 +67,7 @@ fn dot(canvas: &Canvas, event: &Event) -> Option<Shape> {
         }
     };
     let title =
-        canvas.reveal.tells(event.id).then(|| wording::event(event, canvas.cast, canvas.lang));
+        canvas.reveal.tells(event.id).then(|| canvas.picture.event_sentence(event, canvas.lang));
     Some(shape.with_all(title.map(|title| Shape::new("title").says(title))).with(mark))
 }
 
@@ -177,6 +176,7 @@ fn write(canvas: &Canvas, &Note { event, deed, reply, next }: &Note) -> Option<S
     let class = match deed {
         _ if client.is_none() => "fl-word fl-befalls",
         _ if matches!(reply, Reply::Value(_)) => "fl-word fl-read-value",
+        _ if reply == Reply::No => "fl-word fl-failed",
         _ => "fl-word",
     };
     let place = (x, next.map_or(f64::MAX, |at| canvas.layout.x(at)));
@@ -193,7 +193,7 @@ pub(super) fn in_words(canvas: &Canvas) -> String {
     for &event in &canvas.drawn.events {
         let is_pause = matches!(event.kind, EventKind::Paused { .. } | EventKind::Crashed { .. });
         let sentence = if canvas.reveal.tells(event.id) || is_pause {
-            wording::event(event, canvas.cast, canvas.lang)
+            canvas.picture.event_sentence(event, canvas.lang)
         } else if let Some((deed, reply)) = deed::of(canvas, event) {
             let who = names::name(canvas.cast, lane(event, deed), canvas.lang).replace('\n', " ");
             let texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);

@@ -15,7 +15,6 @@ use fencelab::{
     sim::{Event, EventKind, MessageSpan, Place},
     time::Ms,
     token::Token,
-    wording,
 };
 
 /// Half the height of a token.
@@ -242,7 +241,7 @@ fn token(canvas: &Canvas, request: &Request) -> Option<Shape> {
         .attribute("class", format!("fl-token {}", class(request)));
     if let Answer::Given(event) = request.answer {
         shape =
-            shape.with(Shape::new("title").says(wording::event(event, canvas.cast, canvas.lang)));
+            shape.with(Shape::new("title").says(canvas.picture.event_sentence(event, canvas.lang)));
     }
     let is_inside =
         x - half >= canvas.layout.first_seen() - 2.0 && x + half <= canvas.layout.right();

@@ -12,7 +12,7 @@ use fencelab::{
     ids::Cast,
     program::Document,
     run,
-    sim::EventId,
+    sim::{Event, EventId},
     time::Ms,
     timeline::{Parsed, ast::Timeline, parse},
     token::Token,
@@ -126,6 +126,16 @@ impl Picture {
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         wording::headline(&self.headline, self.cast(), lang)
+    }
+
+    /// An event as a sentence. It mentions tokens only if they're drawn.
+    #[must_use]
+    pub fn event_sentence(&self, event: &Event, lang: Lang) -> String {
+        if self.draws_tokens {
+            wording::event(event, self.cast(), lang)
+        } else {
+            wording::event_without_tokens(event, self.cast(), lang)
+        }
     }
 
     /// The sentence for an outcome that dragging leads to.
