@@ -24,7 +24,7 @@ pub use check_sql::{CheckSqlData, CheckSqlIsland, CheckSqlProps, Sample};
 pub use draw::picture::HandleId;
 pub use draw::{diagram, drawing::svg, layout, picture};
 #[cfg(feature = "ssr")]
-pub use figure::sweep::sweep;
+pub use figure::sweep::{slider_matters, sweep};
 #[cfg(feature = "csr")]
 pub use figure::warm_up::warm_up;
 pub use figure::{

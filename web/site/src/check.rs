@@ -2,6 +2,7 @@
 
 mod cases;
 mod denied;
+mod embeds;
 mod exercises;
 mod explored;
 mod guessing;
@@ -59,6 +60,7 @@ fn report(folder: &Path, author: Author) -> Report {
         // What is borrowed is checked by this project's tests.
         borrow::complete(&mut book)?;
         pages::check(&book, &mut report);
+        embeds::check(&book, &mut report);
         links::check(&book, &mut report);
         Ok(())
     });

@@ -3,6 +3,7 @@
 mod attachments;
 mod copies;
 mod covered;
+mod embeds;
 mod markdown;
 mod notes;
 mod notices;

@@ -16,21 +16,38 @@ pub fn sweep<T>(
     setup: Setup,
     find: impl Fn(&str, &Run) -> Option<T>,
 ) -> Option<(T, String)> {
+    let mut states = switched(text, setup).into_iter().flat_map(dragged);
+    states.find_map(|figure| {
+        Some((find(figure.text(), &figure.picture.run)?, figure.text().to_owned()))
+    })
+}
+
+/// Whether dragging changes the outcome, in some position of the switch.
+#[must_use]
+pub fn slider_matters(text: &str, setup: Setup) -> bool {
+    switched(text, setup).into_iter().any(|figure| {
+        let outcome = figure.picture.run.outcome;
+        dragged(figure).any(|moved| moved.picture.run.outcome != outcome)
+    })
+}
+
+/// The figure as it starts, and in each other position of its switch.
+fn switched(text: &str, setup: Setup) -> Vec<Rc<Figure>> {
     let start = Rc::new(Figure::new(text, Rc::new(setup)));
     let policies = start.switch.iter().flat_map(|switch| &switch.policies);
     let settings = policies.map(|policy| Setting::Checks(*policy));
     let settings = settings.chain(start.fix().map(|_| Setting::Fixed(true)));
-    let switched = settings
+    let others = settings
         .filter(|setting| Some(*setting) != start.setting())
         .map(|setting| start.clone().reduce(Act::Switch(setting)));
-    let mut states = std::iter::once(start.clone()).chain(switched).flat_map(|figure| {
-        let values = values(&figure).into_iter();
-        std::iter::once(figure.clone())
-            .chain(values.map(move |it| figure.clone().reduce(Act::Grip(Gesture::Set(it)))))
-    });
-    states.find_map(|figure| {
-        Some((find(figure.text(), &figure.picture.run)?, figure.text().to_owned()))
-    })
+    std::iter::once(start.clone()).chain(others).collect()
+}
+
+/// The figure as it is, and at each position of its handle.
+fn dragged(figure: Rc<Figure>) -> impl Iterator<Item = Rc<Figure>> {
+    let values = values(&figure).into_iter();
+    std::iter::once(figure.clone())
+        .chain(values.map(move |value| figure.clone().reduce(Act::Grip(Gesture::Set(value)))))
 }
 
 /// Each value that a drag stops at, and those at which the outcome changes.

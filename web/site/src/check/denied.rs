@@ -19,6 +19,12 @@ pub fn check(book: &Book, report: &mut Report) {
                 Ok(setup) => figure(&place(name), text, setup, meant, report),
                 Err(problem) => report.problems.push(problem),
             }
+            // `embeds::check` reports a setup that fails.
+            if lesson.figure(name).has_own_embed()
+                && let Ok(setup) = lesson.embedded_setup(name, text, Lang::En)
+            {
+                figure(&place(&format!("{name}, embedded")), text, setup, meant, report);
+            }
         }
         for (name, text) in shown_after_answers(lesson) {
             figure(&place(&name), text, Setup::default(), &[], report);

@@ -31,9 +31,41 @@ pub struct Figure {
     /// The clients that are meant to write even if the lock is denied to them.
     #[serde(default)]
     pub writes_when_denied: Vec<String>,
+    /// What differs where another site embeds it.
+    embed: Option<EmbedChoices>,
+}
+
+/// `[figures.NAME.embed]`: each field replaces the one of [`Figure`] with its name.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct EmbedChoices {
+    handle: Option<String>,
+    store: Option<String>,
+    accepts: Option<Vec<String>>,
+    say: Option<Words>,
+    ask: Option<Words>,
 }
 
 impl Figure {
+    /// Whether it differs where another site embeds it.
+    pub fn has_own_embed(&self) -> bool {
+        self.embed.is_some()
+    }
+
+    /// The choices for other sites.
+    #[must_use]
+    pub fn embedded(mut self) -> Self {
+        let Some(embed) = self.embed.take() else { return self };
+        Self {
+            handle: embed.handle.or(self.handle),
+            store: embed.store.or(self.store),
+            accepts: embed.accepts.or(self.accepts),
+            say: embed.say.or(self.say),
+            ask: embed.ask.or(self.ask),
+            ..self
+        }
+    }
+
     /// What the figure asks or, if it asks nothing, what it tells the reader to do.
     pub fn asks(&self, lang: Lang) -> Option<&str> {
         self.ask.as_ref().or(self.say.as_ref()).map(|words| words.in_lang(lang))
@@ -87,7 +119,8 @@ impl Figure {
 
     /// All its texts.
     pub fn words(&self) -> impl Iterator<Item = &Words> {
-        self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values())
+        let own = self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values());
+        own.chain(self.embed.iter().flat_map(|embed| embed.say.iter().chain(&embed.ask)))
     }
 }
 

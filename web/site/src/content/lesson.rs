@@ -134,11 +134,38 @@ impl Lesson {
     /// # Errors
     /// When the timeline lacks what they chose.
     pub fn setup(&self, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
-        let chosen = self.figures.get(name).cloned().unwrap_or_default();
+        self.apply(&self.figure(name), &format!("figures.{name}"), text, lang)
+    }
+
+    /// The same where another site embeds the figure.
+    ///
+    /// # Errors
+    /// As [`Self::setup`].
+    pub fn embedded_setup(&self, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
+        let figure = self.figure(name);
+        if !figure.has_own_embed() {
+            return self.setup(name, text, lang);
+        }
+        self.apply(&figure.embedded(), &format!("figures.{name}.embed"), text, lang)
+    }
+
+    /// The choices for a timeline's figure. An author may have made none.
+    pub fn figure(&self, name: &str) -> Figure {
+        self.figures.get(name).cloned().unwrap_or_default()
+    }
+
+    /// `table` is where `lesson.toml` has these choices.
+    fn apply(
+        &self,
+        chosen: &Figure,
+        table: &str,
+        text: &str,
+        lang: Lang,
+    ) -> Result<Setup, Problem> {
         chosen
             .setup(text, &self.timelines, lang)
             .map(|setup| figure::complete(text, setup))
-            .map_err(|why| why.at(spot::of(&self.file, &format!("figures.{name}"))))
+            .map_err(|why| why.at(spot::of(&self.file, table)))
     }
 
     /// The figures and questions that have a page for frames, by the name of that page.

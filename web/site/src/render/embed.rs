@@ -15,7 +15,7 @@ use maud::{Markup, html};
 /// The figure or question of a lesson that has this name. `path` is that of the lesson, below the root of the language.
 ///
 /// # Errors
-/// As [`island::chosen`].
+/// As [`island::embedded`].
 pub fn part(
     lesson: &Lesson,
     path: &str,
@@ -24,10 +24,12 @@ pub fn part(
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let part = match embed {
-        Embed::Figure(text) => island::chosen(lesson, name, text, lang)?,
+        Embed::Figure(text) => island::embedded(lesson, name, text, lang)?,
         Embed::Question(item) => island::question(lesson, item, lang)?,
     };
-    let from = back(&format!("../../../{path}"), lesson.title.in_lang(lang));
+    // What a class takes from a lesson has a name like `02-timeline/seed`, so its page is one folder deeper.
+    let root = "../".repeat(3 + name.matches('/').count());
+    let from = back(&format!("{root}{path}"), lesson.title.in_lang(lang));
     Ok(html! { (part) (from) })
 }
 
@@ -57,5 +59,5 @@ pub fn own(lang: Lang, has_lab: bool) -> Markup {
 
 /// The only link of these pages. It leaves the page around the frame as it is.
 fn back(to: &str, title: &str) -> Markup {
-    html! { p.from { a href=(to) target="_blank" rel="noopener" { "Fencelab · " (title) } } }
+    html! { p.from { a href=(to) target="_blank" rel="noopener" { "Fencelab" span { " · " (title) } } } }
 }

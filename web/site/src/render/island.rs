@@ -29,12 +29,12 @@ use serde_json::{Value, json};
 use std::rc::Rc;
 use tokio::{runtime, task::LocalSet};
 
-/// A timeline of a lesson as a figure.
+/// A timeline of a lesson as a figure for other sites.
 ///
 /// # Errors
 /// When the timeline lacks what its author chose.
-pub fn chosen(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Markup, Problem> {
-    Ok(figure(&lesson.id, name, text, lesson.setup(name, text, lang)?, lang))
+pub fn embedded(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> Result<Markup, Problem> {
+    Ok(figure(&lesson.id, name, text, lesson.embedded_setup(name, text, lang)?, lang))
 }
 
 /// Fits a figure to its page. In the course, the controls that few learners need are folded away.
@@ -136,7 +136,10 @@ pub fn prediction(lesson: &str, item: &Item, lang: Lang) -> Markup {
 /// As [`DataFile::json`].
 pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Problem> {
     let data = match item.task {
-        Task::Choose(ChooseKind::Predict, _) => prediction_data(lesson, item, |setup| setup, lang)?,
+        Task::Choose(ChooseKind::Predict, _) => {
+            let setup = lesson.embedded_setup(figure_name(lesson, item), &item.timeline, lang)?;
+            prediction_data(lesson, item, &setup, lang)
+        }
         _ => quiz_data(&lesson.id, &alone(item), lang),
     };
     let still = still(&lesson.id, &alone(item), lang);
@@ -264,8 +267,8 @@ impl DataFile<'_> {
         let data = match self {
             Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, lang),
             Self::Prediction(item) => {
-                let place = |setup| placed(setup, lesson, book);
-                prediction_data(lesson, item, place, lang)?
+                let setup = lesson.setup(figure_name(lesson, item), &item.timeline, lang)?;
+                prediction_data(lesson, item, &placed(setup, lesson, book), lang)
             }
             Self::Level(filed) => level_data(&lesson.id, filed, book, lang),
         };
@@ -300,20 +303,16 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(Value::from(spare)) {} } }
 }
 
-/// `place` fits its figure to the page.
-fn prediction_data(
-    lesson: &Lesson,
-    item: &Item,
-    place: impl FnOnce(Setup) -> Setup,
-    lang: Lang,
-) -> Result<Value, Problem> {
+/// The figure of the lesson that a prediction's timeline becomes once it's answered. Empty if there's none.
+fn figure_name<'a>(lesson: &'a Lesson, prediction: &Item) -> &'a str {
+    let found = lesson.timelines.iter().find(|(_, text)| **text == prediction.timeline);
+    found.map_or("", |(name, _)| name)
+}
+
+fn prediction_data(lesson: &Lesson, item: &Item, setup: &Setup, lang: Lang) -> Value {
     let mut data = quiz_data(&lesson.id, &alone(item), lang);
-    // Once it's answered, its timeline is a figure of the lesson.
-    let name = lesson.timelines.iter().find(|(_, text)| **text == item.timeline);
-    let name = name.map_or("", |(name, _)| name);
-    let setup = place(lesson.setup(name, &item.timeline, lang)?);
-    data["figure"] = figure_data(&setup, &lesson.id, &item.id, &item.timeline, lang);
-    Ok(data)
+    data["figure"] = figure_data(setup, &lesson.id, &item.id, &item.timeline, lang);
+    data
 }
 
 fn quiz_data(lesson: &str, quiz: &Quiz, lang: Lang) -> Value {
