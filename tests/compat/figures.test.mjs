@@ -20,6 +20,52 @@ function losses(before, now) {
   return lost;
 }
 
+// Release 64b823dc told most stories anew, and these can't have the slider that they had before. They have another one.
+const OTHER_SLIDER = {
+  "01-two-executors/crash": "when A restarts changes nothing",
+  "02-timeline/predict-raised": "64b823dc gave it another slider",
+  "02-timeline/raised": "64b823dc gave it another slider",
+  "03-token/clock": "a client would write after it was denied the lock",
+  "03-token/predict-clock": "a client would write after it was denied the lock",
+  "03-token/wrap": "when A writes changes nothing",
+  "05-scope/bumped": "the snapshot's age changes nothing",
+  "05-scope/predict-bumped": "the snapshot's age changes nothing",
+  "06-limits/reads": "its story has no pause",
+  "07-misconceptions/overlap": "its story has no pause",
+  "cron/fixed": "no length on its axis changes anything",
+  "never-expires/fixed": "`handle` would drag the length of B's job, which changes nothing",
+  "pooler/fixed": "no length on its axis changes anything",
+};
+
+// In these, the switch to the solution is what turns the database's check on.
+const CHECK_IS_THE_FIX = ["04-checking/gate", "07-misconceptions/in-the-app"];
+
+/** What a slider moves, whatever its numbers: `pause-end A pause`. */
+function dragged(slider) {
+  const [kind, statement] = slider.split(": ");
+  const words = statement.replace(/^[\d+t]\S* /, "").split(" ");
+  return [kind, ...words.slice(0, 2)].join(" ");
+}
+
+/** Beside "no check", `>` and `>=` are the same button: "reject older tokens". */
+function buttons(rules) {
+  const isToggle = rules.length === 2 && rules[0] === "any";
+  return isToggle ? rules.map((rule) => rule.replace(">=", ">")) : rules;
+}
+
+/** The controls of c7b2835c that a figure lacks. Its story is frozen only since 64b823dc. */
+function earlierLosses(name, before, now) {
+  const lost = [];
+  if (before.slider) {
+    const isKept = now.slider && (name in OTHER_SLIDER || dragged(now.slider) === dragged(before.slider));
+    if (!isKept) lost.push(`the slider ${before.slider}`);
+  }
+  if (before.hasFix && !now.fixed) lost.push("the switch to its solution");
+  if (CHECK_IS_THE_FIX.includes(name)) return lost;
+  const gone = buttons(before.rules).filter((rule) => !buttons(now.rules).includes(rule));
+  return [...lost, ...gone.map((rule) => `the button ${rule}`)];
+}
+
 for (const lang of ["zh", "en"]) {
   const today = figures(join(target, "site"), lang);
 
@@ -28,5 +74,12 @@ for (const lang of ["zh", "en"]) {
     assert.ok(published.length > 100);
     const lost = published.flatMap(([name, before]) => losses(before, today[name]).map((what) => `${name} has lost ${what}`));
     assert.deepEqual(lost, [], "give a figure with another story or other controls a new name");
+  });
+
+  test(`c7b2835c, ${lang}: each embedded figure has its controls`, () => {
+    const published = frozen("c7b2835c");
+    assert.ok(published.length > 100);
+    const lost = published.flatMap(([name, before]) => earlierLosses(name, before, today[name]).map((what) => `${name} has lost ${what}`));
+    assert.deepEqual(lost, []);
   });
 }
