@@ -116,6 +116,7 @@ const lazyParts: [string, (at: HTMLElement) => void][] = [
   ["[data-takeaway]", (at) => lazily(at, () => import("./course/takeaway"), (part) => void part.open(at, tools))],
   [".levels", (at) => lazily(at, () => import("./course/level-map"), (part) => part.open(at, tools))],
   ["[data-review]", (at) => lazily(at, () => import("./course/review"), (part) => part.open(at, tools))],
+  ["[data-address]", (at) => lazily(at, () => import("./teach/teach-address"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach/teach"), (part) => part.open(at, tools))],
   ["[data-search]", (at) => lazily(at, () => import("./search/search"), (part) => part.open(at, tools))],
   ["[data-slides]", (at) => lazily(at, () => import("./teach/teach-slides"), (part) => part.open(at, tools))],

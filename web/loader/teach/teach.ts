@@ -1,6 +1,7 @@
 // The instructor page: shows a figure, question or lesson as a course page would, and copies what to paste there.
 
 import type { Lang, Tools } from "../page/notes";
+import { ADDRESS_CHANGED, ownRoot, publicAddress } from "./site-address";
 
 const WORDS: Record<Lang, Record<"page" | "lms" | "copied", string>> = {
   zh: { page: "复制到网页", lms: "复制到教学平台", copied: "已复制" },
@@ -16,22 +17,17 @@ export function open(at: HTMLElement, tools: Tools): void {
   const first = at.querySelector<HTMLInputElement>("[name=attempts]");
   if (!choice || !preview || !copies || !first) return;
 
-  // This page is at `en/teach/`, below the site.
-  const site = new URL("../../", location.href);
-  const script = document.createElement("script");
-  script.async = true;
-  script.src = new URL("embed.js", site).href;
-
   const show = (): void => {
     const [lesson = "", name = ""] = choice.value.split("/");
     const attempts = first.checked && choice.selectedOptions[0]?.hasAttribute("data-scored") ? "first" : "";
     const figure = document.createElement("fencelab-figure");
     for (const [key, value] of Object.entries({ lesson, name, lang, attempts })) if (value !== "") figure.setAttribute(key, value);
     // As it is now: once it's on the page, the element may change itself.
-    const page = `${script.outerHTML.replace('async=""', "async")}\n${figure.outerHTML}`;
+    const element = figure.outerHTML;
+    const page = (): string => `${script(publicAddress("embed.js")).outerHTML.replace('async=""', "async")}\n${element}`;
     const lms = (): string => {
       const frame = document.createElement("iframe");
-      frame.src = new URL(name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`, site).href;
+      frame.src = publicAddress(name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`);
       if (attempts) frame.src += `?attempts=${attempts}`;
       frame.title = choice.selectedOptions[0]?.text ?? "";
       frame.allow = "clipboard-write";
@@ -40,9 +36,21 @@ export function open(at: HTMLElement, tools: Tools): void {
       return frame.outerHTML;
     };
     preview.replaceChildren(figure);
-    copies.replaceChildren(tools.copyButton(words.page, words.copied, () => page), tools.copyButton(words.lms, words.copied, lms));
+    copies.replaceChildren(tools.copyButton(words.page, words.copied, page), tools.copyButton(words.lms, words.copied, lms));
   };
   for (const field of [choice, first]) field.addEventListener("change", show);
-  document.head.append(script);
+  // What was copied before has the old address, so the buttons mustn't go on saying "Copied".
+  addEventListener(ADDRESS_CHANGED, () => {
+    if (copies.textContent !== words.page + words.lms) show();
+  });
+  // The preview comes from this site, whatever its public address is.
+  document.head.append(script(new URL("embed.js", ownRoot).href));
   show();
+}
+
+function script(address: string): HTMLScriptElement {
+  const element = document.createElement("script");
+  element.async = true;
+  element.src = address;
+  return element;
 }

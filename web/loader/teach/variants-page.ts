@@ -3,6 +3,7 @@
 import { encode } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
 import { save } from "../page/save";
+import { publicAddress } from "./site-address";
 import { question, sign, type Run, type Templates } from "./variants";
 import { gift, type Group } from "./variants-gift";
 import * as kept from "./variants-kept";
@@ -136,7 +137,7 @@ export function open(at: HTMLElement, tools: Tools): void {
     gift: () =>
       void make((groups, word) => {
         const [name, file] = [`Fencelab ${sign(word)}`, `fencelab-${sign(word)}.txt`];
-        const lab = new URL("../lab/", location.href).href;
+        const lab = publicAddress(`${lang}/lab/`);
         const link = (text: string): string => lab + (encode({ name: "lab", state: { text } }) ?? "");
         saveText(gift(groups, name, words.see, link), file, "text/plain");
         return words.saved(file);

@@ -22,6 +22,7 @@ mod onward;
 pub mod package;
 pub mod page;
 pub mod place;
+mod public_address;
 pub mod recipe;
 pub mod review;
 mod sanitize;

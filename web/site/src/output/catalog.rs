@@ -350,7 +350,7 @@ impl<'a> Lister<'a> {
     fn teach(&mut self) {
         let Self { book, lang, .. } = *self;
         if book.has_teach() {
-            self.page("teach/", "teach", teach::about(lang), move || teach::body(book, lang));
+            self.page("teach/", "teach", teach::about(book, lang), move || teach::body(book, lang));
         }
         if let Some(class) = &book.class {
             let frame = self.frame("teach/slides/", "slides", self.about(class));

@@ -2,7 +2,7 @@
 
 use crate::{
     content::{book::Book, class, lesson::Lesson, prose::Directive, variants::Variants},
-    render::{lang::pick, level_pages, package::Attempts},
+    render::{lang::pick, level_pages, package::Attempts, public_address},
 };
 use fencelab::{
     timeline,
@@ -15,28 +15,33 @@ use maud::{Markup, html};
 const STUDENTS_MAX: usize = 200;
 
 /// The title and description of the page.
-pub fn about(lang: Lang) -> (&'static str, &'static str) {
-    match lang {
-        Lang::Zh => (
-            "用它来讲课",
+pub fn about(book: &Book, lang: Lang) -> (&'static str, &'static str) {
+    let description = if book.class.is_some() {
+        pick(
+            lang,
             "把图、题目或整课放进你的课程页面，或者直接讲一节现成的课。学生不用安装，也不用注册。",
-        ),
-        Lang::En => (
-            "Teach with Fencelab",
             "Put a figure, a question or a lesson into your course page, or teach a ready-made class. Students don't install anything or sign up.",
-        ),
-    }
+        )
+    } else {
+        pick(
+            lang,
+            "把图、题目或整课放进你的课程页面，或者下载SCORM课件包。学生不用安装，也不用注册。",
+            "Put a figure, a question or a lesson into your course page, or download it as a SCORM package. Students don't install anything or sign up.",
+        )
+    };
+    (pick(lang, "用它来讲课", "Teach with Fencelab"), description)
 }
 
 /// The content of the page.
 pub fn body(book: &Book, lang: Lang) -> Markup {
-    let (title, about) = about(lang);
+    let (title, about) = about(book, lang);
     html! {
         h1 { (title) }
         div.short { p { (about) } }
+        (public_address::form(lang))
         (embeds(book, lang))
         @if let Some(class) = &book.class { (plan(class, lang)) }
-        (homework(lang))
+        @if book.class.is_some() || book.variants.is_some() { (homework(lang)) }
         @if let Some(variants) = &book.variants { (questions(variants, lang)) }
     }
 }
@@ -97,7 +102,8 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
                     ul { @for embed in parts { li { a href={ "../embed/" (lesson.id) "/" (embed.name) "/" } { (embed.says) } } } }
                 }
             }
-            details {
+            // Without a class, the packages are most of what an instructor comes for.
+            details open[book.class.is_none()] {
                 summary { (pick(lang, "要把成绩记到教学平台？", "Do you want scores in your LMS?")) }
                 p {
                     (pick(lang,
@@ -203,7 +209,7 @@ fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
 
 /// What a figure asks or, if it asks nothing, what it shows.
 fn figure(lesson: &Lesson, name: &str, text: &str, lang: Lang) -> String {
-    let says = match lesson.figures.get(name).and_then(|figure| figure.asks(lang)) {
+    let says = match lesson.figure(name).embedded().asks(lang) {
         Some(question) => question.to_owned(),
         None => {
             let parsed = timeline::parse(text);
@@ -287,6 +293,7 @@ fn questions(variants: &Variants, lang: Lang) -> Markup {
             p.actions {
                 button type="button" name="gift" disabled { (pick(lang, "存成Moodle题库（GIFT）", "Save for Moodle (GIFT)")) }
             }
+            (public_address::reminder(lang))
             p.used {}
             p role="status" {}
             div.sheets {}
