@@ -241,9 +241,9 @@ impl Book {
         self.lessons.iter().filter(|lesson| !lesson.is_front())
     }
 
-    /// Whether there's a page for instructors.
+    /// Whether there's a page for instructors. Any lesson has something for it: its SCORM packages.
     pub fn has_teach(&self) -> bool {
-        self.class.is_some() || self.variants.is_some()
+        self.course().next().is_some() || self.class.is_some() || self.variants.is_some()
     }
 
     /// The same pages as [`Self::prose`], in the same order.

@@ -1,6 +1,6 @@
 //! What an author's site offers to other sites: figures with their own controls, and SCORM packages.
 
-use super::{built, put, scratch, told};
+use super::{built, put, scratch, starter, told};
 use std::{fs, path::PathBuf};
 
 const LATE: &str = "lock L  lease 10s\nstore S  accepts any\n0s A acquire\n1s A pause 18s\n\
@@ -39,4 +39,14 @@ fn the_slider_of_an_embed_has_to_exist_and_to_change_the_outcome() {
         assert!(told.contains("lesson.toml:8") && told.contains(problem), "{told}");
         fs::remove_dir_all(folder).expect("removed");
     }
+}
+
+#[test]
+fn any_site_links_to_its_own_packages() {
+    let site = built(&starter("packages", "en"));
+    assert!(site["en/01-first/index.html"].contains("en/teach/\""));
+    let page = &site["en/teach/index.html"];
+    assert!(page.contains("../scorm/01-first.zip"));
+    assert!(page.contains("../scorm/01-first.first-attempt.zip"));
+    assert!(!page.contains("ready-made class") && !page.contains("sql-price"), "{page}");
 }
