@@ -174,9 +174,8 @@ for (const lang of LANGS) {
       await guess.getByRole("button", { name: words.skip }).click();
       await expect(guess.getByRole("slider")).toBeVisible();
       await expect.poll(async () => box(guess)).toMatchObject({ y: 0, height });
-      // First the class sees what happens.
       const answer = guess.getByText(words.happens);
-      await expect(answer).toBeHidden();
+      await expect(answer).toBeVisible();
       const handle = guess.getByRole("slider");
       const from = await box(handle.locator(".fl-reach"));
       const [x, y] = [from.x + from.width / 2, from.y + from.height / 2];

@@ -1,6 +1,7 @@
 // The slides of a class: keys and links lead from one to the next.
 
 import type { Tools } from "../page/notes";
+import { hideOutcome } from "./slide-outcome";
 
 // Where keys are for typing, and where else some do something of their own.
 const TYPED = "textarea, select, input:not([type='radio'], [type='checkbox'])";
@@ -29,18 +30,9 @@ function fit(slide: HTMLElement): void {
   slide.style.setProperty("--zoom", "1");
 }
 
-// Students predict first, so a figure says how it ends when somebody has touched it.
-function keepEnds(slides: HTMLElement): void {
-  for (const figure of slides.querySelectorAll<HTMLElement>("fencelab-timeline:not([data-kept])")) {
-    figure.dataset["kept"] = "";
-    figure.classList.add("fl-untold");
-    const tell = (): void => figure.classList.remove("fl-untold");
-    for (const touch of ["pointerdown", "keydown"]) figure.addEventListener(touch, tell, { once: true });
-  }
-}
-
 export function open(slides: HTMLElement, tools: Tools): void {
   const all = [...slides.querySelectorAll<HTMLElement>(":scope > section")];
+  for (const figure of slides.querySelectorAll<HTMLElement>(":scope > section > fencelab-timeline")) hideOutcome(figure, tools);
   // The slide that somebody is at or, if that's out of view, the one in the middle of the window.
   const here = (): number => {
     const own = all.findIndex((slide) => slide.contains(document.activeElement));
@@ -60,9 +52,7 @@ export function open(slides: HTMLElement, tools: Tools): void {
     if (shown && changed.includes(shown) && fits(shown)) tools.scrollTo(shown);
   };
   // Figures arrive later, also with the answer to a question, and make a slide longer.
-  keepEnds(slides);
   const sizes = new ResizeObserver((changes) => {
-    keepEnds(slides);
     const changed = new Set(changes.flatMap(({ target }) => [target, target.parentElement]));
     fitAll(all.filter((slide) => changed.has(slide)));
   });
