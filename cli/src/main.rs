@@ -167,8 +167,9 @@ enum Command {
         /// The folder. With --from, it may have lessons already, and is the current one if left out
         #[arg(required_unless_present = "from")]
         folder: Option<PathBuf>,
-        /// Copy this lesson of Fencelab's course (CC BY 4.0): 02-timeline, or just 2. The copy has the
-        /// languages of the folder's lessons; in a new folder, the one of --lang, or both
+        /// Copy this lesson of Fencelab's course (CC BY 4.0): 02-timeline, or just 2. `teach` is the
+        /// 50-minute class, with its slides and tests. The copy has the languages of the folder's
+        /// lessons; in a new folder, the one of --lang, or both
         #[arg(long, value_name = "LESSON")]
         from: Option<String>,
         #[command(flatten)]

@@ -58,6 +58,17 @@ pub fn copy(lesson: &str, folder: &Path, only: Option<Lang>, lang: Lang) -> Answ
             prose.join(" and ")
         ),
     };
+    if id.starts_with("teach/") {
+        made += match lang {
+            Lang::Zh => {
+                "幻灯片由这份正文生成，图来自旁边的几课，试卷来自teach/variants.toml。在页脚点“用它来讲课”就能找到。\n"
+            }
+            Lang::En => {
+                "The slides are made from that text, with figures from the lessons in the folder. The tests come from teach/variants.toml. \
+                         On the site, both are under “Teach with it” in the footer.\n"
+            }
+        };
+    }
     if langs.len() > 1 && only.is_none() {
         made += match lang {
             Lang::Zh => "只要中文，就删掉各课的en.md。\n",

@@ -166,6 +166,15 @@ fn a_copy_of_our_lesson_overwrites_nothing() {
 }
 
 #[test]
+fn a_copy_of_our_class_passes_the_check_and_says_where_its_slides_are() {
+    let folder = folder("class");
+    let (code, out, err) = fencelab(&["new", path(&folder), "--from", "teach", "--lang", "en"], "");
+    assert!(code == Some(0) && out.contains("slides"), "{out}{err}");
+    let (code, out, _) = fencelab(&["check", path(&folder)], "");
+    assert!(code == Some(0) && out.lines().count() == 1, "{out}");
+}
+
+#[test]
 fn texts_may_come_from_any_editor_and_are_whole_or_refused() {
     let folder = lessons("editors");
     let first = folder.join("01-first");

@@ -1,4 +1,4 @@
-//! A copy of one of this project's lessons, for an author to adapt.
+//! A copy of one of this project's lessons, or of its class, for an author to adapt.
 
 use crate::{
     content::{
@@ -26,13 +26,19 @@ use toml::{
 /// The files of a copied lesson.
 #[non_exhaustive]
 pub struct LessonCopy {
-    /// The name of the lesson's folder.
+    /// The lesson's folder, in the folder of lessons.
     pub id: &'static str,
     /// Its languages.
     pub langs: Vec<Lang>,
     /// Each text by its path in the folder of lessons.
     pub files: BTreeMap<PathBuf, String>,
 }
+
+/// The folder of the class, and the names by which an author can ask for it.
+const CLASS: &str = "teach/class";
+const CLASS_NAMES: [&str; 2] = ["teach", "class"];
+/// The templates of the tests that the class hands out.
+const VARIANTS: &str = "teach/variants.toml";
 
 const LICENSE: &str = "https://creativecommons.org/licenses/by/4.0/";
 
@@ -42,7 +48,8 @@ struct Titled {
 }
 
 /// Copies the lesson with this name or number, for the folder of lessons `to`. It has the languages of the lessons
-/// there; if there are none, `lang` or both.
+/// there; if there are none, `lang` or both. `teach` is the class, which comes with its tests and with the lessons
+/// whose figures it shows.
 ///
 /// # Errors
 /// When there's no such lesson, or `to` can't be read.
@@ -57,13 +64,74 @@ pub fn copy_lesson(name: &str, to: &Path, lang: Option<Lang>) -> Result<LessonCo
         (_, Some(lang)) => vec![lang],
         (_, None) => Lang::ALL.to_vec(),
     };
-    let (course, from) = (Root::course(), Path::new("lessons").join(id));
+    let mut present: Vec<String> = others.iter().map(|folder| name_of(folder)).collect();
+    let mut wanted = vec![id];
     let mut files = BTreeMap::new();
+    if id == CLASS {
+        no_other_class(to)?;
+        let needed = lessons_of_class(&langs)?.into_iter();
+        wanted.extend(needed.filter(|lesson| !present.iter().any(|own| own == lesson)));
+        present.push("teach".to_owned());
+        let variants = Root::course().text(&Path::new("lessons").join(VARIANTS))?;
+        files.insert(PathBuf::from(VARIANTS), adapted(&variants, &langs));
+    }
+    present.extend(wanted.iter().map(|&lesson| lesson.to_owned()));
+    let destination = Destination { langs, lessons: present, levels };
+    for lesson in wanted {
+        copy_data(lesson, &destination.langs, &mut files)?;
+        copy_prose(lesson, &destination, &mut files)?;
+    }
+    Ok(LessonCopy { id, langs: destination.langs, files })
+}
+
+/// What the author's folder has, once the copy is there.
+struct Destination {
+    langs: Vec<Lang>,
+    /// The names of its lessons, and `teach` if it has a class.
+    lessons: Vec<String>,
+    /// The files of its own levels.
+    levels: Vec<PathBuf>,
+}
+
+/// A site has one class, so a second one would hide the author's.
+fn no_other_class(to: &Path) -> Result<(), Problem> {
+    let teach = to.join("teach");
+    if !teach.is_dir() {
+        return Ok(());
+    }
+    let Some(class) = layout::folders(&teach, &Root::new(to.to_owned())?)?.pop() else {
+        return Ok(());
+    };
+    let problem = Problem::new(
+        "there is a class here already; choose another folder",
+        "这里已经有一节课了，请换一个文件夹",
+    );
+    Err(problem.at(class.display()))
+}
+
+/// The lessons that the class takes figures, predictions or numbers from.
+fn lessons_of_class(langs: &[Lang]) -> Result<Vec<&'static str>, Problem> {
+    let mut prose = String::new();
+    for lang in langs.iter().copied() {
+        prose += &Root::course().text(&layout::prose(&Path::new("lessons").join(CLASS), lang))?;
+    }
+    let mut lessons = course::lessons();
+    lessons.retain(|lesson| prose.contains(&format!(" {lesson}/")));
+    Ok(lessons)
+}
+
+/// Copies a lesson's `lesson.toml` and timelines.
+fn copy_data(
+    id: &str,
+    langs: &[Lang],
+    files: &mut BTreeMap<PathBuf, String>,
+) -> Result<(), Problem> {
+    let (course, from) = (Root::course(), Path::new("lessons").join(id));
     for file in course.list(&from)?.iter().filter(|it| it.extension().is_some_and(|it| it == "tl"))
     {
         files.insert(Path::new(id).join(name_of(file)), course.text(file)?);
     }
-    let mut data = adapted(&course.text(&from.join("lesson.toml"))?, &langs);
+    let mut data = adapted(&course.text(&from.join("lesson.toml"))?, langs);
     // Files from elsewhere in the repository come along.
     while let Some(path) =
         data.split("= \"/").nth(1).and_then(|it| it.split('"').next()).map(str::to_owned)
@@ -73,28 +141,40 @@ pub fn copy_lesson(name: &str, to: &Path, lang: Option<Lang>) -> Result<LessonCo
         data = data.replace(&format!("\"/{path}\""), &format!("\"{name}\""));
     }
     // Without its id, the folder can be renamed. No old link leads to a copy, so its sections can go.
-    let data = data.replacen(&format!("id = \"{id}\"\n"), "", 1);
+    let data = data.replacen(&format!("id = \"{}\"\n", name_of(&from)), "", 1);
     let lines = data.split_inclusive('\n').filter(|line| !line.starts_with("former_sections"));
     files.insert(Path::new(id).join("lesson.toml"), lines.collect());
+    Ok(())
+}
+
+/// Copies a lesson's prose, and the levels that it shows.
+fn copy_prose(
+    id: &str,
+    to: &Destination,
+    files: &mut BTreeMap<PathBuf, String>,
+) -> Result<(), Problem> {
+    let (course, from) = (Root::course(), Path::new("lessons").join(id));
     let Titled { title } = course.data(&from.join("lesson.toml"))?;
-    let present: Vec<String> = others.iter().map(|it| name_of(it)).chain([id.to_owned()]).collect();
-    for lang in langs.iter().copied() {
+    for lang in to.langs.iter().copied() {
         let text = course.text(&layout::prose(&from, lang))?;
         let prose = Prose::parse(PathBuf::new(), &text, "", lang);
         for level in
-            prose.shown("level").filter(|id| levels.iter().all(|own| level::id_of(own) != *id))
+            prose.shown("level").filter(|id| to.levels.iter().all(|own| level::id_of(own) != *id))
         {
-            copy_level(level, &langs, &mut files)?;
+            copy_level(level, &to.langs, files)?;
         }
         let text =
-            without_dead_links(text, &prose, id, &present) + &credit(title.in_lang(lang), lang);
+            without_dead_links(text, &prose, id, &to.lessons) + &credit(title.in_lang(lang), lang);
         files.insert(layout::prose(Path::new(id), lang), text);
     }
-    Ok(LessonCopy { id, langs, files })
+    Ok(())
 }
 
 fn find(name: &str) -> Result<&'static str, Problem> {
     let name = name_of(Path::new(name)).to_lowercase();
+    if CLASS_NAMES.contains(&&*name) {
+        return Ok(CLASS);
+    }
     let is_it = |id: &&str| {
         let (number, word) = id.split_once('-').unwrap_or_default();
         [*id, number, number.trim_start_matches('0'), word].contains(&&*name)
@@ -102,8 +182,8 @@ fn find(name: &str) -> Result<&'static str, Problem> {
     course::lessons().into_iter().find(is_it).ok_or_else(|| {
         let all = course::lessons().join(", ");
         Problem::new(
-            format!("there is no lesson `{name}`; there are {all}"),
-            format!("没有“{name}”这一课，可用的是{all}"),
+            format!("there is no lesson `{name}`; there are {all}, and teach for the class"),
+            format!("没有“{name}”这一课，可用的是{all}，还有teach（一节带幻灯片的课）"),
         )
     })
 }

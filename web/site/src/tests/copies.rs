@@ -130,3 +130,33 @@ fn a_lesson_finds_either_name_of_a_renamed_timeline() {
     assert!(told(&folder).contains("no such file"));
     fs::remove_dir_all(folder).expect("removed");
 }
+
+#[test]
+fn a_copy_of_the_class_has_slides_and_tests_and_the_lessons_that_it_needs() {
+    for lang in [None, Some(Lang::En), Some(Lang::Zh)] {
+        let folder = scratch("class");
+        let langs = add("teach", &folder, lang);
+        assert_eq!(told(&folder), "");
+        let again = copy_lesson("class", &folder.join("lessons"), lang).err().expect("it has one");
+        assert!(again.to_string().contains("a class here already"), "{again}");
+        let site = built(&folder);
+        assert_links_work(&site);
+        for tag in langs.into_iter().map(Lang::as_tag) {
+            let slides = &site[&format!("{tag}/teach/slides/index.html")];
+            assert!(slides.contains("<fencelab-timeline") && slides.contains("<fencelab-quiz"));
+            let plan = &site[&format!("{tag}/teach/class/index.html")];
+            assert!(plan.contains("teach/#questions") && plan.contains("CC BY 4.0"));
+            assert!(site.contains_key(&format!("{tag}/teach/variants.json")));
+        }
+    }
+}
+
+#[test]
+fn a_copy_of_the_class_leaves_the_authors_copy_of_a_lesson_alone() {
+    let folder = scratch("class-later");
+    add("02-timeline", &folder, Some(Lang::En));
+    let copy = copy_lesson("teach", &folder.join("lessons"), None).expect("it is there");
+    assert!(copy.files.contains_key(Path::new("01-two-executors/en.md")));
+    assert!(!copy.files.keys().any(|file| file.starts_with("02-timeline")));
+    fs::remove_dir_all(folder).expect("removed");
+}
