@@ -9,7 +9,7 @@ use crate::{
 const VERSION: &str = "0.51.0";
 
 /// The commit of the last release.
-const BASELINE: &str = "c7b2835c78863e1cacc1842cce2d7b22aa4dc27f";
+const BASELINE: &str = "64b823dc500cddc7bb634495042dcde454e082d0";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {

@@ -1,0 +1,5 @@
+CREATE TABLE account (id int PRIMARY KEY, balance int);
+INSERT INTO account VALUES (7, 100);
+-- worker A, B: id = 7, amount = 30
+SELECT balance FROM account WHERE id = :id;
+UPDATE account SET balance = :balance - :amount WHERE id = :id;
