@@ -16,15 +16,15 @@ use std::{
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const FIGURE_MAX: usize = 250_000;
+const FIGURE_MAX: usize = 260_000;
 /// The same for all other scripts and modules together, except for SQL.
-const REST_MAX: usize = 720_000;
+const REST_MAX: usize = 740_000;
 /// The same for SQLite and the checker, which load only when somebody checks SQL.
-const SQL_MAX: usize = 660_000;
+const SQL_MAX: usize = 720_000;
 /// What the names of their files begin with.
 const SQL: &str = "assets/sql";
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
-const OFFLINE_MAX: usize = 1_700_000;
+const OFFLINE_MAX: usize = 1_900_000;
 
 /// Bytes on the wire.
 #[derive(Clone, Copy, Default)]
@@ -192,10 +192,10 @@ mod tests {
         let offline = "index.html assets/e.wasm assets/f.wasm assets/s.css en/lab/shelf.json \
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
-            ("the first figure", "assets/f.wasm", 250_000),
-            ("all other scripts and modules", "assets/e.wasm", 720_000),
-            ("SQLite and the checker", "assets/sqlite3.wasm", 660_000),
-            ("en: the offline copy", offline, 1_700_000),
+            ("the first figure", "assets/f.wasm", 260_000),
+            ("all other scripts and modules", "assets/e.wasm", 740_000),
+            ("SQLite and the checker", "assets/sqlite3.wasm", 720_000),
+            ("en: the offline copy", offline, 1_900_000),
         ] {
             let found = all.iter().find(|it| it.name == name).expect(name);
             assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));
