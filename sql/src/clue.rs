@@ -6,7 +6,7 @@ use crate::{
     damage::{Damage, NamedCells},
     database::Table,
     engine::Engine,
-    lex::{Kind, Token},
+    lex::{Kind, Token, after},
     plan::{Query, is_same_transaction},
     trace::{Executed, Trace},
     value::{TOKEN, Value},
@@ -240,14 +240,21 @@ fn idle_write(engine: &dyn Engine, trace: &Trace, worker: usize) -> Option<Clue>
 }
 
 fn compares_token(query: &Query) -> bool {
-    query.statement.condition().iter().any(|token| token.written() == format!(":{TOKEN}"))
+    query.statement.condition().iter().any(is_token)
+}
+
+fn is_token(word: &Token) -> bool {
+    word.kind == Kind::Value && word.text == TOKEN
 }
 
 fn refuses_equal_token(query: &Query) -> bool {
-    let words: Vec<String> = query.statement.condition().iter().map(Token::written).collect();
-    let condition = words.concat().replace("!=", "<>");
-    let allows_equal =
-        ["=:token", ":token=", ":token>="].iter().any(|form| condition.contains(form));
+    let condition = query.statement.condition();
+    let mut places = (0..condition.len()).filter(|place| is_token(&condition[*place]));
+    let allows_equal = places.any(|place| {
+        let (before, rest) = (&condition[..place], &condition[place + 1..]);
+        let follows_equal = matches!(before, [.., other, sign] if sign.is("=") && !other.is("!"));
+        follows_equal || after(rest, "=").is_some() || after(rest, "> =").is_some()
+    });
     compares_token(query) && !allows_equal
 }
 

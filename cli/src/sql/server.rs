@@ -131,9 +131,19 @@ fn progress_bar(lang: Lang) -> ProgressBar {
 /// an argument would repeat it.
 pub fn has_stray_password(arguments: &[String]) -> bool {
     arguments.windows(2).any(|pair| {
-        let login = pair[1].split_once("://").and_then(|(_, rest)| rest.rsplit_once('@'));
-        let has_password = login.is_some_and(|(login, _)| login.contains(':'));
-        let is_address = ["postgres", "mysql", "mariadb"].iter().any(|own| pair[1].contains(own));
-        has_password && is_address && pair[0] != "--on" && !pair[1].starts_with("--on=")
+        let is_after_flag = pair[0] == "--on" || pair[1].starts_with("--on=");
+        !is_after_flag && has_password(&pair[1].to_lowercase())
     })
+}
+
+/// `://li:secret@host`, `?password=secret`, or libpq's `host=db password=secret`.
+fn has_password(argument: &str) -> bool {
+    let login = argument.split_once("://").and_then(|(_, rest)| rest.rsplit_once('@'));
+    let is_address = ["postgres", "mysql", "mariadb"].iter().any(|own| argument.contains(own));
+    let mut parameters =
+        argument.split(['?', '&', ';', ' ']).filter_map(|part| part.split_once('='));
+    is_address && login.is_some_and(|(login, _)| login.contains(':'))
+        || parameters.any(|(name, _)| {
+            name.ends_with("password") || is_address && ["pass", "passwd", "pwd"].contains(&name)
+        })
 }

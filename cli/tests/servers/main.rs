@@ -1,6 +1,8 @@
 //! `--on` harms nothing, and says what's wrong. Each test has a server to itself, since it counts
 //! databases, changes settings and ends that server.
 
+mod released;
+
 use fencelab_real::{
     server::{Server, Setup},
     system::{mysql, postgresql},
@@ -107,6 +109,11 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
     drops_its_database_after_ctrl_c(&shop);
     takes_a_password_and_never_prints_it(&shop);
     names_a_wrong_port(&shop);
+    if system.scheme == "mysql" {
+        tells_a_table_from_the_database_of_its_name(&shop);
+    } else {
+        released::answers_as_released(&shop.url_of_li());
+    }
     let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
     assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);
 
@@ -128,6 +135,25 @@ fn two_runs_do_not_meet(shop: &Shop) {
     assert!(held == 0 && holds.contains("with up to 2 pauses"), "{holds}");
     assert!(broke == 1 && breaks.contains("It can go wrong"), "{breaks}");
     shop.assert_nothing_is_left();
+}
+
+/// The administrator has every right to the user's own database.
+fn tells_a_table_from_the_database_of_its_name(shop: &Shop) {
+    let product = ["CREATE TABLE product (id int, price int)", "INSERT INTO product VALUES (7, 1)"];
+    shop.ask(Some("shop"), &product);
+    let url = shop.url(shop.system.administrator);
+    let file =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/released/reaches-own-database.sql");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+    command.args(["explore", file, "--lang", "en", "--on", &url]).env_clear();
+    let run = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let (status, told) = end(run.expect("the command was built"));
+    assert!(status == 2 && told.contains("`shop.` would reach beyond"), "{told}");
+    assert_eq!(shop.ask(Some("shop"), &["SELECT price FROM product"]), [[Value::Integer(1)]]);
+
+    let aliased = "UPDATE LOW_PRIORITY IGNORE account shop SET shop.balance = shop.balance - :amount WHERE shop.id = :id;";
+    let (status, told) = end(shop.start(&url, aliased, None));
+    assert_eq!(status, 0, "{told}");
 }
 
 fn drops_its_database_after_a_mistake(shop: &Shop) {

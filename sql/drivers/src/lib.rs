@@ -4,6 +4,7 @@
 mod cell;
 mod mysql;
 mod postgresql;
+mod tls;
 
 use fencelab::{say, wording::Lang};
 use fencelab_sql::server::Connector;
@@ -20,6 +21,8 @@ pub enum UrlError {
     Malformed,
     /// It asks for an encrypted connection.
     Tls,
+    /// The environment variable with this name does.
+    TlsVariable(&'static str),
 }
 
 impl UrlError {
@@ -37,6 +40,9 @@ impl UrlError {
             Self::Tls => say!(lang,
                 zh: "这个地址要求TLS，fencelab不支持。请用本机的测试服务器",
                 en: "this address asks for TLS, which fencelab doesn't speak; use a test server on your own machine"),
+            Self::TlsVariable(name) => say!(lang,
+                zh: "环境变量{name}要求加密连接，而fencelab不支持TLS，所以没有连接。请用本机的测试服务器，并去掉这个变量",
+                en: "{name} asks for an encrypted connection, and fencelab doesn't speak TLS, so it didn't connect; use a test server on your own machine, and unset {name}"),
         }
     }
 }
@@ -56,6 +62,9 @@ pub fn connector(
         && login.contains(['@', '/', '?', '#'])
     {
         return Err(UrlError::Password);
+    }
+    if tls::is_in_url(rest) {
+        return Err(UrlError::Tls);
     }
     match &*scheme.to_lowercase() {
         "postgresql" | "postgres" => Ok(Arc::new(postgresql::Server::new(rest, variable)?)),
@@ -99,8 +108,30 @@ mod tests {
             ("postgresql://localhost?sslmode=require", UrlError::Tls),
             ("postgresql://localhost?sslmode=verify-full", UrlError::Tls),
             ("mysql://localhost?ssl-mode=REQUIRED", UrlError::Tls),
+            ("postgresql://localhost?sslmode=%72equire", UrlError::Tls),
+            ("postgresql://localhost?channel_binding=require", UrlError::Tls),
+            ("postgresql://localhost?sslrootcert=ca.pem", UrlError::Tls),
+            ("mysql://localhost?root_cert_path=ca.pem", UrlError::Tls),
+            ("mysql://localhost?danger_accept_invalid_certs=true", UrlError::Tls),
+            ("mysql://localhost?useSSL=true", UrlError::Tls),
         ] {
             assert_eq!(address(url), Err(expected), "{url}");
+        }
+    }
+
+    #[test]
+    fn a_variable_that_asks_for_tls_counts_unless_the_address_overrides_it() {
+        for (name, value, url, is_refused) in [
+            ("PGSSLMODE", "require", "postgresql://localhost", true),
+            ("PGSSLMODE", "verify-full", "postgresql://localhost?connect_timeout=5", true),
+            ("PGREQUIRESSL", "1", "postgresql://localhost", true),
+            ("PGSSLMODE", "require", "postgresql://localhost?sslmode=disable", false),
+            ("PGSSLMODE", "prefer", "postgresql://localhost", false),
+            ("PGSSLMODE", "require", "mysql://localhost", false),
+        ] {
+            let variable = |wanted: &str| (wanted == name).then(|| value.to_owned());
+            let expected = is_refused.then_some(UrlError::TlsVariable(name));
+            assert_eq!(connector(url, &variable).err(), expected, "{name}={value} {url}");
         }
     }
 }

@@ -36,14 +36,11 @@ impl Server {
         url: &str,
         variable: &dyn Fn(&str) -> Option<String>,
     ) -> Result<Self, UrlError> {
-        let parameters = url.split_once('?').map_or("", |(_, parameters)| parameters);
-        if ["mode=required", "mode=verify"]
-            .iter()
-            .any(|own| parameters.to_lowercase().contains(own))
-        {
+        let given = Opts::from_url(&format!("mysql://{url}")).map_err(|_| UrlError::Malformed)?;
+        // `root_cert_path` and its like turn TLS on, and the driver would panic when it connects.
+        if given.get_ssl_opts().is_some() {
             return Err(UrlError::Tls);
         }
-        let given = Opts::from_url(&format!("mysql://{url}")).map_err(|_| UrlError::Malformed)?;
         let user = given.get_user().unwrap_or("root").to_owned();
         let password = given.get_pass().map(str::to_owned).or_else(|| variable("MYSQL_PWD"));
         let options = OptsBuilder::from_opts(given)

@@ -1,6 +1,6 @@
 //! PostgreSQL, through simple queries: the server gets the text as it is.
 
-use crate::{UrlError, cell::number};
+use crate::{UrlError, cell::number, tls};
 use fencelab_sql::{
     Dialect, Rows, Value,
     server::{Connection, Connector, ServerError},
@@ -35,8 +35,8 @@ impl Server {
         url: &str,
         variable: &dyn Fn(&str) -> Option<String>,
     ) -> Result<Self, UrlError> {
-        if url.contains("sslmode=require") || url.contains("sslmode=verify") {
-            return Err(UrlError::Tls);
+        if let Some(name) = tls::variable_that_asks(url, variable) {
+            return Err(UrlError::TlsVariable(name));
         }
         let url = with_port(url, variable("PGPORT"));
         let mut config: Config =

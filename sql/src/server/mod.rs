@@ -5,6 +5,7 @@
 mod client;
 mod comparison;
 mod connection;
+mod foreign;
 mod order;
 mod recorder;
 mod runner;
@@ -117,7 +118,7 @@ fn check_in(
     Mistake::any(script::mistakes(exercise, connector.dialect())).map_err(NoReport::Mistake)?;
     let administrator = database.administrator()?;
     let databases = vendor.reachable_databases(&administrator)?;
-    Mistake::any(script::foreign_names(exercise, &databases)).map_err(NoReport::Mistake)?;
+    Mistake::any(foreign::mistakes(exercise, &databases)).map_err(NoReport::Mistake)?;
     let server = ServerRun {
         name: vendor.name(&administrator)?,
         isolation_levels: script::isolation_levels(

@@ -4,7 +4,7 @@
 use crate::{
     database::{Access, Description},
     file::Exercise,
-    lex::{Dialect, Kind, Token},
+    lex::{Dialect, Kind, Token, tokens_in},
     mistake::{Mistake, Problem},
     parts::{NEVER, RESULT},
     plan::{Plan, Query},
@@ -103,11 +103,31 @@ pub(super) fn defines_routines(exercise: &Exercise) -> bool {
 pub(super) fn has_own_commit(exercise: &Exercise, query: &Query) -> bool {
     let called: Vec<_> =
         routines(exercise).filter(|routine| calls(query.statement, routine)).collect();
-    let commits = called.iter().chain([&query.statement]).any(|routine| {
-        let mut bodies = routine.tokens.iter().filter(|token| token.kind == Kind::Verbatim);
-        bodies.any(|body| body.text.starts_with('$') && body.text.to_uppercase().contains("COMMIT"))
-    });
+    let mut bodies = called.iter().chain([&query.statement]).map(|routine| body_tokens(routine));
+    let commits = bodies.any(|body| body.iter().any(|token| token.is("COMMIT")));
     (query.writes || !called.is_empty()) && !commits
+}
+
+/// The tokens between PostgreSQL's dollar quotes, where a routine or a `DO` has its body.
+fn body_tokens(statement: &Statement) -> Vec<Token> {
+    let mut tokens = Vec::new();
+    for quoted in statement.tokens.iter().filter(|token| token.kind == Kind::Verbatim) {
+        let Some((tag, rest)) = quoted.text.strip_prefix('$').and_then(|rest| rest.split_once('$'))
+        else {
+            continue;
+        };
+        let body = rest.strip_suffix(&format!("${tag}$")).unwrap_or(rest);
+        tokens.extend(tokens_in(Some(Dialect::Postgresql), body, quoted.line).0);
+    }
+    tokens
+}
+
+/// Whether it takes or releases a lock that no row has: `GET_LOCK`, or `pg_try_advisory_lock`.
+fn is_lock_function(token: &Token) -> bool {
+    let name = token.name().unwrap_or_default();
+    ["get_lock", "release_lock", "release_all_locks"].contains(&&*name)
+        || name.starts_with("pg_advisory_")
+        || name.starts_with("pg_try_advisory_")
 }
 
 /// Whether a statement outside a transaction may wait for a lock of a session, or its commit may fail.
@@ -117,7 +137,7 @@ pub(super) fn needs_separate_commits(exercise: &Exercise) -> bool {
     let mut tokens = all.flat_map(|statement| &statement.tokens);
     defines_routines(exercise)
         || script.statements.iter().any(|statement| statement.role == Role::Command)
-        || tokens.any(|token| token.is("DEFERRED") || token.text.to_lowercase().contains("_lock"))
+        || tokens.any(|token| token.is("DEFERRED") || is_lock_function(token))
 }
 
 /// Whether a try can leave something in its session, or see what an earlier one has left.
@@ -166,7 +186,7 @@ pub(super) fn isolation_levels(
             && !is_in_transaction
             && statement.has("SET TRANSACTION");
         if statement.role == Role::Begin || statement.written[0].is("SET") && !is_ignored {
-            let level = isolation_level(&statement.with_values(&Default::default()));
+            let level = level_set_by(statement);
             settings += usize::from(level.is_some());
             levels.extend(level);
         }
@@ -177,9 +197,22 @@ pub(super) fn isolation_levels(
     levels.into_iter().map(str::to_owned).collect()
 }
 
-fn isolation_level(text: &str) -> Option<&'static str> {
-    let text = text.to_uppercase().replace('-', " ");
-    ISOLATION_LEVELS.into_iter().find(|level| text.contains(level))
+/// `ISOLATION LEVEL READ COMMITTED`, or `SET transaction_isolation = 'READ-COMMITTED'`.
+fn level_set_by(statement: &Statement) -> Option<&'static str> {
+    let settings = ["default_transaction_isolation", "transaction_isolation", "tx_isolation"];
+    let mut spelled_out = ISOLATION_LEVELS.into_iter();
+    spelled_out.find(|level| statement.has(&format!("ISOLATION LEVEL {level}"))).or_else(|| {
+        let setting = statement.tokens.windows(3).find(|three| {
+            settings.contains(&three[0].text.to_lowercase().trim_start_matches('@'))
+        })?;
+        isolation_level(&setting[2].text)
+    })
+}
+
+/// The level that a setting's value names.
+fn isolation_level(value: &str) -> Option<&'static str> {
+    let value = value.trim_matches(['\'', '"']).to_uppercase().replace('-', " ");
+    ISOLATION_LEVELS.into_iter().find(|level| *level == value)
 }
 
 /// The mistakes that we can see before anything runs.
@@ -203,33 +236,39 @@ pub(super) fn mistakes(exercise: &Exercise, dialect: Dialect) -> Vec<Mistake> {
     mistakes
 }
 
-/// The names such as `shop.product` that would reach one of these databases. If `shop` also stands
-/// alone, it's a table or an alias.
-pub(super) fn foreign_names(exercise: &Exercise, databases: &[String]) -> Vec<Mistake> {
-    let script = &exercise.script;
-    let parts =
-        [&exercise.setup, &script.migration, &script.statements, &exercise.result, &exercise.never];
-    let mut mistakes = Vec::new();
-    for statement in parts.into_iter().flatten() {
-        for pair in statement.tokens.windows(2).filter(|pair| pair[1].is(".")) {
-            let Some(name) = pair[0].name() else { continue };
-            let is_database = databases.iter().any(|database| database.to_lowercase() == name);
-            if is_database && !stands_alone(&statement.tokens, &name) {
-                mistakes
-                    .push(Problem::OutsideDatabase(format!("{}.", pair[0].text)).at(pair[0].line));
-            }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn exercise(setup: &str, script: &str) -> Exercise {
+        Exercise::read_in(Some(Dialect::Postgresql), &format!("{setup}\n-- worker A, B\n{script}"))
+    }
+
+    #[test]
+    fn only_the_word_commit_commits() {
+        for (body, has_pause) in [
+            ("UPDATE t SET committed = 1;", true),
+            ("UPDATE t SET a = 'commit'; -- commit\n", true),
+            ("UPDATE t SET a = 1; commit;", false),
+        ] {
+            let setup =
+                format!("CREATE PROCEDURE p() AS $b$ BEGIN {body} END $b$ LANGUAGE plpgsql;");
+            let exercise = exercise(&setup, "CALL p();");
+            assert_eq!(has_own_commit(&exercise, &plan(&exercise).queries[0]), has_pause, "{body}");
         }
     }
-    mistakes
-}
 
-/// Whether it follows a word that a table or an alias follows, without a dot after it.
-fn stands_alone(tokens: &[Token], name: &str) -> bool {
-    let before_table = ["AS", "FROM", "INTO", "JOIN", "UPDATE"];
-    (1..tokens.len()).any(|place| {
-        let has_dot = tokens.get(place + 1).is_some_and(|next| next.is("."));
-        let follows_table = place > 1 && tokens[place - 2].is_any(&before_table);
-        let is_table = tokens[place - 1].is_any(&before_table) || follows_table;
-        is_table && !has_dot && tokens[place].name().as_deref() == Some(name)
-    })
+    #[test]
+    fn a_table_is_no_lock_function_and_a_text_no_isolation_level() {
+        assert!(needs_separate_commits(&exercise("", "SELECT pg_try_advisory_lock(7);")));
+        assert!(!needs_separate_commits(&exercise("", "UPDATE job_lock SET a = 1;")));
+        for (script, level) in [
+            ("SET application_name = 'serializable';", "READ COMMITTED"),
+            ("SET default_transaction_isolation TO 'repeatable read';", "REPEATABLE READ"),
+        ] {
+            let levels =
+                isolation_levels(&exercise("", script), Dialect::Postgresql, "read committed");
+            assert_eq!(levels, [level], "{script}");
+        }
+    }
 }
