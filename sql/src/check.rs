@@ -3,7 +3,7 @@
 use crate::{
     compile::compile,
     contents::{Contents, Halt, START},
-    database::{ColumnName, Database, Limit, is_same},
+    database::{ColumnName, Database, Limit, Table, is_same},
     doubt::{Doubt, DoubtKind},
     engine::Engine,
     example::{Example, example},
@@ -15,7 +15,7 @@ use crate::{
     replay::replay,
     rule::{Judge, Rule},
     runner::{RejectingLines, Runner},
-    serial::{Serial, serials},
+    serial::{Serial, serials, token_columns},
 };
 use fencelab::explore::{Answer, search::search};
 use std::{collections::BTreeMap, ops::ControlFlow};
@@ -85,6 +85,8 @@ pub struct Report {
     pub needs_long_pause: bool,
     /// Why it's not proved.
     pub doubt: Option<Doubt>,
+    /// If it's safe: what wasn't proved, but is [accepted](Exercise::accept_doubts).
+    pub accepted_doubt: Option<Doubt>,
     /// What has stopped it, and the line of the statement that reached that limit.
     pub limit: Option<(Limit, Option<u32>)>,
     /// If it's safe: where the user's own code has to stop.
@@ -131,6 +133,7 @@ impl Report {
             example: None,
             needs_long_pause: false,
             doubt: None,
+            accepted_doubt: None,
             limit: None,
             rejecting_lines: RejectingLines::default(),
             successes_max: None,
@@ -184,6 +187,13 @@ pub fn check(
     }
 }
 
+/// The tables as the setup leaves them. `None` if that can't be run. `database` has to be empty.
+pub fn starting_tables(database: &mut dyn Database, exercise: &Exercise) -> Option<Vec<Table>> {
+    let (schema, _) = compile(database, exercise, None).ok()?;
+    let contents = Contents::new(database, &schema, Settings::default().runs_max()).ok()?;
+    Some(contents.tables(START))
+}
+
 fn check_all_data(
     report: &mut Report,
     database: &mut dyn Database,
@@ -194,9 +204,12 @@ fn check_all_data(
     let runs_max = report.settings.runs_max();
     for (place, data) in [exercise].into_iter().chain(&exercise.further).enumerate() {
         let mut right = None;
-        if answer.is_some() {
+        if let Some(answer) = answer {
             database.load(&empty)?;
-            right = Some(what_is_right(database, data, runs_max).map_err(Halt::in_exercise)?);
+            let fences = fences_of(answer, database, data, runs_max)?;
+            database.load(&empty)?;
+            right =
+                Some(what_is_right(database, data, &fences, runs_max).map_err(Halt::in_exercise)?);
         }
         database.load(&empty)?;
         let (schema, plan) = compile(database, data, answer)?;
@@ -208,7 +221,7 @@ fn check_all_data(
                 runner.result = result;
                 serials
             }
-            None => run_serially(&mut runner)?,
+            None => run_serially(&mut runner, &[])?,
         };
         let mut model = Workers::new(runner, Judge::new(serials));
         check_data(report, &mut model, place.checked_sub(1), answer.is_some())?;
@@ -231,6 +244,8 @@ fn check_data(
 ) -> Result<(), Halt> {
     let Some(violation) = find_violation(report, model, is_answer)? else {
         report.doubt = report.doubt.take().or_else(|| doubt(model));
+        let accepted = model.runner.watch.doubts.accepted.take();
+        report.accepted_doubt = report.accepted_doubt.take().or(accepted);
         report.rejecting_lines.no_row.append(&mut model.runner.rejecting_lines.no_row);
         report.rejecting_lines.violation.append(&mut model.runner.rejecting_lines.violation);
         if further_data.is_none() {
@@ -256,24 +271,42 @@ fn check_data(
 }
 
 /// The exercise's own script in every order. It also gives the runner the queries for the result.
-fn run_serially(runner: &mut Runner) -> Result<Vec<Serial>, Halt> {
+/// `fences` are the columns in which an answer stores its tokens.
+fn run_serially(runner: &mut Runner, fences: &[ColumnName]) -> Result<Vec<Serial>, Halt> {
     let given = &runner.exercise.result;
     runner.result =
-        if given.is_empty() { Queries::of_all_tables(runner)? } else { Queries::of(given) };
+        if given.is_empty() { Queries::of_all_tables(runner, fences)? } else { Queries::of(given) };
     serials(runner)
 }
 
-/// The same for an answer, which gets tables of its own.
+/// The columns in which an answer stores nothing but tokens. They only matter without `-- result`.
+fn fences_of(
+    answer: &Script,
+    database: &mut dyn Database,
+    exercise: &Exercise,
+    runs_max: usize,
+) -> Result<Vec<ColumnName>, Halt> {
+    if !exercise.result.is_empty() || !exercise.has_lock() {
+        return Ok(Vec::new());
+    }
+    let (schema, plan) = compile(database, exercise, Some(answer))?;
+    let watch = inspect(exercise, &schema, &plan, false);
+    let contents = Contents::new(database, &schema, runs_max)?;
+    token_columns(&mut Runner::new(exercise, &plan, contents, watch))
+}
+
+/// What [`run_serially`] gives, for an answer, which gets tables of its own.
 fn what_is_right(
     database: &mut dyn Database,
     exercise: &Exercise,
+    fences: &[ColumnName],
     runs_max: usize,
 ) -> Result<(Vec<Serial>, Queries), Halt> {
     let (schema, plan) = compile(database, exercise, None)?;
     let watch = inspect(exercise, &schema, &plan, true);
     let mut runner =
         Runner::new(exercise, &plan, Contents::new(database, &schema, runs_max)?, watch);
-    let serials = run_serially(&mut runner)?;
+    let serials = run_serially(&mut runner, fences)?;
     Ok((serials, runner.result.reset()))
 }
 

@@ -95,6 +95,38 @@ impl DoubtKind {
         }
     }
 
+    /// What the doubt is about, without lines and values. Two scripts have the same doubt if this is
+    /// the same.
+    #[must_use]
+    pub fn subject(&self) -> String {
+        let name = match self {
+            Self::Misfit { column: name, .. }
+            | Self::ReusedColumn(name)
+            | Self::NoKey(name)
+            | Self::ColumnType(name)
+            | Self::Clock(name)
+            | Self::Unlisted(name) => name.trim_start_matches(':').to_lowercase(),
+            Self::TableOption(table, option) => format!("{table} {option}"),
+            Self::ServerDependent(word) => (*word).to_owned(),
+            Self::NotAtomic
+            | Self::UnlockedRead
+            | Self::Replace
+            | Self::SeveralRows
+            | Self::NewRows
+            | Self::GeneratedId
+            | Self::NobodySucceeds
+            | Self::Deadlock(_)
+            | Self::ZeroRows
+            | Self::IgnoredError
+            | Self::Overflow
+            | Self::Collation(..)
+            | Self::TextOrder
+            | Self::Decimal
+            | Self::MixedTypes => String::new(),
+        };
+        format!("{} {name}", self.code())
+    }
+
     pub(crate) fn at(self, line: u32) -> Doubt {
         Doubt { line, kind: self }
     }

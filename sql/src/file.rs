@@ -3,7 +3,7 @@
 
 use crate::{
     database::Rows,
-    lex::{Dialect, Token},
+    lex::{Dialect, Token, after},
     mistake::{Mistake, Problem},
     parts::{Parts, WORKERS, ZERO_ROWS},
     statement::{Role, Statement},
@@ -51,6 +51,8 @@ pub struct Exercise {
     pub is_judged_at_every_step: bool,
     /// The same exercise with other rows and requests. An answer has to survive each.
     pub further: Vec<Exercise>,
+    /// The subjects of the doubts that don't keep an answer from winning.
+    pub(crate) accepted_doubts: Vec<String>,
     /// Those that can be seen without SQLite.
     pub(crate) mistakes: Vec<Mistake>,
 }
@@ -95,6 +97,7 @@ impl Exercise {
             tokens: (!parts.has_no_lock).then_some(USUAL_TOKENS),
             is_judged_at_every_step: false,
             further: Vec::new(),
+            accepted_doubts: Vec::new(),
             mistakes: parts.mistakes,
         }
     }
@@ -131,9 +134,27 @@ impl Exercise {
             tokens: self.tokens.map(|_| LARGE_TOKENS),
             is_judged_at_every_step: self.is_judged_at_every_step,
             further: Vec::new(),
+            accepted_doubts: self.accepted_doubts.clone(),
             mistakes: Vec::new(),
         });
         Ok(())
+    }
+
+    /// Lets an answer win in spite of the doubts with these [subjects](crate::DoubtKind::subject).
+    /// A challenge accepts those that its own fixes have.
+    pub fn accept_doubts(&mut self, subjects: &[String]) {
+        self.accepted_doubts = subjects.to_vec();
+        for further in &mut self.further {
+            further.accept_doubts(subjects);
+        }
+    }
+
+    /// The tables that its setup creates, in small letters.
+    #[must_use]
+    pub fn table_names(&self) -> Vec<String> {
+        let created = self.setup.iter().filter_map(|own| after(&own.written, "CREATE TABLE"));
+        let named = created.map(|rest| after(rest, "IF NOT EXISTS").unwrap_or(rest));
+        named.filter_map(|rest| rest.first()?.name()).collect()
     }
 
     pub(crate) fn has_lock(&self) -> bool {

@@ -52,7 +52,7 @@ pub mod wording;
 mod worker;
 
 pub use cause::{AfterFault, Cause, Fault, Place, StaleRead};
-pub use check::{Report, ServerRun, Settings, check};
+pub use check::{Report, ServerRun, Settings, check, starting_tables};
 pub use clue::Clue;
 pub use damage::{Damage, DamageKind, NamedCells};
 pub use database::{Access, ColumnName, Database, Description, Failure, Limit, Rows, Table};

@@ -4,7 +4,7 @@ use crate::{
     contents::{Content, Contents, Halt, START, quoted},
     database::{ColumnName, Rows},
     engine::{Engine, Found},
-    serial::token_columns,
+    serial::{spare_columns, token_columns},
     statement::{Statement, sqlite_text},
 };
 use rustc_hash::FxHashMap;
@@ -42,9 +42,17 @@ impl Queries {
         Ok(found)
     }
 
-    /// All tables, less the columns that only ever get tokens.
-    pub(crate) fn of_all_tables(engine: &mut dyn Engine) -> Result<Self, Halt> {
-        let ignored = token_columns(engine)?;
+    /// All tables, less the columns that only ever get tokens: from the engine's script, or from an
+    /// answer that uses them as `fences`. An answer's token doesn't excuse a column that the script
+    /// itself writes.
+    pub(crate) fn of_all_tables(
+        engine: &mut dyn Engine,
+        fences: &[ColumnName],
+    ) -> Result<Self, Halt> {
+        let mut ignored = token_columns(engine)?;
+        if !fences.is_empty() {
+            ignored.extend(spare_columns(engine, fences)?);
+        }
         let mut texts = Vec::new();
         for table in engine.tables(START) {
             let mut kept = Vec::new();

@@ -131,3 +131,31 @@ fn only_gets_tokens(
     }
     has_token
 }
+
+/// Those of `columns` that the engine's script changes in no order.
+pub(crate) fn spare_columns(
+    engine: &mut dyn Engine,
+    columns: &[ColumnName],
+) -> Result<Vec<ColumnName>, Halt> {
+    let start = engine.tables(START);
+    let mut spare = columns.to_vec();
+    for order in orders(engine.exercise().workers.len()) {
+        for (content, _) in run_in_order(engine, &order, 0)? {
+            let tables = engine.tables(content);
+            spare.retain(|column| {
+                is_unchanged(&column.sorted_cells(&start), &column.sorted_cells(&tables))
+            });
+        }
+    }
+    Ok(spare)
+}
+
+/// New rows may have a column's default, which we take to be NULL, 0 or what an earlier row has.
+fn is_unchanged(before: &[Value], after: &[Value]) -> bool {
+    if before.len() == after.len() {
+        return before == after;
+    }
+    after
+        .iter()
+        .all(|cell| before.contains(cell) || [Value::Null, Value::Integer(0)].contains(cell))
+}

@@ -91,15 +91,24 @@ fn a_mistake_is_told_with_its_file_and_line() {
 }
 
 #[test]
-fn a_challenge_with_an_unproved_fix_is_still_built() {
-    let folder = lessons("unproved-fix");
+fn a_script_that_is_only_not_proved_is_still_built() {
+    let folder = lessons("unproved-script");
     fs::create_dir(folder.join("levels")).expect("made");
     let file = folder.join("levels/01-mine.toml");
-    fs::write(&file, include_str!("../../../lessons/levels/13-sql-price.toml")).expect("written");
-    replace(&file, "fence < :token", "fence < CAST(:token AS bigint)");
+    let challenge =
+        include_str!("../../../tests/cases/released/challenge-not-proved/levels/01-x.toml");
+    fs::write(&file, challenge).expect("written");
+    replace(&file, "body = body || :s", "body = CONCAT(body, :s)");
     let (code, out, _) = fencelab(&["check", path(&folder), "--lang", "en"], "");
     assert_eq!(code, Some(0), "{out}");
-    assert!(out.contains("(fixes): warning: the fix") && out.contains("Not proved safe"), "{out}");
+    assert!(out.contains("(sql): warning: readers") && out.contains("Not proved safe"), "{out}");
+
+    replace(&file, ":body || :s", "'same'");
+    for (lang, told) in [("en", "no order breaks this one. Safe"), ("zh", "没有顺序能弄坏它")]
+    {
+        let (code, out, _) = fencelab(&["check", path(&folder), "--lang", lang], "");
+        assert!(code == Some(1) && out.contains(told), "a safe script is a mistake: {out}");
+    }
 }
 
 #[test]

@@ -264,16 +264,10 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
         (Some(0), 1, 2),
         "{out}"
     );
-    let unfenced = "SET price = :price\nWHERE id = :id;";
     for (old, new, told) in [
         ("AND fence < :token", "", ["isn't safe. It can go wrong", "这个改法不安全"]),
-        ("fence < :token", "fence < CAST(:token AS bigint)", ["Not proved safe", "CAST"]),
+        ("fence < :token", "fence < :token AND 0 = 1", ["isn't safe", "这个改法不安全"]),
         ("AND fence < :token", "AND fense < :token", ["no column `fense`", "没有`fense`这一列"]),
-        (
-            unfenced,
-            "SET price = 1 WHERE id = :id;",
-            ["no order breaks this one", "没有顺序能弄坏它"],
-        ),
         (";\n\n-- result", "; -- result", ["lines of its own", "请分行写"]),
         (
             "hints =",
@@ -295,6 +289,55 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
         for (lang, told) in ["en", "zh"].into_iter().zip(told) {
             let (status, out) = check(&challenge.replacen(old, new, 1), lang);
             assert!(status == Some(2) && out.contains("mine.toml:") && out.contains(told), "{out}");
+        }
+    }
+}
+
+#[test]
+fn an_answer_wins_in_spite_of_a_doubt_only_if_the_authors_fix_has_it_too() {
+    let released = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/released");
+    for name in ["challenge-with-date", "challenge-not-proved"] {
+        for path in [format!("{released}/{name}"), format!("{released}/{name}/levels/01-x.toml")] {
+            let (status, out, _) = fencelab(&["check", &path], "");
+            assert!(status == Some(0) && !out.contains("warning"), "{out}");
+        }
+    }
+    let [date, text] = ["with-date", "not-proved"]
+        .map(|name| format!("{released}/challenge-{name}/levels/01-x.toml"));
+    let fix = fs::read_to_string(format!("{released}/challenge-with-date.answer.sql"))
+        .expect("it's there");
+    // SQLite runs this alone, but PostgreSQL doesn't.
+    let not_atomic = "INSERT INTO booking SELECT :room, :day, :guest \
+                      WHERE NOT EXISTS (SELECT 1 FROM booking WHERE room = :room AND day = :day);";
+    let unfenced = "SELECT body FROM doc WHERE id = :id;\nUPDATE doc SET body = :body || :s, fence = 1 WHERE id = :id;";
+    for (challenge, answer, status, told) in [
+        (&*date, &*fix, 0, "not proved for every server: line 2 depends on `day`"),
+        (&date, "INSERT INTO booking VALUES (:room, :day, :guest);", 1, "It can go wrong"),
+        (&date, not_atomic, 3, "Not proved safe: line 1 has a subquery"),
+        (&text, unfenced, 1, "It can go wrong"),
+        (
+            "sql-price",
+            "UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < CAST(:token AS bigint);",
+            3,
+            "CAST",
+        ),
+    ] {
+        let (found, out, _) = fencelab(&["grade", challenge, "-"], answer);
+        assert!(found == Some(status) && out.contains(told), "{answer}: {out}");
+    }
+}
+
+#[test]
+fn a_password_is_not_repeated_if_the_flag_was_forgotten() {
+    for address in [
+        "postgresql://li:swordfish@localhost/shop",
+        "postgresql://localhost/shop?user=li&password=swordfish",
+        "jdbc:mysql://localhost?Pwd=swordfish",
+        "host=localhost password=swordfish",
+    ] {
+        for command in ["check", "explore"] {
+            let (status, out, err) = fencelab(&[command, &case("price.broken"), address], "");
+            assert!(status == Some(2) && out.is_empty() && err.ends_with("after --on\n"), "{err}");
         }
     }
 }

@@ -41,7 +41,9 @@ pub(super) fn rows<'a>(shape: &'a Shape) -> Vec<Row<'a>> {
 pub(super) fn inspect(plan: &Plan, shapes: &[Shape], doubts: &mut Doubts) {
     let all: Vec<Shaped> = plan.queries.iter().zip(shapes).collect();
     for &(query, shape) in &all {
-        if let Some(kind) = about_lock(query, shape, shapes) {
+        let written = shape.table.filter(|_| query.writes && !shape.combines_rows);
+        let foreign_key = written.and_then(|table| foreign_key_doubt(table, shapes));
+        for kind in foreign_key.into_iter().chain(about_lock(query, shape, shapes)) {
             doubts.add_unlisted(kind.at(query.line()));
         }
         // SQLite gives the id of a deleted row to the next one, and no server does.
@@ -74,9 +76,6 @@ fn about_lock(query: &Query, shape: &Shape, script: &[Shape]) -> Option<DoubtKin
         return Some(DoubtKind::NotAtomic);
     }
     let table = shape.table?;
-    if let Some(option) = foreign_key_doubt(table, script).filter(|_| query.writes) {
-        return Some(option);
-    }
     let is_inserted = on_table(script, &table.name).any(is_insert);
     if is_inserted && deletes_from(script, &table.name) {
         return Some(DoubtKind::NewRows);

@@ -37,16 +37,29 @@ pub(crate) struct Doubts {
     pub(crate) unlisted: Option<Doubt>,
     /// What SQLite computes, and a server wouldn't. So no order shows that it's broken, either.
     pub(crate) difference: Option<Doubt>,
+    /// The first of those that the exercise accepts. They're in neither of the other two.
+    pub(crate) accepted: Option<Doubt>,
+    accepted_subjects: Vec<String>,
 }
 
 impl Doubts {
+    fn is_accepted(&self, doubt: &Doubt) -> bool {
+        self.accepted_subjects.iter().any(|subject| *subject == doubt.kind.subject())
+    }
+
     fn add_unlisted(&mut self, doubt: Doubt) {
-        if self.unlisted.as_ref().is_none_or(|first| doubt.line < first.line) {
+        if self.is_accepted(&doubt) {
+            self.accepted.get_or_insert(doubt);
+        } else if self.unlisted.as_ref().is_none_or(|first| doubt.line < first.line) {
             self.unlisted = Some(doubt);
         }
     }
 
     fn add_difference(&mut self, doubt: Doubt) {
+        if self.is_accepted(&doubt) {
+            self.accepted.get_or_insert(doubt);
+            return;
+        }
         // It says more than that a word of its line is unknown.
         self.unlisted.take_if(|first| {
             first.line == doubt.line && matches!(first.kind, DoubtKind::Unlisted(_))
@@ -56,10 +69,10 @@ impl Doubts {
     }
 
     fn add_from(&mut self, shape: &Shape, line: u32) {
-        if let Some(kind) = &shape.facts.unlisted {
+        for kind in &shape.facts.unlisted {
             self.add_unlisted(kind.clone().at(line));
         }
-        if let Some(kind) = &shape.facts.difference {
+        for kind in &shape.facts.differences {
             self.add_difference(kind.clone().at(line));
         }
     }
@@ -79,7 +92,8 @@ pub(crate) fn inspect<'w>(
     context.generating =
         inserts.filter_map(|shape| shape.table).map(|table| &*table.name).collect();
     let shapes = shapes(plan, context.clone());
-    let mut doubts = Doubts::default();
+    let mut doubts =
+        Doubts { accepted_subjects: exercise.accepted_doubts.clone(), ..Doubts::default() };
     locks::inspect(plan, &shapes, &mut doubts);
     for (query, shape) in plan.queries.iter().zip(&shapes) {
         doubts.add_from(shape, query.line());

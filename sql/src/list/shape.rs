@@ -44,7 +44,7 @@ impl<'s> Shape<'s> {
         let mut parser = Parser::new(&statement.tokens, context);
         let mut shape = parser.statement().unwrap_or_else(|doubt| {
             // What was noted so far may come from reading only a part of an expression.
-            parser.facts.unlisted = Some(doubt);
+            parser.facts.unlisted = vec![doubt];
             Self::default()
         });
         shape.combines_rows |= parser.has_subquery;
@@ -74,7 +74,7 @@ fn check_constraints<'s>(table: &'s TableSchema, context: &Context<'s>, facts: &
         if let Err(doubt) = parser.condition() {
             parser.facts.doubt(doubt);
         }
-        if parser.facts.unlisted.is_some() || parser.facts.difference.is_some() {
+        if !parser.facts.unlisted.is_empty() || !parser.facts.differences.is_empty() {
             facts.doubt(DoubtKind::TableOption(table.name.clone(), "CHECK".to_owned()));
         }
         facts.calculations.append(&mut parser.facts.calculations);

@@ -127,10 +127,10 @@ impl Term {
 /// What a statement's expressions come to.
 #[derive(Default)]
 pub(super) struct Facts {
-    /// The first thing that is off the list.
-    pub(super) unlisted: Option<DoubtKind>,
-    /// The first thing that a server computes differently, whatever the rows.
-    pub(super) difference: Option<DoubtKind>,
+    /// What is off the list, in the order in which it's written.
+    pub(super) unlisted: Vec<DoubtKind>,
+    /// What a server computes differently, whatever the rows.
+    pub(super) differences: Vec<DoubtKind>,
     /// Sums and products of whole numbers. They mustn't overflow.
     pub(super) calculations: Vec<Term>,
     /// The columns that get a generated id.
@@ -143,7 +143,7 @@ pub(super) struct Facts {
 
 impl Facts {
     pub(super) fn doubt(&mut self, kind: DoubtKind) {
-        self.unlisted.get_or_insert(kind);
+        self.unlisted.push(kind);
     }
 
     /// Notes that something is computed from a term, or depends on it.
@@ -152,9 +152,7 @@ impl Facts {
             Type::UnsignedDifference => self.doubt(DoubtKind::Overflow),
             Type::GeneratedId => self.doubt(DoubtKind::GeneratedId),
             Type::Other(name) => self.doubt(DoubtKind::ColumnType(name.clone())),
-            Type::Clock(name) => {
-                self.difference.get_or_insert(DoubtKind::Clock(name.clone()));
-            }
+            Type::Clock(name) => self.differences.push(DoubtKind::Clock(name.clone())),
             Type::Null
             | Type::Whole
             | Type::Unsigned

@@ -67,52 +67,57 @@ impl<'w> Watch<'w> {
     ) -> Result<(), Halt> {
         let query = &self.plan.queries[place];
         let run = Run { query, before, values, effect };
-        if self.doubts.difference.is_none()
-            && let Some(kind) = self.difference(contents, place, &run)?
-        {
-            self.doubts.add_difference(kind.at(query.line()));
+        if self.doubts.difference.is_none() {
+            for kind in self.differences(contents, place, &run)? {
+                self.doubts.add_difference(kind.at(query.line()));
+            }
         }
-        if let Some(kind) = self.unlisted(contents, &self.shapes[place], &run) {
+        for kind in self.unlisted(contents, &self.shapes[place], &run) {
             self.doubts.add_unlisted(kind.at(query.line()));
         }
         Ok(())
     }
 
     /// What SQLite has computed, and some server wouldn't.
-    fn difference(
+    fn differences(
         &self,
         contents: &mut Contents,
         place: usize,
         run: &Run,
-    ) -> Result<Option<DoubtKind>, Halt> {
+    ) -> Result<Vec<DoubtKind>, Halt> {
+        let mut kinds = Vec::new();
         for Reading { text, doubt } in &self.readings[place] {
             match contents.run(run.query, text, run.before, run.values) {
                 Ok(other) if is_same_effect(&other, run.effect) => {}
-                Ok(_) | Err(Halt::Mistake(_)) => return Ok(Some(doubt.clone())),
+                Ok(_) | Err(Halt::Mistake(_)) => kinds.push(doubt.clone()),
                 Err(limit) => return Err(limit),
             }
         }
         if let Some(text) = without_ignore(run.query.statement) {
             let plain = contents.run(run.query, &text, run.before, run.values)?;
             if plain.outcome.is_err_and(|violation| !violation.starts_with("UNIQUE")) {
-                return Ok(Some(DoubtKind::IgnoredError));
+                kinds.push(DoubtKind::IgnoredError);
             }
         }
-        let tables = self.schema.tables.iter();
-        let mut named = tables.filter(|table| run.query.statement.names(&table.name));
-        let misfit = named.find_map(|table| misfit(table, contents, run.effect.content));
-        Ok(misfit.or_else(|| confusable_texts(contents, &self.shapes[place], run)))
+        for table in self.schema.tables.iter().filter(|own| run.query.statement.names(&own.name)) {
+            kinds.extend(misfits(table, contents, run.effect.content));
+        }
+        kinds.extend(confusable_texts(contents, &self.shapes[place], run));
+        Ok(kinds)
     }
 
-    fn unlisted(&self, contents: &Contents, shape: &Shape, run: &Run) -> Option<DoubtKind> {
+    fn unlisted(&self, contents: &Contents, shape: &Shape, run: &Run) -> Vec<DoubtKind> {
+        let mut kinds = Vec::new();
         if run.effect.rounding_tie {
-            return Some(DoubtKind::Decimal);
+            kinds.push(DoubtKind::Decimal);
         }
         if shape.facts.calculations.iter().any(|term| self.may_overflow(contents, term, run)) {
-            return Some(DoubtKind::Overflow);
+            kinds.push(DoubtKind::Overflow);
         }
-        let rows = run.effect.outcome.as_ref().ok()?;
-        leaves_a_choice(run.query, shape, rows).then_some(DoubtKind::SeveralRows)
+        if run.effect.outcome.as_ref().is_ok_and(|rows| leaves_a_choice(run.query, shape, rows)) {
+            kinds.push(DoubtKind::SeveralRows);
+        }
+        kinds
     }
 
     /// PostgreSQL computes in the largest type of the operands, and fails beyond it.
@@ -170,17 +175,18 @@ fn cells<'c>(
     }
 }
 
-/// A cell that a server would refuse, cut or round.
-fn misfit(table: &TableSchema, contents: &Contents, content: Content) -> Option<DoubtKind> {
-    let rows = contents.table(content, &table.name)?;
-    table.columns.iter().find_map(|column| {
+/// For each column, a cell that a server would refuse, cut or round.
+fn misfits(table: &TableSchema, contents: &Contents, content: Content) -> Vec<DoubtKind> {
+    let Some(rows) = contents.table(content, &table.name) else { return Vec::new() };
+    let found = table.columns.iter().filter_map(|column| {
         let value = rows.cells(&column.name).find(|cell| !fits(cell, column))?.clone();
         Some(DoubtKind::Misfit {
             column: column.name.clone(),
             type_name: column.type_name.clone(),
             value,
         })
-    })
+    });
+    found.collect()
 }
 
 fn fits(cell: &Value, column: &Column) -> bool {

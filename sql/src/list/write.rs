@@ -15,7 +15,7 @@ impl<'s> Parser<'_, 's> {
         for (place, (_, term)) in assignments.iter().enumerate() {
             let mut earlier = assignments[..place].iter().map(|(column, _)| column);
             if let Some(column) = earlier.find(|column| term.columns.contains(column)) {
-                self.facts.difference.get_or_insert(DoubtKind::ReusedColumn(column.clone()));
+                self.facts.differences.push(DoubtKind::ReusedColumn(column.clone()));
             }
         }
         let condition = self.optional_where()?;

@@ -61,6 +61,12 @@ fn safe(report: &Report, lang: Lang) -> String {
     }
     let Report { states, settings, .. } = report;
     let faults = faults(*settings, lang);
+    if let Some(accepted) = &report.accepted_doubt {
+        let why = doubt::sentences(accepted, lang);
+        return say!(lang,
+            zh: "{faults}，没有哪种顺序会出错（检查了{states}个状态）。不过和这一关自带的改法一样，不能证明它在每种数据库上都安全：{why}",
+            en: "No order breaks it, {faults} ({states} states checked). Like the challenge's own fix, it's not proved for every server: {why}");
+    }
     if !report.has_lock {
         return say!(lang,
             zh: "不管怎样交错都安全：{faults}，每种顺序的结果都像大家轮流执行的一样（检查了{states}个状态）。",

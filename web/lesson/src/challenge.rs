@@ -27,6 +27,9 @@ pub struct ChallengeView {
     /// The result has to be right after every step.
     #[cfg_attr(feature = "serde", serde(default))]
     pub at_every_step: bool,
+    /// The doubts that its own fixes have. They don't keep an answer from winning.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub accepted_doubts: Vec<String>,
     /// One fault of these kinds may happen.
     pub faults: Vec<String>,
     /// The statements that make the tables.

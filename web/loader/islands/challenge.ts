@@ -12,7 +12,7 @@ import type { Lab } from "./lab-module";
 export interface ChallengeProps {
   lang: Lang;
   home: string | undefined;
-  challenge: Pick<Question, "exercise" | "furtherData" | "atEveryStep" | "faults"> & { id: string };
+  challenge: Pick<Question, "exercise" | "furtherData" | "atEveryStep" | "acceptedDoubts" | "faults"> & { id: string };
 }
 
 const WORDS = {
@@ -33,8 +33,9 @@ const MARGIN_PX = 8;
 const hashOf = (text: string): string => toHash({ text, faults: 0, shortPauses: false });
 
 export function mountChallenge({ mount_challenge }: Lab, root: HTMLElement, props: ChallengeProps, tools: Tools): { destroy: () => void } {
-  const { exercise, furtherData = [], atEveryStep = false, faults } = props.challenge;
-  const client = offerChecks(root, (answer) => ({ exercise, furtherData, atEveryStep, answer, faults, shortPauses: false, lang: props.lang }));
+  const { exercise, furtherData = [], atEveryStep = false, acceptedDoubts = [], faults } = props.challenge;
+  const question = { exercise, furtherData, atEveryStep, acceptedDoubts, faults, shortPauses: false, lang: props.lang };
+  const client = offerChecks(root, (answer) => ({ ...question, answer }));
   const listeners = new AbortController();
   const linked = fromHash(location.hash)?.text;
   const app = mount_challenge(root, { ...props, linked });

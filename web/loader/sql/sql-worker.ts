@@ -7,6 +7,7 @@ export interface Question {
   // A challenge's, as in docs/challenges.md.
   furtherData?: string[];
   atEveryStep?: boolean;
+  acceptedDoubts?: string[];
   // Without one, the exercise's own script is checked.
   answer?: string;
   // One fault of these kinds may happen.

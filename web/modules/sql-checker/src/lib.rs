@@ -50,6 +50,8 @@ struct Question {
     further_data: Vec<String>,
     #[serde(default)]
     at_every_step: bool,
+    #[serde(default)]
+    accepted_doubts: Vec<String>,
     answer: Option<String>,
     faults: Vec<String>,
     short_pauses: bool,
@@ -76,6 +78,7 @@ pub fn check(sqlite: Sqlite, question: JsValue) -> Result<String, JsError> {
 fn report(sqlite: Sqlite, question: &Question, settings: Settings) -> Result<Report, Mistake> {
     let mut exercise = Exercise::read(&question.exercise);
     exercise.is_judged_at_every_step = question.at_every_step;
+    exercise.accept_doubts(&question.accepted_doubts);
     for text in &question.further_data {
         exercise.add_further_data(text)?;
     }

@@ -2,7 +2,11 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, level::LevelKind, spot},
+    content::{
+        book::{Author, Book},
+        level::LevelKind,
+        spot,
+    },
 };
 use fencelab_lesson::{Words, level::Level};
 use std::path::Path;
@@ -21,8 +25,11 @@ pub fn check(book: &Book, report: &mut Report) {
                     check_text(words, (file, path), book, report);
                 }
                 // A stricter check mustn't stop lessons that an earlier release built.
-                for problem in challenge.unproved_fixes() {
-                    report.problems.push(problem.warning_if(true).at(spot::of(file, "fixes")));
+                let is_strict = book.author == Author::Project;
+                let script = challenge.unbroken_script().map(|problem| (problem, "sql"));
+                let fixes = challenge.unproved_fixes(is_strict).map(|problem| (problem, "fixes"));
+                for (problem, path) in script.into_iter().chain(fixes) {
+                    report.problems.push(problem.warning_if(!is_strict).at(spot::of(file, path)));
                 }
             }
         }

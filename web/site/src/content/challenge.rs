@@ -1,5 +1,7 @@
 //! Reads a challenge as its author writes it, and has the SQL checker judge its script and its fixes.
 
+mod doubts;
+
 use crate::{content::spot, problem::Problem};
 use fencelab::{explore::Answer, say, wording::Lang};
 use fencelab_lesson::{
@@ -7,7 +9,8 @@ use fencelab_lesson::{
     challenge::{ChallengeView, Fix, Request, Table},
 };
 use fencelab_sql::{
-    Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, wording,
+    Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, starting_tables,
+    wording,
 };
 use serde::Deserialize;
 use std::{collections::BTreeSet, path::Path};
@@ -44,12 +47,14 @@ struct FixFile {
     script: String,
 }
 
-/// A challenge whose script is broken, and whose fixes aren't.
+/// A challenge whose script isn't safe, and whose fixes aren't broken.
 #[derive(Clone)]
 pub struct Challenge {
     pub id: String,
     pub written: ChallengeFile,
     exercise: Exercise,
+    /// The subjects of its fixes' doubts. They don't keep a reader's answer from winning.
+    accepted_doubts: Vec<String>,
     setup_and_script: [String; 2],
     tables: Vec<Table>,
     /// The words of the script and its fixes.
@@ -83,14 +88,13 @@ impl ChallengeFile {
             .map_err(at("sql"))?;
         exercise.is_judged_at_every_step = self.at_every_step;
         let setup_and_script = self.setup_and_script().map_err(at("sql"))?;
-        let report = self.broken(&exercise, settings).map_err(at("sql"))?;
-        let tables = report.example.iter().flat_map(|example| &example.tables).map(shown).collect();
+        let mut reports = vec![self.not_safe_yet(&exercise, settings).map_err(at("sql"))?];
+        let tables = tables(&exercise);
         self.add_further_data(&mut exercise, settings).map_err(at("further_data"))?;
-        let mut reports = vec![report];
-        let mut words: BTreeSet<_> = exercise.script.words().into_iter().flatten().collect();
+        let mut fixes = Vec::new();
         for fix in &self.fixes {
             let (script, report) = self.unbroken(fix, &exercise, settings).map_err(at("fixes"))?;
-            words.extend(script.words().into_iter().flatten());
+            fixes.push(script);
             reports.push(report);
         }
         if self.fixes.is_empty() {
@@ -99,8 +103,19 @@ impl ChallengeFile {
                 "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
             )));
         }
-        let id = id.to_owned();
-        Ok(Challenge { id, written: self, exercise, setup_and_script, tables, words, reports })
+        let scripts = fixes.iter().chain([&exercise.script]);
+        let words = scripts.flat_map(Script::words).flatten().collect();
+        let accepted_doubts = doubts::accept(&mut exercise, &fixes, &mut reports);
+        Ok(Challenge {
+            id: id.to_owned(),
+            written: self,
+            exercise,
+            accepted_doubts,
+            setup_and_script,
+            tables,
+            words,
+            reports,
+        })
     }
 
     fn settings(&self) -> Result<Settings, Problem> {
@@ -121,18 +136,14 @@ impl ChallengeFile {
         })
     }
 
-    fn broken(&self, exercise: &Exercise, settings: Settings) -> Result<Report, Problem> {
+    /// A script that is only "not proved" gets a warning, since earlier releases have called it broken.
+    fn not_safe_yet(&self, exercise: &Exercise, settings: Settings) -> Result<Report, Problem> {
         let report =
             check(exercise, None, settings).map_err(|mistake| unreadable(&mistake, &self.sql))?;
-        if report.answer == Answer::Broken {
+        if [Answer::Broken, Answer::NothingToBreak].contains(&report.answer) {
             return Ok(report);
         }
-        Err(problem(|lang| {
-            let answer = wording::answer(&report, lang);
-            say!(lang,
-                zh: "读者要从一个会出错的脚本开始，可是没有顺序能弄坏它。{answer}",
-                en: "readers have to start from a broken script, but no order breaks this one. {answer}")
-        }))
+        Err(not_broken(&report))
     }
 
     /// Runs the challenge's script on each, so that a mistake in it isn't blamed on a fix.
@@ -152,7 +163,7 @@ impl ChallengeFile {
         Ok(())
     }
 
-    /// One that isn't proved only gets a warning, since earlier releases have called more scripts safe.
+    /// A fix that isn't proved is no mistake, since earlier releases have called more scripts safe.
     fn unbroken(
         &self,
         fix: &FixFile,
@@ -184,6 +195,15 @@ impl ChallengeFile {
     }
 }
 
+fn not_broken(report: &Report) -> Problem {
+    problem(|lang| {
+        let answer = wording::answer(report, lang);
+        say!(lang,
+            zh: "读者要从一个会出错的脚本开始，可是没有顺序能弄坏它。{answer}",
+            en: "readers have to start from a broken script, but no order breaks this one. {answer}")
+    })
+}
+
 fn not_safe(fix: &FixFile, report: &Report) -> Problem {
     problem(|lang| {
         let (title, answer) = (fix.title.in_lang(lang), wording::answer(report, lang));
@@ -197,6 +217,12 @@ fn check(
     settings: Settings,
 ) -> Result<Report, Mistake> {
     fencelab_sql::check(&mut Sqlite::new()?, exercise, answer, settings)
+}
+
+/// The exercise has been checked, so its setup runs.
+fn tables(exercise: &Exercise) -> Vec<Table> {
+    let tables = Sqlite::new().ok().and_then(|mut sqlite| starting_tables(&mut sqlite, exercise));
+    tables.iter().flatten().map(shown).collect()
 }
 
 fn shown(fencelab_sql::Table { name, rows }: &fencelab_sql::Table) -> Table {
@@ -231,6 +257,7 @@ impl Challenge {
             exercise: written.sql.clone(),
             further_data: written.further_data.clone(),
             at_every_step: written.at_every_step,
+            accepted_doubts: self.accepted_doubts.clone(),
             faults: written.faults.clone(),
             setup,
             tables: self.tables.clone(),
@@ -269,11 +296,20 @@ impl Challenge {
         (self.written.sql.clone(), self.exercise.clone(), self.reports[0].settings)
     }
 
-    /// One for each fix that isn't proved. Readers can't win with it.
-    pub fn unproved_fixes(&self) -> impl Iterator<Item = Problem> {
+    /// One for each fix that readers can't win with. `is_strict` also counts those that win only
+    /// because their doubt is accepted.
+    pub fn unproved_fixes(&self, is_strict: bool) -> impl Iterator<Item = Problem> {
         let fixes = self.written.fixes.iter().zip(&self.reports[1..]);
-        let unproved = fixes.filter(|(_, report)| report.answer != Answer::Safe);
+        let unproved = fixes.filter(move |(_, report)| {
+            report.answer != Answer::Safe || is_strict && report.accepted_doubt.is_some()
+        });
         unproved.map(|(fix, report)| not_safe(fix, report))
+    }
+
+    /// Says so if no order is known to break the script that readers start with.
+    pub fn unbroken_script(&self) -> Option<Problem> {
+        let report = &self.reports[0];
+        (report.answer != Answer::Broken).then(|| not_broken(report))
     }
 
     /// A line about the script, and one about each fix, for authors.

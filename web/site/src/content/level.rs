@@ -197,7 +197,7 @@ pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     Ok(match read_alone(file)? {
         LevelKind::Review(level) => level.summaries(lang),
         LevelKind::Challenge(challenge) => {
-            if let Some(problem) = challenge.unproved_fixes().next() {
+            if let Some(problem) = challenge.unproved_fixes(false).next() {
                 return Err(problem.at(spot::of(file, "fixes")));
             }
             challenge.summaries(lang)
