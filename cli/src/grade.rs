@@ -1,13 +1,22 @@
 //! `grade`: checks students' files and links against an exercise, and prints CSV (docs/homework.md).
 
 mod answer;
+mod answer_flag;
 mod archive;
+mod argument;
+mod blackboard;
+mod choice;
 mod class;
 mod code;
+mod columns;
+mod content;
+mod corrections;
+mod docx;
 mod encoding;
 mod exercise;
 mod folder;
 mod gradebook;
+mod headings;
 mod html;
 mod identity;
 mod link;
@@ -20,21 +29,30 @@ mod records;
 mod result;
 mod roster;
 mod sheet;
+mod sheet_rows;
 mod sql;
 mod sql_blocks;
 mod sql_code;
+mod stamp;
 mod start;
 mod student;
 mod submissions;
+mod suggestion;
 mod table;
+mod unstamped;
 mod upload;
 mod words;
+mod work;
 
 use crate::{Answer, UNMET, explore, files};
+use answer_flag::AnswerFlag;
+use argument::Context;
+use choice::{Choice, Chooser};
 use exercise::Exercise;
 use fencelab::{say, wording::Lang};
 use gradebook::Gradebook;
-use result::Grade;
+use result::{Grade, GradeKind};
+use roster::Roster;
 use std::{
     collections::BTreeMap,
     num::NonZero,
@@ -45,8 +63,7 @@ use std::{
     },
     thread,
 };
-use student::Student;
-use submissions::Submission;
+use student::{HandedIn, Student};
 use table::Row;
 
 /// What to grade, and how.
@@ -56,12 +73,18 @@ use table::Row;
 pub struct Arguments {
     /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge (its file, or one of our ids, such as sql-price), a program or timeline, or an SQL script
     exercise: PathBuf,
-    /// The zip from Moodle, Canvas or Xuexitong; or folders, lists, files and links
+    /// The zip from your course's platform; or folders, lists, files and links
     #[arg(required = true)]
     submissions: Vec<PathBuf>,
     /// Write the CSV to this file, in an encoding that Excel recognises
     #[arg(short, long)]
     output: Option<PathBuf>,
+    /// Your class list, as CSV. Each student in it gets exactly one row, and their latest attempt counts
+    #[arg(long, value_name = "LIST")]
+    roster: Option<PathBuf>,
+    /// The file or the column that has each student's answer: price.sql, "*.docx" or "Response 1". May be repeated
+    #[arg(long, value_name = "NAME")]
+    answer: Vec<String>,
     /// Moodle's grading worksheet or Canvas' gradebook export. A copy, NAME.filled.csv, gets the points, ready to upload
     #[arg(long, value_name = "SHEET")]
     gradebook: Option<PathBuf>,
@@ -92,44 +115,72 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
         .as_deref()
         .map(|path| Gradebook::read(path, arguments.column.as_deref(), lang));
     let gradebook = gradebook.transpose()?;
-    let mut own: Vec<&Path> = [&*arguments.exercise].into_iter().chain(output).collect();
-    own.extend(gradebook.iter().flat_map(Gradebook::files));
-    let submissions = submissions::collect(&arguments.submissions, &own, exercise.start(), lang)?;
-    let students: Vec<&Student> =
-        submissions.iter().map(|submission| &submission.student).collect();
-    if let Some(gradebook) = &gradebook {
-        gradebook.check(&students, output, lang)?;
+    let roster = arguments.roster.as_deref().map(|path| Roster::read(path, lang)).transpose()?;
+    let mut own_files: Vec<&Path> = vec![&arguments.exercise];
+    own_files.extend(output);
+    own_files.extend(arguments.roster.as_deref());
+    own_files.extend(gradebook.iter().flat_map(Gradebook::files));
+    let answer = AnswerFlag::new(&arguments.answer);
+    let context = Context { own_files: &own_files, start: exercise.start(), answer: &answer, lang };
+    let (class, about_roster) = match &roster {
+        Some(roster) => roster.collect(&arguments.submissions, context)?,
+        None => (submissions::collect(&arguments.submissions, context)?, String::new()),
+    };
+    answer.check(&class, lang)?;
+    let students: Vec<&Student> = class.iter().map(|handed_in| &handed_in.student).collect();
+    let places = gradebook.as_ref().map(|own| own.places(&students, roster.as_ref(), output, lang));
+    let places = places.transpose()?;
+    let Graded { mut rows, kinds, suggestion } = grade_class(&class, &exercise, context);
+    let old_table = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
+    let old_table = old_table.unwrap_or_default();
+    let mut summary = output::summary(&students, &kinds, &rows, lang);
+    summary += &suggestion;
+    summary += &about_roster;
+    if roster.is_none() {
+        summary += &output::unclear_owners(&students, &rows, lang);
     }
-    let texts = submissions.iter().filter_map(|it| Some(&*it.answer.as_ref().ok()?.code));
-    let by_text = in_parallel(texts, |text| exercise.grade(text, lang));
-    let (mut grades, mut rows) = (Vec::new(), Vec::new());
-    for Submission { who, student, answer } in &submissions {
-        let grade = match answer {
-            Ok(piece) => by_text[&*piece.code].clone().with_certainty(piece.certainty, lang),
-            Err(grade) => grade.clone(),
-        };
-        rows.push(Row::new(who, student, &grade));
-        grades.push(grade);
-    }
-    let uncorrected = rows.clone();
-    let about_old = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
-    let mut summary = output::summary(&grades, &rows, lang);
-    summary += &output::unclear_owners(&students, &rows, lang);
-    summary += &about_old.unwrap_or_default();
-    if let Some(gradebook) = gradebook {
-        summary += &gradebook.fill(&students, &rows, &uncorrected, lang)?;
+    summary += &old_table.said;
+    if let Some((gradebook, places)) = gradebook.zip(places) {
+        summary += &gradebook.fill(&places, &rows, &old_table.corrections, lang)?;
     }
     let Some(path) = output else {
-        return Ok(Answer { out: table::csv(&rows), err: summary, status: status(&grades) });
+        return Ok(Answer { out: table::csv(&rows), err: summary, status: status(&kinds) });
     };
     let name = files::name(path);
-    Ok(Answer::new(say!(lang, zh: "{name}：{summary}", en: "{name}: {summary}"), status(&grades)))
+    Ok(Answer::new(say!(lang, zh: "{name}：{summary}", en: "{name}: {summary}"), status(&kinds)))
 }
 
-fn status(grades: &[Grade]) -> u8 {
-    if grades.iter().any(|grade| matches!(grade, Grade::Stopped(_))) {
+/// Our own grades for a class, before any corrections.
+struct Graded {
+    rows: Vec<Row>,
+    kinds: Vec<GradeKind>,
+    /// The `--answer` that would give more students a score.
+    suggestion: String,
+}
+
+fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Graded {
+    let Context { answer, start, lang, .. } = context;
+    let candidates = choice::candidates(class, answer, start, lang);
+    let pieces = candidates.iter().flatten().filter_map(|candidate| candidate.reading.piece());
+    let grades = in_parallel(pieces.map(|piece| &*piece.code), |code| exercise.grade(code, lang));
+    let chooser = Chooser::new(&candidates, answer, &grades, lang);
+    let choices: Vec<Choice> =
+        class.iter().zip(&candidates).map(|(student, own)| chooser.choose(student, own)).collect();
+    Graded {
+        rows: class
+            .iter()
+            .zip(&choices)
+            .map(|(student, choice)| Row::new(student, choice))
+            .collect(),
+        kinds: choices.iter().map(|choice| choice.grade.kind()).collect(),
+        suggestion: suggestion::sentence(class, &choices, lang),
+    }
+}
+
+fn status(kinds: &[GradeKind]) -> u8 {
+    if kinds.contains(&GradeKind::Stopped) {
         explore::status(fencelab::explore::Answer::Stopped)
-    } else if grades.iter().all(|grade| matches!(grade, Grade::Pass(_))) {
+    } else if kinds.iter().all(|kind| *kind == GradeKind::Pass) {
         0
     } else {
         UNMET

@@ -1,31 +1,39 @@
-//! Takes a student's answer out of what they handed in: code or a link, among other words or in HTML.
+//! Takes the code out of one file or cell: it may be a link, or stand among other words or in HTML.
 
 use super::{
     code,
+    content::{self, Body},
     encoding::unix,
     html,
     link::{self, LinkKind},
     piece::{Certainty, Piece},
-    result::Grade,
     sql_code,
     start::Start,
+    work::Work,
 };
-use fencelab::{say, wording::Lang};
+use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::collections::BTreeSet;
 
 /// Links and pieces of code beyond this number aren't read. A student hands in one.
 const PIECES_MAX: usize = 50;
 
-/// What a file holds: code, or the reason why it has none.
-enum Candidate {
+/// What we've found in a file or a cell: code, or a sentence that says why there's none to grade.
+pub enum Reading {
     Code(Piece),
     CodeWithErrors(Piece),
-    Unreadable(String),
+    /// The exercise's own code, unchanged.
     Exercise(Piece),
-    Prose(String),
+    /// Different answers in one text.
+    Several(String),
+    /// We can't read it, and it may well be the answer: a PDF, or a damaged link.
+    Document(String),
+    /// We can't read it, but it usually only comes with an answer: a screenshot, or a web address.
+    Attachment(String),
+    /// Prose, or nothing at all.
+    NoCode(String),
 }
 
-impl Candidate {
+impl Reading {
     fn of(piece: Piece, start: Start) -> Self {
         if start.is_same(&piece.code) {
             Self::Exercise(piece)
@@ -36,68 +44,92 @@ impl Candidate {
         }
     }
 
-    fn piece(&mut self) -> Option<&mut Piece> {
+    pub fn piece(&self) -> Option<&Piece> {
         match self {
             Self::Code(piece) | Self::CodeWithErrors(piece) | Self::Exercise(piece) => Some(piece),
-            Self::Unreadable(_) | Self::Prose(_) => None,
+            Self::Several(_) | Self::Document(_) | Self::Attachment(_) | Self::NoCode(_) => None,
         }
     }
 
-    /// Of a student's files, the lowest counts.
-    fn rank(&self) -> u8 {
+    fn doubt(&mut self, certainty: Certainty) {
+        if let Self::Code(piece) | Self::CodeWithErrors(piece) | Self::Exercise(piece) = self {
+            piece.doubt(certainty);
+        }
+    }
+
+    /// Whether it has code that isn't the exercise's own.
+    pub fn is_attempt(&self) -> bool {
+        matches!(self, Self::Code(_) | Self::CodeWithErrors(_) | Self::Several(_))
+    }
+
+    /// Whether it's all code, or a link.
+    pub fn is_whole(&self) -> bool {
+        self.piece().is_some_and(|piece| piece.certainty == Certainty::Whole)
+    }
+
+    pub fn is_document(&self) -> bool {
+        matches!(self, Self::Document(_))
+    }
+
+    pub fn may_be_answer(&self) -> bool {
+        !matches!(self, Self::Attachment(_) | Self::NoCode(_))
+    }
+
+    /// The lowest says most about a student's answer.
+    pub fn rank(&self) -> u8 {
         match self {
-            Self::Code(_) => 0,
+            Self::Code(_) | Self::Several(_) => 0,
             Self::CodeWithErrors(_) => 1,
-            Self::Unreadable(_) => 2,
-            Self::Exercise(_) => 3,
-            Self::Prose(_) => 4,
+            Self::Document(_) => 2,
+            Self::Attachment(_) => 3,
+            Self::Exercise(_) => 4,
+            Self::NoCode(_) => 5,
         }
     }
 }
 
-/// The one answer in a student's texts, each of which may be a reason why a file has none. Notes, screenshots and a copy of
-/// the exercise may come with it, but handing in every possible answer doesn't pass.
-///
-/// # Errors
-/// The grade of a student who has no answer, or several.
-pub fn find(texts: &[Result<String, String>], start: Start, lang: Lang) -> Result<Piece, Grade> {
-    let mut all = Vec::new();
-    for text in texts {
-        match text {
-            Ok(text) => all.extend(candidates(text, start, lang)),
-            Err(why) => all.push(Candidate::Unreadable(why.clone())),
-        }
+/// Reads a file or a cell.
+pub fn read(work: &Work, start: Start, lang: Lang) -> Reading {
+    let text = match &work.content.body {
+        Body::Text(text) => text,
+        Body::Document(why) => return Reading::Document(why.clone()),
+        Body::Attachment(why) => return Reading::Attachment(why.clone()),
+    };
+    if text.len() > TEXT_BYTES_MAX {
+        return Reading::Document(content::too_long_message(TEXT_BYTES_MAX, lang));
     }
-    let answers = all.iter().filter_map(|candidate| match candidate {
-        Candidate::Code(piece) => Some(piece),
+    let reading = only_answer(readings(text, start, lang), start, lang);
+    if work.content.has_pictures && !reading.is_attempt() {
+        return Reading::Document(say!(lang,
+            zh: "文档的文字里没有答案，里面的图片我们读不了。",
+            en: "The document's text has no answer, and we can't read its pictures."));
+    }
+    reading
+}
+
+/// Picks the answer among the pieces of one text. Handing in every possible answer doesn't pass.
+fn only_answer(all: Vec<Reading>, start: Start, lang: Lang) -> Reading {
+    let answers = all.iter().filter_map(|reading| match reading {
+        Reading::Code(piece) => Some(start.statements(&piece.code)),
         _ => None,
     });
-    let count = answers.map(|piece| start.statements(&piece.code)).collect::<BTreeSet<_>>().len();
+    let count = answers.collect::<BTreeSet<_>>().len();
     if count > 1 {
-        let why = say!(lang,
+        return Reading::Several(say!(lang,
             zh: "这里有{count}份不同的答案。只留一份，再评一次。",
-            en: "There are {count} different answers here. Keep one, and grade again.");
-        return Err(Grade::Unread(why));
+            en: "There are {count} different answers here. Keep one, and grade again."));
     }
-    let has_errors = all.iter().any(|candidate| matches!(candidate, Candidate::CodeWithErrors(_)));
-    let has_unreadable = all.iter().any(|candidate| matches!(candidate, Candidate::Unreadable(_)));
-    match all.into_iter().min_by_key(Candidate::rank) {
-        Some(Candidate::Code(mut piece)) => {
-            if has_errors || has_unreadable && piece.certainty > Certainty::Whole {
-                piece.doubt(Certainty::Guess);
-            }
-            Ok(piece)
-        }
-        Some(Candidate::CodeWithErrors(mut piece)) => {
-            if has_unreadable {
-                piece.doubt(Certainty::Guess);
-            }
-            Ok(piece)
-        }
-        Some(Candidate::Exercise(piece)) => Ok(piece),
-        Some(Candidate::Unreadable(why) | Candidate::Prose(why)) => Err(Grade::Unread(why)),
-        None => Err(Grade::Unread(say!(lang, zh: "作业是空的。", en: "The submission is empty."))),
+    let has_damaged_link = all.iter().any(Reading::is_document);
+    let best = all.into_iter().min_by_key(Reading::rank);
+    let mut best = best.unwrap_or_else(|| Reading::NoCode(empty_message(lang)));
+    if has_damaged_link {
+        best.doubt(Certainty::Guess);
     }
+    best
+}
+
+pub fn empty_message(lang: Lang) -> String {
+    say!(lang, zh: "作业是空的。", en: "The submission is empty.")
 }
 
 /// Whether a cell of a list has a link or code.
@@ -121,11 +153,11 @@ pub fn pieces(text: &str, start: Start) -> Vec<Piece> {
 }
 
 /// The code in a text and in its links, or why there's none.
-fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Candidate> {
+fn readings(text: &str, start: Start, lang: Lang) -> Vec<Reading> {
     let is_html = html::is_html(text);
     let plain = if is_html { html::text(text) } else { text.to_owned() };
     let mut found: Vec<_> =
-        pieces(&plain, start).into_iter().map(|piece| Candidate::of(piece, start)).collect();
+        pieces(&plain, start).into_iter().map(|piece| Reading::of(piece, start)).collect();
     // A link in a text without errors is in a comment.
     let may_link = found.is_empty() || !start.can_read(&plain);
     // In HTML, a link may be an attribute, or be split by tags.
@@ -135,8 +167,8 @@ fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Candidate> {
     for link in links.take(PIECES_MAX) {
         match link.text(kind) {
             Ok(code) if start.statements(&code).is_empty() => {}
-            Ok(code) => found.push(Candidate::of(Piece::whole(&unix(&code)), start)),
-            Err(damage) => found.push(Candidate::Unreadable(damage.why(lang))),
+            Ok(code) => found.push(Reading::of(Piece::whole(&unix(&code)), start)),
+            Err(damage) => found.push(Reading::Document(damage.why(lang))),
         }
     }
     doubt_choice(&mut found, start);
@@ -144,24 +176,24 @@ fn candidates(text: &str, start: Start, lang: Lang) -> Vec<Candidate> {
         return found;
     }
     if may_link && plain.lines().any(|line| !is_comment(line) && line.contains("://")) {
-        return vec![Candidate::Unreadable(kind.missing_message(lang))];
+        return vec![Reading::Attachment(kind.missing_message(lang))];
     }
     let why = say!(lang, zh: "这段文字里没有找到代码或链接。", en: "There's no code and no link in this text.");
-    vec![Candidate::Prose(why)]
+    vec![Reading::NoCode(why)]
 }
 
 /// If one text has different pieces, the one that counts is our choice.
-fn doubt_choice(found: &mut [Candidate], start: Start) {
-    let pieces: Vec<&mut Piece> = found.iter_mut().filter_map(Candidate::piece).collect();
-    let different: BTreeSet<_> = pieces.iter().map(|piece| start.statements(&piece.code)).collect();
+fn doubt_choice(found: &mut [Reading], start: Start) {
+    let pieces = found.iter().filter_map(Reading::piece);
+    let different: BTreeSet<_> = pieces.map(|piece| start.statements(&piece.code)).collect();
     let has_copy = different.contains(&start.statements(start.text()));
     let certainty = match different.len() {
         0 | 1 => return,
         2 if has_copy => Certainty::Guess,
         _ => Certainty::Ambiguous,
     };
-    for piece in pieces {
-        piece.doubt(certainty);
+    for reading in found {
+        reading.doubt(certainty);
     }
 }
 

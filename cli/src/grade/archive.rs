@@ -1,6 +1,7 @@
 //! Reads a zip and the zips in it, in memory and within limits. Nothing is written to the disk.
 
 use super::{
+    content::Content,
     encoding,
     upload::{self, Upload},
 };
@@ -77,7 +78,7 @@ pub fn of_student(
     let mut used = Used::default();
     let read = nested(reader, path, &mut used, 2, lang);
     used_by_class.add(used, CLASS, lang)?;
-    let mut all = read.unwrap_or_else(|why| vec![Upload { path: path.to_vec(), text: Err(why) }]);
+    let mut all = read.unwrap_or_else(|why| vec![Upload::unreadable(path.to_vec(), why)]);
     all.push(Upload::folder(path));
     Ok(all)
 }
@@ -144,15 +145,15 @@ fn uploads<R: Read + Seek>(
         if has_junk || entry.is_dir() {
             all.push(Upload::folder(&path));
         } else if entry.is_symlink() {
-            all.push(Upload { path, text: Err(upload::special_file_message(lang)) });
+            all.push(Upload::unreadable(path, upload::special_file_message(lang)));
         } else if !upload::is_zip(&name) {
-            let text = upload::text(&name, entry.take(size + 1), lang)
+            let content = Content::read(&name, entry.take(size + 1), lang)
                 .map_err(|_| damaged_message(lang))?;
-            all.push(Upload { path, text });
+            all.push(Upload { path, content });
         } else if let Err(why) =
             Used::default().add(Used { entries: 0, bytes: size }, STUDENT, lang)
         {
-            all.push(Upload { path, text: Err(why) });
+            all.push(Upload::unreadable(path, why));
         } else {
             let mut bytes = Vec::new();
             entry.take(size + 1).read_to_end(&mut bytes).map_err(|_| damaged_message(lang))?;

@@ -1,14 +1,18 @@
 //! Groups the files of a folder or a zip by student.
 
 use super::{
-    answer, platform,
+    answer,
+    answer_flag::AnswerFlag,
+    argument::Context,
+    platform,
     start::Start,
     student::{self, HandedIn, Student},
     upload::{Upload, stem},
     words,
+    work::Work,
 };
 use crate::files;
-use fencelab::{say, wording::Lang};
+use fencelab::say;
 use std::{collections::BTreeMap, path::Path};
 
 /// So many files are enough to see whether a folder is one student's.
@@ -19,85 +23,137 @@ const BATCHES: &str = "late class section monday tuesday wednesday thursday frid
     补交 迟交 班 一班 二班 三班 四班 周一 周二 周三 周四 周五 周六 周日";
 
 /// The students, sorted by the names of their files and folders.
-pub fn students(uploads: Vec<Upload>, is_zip: bool, start: Start, lang: Lang) -> Vec<HandedIn> {
+pub fn students(uploads: Vec<Upload>, is_zip: bool, context: Context) -> Vec<HandedIn> {
+    students_at(0, uploads, is_zip, context)
+}
+
+/// The same within the first `depth` folders of each path, which are around the whole class.
+fn students_at(
+    depth: usize,
+    uploads: Vec<Upload>,
+    is_zip: bool,
+    context: Context,
+) -> Vec<HandedIn> {
     let mut entries: BTreeMap<String, Vec<Upload>> = BTreeMap::new();
-    for mut upload in uploads {
-        if upload.path.first().is_some_and(|name| !name.is_empty()) {
-            entries.entry(upload.path.remove(0)).or_default().push(upload);
+    for upload in uploads {
+        if let Some(name) = upload.path.get(depth).filter(|name| !name.is_empty()) {
+            entries.entry(name.clone()).or_default().push(upload);
         }
     }
     let named = student::of_class(&entries.keys().map(String::as_str).collect::<Vec<_>>());
-    if let ([only], Some((name, inner))) = (&named[..], entries.first_key_value())
-        && is_around_class(only, name, inner, is_zip, start)
+    if let ([only], Some((name, uploads))) = (&named[..], entries.first_key_value())
+        && is_around_class(only, &Folder { name, uploads, depth: depth + 1 }, is_zip, context)
     {
-        return students(entries.into_values().flatten().collect(), false, start, lang);
+        return students_at(depth + 1, entries.into_values().flatten().collect(), false, context);
     }
     let mut all: Vec<HandedIn> = Vec::new();
-    for ((who, inner), student) in entries.into_iter().zip(named) {
-        let texts = if is_class(&who, &inner, start) {
-            vec![Err(say!(lang,
-                zh: "这里可能有几名学生的作业。如果是，请直接写这个文件夹或压缩包的路径；如果不是，请只留一份答案。",
-                en: "This may be the work of several students. If so, grade this folder or zip by itself. \
-                     If not, keep one answer."))]
-        } else {
-            inner.into_iter().map(|upload| upload.text).collect()
-        };
-        match all
-            .iter_mut()
-            .find(|old| student::is_same((&old.who, &old.student), (&who, &student)))
+    for ((who, uploads), student) in entries.into_iter().zip(named) {
+        let is_class = Folder { name: &who, uploads: &uploads, depth: depth + 1 }.is_class();
+        let refusal = is_class.then(|| say!(context.lang,
+            zh: "这里可能有几名学生的作业。请用--roster给出名单，或者直接写这个文件夹或压缩包的路径。",
+            en: "This may be the work of several students. Name your class list with --roster, \
+                 or grade this folder or zip by itself."));
+        let works = uploads.into_iter().map(|upload| {
+            let has_prefix = upload.path.len() == depth + 1;
+            Work::of_file(upload, has_prefix)
+        });
+        let new = HandedIn { who, student, works: works.collect(), refusal };
+        let mut earlier = all.iter_mut();
+        match earlier
+            .find(|old| student::is_same((&old.who, &old.student), (&new.who, &new.student)))
         {
-            Some(old) => old.texts.extend(texts),
-            None => all.push(HandedIn { who, student, texts }),
+            Some(old) => {
+                old.works.extend(new.works);
+                old.refusal = old.refusal.take().or(new.refusal);
+            }
+            None => all.push(new),
         }
     }
     all
 }
 
 /// Whether the only folder in a download is the class's, and not its only student's.
-fn is_around_class(
-    student: &Student,
-    name: &str,
-    inner: &[Upload],
-    is_in_zip: bool,
-    start: Start,
-) -> bool {
-    let others = students_in(inner);
+fn is_around_class(student: &Student, folder: &Folder, is_in_zip: bool, context: Context) -> bool {
+    if student.is_from_platform() || folder.has_named_answer(context.answer) {
+        return false;
+    }
+    let others = folder.students();
     let has_other_id = others.iter().any(|other| !other.id.is_empty() && other.id != student.id);
     let is_unnamed = is_in_zip && student.id.is_empty() && !others.is_empty();
-    !student.is_from_platform() && (is_unnamed || has_other_id || is_class(name, inner, start))
+    is_unnamed || has_other_id || folder.is_download(context)
 }
 
-fn students_in(uploads: &[Upload]) -> Vec<Student> {
-    let names = uploads.iter().filter_map(|upload| upload.path.first()).map(String::as_str);
-    let mut names: Vec<&str> = names.filter(|name| !name.is_empty()).collect();
-    names.dedup();
-    student::of_class(&names)
+/// A folder or a zip, which may be one student's or a whole class's.
+pub struct Folder<'f> {
+    pub name: &'f str,
+    pub uploads: &'f [Upload],
+    /// How many parts of each upload's path lead to it.
+    pub depth: usize,
 }
 
-/// Whether a folder or a zip with this name seems to hold a class: a platform's download, files
-/// with different ids, or answers under different names.
-pub fn is_class(name: &str, uploads: &[Upload], start: Start) -> bool {
-    if platform::students(&[name]).iter().any(Option::is_some) {
-        return false;
+impl Folder<'_> {
+    /// Whether a folder that has no others beside it is the whole class's. Among others, answers
+    /// under different names are more likely one student's drafts.
+    pub fn is_download(&self, context: Context) -> bool {
+        let is_named_by_platform = platform::students(&[self.name])[0].is_some();
+        let may_have_several = !is_named_by_platform && !self.has_named_answer(context.answer);
+        self.is_class() || may_have_several && self.has_answers_of_several(context.start)
     }
-    let mut inner = students_in(uploads);
-    if inner.iter().any(Student::is_from_platform) {
-        return true;
+
+    /// Whether it seems to hold a class: a platform's download, or files with different ids.
+    fn is_class(&self) -> bool {
+        if platform::students(&[self.name]).iter().any(Option::is_some) {
+            return false;
+        }
+        let mut inner = self.students();
+        if inner.iter().any(Student::is_from_platform) {
+            return true;
+        }
+        inner.truncate(SAMPLE_SIZE);
+        is_batch(self.name) && !inner.is_empty()
+            || self.has_folders_with_one_file_name()
+            || inner.iter().any(|one| inner.iter().any(|other| are_classmates(one, other)))
     }
-    inner.truncate(SAMPLE_SIZE);
-    if is_batch(name) && !inner.is_empty()
-        || has_folders_with_one_file_name(uploads)
-        || inner.iter().any(|one| inner.iter().any(|other| are_classmates(one, other)))
-    {
-        return true;
+
+    fn paths(&self) -> impl Iterator<Item = &[String]> {
+        self.uploads.iter().map(|upload| &upload.path[self.depth..])
     }
-    let mut answers: Vec<&Upload> = uploads.iter().filter(|upload| has_name(upload)).collect();
-    answers.truncate(SAMPLE_SIZE);
-    if answers.len() < 2 {
-        return false;
+
+    fn students(&self) -> Vec<Student> {
+        let names = self.paths().filter_map(<[String]>::first).map(String::as_str);
+        let mut names: Vec<&str> = names.filter(|name| !name.is_empty()).collect();
+        names.dedup();
+        student::of_class(&names)
     }
-    answers.retain(|upload| upload.text.as_ref().is_ok_and(|text| answer::is_attempt(text, start)));
-    answers.iter().any(|one| answers.iter().any(|other| have_other_owners(one, other)))
+
+    fn has_named_answer(&self, flag: &AnswerFlag) -> bool {
+        self.paths().any(|path| matches!(path, [file] if flag.spells_out(file)))
+    }
+
+    /// `Cy/price.sql` and `Di/price.jpg` are two students', whether or not both can be read.
+    fn has_folders_with_one_file_name(&self) -> bool {
+        let files = self.paths().filter_map(|path| match path {
+            [folder, file] if !file.is_empty() => Some((words::personal(folder), stem(file))),
+            _ => None,
+        });
+        let files: Vec<_> =
+            files.filter(|(owner, _)| !owner.is_empty()).take(SAMPLE_SIZE).collect();
+        files.iter().any(|(owner, name)| {
+            files.iter().any(|(other, its_name)| name == its_name && !words::overlap(owner, other))
+        })
+    }
+
+    /// Whether it has answers of one kind under different names, such as `ana.tl` and `bo.tl`.
+    fn has_answers_of_several(&self, start: Start) -> bool {
+        let mut answers = Vec::new();
+        let files = self.uploads.iter().filter(|upload| !upload.name().is_empty());
+        for upload in files.take(SAMPLE_SIZE) {
+            if upload.content.as_text().is_some_and(|text| answer::is_attempt(text, start)) {
+                answers.push(upload.path[self.depth..].join("/"));
+            }
+        }
+        answers.iter().any(|one| answers.iter().any(|other| have_other_owners(one, other)))
+    }
 }
 
 /// `late`, `Section B` or `2班`, but not `Friday Okoro`.
@@ -108,32 +164,15 @@ fn is_batch(name: &str) -> bool {
     !own.is_empty() && own.iter().all(|word| BATCHES.split(' ').any(|batch| batch == *word))
 }
 
-/// `Cy/price.sql` and `Di/price.jpg` are two students', whether or not both can be read.
-fn has_folders_with_one_file_name(uploads: &[Upload]) -> bool {
-    let files = uploads.iter().filter_map(|upload| match &upload.path[..] {
-        [folder, file] if !file.is_empty() => Some((words::personal(folder), stem(file))),
-        _ => None,
-    });
-    let files: Vec<_> = files.filter(|(owner, _)| !owner.is_empty()).take(SAMPLE_SIZE).collect();
-    files.iter().any(|(owner, name)| {
-        files.iter().any(|(other, its_name)| name == its_name && !words::overlap(owner, other))
-    })
-}
-
 /// A camera's numbers come with one name, and a school's have one length.
 fn are_classmates(one: &Student, other: &Student) -> bool {
     one.id != other.id && one.id.len() == other.id.len() && one.name != other.name
 }
 
-fn has_name(upload: &Upload) -> bool {
-    upload.path.last().is_some_and(|name| !name.is_empty())
-}
-
-fn have_other_owners(one: &Upload, other: &Upload) -> bool {
-    let [one, other] = [one, other].map(|upload| upload.path.join("/"));
-    let is_same_kind = files::extension(Path::new(&one)) == files::extension(Path::new(&other));
+fn have_other_owners(one: &str, other: &str) -> bool {
+    let is_same_kind = files::extension(Path::new(one)) == files::extension(Path::new(other));
     let [one, other] = [one, other].map(|path| {
-        let mut own = words::personal(stem(&path));
+        let mut own = words::personal(stem(path));
         // `a.tl` and `2.tl` are tries.
         own.retain(|word| word.len() > 1);
         own

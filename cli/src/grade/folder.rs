@@ -2,6 +2,7 @@
 
 use super::{
     archive::{self, Used},
+    content::{self, Content},
     table,
     upload::{self, Upload},
 };
@@ -47,8 +48,8 @@ impl Walk<'_> {
         }
         let name = entry.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let path = [folders, std::slice::from_ref(&name)].concat();
-        let unreadable = |error| upload::io_error_message(&error, lang);
-        let text = match entry.symlink_metadata() {
+        let unreadable = |error| content::io_error_message(&error, lang);
+        let content = match entry.symlink_metadata() {
             Ok(kind) if kind.is_dir() => match entries(entry, lang) {
                 Ok(inner) => {
                     self.uploads.push(Upload::folder(&path));
@@ -65,13 +66,11 @@ impl Walk<'_> {
                     self.uploads.extend(inner);
                     return Ok(());
                 }
-                Ok(file) => {
-                    upload::text(&name, file, lang).unwrap_or_else(|error| Err(unreadable(error)))
-                }
+                Ok(file) => Content::read(&name, file, lang).map_err(unreadable),
                 Err(error) => Err(unreadable(error)),
             },
         };
-        self.uploads.push(Upload { path, text });
+        self.uploads.push(Upload { path, content: content.unwrap_or_else(Content::unreadable) });
         Ok(())
     }
 

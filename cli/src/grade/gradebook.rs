@@ -1,11 +1,13 @@
 //! Fills the scores into a copy of the platform's sheet. Grades that are already in it stay.
 
 use super::{
+    corrections::Corrections,
     encoding,
     output::{copy_aside, names},
     records,
-    roster::{self, Miss},
+    roster::Roster,
     sheet::{Sheet, number},
+    sheet_rows::{self, Miss, Places},
     student::{Source, Student},
     table::{OTHER_FORMATS, Row},
 };
@@ -53,23 +55,31 @@ impl Gradebook {
         [&self.path, &self.copy]
     }
 
-    /// Checks that it's the sheet of these students, and that the table goes elsewhere.
+    /// Finds each student's rows, and checks that the table goes elsewhere.
     ///
     /// # Errors
-    /// Says that it isn't.
-    pub fn check(
+    /// Says that it isn't the sheet of these students.
+    pub fn places(
         &self,
         students: &[&Student],
+        roster: Option<&Roster>,
         table: Option<&Path>,
         lang: Lang,
-    ) -> Result<(), String> {
-        let places = roster::places(&self.sheet, students);
+    ) -> Result<Vec<Places>, String> {
+        let places = match roster {
+            Some(roster) => sheet_rows::by_roster(&self.sheet, roster, students.len()),
+            None => sheet_rows::by_ids(&self.sheet, students),
+        };
         let why = if table == Some(&self.copy) {
             say!(lang,
                 zh: "-o用了这张表填好后的文件名，请换一个",
                 en: "-o names the filled copy of this sheet; choose another name")
         } else if places.iter().any(Result::is_ok) {
-            return Ok(());
+            return Ok(places);
+        } else if roster.is_some() {
+            say!(lang,
+                zh: "名单里的学生都不在里面。请确认它和名单来自同一门课",
+                en: "it has none of the roster's students. Check that both are from the same course")
         } else if students.iter().any(|student| student.source == Source::CanvasAnonymous) {
             say!(lang,
                 zh: "作业是匿名下载的，Canvas的成绩册里没有匿名id。请去掉--gradebook，在SpeedGrader里录入分数，或者关掉匿名评分后重新下载",
@@ -92,21 +102,20 @@ impl Gradebook {
         Err(files::about(&self.path, &why, lang))
     }
 
-    /// Writes the copy, and says whose points aren't in it. Each student has one of `rows`, and
-    /// one of `uncorrected`, which is from before the instructor's corrections.
+    /// Writes the copy, and says whose points aren't in it. Each student has one of `places` and
+    /// one of `rows`.
     ///
     /// # Errors
     /// Names the file that can't be written.
     pub fn fill(
         mut self,
-        students: &[&Student],
+        places: &[Places],
         rows: &[Row],
-        uncorrected: &[Row],
+        corrections: &Corrections,
         lang: Lang,
     ) -> Result<String, String> {
         let scored: Vec<usize> =
             (0..rows.len()).filter(|row| !rows[*row].score.is_empty()).collect();
-        let places = roster::places(&self.sheet, students);
         let mut left_out: BTreeMap<Miss, Vec<String>> = BTreeMap::new();
         let mut filled = BTreeSet::new();
         for &index in &scored {
@@ -128,7 +137,7 @@ impl Gradebook {
                 }
             };
             // Our reason would contradict a correction.
-            let feedback = if *row == uncorrected[index] { &row.why } else { "" };
+            let feedback = if corrections.kept.contains(&row.who) { "" } else { &row.why };
             for &member in members {
                 if self.fill_row(member, score, feedback) {
                     filled.insert(member);
@@ -142,8 +151,15 @@ impl Gradebook {
         let (copy, count) = (files::name(&self.copy), filled.len());
         let points_max = self.sheet.points_max;
         let mut said = say!(lang,
-            zh: "{copy}：填了{count}名学生的分数，满分{points_max}。请上传这个文件。\n",
-            en: "{copy}: points for {count} of its students. Full marks are {points_max}. Upload this file.\n");
+            zh: "{copy}：填了{count}名学生的分数，满分{points_max}。",
+            en: "{copy}: points for {count} of its students. Full marks are {points_max}.");
+        said += &if corrections.lost.is_empty() {
+            say!(lang, zh: "请上传这个文件。\n", en: " Upload this file.\n")
+        } else {
+            say!(lang,
+                zh: "先不要上传：里面没有上面那些没保留的分数。请在成绩表里重新核对，再运行一次。\n",
+                en: " Don't upload it yet: it lacks the corrections that weren't kept. Check those rows of the table, and run the command again.\n")
+        };
         for (miss, whose) in left_out {
             said += &miss.sentence(&names(&whose, lang), lang);
         }

@@ -13,6 +13,10 @@ pub enum Source {
     Counter,
     /// A name with numbers of which any could be the id, such as a pair's. It gets none.
     SeveralIds,
+    /// The class list of `--roster`.
+    Roster,
+    /// The same, for a student of whom we've found no work.
+    Absent,
     /// Whatever the student or the instructor has called the file.
     #[default]
     FileName,

@@ -2,39 +2,24 @@
 
 use super::{
     answer,
+    columns::{self, Columns},
+    headings::{self, IDS, NAMES, OTHERS, RESPONSES, SHARED, has_any},
     link::{self, has_address},
     records::{self, Record},
     start::Start,
     student::{self, HandedIn, Source, Student},
+    work::Work,
 };
 use crate::files;
 use fencelab::{say, wording::Lang};
 use std::{collections::BTreeSet, path::Path};
 
-/// Words in the heading of a column of ids, the surest first.
-const IDS: [&[&str]; 3] = [
-    &["student id", "studentid", "student number", "id number", "idnumber", "user id", "学号"],
-    &["id", "identifier", "工号"],
-    &["username", "email", "邮箱", "账号"],
-];
-/// Columns with these words are about something that students share.
-const SHARED: &[&str] =
-    &["assignment", "class", "course", "form", "group", "section", "team", "班", "组", "课程"];
-const NAMES: &[&str] = &["name", "surname", "who", "student", "姓名", "名字"];
-const OTHERS: &[&str] = &[
-    "answer",
-    "code",
-    "link",
-    "links",
-    "sql",
-    "submission",
-    "timestamp",
-    "url",
-    "答案",
-    "代码",
-    "链接",
-    "网址",
-];
+/// One record of a list. A student may have several.
+pub struct Response {
+    pub handed_in: HandedIn,
+    /// The cells that say whose it is.
+    pub labels: Vec<String>,
+}
 
 pub fn is_csv_or_tsv(file: &Path) -> bool {
     ["csv", "tsv"].contains(&&*files::extension(file))
@@ -52,38 +37,73 @@ pub fn is_list(file: &Path, text: &str) -> bool {
     is_csv_or_tsv(file) || !is_answer && (has_header || links > 1 && links * 2 >= lines.count())
 }
 
-/// What each record holds, except the header and the titles above it.
-pub fn read(text: &str, start: Start, lang: Lang) -> Vec<HandedIn> {
+/// What each record holds, except the header, the titles above it and totals.
+pub fn read(text: &str, start: Start, lang: Lang) -> Vec<Response> {
     let mut records = records::read(text);
     let mut headings = Vec::new();
     if let Some(place) = header(&records, start) {
         headings =
             records.drain(..=place).next_back().map(|header| header.cells).unwrap_or_default();
     }
+    records.retain(|record| {
+        !headings::is_total(&record.cells)
+            || record.cells.iter().any(|cell| answer::is_in(cell, start))
+    });
     forget_counter(&mut headings, &records);
     let id_column = id_column(&headings, &records);
     let is_counted = id_column.is_some_and(|column| is_counter(column, &records));
     let source = if is_counted { Source::Counter } else { Source::Columns };
-    let (whos, texts): (Vec<_>, Vec<_>) =
-        records.iter().map(|record| split(record, start, lang)).unzip();
+    let columns = Columns::new(&headings, &records, start);
+    let (whos, works): (Vec<_>, Vec<_>) =
+        records.iter().map(|record| split(record, &columns, start, lang)).unzip();
     let guessed = student::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
-    let mut all: Vec<HandedIn> = Vec::new();
-    for (((record, who), texts), guessed) in records.iter().zip(whos).zip(texts).zip(guessed) {
-        let student = student(&headings, id_column, &record.cells)
-            .map_or(guessed, |student| Student { source, ..student });
-        let number = record.number;
-        let who = if who.is_empty() {
-            say!(lang, zh: "第{number}行", en: "line {number}")
-        } else {
-            who
+    let mut all = Vec::new();
+    for (((record, who), works), guessed) in records.iter().zip(whos).zip(works).zip(guessed) {
+        let named = student(&headings, id_column, &record.cells);
+        let labels = match &named {
+            Some(student) => {
+                labels(&headings, &record.cells, student, id_column.filter(|_| is_counted))
+            }
+            None => vec![who.clone()],
         };
-        let new = HandedIn { who, student, texts };
+        let student = named.map_or(guessed, |student| Student { source, ..student });
+        let who = if who.is_empty() { line_name(record, lang) } else { who };
+        all.push(Response { handed_in: HandedIn::new(who, student, works), labels });
+    }
+    all
+}
+
+/// Joins the responses that have the same id and name.
+pub fn by_student(responses: Vec<Response>) -> Vec<HandedIn> {
+    let mut all: Vec<HandedIn> = Vec::new();
+    for Response { handed_in: new, .. } in responses {
         match all.iter_mut().find(|old| is_same_student(old, &new)) {
-            Some(old) => old.texts.extend(new.texts),
+            Some(old) => old.works.extend(new.works),
             None => all.push(new),
         }
     }
     all
+}
+
+fn line_name(record: &Record, lang: Lang) -> String {
+    let number = record.number;
+    say!(lang, zh: "第{number}行", en: "line {number}")
+}
+
+/// The student's name, ids and addresses. A `counter` of responses is none of those.
+fn labels(
+    headings: &[String],
+    cells: &[String],
+    student: &Student,
+    counter: Option<usize>,
+) -> Vec<String> {
+    let mut labels = vec![student.name.clone()];
+    for (column, (heading, cell)) in headings.iter().zip(cells).enumerate() {
+        if headings::is_id(heading) && counter != Some(column) {
+            labels.push(cell.trim().to_owned());
+        }
+    }
+    labels
 }
 
 /// Namesakes are common, and so is "none" or "-" in place of an id. Excel rounds long ids to `2.02601E+11`.
@@ -149,7 +169,7 @@ fn is_foreign_header(records: &[Record]) -> bool {
 }
 
 fn is_heading(cell: &str) -> bool {
-    IDS.into_iter().chain([NAMES, OTHERS]).any(|words| has_any(cell, words))
+    IDS.into_iter().chain([NAMES, RESPONSES, OTHERS]).any(|words| has_any(cell, words))
 }
 
 /// Forgets the heading of a form's own `ID`, which only counts the responses, if each has an email address.
@@ -171,21 +191,12 @@ fn is_counter(column: usize, records: &[Record]) -> bool {
     numbered.all(|(number, record)| record.cells.get(column) == Some(&number.to_string()))
 }
 
-fn has_any(heading: &str, words: &[&str]) -> bool {
-    let spaced =
-        format!(" {} ", heading.to_lowercase().replace(|sign: char| !sign.is_alphabetic(), " "));
-    words.iter().any(|word| {
-        spaced.contains(&if word.is_ascii() { format!(" {word} ") } else { (*word).to_owned() })
-    })
-}
-
 /// Who the columns say that it is. `None` if they don't, or if the record has other columns than the header.
 fn student(headings: &[String], id_column: Option<usize>, cells: &[String]) -> Option<Student> {
     let id = id_column.and_then(|column| cells.get(column)).map_or("", |cell| cell.trim());
-    let others = [&IDS.concat(), OTHERS, SHARED].concat();
     let mut names = Vec::new();
     for (heading, cell) in headings.iter().zip(cells) {
-        if has_any(heading, NAMES) && !has_any(heading, &others) {
+        if headings::is_name(heading) {
             names.push(cell.trim());
         }
     }
@@ -195,8 +206,8 @@ fn student(headings: &[String], id_column: Option<usize>, cells: &[String]) -> O
     (fits && !(student.id.is_empty() && student.name.is_empty())).then_some(student)
 }
 
-/// A record's `who`, and its texts.
-fn split(record: &Record, start: Start, lang: Lang) -> (String, Vec<Result<String, String>>) {
+/// A record's `who`, and its work.
+fn split(record: &Record, columns: &Columns, start: Start, lang: Lang) -> (String, Vec<Work>) {
     let line = record.text;
     let link = link::find(line).next().map(|link| link.start);
     let link = link.or_else(|| Some(line.find("://")? + "://".len()));
@@ -209,15 +220,13 @@ fn split(record: &Record, start: Start, lang: Lang) -> (String, Vec<Result<Strin
         if who.is_empty() {
             who = joined(record.cells.iter().filter(|cell| !has_address(cell)));
         }
-        return (who, vec![Ok(line[before.len()..].to_owned())]);
+        if !columns.fit(record) {
+            return (who, vec![Work::of_link(&line_name(record, lang), &line[before.len()..])]);
+        }
+        return (who, columns.works(record, start));
     }
-    let (answers, others): (Vec<&String>, _) =
-        record.cells.iter().partition(|cell| answer::is_in(cell, start) || cell.contains('\n'));
-    let mut texts: Vec<_> = answers.into_iter().map(|cell| Ok(cell.clone())).collect();
-    if texts.is_empty() {
-        texts.push(Err(say!(lang, zh: "这一行没有链接，也没有代码。", en: "There is no link and no code on this line.")));
-    }
-    (joined(others), texts)
+    let others = record.cells.iter().filter(|cell| !columns::looks_like_answer(cell, start));
+    (joined(others), columns.works(record, start))
 }
 
 /// What stands in front of the address that this text ends in.

@@ -1,7 +1,8 @@
 //! Saves the table without losing what an instructor has changed in the old one, and sums it up.
 
 use super::{
-    result::Grade,
+    corrections::{self, Corrections},
+    result::GradeKind,
     student::{self, Source, Student},
     table::{self, Row, Saved},
 };
@@ -32,68 +33,70 @@ pub fn check(path: &Path, lang: Lang) -> Result<(), String> {
     Err(files::about(path, &why, lang))
 }
 
-/// Writes the table, and says what became of the old one.
+/// What became of the table that was there before.
+#[derive(Default)]
+pub struct OldTable {
+    pub corrections: Corrections,
+    /// For the summary.
+    pub said: String,
+}
+
+/// Writes the table, with the corrections of the old one.
 ///
 /// # Errors
 /// Names the file that can't be written. The old table is still there.
-pub fn save(path: &Path, rows: &mut [Row], lang: Lang) -> Result<String, String> {
-    let mut said = String::new();
+pub fn save(path: &Path, rows: &mut [Row], lang: Lang) -> Result<OldTable, String> {
+    let mut about_old = OldTable::default();
     if let Some(old) = path.is_file().then(|| table::read(path)).flatten() {
-        let corrected = keep_corrections(rows, &old.rows);
-        if !corrected.is_empty() {
-            let names = names(&corrected, lang);
-            said += &say!(lang,
-                zh: "保留了你在旧表里改过的result和score：{names}。\n",
-                en: "Your corrections of result and score were kept for: {names}.\n");
-        }
-        said += &back_up(path, &old, rows, lang)?;
+        about_old.corrections = corrections::carry_over(&old.rows, rows);
+        about_old.said = about_corrections(&about_old.corrections, lang);
+        about_old.said += &back_up(path, &old, rows, lang)?;
     }
     // Without the byte order mark, Excel assumes the system's legacy encoding.
     files::write(path, &["\u{feff}", &table::csv(rows)].concat(), lang)?;
-    Ok(said)
+    Ok(about_old)
 }
 
-/// The same reason always gives the same result and score. So where they differ, the instructor has changed them.
-/// Returns whose they are.
-fn keep_corrections(rows: &mut [Row], old_rows: &[Row]) -> Vec<String> {
-    let mut corrected = Vec::new();
-    for row in rows {
-        let mut same = old_rows.iter().filter(|old| old.who == row.who && old.why == row.why);
-        let (Some(old), None) = (same.next(), same.next()) else { continue };
-        if old.result != row.result || !old.score.is_empty() && old.score != row.score {
-            let score = match &*old.result.to_lowercase() {
-                // Only the result was changed.
-                "pass" if old.score == row.score => "1",
-                "fail" if old.score == row.score => "0",
-                _ => &old.score,
-            };
-            score.clone_into(&mut row.score);
-            row.result.clone_from(&old.result);
-            corrected.push(row.who.clone());
-        }
+fn about_corrections(Corrections { kept, unsure, lost }: &Corrections, lang: Lang) -> String {
+    let mut said = String::new();
+    if !kept.is_empty() {
+        let names = names(kept, lang);
+        said += &say!(lang,
+            zh: "保留了你在旧表里改过的result和score：{names}。\n",
+            en: "Your corrections of result and score were kept for: {names}.\n");
     }
-    corrected
+    if !unsure.is_empty() {
+        let names = names(unsure, lang);
+        said += &say!(lang,
+            zh: "其中这几份，我们这次给的分和上次不同。如果学生后来重交过，请再看一下：{names}。\n",
+            en: "For some of those, our own score has changed. If they've handed in new work, look at it: {names}.\n");
+    }
+    if !lost.is_empty() {
+        let names = lost.join(&say!(lang, zh: "、", en: ", "));
+        said += &say!(lang,
+            zh: "这些作业已经变了或者不在了，所以你改过的分数没有保留：{names}。\n",
+            en: "Your corrections weren't kept where the work has changed or is gone: {names}.\n");
+    }
+    said
 }
 
 /// Copies the old table if it has anything that the new one hasn't, and says so.
 fn back_up(path: &Path, old: &Saved, rows: &[Row], lang: Lang) -> Result<String, String> {
-    if old.rows.iter().all(|old| rows.contains(old)) && !old.has_other_cells {
+    let changed: Vec<&Row> = old.rows.iter().filter(|old| !rows.contains(old)).collect();
+    if changed.is_empty() && !old.has_other_cells {
         return Ok(String::new());
     }
-    let is_kept = |old: &Row| {
-        rows.iter().any(|row| {
-            row.who == old.who
-                && row.result == old.result
-                && (row.score == old.score || row.why == old.why)
-        })
-    };
-    let changed: Vec<String> =
-        old.rows.iter().filter(|old| !is_kept(old)).map(|old| old.who.clone()).collect();
     let copy = copy_aside(path, lang)?;
-    let names = names(&changed, lang);
     let mut said = say!(lang, zh: "旧表另存为{copy}。", en: "The old table is now {copy}.");
-    if !changed.is_empty() {
-        said += &say!(lang, zh: "这些行的成绩和新表不同，你改过的分数没有保留：{names}。", en: " These rows differ from the new one: {names}. Any corrections in them weren't kept.");
+    let mut rescored = Vec::new();
+    for old in changed.into_iter().filter(|old| !old.score.is_empty()) {
+        if !rows.iter().any(|row| row.who == old.who && row.score == old.score) {
+            rescored.push(old.who.clone());
+        }
+    }
+    if !rescored.is_empty() {
+        let names = names(&rescored, lang);
+        said += &say!(lang, zh: "这些行的成绩和新表不同：{names}。", en: " These rows differ from the new one: {names}.");
     }
     if old.has_other_cells {
         said +=
@@ -115,25 +118,38 @@ pub fn copy_aside(path: &Path, lang: Lang) -> Result<String, String> {
 }
 
 /// Counts the grades, and names the rows that have no score.
-pub fn summary(grades: &[Grade], rows: &[Row], lang: Lang) -> String {
-    let count = |is: fn(&Grade) -> bool| grades.iter().filter(|grade| is(grade)).count();
-    let passed = count(|grade| matches!(grade, Grade::Pass(_)));
-    let failed = count(|grade| matches!(grade, Grade::Fail(_)));
-    let stopped = count(|grade| matches!(grade, Grade::Stopped(_)));
-    let unread = count(|grade| matches!(grade, Grade::Unread(_)));
-    let counts = say!(lang,
+pub fn summary(students: &[&Student], kinds: &[GradeKind], rows: &[Row], lang: Lang) -> String {
+    let mut present = Vec::new();
+    let mut absent = Vec::new();
+    let mut unscored = Vec::new();
+    for ((student, kind), row) in students.iter().zip(kinds).zip(rows) {
+        if student.source == Source::Absent {
+            absent.push(row.who.clone());
+            continue;
+        }
+        present.push(*kind);
+        if row.score.is_empty() {
+            unscored.push(row.who.clone());
+        }
+    }
+    let [passed, failed, unread, stopped] =
+        GradeKind::ALL.map(|wanted| present.iter().filter(|kind| **kind == wanted).count());
+    let mut said = say!(lang,
         zh: "{passed}份通过，{failed}份未通过，{stopped}份提前停止，{unread}份读不了\n",
         en: "{passed} passed, {failed} failed, {stopped} stopped, {unread} unreadable\n");
-    let unscored: Vec<String> =
-        rows.iter().filter(|row| row.score.is_empty()).map(|row| row.who.clone()).collect();
-    if unscored.is_empty() {
-        return counts;
+    if !unscored.is_empty() {
+        let (count, names) = (unscored.len(), names(&unscored, lang));
+        said += &say!(lang,
+            zh: "{count}份没法判断，没有给分，请人工查看：{names}。\n",
+            en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n");
     }
-    let (count, names) = (unscored.len(), names(&unscored, lang));
-    counts
-        + &say!(lang,
-        zh: "{count}份没法判断，没有给分，请人工查看：{names}。\n",
-        en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n")
+    if !absent.is_empty() {
+        let (count, names) = (absent.len(), names(&absent, lang));
+        said += &say!(lang,
+            zh: "名单里有{count}名学生没有找到作业：{names}。\n",
+            en: "No work was found for {count} of the roster's students: {names}.\n");
+    }
+    said
 }
 
 /// Names the rows that may be several students', and those that may be one student's.
@@ -153,6 +169,11 @@ pub fn unclear_owners(students: &[&Student], rows: &[Row], lang: Lang) -> String
         said += &say!(lang,
             zh: "看不出是不是同一名学生，所以各占一行：{names}。\n",
             en: "These may be one student's, but got a row each: {names}.\n");
+    }
+    if !said.is_empty() {
+        said += &say!(lang,
+            zh: "用--roster给出名单，每名学生就正好占一行。\n",
+            en: "To get exactly one row for each student, name your class list with --roster.\n");
     }
     said
 }

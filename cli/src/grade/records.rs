@@ -1,33 +1,47 @@
 //! Splits a list into records, and joins them. A form's export has quoted cells with several lines, and a typed list has stray quotes.
 
-const DELIMITERS: [u8; 3] = [b'\t', b',', b';'];
+pub const DELIMITERS: [u8; 3] = [b'\t', b',', b';'];
 
 /// A line, or several if a quoted cell goes on.
 pub struct Record<'t> {
     /// Of its first line, from 1.
     pub number: usize,
+    /// As a spreadsheet counts them, from 1.
+    pub row: usize,
     pub text: &'t str,
+    pub delimiter: u8,
     pub cells: Vec<String>,
 }
 
-/// The records that aren't empty. Excel's `sep=;` in the first line names the delimiter.
+/// The records that aren't empty.
 pub fn read(text: &str) -> Vec<Record<'_>> {
-    let (first, others) = text.split_once('\n').unwrap_or((text, ""));
-    let named =
-        first.trim_start_matches('"').strip_prefix("sep=").and_then(|rest| rest.bytes().next());
-    let (mut rest, mut number) = if named.is_some() { (others, 2) } else { (text, 1) };
+    let (named, mut rest) = without_sep_line(text);
+    let mut number = if named.is_some() { 2 } else { 1 };
+    let mut row = 1;
     let mut all = Vec::new();
     while !rest.is_empty() {
         let line = rest.find('\n').unwrap_or(rest.len());
         let text = &rest[..quoted_length(rest).unwrap_or(line)];
-        let cells = cells(text, named.unwrap_or_else(|| delimiter(text)));
+        let delimiter = named.unwrap_or_else(|| delimiter(text));
+        let cells = cells(text, delimiter);
         if cells.iter().any(|cell| !cell.trim().is_empty()) {
-            all.push(Record { number, text, cells });
+            all.push(Record { number, row, text, delimiter, cells });
         }
         number += text.matches('\n').count() + 1;
+        row += 1;
         rest = rest.get(text.len() + 1..).unwrap_or_default();
     }
     all
+}
+
+/// The delimiter that Excel's `sep=;` in the first line names, and the text without that line.
+pub fn without_sep_line(text: &str) -> (Option<u8>, &str) {
+    let (first, others) = text.split_once('\n').unwrap_or((text, ""));
+    let named = first.trim_start_matches('"').strip_prefix("sep=");
+    match named.and_then(|rest| rest.bytes().next()) {
+        Some(delimiter) => (Some(delimiter), others),
+        None => (None, text),
+    }
 }
 
 /// The length of the first record. `None` if one of its quotes is stray, so that it spoils no other line.

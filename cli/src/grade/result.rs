@@ -15,7 +15,64 @@ pub enum Grade {
     Stopped(String),
 }
 
+/// A grade without its reason.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum GradeKind {
+    Pass,
+    Fail,
+    Unread,
+    Stopped,
+}
+
+impl GradeKind {
+    pub const ALL: [Self; 4] = [Self::Pass, Self::Fail, Self::Unread, Self::Stopped];
+
+    /// Its word in a [stamp](super::stamp).
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Unread => "unreadable",
+            Self::Pass | Self::Fail | Self::Stopped => self.result(),
+        }
+    }
+
+    /// The table's `result`.
+    pub fn result(self) -> &'static str {
+        match self {
+            Self::Pass => "pass",
+            Self::Fail | Self::Unread => "fail",
+            Self::Stopped => "stopped",
+        }
+    }
+
+    /// The table's `score`.
+    pub fn score(self) -> &'static str {
+        match self {
+            Self::Pass => "1",
+            Self::Fail => "0",
+            Self::Unread | Self::Stopped => "",
+        }
+    }
+}
+
 impl Grade {
+    pub fn kind(&self) -> GradeKind {
+        match self {
+            Self::Pass(_) => GradeKind::Pass,
+            Self::Fail(_) => GradeKind::Fail,
+            Self::Unread(_) => GradeKind::Unread,
+            Self::Stopped(_) => GradeKind::Stopped,
+        }
+    }
+
+    pub fn score(&self) -> &'static str {
+        self.kind().score()
+    }
+
+    pub fn why(&self) -> &str {
+        let (Self::Pass(why) | Self::Fail(why) | Self::Unread(why) | Self::Stopped(why)) = self;
+        why
+    }
+
     /// The grade for code that may not be what the student meant.
     pub fn with_certainty(self, certainty: Certainty, lang: Lang) -> Self {
         let why = match (certainty, self) {

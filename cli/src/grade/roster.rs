@@ -1,155 +1,123 @@
-//! Finds a submission's rows in a platform's sheet: its student's, or those of its team.
+//! `--roster`: the instructor's class list decides who gets a row, and whose each file is. Nothing
+//! here knows a platform. Work belongs to the one student whose id, address or name it carries.
+
+mod attempt;
+mod class_list;
+mod index;
+mod mention;
+mod parcel;
+mod time;
+
+pub use mention::Owner;
 
 use super::{
-    sheet::Sheet,
-    student::{Source, Student},
-    words::{self, is_chinese, is_same_name},
+    argument::Context,
+    output::names,
+    student::{HandedIn, Source, Student},
 };
-use fencelab::{say, wording::Lang};
-use std::collections::BTreeMap;
+use class_list::Member;
+use fencelab::{printable::visible, say, wording::Lang};
+use mention::Directory;
+use parcel::Parcel;
+use std::path::{Path, PathBuf};
 
-/// Why points aren't filled in.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Miss {
-    UnknownId,
-    RepeatedId,
-    UnknownGroup,
-    OtherName,
-    BadScore,
-    OtherGrade,
+pub struct Roster {
+    members: Vec<Member>,
+    directory: Directory,
 }
 
-impl Miss {
-    pub fn sentence(self, names: &str, lang: Lang) -> String {
-        match self {
-            Self::UnknownId => say!(lang,
-                zh: "没有填，因为表里没有这个id：{names}。\n",
-                en: "Not filled in, because the id isn't in the sheet: {names}.\n"),
-            Self::RepeatedId => say!(lang,
-                zh: "没有填，因为几份作业或表里的几行用了同一个id：{names}。\n",
-                en: "Not filled in, because several submissions or rows have the id: {names}.\n"),
-            Self::UnknownGroup => say!(lang,
-                zh: "没有填，因为表里没有这个小组，或者小组重名：{names}。\n",
-                en: "Not filled in, because the group isn't in the sheet or its name isn't unique: {names}.\n"),
-            Self::OtherName => say!(lang,
-                zh: "没有填，因为这个id在表里是另一个名字：{names}。\n",
-                en: "Not filled in, because the sheet has another name for the id: {names}.\n"),
-            Self::BadScore => say!(lang,
-                zh: "没有填，因为score不是0到1之间的数：{names}。\n",
-                en: "Not filled in, because the score isn't a number from 0 to 1: {names}.\n"),
-            Self::OtherGrade => say!(lang,
-                zh: "表里已有不同的成绩，没有改动：{names}。\n",
-                en: "The sheet has another grade already, which stays, for: {names}.\n"),
-        }
+impl Roster {
+    /// # Errors
+    /// Names the file, and says why it's no class list.
+    pub fn read(path: &Path, lang: Lang) -> Result<Self, String> {
+        let members = class_list::read(path, lang)?;
+        Ok(Self { directory: Directory::new(&members), members })
     }
-}
 
-/// The rows of the sheet for each of these students or teams.
-pub fn places(sheet: &Sheet, students: &[&Student]) -> Vec<Result<Vec<usize>, Miss>> {
-    let groups = group_column(sheet, students).map(|column| groups(sheet, column));
-    let rows_by_id = rows_by_id(sheet, students);
-    let mut all = Vec::new();
-    for student in students {
-        // A group's id may be some participant's, too.
-        if let Some(groups) = groups.as_ref().filter(|_| student.source == Source::Moodle) {
-            let members = groups.get(&as_folder(&student.name)).cloned();
-            let namesakes = students.iter().filter(|other| other.name == student.name).count();
-            all.push(members.filter(|_| namesakes == 1).ok_or(Miss::UnknownGroup));
-            continue;
-        }
-        all.push(match rows_by_id.get(&student.id.to_lowercase()).map(Vec::as_slice) {
-            Some(&[row]) if contradicts(student, sheet, row) => Err(Miss::OtherName),
-            Some(&[row]) => Ok(vec![row]),
-            Some(_) => Err(Miss::RepeatedId),
-            None => Err(Miss::UnknownId),
-        });
+    /// The student whom these file names or cells name.
+    pub fn owner(&self, labels: &[String]) -> Owner {
+        self.directory.owner(labels)
     }
-    all
-}
 
-/// The column of groups, if Moodle's folders have their names. Headings are translated, so the cells have to tell.
-fn group_column(sheet: &Sheet, students: &[&Student]) -> Option<usize> {
-    let folders = students.iter().filter(|student| student.source == Source::Moodle);
-    let names: Vec<String> = folders.map(|folder| as_folder(&folder.name)).collect();
-    let mut counts = Vec::new();
-    for column in 0..sheet.column {
-        let rows = rows_by_name(sheet, column);
-        counts.push(names.iter().filter(|name| rows.contains_key(*name)).count());
-    }
-    let best = (2..sheet.column).max_by_key(|column| counts[*column])?;
-    // Teams of one may be named after their students. Their column is the last before the grade.
-    let fits_better =
-        counts[best] > counts[1] || counts[best] == counts[1] && best + 1 == sheet.column;
-    (sheet.is_moodle() && counts[best] > 0 && fits_better).then_some(best)
-}
-
-/// The members of each group, unless its folder could be another group's: `A/B` and `AB`.
-fn groups(sheet: &Sheet, column: usize) -> BTreeMap<String, Vec<usize>> {
-    let mut groups = rows_by_name(sheet, column);
-    let name = |row: usize| &sheet.rows[row][column];
-    groups.retain(|_, rows| rows.iter().all(|row| name(*row) == name(rows[0])));
-    groups
-}
-
-fn rows_by_name(sheet: &Sheet, column: usize) -> BTreeMap<String, Vec<usize>> {
-    let mut rows: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for row in sheet.student_rows() {
-        rows.entry(as_folder(&sheet.rows[row][column])).or_default().push(row);
-    }
-    rows
-}
-
-/// A name as Moodle writes it in a download.
-fn as_folder(name: &str) -> String {
-    let name =
-        words::composed(name).replace(|sign| "&<>\"`|':\\/".contains(sign), "").replace('_', " ");
-    name.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// The rows for each of these students' ids. A form may have asked for the student number or the
-/// email address, so the ids are those of the column that has the most.
-fn rows_by_id(sheet: &Sheet, students: &[&Student]) -> BTreeMap<String, Vec<usize>> {
-    let ids: Vec<String> = students.iter().map(|student| student.id.to_lowercase()).collect();
-    let in_column = |column: usize| {
-        let mut rows: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for row in sheet.student_rows() {
-            // A worksheet that is graded itself has "Participant 49" for an id.
-            let spellings =
-                [sheet.id(row, column), &sheet.rows[row][column]].map(str::to_lowercase);
-            if let Some(id) = spellings.into_iter().find(|id| !id.is_empty() && ids.contains(id)) {
-                rows.entry(id).or_default().push(row);
+    /// The latest work of each student in the roster's order, and what to tell the instructor.
+    ///
+    /// # Errors
+    /// For a path that isn't there, a zip that can't be read, or a download without files.
+    pub fn collect(
+        &self,
+        paths: &[PathBuf],
+        context: Context,
+    ) -> Result<(Vec<HandedIn>, String), String> {
+        let lang = context.lang;
+        let mut by_member: Vec<Vec<Parcel>> = self.members.iter().map(|_| Vec::new()).collect();
+        let mut strays = Vec::new();
+        for parcel in parcel::collect(paths, &self.directory, context)? {
+            match parcel.owner {
+                Owner::One(member) => by_member[member].push(parcel),
+                Owner::Nobody | Owner::Several(_) => strays.push(parcel),
             }
         }
-        rows
-    };
-    // The platform's own ids are last, so that they win a tie.
-    let columns = (0..sheet.column).chain([sheet.id_column]);
-    columns.map(in_column).max_by_key(BTreeMap::len).unwrap_or_default()
+        let mut class = Vec::new();
+        let mut repeaters = Vec::new();
+        for (member, mut parcels) in self.members.iter().zip(by_member) {
+            if drop_earlier_attempts(&mut parcels) {
+                repeaters.push(member.title());
+            }
+            class.push(handed_in(member, parcels));
+        }
+        let mut said = self.about_strays(&strays, lang);
+        if !repeaters.is_empty() {
+            let names = names(&repeaters, lang);
+            said += &say!(lang,
+                zh: "这些学生交了不止一次，只评最后一次：{names}。\n",
+                en: "These students handed in more than once, and only their latest attempt counts: {names}.\n");
+        }
+        Ok((class, said))
+    }
+
+    /// Lists all of them, since each may be the work of a student who seems absent.
+    fn about_strays(&self, strays: &[Parcel], lang: Lang) -> String {
+        let mut of_nobody = String::new();
+        let mut of_several = String::new();
+        for stray in strays.iter().filter(|stray| stray.has_content()) {
+            let place = visible(&stray.place).replace('\n', " ");
+            let Owner::Several(members) = &stray.owner else {
+                of_nobody += &format!("  {place}\n");
+                continue;
+            };
+            let titles: Vec<String> =
+                members.iter().map(|own| self.members[*own].title()).collect();
+            let names = names(&titles, lang);
+            of_several += &say!(lang, zh: "  {place}：{names}\n", en: "  {place}: {names}\n");
+        }
+        let mut said = String::new();
+        if !of_nobody.is_empty() {
+            said += &say!(lang,
+                zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。如果是某名学生的，请补上学号：\n{of_nobody}",
+                en: "These weren't graded, because they have no id, address or whole name from the roster. \
+                     If one is a student's, add that student's id to it:\n{of_nobody}");
+        }
+        if !of_several.is_empty() {
+            said += &say!(lang,
+                zh: "这些作业能对上不止一名学生，没有评分。请只留下一个人的学号：\n{of_several}",
+                en: "These weren't graded, because they match more than one student. \
+                     Give each the id of one student, and no other's name:\n{of_several}");
+        }
+        said
+    }
 }
 
-/// Whether the row is somebody else's, although it has this student's id.
-fn contradicts(student: &Student, sheet: &Sheet, row: usize) -> bool {
-    let name = &student.name;
-    // With anonymous grading, Moodle's name for everybody is "Participant".
-    let own_names = [sheet.name(row), sheet.rows[row][0].trim_end_matches(char::is_numeric)];
-    if own_names.iter().any(|own| is_same_name(name, own)) {
-        return false;
-    }
-    let is_comparable = name.contains(is_chinese) == sheet.name(row).contains(is_chinese);
-    match student.source {
-        Source::Moodle | Source::Counter => true,
-        Source::Canvas if is_comparable => true,
-        _ if names(student, sheet.name(row)) => false,
-        // Students type nicknames and pinyin.
-        _ => sheet.student_rows().any(|other| names(student, sheet.name(other))),
-    }
+/// Returns whether there were any.
+fn drop_earlier_attempts(parcels: &mut Vec<Parcel>) -> bool {
+    let attempts: Vec<_> = parcels.iter().map(|parcel| parcel.attempt.clone()).collect();
+    parcels.retain(|parcel| !attempts.iter().any(|other| other.is_after(&parcel.attempt)));
+    parcels.len() < attempts.len()
 }
 
-/// Whether a file's name or a list's line has this name in it.
-fn names(student: &Student, name: &str) -> bool {
-    let mut parts = [&student.name, &student.beside_id].into_iter();
-    parts.any(|part| {
-        let is_within = name.contains(is_chinese) && part.contains(name);
-        !words::personal(part).is_empty() && (is_within || is_same_name(part, name))
-    })
+fn handed_in(member: &Member, parcels: Vec<Parcel>) -> HandedIn {
+    let source = if parcels.is_empty() { Source::Absent } else { Source::Roster };
+    let student = Student::new(member.id(), member.name(), source);
+    let who = parcels.iter().map(|parcel| parcel.who.clone()).min();
+    let works = parcels.into_iter().flat_map(|parcel| parcel.works).collect();
+    HandedIn::new(who.unwrap_or_else(|| member.title()), student, works)
 }

@@ -1,8 +1,11 @@
 //! Reads the sheet that Moodle or Canvas exports for grading, which is the only one that it imports.
 
-use super::records;
+use super::{headings::is_total, records};
 use fencelab::{say, wording::Lang};
 use std::ops::Range;
+
+/// How many rows an instructor may have put above the header.
+const TITLE_ROWS_MAX: usize = 10;
 
 /// A platform's sheet, with one assignment's column.
 pub struct Sheet {
@@ -26,28 +29,20 @@ impl Sheet {
     /// # Errors
     /// Says why it can't be filled in.
     pub fn parse(text: &str, title: Option<&str>, lang: Lang) -> Result<Self, String> {
-        let delimiter = records::delimiter(text.lines().next().unwrap_or_default());
-        let mut builder = csv::ReaderBuilder::new();
-        let mut reader = builder
-            .has_headers(false)
-            .flexible(true)
-            .delimiter(delimiter)
-            .from_reader(text.as_bytes());
-        let cells = |record: csv::StringRecord| record.iter().map(str::to_owned).collect();
-        let mut rows: Vec<Vec<String>> = reader.records().flatten().map(cells).collect();
-        rows.retain(|row| row.iter().any(|cell| !cell.trim().is_empty()));
-        let width = rows.iter().map(Vec::len).max().unwrap_or(0);
-        rows.iter_mut().for_each(|row| row.resize(width, String::new()));
-        let place = |heading: &str| rows.first()?.iter().position(|cell| cell == heading);
-        if let (Some(id_column), Some(section)) = (place("ID"), place("Section")) {
-            return of_canvas(rows, delimiter, [id_column, section], title, lang);
+        let (named, text) = records::without_sep_line(text);
+        let delimiters = named.map_or(records::DELIMITERS.to_vec(), |named| vec![named]);
+        let mut headings = Vec::new();
+        for delimiter in delimiters {
+            let mut rows = rows(text, delimiter);
+            if let Some((header, columns)) = canvas_header(&rows) {
+                return of_canvas(rows.split_off(header), delimiter, columns, title, lang);
+            }
+            if let Some(header) = moodle_header(&rows) {
+                return of_moodle(rows.split_off(header), delimiter, lang);
+            }
+            headings.extend(rows.into_iter().take(TITLE_ROWS_MAX + 1).flatten());
         }
-        if rows.len() > 1 && rows[1..].iter().all(|row| participant(&row[0]).is_some()) {
-            return of_moodle(rows, delimiter, lang);
-        }
-        Err(say!(lang,
-            zh: "这不是Moodle的离线评分表，也不是Canvas导出的成绩册",
-            en: "this is neither Moodle's offline grading worksheet nor Canvas' gradebook export"))
+        Err(missing_column(&headings, lang))
     }
 
     /// What a student's cell says that their id is.
@@ -83,6 +78,68 @@ impl Sheet {
     }
 }
 
+/// The rows that aren't empty or a total, all of one width.
+fn rows(text: &str, delimiter: u8) -> Vec<Vec<String>> {
+    let mut builder = csv::ReaderBuilder::new();
+    builder.has_headers(false).flexible(true).delimiter(delimiter);
+    let mut rows: Vec<Vec<String>> = Vec::new();
+    for record in builder.from_reader(text.as_bytes()).records().flatten() {
+        let row: Vec<String> = record.iter().map(str::to_owned).collect();
+        let is_canvas_maximum = row[0].trim() == "Points Possible";
+        if filled_count(&row) > 0 && (is_canvas_maximum || !is_total(&row)) {
+            rows.push(row);
+        }
+    }
+    let width = rows.iter().map(Vec::len).max().unwrap_or(0);
+    for row in &mut rows {
+        row.resize(width, String::new());
+    }
+    rows
+}
+
+fn filled_count(row: &[String]) -> usize {
+    row.iter().filter(|cell| !cell.trim().is_empty()).count()
+}
+
+/// The place of Canvas' header, and those of its columns `ID` and `Section`.
+fn canvas_header(rows: &[Vec<String>]) -> Option<(usize, [usize; 2])> {
+    rows.iter().take(TITLE_ROWS_MAX + 1).enumerate().find_map(|(place, row)| {
+        let id = row.iter().position(|cell| cell == "ID")?;
+        let section = row.iter().position(|cell| cell == "Section")?;
+        Some((place, [id, section]))
+    })
+}
+
+/// The place of Moodle's header, which is right above the participants.
+fn moodle_header(rows: &[Vec<String>]) -> Option<usize> {
+    let below = rows.iter().rev().skip_while(|row| !is_participant(row));
+    let not_yet_students = below.skip_while(|row| is_participant(row)).count();
+    not_yet_students.checked_sub(1).filter(|header| *header <= TITLE_ROWS_MAX)
+}
+
+/// A title such as `Homework 3` has no name and no maximum beside it.
+fn is_participant(row: &[String]) -> bool {
+    participant(&row[0]).is_some() && filled_count(row) > 2
+}
+
+/// Says which column the sheet would need. `headings` are the cells of its first rows.
+fn missing_column(headings: &[String], lang: Lang) -> String {
+    let has = |wanted: &str| headings.iter().any(|heading| heading == wanted);
+    let missing = if has("ID") && !has("Section") {
+        say!(lang, zh: "缺少Canvas的“Section”这一列", en: "Canvas' column “Section” is missing")
+    } else if has("Section") {
+        say!(lang, zh: "缺少Canvas的“ID”这一列", en: "Canvas' column “ID” is missing")
+    } else {
+        say!(lang,
+            zh: "Moodle的第一列应该是“Identifier”（如“Participant 101”），Canvas的应该有“ID”和“Section”两列",
+            en: "it has no first column “Identifier”, with cells such as “Participant 101” (Moodle), \
+                 and no columns “ID” and “Section” (Canvas)")
+    };
+    say!(lang,
+        zh: "这不是Moodle的离线评分表，也不是Canvas导出的成绩册：{missing}",
+        en: "this is neither Moodle's offline grading worksheet nor Canvas' gradebook export: {missing}")
+}
+
 /// A number with a decimal point or a decimal comma.
 pub fn number(cell: &str) -> Option<f64> {
     cell.trim().replace(',', ".").parse().ok().filter(|number: &f64| number.is_finite())
@@ -97,7 +154,9 @@ fn participant(cell: &str) -> Option<&str> {
 }
 
 /// Its headings are translated. But the grade is followed by the maximum, the last column with one number in all rows.
-fn of_moodle(rows: Vec<Vec<String>>, delimiter: u8, lang: Lang) -> Result<Sheet, String> {
+fn of_moodle(mut rows: Vec<Vec<String>>, delimiter: u8, lang: Lang) -> Result<Sheet, String> {
+    // Moodle wouldn't import a remark below the last student.
+    rows.truncate(1 + rows[1..].iter().take_while(|row| is_participant(row)).count());
     let maximum = |column: usize| {
         let cell = &rows[1][column];
         let points = number(cell).filter(|_| rows[1..].iter().all(|row| row[column] == *cell))?;
@@ -162,6 +221,7 @@ fn assignment(headings: &[String], title: Option<&str>, lang: Lang) -> Result<us
 
 fn no_points(lang: Lang) -> String {
     say!(lang,
-        zh: "里面没有这份作业的满分。作业要按分数计分，不能用等级",
-        en: "it doesn't say how many points the assignment has. It has to be graded in points, not on a scale")
+        zh: "里面没有这份作业的满分：缺少Moodle的“最高成绩”（Maximum grade）列，或者Canvas的“Points Possible”行。作业要按分数计分，不能用等级",
+        en: "it doesn't say how many points the assignment has: Moodle's column “Maximum grade”, or Canvas' row \
+             “Points Possible”, is missing or has no number. The assignment has to be graded in points, not on a scale")
 }

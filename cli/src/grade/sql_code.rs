@@ -5,6 +5,7 @@ use super::{
     prose::{hides_lines, is_sentence},
     sql_blocks::{self, Block, has_signs, verbs},
     start::Start,
+    words,
 };
 use fencelab_sql::{Exercise, Scanner};
 use std::collections::BTreeSet;
@@ -41,7 +42,7 @@ pub fn piece(text: &str, start: Start, exercise: &Exercise) -> Option<Piece> {
     if !message.prose.is_empty() {
         piece.doubt(if prose_has_sql { Certainty::Guess } else { Certainty::AmongProse });
     }
-    if begins_write(&message.prose.join(" "), start) || message.blocks.iter().any(is_withdrawn) {
+    if begins_write(&message.prose.join(" "), exercise) || message.blocks.iter().any(is_withdrawn) {
         piece.doubt(Certainty::Ambiguous);
     }
     if ends_in_comment_with_code(&piece.code, text) {
@@ -57,18 +58,20 @@ fn is_withdrawn(block: &Block) -> bool {
 }
 
 fn has_keyword(prose: &str) -> bool {
-    let lower = prose.to_lowercase();
-    lower.contains("commit") || lower.contains("for update") || prose.contains("BEGIN")
+    let words = words::split(prose);
+    let has_lock = words.windows(2).any(|pair| pair.join(" ").eq_ignore_ascii_case("for update"));
+    has_lock || words.iter().any(|word| *word == "BEGIN" || word.eq_ignore_ascii_case("commit"))
 }
 
 /// Whether prose has the start of a statement that writes to one of the exercise's tables.
-fn begins_write(prose: &str, start: Start) -> bool {
-    let tables = start.text().to_lowercase();
+fn begins_write(prose: &str, exercise: &Exercise) -> bool {
+    let tables = exercise.table_names();
     let prose = prose.to_lowercase();
-    let words: Vec<&str> = prose.split_whitespace().map(|word| word.trim_matches('`')).collect();
+    let words = prose.split(|sign: char| sign.is_whitespace() || "(`".contains(sign));
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     words.windows(3).any(|three| match three {
         ["update", table, _] | ["insert", "into", table] | ["delete", "from", table] => {
-            tables.contains(&format!("table {table} "))
+            tables.iter().any(|name| name == table)
         }
         _ => false,
     })
@@ -264,6 +267,19 @@ mod tests {
             let text = format!("First:\n{first}\nThen:\n{second}");
             assert_read(&text, &format!("{first}\n;\n{second}"), Ambiguous);
         }
+    }
+
+    #[test]
+    fn how_the_exercise_spells_its_table_changes_nothing() {
+        let text = format!("{UPDATE}\nThen we update t once more, with the old value.");
+        for table in ["TABLE t (", "TABLE t(", "TABLE\n  `t` (", "TABLE IF NOT EXISTS T("] {
+            let file =
+                format!("CREATE {table}id int, a int);\n-- worker A, B: id = 1\n{OLD_SCRIPT}");
+            let exercise = Exercise::read(&file);
+            let found = piece(&text, Start::Sql(&file, &exercise), &exercise).expect("it has SQL");
+            assert_eq!(found.certainty, Ambiguous, "{table}");
+        }
+        assert_read(&format!("{UPDATE}\nThanks for your commitment."), UPDATE, AmongProse);
     }
 
     #[test]

@@ -5,18 +5,26 @@ use super::{
     platform,
     upload::stem,
     words::{self, SEPARATORS, digits, is_date},
+    work::Work,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A word with fewer digits is no student number, but a year or the number of an exercise.
-const NUMBER_DIGITS_MIN: usize = 5;
+pub const NUMBER_DIGITS_MIN: usize = 5;
 
 /// What a student has handed in, in one place or several.
 pub struct HandedIn {
     pub who: String,
     pub student: Student,
-    /// Each text, or why a file has none.
-    pub texts: Vec<Result<String, String>>,
+    pub works: Vec<Work>,
+    /// Why none of it is graded, if so.
+    pub refusal: Option<String>,
+}
+
+impl HandedIn {
+    pub fn new(who: String, student: Student, works: Vec<Work>) -> Self {
+        Self { who, student, works, refusal: None }
+    }
 }
 
 /// The student for each of a class's names.

@@ -1,15 +1,17 @@
 //! The table of grades: CSV in which no cell is a formula.
 
 use super::{
+    choice::Choice,
     encoding::{self, unix},
     records,
-    result::Grade,
-    student::Student,
+    stamp::Stamp,
+    student::HandedIn,
+    work,
 };
 use fencelab::{printable::visible, wording::Lang};
 use std::{fs, path::Path};
 
-const HEADER: [&str; 6] = ["who", "result", "why", "id", "name", "score"];
+const HEADER: [&str; 8] = ["who", "result", "why", "id", "name", "score", "stamp", "graded"];
 
 /// Extensions under which no program would open a CSV file.
 pub const OTHER_FORMATS: [&str; 5] = ["numbers", "ods", "pdf", "xlsm", "xlsx"];
@@ -23,30 +25,34 @@ pub struct Row {
     pub id: String,
     pub name: String,
     pub score: String,
+    /// A [`Stamp`]. Tables of release 64b823dc and earlier have none.
+    pub stamp: String,
+    /// The file or the cell that was graded.
+    pub graded: String,
 }
 
 impl Row {
-    pub fn new(who: &str, student: &Student, grade: &Grade) -> Self {
-        let (result, why, score) = match grade {
-            Grade::Pass(why) => ("pass", why, "1"),
-            Grade::Fail(why) => ("fail", why, "0"),
-            Grade::Unread(why) => ("fail", why, ""),
-            Grade::Stopped(why) => ("stopped", why, ""),
-        };
-        Self::of([who, result, why, &student.id, &student.name, score])
+    pub fn new(HandedIn { who, student, works, .. }: &HandedIn, choice: &Choice) -> Self {
+        let (kind, why) = (choice.grade.kind(), choice.grade.why());
+        let stamp = Stamp { kind, checksum: work::checksum(works) }.to_string();
+        let (id, name) = (&student.id, &student.name);
+        Self::of([who, kind.result(), why, id, name, kind.score(), &stamp, &choice.graded])
     }
 
-    fn of(cells: [&str; 6]) -> Self {
-        let [who, result, why, id, name, score] = cells.map(cell);
-        Self { who, result, why, id, name, score }
+    fn of(cells: [&str; HEADER.len()]) -> Self {
+        let [who, result, why, id, name, score, stamp, graded] = cells.map(cell);
+        Self { who, result, why, id, name, score, stamp, graded }
+    }
+
+    fn cells(&self) -> [&str; HEADER.len()] {
+        let Self { who, result, why, id, name, score, stamp, graded } = self;
+        [who, result, why, id, name, score, stamp, graded].map(String::as_str)
     }
 }
 
 /// The header and the rows.
 pub fn csv(rows: &[Row]) -> String {
-    let rows =
-        rows.iter().map(|row| [&*row.who, &row.result, &row.why, &row.id, &row.name, &row.score]);
-    records::write([HEADER].into_iter().chain(rows), b',')
+    records::write([HEADER].into_iter().chain(rows.iter().map(Row::cells)), b',')
 }
 
 /// A text on one line, with an apostrophe wherever a spreadsheet could see the start of a formula.
@@ -82,7 +88,7 @@ pub fn read(path: &Path) -> Option<Saved> {
     let places = HEADER.map(|name| header.cells.iter().position(|heading| heading == name));
     let mut saved = Saved { rows: Vec::new(), has_other_cells: false };
     for record in records {
-        let cells = records::cells(record.text, records::delimiter(header.text));
+        let cells = records::cells(record.text, header.delimiter);
         let mut row = Row::of(
             places.map(|place| place.and_then(|place| cells.get(place)).map_or("", String::as_str)),
         );

@@ -59,7 +59,7 @@ pub fn scores(exercise: &str, name: &str, content: impl AsRef<[u8]>) -> (Vec<Str
     let (exercise, download) = (put(&folder, file, exercise), put(&folder, name, content));
     let (_, out, err) = fencelab(&["grade", &exercise, &download], "");
     let mut reader = csv::Reader::from_reader(out.as_bytes());
-    let rows = reader.records().map(|row| row.expect("it has six cells"));
+    let rows = reader.records().map(|row| row.expect("it's CSV"));
     (rows.map(|row| [&row[3], &row[4], &row[5]].join(",")).collect(), err)
 }
 
@@ -239,7 +239,7 @@ fn sql_that_may_be_a_remark_costs_no_score_and_gains_none() {
         (format!("Mine: {}", fix.replace('<', "<>")), "0"),
     ] {
         let (_, out, err) = fencelab(&["grade", "sql-price", &put(&folder, "a.txt", &text)], "");
-        assert!(out.ends_with(&format!(",a,{score}\n")), "{text}: {out}{err}");
+        assert!(out.contains(&format!(",a,{score},")), "{text}: {out}{err}");
     }
 }
 
@@ -263,45 +263,4 @@ fn a_bad_zip_is_refused_and_the_old_table_stays() {
         assert!(status == Some(2) && out.is_empty() && err.contains(why), "{why}: {out}{err}");
         assert_eq!(fs::read_to_string(&table).expect("it's there"), old);
     }
-}
-
-#[test]
-fn corrections_outlast_another_run() {
-    let folder = folder("download-corrected");
-    let (exercise, class) = (put(&folder, "stock.tl", STOCK), folder.join("class"));
-    put(&class, "Ana.jpg", "");
-    put(&class, "Bo.tl", wrong());
-    let (table, copy) = (class.join("grades.csv"), class.join("grades.old-1.csv"));
-    let [class_name, table_name] = [&class, &table].map(|path| path.display().to_string());
-    let run = || fencelab(&["grade", &exercise, &class_name, "-o", &table_name], "").1;
-    let saved = || fs::read_to_string(&table).expect("it's there");
-    run();
-    let corrected = saved().replace(",Ana,\n", ",Ana,0.5\n").replace(",Bo,0\n", ",Bo,0.2\n");
-    fs::write(&table, &corrected).expect("it's written");
-    let said = run();
-    assert!(said.contains("kept for: Ana.jpg, Bo.tl.") && !said.contains("no score"), "{said}");
-    assert!(saved() == corrected && !copy.exists());
-
-    // Bo's correction was about another answer.
-    put(&class, "Bo.tl", right());
-    let said = run();
-    assert!(
-        said.contains("grades.old-1.csv. These rows differ from the new one: Bo.tl."),
-        "{said}"
-    );
-    assert!(saved().contains(",Ana,0.5\n") && saved().ends_with(",Bo,1\n"), "{}", saved());
-    assert_eq!(fs::read_to_string(&copy).expect("it's there"), corrected);
-
-    put(&class, "Cy.tl", wrong());
-    run();
-    fs::write(&table, saved().replace("Cy.tl,fail", "Cy.tl,pass")).expect("it's written");
-    run();
-    assert!(saved().ends_with(",Cy,1\n"), "the score follows the result: {}", saved());
-
-    // As Excel saves it in much of Europe, with a column of the instructor's.
-    fs::write(&table, "who;result;why;id;name;score;note\r\nAna.jpg;fail;x;;Ana;;ill\r\n")
-        .expect("it's written");
-    let said = run();
-    assert!(said.contains("grades.old-3.csv") && said.contains("columns that you added"), "{said}");
-    assert_eq!(saved().lines().count(), 4, "the copies are no submissions");
 }

@@ -53,9 +53,9 @@ pub fn put(folder: &Path, name: &str, content: impl AsRef<[u8]>) -> String {
 /// The exit status, and `who`, `result` and `why` of each row.
 fn grade(arguments: &[&str]) -> (Option<i32>, Vec<[String; 3]>) {
     let (status, out, err) = fencelab(&[&["grade"], arguments].concat(), "");
-    assert!(out.starts_with("who,result,why,id,name,score\n"), "{out}{err}");
+    assert!(out.starts_with("who,result,why,id,name,score,stamp,graded\n"), "{out}{err}");
     let mut reader = csv::Reader::from_reader(out.as_bytes());
-    let rows = reader.records().map(|row| row.expect("it has six cells"));
+    let rows = reader.records().map(|row| row.expect("it's CSV"));
     (status, rows.map(|row| [0, 1, 2].map(|column| row[column].to_owned())).collect())
 }
 
@@ -434,7 +434,7 @@ fn an_export_has_one_row_for_each_student() {
         ("d/exercise.tl", SEED.into()),
         ("d/notes.txt", "It was the store.".into()),
         ("e/1.tl", fenced.clone().into()),
-        ("e/2.tl", SEED.replace("any", "absent").into()),
+        ("e/2.tl", SEED.replace("30s", "31s").into()),
         ("f.txt", FENCED[..FENCED.len() - 3].into()),
         ("g.docx", b"PK\x03\x04".into()),
         ("h.tl", Vec::new()),
@@ -508,7 +508,10 @@ fn the_table_is_saved_for_excel_and_replaces_only_a_table() {
         assert!(status == Some(0) && out.contains("1 passed, 0 failed"), "{out}");
     }
     let saved = fs::read_to_string(&table).expect("it is there");
-    assert!(saved.starts_with("\u{feff}who,result,why,id,name,score\n张三.txt,pass,"), "{saved}");
+    assert!(
+        saved.starts_with("\u{feff}who,result,why,id,name,score,stamp,graded\n张三.txt,pass,"),
+        "{saved}"
+    );
     assert_eq!(fencelab(&["grade", &exercise, &class, "-o", &answer], "").0, Some(2));
     assert_eq!(fs::read_to_string(&answer).expect("it is there"), FENCED);
 }

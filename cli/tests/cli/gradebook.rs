@@ -80,7 +80,7 @@ fn moodles_worksheet_changes_only_in_empty_grades_and_feedback() {
 
     let corrected = class
         .read("grades.csv")
-        .replace(",13,cy,\n", ",13,cy,0.25\n")
+        .replace(",13,cy,,", ",13,cy,0.25,")
         .replace(",12,bo,0", ",12,bo,8");
     put(&class.0, "grades.csv", corrected);
     let (_, said) = class.grade("class.zip", &[]);
@@ -123,6 +123,26 @@ Bo,12,2026002,bo,A,0.00
 }
 
 #[test]
+fn a_title_a_total_and_excels_first_line_stay_out_of_the_copy() {
+    let moodle = MOODLE.trim_start_matches('\u{feff}');
+    for (sheet, more) in [(moodle, &[][..]), (CANVAS, &["--column", "Stock"])] {
+        let plain = Class::new("plain", sheet);
+        plain.grade("class.zip", more);
+        for dressed in [
+            format!("sep=,\n{sheet}"),
+            format!("Homework 3\nCourse:,Databases\n\n{sheet}"),
+            format!("Homework 3,,,\n{sheet}Total,5,,,15.00\n"),
+            format!("{sheet},,,平均分,15.00\nExported on 5 October\n"),
+        ] {
+            let class = Class::new("dressed", &dressed);
+            let (_, said) = class.grade("class.zip", more);
+            assert!(said.contains("Upload this file"), "{dressed}: {said}");
+            assert_eq!(class.read("sheet.filled.csv"), plain.read("sheet.filled.csv"), "{dressed}");
+        }
+    }
+}
+
+#[test]
 fn a_sheet_that_does_not_fit_is_refused_and_nothing_is_written() {
     for (sheet, more, why) in [
         (CANVAS.to_owned(), &[][..], "--column:\n  Stock 2 (7)\n  Stock (8)"),
@@ -130,7 +150,9 @@ fn a_sheet_that_does_not_fit_is_refused_and_nothing_is_written() {
         (MOODLE.replace("Participant 1", "Participant 7"), &[], "none of the submissions' ids"),
         (MOODLE.replace("20.00", "\"No,Yes\""), &[], "not on a scale"),
         ("Name,Grade\nAna,\n".to_owned(), &[], "neither Moodle's"),
-        (String::new(), &[], "neither Moodle's"),
+        (String::new(), &[], "no first column “Identifier”"),
+        (CANVAS.replace("Section", "Part"), &[], "column “Section” is missing"),
+        (MOODLE.replace("20.00", ""), &[], "column “Maximum grade”"),
     ] {
         let class = Class::new("refused", &sheet);
         let (status, said) = class.grade("class.zip", more);

@@ -2,7 +2,9 @@
 
 mod support;
 
+mod answers;
 mod command;
+mod corrections;
 mod downloads;
 mod explore;
 mod files;
@@ -10,6 +12,7 @@ mod grade;
 mod gradebook;
 mod lessons;
 mod manual;
+mod roster;
 mod sql;
 mod students;
 mod wrapped;

@@ -126,5 +126,5 @@ fn two_downloads_with_numbers_in_their_names_are_two_classes() {
     let [one, two] = [("class-202601.zip", class), ("DB-Homework-48213.zip", moodle)]
         .map(|(name, download)| put(&folder, name, download));
     let (_, out, _) = fencelab(&["grade", &put(&folder, "stock.tl", STOCK), &one, &two], "");
-    assert!(out.lines().count() == 4 && out.ends_with(",7,Cy,1\n"), "{out}");
+    assert!(out.lines().count() == 4 && out.contains(",7,Cy,1,"), "{out}");
 }

@@ -176,9 +176,9 @@ fn what_is_crossed_out_or_pointed_at_changes_no_score() {
         "<p>{fix} <span style=\"text-decoration: line-through;\"><span>AND</span> fence &lt; :token</span>;</p>"
     );
     let (_, out, _) = fencelab(&["grade", "sql-price", "-"], &crossed_out);
-    assert!(out.ends_with(",0\n"), "{out}");
+    assert!(out.contains(",0,fail-"), "{out}");
     let exercise = put(&folder("wrapped-remark"), "stock.tl", STOCK);
     let pointed_at = right().replacen("  read", "  read   <-- look here", 1);
     let (_, out, _) = fencelab(&["grade", &exercise, "-"], &pointed_at);
-    assert!(out.ends_with(",\n"), "{out}");
+    assert!(out.contains(",,unreadable-"), "{out}");
 }

@@ -1,0 +1,257 @@
+//! Decides which of a student's files or cells gives the score. If they could give different
+//! scores, none does: the instructor has to say which one counts, with `--answer`.
+
+use super::{
+    answer::{self, Reading},
+    answer_flag::AnswerFlag,
+    piece::Certainty,
+    result::Grade,
+    start::Start,
+    student::{HandedIn, Source},
+    work::{CellRole, Origin, Work},
+};
+use fencelab::{say, wording::Lang};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many files one student may hand in.
+const FILES_MAX: usize = 100;
+
+/// A file or a cell that may be the answer, and what we've found in it.
+pub struct Candidate<'w> {
+    pub work: &'w Work,
+    pub reading: Reading,
+    /// Whether it seems to be the instructor's text, such as a README or an answer key.
+    pub is_handout: bool,
+}
+
+/// A student's grade, and where it comes from.
+pub struct Choice<'c> {
+    pub grade: Grade,
+    /// The files or cells that were graded.
+    pub graded: String,
+    /// Those between which `--answer` has to decide, if that's why there's no score.
+    pub rivals: Vec<&'c Candidate<'c>>,
+}
+
+/// The candidates of each student.
+pub fn candidates<'w>(
+    class: &'w [HandedIn],
+    flag: &AnswerFlag,
+    start: Start,
+    lang: Lang,
+) -> Vec<Vec<Candidate<'w>>> {
+    let mut all = Vec::new();
+    for student in class {
+        let mut works = flag.select(&student.works);
+        if student.refusal.is_some() || works.len() > FILES_MAX {
+            works.clear();
+        }
+        let own = works.into_iter().map(|work| Candidate {
+            work,
+            reading: answer::read(work, start, lang),
+            is_handout: !flag.is_given() && work.has_role(CellRole::Handout),
+        });
+        all.push(own.collect());
+    }
+    if !flag.is_given() {
+        mark_handout_files(&mut all);
+    }
+    all
+}
+
+/// A handout has code among prose, is the same for all who have it, and lies beside somebody's
+/// other work.
+fn mark_handout_files(class: &mut [Vec<Candidate>]) {
+    let mut checksums: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    let mut beside_work = BTreeSet::new();
+    for own in class.iter() {
+        let has_several = own.iter().filter(|other| other.reading.may_be_answer()).count() > 1;
+        for work in own.iter().map(|candidate| candidate.work) {
+            checksums.entry(work.short_name()).or_default().push(work.content.checksum);
+            if has_several {
+                beside_work.insert(work.short_name());
+            }
+        }
+    }
+    for candidate in class.iter_mut().flatten() {
+        let name = candidate.work.short_name();
+        let is_shared =
+            checksums[name].len() > 1 && BTreeSet::from_iter(&checksums[name]).len() == 1;
+        let is_among_prose = candidate.reading.piece().is_some() && !candidate.reading.is_whole();
+        if is_shared && is_among_prose && beside_work.contains(name) && !candidate.work.is_typed() {
+            candidate.is_handout = true;
+        }
+    }
+}
+
+/// What it takes to choose for each student of one class.
+pub struct Chooser<'c> {
+    flag: &'c AnswerFlag,
+    /// The grade of each piece of code.
+    grades: &'c BTreeMap<&'c str, Grade>,
+    /// The names of the files and columns in which some student has their own code.
+    names_with_answers: BTreeSet<&'c str>,
+    lang: Lang,
+}
+
+impl<'c> Chooser<'c> {
+    pub fn new(
+        class: &'c [Vec<Candidate>],
+        flag: &'c AnswerFlag,
+        grades: &'c BTreeMap<&'c str, Grade>,
+        lang: Lang,
+    ) -> Self {
+        let answers = class.iter().flatten().filter(|candidate| candidate.reading.is_attempt());
+        let names_with_answers = answers.map(|candidate| candidate.work.short_name()).collect();
+        Self { flag, grades, names_with_answers, lang }
+    }
+
+    /// Grades one student, whose candidates are `own`.
+    pub fn choose(&self, student: &HandedIn, own: &'c [Candidate]) -> Choice<'c> {
+        let lang = self.lang;
+        let mut codes: Vec<&Candidate> = own.iter().filter(|code| self.counts(code, own)).collect();
+        // The student's own come first, so that the reason is about one of them.
+        codes.sort_by_key(|code| code.is_handout);
+        let Some(first) = codes.first().copied() else {
+            return Choice::unread(self.why_no_code(student, own), Vec::new());
+        };
+        if first.is_handout {
+            return only_handout(first, own, lang);
+        }
+        let mut grade = self.grade(first);
+        if codes.iter().any(|other| self.grade(other).score() != grade.score()) {
+            let (count, names) = (codes.len(), names(&codes, lang));
+            let why = say!(lang,
+                zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份。",
+                en: "There are {count} different answers here, which could get different scores: {names}. \
+                     Say which one counts, with --answer.");
+            return Choice::unread(why, codes);
+        }
+        codes.retain(|code| !code.is_handout);
+        if matches!(grade, Grade::Fail(_)) {
+            if let Some(document) = own.iter().find(|other| other.reading.is_document()) {
+                return beside_document(first, document, lang);
+            }
+            let is_plain_attempt = first.reading.is_attempt() && first.reading.is_whole();
+            if !is_plain_attempt && own.iter().any(Candidate::has_attachment) {
+                grade = grade.with_certainty(Certainty::Guess, lang);
+            }
+        }
+        let places: Vec<&str> = codes.iter().map(|code| &*code.work.place).collect();
+        Choice { grade, graded: places.join(", "), rivals: Vec::new() }
+    }
+
+    /// Whether a candidate has code that could give the score.
+    fn counts(&self, candidate: &Candidate, own: &[Candidate]) -> bool {
+        match &candidate.reading {
+            Reading::Code(_) | Reading::Several(_) => true,
+            // Notes that mention SQL look like code with errors.
+            Reading::CodeWithErrors(_) => {
+                let is_note = !candidate.reading.is_whole() && candidate.is_file();
+                !is_note || !own.iter().any(|other| self.is_passing_file(other))
+            }
+            Reading::Exercise(_) => !candidate.is_handout && !self.is_spare_copy(candidate, own),
+            Reading::Document(_) | Reading::Attachment(_) | Reading::NoCode(_) => false,
+        }
+    }
+
+    fn is_passing_file(&self, candidate: &Candidate) -> bool {
+        candidate.reading.is_whole() && matches!(self.grade(candidate), Grade::Pass(_))
+    }
+
+    /// Whether an unchanged copy of the exercise only comes with the answer. If classmates have
+    /// changed the same file, it may be this student's answer.
+    fn is_spare_copy(&self, copy: &Candidate, own: &[Candidate]) -> bool {
+        let mut attempts =
+            own.iter().filter(|other| other.reading.is_attempt() && !other.is_handout);
+        if !copy.reading.is_whole() {
+            return attempts.next().is_some();
+        }
+        !self.names_with_answers.contains(copy.work.short_name())
+            && attempts.any(|attempt| attempt.reading.is_whole() || attempt.work.is_typed())
+    }
+
+    fn grade(&self, candidate: &Candidate) -> Grade {
+        match &candidate.reading {
+            Reading::Code(piece) | Reading::CodeWithErrors(piece) | Reading::Exercise(piece) => {
+                self.grades[&*piece.code].clone().with_certainty(piece.certainty, self.lang)
+            }
+            Reading::Several(why)
+            | Reading::Document(why)
+            | Reading::Attachment(why)
+            | Reading::NoCode(why) => Grade::Unread(why.clone()),
+        }
+    }
+
+    fn why_no_code(&self, student: &HandedIn, own: &[Candidate]) -> String {
+        let lang = self.lang;
+        if let Some(why) = &student.refusal {
+            return why.clone();
+        }
+        if student.student.source == Source::Absent {
+            return say!(lang, zh: "没有找到这名学生的作业。", en: "No work of this student was found.");
+        }
+        if self.flag.select(&student.works).len() > FILES_MAX {
+            return say!(lang,
+                zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
+                en: "There are more than {FILES_MAX} files here. If this folder has the whole class, grade it by itself.");
+        }
+        let filled = own.iter().filter(|other| !other.is_handout && !other.work.content.is_empty());
+        if let Some(candidate) = filled.min_by_key(|other| other.reading.rank()) {
+            return self.grade(candidate).why().to_owned();
+        }
+        let mut others = student.works.iter().filter(|work| !work.content.is_empty());
+        match others.next().map(|work| &work.origin) {
+            Some(Origin::Cell { .. }) if !self.flag.is_given() => {
+                say!(lang, zh: "这一行没有链接，也没有代码。", en: "There is no link and no code on this line.")
+            }
+            Some(_) if own.is_empty() => {
+                let files = student.works.iter().filter(|work| !work.content.is_empty());
+                let names = files.map(Work::name).collect::<Vec<_>>().join(", ");
+                say!(lang,
+                    zh: "没有--answer指定的文件或列，只有：{names}。",
+                    en: "Nothing here has the name that --answer gives. There's only: {names}.")
+            }
+            _ => answer::empty_message(lang),
+        }
+    }
+}
+
+impl Candidate<'_> {
+    fn is_file(&self) -> bool {
+        matches!(self.work.origin, Origin::File { .. })
+    }
+
+    fn has_attachment(&self) -> bool {
+        matches!(self.reading, Reading::Attachment(_)) || self.work.content.has_pictures
+    }
+}
+
+impl<'c> Choice<'c> {
+    fn unread(why: String, rivals: Vec<&'c Candidate<'c>>) -> Self {
+        Self { grade: Grade::Unread(why), graded: String::new(), rivals }
+    }
+}
+
+fn only_handout<'c>(handout: &'c Candidate, own: &'c [Candidate], lang: Lang) -> Choice<'c> {
+    let name = handout.work.name();
+    let why = say!(lang,
+        zh: "只有“{name}”里有代码，而且每名学生的都一样，可能是题目或标准答案。请用--answer指定评哪一份。",
+        en: "The only code is in “{name}”, which is the same for every student, so it may be your example or \
+             answer key. Say where the answer is, with --answer.");
+    Choice::unread(why, own.iter().filter(|other| other.is_handout || !other.is_file()).collect())
+}
+
+fn beside_document<'c>(code: &'c Candidate, document: &'c Candidate, lang: Lang) -> Choice<'c> {
+    let [failed, unread] = [code, document].map(|candidate| candidate.work.name());
+    let why = say!(lang,
+        zh: "{failed}没有通过，但答案也可能在我们读不了的{unread}里。请人工查看，或者用--answer指定评哪一份。",
+        en: "{failed} fails, but the answer may be in {unread}, which we can't read. Look at it yourself, \
+             or say which one counts, with --answer.");
+    Choice::unread(why, vec![code])
+}
+
+fn names(candidates: &[&Candidate], lang: Lang) -> String {
+    let places: Vec<&str> = candidates.iter().map(|candidate| &*candidate.work.place).collect();
+    places.join(&say!(lang, zh: "、", en: ", "))
+}

@@ -1,0 +1,110 @@
+//! Carries an instructor's corrections of `result` and `score` over to the new table. A correction
+//! belongs to the work that it was made for, whatever we say about that work today.
+
+use super::{result::GradeKind, sheet::number, stamp::Stamp, table::Row, unstamped};
+
+/// Whose corrections were kept, and whose weren't. Each is a `who`.
+#[derive(Default)]
+pub struct Corrections {
+    pub kept: Vec<String>,
+    /// Those of `kept` that may be about earlier work: the old table has no stamp, and our own
+    /// grade has changed.
+    pub unsure: Vec<String>,
+    /// Their work has changed, or is gone.
+    pub lost: Vec<String>,
+}
+
+/// Says whether an old row and a new one are about the same work.
+type IsSameWork = fn(old: &Row, new: &Row) -> bool;
+
+/// The surest first. `who` changes with the name of the download, and with `--roster`.
+const WITH_STAMP: [IsSameWork; 3] = [
+    |old, new| old.who == new.who,
+    |old, new| !old.id.is_empty() && old.id == new.id,
+    |old, new| !old.name.is_empty() && old.name == new.name,
+];
+
+const WITHOUT_STAMP: [IsSameWork; 3] = [
+    |old, new| old.who == new.who && old.why == new.why,
+    |old, new| old.who == new.who,
+    |old, new| file_name(old) == file_name(new) && old.id == new.id,
+];
+
+/// Writes the old rows' corrections into the new ones.
+pub fn carry_over(old_rows: &[Row], rows: &mut [Row]) -> Corrections {
+    let mut corrections = Corrections::default();
+    for old in old_rows {
+        let stamp = Stamp::parse(&old.stamp);
+        let given = stamp.map_or_else(|| unstamped::grade(old), |stamp| stamp.kind);
+        let Some(correction) = Correction::of(old, given) else { continue };
+        let Some(place) = place_of(old, old_rows, rows) else {
+            corrections.lost.push(old.who.clone());
+            continue;
+        };
+        let row = &mut rows[place];
+        let has_other_score = row.score != given.score() && row.score != correction.score;
+        if stamp.is_none() && has_other_score && !row.score.is_empty() {
+            corrections.unsure.push(row.who.clone());
+        }
+        if let Some(result) = correction.result {
+            result.clone_into(&mut row.result);
+        }
+        correction.score.clone_into(&mut row.score);
+        corrections.kept.push(row.who.clone());
+    }
+    corrections
+}
+
+struct Correction<'r> {
+    /// `None` if only the score was changed.
+    result: Option<&'r str>,
+    score: &'r str,
+}
+
+impl<'r> Correction<'r> {
+    /// `None` if the row still has the grade that we've `given`. An emptied score undoes a correction.
+    fn of(row: &'r Row, given: GradeKind) -> Option<Self> {
+        let is_same_number =
+            number(&row.score).is_some() && number(&row.score) == number(given.score());
+        let has_own_score = !row.score.is_empty() && !is_same_number;
+        let result = row.result.to_lowercase();
+        if result == given.result() {
+            return has_own_score.then_some(Self { result: None, score: &row.score });
+        }
+        let score = match &*result {
+            "pass" if !has_own_score => "1",
+            "fail" if !has_own_score => "0",
+            _ => &row.score,
+        };
+        Some(Self { result: Some(&row.result), score })
+    }
+}
+
+/// The new row that is about the same work, if there's exactly one on each side.
+fn place_of(old: &Row, old_rows: &[Row], rows: &[Row]) -> Option<usize> {
+    let wanted = checksum(old);
+    let tests = if wanted.is_some() { WITH_STAMP } else { WITHOUT_STAMP };
+    let has_same_work = |row: &Row| wanted.is_none() || checksum(row) == wanted;
+    for is_same in tests {
+        let places: Vec<usize> = (0..rows.len())
+            .filter(|place| has_same_work(&rows[*place]) && is_same(old, &rows[*place]))
+            .collect();
+        let [place] = places[..] else { continue };
+        let twins =
+            old_rows.iter().filter(|other| has_same_work(other) && is_same(other, &rows[place]));
+        if twins.count() == 1 {
+            return Some(place);
+        }
+    }
+    None
+}
+
+fn checksum(row: &Row) -> Option<u32> {
+    Stamp::parse(&row.stamp).map(|stamp| stamp.checksum)
+}
+
+/// With several arguments, `who` begins with its folder, zip or list.
+fn file_name(row: &Row) -> &str {
+    let in_list = row.who.rsplit(": ").next().unwrap_or_default();
+    in_list.rsplit(['/', '\\']).next().unwrap_or_default()
+}

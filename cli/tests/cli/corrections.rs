@@ -1,0 +1,141 @@
+//! Grading again keeps an instructor's corrections, also those in the tables of earlier releases.
+
+use crate::{
+    answers::{RIGHT, WRONG},
+    grade::put,
+    support::{fencelab, folder},
+};
+use std::{fs, path::PathBuf};
+
+const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests");
+
+/// A folder with a table of grades.
+struct Table(PathBuf);
+
+impl Table {
+    fn path(&self, name: &str) -> String {
+        self.0.join(name).display().to_string()
+    }
+
+    /// Returns the summary.
+    fn grade(&self, class: &str, more: &[&str]) -> String {
+        let arguments = ["grade", "sql-price", class, "-o", &self.path("grades.csv")];
+        let (_, out, err) = fencelab(&[&arguments, more].concat(), "");
+        out + &err
+    }
+
+    fn text(&self) -> String {
+        fs::read_to_string(self.path("grades.csv")).expect("it's there")
+    }
+
+    fn correct(&self, old: &str, new: &str) {
+        assert!(self.text().contains(old), "{old}: {}", self.text());
+        put(&self.0, "grades.csv", self.text().replace(old, new));
+    }
+
+    /// `Ana=1 Bo=0`
+    fn scores(&self) -> String {
+        let text = self.text();
+        let mut reader = csv::Reader::from_reader(text.as_bytes());
+        let rows = reader.records().map(|row| row.expect("it's CSV"));
+        rows.map(|row| format!("{}={}", &row[4], &row[5])).collect::<Vec<_>>().join(" ")
+    }
+}
+
+#[test]
+fn a_correction_stays_with_the_work_that_it_was_for() {
+    let table = Table(folder("corrected-work"));
+    let class = table.path("");
+    put(&table.0, "Ana.jpg", "photo");
+    put(&table.0, "Bo.sql", WRONG);
+    put(&table.0, "Cy.sql", WRONG);
+    table.grade(&class, &[]);
+    table.correct(",Ana,,", ",Ana,0.5,");
+    table.correct(",Bo,0,", ",Bo,0.2,");
+    table.correct("Cy.sql,fail", "Cy.sql,pass");
+    let said = table.grade(&class, &[]);
+    assert!(
+        said.contains("kept for: Ana.jpg, Bo.sql, Cy.sql.") && !said.contains("no score"),
+        "{said}"
+    );
+    assert_eq!(table.scores(), "Ana=0.5 Bo=0.2 Cy=1", "Cy's score follows the result");
+    let settled = table.text();
+    assert!(!table.grade(&class, &[]).contains("old table") && table.text() == settled);
+
+    let roster = put(&folder("corrected-roster"), "roster.csv", "Name\nAna\nBo\nCy\n");
+    table.grade(&class, &["--lang", "zh", "--answer", "*.sql", "--roster", &roster]);
+    assert_eq!(table.scores(), "Ana=0.5 Bo=0.2 Cy=1");
+
+    // We say the same about the new work as about the old.
+    put(&table.0, "Ana.jpg", "another photo");
+    put(&table.0, "Bo.sql", format!("-- second try\n{WRONG}"));
+    let before = table.text();
+    let said = table.grade(&class, &[]);
+    assert!(said.contains("has changed or is gone: Ana.jpg, Bo.sql."), "{said}");
+    assert_eq!(table.scores(), "Ana= Bo=0 Cy=1");
+    assert_eq!(fs::read_to_string(table.path("grades.old-3.csv")).expect("it's there"), before);
+
+    // As Excel saves it in much of Europe, with a column of the instructor's.
+    put(
+        &table.0,
+        "grades.csv",
+        "who;result;why;id;name;score;note\r\nAna.jpg;fail;x;;Ana;;ill\r\n",
+    );
+    let said = table.grade(&class, &[]);
+    assert!(said.contains("grades.old-4.csv") && said.contains("columns that you added"), "{said}");
+    assert_eq!(table.scores(), "Ana= Bo=0 Cy=0", "the copies are no submissions");
+}
+
+#[test]
+fn a_sheet_without_a_lost_correction_is_not_ready_to_upload() {
+    let table = Table(folder("corrected-upload"));
+    let sheet =
+        "Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 7,Ana,Submitted,,10\n";
+    let flags = ["--gradebook", &put(&table.0, "sheet.csv", sheet)];
+    let (class, file) = (table.path("class"), "class/Ana_7_assignsubmission_file/a.sql");
+    put(&table.0, file, WRONG);
+    table.grade(&class, &flags);
+    table.correct(",Ana,0,", ",Ana,0.5,");
+    assert!(table.grade(&class, &flags).contains("Upload this file"));
+    put(&table.0, file, RIGHT);
+    let said = table.grade(&class, &flags);
+    assert!(!said.contains("Upload this file") && said.contains("Don't upload it yet"), "{said}");
+}
+
+/// Jo, Kim and Mo have no correction. Cy's, Di's, Ida's and Lu's rows look as if we had written them.
+#[test]
+fn tables_of_earlier_releases_keep_every_correction() {
+    let frozen = format!("{TESTS}/compat/64b823dc/corrected");
+    let wanted = "Ana=1 Bo=0 Cy=1 Di=0 Ed=0 Fay=0.5 Gus=0.8 Hal=1 Ida=1 Jo=1 Kim=0 Lu=0 Mo=";
+    for name in ["c7b2835c.en", "c7b2835c.zh", "64b823dc.en", "64b823dc.zh"] {
+        let table = Table(folder("corrected-released"));
+        fs::copy(format!("{frozen}/{name}.csv"), table.path("grades.csv")).expect("it's there");
+        for _ in 0..2 {
+            let said = table.grade(&format!("{frozen}/class"), &[]);
+            assert_eq!(table.scores(), wanted, "{name}");
+            assert!(said.contains("Hal.sql, Ida.txt, Lu.sql.\n"), "{name}: {said}");
+        }
+    }
+    let case = format!("{TESTS}/cases/released/corrected");
+    let table = Table(folder("corrected-case"));
+    fs::copy(format!("{case}/grades.csv"), table.path("grades.csv")).expect("it's there");
+    table.grade(&format!("{case}/subs"), &[]);
+    assert_eq!(table.scores(), "Ana Ruiz=1 Bo Chen=0");
+}
+
+#[test]
+fn an_earlier_releases_own_grade_is_no_correction() {
+    let table = Table(folder("corrected-none"));
+    put(&table.0, "class/Ana.sql", RIGHT);
+    put(&table.0, "class/Bo.sql", WRONG);
+    put(&table.0, "class/Cy.sql", RIGHT);
+    let old = "who,result,why\nAna.sql,fail,It can go wrong: …\nBo.sql,pass,Safe whatever the pauses\n\
+               Cy.sql,fail,Safe whatever the pauses\n";
+    put(&table.0, "grades.csv", old);
+    let said = table.grade(&table.path("class"), &[]);
+    assert_eq!(table.scores(), "Ana=1 Bo=0 Cy=0");
+    assert!(
+        said.contains("kept for: Cy.sql.") && said.contains("from the new one: Bo.sql."),
+        "{said}"
+    );
+}

@@ -1,0 +1,146 @@
+//! `fencelab grade --roster`: each student has one row, whatever the platform.
+
+use crate::{
+    answers::{RIGHT, WRONG, docx, grade_prices},
+    downloads::zip,
+    grade::put,
+    support::{fencelab, folder},
+};
+use std::fs;
+
+const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/sources");
+
+const ROSTER: &str = "Student ID,Name,Email
+2026001,Ana Ruiz,aruiz@example.edu
+2026002,Bo Chen,bo.c@example.edu
+2026003,Cy Diaz,cdiaz@example.edu
+";
+
+/// Each row's score, with `-` for none, and the summary.
+fn scores(roster: &str, name: &str, download: impl AsRef<[u8]>) -> (String, String) {
+    let folder = folder(&format!("roster-{name}"));
+    let (roster, download) = (put(&folder, "roster.csv", roster), put(&folder, name, download));
+    let (rows, summary) = grade_prices(&[&download, "--roster", &roster]);
+    let scores = rows.iter().filter_map(|row| row.split(',').nth(1));
+    (scores.map(|score| if score.is_empty() { "-" } else { score }).collect(), summary)
+}
+
+#[test]
+fn blackboard_has_a_text_and_files_for_each_attempt() {
+    let [download, roster] =
+        ["zip", "roster.csv"].map(|ending| format!("{SOURCES}/blackboard.{ending}"));
+    let (rows, summary) = grade_prices(&[&download, "--roster", &roster]);
+    let wanted = [
+        "Ana Ruiz,1,HW3 Fencing_aruiz_attempt_2026-10-05-21-14-02_price.sql",
+        "Bo Chen,0,HW3 Fencing_bchen2_attempt_2026-10-05-22-01-40_hw3.sql",
+        "Cy Diaz,1,HW3 Fencing_cdiaz_attempt_2026-10-05-23-58-30_price.sql",
+        "Di Egan,1,HW3 Fencing_degan_attempt_2026-10-05-19-30-00.txt",
+        "Eve Fox,,",
+    ];
+    assert_eq!(rows, wanted);
+    assert!(summary.contains("roster's students: Eve Fox (efox)."), "{summary}");
+    assert!(summary.contains("latest attempt counts: Cy Diaz (cdiaz)."), "{summary}");
+
+    // A registrar's list has no user names, but Blackboard's text has the student's name.
+    let download = fs::read(download).expect("it's there");
+    assert_eq!(scores("Name\nBo Chen\nCy Diaz\n", "blackboard.zip", download).0, "01");
+}
+
+#[test]
+fn gradescope_names_its_students_in_an_index() {
+    let yaml = "---\nsubmission_410001:\n  :submitters:\n  - :name: Bo Chen\n    :sid: '2026002'\n  \
+                :score: 0.0\nsubmission_410002:\n  :submitters:\n  - :name: Ana\n    :email: aruiz@example.edu\n\
+                submission_410003:\n  :submitters:\n  - :name: Cy Diaz\n  - :name: Ana Ruiz\n";
+    let csv = "Name,Submission ID\nBo Chen,410001\nAna Ruiz,410002\nCy Diaz & Ana Ruiz,410003\n";
+    for (extension, index) in [("yml", yaml), ("csv", csv)] {
+        let download = zip(&[
+            (&format!("export/submission_metadata.{extension}"), &index),
+            ("export/submission_410001/price.sql", &WRONG),
+            ("export/submission_410002/price.sql", &RIGHT),
+            ("export/submission_410003/price.sql", &RIGHT),
+        ]);
+        let (scores, summary) = scores(ROSTER, "gradescope.zip", download);
+        assert_eq!(scores, "10-", "{summary}");
+        let pair = "submission_410003/price.sql: Ana Ruiz (2026001), Cy Diaz (2026003)\n";
+        assert!(summary.contains(pair) && !summary.contains("metadata"), "{summary}");
+    }
+}
+
+#[test]
+fn brightspace_has_a_folder_for_each_attempt() {
+    let download = zip(&[
+        ("index.html", &"<p>Ana Ruiz, Bo Chen</p>"),
+        ("881-77 - Ana Ruiz - Oct 5, 2026 1159 AM/price.sql", &WRONG),
+        ("881-77 - Ana Ruiz - Oct 5, 2026 214 PM/price.sql", &RIGHT),
+        ("882-77 - Bo Chen - Oct 12, 2026 905 AM - price.sql", &WRONG),
+        ("882-77 - Bo Chen - Oct 9, 2026 905 PM - price.sql", &RIGHT),
+        ("883-77 - Cy Gomez - Oct 5, 2026 214 PM/price.sql", &RIGHT),
+    ]);
+    let (scores, summary) = scores(ROSTER, "brightspace.zip", download);
+    assert_eq!(scores, "10-");
+    assert!(
+        summary.contains("\n  883-77 - Cy Gomez - Oct 5, 2026 214 PM/price.sql\n"),
+        "{summary}"
+    );
+}
+
+#[test]
+fn wechat_has_whatever_students_call_their_files() {
+    let roster = "序号,学号,姓名\n1,2026001,张三\n2,2026002,李四\n3,2026003,张伟\n4,2026004,张伟\n5,2026005,王五\n";
+    let download = zip(&[
+        ("2026-10/张三.sql", &WRONG),
+        ("2026-10/张三(1).sql", &RIGHT),
+        ("2026-10/计科1班李四作业3.docx", &docx(&["老师好：", WRONG])),
+        ("2026-10/2026004张伟.txt", &RIGHT),
+        ("2026-10/张伟.sql", &WRONG),
+        ("2026-10/王五-初稿.sql", &WRONG),
+        ("2026-10/王五-改.sql", &RIGHT),
+        ("2026-10/作业.sql", &RIGHT),
+    ]);
+    // The class's monitor has collected them.
+    let (scores, summary) = scores(roster, "王五的作业.zip", download);
+    assert_eq!(scores, "10-1-", "{summary}");
+    assert!(summary.contains("  2026-10/作业.sql\n"), "{summary}");
+    assert!(summary.contains("张伟.sql: 张伟 (2026003), 张伟 (2026004)\n"), "{summary}");
+}
+
+#[test]
+fn a_forms_latest_response_counts_and_a_partner_gets_nothing() {
+    let list = format!(
+        "Timestamp,Email,Name,Partner's name,Answer\n\
+         2026/10/05 9:00,aruiz@example.edu,Ana,Cy Diaz,\"{RIGHT}\"\n\
+         2026/10/04 21:00,aruiz@example.edu,Ana,,\"{WRONG}\"\n\
+         2026/10/05 9:30,me@example.org,chen bo,,\"{WRONG}\"\n"
+    );
+    assert_eq!(scores(ROSTER, "form.csv", list).0, "10-");
+}
+
+#[test]
+fn the_gradebook_is_filled_by_the_rosters_students() {
+    let real = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/moodle/class");
+    let folder = folder("roster-gradebook");
+    let sheet = put(&folder, "sheet.csv", fs::read(format!("{real}.csv")).expect("it's there"));
+    let arguments = ["grade", "sql-price", &format!("{real}.zip"), "--gradebook", &sheet];
+    let filled = [&[][..], &["--roster", &sheet]].map(|more| {
+        let (_, _, err) = fencelab(&[&arguments, more].concat(), "");
+        assert!(err.contains("points for 15 of its students"), "{err}");
+        fs::read_to_string(folder.join("sheet.filled.csv")).expect("it's written")
+    });
+    assert_eq!(filled[0], filled[1]);
+}
+
+#[test]
+fn a_roster_that_cannot_be_read_stops_the_command() {
+    let folder = folder("roster-refused");
+    let answer = put(&folder, "Ana Ruiz.sql", RIGHT);
+    for (name, lang, why) in [
+        ("list.csv", "en", "needs a column “Student ID”, “Email” or “Name”"),
+        ("list.csv", "zh", "缺少“学号”“邮箱”或“姓名”"),
+        ("list.xlsx", "en", "needs a CSV file"),
+    ] {
+        let roster = put(&folder, name, "Grade,Group\n9,A\n");
+        let (status, out, err) =
+            fencelab(&["grade", "sql-price", &answer, "--roster", &roster, "--lang", lang], "");
+        assert!(status == Some(2) && out.is_empty() && err.contains(why), "{err}");
+    }
+}
