@@ -173,7 +173,7 @@ fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Gra
             .map(|(student, choice)| Row::new(student, choice))
             .collect(),
         kinds: choices.iter().map(|choice| choice.grade.kind()).collect(),
-        suggestion: suggestion::sentence(class, &choices, lang),
+        suggestion: suggestion::sentences(class, &choices, answer, lang),
     }
 }
 

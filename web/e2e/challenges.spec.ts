@@ -183,3 +183,16 @@ test("lesson 4's package has SQLite, and the LMS keeps the score and the script"
   await expect(field(again.locator(".fl-challenge"))).toHaveValue(FENCED);
   await expect(again.locator(".fl-win")).toContainText("You solved this earlier");
 });
+
+test("an author's challenge whose own fix isn't proved can be won, and says what wasn't", async ({ page }) => {
+  // `cargo xtask test --only browser` builds this site from `own/`.
+  await page.goto(`${process.env["FENCELAB_OWN_URL"]?.replace(/\/$/, "")}/en/levels/room/`);
+  await expect(page.locator("fencelab-level")).toHaveAttribute("data-awake");
+  const root = page.locator(".fl-challenge");
+  const insert = "INSERT INTO booking VALUES (:room, :day, :guest);";
+  await check(root, "broken", insert);
+  await press(root, "edit");
+  await check(root, "safe", `CREATE UNIQUE INDEX once ON booking (room, day);\n${insert}`);
+  await expect(root).toHaveAttribute("data-stage", "done");
+  await expect(verdict(root)).toContainText("not proved for every server: line 2 depends on day");
+});

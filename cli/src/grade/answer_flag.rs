@@ -1,6 +1,7 @@
 //! `--answer`: the instructor says which file or column has the answer.
 
 use super::{
+    headings::{FEEDBACK, has_any},
     output,
     student::HandedIn,
     words::{self, is_number},
@@ -47,6 +48,11 @@ impl AnswerFlag {
         self.values.iter().any(|value| value.text == plain(name))
     }
 
+    /// Whether a value asks for a file or a column that is named like feedback or a key.
+    pub fn asks_for_feedback(&self) -> bool {
+        self.values.iter().any(|value| has_any(&value.text, FEEDBACK))
+    }
+
     /// Checks that the flag names something, so that a typo doesn't empty the whole table.
     ///
     /// # Errors
@@ -80,7 +86,7 @@ impl AnswerFlag {
         works.filter(|work| self.nearly_names(work)).collect()
     }
 
-    pub fn names(&self, work: &Work) -> bool {
+    fn names(&self, work: &Work) -> bool {
         match work.origin {
             Origin::File { .. } => {
                 let path = work.place.replace('\\', "/");

@@ -4,7 +4,6 @@
 use super::{
     answer::{self, Reading},
     answer_flag::AnswerFlag,
-    piece::Certainty,
     result::Grade,
     start::Start,
     student::{HandedIn, Source},
@@ -29,6 +28,8 @@ pub struct Choice<'c> {
     pub grade: Grade,
     /// The files or cells that were graded.
     pub graded: String,
+    /// The column that was graded, in a list.
+    pub column: Option<&'c str>,
     /// Those between which `--answer` has to decide, if that's why there's no score.
     pub rivals: Vec<&'c Candidate<'c>>,
 }
@@ -56,7 +57,26 @@ pub fn candidates<'w>(
     if !flag.is_given() {
         mark_handout_files(&mut all);
     }
+    mark_feedback(&mut all, flag);
     all
+}
+
+/// Downloads may have the instructor's feedback in them. If all code is named so, the word is only
+/// in the assignment's title.
+fn mark_feedback(class: &mut [Vec<Candidate>], flag: &AnswerFlag) {
+    let mut attempts = class.iter().flatten().filter(|candidate| candidate.reading.is_attempt());
+    if flag.asks_for_feedback() || attempts.all(|attempt| attempt.work.is_named_as_feedback()) {
+        return;
+    }
+    for own in class {
+        for candidate in own.iter_mut() {
+            candidate.is_handout |= candidate.work.is_named_as_feedback();
+        }
+        // `--answer price.sql` means the student's own, if they have one.
+        if flag.is_given() && own.iter().any(|candidate| !candidate.is_handout) {
+            own.retain(|candidate| !candidate.is_handout);
+        }
+    }
 }
 
 /// A handout has code among prose, is the same for all who have it, and lies beside somebody's
@@ -118,27 +138,31 @@ impl<'c> Chooser<'c> {
         if first.is_handout {
             return only_handout(first, own, lang);
         }
-        let mut grade = self.grade(first);
+        let grade = self.grade(first);
         if codes.iter().any(|other| self.grade(other).score() != grade.score()) {
             let (count, names) = (codes.len(), names(&codes, lang));
             let why = say!(lang,
-                zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份。",
+                zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份，或者删掉不算的。",
                 en: "There are {count} different answers here, which could get different scores: {names}. \
-                     Say which one counts, with --answer.");
+                     Name the one that counts with --answer, or remove the others.");
             return Choice::unread(why, codes);
         }
         codes.retain(|code| !code.is_handout);
         if matches!(grade, Grade::Fail(_)) {
-            if let Some(document) = own.iter().find(|other| other.reading.is_document()) {
-                return beside_document(first, document, lang);
-            }
+            // Among prose, or unchanged, the code may only introduce a screenshot.
             let is_plain_attempt = first.reading.is_attempt() && first.reading.is_whole();
-            if !is_plain_attempt && own.iter().any(Candidate::has_attachment) {
-                grade = grade.with_certainty(Certainty::Guess, lang);
+            let unread = own.iter().find(|other| {
+                !other.is_handout
+                    && (other.reading.is_document() || !is_plain_attempt && other.has_picture())
+            });
+            if let Some(unread) = unread {
+                return beside_unread(first, unread, lang);
             }
         }
         let places: Vec<&str> = codes.iter().map(|code| &*code.work.place).collect();
-        Choice { grade, graded: places.join(", "), rivals: Vec::new() }
+        let is_cell = matches!(first.work.origin, Origin::Cell { .. });
+        let column = is_cell.then(|| first.work.name());
+        Choice { grade, graded: places.join(", "), column, rivals: Vec::new() }
     }
 
     /// Whether a candidate has code that could give the score.
@@ -222,31 +246,38 @@ impl Candidate<'_> {
         matches!(self.work.origin, Origin::File { .. })
     }
 
-    fn has_attachment(&self) -> bool {
+    fn has_picture(&self) -> bool {
         matches!(self.reading, Reading::Attachment(_)) || self.work.content.has_pictures
     }
 }
 
 impl<'c> Choice<'c> {
     fn unread(why: String, rivals: Vec<&'c Candidate<'c>>) -> Self {
-        Self { grade: Grade::Unread(why), graded: String::new(), rivals }
+        Self { grade: Grade::Unread(why), graded: String::new(), column: None, rivals }
     }
 }
 
 fn only_handout<'c>(handout: &'c Candidate, own: &'c [Candidate], lang: Lang) -> Choice<'c> {
-    let name = handout.work.name();
+    let place = &handout.work.place;
     let why = say!(lang,
-        zh: "只有“{name}”里有代码，而且每名学生的都一样，可能是题目或标准答案。请用--answer指定评哪一份。",
-        en: "The only code is in “{name}”, which is the same for every student, so it may be your example or \
-             answer key. Say where the answer is, with --answer.");
+        zh: "只有{place}里有代码，而它可能是你的示例、标准答案或评语。请用--answer指定学生的答案在哪里。",
+        en: "The only code is in {place}, which may be your own example, answer key or feedback. \
+             Say where the student's answer is, with --answer.");
     Choice::unread(why, own.iter().filter(|other| other.is_handout || !other.is_file()).collect())
 }
 
-fn beside_document<'c>(code: &'c Candidate, document: &'c Candidate, lang: Lang) -> Choice<'c> {
-    let [failed, unread] = [code, document].map(|candidate| candidate.work.name());
+fn beside_unread<'c>(code: &'c Candidate, unread: &'c Candidate, lang: Lang) -> Choice<'c> {
+    let [failed, other] = [code, unread].map(|candidate| candidate.work.name());
+    if unread.work.content.has_pictures && unread.work.place == code.work.place {
+        let why = say!(lang,
+            zh: "{failed}的文字里的代码没有通过，但答案也可能在我们读不了的图片里。请人工查看。",
+            en: "The code in the text of {failed} fails, but the answer may be in its pictures, which we can't read. \
+                 Look at it yourself.");
+        return Choice::unread(why, Vec::new());
+    }
     let why = say!(lang,
-        zh: "{failed}没有通过，但答案也可能在我们读不了的{unread}里。请人工查看，或者用--answer指定评哪一份。",
-        en: "{failed} fails, but the answer may be in {unread}, which we can't read. Look at it yourself, \
+        zh: "{failed}没有通过，但答案也可能在我们读不了的{other}里。请人工查看，或者用--answer指定评哪一份。",
+        en: "{failed} fails, but the answer may be in {other}, which we can't read. Look at it yourself, \
              or say which one counts, with --answer.");
     Choice::unread(why, vec![code])
 }

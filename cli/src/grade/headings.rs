@@ -47,7 +47,24 @@ pub const RESPONSES: &[&str] = &["answer", "response", "答案", "回答", "作�
 pub const OTHERS: &[&str] =
     &["code", "link", "links", "sql", "submission", "timestamp", "url", "代码", "链接", "网址"];
 
-/// The first cell of a row that sums up the others.
+/// Columns and files with these words in their names are the instructor's.
+pub const FEEDBACK: &[&str] = &[
+    "feedback",
+    "answer key",
+    "correct answer",
+    "right answer",
+    "model answer",
+    "sample answer",
+    "model solution",
+    "评语",
+    "批改",
+    "反馈",
+    "参考答案",
+    "标准答案",
+    "正确答案",
+];
+
+/// The first cell of a row that is about all students.
 const TOTALS: &[&str] = &[
     "total",
     "totals",
@@ -61,6 +78,8 @@ const TOTALS: &[&str] = &[
     "class average",
     "points possible",
     "count",
+    "date",
+    "points",
     "合计",
     "总计",
     "平均",

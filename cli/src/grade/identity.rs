@@ -1,5 +1,7 @@
 //! A student's id and name.
 
+use fencelab::printable::visible;
+
 /// Where an id and a name come from.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Source {
@@ -35,6 +37,14 @@ pub struct Student {
 impl Student {
     pub fn new(id: &str, name: &str, source: Source) -> Self {
         Self { id: id.to_owned(), name: name.to_owned(), source, beside_id: String::new() }
+    }
+
+    /// `Ana Ruiz (aruiz)`, for sentences.
+    pub fn title(&self) -> String {
+        visible(&match (&*self.name, &*self.id) {
+            ("", only) | (only, "") => only.to_owned(),
+            (name, id) => format!("{name} ({id})"),
+        })
     }
 
     pub fn is_numbered(&self) -> bool {

@@ -129,7 +129,11 @@ pub fn summary(students: &[&Student], kinds: &[GradeKind], rows: &[Row], lang: L
         }
         present.push(*kind);
         if row.score.is_empty() {
-            unscored.push(row.who.clone());
+            unscored.push(if student.source == Source::Roster {
+                student.title()
+            } else {
+                row.who.clone()
+            });
         }
     }
     let [passed, failed, unread, stopped] =

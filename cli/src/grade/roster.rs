@@ -59,11 +59,14 @@ impl Roster {
         }
         let mut class = Vec::new();
         let mut repeaters = Vec::new();
-        for (member, mut parcels) in self.members.iter().zip(by_member) {
+        for (place, (member, mut parcels)) in self.members.iter().zip(by_member).enumerate() {
             if drop_earlier_attempts(&mut parcels) {
                 repeaters.push(member.title());
             }
-            class.push(handed_in(member, parcels));
+            let mut shared = strays.iter().filter(|stray| stray.may_be_of(place));
+            let refusal =
+                shared.next().filter(|_| parcels.is_empty()).map(|stray| why_shared(stray, lang));
+            class.push(handed_in(member, parcels, refusal));
         }
         let mut said = self.about_strays(&strays, lang);
         if !repeaters.is_empty() {
@@ -93,15 +96,15 @@ impl Roster {
         let mut said = String::new();
         if !of_nobody.is_empty() {
             said += &say!(lang,
-                zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。如果是某名学生的，请补上学号：\n{of_nobody}",
-                en: "These weren't graded, because they have no id, address or whole name from the roster. \
-                     If one is a student's, add that student's id to it:\n{of_nobody}");
+                zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。其中如果有学生的作业，请把名单里的学号写进文件名或那一行：\n{of_nobody}",
+                en: "These weren't graded, because they match nobody in the roster by id, address or whole name. \
+                     If any is a student's work, put their id from the roster into its name or row:\n{of_nobody}");
         }
         if !of_several.is_empty() {
             said += &say!(lang,
-                zh: "这些作业能对上不止一名学生，没有评分。请只留下一个人的学号：\n{of_several}",
+                zh: "这些作业能对上不止一名学生，没有评分。请用学号给文件改名；合作的作业，给每人复制一份：\n{of_several}",
                 en: "These weren't graded, because they match more than one student. \
-                     Give each the id of one student, and no other's name:\n{of_several}");
+                     Rename each to its student's id. For a pair, make a copy for each of them:\n{of_several}");
         }
         said
     }
@@ -114,10 +117,17 @@ fn drop_earlier_attempts(parcels: &mut Vec<Parcel>) -> bool {
     parcels.len() < attempts.len()
 }
 
-fn handed_in(member: &Member, parcels: Vec<Parcel>) -> HandedIn {
-    let source = if parcels.is_empty() { Source::Absent } else { Source::Roster };
+fn why_shared(Parcel { place, .. }: &Parcel, lang: Lang) -> String {
+    say!(lang,
+        zh: "{place}可能是这名学生的，但也能对上别的学生，所以没有评分。",
+        en: "{place} may be this student's, but it wasn't graded, because it matches another student, too.")
+}
+
+fn handed_in(member: &Member, parcels: Vec<Parcel>, refusal: Option<String>) -> HandedIn {
+    let source =
+        if parcels.is_empty() && refusal.is_none() { Source::Absent } else { Source::Roster };
     let student = Student::new(member.id(), member.name(), source);
     let who = parcels.iter().map(|parcel| parcel.who.clone()).min();
     let works = parcels.into_iter().flat_map(|parcel| parcel.works).collect();
-    HandedIn::new(who.unwrap_or_else(|| member.title()), student, works)
+    HandedIn { who: who.unwrap_or_else(|| member.title()), student, works, refusal }
 }

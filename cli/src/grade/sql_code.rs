@@ -14,8 +14,9 @@ use std::collections::BTreeSet;
 const BYTES_MAX: usize = 65_536;
 const VERBS_MAX: usize = 500;
 
-/// Between captions with these words, the exercise's own script is no part of the answer.
-const OLD: &str = "before exercise given instead old original 之前 修改前 原 题目";
+/// Between captions with these words, the exercise's own script is no part of the answer. An
+/// underscore stands for a space.
+const OLD: &str = "before broken exercise fix_the fix_this given instead old original starter 之前 修改前 原 题目 修改下 修改以下";
 const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答";
 /// Below a caption with one of these, a block may be no step of the answer.
 const DISMISSED: &str = "alternative alternatively another didn don not option or rejected \
@@ -122,9 +123,10 @@ fn replaces(new: &Block, old: &Block, start: Start) -> bool {
 fn caption_has(block: &Block, wanted: &str) -> bool {
     let caption = block.caption.trim_end().lines().next_back().unwrap_or_default().to_lowercase();
     let words: Vec<&str> = caption.split(|sign: char| !sign.is_alphabetic()).collect();
-    wanted
-        .split(' ')
-        .any(|word| words.contains(&word) || !word.is_ascii() && caption.contains(word))
+    let joined = format!("_{}_", words.join("_"));
+    wanted.split(' ').any(|word| {
+        if word.is_ascii() { joined.contains(&format!("_{word}_")) } else { caption.contains(word) }
+    })
 }
 
 fn repeats(block: &Block, earlier: &Block, start: Start) -> bool {

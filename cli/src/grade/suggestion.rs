@@ -2,7 +2,8 @@
 
 use super::{
     answer_flag::AnswerFlag,
-    choice::{Candidate, Choice},
+    choice::Choice,
+    output,
     student::HandedIn,
     work::{CellRole, Origin, Work},
 };
@@ -16,56 +17,83 @@ const VALUES_MAX: usize = 4;
 /// The values are taken from the first few students. Each is tried on the whole class.
 const STUDENTS_MAX: usize = 10;
 
-/// A sentence with the likeliest `--answer` first. Empty if nobody needs one.
-pub fn sentence(class: &[HandedIn], choices: &[Choice], lang: Lang) -> String {
-    let unclear: Vec<&Choice> = choices.iter().filter(|own| !own.rivals.is_empty()).collect();
-    let mut ranked = BTreeSet::new();
-    for choice in unclear.iter().take(STUDENTS_MAX) {
-        // Naming an answer key would give everybody full marks.
-        let has_own = choice.rivals.iter().any(|rival| !rival.is_handout);
-        for rival in choice.rivals.iter().filter(|rival| !rival.is_handout || !has_own) {
-            let Some((count, value)) = best_value(rival, &choice.rivals, class) else { continue };
-            let is_among_prose = rival.reading.piece().is_some() && !rival.reading.is_whole();
-            ranked.insert((rival.is_handout, Reverse(count), is_among_prose, value));
-        }
-    }
-    let mut flags: Vec<String> = Vec::new();
-    for (.., value) in ranked {
-        let flag = format!("--answer {}", quoted(&value));
-        if !flags.contains(&flag) && flags.len() < VALUES_MAX {
-            flags.push(flag);
-        }
-    }
-    if flags.is_empty() {
+/// What to say about `--answer`. Empty if nobody needs it.
+pub fn sentences(class: &[HandedIn], choices: &[Choice], flag: &AnswerFlag, lang: Lang) -> String {
+    let about_columns =
+        if flag.is_given() { String::new() } else { several_columns(choices, lang) };
+    about_unclear(class, choices, flag, lang) + &about_columns
+}
+
+fn about_unclear(class: &[HandedIn], choices: &[Choice], flag: &AnswerFlag, lang: Lang) -> String {
+    let count = choices.iter().filter(|choice| !choice.rivals.is_empty()).count();
+    if count == 0 {
         return String::new();
     }
-    let count = unclear.len();
-    let flags = flags.join(&say!(lang, zh: "\n  或者 ", en: "\n  or "));
+    let mut values = ranked_values(class, choices);
+    values.retain(|value| !flag.spells_out(value));
+    if values.is_empty() {
+        return say!(lang,
+            zh: "有{count}名学生看不出哪一份是答案，也没有适合全班的--answer。请删掉不算的文件或行，或者在成绩表里自己填分。\n",
+            en: "For {count} of the students, it isn't clear which work is the answer, and no --answer fits the whole class. \
+                 Remove the files or rows that don't count, or enter their scores in the table yourself.\n");
+    }
+    let flags = values.iter().take(VALUES_MAX).map(|value| format!("--answer {}", quoted(value)));
+    let flags = flags.collect::<Vec<_>>().join(&say!(lang, zh: "\n  或者 ", en: "\n  or "));
     say!(lang,
         zh: "有{count}名学生看不出哪个文件或哪一列是答案。请指定答案在哪里，再运行一次：\n  {flags}\n",
         en: "For {count} of the students, it isn't clear which file or column is the answer. \
              Run the command again with the right one:\n  {flags}\n")
 }
 
-/// The value that picks this rival and none of the others, and for how many students it picks one
-/// file or cell.
-fn best_value(
-    rival: &Candidate,
-    rivals: &[&Candidate],
-    class: &[HandedIn],
-) -> Option<(usize, String)> {
+/// A form may take the answer in either of two columns, but the second may also have remarks.
+fn several_columns(choices: &[Choice], lang: Lang) -> String {
+    let columns: BTreeSet<&str> = choices.iter().filter_map(|choice| choice.column).collect();
+    if columns.len() < 2 {
+        return String::new();
+    }
+    let names = output::names(&columns.into_iter().map(quoted).collect::<Vec<_>>(), lang);
+    say!(lang,
+        zh: "分数来自不止一列：{names}。如果只有一列是学生的答案，请用--answer指定。\n",
+        en: "The scores come from more than one column: {names}. If only one has the students' answers, name it with --answer.\n")
+}
+
+/// The likeliest first. A handout's name would give everybody its score, so that isn't among them.
+fn ranked_values(class: &[HandedIn], choices: &[Choice]) -> Vec<String> {
+    let unclear = class.iter().zip(choices).filter(|(_, choice)| !choice.rivals.is_empty());
+    let mut ranked = BTreeSet::new();
+    for (student, choice) in unclear.take(STUDENTS_MAX) {
+        for rival in choice.rivals.iter().filter(|rival| !rival.is_handout) {
+            let Some((count, value)) = best_value(rival.work, student, class) else { continue };
+            let is_among_prose = rival.reading.piece().is_some() && !rival.reading.is_whole();
+            ranked.insert((Reverse(count), is_among_prose, value));
+        }
+    }
+    let mut values: Vec<String> = Vec::new();
+    for (.., value) in ranked {
+        if !values.contains(&value) {
+            values.push(value);
+        }
+    }
+    values
+}
+
+/// The value that picks only this work of its student, and for how many students it picks one file
+/// or cell. That has to be at least half of those who have handed in something.
+fn best_value(work: &Work, student: &HandedIn, class: &[HandedIn]) -> Option<(usize, String)> {
     let mut best: Option<(usize, String)> = None;
-    for value in values(rival.work) {
+    for value in values(work) {
         let flag = AnswerFlag::new(std::slice::from_ref(&value));
-        if rivals.iter().filter(|other| flag.names(other.work)).count() > 1 {
+        let selected = flag.select(&student.works);
+        if selected.iter().filter(|other| !other.is_named_as_feedback()).count() > 1 {
             continue;
         }
-        let count = class.iter().filter(|student| flag.select(&student.works).len() == 1).count();
+        let count = class.iter().filter(|other| flag.select(&other.works).len() == 1).count();
         if best.as_ref().is_none_or(|(most, _)| count > *most) {
             best = Some((count, value));
         }
     }
-    best
+    let present = class.iter().filter(|other| !other.works.is_empty()).count();
+    best.filter(|(count, _)| 2 * count >= present)
 }
 
 /// The ways to name a file or a cell, the plainest first.

@@ -2,6 +2,7 @@
 
 use super::{
     content::{self, Content},
+    headings::{FEEDBACK, has_any},
     html,
     upload::Upload,
 };
@@ -78,6 +79,13 @@ impl Work {
 
     pub fn has_role(&self, wanted: CellRole) -> bool {
         matches!(self.origin, Origin::Cell { role, .. } if role == wanted)
+    }
+
+    /// Whether its name, or that of its folder within the student's, says that it's feedback or a key.
+    pub fn is_named_as_feedback(&self) -> bool {
+        let folder = self.place.rsplit('/').nth(1).unwrap_or_default();
+        let is_in_folder = matches!(self.origin, Origin::File { has_prefix: false });
+        has_any(self.name(), FEEDBACK) || is_in_folder && has_any(folder, FEEDBACK)
     }
 
     /// Whether it's from a text field. A file, in contrast, may have come from the instructor.

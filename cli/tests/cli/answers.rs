@@ -148,7 +148,7 @@ fn a_word_document_is_read_and_its_pictures_are_not_guessed() {
     let picture = "<w:document><w:p><w:r><w:t>UPDATE product SET price = :price WHERE id = :id;</w:t>\
                    <a:blip/></w:r></w:p></w:document>";
     let class = zip(&[
-        ("ana.docx", &docx(&["Homework 3", "My answer:", RIGHT, "Thanks!"])),
+        ("ana.docx", &docx(&["Fix this statement:", START, "Your answer:", RIGHT])),
         ("bo.docx", &docx(&[WRONG])),
         ("cy.docx", &zip(&[("word/document.xml", &picture)])),
         ("di.docx", &"damaged"),
@@ -170,4 +170,39 @@ fn a_spare_column_may_take_the_token_but_one_that_matters_may_not() {
         let (status, out, _) = fencelab(&["grade", &exercise, "-"], cheat);
         assert_eq!(status, Some(1), "{cheat}: {out}");
     }
+}
+
+#[test]
+fn the_instructors_feedback_gives_no_score() {
+    let class = zip(&[
+        ("ana/Submission attachment(s)/price.sql", &WRONG),
+        ("ana/Feedback Attachment(s)/price.sql", &RIGHT),
+        ("bo/Feedback Attachment(s)/price.sql", &RIGHT),
+        ("cy_参考答案.sql", &RIGHT),
+    ]);
+    let folder = folder("answers-feedback");
+    let roster = put(&folder, "roster.csv", "Username\nana\nbo\ncy\n");
+    let class = put(&folder, "class.zip", class);
+    assert_eq!(grade_prices(&[&class, "--roster", &roster]).0, [",,", ",,", ",,"]);
+    let (rows, _) = grade_prices(&[&class, "--roster", &roster, "--answer", "*.sql"]);
+    assert_eq!(rows, [",0,ana/Submission attachment(s)/price.sql", ",,", ",,"]);
+
+    let list = format!(
+        "姓名,作业,老师评语,备注\n张三,\"{WRONG}\",,\n李四,,\"未交。应该是：{RIGHT}\",\n王五,,,\"{RIGHT}\"\n"
+    );
+    let (rows, summary) = grade_prices(&[&put(&folder, "list.csv", list)]);
+    assert_eq!(rows, ["张三,0,作业 (B2)", "李四,,", "王五,1,备注 (D4)"]);
+    assert!(summary.contains("more than one column: 作业, 备注."), "{summary}");
+}
+
+#[test]
+fn no_flag_is_suggested_that_would_cost_most_students_their_score() {
+    let class = zip(&[
+        ("ana/draft.sql", &WRONG),
+        ("ana/last.sql", &RIGHT),
+        ("bo/mine.sql", &RIGHT),
+        ("cy/hw3.sql", &RIGHT),
+    ]);
+    let (_, summary) = grade_prices(&[&put(&folder("answers-no-flag"), "class.zip", class)]);
+    assert!(summary.contains("no --answer fits the whole class"), "{summary}");
 }

@@ -100,6 +100,7 @@ fn wechat_has_whatever_students_call_their_files() {
     // The class's monitor has collected them.
     let (scores, summary) = scores(roster, "王五的作业.zip", download);
     assert_eq!(scores, "10-1-", "{summary}");
+    assert!(!summary.contains("No work was found"), "one 张伟's file is only unclear: {summary}");
     assert!(summary.contains("  2026-10/作业.sql\n"), "{summary}");
     assert!(summary.contains("张伟.sql: 张伟 (2026003), 张伟 (2026004)\n"), "{summary}");
 }

@@ -29,7 +29,8 @@ impl Attempt {
 
     /// A time in the `shared` folders is that of the download.
     fn time_below(&self, shared: usize) -> Option<Time> {
-        self.time.or_else(|| self.path[shared..].iter().find_map(|name| Time::find(name)))
+        let names: Vec<&str> = self.path[shared..].iter().map(String::as_str).collect();
+        self.time.or_else(|| Time::find(&names))
     }
 }
 
@@ -37,28 +38,31 @@ impl Attempt {
 fn has_higher_number(name: &str, other: &str) -> bool {
     let [name, other] = [name, other].map(str::to_lowercase);
     [copy_number, counted_number].into_iter().any(|split| {
-        let numbered = split(&name).zip(split(&other));
-        numbered.is_some_and(|((rest, number), (its_rest, its_number))| {
-            rest == its_rest && number > its_number
-        })
+        let ((rest, number), (its_rest, its_number)) = (split(&name), split(&other));
+        rest == its_rest && number > its_number
     })
 }
 
 /// WeChat and browsers save a second `张三.sql` as `张三(1).sql`. Returns the name without that number.
-fn copy_number(name: &str) -> Option<(String, u8)> {
+fn copy_number(name: &str) -> (String, u8) {
     let numbered = name.rsplit_once(['(', '（']).and_then(|(before, rest)| {
         let (number, after) = rest.split_once([')', '）'])?;
         Some((format!("{}{after}", before.trim_end()), number.parse().ok()?))
     });
-    numbered.or_else(|| Some((name.to_owned(), 0)))
+    numbered.unwrap_or_else(|| (name.to_owned(), 0))
 }
 
-/// `Attempt 2` or `ana_v2.sql`. Returns the name without that number.
-fn counted_number(name: &str) -> Option<(String, u8)> {
-    let atoms = atoms(name);
-    let pair = atoms.windows(2).find(|pair| COUNTING_WORDS.contains(&&name[pair[0].clone()]))?;
-    let rest = format!("{}{}", &name[..pair[1].start], &name[pair[1].end..]);
-    Some((rest, name[pair[1].clone()].parse().ok()?))
+/// `Attempt 2` or `ana_v2.sql`. Returns the name's other words. Without a number, it's the first.
+fn counted_number(name: &str) -> (String, u8) {
+    let words: Vec<&str> = atoms(name).into_iter().map(|atom| &name[atom]).collect();
+    for (place, pair) in words.windows(2).enumerate() {
+        if let Ok(number) = pair[1].parse()
+            && COUNTING_WORDS.contains(&pair[0])
+        {
+            return ([&words[..place], &words[place + 2..]].concat().join(" "), number);
+        }
+    }
+    (words.join(" "), 1)
 }
 
 #[cfg(test)]
@@ -76,6 +80,7 @@ mod tests {
             ("张三.sql", "张三(1).sql", true),
             ("Ana (2).zip", "Ana (10).zip", true),
             ("Ana/Version 1", "Ana/Version 2", true),
+            ("ana.sql", "ana_v2.sql", true),
             ("ana_v1.sql", "ana_v2.sql", true),
             ("张三.sql", "张三(1).png", false),
             ("ana.sql", "ana_final.sql", false),

@@ -7,8 +7,9 @@ use crate::{
         encoding::{self, unix},
         headings::{self, IDS, has_any},
         records::{self, Record},
+        student::{Source, Student},
         table::OTHER_FORMATS,
-        words::digits,
+        words::{digits, is_chinese},
     },
 };
 use fencelab::{printable::visible, say, wording::Lang};
@@ -20,31 +21,29 @@ const TOP_ROWS: usize = 10;
 /// Without a heading that says so, numbers with fewer digits are grades or seats, not ids.
 const ID_DIGITS_MIN: usize = 5;
 
-/// Words in the heading of a first name or a last name.
-const NAME_PARTS: &[&str] = &[
-    "first name",
-    "firstname",
-    "given name",
-    "forename",
+/// Words in the headings of first names and of last names.
+const FIRST_NAMES: &[&str] =
+    &["first name", "firstname", "given name", "forename", "vorname", "prénom", "nombre", "名字"];
+const LAST_NAMES: &[&str] = &[
     "last name",
     "lastname",
     "family name",
     "surname",
-    "vorname",
     "nachname",
-    "prénom",
     "nom",
-    "nombre",
     "apellido",
     "apellidos",
-    "名字",
     "姓氏",
 ];
-/// The same as a whole heading.
-const SHORT_NAME_PARTS: &[&str] = &["first", "last", "姓", "名"];
+/// The same as a whole heading: `Last Access` and `姓名` are neither.
+const SHORT_FIRST_NAMES: [&str; 2] = ["first", "名"];
+const SHORT_LAST_NAMES: [&str; 2] = ["last", "姓"];
 
 /// Names that platforms leave out of their files.
 const UNUSED_NAMES: &[&str] = &["middle", "nickname", "phonetic", "preferred"];
+
+/// Canvas lists the account with which an instructor tries their own course.
+const TEST_STUDENT: &str = "Student, Test";
 
 /// A student of the class.
 #[derive(PartialEq, Eq)]
@@ -64,13 +63,8 @@ impl Member {
         self.names.first().map_or("", String::as_str)
     }
 
-    /// `Ana Ruiz (aruiz)`, for sentences.
     pub fn title(&self) -> String {
-        let title = match (self.name(), self.id()) {
-            ("", only) | (only, "") => only.to_owned(),
-            (name, id) => format!("{name} ({id})"),
-        };
-        visible(&title)
+        Student::new(self.id(), self.name(), Source::Roster).title()
     }
 }
 
@@ -112,7 +106,7 @@ fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
         // A student in two sections is listed twice. Without an id, it may be a namesake.
         let is_repeated = !member.ids.is_empty() && members.contains(&member);
         let is_blank = member.ids.is_empty() && member.names.is_empty();
-        if !is_repeated && !is_blank {
+        if !is_repeated && !is_blank && member.name() != TEST_STUDENT {
             members.push(member);
         }
     }
@@ -212,10 +206,14 @@ impl Table {
             parts = self.personal_columns();
             parts.retain(|column| !id_columns.contains(column));
             parts.retain(|column| self.cells(*column).iter().all(|cell| looks_like_name(cell)));
-            parts.truncate(2);
+            // Two such columns are a first and a last name. In Chinese, the second is a major or a gender.
+            let is_in_chinese =
+                parts.first().is_some_and(|first| self.cells(*first).concat().contains(is_chinese));
+            parts.truncate(if is_in_chinese { 1 } else { 2 });
         }
         let mut all: Vec<Vec<usize>> = wholes.into_iter().map(|column| vec![column]).collect();
         if !parts.is_empty() {
+            parts.sort_by_key(|column| !is_first_name(&self.headings[*column]));
             all.push(parts);
         }
         all
@@ -286,9 +284,13 @@ fn filled_count(cells: &[String]) -> usize {
 }
 
 fn is_name_part(heading: &str) -> bool {
-    let is_part =
-        has_any(heading, NAME_PARTS) || SHORT_NAME_PARTS.contains(&&*headings::letters(heading));
-    is_part && !headings::is_about_others(heading)
+    let is_last_name =
+        has_any(heading, LAST_NAMES) || SHORT_LAST_NAMES.contains(&&*headings::letters(heading));
+    (is_first_name(heading) || is_last_name) && !headings::is_about_others(heading)
+}
+
+fn is_first_name(heading: &str) -> bool {
+    has_any(heading, FIRST_NAMES) || SHORT_FIRST_NAMES.contains(&&*headings::letters(heading))
 }
 
 /// Whether a heading plainly says "student number". Under another one, 1, 2, 3 only counts the rows.
@@ -324,7 +326,13 @@ fn is_id(id: &str) -> bool {
     id.contains(char::is_alphanumeric) && !id.contains("E+") && !["无", "N/A"].contains(&id)
 }
 
+/// `columns` begin with the first name. In Chinese, that comes last.
 fn whole_name(row: &[String], columns: &[usize]) -> String {
+    if let [first, last] = columns
+        && row[*first].chars().chain(row[*last].chars()).all(is_chinese)
+    {
+        return format!("{}{}", row[*last], row[*first]);
+    }
     let words = columns.iter().flat_map(|column| row[*column].split_whitespace());
     words.collect::<Vec<_>>().join(" ")
 }
@@ -343,17 +351,17 @@ mod tests {
         for (text, students) in [
             (
                 "Student,ID,SIS User ID,SIS Login ID,Section,HW3 (12345)\n,,,,,Manual Posting\n    \
-                 Points Possible,,,,,10.00\n\"Ruiz, Ana\",201,2026001,aruiz,A,9\nBo Chen,202,,bchen,A,8",
+                 Points Possible,,,,,10.00\n\"Ruiz, Ana\",201,2026001,aruiz,A,9\nBo Chen,202,,bchen,A,8\n\"Student, Test\",9,,a1,A,",
                 "Ruiz, Ana (2026001)|Bo Chen (202)",
             ),
             (
                 "OrgDefinedId,Username,Last Name,First Name,Email,End-of-Line Indicator\n\
                  #0088121,#aruiz,Ruiz,Ana,a@x.edu,#\n#0088122,#lruiz,Ruiz,Luis,l@x.edu,#",
-                "Ruiz Ana (0088121)|Ruiz Luis (0088122)",
+                "Ana Ruiz (0088121)|Luis Ruiz (0088122)",
             ),
             (
                 "Last Name\tFirst Name\tUsername\tLast Access\nSum\tJo\tjsum\t2026-10-05",
-                "Sum Jo (jsum)",
+                "Jo Sum (jsum)",
             ),
             ("Name,SID,Email,Role\nAna Ruiz,,a@x.edu,Student", "Ana Ruiz (a@x.edu)"),
             (
@@ -376,6 +384,10 @@ mod tests {
             (
                 "Student list\n2026001,Ana Ruiz\n2026002,Bo Chen",
                 "Ana Ruiz (2026001)|Bo Chen (2026002)",
+            ),
+            (
+                "Last Name,First Name,Email,HW3\nDate,,,\"Oct 5, 2026\"\nPoints,,,10\n张,伟,w@x.edu,",
+                "张伟 (w@x.edu)",
             ),
             ("ID,Name\n1,Ana Ruiz\n2,Bo Chen", "Ana Ruiz|Bo Chen"),
             ("张三\n李四\n张三", "张三|李四|张三"),

@@ -4,7 +4,8 @@
 use super::class_list::Member;
 use crate::grade::{
     student::NUMBER_DIGITS_MIN,
-    words::{self, is_chinese, is_impersonal, is_number},
+    upload::stem,
+    words::{self, is_chinese, is_date, is_impersonal, is_number},
 };
 use icu_normalizer::DecomposingNormalizerBorrowed;
 use std::{
@@ -41,6 +42,8 @@ pub struct Directory {
     names: BTreeMap<String, Students>,
     /// The words of each student's names.
     name_words: Vec<Vec<String>>,
+    /// Each student's ids that are long numbers.
+    numbers: Vec<Vec<String>>,
 }
 
 /// A place in a label that names one student, or several namesakes.
@@ -54,6 +57,9 @@ impl Directory {
         let mut directory = Self::default();
         for (student, member) in members.iter().enumerate() {
             directory.name_words.push(Vec::new());
+            let numbers =
+                member.ids.iter().filter(|id| is_number(id) && id.len() >= NUMBER_DIGITS_MIN);
+            directory.numbers.push(numbers.cloned().collect());
             for name in &member.names {
                 directory.add_name(&folded(name), student);
             }
@@ -128,11 +134,25 @@ impl Directory {
             }
         }
         match Vec::from_iter(fitting)[..] {
+            [student] if self.has_other_number(&labels, student) => Owner::Nobody,
             [student] => Owner::One(student),
             [] if mentioned.is_empty() => Owner::Nobody,
             [] => Owner::Several(Vec::from_iter(mentioned)),
             ref namesakes => Owner::Several(namesakes.to_vec()),
         }
+    }
+
+    /// Whether the labels have a number that is like the student's own, but isn't it. It may be a
+    /// namesake's from another class.
+    fn has_other_number(&self, labels: &[String], student: usize) -> bool {
+        let atoms =
+            labels.iter().flat_map(|label| atoms(label).into_iter().map(|atom| &label[atom]));
+        let found: Vec<&str> = atoms.filter(|atom| is_number(atom)).collect();
+        let own = &self.numbers[student];
+        !own.iter().any(|id| found.contains(&&**id))
+            && own
+                .iter()
+                .any(|id| found.iter().any(|number| is_like(number, id) && !is_date(number)))
     }
 
     /// Leaves out those within a longer one: `Li Wei` in `Li Wei Chen`.
@@ -182,11 +202,14 @@ impl Directory {
     /// A short id counts as a whole cell, as a file's first word, or between underscores beside
     /// the student's name: `ruiz_14_…`. `has_name` says that the whole name was found.
     fn by_short_id(&self, label: &str, has_name: bool) -> Students {
-        let first_word = words::split(label).into_iter().find(|word| !is_impersonal(word));
+        let mut own_words = words::split(stem(label));
+        own_words.retain(|word| !is_impersonal(word));
         let mut students = self.with_short_id(label.trim());
-        students.extend(
-            self.with_short_id(first_word.filter(|word| word.len() > 2).unwrap_or_default()),
-        );
+        if let Some(first) = own_words.first()
+            && (first.len() > 2 || own_words.len() == 1 && !is_number(first))
+        {
+            students.extend(self.with_short_id(first));
+        }
         let fields: Vec<&str> = label.split('_').collect();
         for field in fields.get(1..fields.len() - 1).unwrap_or_default() {
             let mut named = self.with_short_id(field);
@@ -203,6 +226,11 @@ impl Directory {
     fn has_part_of_name(&self, label: &str, student: usize) -> bool {
         self.name_words[student].iter().any(|word| word.len() > 2 && label.contains(word))
     }
+}
+
+/// A school's numbers have one length, and begin with the year.
+fn is_like(number: &str, id: &str) -> bool {
+    number.len() == id.len() && number[..3] == id[..3]
 }
 
 fn is_within(inner: &Range<usize>, outer: &Range<usize>) -> bool {
@@ -289,6 +317,7 @@ mod tests {
             ("李明华作业.sql", 6),
             ("wei.li.sql", 7),
             ("Li Wei Chen.sql", 8),
+            ("hw3-pm/price.sql", 8),
             ("Zoe OBrien_201_assignsubmission_file", 9),
         ] {
             assert_eq!(owner(path), Owner::One(student), "{path}");
@@ -306,6 +335,7 @@ mod tests {
             "2026-10-05 12 PM.sql",
             "Zed Quinn_201_assignsubmission_file/a.sql",
             "20260011.sql",
+            "2026999_李明.sql",
         ] {
             assert_eq!(owner(path), Owner::Nobody, "{path}");
         }

@@ -32,6 +32,12 @@ pub struct Parcel {
 }
 
 impl Parcel {
+    /// Whether this student is one of several that it matches.
+    pub fn may_be_of(&self, student: usize) -> bool {
+        matches!(&self.owner, Owner::Several(students) if students.contains(&student))
+            && self.has_content()
+    }
+
     pub fn has_content(&self) -> bool {
         self.works.iter().any(|work| !work.content.is_empty())
     }
@@ -84,7 +90,9 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
 
 fn of_response(Response { handed_in, labels }: Response, directory: &Directory) -> Parcel {
     let others = handed_in.works.iter().filter(|work| work.has_role(CellRole::Other));
-    let time = others.filter_map(|work| work.content.as_text()).find_map(Time::find);
+    let mut cells: Vec<&str> = others.filter_map(|work| work.content.as_text()).collect();
+    cells.retain(|cell| !labels.iter().any(|label| label == cell));
+    let time = Time::find(&cells);
     Parcel {
         owner: directory.owner(&labels),
         place: handed_in.who.clone(),
@@ -165,7 +173,7 @@ fn claim_by_indexes(uploads: &[Upload], claims: &mut [Claim], directory: &Direct
                 continue;
             }
             indexes.push(place);
-            let time = lines.iter().find_map(|line| Time::find(line));
+            let time = Time::find(&lines.iter().map(String::as_str).collect::<Vec<_>>());
             let found = Claim { owner, depth: candidate.path.len() - 1, time };
             for (upload, claim) in uploads.iter().zip(&mut *claims) {
                 if claim.owner == Owner::Nobody

@@ -3,20 +3,24 @@
 use super::mention::atoms;
 use crate::grade::words::{is_date, is_number};
 
+/// How each month begins, in English, German, French, Spanish, Portuguese, Italian and Dutch.
 const MONTHS: [&str; 12] = [
-    "january",
-    "february",
-    "march",
-    "april",
-    "may",
-    "june",
-    "july",
-    "august",
-    "september",
-    "october",
-    "november",
-    "december",
+    "jan ene gen",
+    "feb fév fev",
+    "mar mär mrz maa",
+    "apr avr abr",
+    "may mai mag mei",
+    "jun juin giu",
+    "jul juil lug",
+    "aug aoû ago",
+    "sep set",
+    "oct okt out ott",
+    "nov",
+    "dec dez déc dic",
 ];
+
+/// These stand between the parts of a time, and say nothing.
+const FILLERS: &str = "年 月 日 t at de um à st nd rd th";
 
 /// Year, month and day.
 type Date = [u32; 3];
@@ -32,14 +36,13 @@ pub struct Time {
 }
 
 impl Time {
-    /// The first time in a text. `20261005` may be an id, so it counts only if there's no other.
-    pub fn find(text: &str) -> Option<Self> {
-        let text = text.to_lowercase();
-        let mut words: Vec<&str> = atoms(&text).into_iter().map(|atom| &text[atom]).collect();
-        words.retain(|word| !["年", "月", "日", "t", "at", "st", "nd", "rd", "th"].contains(word));
-        let mut starts = 0..words.len();
-        let separated = starts.clone().find_map(|start| separated(&words[start..]));
-        separated.or_else(|| starts.find_map(|start| compact(&words[start..])))
+    /// The first time in these texts. `20261005` may be an id, so it counts only if there's no other.
+    pub fn find(texts: &[&str]) -> Option<Self> {
+        let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
+        let all: Vec<Vec<&str>> = texts.iter().map(|text| words(text)).collect();
+        let mut places = all.iter().flat_map(|words| (0..words.len()).map(|start| &words[start..]));
+        let found = places.clone().find_map(separated);
+        found.or_else(|| places.find_map(compact))
     }
 
     /// Whether it's later, however the two dates are read.
@@ -50,6 +53,22 @@ impl Time {
         !dates.is_empty()
             && dates.iter().all(|(own, its)| own > its || own == its && is_later_that_day)
     }
+}
+
+/// Runs of letters and of digits. A colon after a number stays as a word, so that the clock in
+/// `2. lokakuuta 2026 09:14` isn't taken for the 14th of September.
+fn words(text: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    for atom in atoms(text) {
+        let (word, after) = (&text[atom.clone()], &text[atom.end..]);
+        if !FILLERS.split(' ').any(|filler| filler == word) {
+            words.push(word);
+        }
+        if is_number(word) && after.starts_with(':') {
+            words.push(":");
+        }
+    }
+    words
 }
 
 /// `2026-10-05`, `Oct 5, 2026`, `5 October 2026` or `10/5/2026`, and then perhaps the clock.
@@ -74,7 +93,8 @@ fn compact(words: &[&str]) -> Option<Time> {
 }
 
 fn date(year: &str, month: &str, day: &str) -> Option<Date> {
-    let named = (1..).zip(MONTHS).find(|(_, name)| month.len() >= 3 && name.starts_with(month));
+    let named =
+        (1..).zip(MONTHS).find(|(_, names)| names.split(' ').any(|name| month.starts_with(name)));
     let month = named.map(|(number, _)| number).or(month.parse().ok())?;
     let date = [year.parse().ok()?, month, day.parse().ok()?];
     let is_valid = (2000..2100).contains(&date[0])
@@ -85,10 +105,11 @@ fn date(year: &str, month: &str, day: &str) -> Option<Date> {
 
 /// `21-14-02`, `211402`, `9:14 PM`, `下午9:14`, or Brightspace's `214 PM`.
 fn clock(words: &[&str]) -> Option<Clock> {
-    let (in_chinese, words) = match words {
+    let words: Vec<&str> = words.iter().copied().filter(|word| *word != ":").collect();
+    let (in_chinese, words) = match &words[..] {
         ["上", "午", rest @ ..] => (Some("am"), rest),
         ["下", "午", rest @ ..] => (Some("pm"), rest),
-        _ => (None, words),
+        all => (None, all),
     };
     let count = words.iter().take(3).take_while(|word| is_number(word)).count();
     let half = in_chinese.or(words.get(count).copied().filter(|word| ["am", "pm"].contains(word)));
@@ -114,7 +135,7 @@ mod tests {
     use super::*;
 
     fn times(pair: [&str; 2]) -> [Time; 2] {
-        pair.map(|text| Time::find(text).expect(text))
+        pair.map(|text| Time::find(&[text]).expect(text))
     }
 
     #[test]
@@ -126,6 +147,7 @@ mod tests {
             ],
             ["881 - Ana - Oct 5, 2026 1159 AM", "881 - Ana - Oct 5, 2026 214 PM"],
             ["Sep 30, 2026 1205 AM", "Sep 30, 2026 105 AM"],
+            ["30. September 2026 21:00", "2. Oktober 2026 09:14"],
             ["Sept 30th, 2026", "Oct 1, 2026"],
             ["Sunday, 27 December 2026, 11:20 AM", "Sunday, 27 December 2026, 1:05 PM"],
             ["2026/9/30 9:14:02", "2026/10/1 8:00:00"],
@@ -146,6 +168,8 @@ mod tests {
             let [one, other] = times(pair);
             assert!(!one.is_after(other) && !other.is_after(one), "{pair:?}");
         }
-        assert_eq!(Time::find("2026001_hw_3_1.sql"), None);
+        assert_eq!(Time::find(&["2026001_hw_3_1.sql"]), None);
+        assert_eq!(Time::find(&["2. lokakuuta 2026 09:14"]), None);
+        assert_eq!(Time::find(&["20260103", "2026-10-05"]), Time::find(&["2026-10-05"]));
     }
 }
