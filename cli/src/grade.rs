@@ -19,6 +19,7 @@ mod gradebook;
 mod headings;
 mod html;
 mod identity;
+mod left_out;
 mod link;
 mod list;
 mod output;
@@ -130,11 +131,11 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let students: Vec<&Student> = class.iter().map(|handed_in| &handed_in.student).collect();
     let places = gradebook.as_ref().map(|own| own.places(&students, roster.as_ref(), output, lang));
     let places = places.transpose()?;
-    let Graded { mut rows, kinds, suggestion } = grade_class(&class, &exercise, context);
+    let Graded { mut rows, kinds, advice } = grade_class(&class, &exercise, context);
     let old_table = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
     let old_table = old_table.unwrap_or_default();
     let mut summary = output::summary(&students, &kinds, &rows, lang);
-    summary += &suggestion;
+    summary += &advice;
     summary += &about_roster;
     if roster.is_none() {
         summary += &output::unclear_owners(&students, &rows, lang);
@@ -154,8 +155,8 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
 struct Graded {
     rows: Vec<Row>,
     kinds: Vec<GradeKind>,
-    /// The `--answer` that would give more students a score.
-    suggestion: String,
+    /// Which `--answer` to use, and which files to look at.
+    advice: String,
 }
 
 fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Graded {
@@ -173,7 +174,8 @@ fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Gra
             .map(|(student, choice)| Row::new(student, choice))
             .collect(),
         kinds: choices.iter().map(|choice| choice.grade.kind()).collect(),
-        suggestion: suggestion::sentences(class, &choices, answer, lang),
+        advice: suggestion::sentences(class, &choices, answer, lang)
+            + &left_out::sentence(class, &choices, context),
     }
 }
 

@@ -4,7 +4,7 @@ use super::{
     code,
     content::{self, Body},
     encoding::unix,
-    html,
+    headings, html,
     link::{self, LinkKind},
     piece::{Certainty, Piece},
     sql_code,
@@ -23,8 +23,8 @@ pub enum Reading {
     CodeWithErrors(Piece),
     /// The exercise's own code, unchanged.
     Exercise(Piece),
-    /// Different answers in one text.
-    Several(String),
+    /// Code of which we can't tell whether it's the answer, such as two different ones.
+    Unclear(String),
     /// We can't read it, and it may well be the answer: a PDF, or a damaged link.
     Document(String),
     /// We can't read it, but it usually only comes with an answer: a screenshot, or a web address.
@@ -47,7 +47,7 @@ impl Reading {
     pub fn piece(&self) -> Option<&Piece> {
         match self {
             Self::Code(piece) | Self::CodeWithErrors(piece) | Self::Exercise(piece) => Some(piece),
-            Self::Several(_) | Self::Document(_) | Self::Attachment(_) | Self::NoCode(_) => None,
+            Self::Unclear(_) | Self::Document(_) | Self::Attachment(_) | Self::NoCode(_) => None,
         }
     }
 
@@ -59,7 +59,7 @@ impl Reading {
 
     /// Whether it has code that isn't the exercise's own.
     pub fn is_attempt(&self) -> bool {
-        matches!(self, Self::Code(_) | Self::CodeWithErrors(_) | Self::Several(_))
+        matches!(self, Self::Code(_) | Self::CodeWithErrors(_) | Self::Unclear(_))
     }
 
     /// Whether it's all code, or a link.
@@ -78,7 +78,7 @@ impl Reading {
     /// The lowest says most about a student's answer.
     pub fn rank(&self) -> u8 {
         match self {
-            Self::Code(_) | Self::Several(_) => 0,
+            Self::Code(_) | Self::Unclear(_) => 0,
             Self::CodeWithErrors(_) => 1,
             Self::Document(_) => 2,
             Self::Attachment(_) => 3,
@@ -98,13 +98,41 @@ pub fn read(work: &Work, start: Start, lang: Lang) -> Reading {
     if text.len() > TEXT_BYTES_MAX {
         return Reading::Document(content::too_long_message(TEXT_BYTES_MAX, lang));
     }
-    let reading = only_answer(readings(text, start, lang), start, lang);
+    let reading = above_key(text, start, lang)
+        .unwrap_or_else(|| only_answer(readings(text, start, lang), start, lang));
     if work.content.has_pictures && !reading.is_attempt() {
         return Reading::Document(say!(lang,
             zh: "文档的文字里没有答案，里面的图片我们读不了。",
             en: "The document's text has no answer, and we can't read its pictures."));
     }
     reading
+}
+
+/// Reads what's above a line such as `正确答案：`, where a platform's export has the instructor's key.
+/// A student could have written that line, too, so what fails above it gets no score. `None` if no
+/// code follows such a line.
+fn above_key(text: &str, start: Start, lang: Lang) -> Option<Reading> {
+    let plain = if html::is_html(text) { html::text(text) } else { text.to_owned() };
+    let lines: Vec<&str> = plain.lines().collect();
+    let key = lines.iter().position(|line| is_key_label(line))?;
+    if pieces(&lines[key..].join("\n"), start).is_empty() {
+        return None;
+    }
+    let mut reading = only_answer(readings(&lines[..key].join("\n"), start, lang), start, lang);
+    reading.doubt(Certainty::Guess);
+    Some(if reading.is_attempt() {
+        reading
+    } else {
+        let label = lines[key].split([':', '：']).next().unwrap_or_default().trim();
+        Reading::Unclear(say!(lang,
+            zh: "只有“{label}”后面有新的代码，它可能是你的，不是学生的。",
+            en: "The only new code is below “{label}”, so it may be yours and not the student's."))
+    })
+}
+
+fn is_key_label(line: &str) -> bool {
+    let label = line.split_once([':', '：']).map(|(label, _)| headings::letters(label));
+    !is_comment(line) && label.is_some_and(|label| headings::FEEDBACK.contains(&&*label))
 }
 
 /// Picks the answer among the pieces of one text. Handing in every possible answer doesn't pass.
@@ -115,7 +143,7 @@ fn only_answer(all: Vec<Reading>, start: Start, lang: Lang) -> Reading {
     });
     let count = answers.collect::<BTreeSet<_>>().len();
     if count > 1 {
-        return Reading::Several(say!(lang,
+        return Reading::Unclear(say!(lang,
             zh: "这里有{count}份不同的答案。只留一份，再评一次。",
             en: "There are {count} different answers here. Keep one, and grade again."));
     }

@@ -94,7 +94,7 @@ impl AnswerFlag {
                 self.matches(work.name())
                     || self.matches_path(&path)
                     || endings.any(|ending| self.matches_path(ending))
-                    || work.names_without_prefix().into_iter().any(|name| self.matches(name))
+                    || self.matches_behind_prefix(work)
             }
             Origin::Cell { .. } => self.matches(work.name()),
             Origin::Link => true,
@@ -106,9 +106,17 @@ impl AnswerFlag {
         if let Origin::Cell { letter, .. } = &work.origin {
             return self.spells_out(letter);
         }
-        let mut names = work.names_without_prefix();
-        names.push(work.name());
-        names.into_iter().filter_map(without_copy_number).any(|name| self.matches(&name))
+        self.matches_copy(work.name())
+    }
+
+    /// Behind its prefix, a platform also numbers files that the student has given one name.
+    fn matches_behind_prefix(&self, work: &Work) -> bool {
+        let mut names = work.names_without_prefix().into_iter();
+        names.any(|name| self.matches(name) || self.matches_copy(name))
+    }
+
+    fn matches_copy(&self, name: &str) -> bool {
+        without_copy_number(name).is_some_and(|name| self.matches(&name))
     }
 
     fn matches(&self, name: &str) -> bool {

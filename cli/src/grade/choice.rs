@@ -168,7 +168,7 @@ impl<'c> Chooser<'c> {
     /// Whether a candidate has code that could give the score.
     fn counts(&self, candidate: &Candidate, own: &[Candidate]) -> bool {
         match &candidate.reading {
-            Reading::Code(_) | Reading::Several(_) => true,
+            Reading::Code(_) | Reading::Unclear(_) => true,
             // Notes that mention SQL look like code with errors.
             Reading::CodeWithErrors(_) => {
                 let is_note = !candidate.reading.is_whole() && candidate.is_file();
@@ -200,7 +200,7 @@ impl<'c> Chooser<'c> {
             Reading::Code(piece) | Reading::CodeWithErrors(piece) | Reading::Exercise(piece) => {
                 self.grades[&*piece.code].clone().with_certainty(piece.certainty, self.lang)
             }
-            Reading::Several(why)
+            Reading::Unclear(why)
             | Reading::Document(why)
             | Reading::Attachment(why)
             | Reading::NoCode(why) => Grade::Unread(why.clone()),

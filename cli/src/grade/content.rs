@@ -110,6 +110,10 @@ impl Content {
         }
     }
 
+    pub fn is_document(&self) -> bool {
+        matches!(self.body, Body::Document(_))
+    }
+
     pub fn is_empty(&self) -> bool {
         self.as_text().is_some_and(|text| text.trim().is_empty()) && !self.has_pictures
     }

@@ -18,13 +18,14 @@ pub struct Corrections {
 type IsSameWork = fn(old: &Row, new: &Row) -> bool;
 
 /// The surest first. `who` changes with the name of the download, and with `--roster`.
-const WITH_STAMP: [IsSameWork; 3] = [
+const WITH_STAMP: &[IsSameWork] = &[
+    |old, new| old.who == new.who && old.id == new.id,
     |old, new| old.who == new.who,
     |old, new| !old.id.is_empty() && old.id == new.id,
     |old, new| !old.name.is_empty() && old.name == new.name,
 ];
 
-const WITHOUT_STAMP: [IsSameWork; 3] = [
+const WITHOUT_STAMP: &[IsSameWork] = &[
     |old, new| old.who == new.who && old.why == new.why,
     |old, new| old.who == new.who,
     |old, new| file_name(old) == file_name(new) && old.id == new.id,
@@ -80,7 +81,7 @@ impl<'r> Correction<'r> {
     }
 }
 
-/// The new row that is about the same work, if there's exactly one on each side.
+/// The new row that is about the same work, unless it could be another one as well.
 fn place_of(old: &Row, old_rows: &[Row], rows: &[Row]) -> Option<usize> {
     let wanted = checksum(old);
     let tests = if wanted.is_some() { WITH_STAMP } else { WITHOUT_STAMP };
@@ -89,11 +90,13 @@ fn place_of(old: &Row, old_rows: &[Row], rows: &[Row]) -> Option<usize> {
         let places: Vec<usize> = (0..rows.len())
             .filter(|place| has_same_work(&rows[*place]) && is_same(old, &rows[*place]))
             .collect();
-        let [place] = places[..] else { continue };
-        let twins =
-            old_rows.iter().filter(|other| has_same_work(other) && is_same(other, &rows[place]));
-        if twins.count() == 1 {
-            return Some(place);
+        let Some(first) = places.first().map(|place| &rows[*place]) else { continue };
+        let twins: Vec<&Row> =
+            old_rows.iter().filter(|other| has_same_work(other) && is_same(other, first)).collect();
+        // Namesakes with the same work and no id differ only in their order.
+        let are_alike = wanted.is_some() && places.iter().all(|place| rows[*place].id == old.id);
+        if twins.len() == places.len() && (places.len() == 1 || are_alike) {
+            return twins.iter().position(|twin| std::ptr::eq(*twin, old)).map(|rank| places[rank]);
         }
     }
     None

@@ -102,9 +102,9 @@ impl Roster {
         }
         if !of_several.is_empty() {
             said += &say!(lang,
-                zh: "这些作业能对上不止一名学生，没有评分。请用学号给文件改名；合作的作业，给每人复制一份：\n{of_several}",
+                zh: "这些作业能对上不止一名学生，没有评分。请在文件名或那一行里只写一个人的学号，名单里也要有学号；合作的作业，给每人复制一份：\n{of_several}",
                 en: "These weren't graded, because they match more than one student. \
-                     Rename each to its student's id. For a pair, make a copy for each of them:\n{of_several}");
+                     Have each file's name or row give only one id, as the roster has it. For a pair, make a copy for each student:\n{of_several}");
         }
         said
     }

@@ -146,7 +146,7 @@ pub fn number(cell: &str) -> Option<f64> {
 }
 
 /// The number in "Participant 101", in any language.
-fn participant(cell: &str) -> Option<&str> {
+pub fn participant(cell: &str) -> Option<&str> {
     let word = cell.trim_end_matches(|sign: char| sign.is_ascii_digit());
     let is_word =
         word.contains(char::is_alphabetic) && !word.contains(|sign: char| sign.is_ascii_digit());

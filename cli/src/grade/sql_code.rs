@@ -16,8 +16,9 @@ const VERBS_MAX: usize = 500;
 
 /// Between captions with these words, the exercise's own script is no part of the answer. An
 /// underscore stands for a space.
-const OLD: &str = "before broken exercise fix_the fix_this given instead old original starter 之前 修改前 原 题目 修改下 修改以下";
-const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答";
+const OLD: &str =
+    "before broken exercise fix_the fix_this given instead old original starter 之前 修改 原 题目";
+const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答 代码";
 /// Below a caption with one of these, a block may be no step of the answer.
 const DISMISSED: &str = "alternative alternatively another didn don not option or rejected \
     tried wrong 不 没 错 放弃 备选 另一 或者 也可以";

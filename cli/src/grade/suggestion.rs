@@ -3,8 +3,10 @@
 use super::{
     answer_flag::AnswerFlag,
     choice::Choice,
+    headings::has_any,
     output,
     student::HandedIn,
+    upload::stem,
     work::{CellRole, Origin, Work},
 };
 use crate::files;
@@ -16,6 +18,15 @@ const VALUES_MAX: usize = 4;
 
 /// The values are taken from the first few students. Each is tried on the whole class.
 const STUDENTS_MAX: usize = 10;
+
+/// A file that is the same for all students is the instructor's, if at least this many have it.
+const SAME_FOR_ALL_MIN: usize = 4;
+
+/// A file with one of these words after the answer's name is no later version of it.
+const NO_REVISIONS: &[&str] = &[
+    "backup", "bak", "draft", "example", "old", "orig", "original", "schema", "setup", "starter",
+    "template", "test", "tests", "旧", "原", "初稿", "草稿", "示例", "测试",
+];
 
 /// What to say about `--answer`. Empty if nobody needs it.
 pub fn sentences(class: &[HandedIn], choices: &[Choice], flag: &AnswerFlag, lang: Lang) -> String {
@@ -63,6 +74,9 @@ fn ranked_values(class: &[HandedIn], choices: &[Choice]) -> Vec<String> {
     let mut ranked = BTreeSet::new();
     for (student, choice) in unclear.take(STUDENTS_MAX) {
         for rival in choice.rivals.iter().filter(|rival| !rival.is_handout) {
+            if choice.rivals.iter().any(|other| may_be_revised_by(rival.work, other.work)) {
+                continue;
+            }
             let Some((count, value)) = best_value(rival.work, student, class) else { continue };
             let is_among_prose = rival.reading.piece().is_some() && !rival.reading.is_whole();
             ranked.insert((Reverse(count), is_among_prose, value));
@@ -77,6 +91,15 @@ fn ranked_values(class: &[HandedIn], choices: &[Choice]) -> Vec<String> {
     values
 }
 
+/// `price_fixed.sql` may be a later version of `price.sql`, so that name could pick the wrong one.
+fn may_be_revised_by(work: &Work, other: &Work) -> bool {
+    let [name, other] = [work, other].map(|work| stem(work.name()).to_lowercase());
+    let Some(ending) = other.strip_prefix(&name).filter(|ending| !ending.is_empty()) else {
+        return false;
+    };
+    matches!(work.origin, Origin::File { .. }) && !has_any(ending, NO_REVISIONS)
+}
+
 /// The value that picks only this work of its student, and for how many students it picks one file
 /// or cell. That has to be at least half of those who have handed in something.
 fn best_value(work: &Work, student: &HandedIn, class: &[HandedIn]) -> Option<(usize, String)> {
@@ -87,7 +110,13 @@ fn best_value(work: &Work, student: &HandedIn, class: &[HandedIn]) -> Option<(us
         if selected.iter().filter(|other| !other.is_named_as_feedback()).count() > 1 {
             continue;
         }
-        let count = class.iter().filter(|other| flag.select(&other.works).len() == 1).count();
+        let picks =
+            class.iter().map(|other| flag.select(&other.works)).filter(|own| own.len() == 1);
+        let checksums: Vec<u32> = picks.map(|own| own[0].content.checksum).collect();
+        let count = checksums.len();
+        if count >= SAME_FOR_ALL_MIN && BTreeSet::from_iter(checksums).len() == 1 {
+            continue;
+        }
         if best.as_ref().is_none_or(|(most, _)| count > *most) {
             best = Some((count, value));
         }

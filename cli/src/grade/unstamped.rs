@@ -36,6 +36,8 @@ const STOPPED_BEGINNINGS: [&str; 16] = [
     "Fencelab在这份作业上",
 ];
 
+/// For "There are 2 different answers", c7b2835c gave 0 and 64b823dc no score. Such a 0 may be the
+/// instructor's, so it's kept.
 const UNREAD_BEGINNINGS: [&str; 33] = [
     "A .",
     "It isn't clear",

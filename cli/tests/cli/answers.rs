@@ -196,13 +196,41 @@ fn the_instructors_feedback_gives_no_score() {
 }
 
 #[test]
-fn no_flag_is_suggested_that_would_cost_most_students_their_score() {
+fn no_flag_is_suggested_that_fits_few_students_or_picks_an_old_version() {
     let class = zip(&[
         ("ana/draft.sql", &WRONG),
         ("ana/last.sql", &RIGHT),
         ("bo/mine.sql", &RIGHT),
-        ("cy/hw3.sql", &RIGHT),
+        ("cy/price.sql", &RIGHT),
+        ("di/price.sql", &WRONG),
+        ("di/price_fixed.sql", &RIGHT),
     ]);
     let (_, summary) = grade_prices(&[&put(&folder("answers-no-flag"), "class.zip", class)]);
     assert!(summary.contains("no --answer fits the whole class"), "{summary}");
+}
+
+#[test]
+fn a_file_that_was_not_graded_is_named_unless_the_whole_class_has_it() {
+    let class = zip(&[
+        ("ana/price.sql", &START),
+        ("ana/schema.sql", &WRONG),
+        ("ana/solution.sql", &RIGHT),
+        ("bo/final.pdf", &"%PDF"),
+        ("bo/price.sql", &RIGHT),
+        ("bo/schema.sql", &WRONG),
+    ]);
+    let class = put(&folder("answers-left-out"), "class.zip", class);
+    let (_, summary) = grade_prices(&[&class, "--answer", "price.sql"]);
+    assert!(summary.ends_with("real answer: ana/solution.sql, bo/final.pdf.\n"), "{summary}");
+}
+
+#[test]
+fn the_key_in_a_students_export_gives_no_score() {
+    let export = |answer: &str| {
+        format!("1.修改语句：{START}\n学生答案：\n{answer}\n正确答案：\n{RIGHT}\n批语：\n")
+    };
+    let class =
+        zip(&[("ana.txt", &export(RIGHT)), ("bo.txt", &export(WRONG)), ("cy.txt", &export(""))]);
+    let (rows, _) = grade_prices(&[&put(&folder("answers-key"), "class.zip", class)]);
+    assert_eq!(rows, ["ana,1,ana.txt", "bo,,bo.txt", "cy,,cy.txt"]);
 }

@@ -139,3 +139,14 @@ fn an_earlier_releases_own_grade_is_no_correction() {
         "{said}"
     );
 }
+
+#[test]
+fn namesakes_without_ids_keep_their_corrections() {
+    let table = Table(folder("corrected-namesakes"));
+    put(&table.0, "class/张伟.sql", RIGHT);
+    let flags = ["--roster", &put(&table.0, "roster.csv", "姓名\n张伟\n张伟\n")];
+    table.grade(&table.path("class"), &flags);
+    put(&table.0, "grades.csv", table.text().replacen(",张伟,,", ",张伟,1,", 1));
+    table.grade(&table.path("class"), &flags);
+    assert_eq!(table.scores(), "张伟=1 张伟=");
+}

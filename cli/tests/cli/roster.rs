@@ -134,12 +134,12 @@ fn the_gradebook_is_filled_by_the_rosters_students() {
 fn a_roster_that_cannot_be_read_stops_the_command() {
     let folder = folder("roster-refused");
     let answer = put(&folder, "Ana Ruiz.sql", RIGHT);
-    for (name, lang, why) in [
-        ("list.csv", "en", "needs a column “Student ID”, “Email” or “Name”"),
-        ("list.csv", "zh", "缺少“学号”“邮箱”或“姓名”"),
-        ("list.xlsx", "en", "needs a CSV file"),
+    for (text, lang, why) in [
+        ("Grade,Group\n9,A\n", "en", "needs a column “Student ID”, “Email” or “Name”"),
+        ("Grade,Group\n9,A\n", "zh", "缺少“学号”“邮箱”或“姓名”"),
+        ("PK\x03\x04", "en", "needs a CSV file"),
     ] {
-        let roster = put(&folder, name, "Grade,Group\n9,A\n");
+        let roster = put(&folder, "list.xls", text);
         let (status, out, err) =
             fencelab(&["grade", "sql-price", &answer, "--roster", &roster, "--lang", lang], "");
         assert!(status == Some(2) && out.is_empty() && err.contains(why), "{err}");

@@ -4,7 +4,7 @@
 use super::{mention::atoms, time::Time};
 
 /// A number after one of these words counts attempts.
-const COUNTING_WORDS: [&str; 4] = ["attempt", "try", "v", "version"];
+const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
 
 #[derive(Clone, Default)]
 pub struct Attempt {
@@ -59,6 +59,10 @@ fn counted_number(name: &str) -> (String, u8) {
         if let Ok(number) = pair[1].parse()
             && COUNTING_WORDS.contains(&pair[0])
         {
+            // A platform may add a status to its folder: `Revision 2 - Late`.
+            if place == 0 {
+                return (pair[0].to_owned(), number);
+            }
             return ([&words[..place], &words[place + 2..]].concat().join(" "), number);
         }
     }
@@ -80,6 +84,8 @@ mod tests {
             ("张三.sql", "张三(1).sql", true),
             ("Ana (2).zip", "Ana (10).zip", true),
             ("Ana/Version 1", "Ana/Version 2", true),
+            ("Ana/Revision 1 - On time", "Ana/Revision 2 - Late", true),
+            ("2026-09/张三(1).sql", "2026-10/张三.sql", true),
             ("ana.sql", "ana_v2.sql", true),
             ("ana_v1.sql", "ana_v2.sql", true),
             ("张三.sql", "张三(1).png", false),

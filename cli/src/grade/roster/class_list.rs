@@ -7,13 +7,16 @@ use crate::{
         encoding::{self, unix},
         headings::{self, IDS, has_any},
         records::{self, Record},
+        sheet::participant,
         student::{Source, Student},
-        table::OTHER_FORMATS,
         words::{digits, is_chinese},
     },
 };
 use fencelab::{printable::visible, say, wording::Lang};
 use std::{collections::BTreeSet, fs, path::Path};
+
+/// How `.xlsx`, `.xls` and `.pdf` files begin.
+const SPREADSHEET_SIGNATURES: [&[u8]; 3] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF"];
 
 /// The header is among the first rows, below any titles.
 const TOP_ROWS: usize = 10;
@@ -72,13 +75,13 @@ impl Member {
 /// Names the file, and says why it's no class list.
 pub fn read(path: &Path, lang: Lang) -> Result<Vec<Member>, String> {
     let refuse = |why: String| files::about(path, &why, lang);
-    let extension = files::extension(path);
-    if extension == "xls" || OTHER_FORMATS.contains(&&*extension) {
+    let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
+    // Blackboard exports plain text as `.xls`, so the file's first bytes decide.
+    if SPREADSHEET_SIGNATURES.iter().any(|signature| bytes.starts_with(signature)) {
         return Err(refuse(say!(lang,
             zh: "--roster要用CSV文件，请把名单另存为CSV",
             en: "--roster needs a CSV file; save the class list as one")));
     }
-    let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
     let text = encoding::decode(&bytes, lang).map_err(refuse)?;
     parse(&unix(&text), lang).map_err(refuse)
 }
@@ -176,12 +179,21 @@ impl Table {
                 Some(rank) => rank,
                 None if cells.iter().all(|cell| looks_like_number(cell)) => IDS.len(),
                 None if cells.iter().all(|cell| is_address(cell)) => IDS.len() + 1,
+                None if cells.iter().all(|cell| is_participant(cell, cells[0])) => IDS.len() + 2,
+                None if self.is_unnamed() && cells.iter().all(|cell| looks_like_username(cell)) => {
+                    IDS.len() + 2
+                }
                 None => continue,
             };
             ranked.push((rank, column));
         }
         ranked.sort_unstable();
         ranked.into_iter().map(|(_, column)| column).collect()
+    }
+
+    /// Whether no heading is one that we know.
+    fn is_unnamed(&self) -> bool {
+        !self.headings.iter().any(|heading| is_known(heading))
     }
 
     /// For each whole name, the columns that make it up.
@@ -247,14 +259,19 @@ fn header(records: &[Record]) -> Option<usize> {
 fn is_known_heading(record: &Record, column: usize, records: &[Record]) -> bool {
     let cell = &record.cells[column];
     let count = records.iter().filter(|other| other.cells.get(column) == Some(cell)).count();
-    let is_known = headings::is_id(cell) || headings::is_name(cell) || is_name_part(cell);
-    is_known && !has_id(cell) && (count == 1 || 2 * count < records.len())
+    is_known(cell) && !has_id(cell) && (count == 1 || 2 * count < records.len())
 }
 
-/// A row of words, right above the first row with a number or an address.
+fn is_known(heading: &str) -> bool {
+    headings::is_id(heading) || headings::is_name(heading) || is_name_part(heading)
+}
+
+/// A row of words, right above the first row with a number, an address or a user name.
 fn foreign_header(records: &[Record]) -> Option<usize> {
-    let first_student = records.iter().position(|record| {
-        filled_count(&record.cells) > 1 && record.cells.iter().any(|cell| has_id(cell))
+    let first_student = [has_id, looks_like_username].iter().find_map(|test| {
+        records.iter().position(|record| {
+            filled_count(&record.cells) > 1 && record.cells.iter().any(|cell| test(cell))
+        })
     })?;
     let place = first_student.checked_sub(1)?;
     (records[place].cells.len() == records[first_student].cells.len()).then_some(place)
@@ -305,6 +322,19 @@ fn has_id(cell: &str) -> bool {
 fn looks_like_number(cell: &str) -> bool {
     let id = plain_id(cell);
     digits(&id) >= ID_DIGITS_MIN && id.chars().all(|sign| sign.is_ascii_alphanumeric())
+}
+
+fn looks_like_username(cell: &str) -> bool {
+    cell.starts_with(|sign: char| sign.is_ascii_lowercase())
+        && cell
+            .chars()
+            .all(|sign| sign.is_ascii_lowercase() || sign.is_ascii_digit() || "._-".contains(sign))
+}
+
+/// Moodle's `Participant 14` in any language: it has the same word as the column's `first` cell.
+fn is_participant(cell: &str, first: &str) -> bool {
+    participant(cell).and_then(|number| cell.strip_suffix(number))
+        == Some(first.trim_end_matches(char::is_numeric))
 }
 
 fn is_address(cell: &str) -> bool {
@@ -388,6 +418,12 @@ mod tests {
             (
                 "Last Name,First Name,Email,HW3\nDate,,,\"Oct 5, 2026\"\nPoints,,,10\n张,伟,w@x.edu,",
                 "张伟 (w@x.edu)",
+            ),
+            ("aruiz,Ruiz,Ana\nbchen,Chen,Bo", "Ruiz Ana (aruiz)|Chen Bo (bchen)"),
+            ("Etternavn;Fornavn;Brukernavn\nBerg;Ola;oberg", "Berg Ola (oberg)"),
+            (
+                "Kennung,Name\nTeilnehmer/in7,Bo\nTeilnehmer/in8,Bo",
+                "Bo (Teilnehmer/in7)|Bo (Teilnehmer/in8)",
             ),
             ("ID,Name\n1,Ana Ruiz\n2,Bo Chen", "Ana Ruiz|Bo Chen"),
             ("张三\n李四\n张三", "张三|李四|张三"),

@@ -3,6 +3,7 @@
 
 use super::class_list::Member;
 use crate::grade::{
+    sheet::participant,
     student::NUMBER_DIGITS_MIN,
     upload::stem,
     words::{self, is_chinese, is_date, is_impersonal, is_number},
@@ -15,6 +16,13 @@ use std::{
 
 /// No id, address or name has more.
 const ATOMS_MAX: usize = 12;
+
+/// So many students are enough to see what their ids have in common.
+const SAMPLE_SIZE: usize = 20;
+
+/// Letters that Unicode doesn't take apart, as they're typed without their keyboard.
+const PLAIN_LETTERS: [(char, &str); 7] =
+    [('ß', "ss"), ('æ', "ae"), ('œ', "oe"), ('ø', "o"), ('ł', "l"), ('đ', "d"), ('ı', "i")];
 
 /// Chinese has no spaces, so 张伟 is also the beginning of 张伟强. A name of two characters counts
 /// only beside one of these words, or beside no Chinese at all.
@@ -61,7 +69,9 @@ impl Directory {
                 member.ids.iter().filter(|id| is_number(id) && id.len() >= NUMBER_DIGITS_MIN);
             directory.numbers.push(numbers.cloned().collect());
             for name in &member.names {
-                directory.add_name(&folded(name), student);
+                for spelling in spellings(name) {
+                    directory.add_name(&spelling, student);
+                }
             }
         }
         let name_words: BTreeSet<String> = directory.name_words.concat().into_iter().collect();
@@ -75,7 +85,7 @@ impl Directory {
                     directory.add_id(user, student);
                 }
                 // Moodle's worksheet has `Participant 14`, and its download only the number.
-                if let Some((_, number)) = id.rsplit_once(' ').filter(|(_, last)| is_number(last)) {
+                if let Some(number) = participant(&id).filter(|_| have_one_word(members, &id)) {
                     directory.short_ids.entry(number.to_owned()).or_default().insert(student);
                     directory.add_id(&id.replace(' ', "_"), student);
                 }
@@ -204,9 +214,9 @@ impl Directory {
     fn by_short_id(&self, label: &str, has_name: bool) -> Students {
         let mut own_words = words::split(stem(label));
         own_words.retain(|word| !is_impersonal(word));
-        let mut students = self.with_short_id(label.trim());
+        let mut students = self.with_short_id(stem(label.trim()));
         if let Some(first) = own_words.first()
-            && (first.len() > 2 || own_words.len() == 1 && !is_number(first))
+            && (has_name || first.len() > 2 || own_words.len() == 1 && !is_number(first))
         {
             students.extend(self.with_short_id(first));
         }
@@ -233,6 +243,30 @@ fn is_like(number: &str, id: &str) -> bool {
     number.len() == id.len() && number[..3] == id[..3]
 }
 
+/// Whether most students have an id that differs from this one only in its number.
+fn have_one_word(members: &[Member], id: &str) -> bool {
+    let word = id.trim_end_matches(char::is_numeric);
+    let first = members.iter().take(SAMPLE_SIZE);
+    let alike =
+        first.clone().filter(|member| member.ids.iter().any(|own| folded(own).starts_with(word)));
+    word.ends_with(' ') || 2 * alike.count() > first.count()
+}
+
+/// A name as files may have it: also without an initial, and with `ue` for `ü`.
+fn spellings(name: &str) -> BTreeSet<String> {
+    let lower = words::composed(name).to_lowercase();
+    let without_umlauts = lower.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue");
+    let mut all = BTreeSet::from([folded(name), folded(&without_umlauts)]);
+    for spelling in all.clone() {
+        let mut parts = words::split(&spelling);
+        parts.retain(|part| part.len() > 1);
+        if parts.len() > 1 {
+            all.insert(parts.join(" "));
+        }
+    }
+    all
+}
+
 fn is_within(inner: &Range<usize>, outer: &Range<usize>) -> bool {
     inner != outer && outer.start <= inner.start && inner.end <= outer.end
 }
@@ -251,7 +285,11 @@ fn folded(text: &str) -> String {
     let decomposed = DecomposingNormalizerBorrowed::new_nfkd().normalize(text).to_lowercase();
     let is_dropped =
         |sign| matches!(sign, '\u{300}'..='\u{36f}' | '\u{3099}' | '\u{309a}' | '\'' | '’');
-    decomposed.replace(is_dropped, "")
+    let mut plain = decomposed.replace(is_dropped, "");
+    for (letter, spelling) in PLAIN_LETTERS {
+        plain = plain.replace(letter, spelling);
+    }
+    plain
 }
 
 /// Where each run of letters, each run of digits and each Chinese character is.
@@ -276,8 +314,8 @@ pub fn atoms(text: &str) -> Vec<Range<usize>> {
 mod tests {
     use super::*;
 
-    const CLASS: [(&str, &str); 10] = [
-        ("aruiz|ana@x.edu", "Ruiz, Ana"),
+    const CLASS: [(&str, &str); 12] = [
+        ("aruiz|ana@x.edu", "Ruiz, Ana M."),
         ("bchen|201", "Bo Chen"),
         ("0088121|jm.munoz@x.edu", "José Muñoz"),
         ("2026001|Participant 14", "张伟"),
@@ -287,6 +325,8 @@ mod tests {
         ("20261005", "Li Wei"),
         ("pm", "Li Wei Chen"),
         ("12", "Zoë O’Brien"),
+        ("01", "Søren Müller-Groß"),
+        ("02", "Søren Müller-Groß"),
     ];
 
     fn owner(path: &str) -> Owner {
@@ -316,6 +356,8 @@ mod tests {
             ("计科1班李明的作业(1).sql", 5),
             ("李明华作业.sql", 6),
             ("wei.li.sql", 7),
+            ("01 Soren MUELLER-GROSS.zip", 10),
+            ("02.sql", 11),
             ("Li Wei Chen.sql", 8),
             ("hw3-pm/price.sql", 8),
             ("Zoe OBrien_201_assignsubmission_file", 9),

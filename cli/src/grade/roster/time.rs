@@ -42,7 +42,9 @@ impl Time {
         let all: Vec<Vec<&str>> = texts.iter().map(|text| words(text)).collect();
         let mut places = all.iter().flat_map(|words| (0..words.len()).map(|start| &words[start..]));
         let found = places.clone().find_map(separated);
-        found.or_else(|| places.find_map(compact))
+        found
+            .or_else(|| places.find_map(compact))
+            .or_else(|| all.iter().find_map(|words| month(words)))
     }
 
     /// Whether it's later, however the two dates are read.
@@ -77,7 +79,10 @@ fn separated(words: &[&str]) -> Option<Time> {
     let readings = if first.len() == 4 && is_number(first) {
         [date(first, second, third); 2]
     } else if is_number(first) && is_number(second) {
-        [date(third, first, second), date(third, second, first)]
+        // Two digits are a year only in front of a clock: `10/5/26 9:14`.
+        let is_short_year = third.len() == 2 && rest.get(1) == Some(&":");
+        let year = if is_short_year { format!("20{third}") } else { (*third).to_owned() };
+        [date(&year, first, second), date(&year, second, first)]
     } else {
         [date(third, first, second).or(date(third, second, first)); 2]
     };
@@ -90,6 +95,12 @@ fn compact(words: &[&str]) -> Option<Time> {
     let date = date(&word[..4], &word[4..6], &word[6..8]);
     let clock = if word.len() > 8 { clock(&[&word[8..]]) } else { clock(&words[1..]) };
     Some(Time { readings: [date; 2], clock })
+}
+
+/// WeChat saves files in a folder for each month: `2026-10`.
+fn month(words: &[&str]) -> Option<Time> {
+    let [year, month] = words else { return None };
+    Some(Time { readings: [Some(date(year, month, "1")?); 2], clock: None })
 }
 
 fn date(year: &str, month: &str, day: &str) -> Option<Date> {
@@ -154,6 +165,7 @@ mod tests {
             ["2026年10月5日 上午11:00", "2026年10月5日 下午1:00"],
             ["2026-10-05T09:00:00Z", "2026-10-05T10:00:00Z"],
             ["10/5/2026 9:00", "10/6/2026 8:00"],
+            ["10/5/26 10:10:00", "10/5/26 11:10:00"],
             ["30.09.2026 9:00", "01.10.2026 8:00"],
             ["张三20261005.sql", "张三20261006083000.sql"],
         ] {
