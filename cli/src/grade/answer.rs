@@ -110,15 +110,18 @@ pub fn read(work: &Work, start: Start, lang: Lang) -> Reading {
 
 /// Reads what's above a line such as `正确答案：`, where a platform's export has the instructor's key.
 /// A student could have written that line, too, so what fails above it gets no score. `None` if no
-/// code follows such a line.
+/// code follows such a line, or if there's neither code nor a place for the student's answer above it.
 fn above_key(text: &str, start: Start, lang: Lang) -> Option<Reading> {
     let plain = if html::is_html(text) { html::text(text) } else { text.to_owned() };
     let lines: Vec<&str> = plain.lines().collect();
     let key = lines.iter().position(|line| is_key_label(line))?;
-    if pieces(&lines[key..].join("\n"), start).is_empty() {
+    let above = lines[..key].join("\n");
+    let has_own_part =
+        headings::has_any(&above, headings::RESPONSES) || !pieces(&above, start).is_empty();
+    if !has_own_part || pieces(&lines[key..].join("\n"), start).is_empty() {
         return None;
     }
-    let mut reading = only_answer(readings(&lines[..key].join("\n"), start, lang), start, lang);
+    let mut reading = only_answer(readings(&above, start, lang), start, lang);
     reading.doubt(Certainty::Guess);
     Some(if reading.is_attempt() {
         reading

@@ -1,5 +1,5 @@
-//! `--roster`: the instructor's class list decides who gets a row, and whose each file is. Nothing
-//! here knows a platform. Work belongs to the one student whose id, address or name it carries.
+//! `--roster`: the instructor's class list decides who gets a row, and whose each file is. Whatever
+//! the platform, work belongs to the one student whose id, address or name it carries.
 
 mod attempt;
 mod class_list;

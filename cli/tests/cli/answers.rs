@@ -229,8 +229,12 @@ fn the_key_in_a_students_export_gives_no_score() {
     let export = |answer: &str| {
         format!("1.修改语句：{START}\n学生答案：\n{answer}\n正确答案：\n{RIGHT}\n批语：\n")
     };
-    let class =
-        zip(&[("ana.txt", &export(RIGHT)), ("bo.txt", &export(WRONG)), ("cy.txt", &export(""))]);
+    let class = zip(&[
+        ("ana.txt", &export(RIGHT)),
+        ("bo.txt", &export(WRONG)),
+        ("cy.txt", &export("")),
+        ("di.txt", &format!("正确答案：\n{RIGHT}")),
+    ]);
     let (rows, _) = grade_prices(&[&put(&folder("answers-key"), "class.zip", class)]);
-    assert_eq!(rows, ["ana,1,ana.txt", "bo,,bo.txt", "cy,,cy.txt"]);
+    assert_eq!(rows, ["ana,1,ana.txt", "bo,,bo.txt", "cy,,cy.txt", "di,1,di.txt"]);
 }

@@ -106,6 +106,18 @@ fn wechat_has_whatever_students_call_their_files() {
 }
 
 #[test]
+fn a_namesake_with_another_number_is_somebody_else() {
+    let download = zip(&[
+        ("Ana Ruiz_1_assignsubmission_file/a.sql", &RIGHT),
+        ("Bo Chen_2_assignsubmission_file/a.sql", &WRONG),
+        ("Cy Diaz_9_assignsubmission_file/a.sql", &RIGHT),
+    ]);
+    let worksheet = "Identifier,Full name\nParticipant 1,Ana Ruiz\nParticipant 2,Bo Chen\nParticipant 3,Cy Diaz\n";
+    assert_eq!(scores(worksheet, "namesake.zip", &download).0, "10-");
+    assert_eq!(scores(ROSTER, "namesake.zip", &download).0, "101", "these aren't Moodle's numbers");
+}
+
+#[test]
 fn a_forms_latest_response_counts_and_a_partner_gets_nothing() {
     let list = format!(
         "Timestamp,Email,Name,Partner's name,Answer\n\

@@ -220,13 +220,24 @@ impl Directory {
         {
             students.extend(self.with_short_id(first));
         }
-        let fields: Vec<&str> = label.split('_').collect();
-        for field in fields.get(1..fields.len() - 1).unwrap_or_default() {
+        for field in inner_fields(label) {
             let mut named = self.with_short_id(field);
             named.retain(|student| has_name || self.has_part_of_name(label, *student));
             students.extend(named);
         }
         students
+    }
+
+    /// Whether a name has this student's own number between underscores, as in `Ana Ruiz_14_…`.
+    /// `None` if it has no number there.
+    pub fn has_own_number(&self, label: &str, student: usize) -> Option<bool> {
+        let mut numbers = inner_fields(label);
+        numbers.retain(|field| is_number(field) && !is_date(field));
+        let is_own = numbers.iter().any(|number| {
+            self.with_short_id(number).contains(&student)
+                || self.numbers[student].iter().any(|id| id == number)
+        });
+        (!numbers.is_empty()).then_some(is_own)
     }
 
     fn with_short_id(&self, id: &str) -> Students {
@@ -265,6 +276,13 @@ fn spellings(name: &str) -> BTreeSet<String> {
         }
     }
     all
+}
+
+/// The parts of a name that have an underscore on both sides.
+fn inner_fields(label: &str) -> Vec<&str> {
+    let mut fields: Vec<&str> = label.split('_').skip(1).collect();
+    fields.pop();
+    fields
 }
 
 fn is_within(inner: &Range<usize>, outer: &Range<usize>) -> bool {

@@ -11,6 +11,7 @@ use crate::{
     grade::{
         argument::{self, Argument, Context},
         list::Response,
+        platform,
         upload::{Upload, stem},
         work::{CellRole, Work},
     },
@@ -113,6 +114,7 @@ struct Claim {
 
 fn of_uploads(uploads: Vec<Upload>, directory: &Directory) -> Vec<Parcel> {
     let mut claims: Vec<Claim> = uploads.iter().map(|upload| by_path(upload, directory)).collect();
+    drop_namesakes(&uploads, &mut claims, directory);
     claim_by_senders(&uploads, &mut claims, directory);
     let indexes = claim_by_indexes(&uploads, &mut claims, directory);
     let mut parcels = Vec::new();
@@ -137,6 +139,28 @@ fn by_path(upload: &Upload, directory: &Directory) -> Claim {
     let path = &upload.path;
     let depth = (0..path.len()).find(|depth| directory.owner(&path[..=*depth]) != Owner::Nobody);
     Claim { owner: directory.owner(path), depth: depth.unwrap_or(0), time: None }
+}
+
+/// Where the download numbers its students as the roster does, a student's name with another
+/// number is a namesake's.
+fn drop_namesakes(uploads: &[Upload], claims: &mut [Claim], directory: &Directory) {
+    let mut own_count = 0;
+    let mut others = Vec::new();
+    for (upload, claim) in uploads.iter().zip(claims) {
+        let Owner::One(student) = claim.owner else { continue };
+        match directory.has_own_number(&upload.path[claim.depth], student) {
+            Some(true) => own_count += 1,
+            Some(false) if platform::students(&[&upload.path[claim.depth]])[0].is_some() => {
+                others.push(claim)
+            }
+            Some(false) | None => {}
+        }
+    }
+    if own_count > others.len() {
+        for claim in others {
+            claim.owner = Owner::Nobody;
+        }
+    }
 }
 
 /// A text that a platform has headed with the student's name also speaks for the files whose names
