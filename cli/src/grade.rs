@@ -5,6 +5,7 @@ mod answer_flag;
 mod archive;
 mod argument;
 mod blackboard;
+mod candidate;
 mod choice;
 mod class;
 mod code;
@@ -161,7 +162,7 @@ struct Graded {
 
 fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Graded {
     let Context { answer, start, lang, .. } = context;
-    let candidates = choice::candidates(class, answer, start, lang);
+    let candidates = candidate::candidates(class, answer, start, lang);
     let pieces = candidates.iter().flatten().filter_map(|candidate| candidate.reading.piece());
     let grades = in_parallel(pieces.map(|piece| &*piece.code), |code| exercise.grade(code, lang));
     let chooser = Chooser::new(&candidates, answer, &grades, lang);

@@ -2,10 +2,13 @@
 //! the platform, work belongs to the one student whose id, address or name it carries.
 
 mod attempt;
+mod cells;
 mod class_list;
+mod header;
 mod index;
 mod mention;
 mod parcel;
+mod spelling;
 mod time;
 
 pub use mention::Owner;

@@ -1,7 +1,7 @@
 //! Tells which of a student's files or rows is from a later attempt. Where nothing says so, both
 //! belong to one attempt.
 
-use super::{mention::atoms, time::Time};
+use super::{spelling::atoms, time::Time};
 
 /// A number after one of these words counts attempts.
 const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];

@@ -1,15 +1,21 @@
 //! Reads the class list, as a platform, a registrar or the instructor has written it. Headings may
 //! be in any language or missing, so a column's cells also say what it is.
 
+use super::{
+    cells::{
+        filled_count, is_address, is_id, is_participant, look_alike, looks_like_name,
+        looks_like_number, looks_like_username, plain_id,
+    },
+    header::{header, is_first_name, is_known, is_name_part},
+};
 use crate::{
     files,
     grade::{
         encoding::{self, unix},
         headings::{self, IDS, has_any},
         records::{self, Record},
-        sheet::participant,
         student::{Source, Student},
-        words::{digits, is_chinese},
+        words::is_chinese,
     },
 };
 use fencelab::{printable::visible, say, wording::Lang};
@@ -17,30 +23,6 @@ use std::{collections::BTreeSet, fs, path::Path};
 
 /// How `.xlsx`, `.xls` and `.pdf` files begin.
 const SPREADSHEET_SIGNATURES: [&[u8]; 3] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF"];
-
-/// The header is among the first rows, below any titles.
-const TOP_ROWS: usize = 10;
-
-/// Without a heading that says so, numbers with fewer digits are grades or seats, not ids.
-const ID_DIGITS_MIN: usize = 5;
-
-/// Words in the headings of first names and of last names.
-const FIRST_NAMES: &[&str] =
-    &["first name", "firstname", "given name", "forename", "vorname", "prénom", "nombre", "名字"];
-const LAST_NAMES: &[&str] = &[
-    "last name",
-    "lastname",
-    "family name",
-    "surname",
-    "nachname",
-    "nom",
-    "apellido",
-    "apellidos",
-    "姓氏",
-];
-/// The same as a whole heading: `Last Access` and `姓名` are neither.
-const SHORT_FIRST_NAMES: [&str; 2] = ["first", "名"];
-const SHORT_LAST_NAMES: [&str; 2] = ["last", "姓"];
 
 /// Names that platforms leave out of their files.
 const UNUSED_NAMES: &[&str] = &["middle", "nickname", "phonetic", "preferred"];
@@ -237,46 +219,6 @@ impl Table {
     }
 }
 
-/// The place of the header, if there is one.
-fn header(records: &[Record]) -> Option<usize> {
-    let mut best = None;
-    for (place, record) in records.iter().enumerate().take(TOP_ROWS) {
-        let below = &records[place + 1..];
-        let columns = 0..record.cells.len();
-        let known = columns.filter(|column| is_known_heading(record, *column, records)).count();
-        // A title is narrower than the header.
-        let merit = (known, filled_count(&record.cells));
-        let is_title =
-            merit.1 == 1 && below.iter().take(TOP_ROWS).any(|row| filled_count(&row.cells) > 1);
-        if known > 0 && !is_title && best.is_none_or(|(most, _)| merit > most) {
-            best = Some((merit, place));
-        }
-    }
-    best.map(|(_, place)| place).or_else(|| foreign_header(records))
-}
-
-/// A role such as `Student` is no heading, since most rows have it.
-fn is_known_heading(record: &Record, column: usize, records: &[Record]) -> bool {
-    let cell = &record.cells[column];
-    let count = records.iter().filter(|other| other.cells.get(column) == Some(cell)).count();
-    is_known(cell) && !has_id(cell) && (count == 1 || 2 * count < records.len())
-}
-
-fn is_known(heading: &str) -> bool {
-    headings::is_id(heading) || headings::is_name(heading) || is_name_part(heading)
-}
-
-/// A row of words, right above the first row with a number, an address or a user name.
-fn foreign_header(records: &[Record]) -> Option<usize> {
-    let first_student = [has_id, looks_like_username].iter().find_map(|test| {
-        records.iter().position(|record| {
-            filled_count(&record.cells) > 1 && record.cells.iter().any(|cell| test(cell))
-        })
-    })?;
-    let place = first_student.checked_sub(1)?;
-    (records[place].cells.len() == records[first_student].cells.len()).then_some(place)
-}
-
 /// Drops titles and footers, such as `Exported on 5 October`: they have one cell, where students
 /// have several. A student may have only one, too, but it looks like the others in its column.
 fn drop_remarks(rows: &mut Vec<Vec<String>>) {
@@ -292,68 +234,9 @@ fn drop_remarks(rows: &mut Vec<Vec<String>>) {
     });
 }
 
-fn look_alike(one: &str, other: &str) -> bool {
-    [looks_like_number, is_address, looks_like_name].iter().any(|test| test(one) && test(other))
-}
-
-fn filled_count(cells: &[String]) -> usize {
-    cells.iter().filter(|cell| !cell.trim().is_empty()).count()
-}
-
-fn is_name_part(heading: &str) -> bool {
-    let is_last_name =
-        has_any(heading, LAST_NAMES) || SHORT_LAST_NAMES.contains(&&*headings::letters(heading));
-    (is_first_name(heading) || is_last_name) && !headings::is_about_others(heading)
-}
-
-fn is_first_name(heading: &str) -> bool {
-    has_any(heading, FIRST_NAMES) || SHORT_FIRST_NAMES.contains(&&*headings::letters(heading))
-}
-
 /// Whether a heading plainly says "student number". Under another one, 1, 2, 3 only counts the rows.
 fn is_number_column(heading: &str) -> bool {
     has_any(heading, IDS[0])
-}
-
-fn has_id(cell: &str) -> bool {
-    looks_like_number(cell) || is_address(cell)
-}
-
-fn looks_like_number(cell: &str) -> bool {
-    let id = plain_id(cell);
-    digits(&id) >= ID_DIGITS_MIN && id.chars().all(|sign| sign.is_ascii_alphanumeric())
-}
-
-fn looks_like_username(cell: &str) -> bool {
-    cell.starts_with(|sign: char| sign.is_ascii_lowercase())
-        && cell
-            .chars()
-            .all(|sign| sign.is_ascii_lowercase() || sign.is_ascii_digit() || "._-".contains(sign))
-}
-
-/// Moodle's `Participant 14` in any language: it has the same word as the column's `first` cell.
-fn is_participant(cell: &str, first: &str) -> bool {
-    participant(cell).and_then(|number| cell.strip_suffix(number))
-        == Some(first.trim_end_matches(char::is_numeric))
-}
-
-fn is_address(cell: &str) -> bool {
-    cell.contains('@') && !cell.trim().contains(' ')
-}
-
-fn looks_like_name(cell: &str) -> bool {
-    cell.split_whitespace().count() <= 4
-        && cell.chars().all(|sign| sign.is_alphabetic() || " .,-'’·".contains(sign))
-}
-
-/// Brightspace writes `#` in front of an id, and others protect its zeros as `="007"` or `'007`.
-fn plain_id(cell: &str) -> String {
-    cell.trim().trim_start_matches(['#', '=', '\'']).trim_matches('"').to_owned()
-}
-
-/// Excel rounds long ids to `2.02601E+11`, which many students then share.
-fn is_id(id: &str) -> bool {
-    id.contains(char::is_alphanumeric) && !id.contains("E+") && !["无", "N/A"].contains(&id)
 }
 
 /// `columns` begin with the first name. In Chinese, that comes last.

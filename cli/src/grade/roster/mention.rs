@@ -1,14 +1,16 @@
 //! Finds the students that a file's name or a cell mentions: by an id, an email address or a whole
 //! name. A part of a name is never enough.
 
-use super::class_list::Member;
+use super::{
+    class_list::Member,
+    spelling::{atoms, folded, is_in_word, spellings},
+};
 use crate::grade::{
     sheet::participant,
     student::NUMBER_DIGITS_MIN,
     upload::stem,
     words::{self, is_chinese, is_date, is_impersonal, is_number},
 };
-use icu_normalizer::DecomposingNormalizerBorrowed;
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Range,
@@ -19,10 +21,6 @@ const ATOMS_MAX: usize = 12;
 
 /// So many students are enough to see what their ids have in common.
 const SAMPLE_SIZE: usize = 20;
-
-/// Letters that Unicode doesn't take apart, as they're typed without their keyboard.
-const PLAIN_LETTERS: [(char, &str); 7] =
-    [('ß', "ss"), ('æ', "ae"), ('œ', "oe"), ('ø', "o"), ('ł', "l"), ('đ', "d"), ('ı', "i")];
 
 /// Chinese has no spaces, so 张伟 is also the beginning of 张伟强. A name of two characters counts
 /// only beside one of these words, or beside no Chinese at all.
@@ -263,21 +261,6 @@ fn have_one_word(members: &[Member], id: &str) -> bool {
     word.ends_with(' ') || 2 * alike.count() > first.count()
 }
 
-/// A name as files may have it: also without an initial, and with `ue` for `ü`.
-fn spellings(name: &str) -> BTreeSet<String> {
-    let lower = words::composed(name).to_lowercase();
-    let without_umlauts = lower.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue");
-    let mut all = BTreeSet::from([folded(name), folded(&without_umlauts)]);
-    for spelling in all.clone() {
-        let mut parts = words::split(&spelling);
-        parts.retain(|part| part.len() > 1);
-        if parts.len() > 1 {
-            all.insert(parts.join(" "));
-        }
-    }
-    all
-}
-
 /// The parts of a name that have an underscore on both sides.
 fn inner_fields(label: &str) -> Vec<&str> {
     let mut fields: Vec<&str> = label.split('_').skip(1).collect();
@@ -289,43 +272,9 @@ fn is_within(inner: &Range<usize>, outer: &Range<usize>) -> bool {
     inner != outer && outer.start <= inner.start && inner.end <= outer.end
 }
 
-fn is_in_word(sign: char) -> bool {
-    sign.is_alphanumeric() && !is_chinese(sign)
-}
-
 /// Excel drops them from a roster's numbers.
 fn without_leading_zeros(id: &str) -> &str {
     if is_number(id) { id.trim_start_matches('0') } else { id }
-}
-
-/// In small letters, without accents, apostrophes and full-width forms.
-fn folded(text: &str) -> String {
-    let decomposed = DecomposingNormalizerBorrowed::new_nfkd().normalize(text).to_lowercase();
-    let is_dropped =
-        |sign| matches!(sign, '\u{300}'..='\u{36f}' | '\u{3099}' | '\u{309a}' | '\'' | '’');
-    let mut plain = decomposed.replace(is_dropped, "");
-    for (letter, spelling) in PLAIN_LETTERS {
-        plain = plain.replace(letter, spelling);
-    }
-    plain
-}
-
-/// Where each run of letters, each run of digits and each Chinese character is.
-pub fn atoms(text: &str) -> Vec<Range<usize>> {
-    let mut atoms: Vec<Range<usize>> = Vec::new();
-    let mut previous = ' ';
-    for (at, sign) in text.char_indices() {
-        let end = at + sign.len_utf8();
-        let goes_on =
-            is_in_word(sign) && is_in_word(previous) && sign.is_numeric() == previous.is_numeric();
-        match atoms.last_mut() {
-            Some(atom) if goes_on => atom.end = end,
-            _ if sign.is_alphanumeric() => atoms.push(at..end),
-            _ => {}
-        }
-        previous = sign;
-    }
-    atoms
 }
 
 #[cfg(test)]

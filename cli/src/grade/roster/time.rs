@@ -1,6 +1,6 @@
 //! Reads the time of handing in from a file's name or a cell, to tell which attempt is the latest.
 
-use super::mention::atoms;
+use super::spelling::atoms;
 use crate::grade::words::{is_date, is_number};
 
 /// How each month begins, in English, German, French, Spanish, Portuguese, Italian and Dutch.
