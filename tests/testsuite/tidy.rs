@@ -211,10 +211,14 @@ fn the_site_generator_flows_one_way() {
 
 #[test]
 fn the_files_that_grade_do_not_import_each_other() {
-    for folder in ["cli/src/grade", "web/lesson/src/grader"] {
+    for (folder, imports_min) in
+        [("cli/src/grade", 20), ("cli/src/grade/roster", 8), ("web/lesson/src/grader", 20)]
+    {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
         let mut uses = BTreeMap::new();
-        for (path, text) in sources(&["rs"]).iter().filter(|(path, _)| path.starts_with(&folder)) {
+        for (path, text) in
+            sources(&["rs"]).iter().filter(|(path, _)| path.parent() == Some(&folder))
+        {
             let code = text.split("#[cfg(test)]").next().unwrap_or_default();
             let used: BTreeSet<_> =
                 paths_from("super", code).iter().map(|path| path[1].to_owned()).collect();
@@ -223,7 +227,7 @@ fn the_files_that_grade_do_not_import_each_other() {
             }
             uses.insert(path.file_stem().unwrap_or_default().to_string_lossy().into_owned(), used);
         }
-        assert!(uses.values().flatten().count() > 20, "are imports still found?");
+        assert!(uses.values().flatten().count() > imports_min, "are imports still found?");
         assert_no_cycle(uses);
     }
 }
