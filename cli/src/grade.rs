@@ -23,6 +23,7 @@ mod identity;
 mod left_out;
 mod link;
 mod list;
+mod names;
 mod output;
 mod piece;
 mod platform;

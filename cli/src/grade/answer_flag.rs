@@ -2,7 +2,7 @@
 
 use super::{
     headings::{FEEDBACK, has_any},
-    output,
+    names::names,
     student::HandedIn,
     words::{self, is_number},
     work::{CellRole, Origin, Work},
@@ -67,7 +67,7 @@ impl AnswerFlag {
         if all.is_empty() {
             return Ok(());
         }
-        let names = output::names(&all.into_iter().map(str::to_owned).collect::<Vec<_>>(), lang);
+        let names = names(&all.into_iter().map(str::to_owned).collect::<Vec<_>>(), lang);
         Err(say!(lang,
             zh: "fencelab：--answer：作业里没有叫这个名字的文件或列。现有的是：{names}\n",
             en: "fencelab: --answer: no file or column has that name. The submissions have: {names}\n"))

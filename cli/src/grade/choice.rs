@@ -5,6 +5,7 @@ use super::{
     answer::{self, Reading},
     answer_flag::AnswerFlag,
     candidate::{Candidate, FILES_MAX},
+    names::names,
     result::Grade,
     student::{HandedIn, Source},
     work::{Origin, Work},
@@ -59,7 +60,7 @@ impl<'c> Chooser<'c> {
         }
         let grade = self.grade(first);
         if codes.iter().any(|other| self.grade(other).score() != grade.score()) {
-            let (count, names) = (codes.len(), names(&codes, lang));
+            let (count, names) = (codes.len(), names(&places(&codes), lang));
             let why = say!(lang,
                 zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份，或者删掉不算的。",
                 en: "There are {count} different answers here, which could get different scores: {names}. \
@@ -78,10 +79,9 @@ impl<'c> Chooser<'c> {
                 return beside_unread(first, unread, lang);
             }
         }
-        let places: Vec<&str> = codes.iter().map(|code| &*code.work.place).collect();
         let is_cell = matches!(first.work.origin, Origin::Cell { .. });
         let column = is_cell.then(|| first.work.name());
-        Choice { grade, graded: places.join(", "), column, rivals: Vec::new() }
+        Choice { grade, graded: places(&codes).join(", "), column, rivals: Vec::new() }
     }
 
     /// Whether a candidate has code that could give the score.
@@ -191,7 +191,6 @@ fn beside_unread<'c>(code: &'c Candidate, unread: &'c Candidate, lang: Lang) -> 
     Choice::unread(why, vec![code])
 }
 
-fn names(candidates: &[&Candidate], lang: Lang) -> String {
-    let places: Vec<&str> = candidates.iter().map(|candidate| &*candidate.work.place).collect();
-    places.join(&say!(lang, zh: "、", en: ", "))
+fn places(candidates: &[&Candidate]) -> Vec<String> {
+    candidates.iter().map(|candidate| candidate.work.place.clone()).collect()
 }

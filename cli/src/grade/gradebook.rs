@@ -3,7 +3,8 @@
 use super::{
     corrections::Corrections,
     encoding,
-    output::{copy_aside, names},
+    names::names,
+    output::copy_aside,
     records,
     roster::Roster,
     sheet::{Sheet, number},

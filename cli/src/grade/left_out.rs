@@ -5,7 +5,7 @@ use super::{
     answer,
     argument::Context,
     choice::Choice,
-    output,
+    names::names,
     student::HandedIn,
     work::{Origin, Work},
 };
@@ -35,7 +35,7 @@ pub fn sentence(class: &[HandedIn], choices: &[Choice], context: Context) -> Str
     if places.is_empty() {
         return String::new();
     }
-    let names = output::names(&places, context.lang);
+    let names = names(&places, context.lang);
     say!(context.lang,
         zh: "这些文件没有评，学生的分数来自另一个文件。请确认它们不是真正的答案：{names}。\n",
         en: "These files weren't graded: their students got a score for another one. Check that none is the real answer: {names}.\n")

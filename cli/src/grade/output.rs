@@ -2,6 +2,7 @@
 
 use super::{
     corrections::{self, Corrections},
+    names::names,
     result::GradeKind,
     student::{self, Source, Student},
     table::{self, Row, Saved},
@@ -9,9 +10,6 @@ use super::{
 use crate::files;
 use fencelab::{say, wording::Lang};
 use std::{fs, path::Path};
-
-/// How many students a sentence names.
-const NAMES_MAX: usize = 10;
 
 /// Checks that writing there destroys nothing but earlier grades.
 ///
@@ -180,13 +178,4 @@ pub fn unclear_owners(students: &[&Student], rows: &[Row], lang: Lang) -> String
             en: "To get exactly one row for each student, name your class list with --roster.\n");
     }
     said
-}
-
-/// The first few of these students, in a sentence.
-pub fn names(all: &[String], lang: Lang) -> String {
-    let first = all[..all.len().min(NAMES_MAX)].join(&say!(lang, zh: "、", en: ", "));
-    match all.len().saturating_sub(NAMES_MAX) {
-        0 => first,
-        more => say!(lang, zh: "{first}，还有{more}份", en: "{first} and {more} more"),
-    }
 }

@@ -15,7 +15,7 @@ pub use mention::Owner;
 
 use super::{
     argument::Context,
-    output::names,
+    names::names,
     student::{HandedIn, Source, Student},
 };
 use class_list::Member;

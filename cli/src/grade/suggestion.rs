@@ -4,7 +4,7 @@ use super::{
     answer_flag::AnswerFlag,
     choice::Choice,
     headings::has_any,
-    output,
+    names::names,
     student::HandedIn,
     upload::stem,
     work::{CellRole, Origin, Work},
@@ -62,7 +62,7 @@ fn several_columns(choices: &[Choice], lang: Lang) -> String {
     if columns.len() < 2 {
         return String::new();
     }
-    let names = output::names(&columns.into_iter().map(quoted).collect::<Vec<_>>(), lang);
+    let names = names(&columns.into_iter().map(quoted).collect::<Vec<_>>(), lang);
     say!(lang,
         zh: "分数来自不止一列：{names}。如果只有一列是学生的答案，请用--answer指定。\n",
         en: "The scores come from more than one column: {names}. If only one has the students' answers, name it with --answer.\n")
