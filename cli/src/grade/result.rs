@@ -27,7 +27,7 @@ pub enum GradeKind {
 impl GradeKind {
     pub const ALL: [Self; 4] = [Self::Pass, Self::Fail, Self::Unread, Self::Stopped];
 
-    /// Its word in a [stamp](super::stamp).
+    /// Its word in the table's column `stamp`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Unread => "unreadable",
