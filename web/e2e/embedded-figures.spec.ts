@@ -46,6 +46,8 @@ for (const lang of LANGS) {
     });
     // The title of this lesson says that the write is stopped.
     await expect(page.locator(".from")).toHaveText("Fencelab", { useInnerText: true });
+    await expect(page).toHaveTitle("Fencelab");
+    await expect(page.locator(".fl-break")).toHaveCSS("display", "none");
   });
 
   test(`${lang}: every embedded figure fits on a phone`, async ({ page }) => {

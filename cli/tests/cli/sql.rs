@@ -311,7 +311,12 @@ fn an_answer_wins_in_spite_of_a_doubt_only_if_the_authors_fix_has_it_too() {
                       WHERE NOT EXISTS (SELECT 1 FROM booking WHERE room = :room AND day = :day);";
     let unfenced = "SELECT body FROM doc WHERE id = :id;\nUPDATE doc SET body = :body || :s, fence = 1 WHERE id = :id;";
     for (challenge, answer, status, told) in [
-        (&*date, &*fix, 0, "not proved for every server: line 2 depends on `day`"),
+        (
+            &*date,
+            &*fix,
+            0,
+            "not proved for every server: line 2 depends on `day`, whose type SQLite may not treat as a server does. Your code",
+        ),
         (&date, "INSERT INTO booking VALUES (:room, :day, :guest);", 1, "It can go wrong"),
         (&date, not_atomic, 3, "Not proved safe: line 1 has a subquery"),
         (&text, unfenced, 1, "It can go wrong"),

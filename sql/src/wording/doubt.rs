@@ -6,6 +6,16 @@ use crate::{
 };
 use fencelab::{say, wording::Lang};
 
+/// The first of [`sentences`]. The advice after it is for whoever can change the tables.
+pub(super) fn reason(doubt: &Doubt, lang: Lang) -> String {
+    let all = sentences(doubt, lang);
+    let end = match lang {
+        Lang::Zh => "。",
+        Lang::En => ". ",
+    };
+    all.split_inclusive(end).next().unwrap_or_default().trim_end().to_owned()
+}
+
 pub(super) fn sentences(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
     match kind {
         DoubtKind::NotAtomic => say!(lang,

@@ -62,10 +62,10 @@ fn safe(report: &Report, lang: Lang) -> String {
     let Report { states, settings, .. } = report;
     let faults = faults(*settings, lang);
     if let Some(accepted) = &report.accepted_doubt {
-        let why = doubt::sentences(accepted, lang);
+        let why = doubt::reason(accepted, lang);
         return say!(lang,
-            zh: "{faults}，没有哪种顺序会出错（检查了{states}个状态）。不过和这一关自带的改法一样，不能证明它在每种数据库上都安全：{why}",
-            en: "No order breaks it, {faults} ({states} states checked). Like the challenge's own fix, it's not proved for every server: {why}");
+            zh: "{faults}，在SQLite上没有哪种顺序会出错（检查了{states}个状态），所以算通过。不能证明其他数据库也一样：{why}",
+            en: "No order breaks it on SQLite, {faults} ({states} states checked), so it wins. It's not proved for every server: {why}");
     }
     if !report.has_lock {
         return say!(lang,

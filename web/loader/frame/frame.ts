@@ -10,12 +10,21 @@ import { tell } from "./splice";
 // The site around it is told of a new height no more often than this.
 const PAUSE_MS = 250;
 
+// A lesson's title often says how its story ends, and screen readers announce it.
+function hideVerdict(): void {
+  document.body.classList.add("fl-untold");
+  const named = document.querySelector("main[aria-label]");
+  if (!named) return;
+  document.title = "Fencelab";
+  named.setAttribute("aria-label", document.title);
+}
+
 // Returns the student's id, if there's an LMS.
 export function start(tools: Tools): string | undefined {
   const options = new URLSearchParams(location.search);
   const theme = options.get("theme");
   if (theme === "light" || theme === "dark") setTheme(theme);
-  if (options.get("verdict") === "hidden") document.body.classList.add("fl-untold");
+  if (options.get("verdict") === "hidden") hideVerdict();
   if (options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
   const own = document.querySelector<HTMLElement>("[data-own]");
   if (own) showOwn(own, tools.langOf(own));

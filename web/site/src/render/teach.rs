@@ -104,7 +104,7 @@ fn embeds(book: &Book, lang: Lang) -> Markup {
             }
             // Without a class, the packages are most of what an instructor comes for.
             details open[book.class.is_none()] {
-                summary { (pick(lang, "要把成绩记到教学平台？", "Do you want scores in your LMS?")) }
+                summary { (pick(lang, "要把成绩记到教学平台？下载SCORM课件包", "Do you want scores in your LMS? Download a SCORM package")) }
                 p {
                     (pick(lang,
                         "先下载SCORM 1.2课件包，再上传到教学平台，一课一个。成绩是答对的题占全部题目的比例。复习和预览不改变成绩。",
@@ -138,8 +138,10 @@ fn homework(lang: Lang) -> Markup {
             pre { code translate="no" { (command) } }
             p {
                 (pick(lang,
-                    "每名学生一行，有分数，也有原因。看不出是谁的作业、哪一段是答案，就不给分，列出来请你查看。加上",
-                    "Each student gets a row with a score and its reason. Where it isn't clear whose work it is or which part is the answer, there's no score, and you're told where to look. With "))
+                    "每名学生一行，有分数，也有原因。看不出是谁的作业、哪一段是答案，就不给分，列出来请你查看。作业来自别的平台或微信群时，用",
+                    "Each student gets a row with a score and its reason. Where it isn't clear whose work it is or which part is the answer, there's no score, and you're told where to look. For work from any other platform, name your class list with "))
+                code translate="no" { "--roster" }
+                (pick(lang, "给出全班名单。加上", ". With "))
                 code translate="no" { "--gradebook" }
                 (pick(lang,
                     "和Moodle或Canvas导出的评分表，分数就会填进去，可以直接上传。",
