@@ -19,7 +19,8 @@ export const launchBrowser = async () => {
   const { chromium } = (await imported("playwright-core")).default;
   return chromium.launch({
     executablePath: process.env.FENCELAB_CHROMIUM ?? "/usr/bin/chromium-headless-shell",
-    args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu"],
+    // Repainting only a part of a tile can round a corner's pixel differently, and tests compare pictures exactly.
+    args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-partial-raster"],
   });
 };
 
