@@ -213,7 +213,7 @@ enum Command {
     /// `stopped` without a verdict. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
     /// table can't be written, 3 if one was stopped.
     #[command(
-        after_help = "Examples: fencelab grade my-lessons/02-timeline/when-to-raise submissions -o grades.csv\n          fencelab grade stock.tl links.csv"
+        after_help = "Examples: fencelab grade my-lessons/02-timeline/when-to-raise submissions -o grades.csv\n          fencelab grade sql-price download.zip --roster class.csv --answer price.sql\n          fencelab grade stock.tl links.csv"
     )]
     Grade {
         #[command(flatten)]

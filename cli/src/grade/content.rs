@@ -26,7 +26,6 @@ pub const PICTURES: [&str; 10] =
 const LARGE_FORMATS: [&str; 5] = ["csv", "docx", "tsv", "yaml", "yml"];
 const LARGE_BYTES_MAX: usize = 64 << 20;
 
-#[derive(Clone)]
 pub enum Body {
     /// Its lines end in `\n`.
     Text(String),
@@ -36,7 +35,6 @@ pub enum Body {
     Attachment(String),
 }
 
-#[derive(Clone)]
 pub struct Content {
     pub body: Body,
     /// Changes when the student hands in something else.

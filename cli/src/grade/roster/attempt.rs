@@ -6,7 +6,7 @@ use super::{spelling::atoms, time::Time};
 /// A number after one of these words counts attempts.
 const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
 
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct Attempt {
     /// The folders around a file, and its name if that names the student. What a student calls the
     /// files in their own folder says nothing about attempts.
