@@ -13,42 +13,93 @@ use std::collections::BTreeSet;
 
 pub struct Columns<'h> {
     headings: &'h [String],
-    /// The columns in which all students have the same code, beside one that may be their own.
+    /// The columns that may have the question or the key.
     handouts: BTreeSet<usize>,
-    /// The columns that may be the students' own, if there's a handout.
+    /// The columns beside those that may be the students' own.
     responses: BTreeSet<usize>,
+}
+
+/// What the students have in one column.
+struct Column<'c> {
+    place: usize,
+    heading: &'c str,
+    is_blank: bool,
+    has_code: bool,
+    /// Whether it has the same code for everybody.
+    is_constant: bool,
+    /// The rows with code that isn't the exercise's own.
+    attempts: BTreeSet<usize>,
+}
+
+impl<'c> Column<'c> {
+    fn new(place: usize, heading: &'c str, records: &[Record], start: Start) -> Self {
+        let mut texts = Vec::new();
+        let mut attempts = BTreeSet::new();
+        for record in records {
+            let Some(cell) = record.cells.get(place).filter(|cell| !is_blank(cell)) else {
+                continue;
+            };
+            texts.push(cell.trim());
+            if answer::is_attempt(cell, start) {
+                attempts.insert(record.row);
+            }
+        }
+        let has_code = texts.iter().any(|text| answer::is_in(text, start));
+        // A key may be shown only to some, but one student's text in a larger class is their own.
+        let is_shared =
+            texts.len() >= records.len().min(2) && BTreeSet::from_iter(&texts).len() == 1;
+        Self {
+            place,
+            heading,
+            is_blank: texts.is_empty(),
+            has_code,
+            is_constant: has_code && is_shared,
+            attempts,
+        }
+    }
+
+    /// Whether this column may be the instructor's, and the `other` one the students'.
+    fn is_handout_beside(&self, other: &Self) -> bool {
+        if headings::is_id(other.heading) || headings::is_name(other.heading) {
+            return false;
+        }
+        let is_response = has_any(other.heading, RESPONSES);
+        let comes_after = other.place < self.place;
+        if !self.is_constant {
+            // Each student's key may differ. But students who answer in one column leave the next empty.
+            let in_both = self.attempts.intersection(&other.attempts).count();
+            let follows_question = has_any(self.heading, RESPONSES) && !is_response;
+            return comes_after
+                && !follows_question
+                && !other.is_constant
+                && 2 * in_both > self.attempts.len();
+        }
+        if !other.is_constant {
+            return other.has_code
+                || is_response
+                || other.is_blank && other.place + 1 == self.place;
+        }
+        // In a class of one, each column is constant. A question has no attempt in it, and a key
+        // comes after the response.
+        if self.attempts.is_empty() {
+            return !other.attempts.is_empty() && !has_any(self.heading, RESPONSES);
+        }
+        comes_after && (!other.attempts.is_empty() || is_response)
+    }
 }
 
 impl<'h> Columns<'h> {
     pub fn new(headings: &'h [String], records: &[Record], start: Start) -> Self {
-        let width = records.iter().map(|record| record.cells.len()).max().unwrap_or(0);
-        let texts: Vec<Vec<&str>> = (0..width).map(|column| filled(records, column)).collect();
-        let has_code: Vec<bool> =
-            texts.iter().map(|own| own.iter().any(|text| answer::is_in(text, start))).collect();
-        let is_constant: Vec<bool> = (0..width)
-            .map(|column| has_code[column] && is_constant(&texts[column], records.len()))
-            .collect();
         let mut columns = Self { headings, handouts: BTreeSet::new(), responses: BTreeSet::new() };
-        let has_attempt: Vec<bool> = (0..width)
-            .map(|column| is_constant[column] && answer::is_attempt(texts[column][0], start))
+        let width = records.iter().map(|record| record.cells.len()).max().unwrap_or(0);
+        let all: Vec<Column> = (0..width)
+            .map(|place| Column::new(place, columns.heading(place), records, start))
             .collect();
-        for handout in (0..width).filter(|column| is_constant[*column]) {
-            for other in (0..width).filter(|other| *other != handout) {
-                let heading = columns.heading(other);
-                let has_response_heading = has_any(heading, RESPONSES);
-                // In a class of one, each column is constant. A question has no attempt in it, and
-                // a key comes after the response.
-                let may_be_response = if !is_constant[other] {
-                    let is_blank_before = other + 1 == handout && texts[other].is_empty();
-                    has_code[other] || has_response_heading || is_blank_before
-                } else if has_attempt[handout] {
-                    other < handout && (has_attempt[other] || has_response_heading)
-                } else {
-                    has_attempt[other] && !has_any(columns.heading(handout), RESPONSES)
-                };
-                if may_be_response && !headings::is_id(heading) && !headings::is_name(heading) {
-                    columns.handouts.insert(handout);
-                    columns.responses.insert(other);
+        for column in &all {
+            for other in all.iter().filter(|other| other.place != column.place) {
+                if column.is_handout_beside(other) {
+                    columns.handouts.insert(column.place);
+                    columns.responses.insert(other.place);
                 }
             }
         }
@@ -91,16 +142,6 @@ pub fn looks_like_answer(cell: &str, start: Start) -> bool {
 /// Moodle writes `-` for no response.
 fn is_blank(cell: &str) -> bool {
     ["", "-"].contains(&cell.trim())
-}
-
-fn filled<'r>(records: &'r [Record], column: usize) -> Vec<&'r str> {
-    let cells = records.iter().filter_map(|record| record.cells.get(column));
-    cells.map(|cell| cell.trim()).filter(|cell| !is_blank(cell)).collect()
-}
-
-/// A key may be shown only to some, but one student's text in a larger class is their own.
-fn is_constant(texts: &[&str], class_size: usize) -> bool {
-    texts.len() >= class_size.min(2) && BTreeSet::from_iter(texts).len() == 1
 }
 
 /// `Response 1 (D2)`. A heading may be a whole question, of which the beginning is enough.

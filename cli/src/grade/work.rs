@@ -37,7 +37,7 @@ pub enum Origin {
 pub enum CellRole {
     /// It has code or a link, or it's where the student's response may belong.
     Response,
-    /// Every student has this code, so it may be the question or the answer key.
+    /// It may be the question, or the answer key.
     Handout,
     /// A name, a time or a remark. It's graded only if `--answer` says so.
     Other,

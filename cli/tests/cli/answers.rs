@@ -76,6 +76,20 @@ fn a_quizs_question_and_key_give_nobody_a_score() {
 }
 
 #[test]
+fn a_key_may_differ_for_each_student() {
+    let other_key = RIGHT.replace('<', "<=");
+    let list = format!(
+        "Nimi,Vastaus,Malli\n2026001,\"{RIGHT}\",\"{other_key}\"\n2026002,\"{WRONG}\",\"{RIGHT}\"\n2026003,,\"{RIGHT}\"\n"
+    );
+    let list = put(&folder("answers-keys"), "quiz.csv", list);
+    assert_needs_flag(
+        &list,
+        &[",1,Vastaus (B2)", ",,", ",,"],
+        &[",1,Vastaus (B2)", ",0,Vastaus (B3)", ",,"],
+    );
+}
+
+#[test]
 fn a_form_may_take_the_answer_in_either_of_two_columns() {
     let list = format!("Name,Code,Or paste it here\nAna,\"{RIGHT}\",\nBo,,\"{WRONG}\"\n");
     let list = put(&folder("answers-either"), "form.csv", list);
