@@ -58,7 +58,7 @@ for (const lang of LANGS) {
       await slide.getByRole("button", { name: words.show }).press("Enter");
       for (const part of ["[data-outcome]", ".fl-do"]) await expect(slide.locator(part)).toBeVisible();
       await expect(slide.locator(".fl-main")).toBeFocused();
-      await expect(slide.locator(".fl-break")).toHaveCSS("display", "none");
+      await expect(slide.locator(".fl-break"), "its fix speaks of tokens").toBeVisible({ visible: number === 6 });
     }
   });
 

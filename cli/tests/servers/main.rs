@@ -148,7 +148,7 @@ fn tells_a_table_from_the_database_of_its_name(shop: &Shop) {
     command.args(["explore", file, "--lang", "en", "--on", &url]).env_clear();
     let run = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let (status, told) = end(run.expect("the command was built"));
-    assert!(status == 2 && told.contains("`shop.` would reach beyond"), "{told}");
+    assert!(status == 2 && told.contains("`shop.product` would reach beyond"), "{told}");
     assert_eq!(shop.ask(Some("shop"), &["SELECT price FROM product"]), [[Value::Integer(1)]]);
 
     let aliased = "UPDATE LOW_PRIORITY IGNORE account shop SET shop.balance = shop.balance - :amount WHERE shop.id = :id;";

@@ -78,7 +78,8 @@ fn in_tokens(tokens: &[Token], databases: &[String]) -> Vec<Mistake> {
             && is_at(&tokens, place + 1, ".")
             && !is_table_of_column(&tokens, place, clause)
         {
-            mistakes.push(Problem::OutsideDatabase(format!("{}.", token.text)).at(token.line));
+            let words = tokens[place..].iter().take(3).map(|word| word.text.trim_matches('`'));
+            mistakes.push(Problem::OutsideDatabase(words.collect()).at(token.line));
         }
     }
     mistakes
