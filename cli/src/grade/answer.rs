@@ -67,6 +67,11 @@ impl Reading {
         self.piece().is_some_and(|piece| piece.certainty == Certainty::Whole)
     }
 
+    /// Whether it has code that we had to cut out of other words.
+    pub fn is_among_prose(&self) -> bool {
+        self.piece().is_some() && !self.is_whole()
+    }
+
     pub fn is_document(&self) -> bool {
         matches!(self, Self::Document(_))
     }

@@ -95,7 +95,7 @@ fn mark_handout_files(class: &mut [Vec<Candidate>]) {
         let name = candidate.work.short_name();
         let is_shared =
             checksums[name].len() > 1 && BTreeSet::from_iter(&checksums[name]).len() == 1;
-        let is_among_prose = candidate.reading.piece().is_some() && !candidate.reading.is_whole();
+        let is_among_prose = candidate.reading.is_among_prose();
         if is_shared && is_among_prose && beside_work.contains(name) && !candidate.work.is_typed() {
             candidate.is_handout = true;
         }

@@ -90,7 +90,7 @@ impl<'c> Chooser<'c> {
             Reading::Code(_) | Reading::Unclear(_) => true,
             // Notes that mention SQL look like code with errors.
             Reading::CodeWithErrors(_) => {
-                let is_note = !candidate.reading.is_whole() && candidate.is_file();
+                let is_note = candidate.reading.is_among_prose() && candidate.is_file();
                 !is_note || !own.iter().any(|other| self.is_passing_file(other))
             }
             Reading::Exercise(_) => !candidate.is_handout && !self.is_spare_copy(candidate, own),
@@ -107,7 +107,7 @@ impl<'c> Chooser<'c> {
     fn is_spare_copy(&self, copy: &Candidate, own: &[Candidate]) -> bool {
         let mut attempts =
             own.iter().filter(|other| other.reading.is_attempt() && !other.is_handout);
-        if !copy.reading.is_whole() {
+        if copy.reading.is_among_prose() {
             return attempts.next().is_some();
         }
         !self.names_with_answers.contains(copy.work.short_name())

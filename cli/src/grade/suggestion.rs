@@ -78,7 +78,7 @@ fn ranked_values(class: &[HandedIn], choices: &[Choice]) -> Vec<String> {
                 continue;
             }
             let Some((count, value)) = best_value(rival.work, student, class) else { continue };
-            let is_among_prose = rival.reading.piece().is_some() && !rival.reading.is_whole();
+            let is_among_prose = rival.reading.is_among_prose();
             ranked.insert((Reverse(count), is_among_prose, value));
         }
     }

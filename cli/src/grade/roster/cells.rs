@@ -50,6 +50,6 @@ pub fn plain_id(cell: &str) -> String {
 }
 
 /// Excel rounds long ids to `2.02601E+11`, which many students then share.
-pub fn is_id(id: &str) -> bool {
+pub fn is_usable_id(id: &str) -> bool {
     id.contains(char::is_alphanumeric) && !id.contains("E+") && !["无", "N/A"].contains(&id)
 }

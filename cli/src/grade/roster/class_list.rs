@@ -3,7 +3,7 @@
 
 use super::{
     cells::{
-        filled_count, is_address, is_id, is_participant, look_alike, looks_like_name,
+        filled_count, is_address, is_participant, is_usable_id, look_alike, looks_like_name,
         looks_like_number, looks_like_username, plain_id,
     },
     header::{header, is_first_name, is_known, is_name_part},
@@ -83,7 +83,7 @@ fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
     for row in &table.rows {
         let mut ids: Vec<String> =
             id_columns.iter().map(|column| plain_id(&row[*column])).collect();
-        ids.retain(|id| is_id(id));
+        ids.retain(|id| is_usable_id(id));
         let mut names: Vec<String> =
             name_columns.iter().map(|parts| whole_name(row, parts)).collect();
         names.retain(|name| !name.is_empty());

@@ -142,7 +142,7 @@ impl Directory {
             }
         }
         match Vec::from_iter(fitting)[..] {
-            [student] if self.has_other_number(&labels, student) => Owner::Nobody,
+            [student] if self.has_lookalike_number(&labels, student) => Owner::Nobody,
             [student] => Owner::One(student),
             [] if mentioned.is_empty() => Owner::Nobody,
             [] => Owner::Several(Vec::from_iter(mentioned)),
@@ -152,7 +152,7 @@ impl Directory {
 
     /// Whether the labels have a number that is like the student's own, but isn't it. It may be a
     /// namesake's from another class.
-    fn has_other_number(&self, labels: &[String], student: usize) -> bool {
+    fn has_lookalike_number(&self, labels: &[String], student: usize) -> bool {
         let atoms =
             labels.iter().flat_map(|label| atoms(label).into_iter().map(|atom| &label[atom]));
         let found: Vec<&str> = atoms.filter(|atom| is_number(atom)).collect();
