@@ -14,6 +14,7 @@ mod npm;
 mod release;
 mod run;
 mod semver;
+mod serve_settings;
 mod servers;
 mod setup;
 mod site;

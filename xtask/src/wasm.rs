@@ -4,6 +4,7 @@ use crate::{
     run::{
         Failure, Outcome, Tools, about, built, cargo, joined, npm_program, run, target, together,
     },
+    serve_settings,
     setup::{BINDGEN, WASM},
     stamp::Stamp,
 };
@@ -40,9 +41,6 @@ impl Profile {
         }
     }
 }
-
-/// Cargo's argument for all that `serve` compiles.
-pub const SERVE_SETTINGS: &str = "--config=xtask/serve.toml";
 
 /// The site's modules: each is the crate `fencelab-NAME`, in `web/modules/NAME`.
 pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
@@ -82,7 +80,7 @@ pub fn build_for_site(profile: Profile) -> Outcome {
             finish("lab", profile)?;
             finish("sql-checker", profile)
         });
-        run(compile(profile).args(["--package=fencelab-figure", SMALLEST_CORE]))?;
+        run(compile(profile)?.args(["--package=fencelab-figure", SMALLEST_CORE]))?;
         finish("figure", profile)?;
         joined(others)
     })
@@ -91,7 +89,7 @@ pub fn build_for_site(profile: Profile) -> Outcome {
 /// The first part of [`build_for_site`] with [`Profile::Release`], which needs nothing but cargo.
 pub fn compile_lab_and_checker() -> Outcome {
     // One profile for all, so that their dependencies are compiled once.
-    run(compile(Profile::Release)
+    run(compile(Profile::Release)?
         .args(["--package=fencelab-lab", "--package=fencelab-sql-checker"]))
 }
 
@@ -99,7 +97,7 @@ pub fn compile_lab_and_checker() -> Outcome {
 ///
 /// The element is compiled in the same call, because cargo then has work for a core that would be idle.
 pub fn compile_for_serve() -> Outcome {
-    run(compile(Profile::Dev).args(packages()).arg("--package=fencelab-element"))
+    run(compile(Profile::Dev)?.args(packages()).arg("--package=fencelab-element"))
 }
 
 /// The second half, which writes what pages load.
@@ -109,20 +107,21 @@ pub fn finish_for_serve() -> Outcome {
 
 /// Compiles the element's module, for [`finish`].
 pub fn compile_element(profile: Profile) -> Outcome {
-    run(compile(profile).args(["--package=fencelab-element", SMALLEST_CORE]))
+    run(compile(profile)?.args(["--package=fencelab-element", SMALLEST_CORE]))
 }
 
-fn compile(profile: Profile) -> Command {
+fn compile(profile: Profile) -> Outcome<Command> {
     wasm_cargo("build", profile)
 }
 
-fn wasm_cargo(subcommand: &str, profile: Profile) -> Command {
+fn wasm_cargo(subcommand: &str, profile: Profile) -> Outcome<Command> {
     let mut command = cargo();
-    command.args([subcommand, "--target", WASM]).arg(match profile {
-        Profile::Dev => SERVE_SETTINGS,
-        Profile::Release => "--profile=web",
-    });
-    command
+    command.args([subcommand, "--target", WASM]);
+    match profile {
+        Profile::Dev => command.args(serve_settings::arguments()?),
+        Profile::Release => command.arg("--profile=web"),
+    };
+    Ok(command)
 }
 
 /// Turns cargo's output into a module that a page can load, unless it's as before.
@@ -176,7 +175,7 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     if list.exists() && Stamp::of_sources(&step, &list)?.is_fresh(&[&module.wasm()]) {
         return Ok(None);
     }
-    run(wasm_cargo("rustc", profile)
+    run(wasm_cargo("rustc", profile)?
         .args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"])
         .args(["--features", feature]))?;
     let raw = target().join(WASM).join(profile.cargo_folder()).join("fencelab_bindings.wasm");

@@ -3,7 +3,7 @@
 use crate::{
     bundle,
     run::{Failure, Outcome, cargo, joined, root, run},
-    setup, site,
+    serve_settings, setup, site,
     start_page::{self, Stage, StartPage},
     wasm::{self, Profile},
 };
@@ -27,29 +27,16 @@ enum Work {
 }
 
 /// The sources of the site, except for lessons: the server watches those itself.
-const SOURCES: [(&str, Work); 15] = [
-    ("web/styles", Work::Style),
-    ("web/loader", Work::Scripts),
-    ("web/worker", Work::Scripts),
-    ("Cargo.toml", Work::Compile),
-    ("sql", Work::Compile),
-    ("src", Work::Compile),
-    ("web/bindings", Work::Compile),
-    ("web/lesson", Work::Compile),
-    ("web/modules", Work::Compile),
-    ("web/picture", Work::Compile),
-    ("web/playground", Work::Compile),
-    ("web/site", Work::Compile),
-    // Exported pictures have these styles compiled in.
-    ("web/styles/dark.css", Work::Compile),
-    ("web/styles/diagram.css", Work::Compile),
-    ("web/styles/light.css", Work::Compile),
-];
+fn sources() -> impl Iterator<Item = (&'static str, Work)> {
+    let bundled =
+        [("web/styles", Work::Style), ("web/loader", Work::Scripts), ("web/worker", Work::Scripts)];
+    bundled.into_iter().chain(serve_settings::COMPILED.map(|path| (path, Work::Compile)))
+}
 
 /// Serves the site until it's stopped. If a build fails, the last good site stays.
 pub fn serve(port: u16) -> Outcome {
     let root = root();
-    let watched = SOURCES.map(|(path, _)| root.join(path));
+    let watched: Vec<_> = sources().map(|(path, _)| root.join(path)).collect();
     let mut seen = changes(&watched);
     let port = first_build(port)?;
     let mut server = Server::start(port)?;
@@ -100,7 +87,9 @@ pub fn build_everything(announce: impl Fn(Stage)) -> Outcome {
 fn beside_pages(work: impl FnOnce() -> Outcome) -> Outcome {
     thread::scope(|scope| {
         let compiling = scope.spawn(|| {
-            run(cargo().args(["build", "--package", site::WRITER, wasm::SERVE_SETTINGS]))
+            run(cargo()
+                .args(["build", "--package", site::WRITER])
+                .args(serve_settings::arguments()?))
         });
         work()?;
         joined(compiling)
@@ -128,8 +117,8 @@ fn update(work: Work, style_first: bool, server: &mut Server) -> Outcome {
 }
 
 fn work_for(root: &Path, file: &Path) -> Vec<Work> {
-    let sources = SOURCES.into_iter().filter(|(path, _)| file.starts_with(root.join(path)));
-    sources.map(|(_, work)| work).collect()
+    let around = sources().filter(|(path, _)| file.starts_with(root.join(path)));
+    around.map(|(_, work)| work).collect()
 }
 
 /// The program that makes pages as browsers ask for them. It ends with its input, and so with this program.

@@ -3,6 +3,7 @@
 use crate::{
     browser,
     run::{Outcome, built, cargo, output, root, run, target},
+    serve_settings,
     setup::WASM,
     site, wasm,
 };
@@ -70,7 +71,7 @@ pub fn wasm_tests() -> Outcome {
         .args(["test", "--tests"])
         .args(wasm::TESTED)
         // These tests are so short that only compiling them takes time.
-        .args([wasm::SERVE_SETTINGS, "--config=profile.dev.debug-assertions=true"])
+        .args([serve_settings::UNOPTIMISED, "--config=profile.dev.debug-assertions=true"])
         .arg(format!("--config=target.{WASM}.runner={runner}"))
         .env("FENCELAB_NATIVE_DIGESTS", native_digests)
         .env(browser::VARIABLE, browser::path()?))
