@@ -79,6 +79,8 @@ for (const lang of LANGS) {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
     test("the designs, the verdict and the picture are on one screen, and nothing is wider", async ({ page }) => {
       const lab = await open(page, lang);
+      // The case's buttons are in another panel, which has to open by itself.
+      await page.locator(".fl-panels [value=text]").tap();
       await openEntry(page, "case=cron");
       await page.getByRole("button", { name: words.watchdog }).tap();
       await answers(page, "broken");
@@ -193,7 +195,7 @@ test("the runs table promises at most once, and the table of checks names its st
   await expect(page.locator(".fl-explored caption")).toHaveText("With each check in Runs:");
 });
 
-test("a case's fix and its numbers keep the reader's names", async ({ page }) => {
+test("a case's fix keeps the reader's names and numbers, and warns that it replaces other changes", async ({ page }) => {
   const lab = await open(page, "en", "#case=lost-update");
   await answers(page, "broken");
   await paste(lab.text, (await lab.text.inputValue()).replace("Balance", "Wallet").replace("A, B", "Web, App"));
@@ -201,4 +203,13 @@ test("a case's fix and its numbers keep the reader's names", async ({ page }) =>
   await lab.button("Check a version").click();
   await expect(lab.text).toHaveValue(/store Wallet .*version = read\s+worker Web, App:[^]*write \+7 from read/);
   await answers(page, "safe");
+  const warning = page.getByText("You've changed this program.");
+  await expect(warning).toBeHidden();
+  const own = (await lab.text.inputValue()).replace("Web, App", "Web, App, Batch");
+  await paste(lab.text, own);
+  await expect(warning).toBeVisible();
+  await page.locator(".fl-case .fl-designs button").first().click();
+  await expect(warning).toBeHidden();
+  await lab.button(lab.words.undo).click();
+  await expect(lab.text).toHaveValue(own);
 });

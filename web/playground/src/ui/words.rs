@@ -78,6 +78,7 @@ pub struct Words {
     pub shares_example: &'static str,
     pub take_example: &'static str,
     pub see_sql: &'static str,
+    pub case_is_edited: &'static str,
     pub below_picture: &'static str,
     /// In the order of `crate::lab::Panel`.
     pub panels: [&'static str; 3],
@@ -182,6 +183,7 @@ const ZH: Words = Words {
     shares_example: "图中是找到的那种顺序，图片和要粘贴的代码也是它。链接和.tl文件里是你的文本。",
     take_example: "编辑图里的这个顺序",
     see_sql: "看对应的SQL",
+    case_is_edited: "你改过这个程序。点上面的按钮会换掉你的改动，点“撤销”可以找回。",
     below_picture: "图下面显示什么",
     panels: ["修改", "文本", "经过"],
     more_titles: ["判定结果", "此刻", "设置", "按键与图例"],
@@ -287,6 +289,7 @@ const EN: Words = Words {
     shares_example: "Pictures and code will show the order that was found, as the picture does now. The link and the .tl file have your own text.",
     take_example: "Edit the order in the picture",
     see_sql: "See it in SQL",
+    case_is_edited: "You've changed this program. Each button above replaces your changes, and Undo brings them back.",
     below_picture: "What's below the picture",
     panels: ["Change", "Text", "Events"],
     more_titles: ["Verdicts", "This moment", "Settings", "Keys and legend"],

@@ -91,6 +91,7 @@ fn Panel(props: &PanelProps) -> Html {
             <legend>{ &case.title }</legend>
             <div class="fl-designs">{ each(buttons) }</div>
             <p hidden={!is_as_designed}>{ &design.note }{ " " }<span>{ sql_button(design, context) }</span></p>
+            <p hidden={values.is_some()}>{ context.words().case_is_edited }</p>
             <div class="fl-fields">{ each(fields) }</div>
             <p role="status">{ wrong.unwrap_or_default() }</p>
         </fieldset>
