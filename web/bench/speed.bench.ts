@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { encode } from "../loader/link/codec";
 import { Table } from "./figures";
 import { openPackage } from "./package";
-import { install, record, settle, totals, type Recorded, type Totals } from "./recorder";
+import { install, record, settle, totals, type Act, type Recorded, type Totals } from "./recorder";
 import { OTHER_URL, inTurns, type Both } from "./sites";
 import { SHORT, gateway, lines, orders, turns } from "./texts";
 
@@ -137,6 +137,23 @@ interface Typed extends Totals {
 
 const FRAME_MS = 1_000 / 60;
 
+// What happens after each key.
+async function pressKeys(page: Page, slower: number): Promise<Act[][]> {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Emulation.setCPUThrottlingRate", { rate: slower });
+  const afterKeys: Act[][] = [];
+  for (let key = 0; key < KEYS; key += 1) {
+    const { acts } = await record(page, async () => {
+      // A reader's keys come at any moment of a frame. Without this wait, each would come just after one has begun.
+      await sleep((key / KEYS) * FRAME_MS);
+      await page.keyboard.press("x");
+      await settle(page);
+    });
+    afterKeys.push(acts);
+  }
+  return afterKeys;
+}
+
 async function press(page: Page, count: number, slower: number): Promise<Typed> {
   const text = lines(count);
   expect(text.trimEnd().split("\n")).toHaveLength(count);
@@ -149,17 +166,9 @@ async function press(page: Page, count: number, slower: number): Promise<Typed> 
     it.setSelectionRange(place, place);
     it.parentElement?.dispatchEvent(new Event("fencelab-editor-select"));
   }, place);
-  const keys: Typed["keys"] = [];
-  const session = await page.context().newCDPSession(page);
-  await session.send("Emulation.setCPUThrottlingRate", { rate: slower });
   const grown = await totals(page);
-  for (let key = 0; key < KEYS; key += 1) {
-    const { acts } = await record(page, async () => {
-      // A reader's keys come at any moment of a frame. Without this wait, each would come just after one has begun.
-      await sleep((key / KEYS) * FRAME_MS);
-      await page.keyboard.press("x");
-      await settle(page);
-    });
+  const keys: Typed["keys"] = [];
+  for (const acts of await pressKeys(page, slower)) {
     const [down, drawn] = ["keydown", "fencelab-change"].map((type) => acts.find((act) => act.type === type));
     if (down && drawn) keys.push({ letter: down.frame, picture: drawn.start + drawn.frame - down.start });
   }
@@ -169,6 +178,15 @@ async function press(page: Page, count: number, slower: number): Promise<Typed> 
   return { keys, ...spent };
 }
 
+// The least that a letter can take: the same text in a plain text area, on a page that has nothing else.
+async function pressInEmptyPage(page: Page, count: number, slower: number): Promise<number[]> {
+  await page.setContent("<textarea rows=30 spellcheck=false></textarea>");
+  await page.locator("textarea").fill(lines(count));
+  await install(page);
+  const acts = (await pressKeys(page, slower)).flat();
+  return acts.filter((act) => act.type === "keydown").map((act) => act.frame);
+}
+
 // On a fast machine, most of a key's time in a short text is the wait for the next frame.
 for (const [count, slower] of [
   [25, 1],
@@ -176,10 +194,11 @@ for (const [count, slower] of [
   [25, 4],
   [2_000, 1],
 ] as const) {
-  test(`c: a key is pressed in ${count} lines, slowed down ${slower} times`, async ({ browser, baseURL }) => {
+  test(`c: a key is pressed in ${count} lines, slowed down ${slower} times`, async ({ page, browser, baseURL }) => {
     const typed = await onEachSite(browser, baseURL, (page) => press(page, count, slower));
     const table = new Table(`(c) a key in ${count} lines, slowed down ${slower} times, ${KEYS * typed.own.length} keys`);
     table.compare("key to its letter's pixels", typed, (it) => it.keys.map((key) => key.letter));
+    table.spread("  a plain text area in an empty page", await pressInEmptyPage(page, count, slower));
     table.compare("key to the new picture's pixels", typed, (it) => it.keys.map((key) => key.picture));
     table.compare("processor for script, mean of a key", typed, (it) => it.script / KEYS);
     table.compare("processor for style and layout, mean", typed, (it) => it.styleAndLayout / KEYS);

@@ -129,6 +129,37 @@ test("while somebody types, the picture stays and is right again at the end", as
   expect(await rows.count()).toBeGreaterThan(before);
 });
 
+for (const [run, shown] of [
+  [1, "in the frame of its letter"],
+  [100, "a frame after its letter"],
+] as const) {
+  test(`if the page runs a text in ${run} ms, the picture is drawn ${shown}`, async ({ page }) => {
+    await page.goto("/en/lab/");
+    const lab = new Timeline(page, "en");
+    await paste(lab.text, `${SCENE}0s A acquire\n1s A write "x"`);
+    await putCaretAfter(lab.text, '"x');
+    // The editor times the page with this clock, so the machine's speed doesn't matter.
+    await lab.text.evaluate((field, run) => {
+      let now = 0;
+      performance.now = () => now;
+      field.addEventListener("input", () => {
+        now += run;
+      });
+    }, run);
+    await page.keyboard.press("y");
+    await expect(lab.text).toHaveValue(/"xy"/);
+    await lab.editor.evaluate((editor: HTMLElement) => {
+      const noteText = (): void => {
+        document.body.dataset["inFrame"] = document.querySelector<HTMLTextAreaElement>("fl-editor textarea")?.value;
+      };
+      editor.addEventListener("beforeinput", () => requestAnimationFrame(noteText), { once: true });
+    });
+    await page.keyboard.press("z");
+    await expect(page.locator("body")).toHaveAttribute("data-in-frame", run === 1 ? /"xyz"/ : /"xy"/);
+    await expect(lab.text).toHaveValue(/"xyz"/);
+  });
+}
+
 test("a problem leads to its place, in a long text too", async ({ page }) => {
   const lab = await Timeline.open(page, "en");
   await paste(lab.text, `${SCENE}0s A acquire\n${'+1s A write "x"\n'.repeat(300)}1h 甲 pasue 3s\n`);

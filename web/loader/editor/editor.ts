@@ -16,8 +16,9 @@ const CHINESE = { Completions: "补全", "Selection deleted": "已删除选中�
 // During a drag, the text follows no more often than this, so that the picture gets the time.
 const DRAG_PAUSE_MS = 120;
 
-// If the page runs a text in less time than this, its picture fits into the same frame as the typed letter.
-const QUICK_RUN_MS = 10;
+// If the page runs a text in less than a frame, the typed letter waits for the picture. A frame of its own would delay
+// the picture by more than the letter gains.
+const QUICK_RUN_MS = 16;
 
 class EditorElement extends HTMLElement {
   // Yew sets this, perhaps before the element is defined.

@@ -25,6 +25,8 @@ export const theme = EditorView.theme({
   ...Object.fromEntries(workers),
   ".lit": { background: "var(--accent-soft)" },
   ".faulty": { background: "var(--warm-soft)", boxShadow: "inset 3px 0 var(--warm)" },
+  // A line's background would cover the editor's focus ring.
+  ".lit, .faulty": { clipPath: "inset(0 2px 0 0)" },
   "[data-result]::after": {
     content: "attr(data-result)",
     float: "right",
