@@ -2,9 +2,9 @@
 
 use crate::{Answer, UNMET, check::list, files, served::Served};
 use fencelab::{printable::visible, wording::Lang};
-use fencelab_server::changes;
+use fencelab_server::{WATCH_PAUSE, changes};
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
-use std::{convert::Infallible, io::Write, path::Path, thread, time::Duration};
+use std::{convert::Infallible, io::Write, path::Path, thread};
 
 /// The files that pages load, by name. `build.rs` says when there are none.
 static BUNDLE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
@@ -87,7 +87,7 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer
             served.open();
             tell(&report);
         }
-        thread::sleep(Duration::from_millis(100));
+        thread::sleep(WATCH_PAUSE);
     }
 }
 

@@ -7,16 +7,13 @@ use crate::{
     start_page::{self, Stage, StartPage},
     wasm::{self, Profile},
 };
-use fencelab_server::{changed, changes};
+use fencelab_server::{WATCH_PAUSE, changed, changes};
 use std::{
     path::Path,
     process::{Child, Stdio},
     thread::{self, sleep},
-    time::{Duration, Instant},
+    time::Instant,
 };
-
-/// The time between two looks at the files.
-const PAUSE: Duration = Duration::from_millis(100);
 
 /// What a change makes necessary. Each kind includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -43,7 +40,7 @@ pub fn serve(port: u16) -> Outcome {
     // What a failed build has left undone.
     let mut owed = None;
     loop {
-        sleep(PAUSE);
+        sleep(WATCH_PAUSE);
         server.check()?;
         let now = changes(&watched);
         let needed: Vec<Work> =

@@ -16,7 +16,7 @@ use std::{
     thread::{self, JoinHandle},
     time::Duration,
 };
-pub use watch::{Snapshot, changed, changes};
+pub use watch::{Snapshot, WATCH_PAUSE, changed, changes};
 
 /// How many ports are tried.
 const PORTS: u16 = 20;

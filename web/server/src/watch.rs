@@ -3,8 +3,12 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
-    time::SystemTime,
+    time::{Duration, SystemTime},
 };
+
+/// How long to wait between two calls of [`changes`]. Each call reads hundreds of files' dates, so a shorter pause
+/// would keep an idle server busy.
+pub const WATCH_PAUSE: Duration = Duration::from_millis(300);
 
 /// When each file was last changed, and its length. Two saves within milliseconds can get the same time.
 pub type Snapshot = BTreeMap<PathBuf, (SystemTime, u64)>;

@@ -1,6 +1,6 @@
 //! The server of `cargo xtask serve`: shows a preview, and reads it again when a lesson or the bundle changes.
 
-use fencelab_server::{Snapshot, changed, changes, start_with};
+use fencelab_server::{Snapshot, WATCH_PAUSE, changed, changes, start_with};
 use fencelab_site::{Plan, Preview, Problem};
 use maud::{DOCTYPE, html};
 use std::{
@@ -8,11 +8,7 @@ use std::{
     path::Path,
     sync::{Arc, OnceLock, PoisonError, RwLock},
     thread,
-    time::Duration,
 };
-
-/// The time between two looks at the files.
-const PAUSE: Duration = Duration::from_millis(100);
 
 /// Serves until standard input ends, which it also does when the program that started this one is killed.
 pub fn until_input_ends(
@@ -39,7 +35,7 @@ pub fn until_input_ends(
         let now = changes(&watched);
         let is_being_bundled = seen.is_some() && !assets.exists();
         if is_being_bundled || seen.as_ref() == Some(&now) {
-            thread::sleep(PAUSE);
+            thread::sleep(WATCH_PAUSE);
             continue;
         }
         let sources: Vec<_> =
