@@ -348,3 +348,15 @@ fn what_needs_a_lock_or_a_store_is_left_out_where_there_is_none() {
     let gone = Place::Store(StoreId(7));
     assert_eq!(offered("store S", gone, 0), Vec::<String>::new());
 }
+
+#[test]
+fn a_suggested_value_says_who_wrote_it() {
+    let parsed = parse("store S\nclient 对账机1\nclient 对账机2\nclient Web\n");
+    let run = fencelab::run(&parsed.timeline);
+    let write = |client| {
+        let offered = suggestions(&parsed, &run, Place::Client(ClientId(client)), Ms::ZERO);
+        offered.into_iter().map(|it| it.statement).find(|it| it.contains("write"))
+    };
+    assert_eq!(write(1).as_deref(), Some("对账机2 write \"对账机2-1\""));
+    assert_eq!(write(2).as_deref(), Some("Web write \"w1\""));
+}

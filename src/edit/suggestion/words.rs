@@ -73,10 +73,9 @@ impl Scene<'_> {
     /// writes this value. From a number, it takes one if one is left.
     pub(super) fn write(&self, client: ClientId, store: StoreId, lock: LockId) -> String {
         let cast = &self.timeline.cast;
-        let initial: String = cast.client(client).raw().chars().take(1).collect();
         let write = match self.first_row(store).value {
             Some(Value::Number(_)) => "write -1 min 0".to_owned(),
-            _ => ["write \"", &fresh(&initial.to_ascii_lowercase(), &cast.values), "\""].concat(),
+            _ => ["write \"", &fresh(&self.value_prefix(client), &cast.values), "\""].concat(),
         };
         let words = self.with_store(&write, " to ", store);
         let words = self.with_lock(&(words + &self.row(store)), " under ", lock);
@@ -88,6 +87,14 @@ impl Scene<'_> {
             Some(Policy::Operation) => format!("{words} operation {}", self.next_operation()),
             _ => words,
         }
+    }
+
+    /// How a client's values begin, so that they say who wrote them: with its initial, unless another client has that too.
+    fn value_prefix(&self, client: ClientId) -> String {
+        let initial = |name: &str| name.chars().take(1).collect::<String>().to_ascii_lowercase();
+        let (cast, name) = (&self.timeline.cast, self.timeline.cast.client(client).raw());
+        let alike = cast.clients.iter().filter(|other| initial(other) == initial(name));
+        if alike.count() > 1 { format!("{name}-") } else { initial(name) }
     }
 
     /// The same write, worked out from what the client has read. The client's own sum has no lower limit.
