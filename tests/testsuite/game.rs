@@ -176,3 +176,25 @@ fn a_line_is_weak_if_a_pause_or_a_fault_there_is_enough() {
     let pay = "store S = \"0\"\nworker A, B:\n  read S\n  write +1\nfinally S = 2\n";
     assert_eq!(weak(pay, &[Fault::RequestLost]), "write +1");
 }
+
+#[test]
+fn an_overtaken_worker_is_shown_only_where_a_store_rejects_it() {
+    let overtaken = |rule: &str, steps: &str| {
+        let text = format!("lock L  lease 20s\nstore S = 0  accepts {rule}\nworker A, B:\n{steps}");
+        game(&text, Stake::Goals, false, &[]).overtaken()
+    };
+    let update = "  acquire\n  raise\n  read\n  write +5 from read\n  release\n";
+    let slow = update.replace("  write", "  wait 45s\n  write");
+    let unlocked = "  read\n  write +5 from read\n";
+    for (rule, steps) in
+        [("token >= seen", update), ("token >= seen", &slow), ("version = read", unlocked)]
+    {
+        let text = overtaken(rule, steps).unwrap_or_default();
+        assert!(!text.is_empty(), "`{rule}` rejects A in\n{steps}");
+        let checked = fencelab::check(&format!("{text}expect S = \"5\"\n"), Default::default());
+        assert!(checked.is_ok_and(|checked| checked.passed), "{text}");
+    }
+    assert_eq!(overtaken("any", update), None);
+    // Here the one who comes second is rejected, and nobody has to stall for that.
+    assert_eq!(overtaken("absent", "  write \"a\" row r\n  work 5s\n"), None);
+}

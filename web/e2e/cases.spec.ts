@@ -203,7 +203,7 @@ test("a case's fix keeps the reader's names and numbers, and warns that it repla
   await lab.button("Check a version").click();
   await expect(lab.text).toHaveValue(/store Wallet .*version = read\s+worker Web, App:[^]*write \+7 from read/);
   await answers(page, "safe");
-  const warning = page.getByText("You've changed this program.");
+  const warning = page.getByText("keep only your names and numbers");
   await expect(warning).toBeHidden();
   const own = (await lab.text.inputValue()).replace("Web, App", "Web, App, Batch");
   await paste(lab.text, own);
@@ -212,4 +212,14 @@ test("a case's fix keeps the reader's names and numbers, and warns that it repla
   await expect(warning).toBeHidden();
   await lab.button(lab.words.undo).click();
   await expect(lab.text).toHaveValue(own);
+});
+
+test("after a fix, the picture shows the stalled worker being rejected", async ({ page }) => {
+  const lab = await open(page, "en", "#case=paused");
+  await answers(page, "broken");
+  await page.locator(".fl-case .fl-designs button").last().click();
+  await answers(page, "safe");
+  await expect(page.locator(".fl-proved")).toBeVisible();
+  await expect(page.locator(".fl-shown-example")).toContainText("A stalls and is overtaken");
+  await expect(lab.headline).toHaveAttribute("data-impact", "blocked");
 });

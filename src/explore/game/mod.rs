@@ -34,14 +34,20 @@ use super::{
 };
 use crate::{
     program::{self, Program},
+    run::run,
+    sim::{Event, EventKind},
     time::Ms,
-    timeline::ast::Timeline,
+    timeline::{ast::Timeline, parse},
+    verdict::Impact,
 };
 use board::Board;
 use std::ops::ControlFlow;
 
 /// How many positions a game may have. A hint may have to visit them all, on a phone.
 pub const POSITIONS_MAX: u32 = 5_000;
+
+/// At how many of its steps [`Game::overtaken`] lets a worker stall. A page waits for that search.
+const STALLS_MAX: usize = 12;
 
 /// A program, and what the player may do to it.
 pub struct Game {
@@ -146,6 +152,39 @@ impl Game {
             Some((0..self.scenario.scripts.len()).flat_map(|worker| board.finish(worker)).collect())
         });
         played.unwrap_or_default()
+    }
+
+    /// A timeline in which the first worker stalls until the others are done, and a store then rejects its write. The
+    /// worker stalls as late as possible. `None` if there's no such order without harm.
+    ///
+    /// ```
+    /// use fencelab::explore::game::{Game, Stake, Terms};
+    ///
+    /// let text = "lock L\nstore S  accepts token >= seen\nworker A, B:\n  acquire\n  write \"x\"\n";
+    /// let game = Game::new(text, Terms::new(Stake::Goals, false, Vec::new())).unwrap();
+    /// assert!(game.overtaken().unwrap().contains("A pause"));
+    /// ```
+    #[must_use]
+    pub fn overtaken(&self) -> Option<String> {
+        let own = self.after(&[], |board| Some(board.finish(0)))?;
+        (1..own.len().min(STALLS_MAX)).rev().find_map(|done| {
+            let before = &own[..done];
+            let rest: Vec<Action> = self.after(before, |board| {
+                let others_first = (1..self.scenario.scripts.len()).chain([0]);
+                let rest = others_first.flat_map(|worker| board.finish(worker)).collect();
+                (!board.is_broken()).then_some(rest)
+            })?;
+            let (text, _) = self.timeline(&[before, &rest].concat())?;
+            self.blocks_first_worker(&text).then_some(text)
+        })
+    }
+
+    fn blocks_first_worker(&self, text: &str) -> bool {
+        let timeline = parse(text).timeline;
+        let run = run(&timeline);
+        let is_first = |client| timeline.cast.client(client).raw() == self.scene().cast.clients[0];
+        let is_rejected = |event: &Event| matches!(event.kind, EventKind::WriteRejected { request, .. } if is_first(request.client));
+        run.outcome.impact() != Impact::Harm && run.events.iter().any(is_rejected)
     }
 
     /// Schedules that, between them, make every action in every position. `None` beyond [`POSITIONS_MAX`].

@@ -23,7 +23,7 @@ pub struct Start {
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Assumptions {
-    short_pauses: bool,
+    pub short_pauses: bool,
     clocks_agree: bool,
     in_order: bool,
     faults: u8,

@@ -5,6 +5,7 @@ mod answer;
 mod assumptions;
 mod beside_figure;
 mod explored;
+mod overtaken;
 mod search;
 mod words;
 
@@ -78,7 +79,7 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
         wants_fix: host != Host::Question,
         wants_table: *is_table_open,
     });
-    use_found(props, &search);
+    use_found(props, &search, assumptions.now.short_pauses);
     let more = search.explored.as_deref().map(|explored| {
         answer::view(&answer::Parts {
             props,
@@ -105,8 +106,8 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
 
 /// Tells the host about the end of each search.
 #[hook]
-fn use_found(props: &ExplorerProps, search: &Search) {
-    let (request, lang) = (props.request.clone(), props.lang);
+fn use_found(props: &ExplorerProps, search: &Search, short_pauses: bool) {
+    let (request, lang, text) = (props.request.clone(), props.lang, props.text.clone());
     let found = match search.progress {
         _ if search.is_waiting => None,
         Progress::Answered => Some(search.explored.clone()),
@@ -115,10 +116,18 @@ fn use_found(props: &ExplorerProps, search: &Search) {
     };
     use_effect_with(found, move |found| {
         if let Some(explored) = found {
-            let first = explored.as_ref().and_then(|explored| explored.first_example());
-            request.emit(Request::Found(first.map(|example| answer::shown(example, None, lang))));
             // With `from_read`, the proof may be about another story than the reader's.
-            if explored.as_ref().is_some_and(|it| it.look() == "safe" && it.from_read.is_none()) {
+            let is_proved =
+                explored.as_ref().is_some_and(|it| it.look() == "safe" && it.from_read.is_none());
+            let first = explored.as_ref().and_then(|explored| explored.first_example());
+            let example = match first {
+                Some(first) => Some(answer::shown(first, None, lang)),
+                // A proof for short pauses doesn't cover a worker that stalls.
+                None if is_proved && !short_pauses => overtaken::example(&text, lang),
+                None => None,
+            };
+            request.emit(Request::Found(example));
+            if is_proved {
                 request.emit(Request::Proved);
             }
         }

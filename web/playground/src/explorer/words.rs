@@ -118,6 +118,10 @@ pub fn shortest(problem: &str, lang: Lang) -> String {
     say!(lang, zh: "最短的例子：{problem}", en: "The shortest example: {problem}")
 }
 
+pub fn overtaken(worker: &str, lang: Lang) -> String {
+    say!(lang, zh: "例如：{worker}卡住，别人先做完", en: "For example, {worker} stalls and is overtaken")
+}
+
 pub fn under(check: &str, problem: &str, lang: Lang) -> String {
     say!(lang, zh: "换成{check}：{problem}", en: "With {check}: {problem}")
 }

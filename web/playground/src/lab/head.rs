@@ -25,8 +25,8 @@ pub(super) fn view(parts: &Parts, outcome: &str, impact: Impact) -> Html {
     let model = parts.model;
     html! {
         <div class="fl-head">
-            <div class="fl-shown-example">{ example(parts) }</div>
             <p class="fl-proved" hidden={!model.is_proved}>{ parts.context.words().proved }</p>
+            <div class="fl-shown-example">{ example(parts) }</div>
             <p class="fl-headline" hidden={model.stand.is_some()} data-outcome={model.picture.headline.as_text()}
                 data-impact={impact.as_text()}>{ in_phrases(outcome) }</p>
             <div class="fl-last">{ last_event(parts) }</div>
