@@ -20,7 +20,7 @@ mod tests;
 pub mod warm_up;
 pub mod words;
 
-pub use plan::{Fix, NOTHING, Setup, planned};
+pub use plan::{Fix, NOTHING, ONE_RUN, Setup, planned};
 
 use crate::{
     draw::{
@@ -282,9 +282,10 @@ fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
     };
     let has_own = !still && storage::load(&key).is_some();
     let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
+    let explore_class = if plan::is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
     let leave = html! {
         <>
-            { button(words.explore, "fl-break", still, on_explore) }
+            { button(words.explore, explore_class, still, on_explore) }
             { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
         </>
     };

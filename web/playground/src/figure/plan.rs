@@ -59,6 +59,15 @@ pub struct Fix {
 /// The handle of a figure in which nothing can be dragged: no text has this line.
 pub const NOTHING: HandleId = HandleId { kind: HandleKind::PauseEnd, line: u32::MAX };
 
+/// The first line of a timeline that the lab has made from a program with conditions. After another answer, a worker would
+/// do something else, so a figure that changed this run would tell a false story.
+pub const ONE_RUN: &str = "# One run of a program, which a figure can't change";
+
+/// Whether a figure may only play this text.
+pub fn is_one_run(text: &str) -> bool {
+    text.trim_start().starts_with(ONE_RUN)
+}
+
 /// The author's choices, and what is found from the timeline where there are none, so that a page needn't search.
 #[must_use]
 pub fn planned(text: &str, setup: Setup) -> Setup {
@@ -106,6 +115,7 @@ pub enum Setting {
 /// The number to drag, with the values at which the outcome changes: the author's, or else one that the timeline suggests.
 pub fn choice(picture: &Picture, setup: &Setup) -> Choice {
     match setup.handle {
+        None if is_one_run(picture.parsed.text()) => Choice::default(),
         Some(_) => chosen(picture, setup.handle).within(setup.limits),
         None if setup.is_standalone => Choice::best(picture),
         None => Choice::first_that_matters(picture),
@@ -123,7 +133,7 @@ pub fn chosen(picture: &Picture, handle: Option<HandleId>) -> Choice {
 /// What can be switched: the author's choice, or between "no check" and a check, for the first store for which that
 /// changes an outcome. None if the switch shows a solution instead.
 pub fn switch(picture: &Picture, choice: &Choice, setup: &Setup) -> Option<Switch> {
-    if setup.fix.is_some() {
+    if setup.fix.is_some() || is_one_run(picture.parsed.text()) {
         return None;
     }
     let stores = (0..).map(StoreId).zip(&picture.timeline().stores);

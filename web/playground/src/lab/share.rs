@@ -3,12 +3,13 @@
 use super::{Parts, model::Model};
 use crate::{
     draw::action::Action,
+    figure::ONE_RUN,
     ui::{
         menu::drop_down,
         share::{buttons, named, set, tell},
     },
 };
-use fencelab::{time::Ms, wording};
+use fencelab::{program::Instruction, time::Ms, wording};
 use js_sys::Object;
 use serde::Deserialize;
 use yew::prelude::*;
@@ -77,8 +78,7 @@ pub(super) fn menu(parts: &Parts) -> Html {
     let detail_of = move |format: &str| {
         let detail = detail(&name, &now);
         if now.is_current() {
-            // A figure can't show a program, so others get the run that's in the picture.
-            set(&detail, "figure", now.picture.parsed.text().into());
+            set(&detail, "figure", figure_text(&now).into());
         }
         // The trace is long, and no other format needs it.
         if format == "trace" && now.is_current() {
@@ -90,6 +90,15 @@ pub(super) fn menu(parts: &Parts) -> Html {
     let buttons = (!parts.props.still).then(|| buttons(&words.formats, Box::new(detail_of)));
     let note = html! { <p hidden={parts.model.example.is_none()}>{ words.shares_example }</p> };
     drop_down(words.share, html! { <>{ note }{ buttons.unwrap_or_default() }</> })
+}
+
+/// A figure can't show a program, so others get the run that's in the picture.
+fn figure_text(model: &Model) -> String {
+    let text = model.picture.parsed.text();
+    let workers = model.document.program.iter().flat_map(|program| &program.workers);
+    let mut instructions = workers.flat_map(|worker| &worker.code);
+    let has_condition = instructions.any(|it| matches!(it, Instruction::Unless(..)));
+    if has_condition { format!("{ONE_RUN}\n{text}") } else { text.to_owned() }
 }
 
 /// The events, one per line.
@@ -113,4 +122,24 @@ fn detail(name: &str, model: &Model) -> Object {
         set(&detail, "at", stand.at.0.into());
     }
     detail
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::{NOTHING, Setup, planned};
+
+    #[test]
+    fn a_shared_run_has_controls_only_if_its_program_has_no_condition() {
+        let controls = |last_step: &str| {
+            let text = format!(
+                "lock L  lease 10s\nstore S  accepts token > seen\nworker A, B:\n  acquire\n  write \"a\"\n  {last_step}\n"
+            );
+            let figure = figure_text(&Model::new(&text, &text));
+            let setup = planned(&figure, Setup { is_standalone: true, ..Setup::default() });
+            (setup.handle != Some(NOTHING), setup.store.is_some())
+        };
+        assert!(controls("write \"b\"").1);
+        assert_eq!(controls("if accepted: write \"b\""), (false, false));
+    }
 }
