@@ -108,8 +108,8 @@ impl Model {
     #[must_use]
     pub fn new(original: &str, text: &str) -> Self {
         let document = Rc::new(Document::parse(text));
-        // If the saved text has errors, show the lesson's run until they are fixed.
-        let shown = if document.is_readable() { &*document } else { &Document::parse(original) };
+        let shown =
+            if document.is_readable() { &*document } else { &stand_in(&document, original) };
         let picture = Rc::new(Picture::of_document(shown));
         let mut model = Self {
             text: text.to_owned(),
@@ -449,6 +449,17 @@ impl Model {
             None => self.notice = self.is_current().then_some(Notice::NoLine),
         }
     }
+}
+
+/// What to draw for a saved text with mistakes: its other lines or, if those tell no story, the lesson's text.
+fn stand_in(faulty: &Document, original: &str) -> Document {
+    let is_faulty = |number: u32| faulty.errors().any(|error| error.line == number);
+    let lines = (0..).zip(faulty.parsed.text().lines());
+    let kept: Vec<&str> =
+        lines.map(|(number, line)| if is_faulty(number) { "" } else { line }).collect();
+    let rest = Document::parse(&kept.join("\n"));
+    let has_story = rest.is_readable() && !rest.timeline().timeline.lines.is_empty();
+    if has_story { rest } else { Document::parse(original) }
 }
 
 /// How much later the duplicate of a line happens.

@@ -327,6 +327,14 @@ fn without_a_check_the_result_of_b_is_overwritten() {
 }
 
 #[test]
+fn a_saved_text_with_a_mistake_shows_its_other_lines() {
+    let own = Model::new(SEED, "lock Mine\n0s Web acquire\n1s Web pasue 5s\n");
+    assert!(!own.is_current());
+    assert_eq!(own.picture.cast().clients, ["Web"]);
+    assert_eq!(Model::new(SEED, "SELECT 1;").picture, seed().picture);
+}
+
+#[test]
 fn a_text_that_cannot_be_read_keeps_the_last_good_picture() {
     let model = does([Action::Type(SEED.replace("A pause", "A pasue"))]);
     assert!(!model.is_current());
