@@ -80,6 +80,15 @@ test("Enter and Tab take a word that was begun. Otherwise Enter starts a line, a
   await expect.poll(async () => (await lab.text.inputValue()).split("\n").slice(2).map((line) => line.trim())).toEqual(["A acquire", "A renew", "A"]);
 });
 
+test("Enter after a worker's or a condition's colon indents the next line", async ({ page }) => {
+  await page.goto("/en/lab/");
+  const lab = new Timeline(page, "en");
+  await paste(lab.text, `${SCENE}worker A:`);
+  await page.keyboard.type('\nread\nif empty:\nwrite "a"');
+  await expect(lab.text).toHaveValue(`${SCENE}worker A:\n  read\n  if empty:\n    write "a"`);
+  await expect(lab.root.locator(".fl-problem.fl-error")).toHaveCount(0);
+});
+
 test("typing and dragging have one history, also at once after a key", async ({ page }) => {
   const lab = await Timeline.open(page, "en");
   const before = await lab.text.inputValue();

@@ -7,7 +7,7 @@ import { history, historyKeymap, standardKeymap, undo } from "@codemirror/comman
 import { setDiagnostics } from "@codemirror/lint";
 import { type ChangeSpec, EditorState, type Extension, type SelectionRange } from "@codemirror/state";
 import { EditorView, keymap, lineNumbers, type ViewUpdate } from "@codemirror/view";
-import { colours, completions, diagnostic, type Language, textIsRead } from "./language";
+import { colours, completions, diagnostic, indentation, type Language, textIsRead } from "./language";
 import { theme } from "./theme";
 
 // What CodeMirror says to screen readers.
@@ -109,6 +109,7 @@ class Editor {
       EditorState.phrases.of(host.matches(":lang(zh)") ? CHINESE : {}),
       colours(language),
       completions(language),
+      indentation(language),
       keymap.of(standardKeymap),
       "history" in host.dataset ? [history(), keymap.of(historyKeymap)] : undoInPage(host),
       EditorView.updateListener.of((update) => this.#noteChange(update)),

@@ -17,6 +17,7 @@ import { Decoration, type DecorationSet, EditorView, keymap, ViewPlugin, type Vi
 export interface Language {
   lines(first: number, end: number): Line[];
   problems(): Problem[];
+  opensBlock(line: string): boolean;
   litLine(): number | undefined;
   complete(text: string, caret: number): Completions | undefined;
   onLine(line: number): void;
@@ -101,6 +102,22 @@ export function diagnostic({ from, to, isError, message, fix }: Problem, doc: Te
 
 // The core marks code with backticks, and a tooltip has only plain text.
 const quoted = (text: string): string => text.replaceAll(/`([^`]*)`/g, "“$1”");
+
+// Enter at the end of a line that opens a block starts that block, as far indented as any lines that it already has.
+export function indentation(language: Language): Extension {
+  const indentOf = (text: string): string => text.slice(0, text.length - text.trimStart().length);
+  const openBlock = (view: EditorView): boolean => {
+    const { doc, selection } = view.state;
+    const line = doc.lineAt(selection.main.from);
+    if (selection.main.from !== line.to || !language.opensBlock(line.text)) return false;
+    const own = indentOf(line.text);
+    const below = line.number < doc.lines ? indentOf(doc.line(line.number + 1).text) : "";
+    const indent = below.length > own.length ? below : `${own}  `;
+    view.dispatch(view.state.replaceSelection(`\n${indent}`), { scrollIntoView: true, userEvent: "input" });
+    return true;
+  };
+  return keymap.of([{ key: "Enter", run: openBlock }]);
+}
 
 // Enter and Tab take the marked completion. Without one, they start a line and leave the editor, as in any field.
 export function completions(language: Language): Extension {

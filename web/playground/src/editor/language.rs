@@ -17,6 +17,11 @@ pub trait Language {
         Vec::new()
     }
 
+    /// Whether the lines below this one are indented. The line may be newer than the language's text.
+    fn opens_block(&self, _line: &str) -> bool {
+        false
+    }
+
     /// The line that the editor should keep in view.
     fn lit_line(&self) -> Option<u32> {
         None

@@ -85,6 +85,11 @@ fn for_script(shared: &Shared, on_line: Callback<u32>) -> Object {
         to_script(&current(&language).complete(&text, offsets::byte_after(&text, caret)))
     });
     set(&object, "complete", complete.into_js_value());
+    let language = shared.clone();
+    let opens_block = Closure::<dyn Fn(String) -> bool>::new(move |line: String| {
+        current(&language).opens_block(&line)
+    });
+    set(&object, "opensBlock", opens_block.into_js_value());
     let on_line = Closure::<dyn Fn(u32)>::new(move |line| on_line.emit(line));
     set(&object, "onLine", on_line.into_js_value());
     object

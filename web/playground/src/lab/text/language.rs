@@ -81,6 +81,11 @@ impl Language for TimelineLanguage {
         self.document.diagnostics.iter().map(|diagnostic| self.problem(diagnostic)).collect()
     }
 
+    fn opens_block(&self, line: &str) -> bool {
+        let code = line.split('#').next().unwrap_or_default();
+        code.trim_end().ends_with([':', '：']) && (self.document.is_program || is_program(line))
+    }
+
     fn lit_line(&self) -> Option<u32> {
         self.lit_line
     }
