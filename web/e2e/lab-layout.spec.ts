@@ -67,6 +67,19 @@ test.describe("on a phone", () => {
         .tap();
       await expect(lab.text).toHaveValue(new RegExp(`${who} ${what}`));
     }
+    await lab.button("Add a step").tap();
+    const menu = lab.root.locator(".fl-menu");
+    await menu.getByRole("button", { name: "A", exact: true }).tap();
+    await menu.getByLabel("Name").tap();
+    await page.keyboard.type("B");
+    await expect(menu.getByRole("status")).toContainText("already has this word");
+    await page.keyboard.type("illing 1");
+    await expect(lab.text).toHaveValue(/client "Billing 1".*"Billing 1" acquire.*B acquire/s);
+    await menu.getByRole("button", { name: "Redis" }).tap();
+    await menu.getByRole("spinbutton", { name: /lease/ }).fill("30");
+    await page.keyboard.press("Enter");
+    await expect(lab.text).toHaveValue(/lease 30s/);
+    await menu.locator("[name=close]").tap();
     await expect(lab.headline).toHaveAttribute("data-outcome", "in-order");
     await lab.root.locator(".fl-lab-more").scrollIntoViewIfNeeded();
     await lab.button(lab.words.explore).tap();

@@ -75,7 +75,7 @@ fn chosen(parts: &Parts) -> Html {
     }
 }
 
-fn field(model: &Model, context: &Context, handle: &Handle) -> Html {
+pub(super) fn field(model: &Model, context: &Context, handle: &Handle) -> Html {
     let (id, context_now) = (HandleId::of(handle), context.clone());
     let name =
         handle_name(handle.kind, handle.place, handle.line, model.picture.cast(), context.lang);

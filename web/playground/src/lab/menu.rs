@@ -1,6 +1,6 @@
 //! "Add a step": the menu of statements that can be added at a free spot of the picture. It stands beside that spot.
 
-use super::{Parts, model::Model, number::Number};
+use super::{Parts, inspector, model::Model, name_field::NameField, number::Number};
 use crate::{
     draw::{
         action::{Action, Spot},
@@ -12,8 +12,11 @@ use crate::{
 };
 use fencelab::{
     Run,
-    edit::suggestion::{Suggestion, suggestions},
-    ids::{ClientId, LockId, StoreId},
+    edit::{
+        drag::HandleKind,
+        suggestion::{Suggestion, suggestions},
+    },
+    ids::{Cast, ClientId, LockId, StoreId},
     sim::Place,
     time::Ms,
     wording,
@@ -78,20 +81,41 @@ fn after_paused_holder(run: &Run, place: Place, at: Ms) -> Option<Ms> {
     sleeps.then(|| lease.until.plus(NEXT_STEP))
 }
 
+fn name_of(place: Place, cast: &Cast) -> &str {
+    match place {
+        Place::Client(client) => cast.client(client).raw(),
+        Place::Lock(lock) => cast.lock(lock).raw(),
+        Place::Store(store) => cast.store(store).raw(),
+    }
+}
+
+/// Fields for the lane itself: its name and, for a lock that has been granted, the length of its lease.
+fn lane_fields(model: &Model, context: &Context, place: Place) -> Html {
+    let name = name_of(place, model.picture.cast()).to_owned();
+    let key = places(model).iter().position(|other| *other == place).unwrap_or(usize::MAX);
+    let lock_line = match place {
+        Place::Lock(lock) => model.picture.timeline().locks.get(lock.index()).map(|spec| spec.line),
+        Place::Client(_) | Place::Store(_) => None,
+    };
+    let mut handles = model.picture.handles.iter();
+    let lease = handles.find(|it| it.kind == HandleKind::LeaseEnd && Some(it.line) == lock_line);
+    html! {
+        <>
+            <div><NameField {key} document={model.document.clone()} {name} context={context.clone()} /></div>
+            <div>{ lease.map(|lease| inspector::field(model, context, lease)) }</div>
+        </>
+    }
+}
+
 /// Buttons that move the spot to another lane.
 fn lane_buttons(model: &Model, context: &Context, spot: Spot) -> Html {
     let buttons = places(model).into_iter().map(|place| {
-        let cast = model.picture.cast();
-        let name = match place {
-            Place::Client(client) => cast.client(client),
-            Place::Lock(lock) => cast.lock(lock),
-            Place::Store(store) => cast.store(store),
-        };
+        let name = name_of(place, model.picture.cast()).to_owned();
         let at = after_paused_holder(&model.picture.run, place, spot.at).unwrap_or(spot.at);
         let (context, moved) = (context.clone(), Spot { lane: lane_of_place(place), at });
         let onclick = Callback::from(move |_: MouseEvent| context.tell(Action::Spot(Some(moved))));
         let is_chosen = place == spot.lane.place();
-        html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ name.to_string() }</button> }
+        html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ name }</button> }
     });
     html! { <div class="fl-designs" role="group" aria-label={context.words().who}>{ each(buttons) }</div> }
 }
@@ -108,6 +132,7 @@ pub fn view(model: &Model, context: &Context) -> Html {
             onfocusout={left(context)}>
             <button type="button" name="close" aria-label={words.close} onclick={close(context)}>{ "✕" }</button>
             { lane_buttons(model, context, spot) }
+            { lane_fields(model, context, spot.lane.place()) }
             <Number name={words.at_moment} value={spot.at} {lang} give={move_to(context, spot)} />
             <ul>{ each(items) }</ul>
         </div>

@@ -14,6 +14,8 @@ mod menu;
 pub mod model;
 mod moment;
 mod more;
+mod name_field;
+mod names;
 mod number;
 mod options;
 mod outdated;

@@ -1,4 +1,4 @@
-//! Keeps the names that the reader has given to a case's workers, locks and stores.
+//! Renames workers, locks and stores in a text, and finds the names that a reader has changed.
 
 use fencelab::{
     program::Document,
@@ -41,9 +41,37 @@ pub fn renamed(text: &str, renames: &Renames) -> String {
     pieces.collect()
 }
 
+/// The text with one name replaced. `None` if the text already has the new name as a word, or couldn't be read with it.
+pub fn with_name(document: &Document, old: &str, new: &str) -> Option<String> {
+    let (text, spelled) = (document.parsed.text(), spell_name(new));
+    let is_used = document.parsed.pieces.iter().any(|piece| piece.span.of(text) == spelled);
+    if new.is_empty() || (is_used && new != old) {
+        return None;
+    }
+    let text = renamed(text, &vec![(spell_name(old), spelled)]);
+    let result = Document::parse(&text);
+    let cast = &result.parsed.timeline.cast;
+    let has_name =
+        [&cast.clients, &cast.locks, &cast.stores].into_iter().flatten().any(|it| it == new);
+    (result.is_readable() && has_name).then_some(text)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_new_name_replaces_every_use_unless_it_would_change_the_story() {
+        let text =
+            "lock L  lease 10s\nstore S\nclient A\n0s A acquire\n1s A write \"A\"\n2s B read\n";
+        let with = |name| with_name(&Document::parse(text), "A", name);
+        assert_eq!(with("对账机1"), Some(text.replace(" A", " 对账机1")));
+        assert_eq!(with("Job 1"), Some(text.replace(" A", " \"Job 1\"")));
+        assert_eq!(with("A").as_deref(), Some(text));
+        for refused in ["", "B", "S", "a\"b"] {
+            assert_eq!(with(refused), None, "{refused}");
+        }
+    }
 
     #[test]
     fn names_are_found_and_put_into_another_design() {

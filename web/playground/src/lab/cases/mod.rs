@@ -1,17 +1,16 @@
 //! "What happened to you?": a case is a few programs, one for the accident and one for each fix, with the reader's
 //! numbers in them. The text is the only state, so the case is recognised from the text.
 
-mod names;
 pub mod template;
 mod view;
 
 pub(super) use view::view;
 
+use super::names::{self, Renames};
 use crate::{
     draw::{action::Action, context::Context},
     explorer::Start,
 };
-use names::Renames;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use template::Values;
@@ -72,6 +71,8 @@ pub(super) struct Recognised<'a> {
     pub design: &'a Design,
     /// Its numbers, unless the reader has changed more than those and the names.
     pub values: Option<Values>,
+    /// The numbers that the text still has, whatever else has changed.
+    pub numbers: BTreeMap<String, f64>,
     /// The reader's own names.
     pub renames: Renames,
 }
@@ -84,22 +85,15 @@ pub(super) fn recognise<'a>(cases: &'a [Case], text: &str) -> Option<Recognised<
             .iter()
             .find(|design| design.template.lines().next() == Some(first_line))?;
         if let Some(values) = template::values_in(text, &design.template) {
-            return Some(Recognised {
-                case,
-                design,
-                values: Some(values),
-                renames: Renames::new(),
-            });
+            let (numbers, renames) = (values.numbers.clone(), Renames::new());
+            return Some(Recognised { case, design, values: Some(values), numbers, renames });
         }
         let defaults = Values { numbers: case.defaults(), rule: None };
         let renames = names::renames(&template::filled(&design.template, &defaults), text);
         let plain = names::renamed(text, &names::reversed(&renames));
-        Some(Recognised {
-            case,
-            design,
-            values: template::values_in(&plain, &design.template),
-            renames,
-        })
+        let values = template::values_in(&plain, &design.template);
+        let numbers = template::numbers_in(&plain, &design.template);
+        Some(Recognised { case, design, values, numbers, renames })
     })
 }
 

@@ -59,6 +59,15 @@ pub fn values_in(text: &str, template: &str) -> Option<Values> {
     (filled(template, &values) == text).then_some(values)
 }
 
+/// The numbers of those lines of the template that the text has anywhere.
+#[must_use]
+pub fn numbers_in(text: &str, template: &str) -> BTreeMap<String, f64> {
+    let patterns = template.lines().filter(|pattern| pattern.contains('{'));
+    let found = patterns
+        .filter_map(|pattern| text.lines().find_map(|line| values_in(line.trim(), pattern.trim())));
+    found.flat_map(|values| values.numbers).collect()
+}
+
 /// A number with at most three decimals. Rust's own formatting of floats would add 10 KB to the download.
 #[must_use]
 pub fn spelled(number: f64) -> String {
@@ -81,6 +90,12 @@ mod tests {
 
     const TEMPLATE: &str =
         "# 案例\nlock L  lease {lease}s\nstore S = \"{stock}\"  accepts any\nwait {lease+1s}s\n";
+
+    #[test]
+    fn numbers_are_found_among_other_changes() {
+        let text = "# 案例\n# mine\n  lock L  lease 20s\nstore Other\nwait 7s\n";
+        assert_eq!(numbers_in(text, TEMPLATE), [("lease".to_owned(), 20.0)].into());
+    }
 
     #[test]
     fn the_numbers_and_the_rule_are_found_again() {

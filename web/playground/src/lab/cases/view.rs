@@ -2,12 +2,15 @@
 
 use super::{
     Case, CaseNumber, Design, Recognised,
-    names::{Renames, renamed},
     template::{self, Values},
 };
 use crate::{
     draw::{action::Action, context::Context},
-    lab::{Parts, number::select_on_focus},
+    lab::{
+        Parts,
+        names::{Renames, renamed},
+        number::select_on_focus,
+    },
     ui::{
         list::each,
         share::{set, tell_window},
@@ -16,17 +19,18 @@ use crate::{
     },
 };
 use js_sys::Object;
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub fn view(parts: &Parts) -> Option<Html> {
-    let (Recognised { case, design, values, renames }, cases) =
+    let (Recognised { case, design, values, numbers, renames }, cases) =
         (parts.case.as_ref()?, parts.props.cases.clone()?);
     let place = cases.iter().position(|other| other.title == case.title)?;
     let design = case.designs.iter().position(|other| other.template == design.template)?;
     Some(
-        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} renames={renames.clone()} context={parts.context.clone()} /> },
+        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} numbers={numbers.clone()}
+        renames={renames.clone()} context={parts.context.clone()} /> },
     )
 }
 
@@ -37,6 +41,7 @@ struct PanelProps {
     place: usize,
     design: usize,
     values: Option<Values>,
+    numbers: BTreeMap<String, f64>,
     renames: Renames,
     context: Context,
 }
@@ -48,7 +53,7 @@ fn Panel(props: &PanelProps) -> Html {
     let design = &case.designs[props.design];
     // A design may lack a number. That one stays as the reader left it.
     let numbers = use_mut_ref(|| case.defaults());
-    numbers.borrow_mut().extend(values.iter().flat_map(|values| values.numbers.clone()));
+    numbers.borrow_mut().extend(props.numbers.clone());
     // On a slow device, the next key can come before the next render. So this reads the numbers when it's called.
     let open = {
         let (numbers, renames, context) = (numbers.clone(), renames.clone(), context.clone());
