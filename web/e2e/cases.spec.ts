@@ -203,7 +203,7 @@ test("a case's fix keeps the reader's names and numbers, and warns that it repla
   await lab.button("Check a version").click();
   await expect(lab.text).toHaveValue(/store Wallet .*version = read\s+worker Web, App:[^]*write \+7 from read/);
   await answers(page, "safe");
-  const warning = page.getByText("keep only your names and numbers");
+  const warning = page.getByText("may replace your other changes");
   await expect(warning).toBeHidden();
   const own = (await lab.text.inputValue()).replace("Web, App", "Web, App, Batch");
   await paste(lab.text, own);
@@ -220,6 +220,6 @@ test("after a fix, the picture shows the stalled worker being rejected", async (
   await page.locator(".fl-case .fl-designs button").last().click();
   await answers(page, "safe");
   await expect(page.locator(".fl-proved")).toBeVisible();
-  await expect(page.locator(".fl-shown-example")).toContainText("A stalls and is overtaken");
+  await expect(page.locator(".fl-shown-example")).toContainText("A stalls, is overtaken");
   await expect(lab.headline).toHaveAttribute("data-impact", "blocked");
 });
