@@ -195,6 +195,8 @@ fn an_overtaken_worker_is_shown_only_where_a_store_rejects_it() {
         assert!(checked.is_ok_and(|checked| checked.passed), "{text}");
     }
     assert_eq!(overtaken("any", update), None);
+    // This check rejects each worker's second write, however quick that worker is.
+    assert_eq!(overtaken("token > seen", "  acquire\n  write +1\n  write +1\n  release\n"), None);
     // Here the one who comes second is rejected, and nobody has to stall for that.
     assert_eq!(overtaken("absent", "  write \"a\" row r\n  work 5s\n"), None);
 }

@@ -155,7 +155,8 @@ impl Game {
     }
 
     /// A timeline in which the first worker stalls until the others are done, and a store then rejects its write. The
-    /// worker stalls as late as possible. `None` if there's no such order without harm.
+    /// worker stalls as late as possible. `None` if there's no such order without harm, or if that worker is rejected
+    /// even when it doesn't stall.
     ///
     /// ```
     /// use fencelab::explore::game::{Game, Stake, Terms};
@@ -166,6 +167,9 @@ impl Game {
     /// ```
     #[must_use]
     pub fn overtaken(&self) -> Option<String> {
+        if self.blocks_first_worker(&self.program.in_turn()) {
+            return None;
+        }
         let own = self.after(&[], |board| Some(board.finish(0)))?;
         (1..own.len().min(STALLS_MAX)).rev().find_map(|done| {
             let before = &own[..done];
@@ -183,7 +187,10 @@ impl Game {
         let timeline = parse(text).timeline;
         let run = run(&timeline);
         let is_first = |client| timeline.cast.client(client).raw() == self.scene().cast.clients[0];
-        let is_rejected = |event: &Event| matches!(event.kind, EventKind::WriteRejected { request, .. } if is_first(request.client));
+        let is_rejected = |event: &Event| match event.kind {
+            EventKind::WriteRejected { request, .. } => is_first(request.client),
+            _ => false,
+        };
         run.outcome.impact() != Impact::Harm && run.events.iter().any(is_rejected)
     }
 
