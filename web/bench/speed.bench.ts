@@ -74,9 +74,9 @@ async function open(page: Page, text: string): Promise<Locator> {
 const ROUNDS = 3;
 
 // Each time in a page that knows nothing of the site, and has compiled none of its code.
-function onEachSite<T>(browser: Browser, ownUrl: string | undefined, measure: (page: Page) => Promise<T>): Promise<Both<T>> {
+function onEachSite<T>(browser: Browser, ownUrl: string | undefined, measure: (page: Page) => Promise<T>, rounds = ROUNDS): Promise<Both<T>> {
   if (OTHER_URL !== undefined) test.setTimeout(test.info().timeout * ROUNDS);
-  return inTurns(ownUrl, ROUNDS, async (baseURL) => {
+  return inTurns(ownUrl, rounds, async (baseURL) => {
     const page = await browser.newPage({ baseURL });
     try {
       return await measure(page);
@@ -276,12 +276,15 @@ async function opened(page: Page, hash: string): Promise<number> {
   return performance.now() - from;
 }
 
+// A visit gives only one figure, so it needs more rounds than a drag or a series of keys.
+const VISITS = 15;
+
 test("g: the lab opens on a first visit", async ({ browser, baseURL }) => {
   const visits = await onEachSite(browser, baseURL, async (page) => {
     const awake = await opened(page, "");
     const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? Number.NaN);
     return { awake, painted };
-  });
+  }, VISITS);
   const table = new Table("(g) a first visit to the lab");
   table.compare("the first picture", visits, (it) => it.painted);
   table.compare("it can be changed", visits, (it) => it.awake);
