@@ -119,7 +119,7 @@ pub fn shortest(problem: &str, lang: Lang) -> String {
 }
 
 pub fn overtaken(worker: &str, lang: Lang) -> String {
-    say!(lang, zh: "例如：{worker}卡住，别人先做完，它只能重来",
+    say!(lang, zh: "例如：{worker}卡住后被抢先，只能重来",
         en: "For example, {worker} stalls, is overtaken, and has to try again")
 }
 
