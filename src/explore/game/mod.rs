@@ -46,7 +46,7 @@ use std::ops::ControlFlow;
 /// How many positions a game may have. A hint may have to visit them all, on a phone.
 pub const POSITIONS_MAX: u32 = 5_000;
 
-/// At how many of its steps [`Game::overtaken`] lets a worker stall. A page waits for that search.
+/// How many places for the stall [`Game::overtaken`] considers. It runs on the page's own thread, so it has to be quick.
 const STALLS_MAX: usize = 12;
 
 /// A program, and what the player may do to it.

@@ -103,7 +103,7 @@ export function diagnostic({ from, to, isError, message, fix }: Problem, doc: Te
 // The core marks code with backticks, and a tooltip has only plain text.
 const quoted = (text: string): string => text.replaceAll(/`([^`]*)`/g, "“$1”");
 
-// Enter at the end of a line that opens a block starts that block, as far indented as any lines that it already has.
+// Enter after a line such as `worker A:` indents the new line. If the block already has lines, it matches their indent.
 export function indentation(language: Language): Extension {
   const indentOf = (text: string): string => text.slice(0, text.length - text.trimStart().length);
   const openBlock = (view: EditorView): boolean => {

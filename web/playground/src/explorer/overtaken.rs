@@ -1,4 +1,4 @@
-//! Shows what a safe program's check is for. Its workers' run in turn can't, since nothing is rejected there.
+//! Shows what a safe program's check is for. When the workers take turns, the check never has to reject anything.
 
 use super::words;
 use crate::draw::action::Example;
@@ -11,7 +11,7 @@ use fencelab::{
 /// The order in which the first worker is overtaken, and then rejected. `None` for a timeline.
 pub fn example(text: &str, lang: Lang) -> Option<Example> {
     let game = Game::new(text, Terms::new(Stake::Goals, false, Vec::new()))?;
-    let text = game.overtaken()?;
+    let timeline = game.overtaken()?;
     let worker = game.scene().cast.client(ClientId(0)).to_string();
-    Some(Example { text, title: words::overtaken(&worker, lang) })
+    Some(Example { text: timeline, title: words::overtaken(&worker, lang) })
 }

@@ -59,8 +59,8 @@ pub struct Fix {
 /// The handle of a figure in which nothing can be dragged: no text has this line.
 pub const NOTHING: HandleId = HandleId { kind: HandleKind::PauseEnd, line: u32::MAX };
 
-/// The first line of a timeline that the lab has made from a program with conditions. After another answer, a worker would
-/// do something else, so a figure that changed this run would tell a false story.
+/// The lab puts this line above a shared run of a program that has an `if`. With another check or another pause, a worker
+/// might take the other branch, which the run doesn't have. So a figure that changed the run would tell a false story.
 pub const ONE_RUN: &str = "# One run of a program, which a figure can't change";
 
 /// Whether a figure may only play this text.

@@ -1,6 +1,6 @@
 //! A field that renames a client, a lock or a store throughout the text.
 
-use super::{names::with_name, number::select_on_focus};
+use super::{names::try_rename, number::select_on_focus};
 use crate::{
     draw::{action::Action, context::Context},
     ui::translatable::translatable,
@@ -18,7 +18,8 @@ pub struct NameFieldProps {
     pub context: Context,
 }
 
-/// The text follows each key. Waiting for the field to lose the focus would replace the button that's being tapped.
+/// Renames at each key. Renaming when the field loses the focus would redraw the menu under the reader's finger, and lose
+/// that tap.
 #[component]
 pub fn NameField(props: &NameFieldProps) -> Html {
     let words = props.context.words();
@@ -29,7 +30,7 @@ pub fn NameField(props: &NameFieldProps) -> Html {
         let (context, typed) = (props.context.clone(), typed.setter());
         Callback::from(move |event: InputEvent| {
             let value = event.target_unchecked_into::<HtmlInputElement>().value();
-            let text = with_name(&document, &name, value.trim());
+            let text = try_rename(&document, &name, value.trim());
             typed.set(Some((value, text.is_some())));
             if let Some(text) = text {
                 context.tell(Action::Type(text));

@@ -42,7 +42,7 @@ pub fn renamed(text: &str, renames: &Renames) -> String {
 }
 
 /// The text with one name replaced. `None` if the text already has the new name as a word, or couldn't be read with it.
-pub fn with_name(document: &Document, old: &str, new: &str) -> Option<String> {
+pub fn try_rename(document: &Document, old: &str, new: &str) -> Option<String> {
     let (text, spelled) = (document.parsed.text(), spell_name(new));
     let is_used = document.parsed.pieces.iter().any(|piece| piece.span.of(text) == spelled);
     if new.is_empty() || (is_used && new != old) {
@@ -64,7 +64,7 @@ mod tests {
     fn a_new_name_replaces_every_use_unless_it_would_change_the_story() {
         let text =
             "lock L  lease 10s\nstore S\nclient A\n0s A acquire\n1s A write \"A\"\n2s B read\n";
-        let with = |name| with_name(&Document::parse(text), "A", name);
+        let with = |name| try_rename(&Document::parse(text), "A", name);
         assert_eq!(with("对账机1"), Some(text.replace(" A", " 对账机1")));
         assert_eq!(with("Job 1"), Some(text.replace(" A", " \"Job 1\"")));
         assert_eq!(with("A").as_deref(), Some(text));

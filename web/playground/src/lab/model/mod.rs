@@ -109,7 +109,7 @@ impl Model {
     pub fn new(original: &str, text: &str) -> Self {
         let document = Rc::new(Document::parse(text));
         let shown =
-            if document.is_readable() { &*document } else { &stand_in(&document, original) };
+            if document.is_readable() { &*document } else { &readable_part(&document, original) };
         let picture = Rc::new(Picture::of_document(shown));
         let mut model = Self {
             text: text.to_owned(),
@@ -452,7 +452,7 @@ impl Model {
 }
 
 /// What to draw for a saved text with mistakes: its other lines or, if those tell no story, the lesson's text.
-fn stand_in(faulty: &Document, original: &str) -> Document {
+fn readable_part(faulty: &Document, original: &str) -> Document {
     let is_faulty = |number: u32| faulty.errors().any(|error| error.line == number);
     let lines = (0..).zip(faulty.parsed.text().lines());
     let kept: Vec<&str> =
