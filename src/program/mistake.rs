@@ -131,8 +131,8 @@ impl Mistake {
             Self::FaultInProgram => [
                 say!(lang, zh: "程序里不能写“{word}”，暂停和故障由搜索安排", en: "a program can't have `{word}`: the explorer chooses pauses and faults"),
                 say!(lang,
-                    zh: "删掉这一行，worker在任何一步都可能暂停。要试崩溃，允许故障（--faults 1）。耗时的任务写work 30s，只是等待写wait 30s",
-                    en: "remove the line: a worker can be paused anywhere; for crashes, allow faults (--faults 1); write `work 30s` for a job, or `wait 30s` to let time pass"),
+                    zh: "删掉这一行，worker在任何一步都可能暂停。要试崩溃，允许一次额外故障（在“假定”里，命令行是--faults 1）。耗时的任务写work 30s，只是等待写wait 30s",
+                    en: "remove the line: a worker can be paused anywhere; for crashes, allow an extra fault (under Assumptions, or with --faults 1); write `work 30s` for a job, or `wait 30s` to let time pass"),
             ],
             Self::ExpectationInProgram => [
                 say!(lang, zh: "程序里不写预期，每次运行得到的回复可能不同", en: "a program has no expectations: answers differ from run to run"),

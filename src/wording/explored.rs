@@ -155,8 +155,12 @@ pub fn fix(fix: &Fix, cast: &Cast, lang: Lang) -> String {
     let check = match names.join(pick!(lang, zh: "、", en: " and ")) {
         names if names.is_empty() => names,
         names => {
-            let accepts = if fix.stores.len() > 1 { "accept" } else { "accepts" };
-            say!(lang, zh: "让{names}接受token >= seen", en: "{names} {accepts} token >= seen")
+            let rejects = if fix.stores.len() > 1 { "reject" } else { "rejects" };
+            say!(
+                lang,
+                zh: "让{names}拒绝过时令牌（`accepts token >= seen`）",
+                en: "{names} {rejects} older tokens (`accepts token >= seen`)"
+            )
         }
     };
     let raise = match &*fix.clients {

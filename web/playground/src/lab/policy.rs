@@ -3,6 +3,7 @@
 use super::{Parts, Screen};
 use crate::{
     draw::action::Action,
+    figure,
     ui::{list::each, words::store_checks},
 };
 use fencelab::{
@@ -61,6 +62,9 @@ fn switch(parts: &Parts, store: StoreId, spec: &StoreSpec) -> Html {
     let left_rule = if is_usual(now) { screen.left_rule } else { Some(now) };
     let (shown, hidden): (Vec<Policy>, Vec<Policy>) = offered.partition(is_shown);
     let show_all = parts.on_click(Screen { shows_all_rules: true, ..**screen });
+    // As in a figure, a rule gets its formula only where `>` has to be told from `≥`.
+    let label =
+        if shown.contains(&Policy::Greater) { wording::policy } else { figure::words::policy };
     let choices = shown.into_iter().map(|policy| {
         let chosen = now == policy;
         let (context_now, screen) = (context.clone(), screen.clone());
@@ -72,7 +76,7 @@ fn switch(parts: &Parts, store: StoreId, spec: &StoreSpec) -> Html {
             <label key={policy.as_text()} >
                 <input type="radio" name={group.clone()} value={policy.as_text()} checked={chosen}
                     disabled={fixed || context.act.is_none() || !model.is_current()} {onchange} />
-                <span>{ wording::policy(policy, context.lang) }</span>
+                <span>{ label(policy, context.lang) }</span>
             </label>
         }
     });
