@@ -208,6 +208,10 @@ test("a case's fix keeps the reader's names and numbers, and warns that it repla
   const own = (await lab.text.inputValue()).replace("Web, App", "Web, App, Batch");
   await paste(lab.text, own);
   await expect(warning).toBeVisible();
+  await field(page, "Each request adds").fill("8");
+  await expect(lab.text).toHaveValue(own.replace("+7", "+8"));
+  await field(page, "Each request adds").fill("7");
+  await expect(lab.text).toHaveValue(own);
   await page.locator(".fl-case .fl-designs button").first().click();
   await expect(warning).toBeHidden();
   await lab.button(lab.words.undo).click();
@@ -222,4 +226,40 @@ test("after a fix, the picture shows the stalled worker being rejected", async (
   await expect(page.locator(".fl-proved")).toBeVisible();
   await expect(page.locator(".fl-shown-example")).toContainText("A stalls, is overtaken");
   await expect(lab.headline).toHaveAttribute("data-impact", "blocked");
+});
+
+test("by keyboard, a case is renamed, and its note and its fix have the new names", async ({ page }) => {
+  const lab = await open(page, "en", "#case=cron");
+  await answers(page, "broken");
+  await lab.root.getByText("Rename", { exact: true }).press("Enter");
+  await expect(lab.root.getByLabel("Worker 1")).toBeVisible();
+  for (const name of ["East", "West", "Redis", "Mails"]) {
+    await page.keyboard.press("Tab");
+    await page.keyboard.insertText(name);
+    await expect(lab.text).toHaveValue(new RegExp(name));
+  }
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".fl-case")).toContainText("Mails counts them");
+  await page.getByRole("button", { name: WORDS.en.table }).click();
+  await expect(lab.text).toHaveValue(/worker East, West:.*always Mails <= 1/s);
+  await answers(page, "safe");
+});
+
+test("a shared run of a program with a condition only plays, and the lab says that its steps are fixed", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const lab = await open(page, "en", "#case=oversold");
+  await answers(page, "broken");
+  await lab.show("share");
+  await lab.root.locator("[data-export=iframe]").click();
+  await expect(lab.root.locator(".fl-share-said")).toContainText("copied");
+  const frame = await page.evaluate(() => navigator.clipboard.readText());
+  await lab.root.locator("[data-export=markdown]").click();
+  const block = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(block).toContain("```timeline");
+  await paste(lab.text, (await block()).replace(/^```.*\n/gm, ""));
+  await expect(lab.root.locator(".fl-lab-notes")).toContainText("its steps are fixed");
+
+  await page.goto(frame.split('"')[1] ?? "");
+  await expect(page.getByRole("button", { name: "Play" })).toBeEnabled();
+  await expect(page.locator(".fl-break, input[type=radio], [role=slider]")).toHaveCount(0);
 });

@@ -51,7 +51,8 @@ test.describe("on a phone", () => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.goto("/en/lab/#start=blank");
     const lab = new Timeline(page, "en");
-    await expect(lab.text).toHaveValue(/client B/);
+    await expect(lab.headline).toContainText("No steps yet");
+    await expect(lab.button(lab.words.explore)).toBeDisabled();
     for (const [who, what] of [
       ["A", "acquire"],
       ["A", "write"],
@@ -67,14 +68,16 @@ test.describe("on a phone", () => {
         .tap();
       await expect(lab.text).toHaveValue(new RegExp(`${who} ${what}`));
     }
-    await lab.button("Add a step").tap();
-    const menu = lab.root.locator(".fl-menu");
-    await menu.getByRole("button", { name: "A", exact: true }).tap();
-    await menu.getByLabel("Name").tap();
+    await lab.root.getByText("Rename", { exact: true }).tap();
+    await lab.root.getByLabel("Worker 1").tap();
     await page.keyboard.type("B");
-    await expect(menu.getByRole("status")).toContainText("already has this word");
+    await expect(lab.root.locator(".fl-rename")).toContainText("already has this word");
     await page.keyboard.type("illing 1");
-    await expect(lab.text).toHaveValue(/client "Billing 1".*"Billing 1" acquire.*B acquire/s);
+    await lab.root.getByLabel("Value 2").fill("refunded");
+    await expect(lab.text).toHaveValue(/client "Billing 1".*"Billing 1" acquire.*B write "refunded"/s);
+    await lab.button("Add a step").tap();
+    await expect(lab.root.getByLabel("Worker 1")).toBeHidden();
+    const menu = lab.root.locator(".fl-menu");
     await menu.getByRole("button", { name: "Redis" }).tap();
     await menu.getByRole("spinbutton", { name: /lease/ }).fill("30");
     await page.keyboard.press("Enter");

@@ -20,7 +20,7 @@ mod tests;
 pub mod warm_up;
 pub mod words;
 
-pub use plan::{Fix, NOTHING, ONE_RUN, Setup, planned};
+pub use plan::{Fix, NOTHING, ONE_RUN, Setup, is_one_run, planned};
 
 use crate::{
     draw::{
@@ -282,7 +282,7 @@ fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
     };
     let has_own = !still && storage::load(&key).is_some();
     let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
-    let explore_class = if plan::is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
+    let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
     let leave = html! {
         <>
             { button(words.explore, explore_class, still, on_explore) }

@@ -24,7 +24,8 @@ pub(super) fn view(parts: &Parts) -> Html {
 fn opener(parts: &Parts) -> Option<Html> {
     let Parts { props, model, .. } = *parts;
     props.cases.as_ref()?;
-    let has_only_numbers = parts.case.as_ref().is_some_and(|case| case.values.is_some());
+    let has_only_numbers =
+        parts.case.as_ref().is_some_and(|case| case.values.is_some() && case.renames.is_empty());
     let is_own = *model.text != *model.original && !has_only_numbers;
     let context = parts.context.clone();
     let on_open = Callback::from(move |entry: ShelfEntry| {
@@ -46,7 +47,7 @@ pub(super) fn explore_button(parts: &Parts) -> Html {
         context.want.set(Want::Answer);
         context.tell(Action::Explore(true));
     });
-    let disabled = !parts.model.is_current() || parts.props.still;
+    let disabled = !parts.model.is_current() || parts.model.has_no_steps() || parts.props.still;
     html! {
         <button type="button" class="fl-lab-main fl-break" {disabled} {onclick}>{ parts.context.words().explore }</button>
     }

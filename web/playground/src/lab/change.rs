@@ -6,6 +6,7 @@ use super::{
 use crate::{
     draw::{action::Action, context::Context},
     explorer::{Explorer, Host, Request},
+    figure::is_one_run,
     ui::note::note,
 };
 use yew::prelude::*;
@@ -24,13 +25,14 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     }
 }
 
-/// Says if the run is incomplete, and if the text would be lost on a reload.
+/// Says if the run is incomplete, if it is only one run of a program, and if the text would be lost on a reload.
 fn notes(model: &Model, is_saved: bool, context: &Context) -> Html {
     let words = context.words();
     let is_lost = !is_saved && *model.text != *model.original;
     html! {
         <>
             { note(if model.picture.run.cut { words.cut } else { "" }) }
+            { note(if is_one_run(&model.text) { words.steps_are_fixed } else { "" }) }
             { note(if is_lost { words.not_saved } else { "" }) }
         </>
     }

@@ -13,6 +13,7 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
     let (words, picture) = (context.words(), &model.picture);
     let (sentence, impact) = (picture.sentence(context.lang), picture.headline.impact());
     match impact {
+        _ if model.has_no_steps() => (words.no_steps.to_owned(), Impact::Nothing),
         _ if !picture.is_of_other_text() || model.example.is_some() => (sentence, impact),
         Impact::Fine | Impact::Blocked if !model.is_proved => {
             ([words.in_turn, words.unproved].concat(), Impact::Nothing)

@@ -1,6 +1,6 @@
 //! "Add a step": the menu of statements that can be added at a free spot of the picture. It stands beside that spot.
 
-use super::{Parts, inspector, model::Model, name_field::NameField, number::Number};
+use super::{Parts, inspector, model::Model, number::Number, rename::RenameMenu};
 use crate::{
     draw::{
         action::{Action, Spot},
@@ -28,7 +28,7 @@ use yew::prelude::*;
 /// How long after the story's last step the next one is, unless the reader says otherwise.
 const NEXT_STEP: Ms = Ms(1_000);
 
-/// The row below the text, with the button that opens the menu.
+/// The row below the text, with the button that opens this menu.
 pub(super) fn foot(parts: &Parts) -> Html {
     let Parts { model, props, .. } = *parts;
     let (context, words) = (parts.context.clone(), parts.context.words());
@@ -41,6 +41,7 @@ pub(super) fn foot(parts: &Parts) -> Html {
     html! {
         <div class="fl-lab-foot">
             <button type="button" name="add" hidden={model.document.is_program} disabled={spot.is_none()} {onclick}>{ words.add_step }</button>
+            <RenameMenu document={model.calm_document().clone()} has_values={parts.case.is_none()} context={parts.context.clone()} />
             // In a new tab, since a frame or a browser without storage would lose the text.
             <a href={props.syntax.clone()} hidden={props.syntax.is_none()} target="_blank" rel="noopener">{ words.syntax }</a>
         </div>
@@ -89,22 +90,13 @@ fn name_of(place: Place, cast: &Cast) -> &str {
     }
 }
 
-/// Fields for the lane itself: its name and, for a lock that has been granted, the length of its lease.
-fn lane_fields(model: &Model, context: &Context, place: Place) -> Html {
-    let name = name_of(place, model.picture.cast()).to_owned();
-    let key = places(model).iter().position(|other| *other == place).unwrap_or(usize::MAX);
-    let lock_line = match place {
-        Place::Lock(lock) => model.picture.timeline().locks.get(lock.index()).map(|spec| spec.line),
-        Place::Client(_) | Place::Store(_) => None,
-    };
+/// The length of the lease, in the lane of a lock that has been granted.
+fn lease_field(model: &Model, context: &Context, place: Place) -> Option<Html> {
+    let Place::Lock(lock) = place else { return None };
+    let line = model.picture.timeline().locks.get(lock.index())?.line;
     let mut handles = model.picture.handles.iter();
-    let lease = handles.find(|it| it.kind == HandleKind::LeaseEnd && Some(it.line) == lock_line);
-    html! {
-        <>
-            <div><NameField {key} document={model.document.clone()} {name} context={context.clone()} /></div>
-            <div>{ lease.map(|lease| inspector::field(model, context, lease)) }</div>
-        </>
-    }
+    let lease = handles.find(|it| it.kind == HandleKind::LeaseEnd && it.line == line)?;
+    Some(inspector::field(model, context, lease))
 }
 
 /// Buttons that move the spot to another lane.
@@ -132,7 +124,7 @@ pub fn view(model: &Model, context: &Context) -> Html {
             onfocusout={left(context)}>
             <button type="button" name="close" aria-label={words.close} onclick={close(context)}>{ "✕" }</button>
             { lane_buttons(model, context, spot) }
-            { lane_fields(model, context, spot.lane.place()) }
+            <div>{ lease_field(model, context, spot.lane.place()) }</div>
             <Number name={words.at_moment} value={spot.at} {lang} give={move_to(context, spot)} />
             <ul>{ each(items) }</ul>
         </div>

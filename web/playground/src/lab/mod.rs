@@ -14,7 +14,6 @@ mod menu;
 pub mod model;
 mod moment;
 mod more;
-mod name_field;
 mod names;
 mod number;
 mod options;
@@ -23,6 +22,7 @@ mod picture;
 mod policy;
 #[cfg(feature = "csr")]
 pub mod props;
+mod rename;
 mod share;
 mod text;
 mod trace;
@@ -194,7 +194,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
             data-key={key} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
-            data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
+            data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.picture.is_of_other_text() { words.text_only } else { words.how } }</p>
             <div class="fl-lab-grid">

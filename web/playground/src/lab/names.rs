@@ -1,8 +1,8 @@
-//! Renames workers, locks and stores in a text, and finds the names that a reader has changed.
+//! Renames workers, locks, stores and values in a text, and finds the names that a reader has changed.
 
 use fencelab::{
     program::Document,
-    timeline::{PieceKind, spell_name},
+    timeline::{Piece, PieceKind, spell_name},
 };
 
 /// Pairs of a name and the one that takes its place, each as it's spelled in a text.
@@ -33,44 +33,162 @@ pub fn reversed(renames: &Renames) -> Renames {
 pub fn renamed(text: &str, renames: &Renames) -> String {
     let document = Document::parse(text);
     let pieces = document.parsed.pieces.iter().map(|piece| {
-        let word = piece.span.of(text);
-        let is_name = matches!(piece.kind, PieceKind::Word | PieceKind::Quoted);
-        let found = renames.iter().find(|(old, _)| is_name && old == word);
-        found.map_or(word, |(_, new)| new.as_str())
+        let spelling = spelling(piece, text);
+        let found = renames.iter().find(|(old, _)| Some(old) == spelling.as_ref());
+        found.map_or(piece.span.of(text), |(_, new)| new.as_str())
     });
     pieces.collect()
 }
 
-/// The text with one name replaced. `None` if the text already has the new name as a word, or couldn't be read with it.
-pub fn try_rename(document: &Document, old: &str, new: &str) -> Option<String> {
-    let (text, spelled) = (document.parsed.text(), spell_name(new));
-    let is_used = document.parsed.pieces.iter().any(|piece| piece.span.of(text) == spelled);
-    if new.is_empty() || (is_used && new != old) {
-        return None;
+/// A sentence about a text, with the same names replaced. "A" stays, because it begins English sentences.
+pub fn renamed_in_prose(prose: &str, renames: &Renames) -> String {
+    let is_between_words = |letter: char| !letter.is_ascii_alphanumeric();
+    let parts = prose.split_inclusive(is_between_words).map(|part| {
+        let word = part.trim_end_matches(is_between_words);
+        match renames.iter().find(|(old, _)| old == word && word != "A") {
+            Some((_, new)) => [new.trim_matches('"'), &part[word.len()..]].concat(),
+            None => part.to_owned(),
+        }
+    });
+    parts.collect()
+}
+
+/// A word as it is, or a quoted one in straight quotes. `None` for any other piece.
+fn spelling(piece: &Piece, text: &str) -> Option<String> {
+    let mut letters = piece.span.of(text).chars();
+    match piece.kind {
+        PieceKind::Word => Some(letters.as_str().to_owned()),
+        PieceKind::Quoted => {
+            letters.next();
+            letters.next_back();
+            Some(format!("\"{}\"", letters.as_str()))
+        }
+        _ => None,
     }
-    let text = renamed(text, &vec![(spell_name(old), spelled)]);
-    let result = Document::parse(&text);
-    let cast = &result.parsed.timeline.cast;
-    let has_name =
-        [&cast.clients, &cast.locks, &cast.stores].into_iter().flatten().any(|it| it == new);
-    (result.is_readable() && has_name).then_some(text)
+}
+
+fn spellings(document: &Document) -> impl Iterator<Item = String> {
+    let text = document.parsed.text();
+    document.parsed.pieces.iter().filter_map(move |piece| spelling(piece, text))
+}
+
+/// What a word of the reader's own choice stands for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NameKind {
+    Worker,
+    Lock,
+    Store,
+    /// Anything else in quotes.
+    Value,
+}
+
+/// A word of a text that the reader may change.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Name {
+    pub kind: NameKind,
+    /// Without its quotes.
+    pub text: String,
+}
+
+impl Name {
+    fn spelled(&self) -> String {
+        match self.kind {
+            NameKind::Value => format!("\"{}\"", self.text),
+            NameKind::Worker | NameKind::Lock | NameKind::Store => spell_name(&self.text),
+        }
+    }
+}
+
+/// The names that stand in a text, kind by kind. A lock or a store that the text only implies has none.
+pub fn names_in(document: &Document) -> Vec<Name> {
+    let cast = &document.parsed.timeline.cast;
+    let kinds = [
+        (NameKind::Worker, &cast.clients),
+        (NameKind::Lock, &cast.locks),
+        (NameKind::Store, &cast.stores),
+    ];
+    let named = kinds
+        .into_iter()
+        .flat_map(|(kind, names)| names.iter().map(move |text| Name { kind, text: text.clone() }));
+    let mut unlisted: Vec<String> = spellings(document).collect();
+    let values: Vec<Name> = unlisted
+        .iter()
+        .filter_map(|word| word.strip_prefix('"')?.strip_suffix('"'))
+        .map(|text| Name { kind: NameKind::Value, text: text.to_owned() })
+        .collect();
+    let mut names = Vec::new();
+    for name in named.chain(values) {
+        let spelled = name.spelled();
+        if unlisted.contains(&spelled) {
+            unlisted.retain(|word| *word != spelled);
+            names.push(name);
+        }
+    }
+    names
+}
+
+/// The text with one name replaced. `None` if the text already has the new name, or would tell another story with it.
+pub fn try_rename(document: &Document, old: &Name, new: &str) -> Option<String> {
+    let new = Name { kind: old.kind, text: new.to_owned() };
+    let result = renamed(document.parsed.text(), &vec![(old.spelled(), new.spelled())]);
+    let after = Document::parse(&result);
+    let expected =
+        names_in(document).into_iter().map(|it| if it == *old { new.clone() } else { it });
+    let is_same_story = after.is_readable() && expected.eq(names_in(&after));
+    let spelled = new.spelled();
+    let is_free = new == *old || spellings(document).all(|word| word != spelled);
+    (!new.text.is_empty() && is_free && is_same_story).then_some(result)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn rename(text: &str, old: &str, kind: NameKind, new: &str) -> Option<String> {
+        try_rename(&Document::parse(text), &Name { kind, text: old.to_owned() }, new)
+    }
+
     #[test]
     fn a_new_name_replaces_every_use_unless_it_would_change_the_story() {
         let text =
             "lock L  lease 10s\nstore S\nclient A\n0s A acquire\n1s A write \"A\"\n2s B read\n";
-        let with = |name| try_rename(&Document::parse(text), "A", name);
+        let with = |name| rename(text, "A", NameKind::Worker, name);
         assert_eq!(with("对账机1"), Some(text.replace(" A", " 对账机1")));
         assert_eq!(with("Job 1"), Some(text.replace(" A", " \"Job 1\"")));
         assert_eq!(with("A").as_deref(), Some(text));
         for refused in ["", "B", "S", "a\"b"] {
             assert_eq!(with(refused), None, "{refused}");
         }
+    }
+
+    #[test]
+    fn a_value_is_renamed_in_any_quotes_and_never_into_another_value() {
+        let text = "store S\n0s A write “old”\n1s B write \"new\"\n2s B write \"old\" # old\n";
+        let with = |value| rename(text, "old", NameKind::Value, value);
+        let expected =
+            "store S\n0s A write \"已退款\"\n1s B write \"new\"\n2s B write \"已退款\" # old\n";
+        assert_eq!(with("已退款").as_deref(), Some(expected));
+        assert!(with("100").is_some() && with("B").is_some());
+        for refused in ["", "new", "a\"b"] {
+            assert_eq!(with(refused), None, "{refused}");
+        }
+    }
+
+    #[test]
+    fn each_name_that_stands_in_the_text_is_listed_once() {
+        let text = "store S\n0s \"Job 1\" acquire\n1s \"Job 1\" write \"x\"\n2s B write \"x\"\n";
+        let names = names_in(&Document::parse(text));
+        let names: Vec<_> = names.iter().map(|name| (name.kind, name.text.as_str())).collect();
+        let (worker, store, value) = (NameKind::Worker, NameKind::Store, NameKind::Value);
+        assert_eq!(names, [(worker, "Job 1"), (worker, "B"), (store, "S"), (value, "x")]);
+    }
+
+    #[test]
+    fn a_note_gets_the_new_names_as_whole_words() {
+        let renames = [("Db", "\"My db\""), ("A", "Web"), ("B", "乙")];
+        let renames = renames.map(|(old, new)| (old.to_owned(), new.to_owned())).to_vec();
+        let note = renamed_in_prose("A pause hits B, But Db记录B的次数。", &renames);
+        assert_eq!(note, "A pause hits 乙, But My db记录乙的次数。");
     }
 
     #[test]

@@ -1,28 +1,80 @@
-//! A field that renames a client, a lock or a store throughout the text.
+//! The menu "Rename": a field for each worker, lock, store and value, so that a story can be put into the reader's words.
 
-use super::{names::try_rename, number::select_on_focus};
+use super::{
+    names::{Name, NameKind, names_in, try_rename},
+    number::select_on_focus,
+};
 use crate::{
     draw::{action::Action, context::Context},
-    ui::translatable::translatable,
+    ui::{list::each, translatable::translatable},
 };
 use fencelab::program::Document;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct NameFieldProps {
+pub struct RenameMenuProps {
     pub document: Rc<Document>,
-    /// The name that the text has now.
-    pub name: String,
+    /// A case has fields of its own for its values.
+    pub has_values: bool,
     pub context: Context,
 }
 
-/// Renames at each key. Renaming when the field loses the focus would redraw the menu under the reader's finger, and lose
-/// that tap.
+/// The page closes this menu when the reader turns away (web/loader/page/header.ts).
 #[component]
-pub fn NameField(props: &NameFieldProps) -> Html {
-    let words = props.context.words();
+pub fn RenameMenu(props: &RenameMenuProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let setter = is_open.setter();
+    let ontoggle = Callback::from(move |event: Event| {
+        setter.set(event.target_unchecked_into::<Element>().has_attribute("open"));
+    });
+    translatable(html! {
+        <details class="fl-rename" data-menu="" hidden={props.context.act.is_none()} {ontoggle}>
+            <summary>{ props.context.words().rename }</summary>
+            <div>{ is_open.then(|| fields(props)) }</div>
+        </details>
+    })
+}
+
+fn fields(RenameMenuProps { document, has_values, context }: &RenameMenuProps) -> Html {
+    let words = context.words();
+    if !document.is_readable() {
+        return html! { <p>{ words.rename_needs_text }</p> };
+    }
+    let mut names = names_in(document);
+    names.retain(|name| *has_values || name.kind != NameKind::Value);
+    let kinds = names.chunk_by(|one, other| one.kind == other.kind);
+    let fields = kinds.flat_map(|of_kind| {
+        of_kind.iter().zip(1..).map(move |(name, number)| {
+            let kind = match name.kind {
+                NameKind::Worker => words.worker,
+                NameKind::Lock => words.lock,
+                NameKind::Store => words.store,
+                NameKind::Value => words.value,
+            };
+            let label = if of_kind.len() > 1 { format!("{kind} {number}") } else { kind.to_owned() };
+            html! {
+                <NameField key={label.clone()} label={label.clone()} name={name.clone()} document={document.clone()}
+                    context={context.clone()} />
+            }
+        })
+    });
+    each(fields)
+}
+
+#[derive(PartialEq, Properties)]
+struct NameFieldProps {
+    label: String,
+    /// The name that the text has now.
+    name: Name,
+    document: Rc<Document>,
+    context: Context,
+}
+
+/// Renames at each key, so that the picture follows and no button has to confirm it.
+#[component]
+fn NameField(props: &NameFieldProps) -> Html {
     // What the field has, and whether the text could take that as a name.
     let typed = use_state_eq(|| None::<(String, bool)>);
     let oninput = {
@@ -38,15 +90,16 @@ pub fn NameField(props: &NameFieldProps) -> Html {
         })
     };
     let is_refused = matches!(&*typed, Some((value, false)) if !value.trim().is_empty());
-    let value = typed.as_ref().map_or(&props.name, |(value, _)| value).clone();
+    let value = typed.as_ref().map_or(&props.name.text, |(value, _)| value).clone();
+    let notice = if is_refused { props.context.words().name_is_refused } else { "" };
     translatable(html! {
-        <>
-            <label class="fl-number fl-name">
-                <span>{ words.name }</span>
+        <div>
+            <label class="fl-number">
+                <span>{ &props.label }</span>
                 <input type="text" {value} aria-invalid={is_refused.then_some("true")} translate="no" spellcheck="false"
                     autocapitalize="off" autocomplete="off" {oninput} onfocus={select_on_focus()} />
             </label>
-            <p class="fl-notice" role="status">{ if is_refused { words.name_is_refused } else { "" } }</p>
-        </>
+            <p class="fl-notice" role="status">{ notice }</p>
+        </div>
     })
 }

@@ -69,10 +69,10 @@ pub struct CaseNumber {
 pub(super) struct Recognised<'a> {
     pub case: &'a Case,
     pub design: &'a Design,
+    /// The text with the design's own names.
+    pub plain: String,
     /// Its numbers, unless the reader has changed more than those and the names.
     pub values: Option<Values>,
-    /// The numbers that the text still has, whatever else has changed.
-    pub numbers: BTreeMap<String, f64>,
     /// The reader's own names.
     pub renames: Renames,
 }
@@ -84,16 +84,11 @@ pub(super) fn recognise<'a>(cases: &'a [Case], text: &str) -> Option<Recognised<
             .designs
             .iter()
             .find(|design| design.template.lines().next() == Some(first_line))?;
-        if let Some(values) = template::values_in(text, &design.template) {
-            let (numbers, renames) = (values.numbers.clone(), Renames::new());
-            return Some(Recognised { case, design, values: Some(values), numbers, renames });
-        }
         let defaults = Values { numbers: case.defaults(), rule: None };
         let renames = names::renames(&template::filled(&design.template, &defaults), text);
         let plain = names::renamed(text, &names::reversed(&renames));
         let values = template::values_in(&plain, &design.template);
-        let numbers = template::numbers_in(&plain, &design.template);
-        Some(Recognised { case, design, values, numbers, renames })
+        Some(Recognised { case, design, plain, values, renames })
     })
 }
 

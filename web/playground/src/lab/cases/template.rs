@@ -41,9 +41,7 @@ fn number_at(place: &str, values: &Values) -> Option<f64> {
 pub fn values_in(text: &str, template: &str) -> Option<Values> {
     let mut values = Values::default();
     for (line, pattern) in text.lines().zip(template.lines()) {
-        if pattern.contains(UNCHECKED) && !line.contains(UNCHECKED) {
-            values.rule = Some(line.get(line.find("accepts ")?..)?.to_owned());
-        }
+        values.rule = values.rule.or_else(|| own_rule(line, pattern));
         let mut pieces = pattern.split('{');
         let mut rest = line.get(pieces.next()?.len()..).unwrap_or_default();
         for (name, after) in pieces.filter_map(|piece| piece.split_once('}')) {
@@ -59,12 +57,43 @@ pub fn values_in(text: &str, template: &str) -> Option<Values> {
     (filled(template, &values) == text).then_some(values)
 }
 
+/// The rule that a line has in place of the pattern's [`UNCHECKED`].
+fn own_rule(line: &str, pattern: &str) -> Option<String> {
+    let is_changed = pattern.contains(UNCHECKED) && !line.contains(UNCHECKED);
+    let rule = line.get(line.find("accepts ")?..)?;
+    is_changed.then(|| rule.to_owned())
+}
+
+/// The text with other numbers in the lines that come from the template. Whatever else the reader has written stays.
+#[must_use]
+pub fn with_numbers(text: &str, template: &str, new: &BTreeMap<String, f64>) -> String {
+    let old = numbers_in(text, template);
+    let lines = text.split_inclusive('\n').map(|line| {
+        let words = line.trim();
+        let changed = patterns(template).find_map(|pattern| {
+            let with = |numbers: &BTreeMap<String, f64>| {
+                filled(
+                    pattern,
+                    &Values { numbers: numbers.clone(), rule: own_rule(words, pattern) },
+                )
+            };
+            (with(&old) == words).then(|| line.replacen(words, &with(new), 1))
+        });
+        changed.unwrap_or_else(|| line.to_owned())
+    });
+    lines.collect()
+}
+
+/// The lines of a template that have a number in them.
+fn patterns(template: &str) -> impl Iterator<Item = &str> {
+    template.lines().map(str::trim).filter(|pattern| pattern.contains('{'))
+}
+
 /// The numbers of those lines of the template that the text has anywhere.
 #[must_use]
 pub fn numbers_in(text: &str, template: &str) -> BTreeMap<String, f64> {
-    let patterns = template.lines().filter(|pattern| pattern.contains('{'));
-    let found = patterns
-        .filter_map(|pattern| text.lines().find_map(|line| values_in(line.trim(), pattern.trim())));
+    let found = patterns(template)
+        .filter_map(|pattern| text.lines().find_map(|line| values_in(line.trim(), pattern)));
     found.flat_map(|values| values.numbers).collect()
 }
 
@@ -95,6 +124,16 @@ mod tests {
     fn numbers_are_found_among_other_changes() {
         let text = "# 案例\n# mine\n  lock L  lease 20s\nstore Other\nwait 7s\n";
         assert_eq!(numbers_in(text, TEMPLATE), [("lease".to_owned(), 20.0)].into());
+    }
+
+    #[test]
+    fn new_numbers_leave_the_other_changes_alone() {
+        let text = "# 案例\nlock L  lease 20s\n# mine\nstore S = \"3\"  accepts absent\n  wait 21s\nwait 7s";
+        let new = [("lease".to_owned(), 5.0), ("stock".to_owned(), 9.0)].into();
+        assert_eq!(
+            with_numbers(text, TEMPLATE, &new),
+            "# 案例\nlock L  lease 5s\n# mine\nstore S = \"9\"  accepts absent\n  wait 6s\nwait 7s"
+        );
     }
 
     #[test]

@@ -8,7 +8,7 @@ use crate::{
     draw::{action::Action, context::Context},
     lab::{
         Parts,
-        names::{Renames, renamed},
+        names::{Renames, renamed, renamed_in_prose},
         number::select_on_focus,
     },
     ui::{
@@ -19,17 +19,17 @@ use crate::{
     },
 };
 use js_sys::Object;
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub fn view(parts: &Parts) -> Option<Html> {
-    let (Recognised { case, design, values, numbers, renames }, cases) =
+    let (Recognised { case, design, plain, values, renames }, cases) =
         (parts.case.as_ref()?, parts.props.cases.clone()?);
     let place = cases.iter().position(|other| other.title == case.title)?;
     let design = case.designs.iter().position(|other| other.template == design.template)?;
     Some(
-        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} numbers={numbers.clone()}
+        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} plain={plain.clone()}
         renames={renames.clone()} context={parts.context.clone()} /> },
     )
 }
@@ -40,8 +40,8 @@ struct PanelProps {
     /// The place of the case, and that of its design.
     place: usize,
     design: usize,
+    plain: String,
     values: Option<Values>,
-    numbers: BTreeMap<String, f64>,
     renames: Renames,
     context: Context,
 }
@@ -51,41 +51,37 @@ fn Panel(props: &PanelProps) -> Html {
     let PanelProps { context, values, renames, .. } = props;
     let case = &props.cases[props.place];
     let design = &case.designs[props.design];
+    let in_text = template::numbers_in(&props.plain, &design.template);
     // A design may lack a number. That one stays as the reader left it.
     let numbers = use_mut_ref(|| case.defaults());
-    numbers.borrow_mut().extend(props.numbers.clone());
-    // On a slow device, the next key can come before the next render. So this reads the numbers when it's called.
+    numbers.borrow_mut().extend(in_text.clone());
     let open = {
-        let (numbers, renames, context) = (numbers.clone(), renames.clone(), context.clone());
-        Callback::from(move |(pattern, rule): (String, Option<String>)| {
-            let values = Values { numbers: numbers.borrow().clone(), rule };
-            context.tell(Action::Open(renamed(&template::filled(&pattern, &values), &renames)));
-        })
+        let (renames, context) = (renames.clone(), context.clone());
+        Callback::from(move |plain: String| context.tell(Action::Open(renamed(&plain, &renames))))
     };
     // The name of the field that's being typed in, and what it has.
     let typed = use_state_eq(|| None::<(String, String)>);
 
     let is_as_designed = values.as_ref().is_some_and(|values| values.rule.is_none());
+    // On a slow device, the next key can come before the next render. So each callback reads the numbers when it's called.
     let buttons = case.designs.iter().enumerate().map(|(place, other)| {
-        let (pattern, typed) = (other.template.clone(), typed.setter());
+        let (pattern, numbers, typed) = (other.template.clone(), numbers.clone(), typed.setter());
         let onclick = open.reform(move |_: MouseEvent| {
             typed.set(None);
-            (pattern.clone(), None)
+            template::filled(&pattern, &Values { numbers: numbers.borrow().clone(), rule: None })
         });
         let is_chosen = is_as_designed && place == props.design;
         html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ &other.label }</button> }
     });
-    let fields = values.iter().flat_map(|values| {
-        let used = case.numbers.iter().filter(|number| values.numbers.contains_key(&number.name));
-        used.map(|number| {
-            let (numbers, name) = (numbers.clone(), number.name.clone());
-            let (pattern, rule) = (design.template.clone(), values.rule.clone());
-            let give = open.reform(move |value| {
-                numbers.borrow_mut().insert(name.clone(), value);
-                (pattern.clone(), rule.clone())
-            });
-            field(number, values, &typed, give)
-        })
+    let fields = case.numbers.iter().filter_map(|number| {
+        let value = *in_text.get(&number.name)?;
+        let (numbers, name) = (numbers.clone(), number.name.clone());
+        let (plain, pattern) = (props.plain.clone(), design.template.clone());
+        let give = open.reform(move |value| {
+            numbers.borrow_mut().insert(name.clone(), value);
+            template::with_numbers(&plain, &pattern, &numbers.borrow())
+        });
+        Some(field(number, value, &typed, give))
     });
     let wrong = case.numbers.iter().find(|number| is_wrong(number, &typed)).map(|number| {
         let [min, max] = number.range.map(template::spelled);
@@ -95,7 +91,7 @@ fn Panel(props: &PanelProps) -> Html {
         <fieldset class="fl-case">
             <legend>{ &case.title }</legend>
             <div class="fl-designs">{ each(buttons) }</div>
-            <p hidden={!is_as_designed}>{ &design.note }{ " " }<span>{ sql_button(design, context) }</span></p>
+            <p hidden={!is_as_designed}>{ renamed_in_prose(&design.note, renames) }{ " " }<span>{ sql_button(design, context) }</span></p>
             <p hidden={values.is_some()}>{ context.words().case_is_edited }</p>
             <div class="fl-fields">{ each(fields) }</div>
             <p role="status">{ wrong.unwrap_or_default() }</p>
@@ -117,12 +113,12 @@ fn is_wrong(number: &CaseNumber, typed: &Option<(String, String)>) -> bool {
 
 fn field(
     number: &CaseNumber,
-    values: &Values,
+    value: f64,
     typed: &UseStateHandle<Option<(String, String)>>,
     give: Callback<f64>,
 ) -> Html {
     let own = typed.as_ref().filter(|(name, _)| *name == number.name).map(|(_, text)| text.clone());
-    let value = own.or_else(|| values.numbers.get(&number.name).copied().map(template::spelled));
+    let value = own.unwrap_or_else(|| template::spelled(value));
     let oninput = {
         let (number, typed) = (number.clone(), typed.setter());
         Callback::from(move |event: InputEvent| {

@@ -151,6 +151,12 @@ impl Model {
         self.is_current() && !self.picture.is_of_other_text()
     }
 
+    /// Whether the text is a timeline in which nothing happens yet.
+    #[must_use]
+    pub fn has_no_steps(&self) -> bool {
+        self.takes_statements() && self.picture.timeline().lines.is_empty()
+    }
+
     /// Whether the playhead moves by itself.
     #[must_use]
     pub fn is_playing(&self) -> bool {
