@@ -30,6 +30,7 @@ pub fn reversed(renames: &Renames) -> Renames {
 }
 
 /// The text with these names replaced. Its comments stay as they are.
+#[must_use]
 pub fn renamed(text: &str, renames: &Renames) -> String {
     let document = Document::parse(text);
     let pieces = document.parsed.pieces.iter().map(|piece| {
@@ -42,15 +43,21 @@ pub fn renamed(text: &str, renames: &Renames) -> String {
 
 /// A sentence about a text, with the same names replaced. "A" stays, because it begins English sentences.
 pub fn renamed_in_prose(prose: &str, renames: &Renames) -> String {
-    let is_between_words = |letter: char| !letter.is_ascii_alphanumeric();
-    let parts = prose.split_inclusive(is_between_words).map(|part| {
-        let word = part.trim_end_matches(is_between_words);
-        match renames.iter().find(|(old, _)| old == word && word != "A") {
-            Some((_, new)) => [new.trim_matches('"'), &part[word.len()..]].concat(),
-            None => part.to_owned(),
-        }
-    });
-    parts.collect()
+    let is_in_word = |letter: char| letter.is_ascii_alphanumeric();
+    let (mut result, mut rest) = (String::new(), prose);
+    while let Some(letter) = rest.chars().next() {
+        let found = renames.iter().filter(|(old, _)| old != "A").find_map(|(old, new)| {
+            let after = rest.strip_prefix(old.as_str())?;
+            // Chinese has no spaces between its words.
+            let is_part =
+                old.is_ascii() && (result.ends_with(is_in_word) || after.starts_with(is_in_word));
+            (!is_part).then_some((new.trim_matches('"'), after))
+        });
+        let (piece, after) = found.unwrap_or_else(|| rest.split_at(letter.len_utf8()));
+        result += piece;
+        rest = after;
+    }
+    result
 }
 
 /// A word as it is, or a quoted one in straight quotes. `None` for any other piece.
@@ -185,10 +192,10 @@ mod tests {
 
     #[test]
     fn a_note_gets_the_new_names_as_whole_words() {
-        let renames = [("Db", "\"My db\""), ("A", "Web"), ("B", "乙")];
+        let renames = [("Db", "\"My db\""), ("A", "Web"), ("B", "乙"), ("次数", "积分")];
         let renames = renames.map(|(old, new)| (old.to_owned(), new.to_owned())).to_vec();
         let note = renamed_in_prose("A pause hits B, But Db记录B的次数。", &renames);
-        assert_eq!(note, "A pause hits 乙, But My db记录乙的次数。");
+        assert_eq!(note, "A pause hits 乙, But My db记录乙的积分。");
     }
 
     #[test]

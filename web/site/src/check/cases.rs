@@ -64,6 +64,14 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
             expect(&Numbers::from([(number.name.clone(), value)]), always);
         }
     }
+    let chinese = case.filled(&case.template(design, Lang::Zh), &Numbers::new());
+    explored::expect(
+        &format!("{place} zh"),
+        &chinese,
+        design.options(),
+        Some(&design.answer),
+        report,
+    );
     if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {
         let en = format!("its counterexample has no `{words}`:\n{example}");
         report.problem(place, &en, &format!("反例里没有“{words}”"));
@@ -122,6 +130,7 @@ mod tests {
             ("[1, 9]", "[-1, 9]", "broken, not safe"),
             ("'B write'", "'failover'", "has no `failover`"),
             ("'safe'", "'broken'", "ends with a safe one"),
+            ("id = 'a'", "id = 'a'\nzh_names = { S = 'A' }", "” zh"),
             ("min 0", "min {least}", "cases.toml"),
             ("INSERT INTO t VALUES (1)", "DELETE FROM t", "Not proved safe"),
             ("VALUES (1)", "VALUES (?)", "`sql`: `?`"),

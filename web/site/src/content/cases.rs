@@ -6,7 +6,10 @@ mod v1;
 use crate::{content::files::Root, problem::Problem};
 use fencelab::{explore::Options, wording::Lang};
 use fencelab_lesson::Words;
-use fencelab_playground::cases::template::{self, Values};
+use fencelab_playground::cases::{
+    renamed,
+    template::{self, Values},
+};
 use serde::Deserialize;
 use std::{collections::BTreeMap, path::Path};
 
@@ -21,6 +24,9 @@ pub struct Case {
     /// What happened, and then the attempts to fix it.
     pub designs: Vec<Design>,
     pub numbers: Vec<Number>,
+    /// What the Chinese lab calls the names in its programs.
+    #[serde(default)]
+    zh_names: BTreeMap<String, String>,
     /// It comes from a file of version 1: its designs are timelines, and claim no answer.
     #[serde(skip)]
     pub is_timeline: bool,
@@ -112,7 +118,11 @@ impl Case {
     /// A design's program with a title, which tells apart designs that have the same program.
     pub fn template(&self, design: &Design, lang: Lang) -> String {
         let [title, label] = [&self.title, &design.label].map(|words| words.in_lang(lang));
-        format!("# {title} · {label}\n{}", design.program)
+        let program = match lang {
+            Lang::Zh => renamed(&design.program, &self.zh_names.clone().into_iter().collect()),
+            Lang::En => design.program.clone(),
+        };
+        format!("# {title} · {label}\n{program}")
     }
 
     /// A program with these numbers, and the defaults of all others.

@@ -4,6 +4,7 @@
 pub mod template;
 mod view;
 
+pub use super::names::renamed;
 pub(super) use view::view;
 
 use super::names::{self, Renames};
@@ -86,7 +87,7 @@ pub(super) fn recognise<'a>(cases: &'a [Case], text: &str) -> Option<Recognised<
             .find(|design| design.template.lines().next() == Some(first_line))?;
         let defaults = Values { numbers: case.defaults(), rule: None };
         let renames = names::renames(&template::filled(&design.template, &defaults), text);
-        let plain = names::renamed(text, &names::reversed(&renames));
+        let plain = renamed(text, &names::reversed(&renames));
         let values = template::values_in(&plain, &design.template);
         Some(Recognised { case, design, plain, values, renames })
     })

@@ -87,6 +87,7 @@ impl From<TimelineCase> for Case {
             note,
             designs,
             numbers: numbers.into_iter().map(number).collect(),
+            zh_names: [].into(),
             is_timeline: true,
         }
     }
