@@ -238,10 +238,12 @@ test("by keyboard, a case is renamed, and its note and its fix have the new name
     await page.keyboard.insertText(name);
     await expect(lab.text).toHaveValue(new RegExp(name));
   }
-  await page.keyboard.press("Escape");
+  await page.keyboard.press("Enter");
+  await expect(lab.root.getByText("Rename", { exact: true })).toBeFocused();
   await expect(page.locator(".fl-case")).toContainText("Mails counts them");
+  await field(page, "Each run adds").fill("88");
   await page.getByRole("button", { name: WORDS.en.table }).click();
-  await expect(lab.text).toHaveValue(/worker East, West:.*always Mails <= 1/s);
+  await expect(lab.text).toHaveValue(/worker East, West:.*write \+88 to Mails.*always Mails <= 88/s);
   await answers(page, "safe");
 });
 
@@ -262,4 +264,12 @@ test("a shared run of a program with a condition only plays, and the lab says th
   await page.goto(frame.split('"')[1] ?? "");
   await expect(page.getByRole("button", { name: "Play" })).toBeEnabled();
   await expect(page.locator(".fl-break, input[type=radio], [role=slider]")).toHaveCount(0);
+});
+
+test("a fixed retry has a heading about its goal, and Chinese names", async ({ page }) => {
+  const lab = await open(page, "zh", "#case=retried");
+  await expect(lab.text).toHaveValue(/always 已扣款 <= 30/);
+  await page.locator(".fl-case .fl-designs button").last().click();
+  await answers(page, "safe");
+  await expect(lab.headline).toHaveText("没有违反任何目标。");
 });

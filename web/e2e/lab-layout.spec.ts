@@ -90,6 +90,7 @@ test.describe("on a phone", () => {
     await expect(lab.headline).toHaveAttribute("data-outcome", "overwritten");
     await lab.button("Apply this fix").tap();
     await expect(lab.root.locator(".fl-tried")).toHaveAttribute("data-answer", "safe");
+    await expect(lab.root.getByText("Nobody reads here")).toBeVisible();
     await lab.show("share");
     await lab.root.locator("[data-export=markdown]").tap();
     await expect(lab.root.locator(".fl-share-said")).toContainText("copied");

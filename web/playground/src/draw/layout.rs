@@ -33,6 +33,8 @@ const TAIL: f64 = 62.0;
 const INDENT: f64 = 12.0;
 /// The height of what's below the lanes of an editor: numbers, the track and the playhead.
 const EDITOR_FOOT: f64 = 92.0;
+/// The same for a program, which has no times to drag on a track.
+const PROGRAM_FOOT: f64 = 50.0;
 /// The same for a figure with a track.
 const TRACK_FOOT: f64 = 74.0;
 /// The same for a figure without one.
@@ -237,6 +239,12 @@ impl Layout {
     #[must_use]
     pub fn without_track(self) -> Self {
         Self { has_track: false, height: self.height_without_track(), ..self }
+    }
+
+    /// The same layout, for the run of a program in an editor.
+    #[must_use]
+    pub fn of_program(self) -> Self {
+        Self { has_track: false, height: self.axis + PROGRAM_FOOT, ..self }
     }
 
     /// The height down to the numbers of the axis.

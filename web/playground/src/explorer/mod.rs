@@ -64,6 +64,9 @@ pub struct ExplorerProps {
     /// Whether an answer without a fix may send the reader to the lab's cases.
     #[prop_or_default]
     pub points_to_cases: bool,
+    /// What the host has to add to the answer.
+    #[prop_or_default]
+    pub caveat: &'static str,
     pub request: Callback<Request>,
 }
 
@@ -96,6 +99,7 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
             <p class="fl-tried" role="status" tabindex="-1" data-answer={look} aria-busy={search.is_waiting.then_some("true")}>{ said }</p>
             <p class="fl-reassumed" role="status">{ assumptions.notice.clone() }</p>
             <div class="fl-tried-more" inert={!search.is_about_text}>
+                <p class="fl-changes" hidden={props.caveat.is_empty()}>{ props.caveat }</p>
                 <div class="fl-example">{ props.picture.clone() }</div>
                 <div>{ more }</div>
             </div>

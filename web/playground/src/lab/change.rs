@@ -9,6 +9,7 @@ use crate::{
     figure::is_one_run,
     ui::note::note,
 };
+use fencelab::sim::EventKind;
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
@@ -52,5 +53,17 @@ fn answer(parts: &Parts) -> Html {
     // A drag is explored when it ends.
     let text = model.settled_text().to_owned();
     let points_to_cases = parts.props.cases.is_some() && parts.case.is_none();
-    html! { <Explorer lang={context.lang} host={Host::Lab} {text} start={parts.start()} {points_to_cases} {request} /> }
+    let caveat = if model.is_proved && has_only_blind_writes(model) {
+        context.words().nobody_reads
+    } else {
+        ""
+    };
+    html! { <Explorer lang={context.lang} host={Host::Lab} {text} start={parts.start()} {points_to_cases} {caveat} {request} /> }
+}
+
+/// Whether a timeline writes values without ever reading. A reader may still think of such a value as the result of a sum.
+fn has_only_blind_writes(model: &Model) -> bool {
+    let mut events = model.picture.run.events.iter();
+    let has_read = events.any(|event| matches!(event.kind, EventKind::ReadServed { .. }));
+    !model.document.is_program && !model.picture.cast().values.is_empty() && !has_read
 }

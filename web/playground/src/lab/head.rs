@@ -12,13 +12,16 @@ use yew::prelude::*;
 pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
     let (words, picture) = (context.words(), &model.picture);
     let (sentence, impact) = (picture.sentence(context.lang), picture.headline.impact());
+    let in_turn = if picture.cast().clients.len() > 1 { words.in_turn } else { "" };
     match impact {
         _ if model.has_no_steps() => (words.no_steps.to_owned(), Impact::Nothing),
         _ if !picture.is_of_other_text() || model.example.is_some() => (sentence, impact),
         Impact::Fine | Impact::Blocked if !model.is_proved => {
-            ([words.in_turn, words.unproved].concat(), Impact::Nothing)
+            ([in_turn, words.unproved].concat(), Impact::Nothing)
         }
-        _ => ([words.in_turn, &sentence].concat(), impact),
+        // The usual sentence is about lost writes, which may not be what the goals are about.
+        Impact::Fine if picture.has_goals() => ([in_turn, words.goals_hold].concat(), impact),
+        _ => ([in_turn, &sentence].concat(), impact),
     }
 }
 

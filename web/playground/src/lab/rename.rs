@@ -10,7 +10,7 @@ use crate::{
 };
 use fencelab::program::Document;
 use std::rc::Rc;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -29,11 +29,26 @@ pub fn RenameMenu(props: &RenameMenuProps) -> Html {
     let ontoggle = Callback::from(move |event: Event| {
         setter.set(event.target_unchecked_into::<Element>().has_attribute("open"));
     });
+    let words = props.context.words();
+    let summary = use_node_ref();
+    let onkeydown = close_on_enter(summary.clone());
     translatable(html! {
         <details class="fl-rename" data-menu="" hidden={props.context.act.is_none()} {ontoggle}>
-            <summary>{ props.context.words().rename }</summary>
-            <div>{ is_open.then(|| fields(props)) }</div>
+            <summary ref={summary}>{ if *is_open { words.done } else { words.rename } }</summary>
+            <div {onkeydown}>{ is_open.then(|| fields(props)) }</div>
         </details>
+    })
+}
+
+/// An input method's Enter only confirms a word. Safari sends that one after composing, with the key code 229.
+fn close_on_enter(summary: NodeRef) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let is_enter = event.key() == "Enter" && !event.is_composing() && event.key_code() != 229;
+        if is_enter && let Some(summary) = summary.cast::<HtmlElement>() {
+            event.prevent_default();
+            summary.click();
+            let _ = summary.focus();
+        }
     })
 }
 

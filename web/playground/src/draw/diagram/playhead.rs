@@ -25,7 +25,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         Some(at) => (at.min(end), "fl-playhead"),
         None => (end, "fl-playhead fl-resting"),
     };
-    let (x, y) = (layout.x(at), layout.axis + 68.0);
+    let (x, y) = (layout.x(at), layout.height - 24.0);
     let moment = match stand {
         Some(at) => at.to_string(),
         None => words.at_the_end.to_owned(),

@@ -212,6 +212,9 @@ impl Model {
         let layout = Layout::new(parsed, run, view, self.axis_end());
         match &self.drag {
             Some(drag) => layout.as_wide_as(&drag.picture.run),
+            None if self.document.is_program && self.picture.is_of_other_text() => {
+                layout.of_program()
+            }
             None => layout,
         }
     }
