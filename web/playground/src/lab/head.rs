@@ -20,7 +20,7 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
             ([in_turn, words.unproved].concat(), Impact::Nothing)
         }
         // The usual sentence is about lost writes, which may not be what the goals are about.
-        Impact::Fine if picture.has_goals() => ([in_turn, words.goals_hold].concat(), impact),
+        Impact::Fine if picture.has_goals() => ([in_turn, words.all_goals_met].concat(), impact),
         _ => ([in_turn, &sentence].concat(), impact),
     }
 }

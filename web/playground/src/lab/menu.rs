@@ -40,7 +40,7 @@ pub(super) fn foot(parts: &Parts) -> Html {
     });
     html! {
         <div class="fl-lab-foot">
-            <RenameMenu document={model.calm_document().clone()} has_values={parts.case.is_none()} context={parts.context.clone()} />
+            <RenameMenu document={model.calm_document().clone()} shows_values={parts.case.is_none()} context={parts.context.clone()} />
             <button type="button" name="add" hidden={model.document.is_program} disabled={spot.is_none()} {onclick}>{ words.add_step }</button>
             // In a new tab, since a frame or a browser without storage would lose the text.
             <a href={props.syntax.clone()} hidden={props.syntax.is_none()} target="_blank" rel="noopener">{ words.syntax }</a>

@@ -16,8 +16,8 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct RenameMenuProps {
     pub document: Rc<Document>,
-    /// A case has fields of its own for its values.
-    pub has_values: bool,
+    /// Whether values are listed, too. A case has fields of its own for those.
+    pub shows_values: bool,
     pub context: Context,
 }
 
@@ -52,13 +52,13 @@ fn close_on_enter(summary: NodeRef) -> Callback<KeyboardEvent> {
     })
 }
 
-fn fields(RenameMenuProps { document, has_values, context }: &RenameMenuProps) -> Html {
+fn fields(RenameMenuProps { document, shows_values, context }: &RenameMenuProps) -> Html {
     let words = context.words();
     if !document.is_readable() {
         return html! { <p>{ words.rename_needs_text }</p> };
     }
     let mut names = names_in(document);
-    names.retain(|name| *has_values || name.kind != NameKind::Value);
+    names.retain(|name| *shows_values || name.kind != NameKind::Value);
     let kinds = names.chunk_by(|one, other| one.kind == other.kind);
     let fields = kinds.flat_map(|of_kind| {
         of_kind.iter().zip(1..).map(move |(name, number)| {

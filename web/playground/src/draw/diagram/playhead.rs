@@ -16,6 +16,9 @@ use crate::{
 use fencelab::time::Ms;
 use yew::prelude::*;
 
+/// How far above the diagram's lower edge the playhead's knob begins.
+const ROOM_FOR_KNOB: f64 = 24.0;
+
 /// A slider as wide as the diagram.
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let Some(controls) = canvas.controls else { return group() };
@@ -25,7 +28,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         Some(at) => (at.min(end), "fl-playhead"),
         None => (end, "fl-playhead fl-resting"),
     };
-    let (x, y) = (layout.x(at), layout.height - 24.0);
+    let (x, y) = (layout.x(at), layout.height - ROOM_FOR_KNOB);
     let moment = match stand {
         Some(at) => at.to_string(),
         None => words.at_the_end.to_owned(),

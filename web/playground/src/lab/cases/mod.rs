@@ -70,8 +70,8 @@ pub struct CaseNumber {
 pub(super) struct Recognised<'a> {
     pub case: &'a Case,
     pub design: &'a Design,
-    /// The text with the design's own names.
-    pub plain: String,
+    /// The reader's text, with the design's names put back.
+    pub unrenamed: String,
     /// Its numbers, unless the reader has changed more than those and the names.
     pub values: Option<Values>,
     /// The reader's own names.
@@ -85,11 +85,16 @@ pub(super) fn recognise<'a>(cases: &'a [Case], text: &str) -> Option<Recognised<
             .designs
             .iter()
             .find(|design| design.template.lines().next() == Some(first_line))?;
+        // This runs at each render, and finding the reader's names takes three parses.
+        if let Some(values) = template::values_in(text, &design.template) {
+            let (unrenamed, renames) = (text.to_owned(), Renames::new());
+            return Some(Recognised { case, design, unrenamed, values: Some(values), renames });
+        }
         let defaults = Values { numbers: case.defaults(), rule: None };
         let renames = names::renames(&template::filled(&design.template, &defaults), text);
-        let plain = renamed(text, &names::reversed(&renames));
-        let values = template::values_in(&plain, &design.template);
-        Some(Recognised { case, design, plain, values, renames })
+        let unrenamed = renamed(text, &names::reversed(&renames));
+        let values = template::values_in(&unrenamed, &design.template);
+        Some(Recognised { case, design, unrenamed, values, renames })
     })
 }
 

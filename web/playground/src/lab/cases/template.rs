@@ -69,15 +69,13 @@ fn own_rule(line: &str, pattern: &str) -> Option<String> {
 pub fn with_numbers(text: &str, template: &str, new: &BTreeMap<String, f64>) -> String {
     let old = numbers_in(text, template);
     let lines = text.split_inclusive('\n').map(|line| {
-        let words = line.trim();
+        let statement = line.trim();
         let changed = patterns(template).find_map(|pattern| {
-            let with = |numbers: &BTreeMap<String, f64>| {
-                filled(
-                    pattern,
-                    &Values { numbers: numbers.clone(), rule: own_rule(words, pattern) },
-                )
-            };
-            (with(&old) == words).then(|| line.replacen(words, &with(new), 1))
+            let rule = own_rule(statement, pattern);
+            let [before, after] = [&old, new].map(|numbers| {
+                filled(pattern, &Values { numbers: numbers.clone(), rule: rule.clone() })
+            });
+            (before == statement).then(|| line.replacen(statement, &after, 1))
         });
         changed.unwrap_or_else(|| line.to_owned())
     });

@@ -24,12 +24,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub fn view(parts: &Parts) -> Option<Html> {
-    let (Recognised { case, design, plain, values, renames }, cases) =
+    let (Recognised { case, design, unrenamed, values, renames }, cases) =
         (parts.case.as_ref()?, parts.props.cases.clone()?);
     let place = cases.iter().position(|other| other.title == case.title)?;
     let design = case.designs.iter().position(|other| other.template == design.template)?;
     Some(
-        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} plain={plain.clone()}
+        html! { <Panel key={place} {cases} {place} {design} values={values.clone()} unrenamed={unrenamed.clone()}
         renames={renames.clone()} context={parts.context.clone()} /> },
     )
 }
@@ -40,7 +40,7 @@ struct PanelProps {
     /// The place of the case, and that of its design.
     place: usize,
     design: usize,
-    plain: String,
+    unrenamed: String,
     values: Option<Values>,
     renames: Renames,
     context: Context,
@@ -51,13 +51,15 @@ fn Panel(props: &PanelProps) -> Html {
     let PanelProps { context, values, renames, .. } = props;
     let case = &props.cases[props.place];
     let design = &case.designs[props.design];
-    let in_text = template::numbers_in(&props.plain, &design.template);
+    let in_text = template::numbers_in(&props.unrenamed, &design.template);
     // A design may lack a number. That one stays as the reader left it.
     let numbers = use_mut_ref(|| case.defaults());
     numbers.borrow_mut().extend(in_text.clone());
     let open = {
         let (renames, context) = (renames.clone(), context.clone());
-        Callback::from(move |plain: String| context.tell(Action::Open(renamed(&plain, &renames))))
+        Callback::from(move |unrenamed: String| {
+            context.tell(Action::Open(renamed(&unrenamed, &renames)))
+        })
     };
     // The name of the field that's being typed in, and what it has.
     let typed = use_state_eq(|| None::<(String, String)>);
@@ -76,10 +78,10 @@ fn Panel(props: &PanelProps) -> Html {
     let fields = case.numbers.iter().filter_map(|number| {
         let value = *in_text.get(&number.name)?;
         let (numbers, name) = (numbers.clone(), number.name.clone());
-        let (plain, pattern) = (props.plain.clone(), design.template.clone());
+        let (unrenamed, pattern) = (props.unrenamed.clone(), design.template.clone());
         let give = open.reform(move |value| {
             numbers.borrow_mut().insert(name.clone(), value);
-            template::with_numbers(&plain, &pattern, &numbers.borrow())
+            template::with_numbers(&unrenamed, &pattern, &numbers.borrow())
         });
         Some(field(number, value, &typed, give))
     });
