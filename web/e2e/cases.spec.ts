@@ -208,8 +208,8 @@ test("a case's fix keeps the reader's names and numbers, and warns that it repla
   const own = (await lab.text.inputValue()).replace("Web, App", "Web, App, Batch");
   await paste(lab.text, own);
   await expect(warning).toBeVisible();
-  await field(page, "Each request adds").fill("8");
-  await expect(lab.text).toHaveValue(own.replace("+7", "+8"));
+  await field(page, "Each request adds").fill("-8");
+  await expect(lab.text).toHaveValue(own.replace("+7", "-8"));
   await field(page, "Each request adds").fill("7");
   await expect(lab.text).toHaveValue(own);
   await page.locator(".fl-case .fl-designs button").first().click();

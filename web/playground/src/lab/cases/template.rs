@@ -15,6 +15,7 @@ pub struct Values {
 }
 
 /// The program with these values. `{lease}` stands for a number, and `{lease+1s}` for one that is 1 higher.
+/// `+{amount}` becomes `-5` if the amount is negative.
 #[must_use]
 pub fn filled(template: &str, values: &Values) -> String {
     let mut pieces = template.split('{');
@@ -24,6 +25,9 @@ pub fn filled(template: &str, values: &Values) -> String {
             .split_once('}')
             .and_then(|(place, rest)| Some((number_at(place, values)?, rest)))
         {
+            Some((number, rest)) if number < 0.0 => {
+                text = format!("{}{}{rest}", text.trim_end_matches('+'), spelled(number));
+            }
             Some((number, rest)) => text += &format!("{}{rest}", spelled(number)),
             None => text += &format!("{{{piece}"),
         }
@@ -49,12 +53,19 @@ pub fn values_in(text: &str, template: &str) -> Option<Values> {
                 .find(|letter: char| !letter.is_ascii_digit() && letter != '.')
                 .unwrap_or(rest.len());
             if !name.contains('+') {
-                values.numbers.insert(name.to_owned(), read(&rest[..length])?);
+                let has_minus = line[..line.len() - rest.len()].ends_with('-');
+                let sign = if has_minus && has_plus(pattern, name) { -1.0 } else { 1.0 };
+                values.numbers.insert(name.to_owned(), sign * read(&rest[..length])?);
             }
             rest = rest.get(length + after.len()..).unwrap_or_default();
         }
     }
     (filled(template, &values) == text).then_some(values)
+}
+
+/// Whether the pattern adds this number, so that a minus in its place means a negative number.
+fn has_plus(pattern: &str, name: &str) -> bool {
+    pattern.contains(&format!("+{{{name}}}"))
 }
 
 /// The rule that a line has in place of the pattern's [`UNCHECKED`].
@@ -98,17 +109,19 @@ pub fn numbers_in(text: &str, template: &str) -> BTreeMap<String, f64> {
 /// A number with at most three decimals. Rust's own formatting of floats would add 10 KB to the download.
 #[must_use]
 pub fn spelled(number: f64) -> String {
-    let thousandths = crate::draw::layout::rounded(number * 1_000.0);
-    let text = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
+    let thousandths = crate::draw::layout::rounded(number.abs() * 1_000.0);
+    let sign = if number < 0.0 { "-" } else { "" };
+    let text = format!("{sign}{}.{:03}", thousandths / 1_000, thousandths % 1_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// Reads what [`spelled`] writes. Further decimals are dropped.
 #[must_use]
 pub fn read(text: &str) -> Option<f64> {
+    let (sign, text) = text.strip_prefix('-').map_or((1.0, text), |rest| (-1.0, rest));
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
     let thousandths: u32 = format!("{decimals:0<3}").get(..3)?.parse().ok()?;
-    Some(f64::from(whole.parse::<u32>().ok()?) + f64::from(thousandths) / 1_000.0)
+    Some(sign * (f64::from(whole.parse::<u32>().ok()?) + f64::from(thousandths) / 1_000.0))
 }
 
 #[cfg(test)]
@@ -122,6 +135,17 @@ mod tests {
     fn numbers_are_found_among_other_changes() {
         let text = "# 案例\n# mine\n  lock L  lease 20s\nstore Other\nwait 7s\n";
         assert_eq!(numbers_in(text, TEMPLATE), [("lease".to_owned(), 20.0)].into());
+    }
+
+    #[test]
+    fn a_negative_amount_takes_the_place_of_the_plus() {
+        let template = "write +{amount} from read\nwrite -{order}\n";
+        let numbers = [("amount".to_owned(), -5.0), ("order".to_owned(), 2.0)].into();
+        let values = Values { numbers, rule: None };
+        let text = filled(template, &values);
+        assert_eq!(text, "write -5 from read\nwrite -2\n");
+        assert_eq!(values_in(&text, template), Some(values));
+        assert_eq!([read("-5"), read("--5"), read("-")], [Some(-5.0), None, None]);
     }
 
     #[test]

@@ -135,10 +135,12 @@ fn field(
     let setter = typed.setter();
     let onblur = Callback::from(move |_: FocusEvent| setter.set(None));
     let [min, max] = number.range.map(template::spelled);
+    // An iPhone's decimal keys have no minus.
+    let inputmode = (number.range[0] >= 0.0).then_some("decimal");
     html! {
         <label key={number.name.clone()} class="fl-number">
             <span>{ &number.label }</span>
-            <input type="number" inputmode="decimal" step={if number.is_whole { "1" } else { "any" }} {min} {max} {value}
+            <input type="number" {inputmode} step={if number.is_whole { "1" } else { "any" }} {min} {max} {value}
                 aria-invalid={is_wrong(number, typed).then_some("true")} {oninput} {onfocus} {onblur} />
             <span>{ &number.unit }</span>
         </label>
