@@ -219,10 +219,11 @@ test("a draft survives a reload, and a link neither replaces it nor runs as mark
 
 test("the lab leads here from a fix, and from code in its editor", async ({ page }) => {
   await page.goto("/en/lab/#case=retried");
+  await page.getByRole("spinbutton", { name: "Payment" }).fill("199");
   await page.getByRole("button", { name: "Add an idempotency key" }).click();
   await page.getByRole("button", { name: "See it in SQL" }).click();
   await expect(verdict(page)).toContainText(/^Safe.*one crash or lost answer/);
-  await expect(field(page)).toHaveValue(/INSERT INTO done/);
+  await expect(field(page)).toHaveValue(/INSERT INTO done.*charged \+ 199/s);
 
   await page.goto("/en/lab/#start=blank");
   const lab = new Timeline(page, "en");

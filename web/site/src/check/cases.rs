@@ -4,7 +4,7 @@ use crate::{
     check::{explored, report::Report},
     content::{
         book::Book,
-        cases::{Case, Design, Numbers},
+        cases::{Case, Design, Number, Numbers},
     },
 };
 use fencelab::{
@@ -13,6 +13,7 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_sql::{Exercise, Settings, Sqlite, wording};
+use std::collections::BTreeSet;
 
 /// Explores every program with its default numbers, with others, and at the ends of each range.
 pub fn check(book: &Book, report: &mut Report) {
@@ -40,12 +41,28 @@ fn designs(case: &Case, report: &mut Report) {
     for design in &case.designs {
         let place = format!("{place} “{}”", design.label.en);
         answers(&place, case, design, report);
-        if let Some([en, zh]) =
-            design.sql.as_ref().and_then(|sql| why_not_safe(sql, design.options()))
-        {
-            report.problem(&place, &format!("`sql`: {en}"), &format!("sql：{zh}"));
+        if let Some(sql) = &design.sql {
+            sql_is_safe(&place, case, (sql, design.options()), report);
         }
     }
+}
+
+/// Checks a fix's SQL with the default numbers, and at the ends of the range of each number that it has.
+fn sql_is_safe(place: &str, case: &Case, (sql, options): (&str, Options), report: &mut Report) {
+    let all_numbers = [Numbers::new()].into_iter().chain(ends_of_ranges(case));
+    let scripts: BTreeSet<_> = all_numbers.map(|numbers| case.filled(sql, &numbers)).collect();
+    for script in scripts {
+        if let Some([en, zh]) = why_not_safe(&script, options) {
+            report.problem(place, &format!("`sql`: {en}\n{script}"), &format!("sql：{zh}"));
+        }
+    }
+}
+
+/// One number at a time, at its lowest and at its highest.
+fn ends_of_ranges(case: &Case) -> impl Iterator<Item = Numbers> {
+    let ends =
+        |number: &Number| number.range.map(|end| Numbers::from([(number.name.clone(), end)]));
+    case.numbers.iter().flat_map(ends)
 }
 
 fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
@@ -59,10 +76,8 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
     }
     // A fix mustn't depend on lucky numbers, unless it names those with which it fails.
     let always = (design.answer == "safe" && design.others.is_empty()).then_some("safe");
-    for number in &case.numbers {
-        for value in number.range {
-            expect(&Numbers::from([(number.name.clone(), value)]), always);
-        }
+    for numbers in ends_of_ranges(case) {
+        expect(&numbers, always);
     }
     let chinese = case.filled(&case.template(design, Lang::Zh), &Numbers::new());
     explored::expect(
@@ -133,6 +148,7 @@ mod tests {
             ("id = 'a'", "id = 'a'\nzh_names = { S = 'A' }", "” zh"),
             ("min 0", "min {least}", "cases.toml"),
             ("INSERT INTO t VALUES (1)", "DELETE FROM t", "Not proved safe"),
+            ("VALUES (1)", "VALUES ({stock}{least})", "VALUES (9{least})"),
             ("VALUES (1)", "VALUES (?)", "`sql`: `?`"),
         ] {
             let found = problems(&CASE.replace(right, wrong));

@@ -45,7 +45,7 @@ pub struct Design {
     pub template: String,
     /// What the explorer assumes.
     pub start: Start,
-    /// The same fix as an SQL script.
+    /// The same fix as an SQL script, which is a template too.
     pub sql: Option<String>,
 }
 

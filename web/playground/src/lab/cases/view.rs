@@ -19,7 +19,7 @@ use crate::{
     },
 };
 use js_sys::Object;
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -93,7 +93,7 @@ fn Panel(props: &PanelProps) -> Html {
         <fieldset class="fl-case">
             <legend>{ &case.title }</legend>
             <div class="fl-designs">{ each(buttons) }</div>
-            <p hidden={!is_as_designed}>{ renamed_in_prose(&design.note, renames) }{ " " }<span>{ sql_button(design, context) }</span></p>
+            <p hidden={!is_as_designed}>{ renamed_in_prose(&design.note, renames) }{ " " }<span>{ sql_button(design, &numbers.borrow(), context) }</span></p>
             <p hidden={values.is_some()}>{ context.words().case_is_edited }</p>
             <div class="fl-fields">{ each(fields) }</div>
             <p role="status">{ wrong.unwrap_or_default() }</p>
@@ -147,9 +147,10 @@ fn field(
     }
 }
 
-/// Leads to the same fix as SQL, if it has one. The page makes the link (web/loader/main.ts).
-fn sql_button(design: &Design, context: &Context) -> Option<Html> {
-    let (script, start) = (design.sql.clone()?, design.start);
+/// Leads to the same fix as SQL with the reader's numbers, if it has one. The page makes the link (web/loader/main.ts).
+fn sql_button(design: &Design, numbers: &BTreeMap<String, f64>, context: &Context) -> Option<Html> {
+    let values = Values { numbers: numbers.clone(), rule: None };
+    let (script, start) = (template::filled(design.sql.as_ref()?, &values), design.start);
     let onclick = Callback::from(move |_: MouseEvent| {
         let draft = Object::new();
         set(&draft, "text", script.as_str().into());
