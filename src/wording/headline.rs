@@ -60,6 +60,33 @@ pub(crate) fn missed_goal(goal: &Goal, value: Option<Value>, cast: &Cast, lang: 
         Some(Value::Text(text)) => format!("“{}”", cast.text(text)),
         Some(number) => cast.value(number),
     };
+    let wanted = wanted_by(goal, lang);
+    match goal.always {
+        true => say!(lang,
+            zh: "{row}是{value}，本应始终{wanted}。",
+            en: "{row} is {value}, but should always be {wanted}."),
+        false => say!(lang,
+            zh: "{row}最后是{value}，本应{wanted}。",
+            en: "{row} is {value} at the end, but should be {wanted}."),
+    }
+}
+
+/// What a goal's row holds in a run that meets the goal.
+#[must_use]
+pub fn met_goal(goal: &Goal, cast: &Cast, lang: Lang) -> String {
+    let (row, wanted) = (target(goal.store, goal.row, cast, lang), wanted_by(goal, lang));
+    match goal.always {
+        true => {
+            say!(lang, zh: "{row}始终{wanted}，符合要求。", en: "{row} is always {wanted}, as it should be.")
+        }
+        false => {
+            say!(lang, zh: "{row}最后{wanted}，符合要求。", en: "{row} is {wanted} at the end, as it should be.")
+        }
+    }
+}
+
+/// The values that a goal allows, such as "at most 30".
+fn wanted_by(goal: &Goal, lang: Lang) -> String {
     let (allowed, bound) = match &goal.comparison {
         Comparison::Number { allowed, number } => {
             ([Less, Equal, Greater].map(|it| allowed.contains(&it)), number.to_string())
@@ -76,14 +103,7 @@ pub(crate) fn missed_goal(goal: &Goal, value: Option<Value>, cast: &Cast, lang: 
         [_, false, true] => pick!(lang, zh: "大于", en: "more than "),
         [false, _, false] => pick!(lang, zh: "等于", en: ""),
     };
-    match goal.always {
-        true => say!(lang,
-            zh: "{row}是{value}，本应始终{relation}{bound}。",
-            en: "{row} is {value}, but should always be {relation}{bound}."),
-        false => say!(lang,
-            zh: "{row}最后是{value}，本应{relation}{bound}。",
-            en: "{row} is {value} at the end, but should be {relation}{bound}."),
-    }
+    [relation, &bound].concat()
 }
 
 /// Who waits for whom.

@@ -20,7 +20,7 @@ pub(crate) use crate::lang::{pick, say};
 pub use event::{event, event_without_tokens, time};
 pub use expectation::{expectation, expected};
 pub use explored::{assumptions, explored, faults, fix, from_read, near, unfit, unsupported};
-pub use headline::{headline, headline_in_short};
+pub use headline::{headline, headline_in_short, met_goal};
 pub use judgement::{judged, outcome, outcome_in_short, property, verdict};
 pub use options::{option, way};
 pub use state::{client_state, lock_state, place, policy, row_state};

@@ -166,7 +166,7 @@ test("the answer is one sentence and one picture, and a good run in turn doesn't
   await answers(page, "broken");
   await expect(lab.text).toHaveValue(/worker/);
   await expect(page.locator(".fl-svg:visible")).toHaveCount(1);
-  await lab.button("Show in turn").click();
+  await lab.button("See a normal run").click();
   await expect(lab.headline).toContainText("proves nothing");
   await expect(lab.headline).toHaveAttribute("data-impact", "nothing");
 });
@@ -238,6 +238,9 @@ test("by keyboard, a case is renamed, and its note and its fix have the new name
     await page.keyboard.insertText(name);
     await expect(lab.text).toHaveValue(new RegExp(name));
   }
+  // An input method's Enter only confirms a word.
+  await lab.root.getByLabel("Store", { exact: true }).dispatchEvent("keydown", { key: "Enter", isComposing: true });
+  await expect(lab.root.locator(".fl-rename")).toHaveAttribute("open");
   await page.keyboard.press("Enter");
   await expect(lab.root.getByText("Rename", { exact: true })).toBeFocused();
   await expect(page.locator(".fl-case")).toContainText("Mails counts them");
@@ -245,6 +248,20 @@ test("by keyboard, a case is renamed, and its note and its fix have the new name
   await page.getByRole("button", { name: WORDS.en.table }).click();
   await expect(lab.text).toHaveValue(/worker East, West:.*write \+88 to Mails.*always Mails <= 88/s);
   await answers(page, "safe");
+});
+
+test("a case in the reader's names is kept as a draft, and can't be renamed while it has a mistake", async ({ page }) => {
+  const lab = await open(page, "en", "#case=lost-update");
+  await answers(page, "broken");
+  const own = (await lab.text.inputValue()).replace("Balance", "Wallet");
+  await paste(lab.text, own);
+  await openEntry(page, "case=paused");
+  await expect(lab.text).toHaveValue(/acquire/);
+  await (await openList(page)).locator("#edited a").click();
+  await expect(lab.text).toHaveValue(own);
+  await paste(lab.text, `${own}  jump\n`);
+  await lab.root.getByText("Rename", { exact: true }).click();
+  await expect(lab.root.locator(".fl-rename")).toContainText("The text has a mistake");
 });
 
 test("a shared run of a program with a condition only plays, and the lab says that its steps are fixed", async ({ page, context }) => {
@@ -271,5 +288,5 @@ test("a fixed retry has a heading about its goal, and Chinese names", async ({ p
   await expect(lab.text).toHaveValue(/always 已扣款 <= 30/);
   await page.locator(".fl-case .fl-designs button").last().click();
   await answers(page, "safe");
-  await expect(lab.headline).toHaveText("没有违反任何目标。");
+  await expect(lab.headline).toHaveText("已扣款始终不超过30，符合要求。");
 });

@@ -61,6 +61,19 @@ test("an answer that depends on what writes are made from says so, and offers to
   await expect(text).toHaveValue(/write "B" from read/);
 });
 
+test("a longer lease denies the second worker, and the lab says so and moves its request", async ({ page }) => {
+  const { root, text } = await Timeline.open(page, "en");
+  await paste(text, "lock L  lease 30s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write 2\n32s A write 1\n");
+  await root.getByRole("button", { name: WORDS.en.inLab }).click();
+  const note = root.getByText("B is denied the lock and writes anyway");
+  await note.getByRole("button", { name: "Let B ask at 31s" }).click();
+  await expect(text).toHaveValue(/31s B acquire\n33s B write 2\n52s A write 1/);
+  await expect(note).toBeHidden();
+  await expect(root.locator(".fl-proved")).toHaveText("Every order is safe (assumptions below).");
+  await paste(text, (await text.inputValue()).replace("33s B write 2\n52s A write 1", "32s A write 1\n33s B write 2"));
+  await expect(root.locator(".fl-proved")).toContainText("looks risky, but does no harm");
+});
+
 test("the front page offers it under “More”, and nothing is loaded before", async ({ page }) => {
   const loaded: string[] = [];
   page.on("request", (request) => loaded.push(new URL(request.url()).pathname));

@@ -70,7 +70,7 @@ test("the order that breaks a program is shown in its picture, with each worker'
     ]),
   );
   await lab.button("To the end").click();
-  await lab.button("Show in turn").click();
+  await lab.button("See a normal run").click();
   await expect(lab.headline).toContainText("proves nothing");
   await expect(lab.text).toHaveValue(STOCK);
 });

@@ -34,6 +34,8 @@ pub fn shown(finding: &Finding, policy: Option<&str>, lang: Lang) -> Example {
     let problem = finding.name.in_lang(lang);
     let title = match policy {
         Some(policy) => words::under(policy, problem, lang),
+        // The headline below the title says which goal is missed.
+        None if finding.is_missed_goal() => words::shortest_wrong(lang),
         None => words::shortest(problem, lang),
     };
     Example { text: finding.text.clone(), title }

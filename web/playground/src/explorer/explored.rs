@@ -48,6 +48,12 @@ pub struct Finding {
     pub text: String,
 }
 
+impl Finding {
+    pub fn is_missed_goal(&self) -> bool {
+        self.problem == "goal"
+    }
+}
+
 /// Another text, and how it differs.
 #[derive(Clone, PartialEq, Deserialize)]
 pub struct Change {

@@ -118,6 +118,10 @@ pub fn shortest(problem: &str, lang: Lang) -> String {
     say!(lang, zh: "最短的例子：{problem}", en: "The shortest example: {problem}")
 }
 
+pub fn shortest_wrong(lang: Lang) -> String {
+    say!(lang, zh: "会出错的最短顺序", en: "The shortest order that goes wrong")
+}
+
 pub fn overtaken(worker: &str, lang: Lang) -> String {
     say!(lang, zh: "例如：{worker}卡住后被抢先，只能重来",
         en: "For example, {worker} stalls, is overtaken, and has to try again")

@@ -20,7 +20,7 @@ mod tests;
 pub mod warm_up;
 pub mod words;
 
-pub use plan::{Fix, NOTHING, ONE_RUN, Setup, is_one_run, planned};
+pub use plan::{Fix, NOTHING, Setup, is_one_run, one_run_comment, planned};
 
 use crate::{
     draw::{

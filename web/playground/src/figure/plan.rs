@@ -13,6 +13,7 @@ use fencelab::{
     time::Ms,
     timeline::{parse_as_typed, set_policy},
     verdict::Impact,
+    wording::Lang,
 };
 use std::rc::Rc;
 
@@ -61,11 +62,17 @@ pub const NOTHING: HandleId = HandleId { kind: HandleKind::PauseEnd, line: u32::
 
 /// The lab puts this line above a shared run of a program that has an `if`. With another check or another pause, a worker
 /// might take the other branch, which the run doesn't have. So a figure that changed the run would tell a false story.
-pub const ONE_RUN: &str = "# One run of a program, which a figure can't change";
+#[must_use]
+pub fn one_run_comment(lang: Lang) -> &'static str {
+    match lang {
+        Lang::Zh => "# 这是程序的一次运行，只能播放，不能改",
+        Lang::En => "# One run of a program, which a figure can't change",
+    }
+}
 
 /// Whether a figure may only play this text.
 pub fn is_one_run(text: &str) -> bool {
-    text.trim_start().starts_with(ONE_RUN)
+    Lang::ALL.into_iter().any(|lang| text.trim_start().starts_with(one_run_comment(lang)))
 }
 
 /// The author's choices, and what is found from the timeline where there are none, so that a page needn't search.

@@ -1,7 +1,8 @@
 //! The panel "Change": the answer about every order, the stores' rules, the selected step, and the rarer tools.
 
 use super::{
-    Parts, compare, inspector, model::Model, more, outdated::without_old_expectations, policy,
+    Parts, compare, denied, inspector, model::Model, more, outdated::without_old_expectations,
+    policy,
 };
 use crate::{
     draw::{action::Action, context::Context},
@@ -17,6 +18,7 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     html! {
         <div class="fl-lab-change">
             <div class="fl-lab-notes">{ notes(model, is_saved, context) }</div>
+            <div>{ denied::view(parts) }</div>
             <div>{ model.is_exploring.then(|| answer(parts)) }</div>
             <div class="fl-difference">{ compare::difference(model, context) }</div>
             <div class="fl-policies">{ policy::view(parts) }</div>

@@ -19,17 +19,20 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
         Impact::Fine | Impact::Blocked if !model.is_proved => {
             ([in_turn, words.unproved].concat(), Impact::Nothing)
         }
-        // The usual sentence is about lost writes, which may not be what the goals are about.
-        Impact::Fine if picture.has_goals() => ([in_turn, words.all_goals_met].concat(), impact),
         _ => ([in_turn, &sentence].concat(), impact),
     }
 }
 
 pub(super) fn view(parts: &Parts, outcome: &str, impact: Impact) -> Html {
-    let model = parts.model;
+    let (model, words) = (parts.model, parts.context.words());
+    let proved = match impact {
+        Impact::Risk => words.proved_despite_risk,
+        Impact::Harm => words.proved_despite_harm,
+        _ => words.proved,
+    };
     html! {
         <div class="fl-head">
-            <p class="fl-proved" hidden={!model.is_proved}>{ parts.context.words().proved }</p>
+            <p class="fl-proved" hidden={!model.is_proved}>{ proved }</p>
             <div class="fl-shown-example">{ example(parts) }</div>
             <p class="fl-headline" hidden={model.stand.is_some()} data-outcome={model.picture.headline.as_text()}
                 data-impact={impact.as_text()}>{ in_phrases(outcome) }</p>

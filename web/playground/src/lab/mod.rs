@@ -6,6 +6,7 @@ mod bar;
 pub mod cases;
 mod change;
 mod compare;
+mod denied;
 mod head;
 mod hooks;
 mod inspector;

@@ -4,6 +4,7 @@ use fencelab::{
     program::Document,
     timeline::{Piece, PieceKind, spell_name},
 };
+use std::collections::BTreeSet;
 
 /// Pairs of a name and the one that takes its place, each as it's spelled in a text.
 pub type Renames = Vec<(String, String)>;
@@ -117,21 +118,13 @@ pub fn names_in(document: &Document) -> Vec<Name> {
     let named = kinds
         .into_iter()
         .flat_map(|(kind, names)| names.iter().map(move |text| Name { kind, text: text.clone() }));
-    let mut unlisted: Vec<String> = spellings(document).collect();
-    let values: Vec<Name> = unlisted
+    let words: Vec<String> = spellings(document).collect();
+    let values = words
         .iter()
         .filter_map(|word| word.strip_prefix('"')?.strip_suffix('"'))
-        .map(|text| Name { kind: NameKind::Value, text: text.to_owned() })
-        .collect();
-    let mut names = Vec::new();
-    for name in named.chain(values) {
-        let spelled = name.spelled();
-        if unlisted.contains(&spelled) {
-            unlisted.retain(|word| *word != spelled);
-            names.push(name);
-        }
-    }
-    names
+        .map(|text| Name { kind: NameKind::Value, text: text.to_owned() });
+    let mut unlisted: BTreeSet<String> = words.iter().cloned().collect();
+    named.chain(values).filter(|name| unlisted.remove(&name.spelled())).collect()
 }
 
 /// The text with one name replaced. `None` if the text already has the new name, or would tell another story with it.

@@ -3,7 +3,7 @@
 use super::{Parts, model::Model};
 use crate::{
     draw::action::Action,
-    figure::ONE_RUN,
+    figure::one_run_comment,
     ui::{
         menu::drop_down,
         share::{buttons, named, set, tell},
@@ -78,7 +78,7 @@ pub(super) fn menu(parts: &Parts) -> Html {
     let detail_of = move |format: &str| {
         let detail = detail(&name, &now);
         if now.is_current() {
-            set(&detail, "figure", figure_text(&now).into());
+            set(&detail, "figure", figure_text(&now, lang).into());
         }
         // The trace is long, and no other format needs it.
         if format == "trace" && now.is_current() {
@@ -93,12 +93,12 @@ pub(super) fn menu(parts: &Parts) -> Html {
 }
 
 /// A figure can't show a program, so others get the run that's in the picture.
-fn figure_text(model: &Model) -> String {
+fn figure_text(model: &Model, lang: wording::Lang) -> String {
     let text = model.picture.parsed.text();
     let workers = model.document.program.iter().flat_map(|program| &program.workers);
     let mut instructions = workers.flat_map(|worker| &worker.code);
     let has_condition = instructions.any(|it| matches!(it, Instruction::Unless(..)));
-    if has_condition { format!("{ONE_RUN}\n{text}") } else { text.to_owned() }
+    if has_condition { format!("{}\n{text}", one_run_comment(lang)) } else { text.to_owned() }
 }
 
 /// The events, one per line.
@@ -127,19 +127,38 @@ fn detail(name: &str, model: &Model) -> Object {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::{NOTHING, Setup, planned};
+    use crate::{
+        draw::picture::Picture,
+        figure::{NOTHING, Setup, planned},
+    };
 
     #[test]
     fn a_shared_run_has_controls_only_if_its_program_has_no_condition() {
-        let controls = |last_step: &str| {
+        let controls = |last_step: &str, lang| {
             let text = format!(
                 "lock L  lease 10s\nstore S  accepts token > seen\nworker A, B:\n  acquire\n  write \"a\"\n  {last_step}\n"
             );
-            let figure = figure_text(&Model::new(&text, &text));
+            let figure = figure_text(&Model::new(&text, &text), lang);
             let setup = planned(&figure, Setup { is_standalone: true, ..Setup::default() });
             (setup.handle != Some(NOTHING), setup.store.is_some())
         };
-        assert!(controls("write \"b\"").1);
-        assert_eq!(controls("if accepted: write \"b\""), (false, false));
+        for lang in wording::Lang::ALL {
+            assert!(controls("write \"b\"", lang).1);
+            assert_eq!(controls("if accepted: write \"b\"", lang), (false, false));
+        }
+    }
+
+    #[test]
+    fn a_shared_run_that_meets_its_goals_is_headed_by_them() {
+        let text =
+            "store Paid = \"0\"\nworker A:\n  write +30\nalways Paid <= 30\nfinally Paid = 30\n";
+        let figure = figure_text(&Model::new(text, text), wording::Lang::En);
+        assert_eq!(
+            wording::Lang::ALL.map(|lang| Picture::with_names(&figure, &[]).sentence(lang)),
+            [
+                "Paid始终不超过30，符合要求。Paid最后等于30，符合要求。",
+                "Paid is always at most 30, as it should be. Paid is 30 at the end, as it should be."
+            ]
+        );
     }
 }

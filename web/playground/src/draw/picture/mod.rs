@@ -17,7 +17,7 @@ use fencelab::{
     time::Ms,
     timeline::{Drag, Parsed, ast::Timeline, parse_as_typed},
     token::Token,
-    verdict::{Outcome, Property},
+    verdict::{Impact, Outcome, Property},
     wording::{self, Lang},
 };
 use fencelab_lesson::{has_tokens, rename};
@@ -136,9 +136,15 @@ impl Picture {
         !self.parsed.goals().is_empty()
     }
 
-    /// The headline as a sentence.
+    /// The headline as a sentence. A good run's headline is about lost writes, so a text's own goals take its place.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
+        if self.has_goals() && self.headline.impact() == Impact::Fine && !self.run.cut {
+            let goals = self.parsed.goals().iter();
+            let met: Vec<_> =
+                goals.map(|goal| wording::met_goal(goal, self.cast(), lang)).collect();
+            return met.join(if lang == Lang::En { " " } else { "" });
+        }
         wording::headline(&self.headline, self.cast(), lang)
     }
 

@@ -1,0 +1,115 @@
+//! Explains a write that follows a denied request for the lock, and offers to move that request.
+//!
+//! A reader gets there by giving a story their own, longer lease: the second worker's steps keep their times.
+
+use super::{Parts, outdated::without_old_expectations};
+use crate::draw::{action::Action, picture::Picture};
+use fencelab::{
+    say,
+    sim::{Event, EventKind},
+    time::Ms,
+    timeline::{ast::When, set_time},
+    wording::Lang,
+};
+use fencelab_lesson::denied_writes;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A moved request comes this long after the lock is free.
+const MARGIN: Ms = Ms(1_000);
+
+pub(super) fn view(parts: &Parts) -> Option<Html> {
+    let Parts { model, context, .. } = *parts;
+    if model.document.is_program || !model.is_current() {
+        return None;
+    }
+    let own = match model.example {
+        Some(_) => Rc::new(Picture::of_document(&model.document)),
+        None => model.settled_picture().clone(),
+    };
+    let denial = ignored_denial(&own)?;
+    let (worker, lang) = (own.cast().client(denial.kind.client()?).to_string(), context.lang);
+    let offer = moved_request(&own, denial).map(|moved| {
+        let (own, denial, context) = (own.clone(), denial.clone(), context.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let text = with_later_lines(&own, &denial, moved);
+            context.tell(Action::Follow(without_old_expectations(&own.parsed, text)));
+        });
+        html! { <button type="button" {onclick}>{ ask_later(&worker, moved, lang) }</button> }
+    });
+    Some(
+        html! { <p class="fl-note">{ explanation(&worker, lang) }{ " " }<span>{ offer }</span></p> },
+    )
+}
+
+/// The last denial before the first write that ignores one.
+fn ignored_denial(picture: &Picture) -> Option<&Event> {
+    let write = denied_writes(&picture.run).next()?;
+    let request = write.kind.request()?;
+    let mut earlier = picture.run.events.iter().filter(|event| event.id < write.id);
+    earlier.rfind(|event| {
+        matches!(event.kind, EventKind::Denied { client, lock, .. } if (client, lock) == (request.client, request.lock))
+    })
+}
+
+/// When the denied worker should ask instead. `None` if the lock never gets free, or the request has no time of its own.
+fn moved_request(picture: &Picture, denial: &Event) -> Option<Ms> {
+    let line = picture.timeline().lines.iter().find(|line| Some(line.number) == denial.line)?;
+    let freed = picture.run.events.iter().find(|event| {
+        let frees_lock =
+            matches!(event.kind, EventKind::LeaseExpired { .. } | EventKind::Released { .. });
+        frees_lock && event.id > denial.id && event.kind.place() == denial.kind.place()
+    })?;
+    matches!(line.when, When::At(_)).then_some(freed.at.plus(MARGIN))
+}
+
+/// The text in which the denied request starts at `moved`. The lines below move along, so the steps keep their order.
+fn with_later_lines(picture: &Picture, denial: &Event, moved: Ms) -> String {
+    let lines = picture.timeline().lines.iter().filter(|line| Some(line.number) >= denial.line);
+    let starts: Vec<_> = lines
+        .filter_map(|line| if let When::At(start) = line.when { Some(start) } else { None })
+        .collect();
+    let delay = starts.first().map_or(Ms::ZERO, |request| moved.minus(request.value));
+    // From the last line up, so that an edit doesn't move the places of the others.
+    starts.iter().rev().fold(picture.parsed.text().to_owned(), |text, start| {
+        set_time(&text, start.span, start.value.plus(delay)).apply(&text)
+    })
+}
+
+fn explanation(worker: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "{worker}没有拿到锁，却照样写入了：时间线里的每一步都会执行，不看加锁是否成功。",
+        en: "{worker} is denied the lock and writes anyway: a timeline runs every step, whatever the lock's answer was.")
+}
+
+fn ask_later(worker: &str, at: Ms, lang: Lang) -> String {
+    say!(lang, zh: "让{worker}等到{at}再加锁", en: "Let {worker} ask at {at}, when the lock is free")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use fencelab::program::Document;
+
+    fn offered(text: &str) -> Option<Option<String>> {
+        let picture = Picture::of_document(&Document::parse(text));
+        let denial = ignored_denial(&picture)?;
+        Some(moved_request(&picture, denial).map(|at| with_later_lines(&picture, denial, at)))
+    }
+
+    #[test]
+    fn a_denied_request_moves_behind_the_lease_with_the_lines_below_it() {
+        let start = "lock L  lease 30s\nstore S\n0s A acquire\n";
+        let text = format!("{start}9s B acquire\n+1s B read\n13s B write 2\n14s A write 1\n");
+        let moved = format!("{start}31s B acquire\n+1s B read\n35s B write 2\n36s A write 1\n");
+        assert_eq!(offered(&text), Some(Some(moved.clone())));
+        assert_eq!(offered(&moved), None);
+    }
+
+    #[test]
+    fn a_lock_that_stays_held_gets_an_explanation_and_no_offer() {
+        let text = "lock L  lease forever\nstore S\n0s A acquire\n1s B acquire\n2s B write 2\n";
+        assert_eq!(offered(text), Some(None));
+        assert_eq!(offered(&text.replace("B write", "B check then write")), None);
+    }
+}
