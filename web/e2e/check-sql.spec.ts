@@ -227,6 +227,7 @@ test("the lab leads here from a fix, and from code in its editor", async ({ page
 
   await page.goto("/en/lab/#start=blank");
   const lab = new Timeline(page, "en");
+  await expect(lab.text).toHaveValue(/client B/);
   await paste(lab.text, PRICE);
   await expect(lab.root.locator(".fl-problem")).toHaveCount(1);
   await expect(lab.root.locator(".fl-problem a")).toHaveJSProperty("pathname", "/en/lab/sql/");

@@ -62,7 +62,9 @@ test("an answer that depends on what writes are made from says so, and offers to
 });
 
 test("a longer lease denies the second worker, and the lab says so and moves its request", async ({ page }) => {
-  const { root, text } = await Timeline.open(page, "en");
+  await page.goto("/en/lab/");
+  await expect(page.locator("fencelab-timeline[data-awake]")).toBeVisible();
+  const { root, text } = new Timeline(page, "en");
   await paste(text, "lock L  lease 30s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write 2\n32s A write 1\n");
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
   const note = root.getByText("B is denied the lock and writes anyway");

@@ -15,14 +15,18 @@ use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     let Parts { model, context, .. } = *parts;
+    // The note on a denial explains the answer, if there is one. Above a number's buttons, it would move them between two taps.
+    let denied = denied::view(parts);
+    let (above, below) = if model.is_exploring { (denied, None) } else { (None, denied) };
     html! {
         <div class="fl-lab-change">
             <div class="fl-lab-notes">{ notes(model, is_saved, context) }</div>
-            <div>{ denied::view(parts) }</div>
+            <div>{ above }</div>
             <div>{ model.is_exploring.then(|| answer(parts)) }</div>
             <div class="fl-difference">{ compare::difference(model, context) }</div>
             <div class="fl-policies">{ policy::view(parts) }</div>
             { inspector::view(parts) }
+            <div>{ below }</div>
             { more::view(parts) }
         </div>
     }

@@ -38,7 +38,7 @@ pub(super) fn view(parts: &Parts) -> Option<Html> {
         html! { <button type="button" {onclick}>{ ask_later(&worker, moved, lang) }</button> }
     });
     Some(
-        html! { <p class="fl-note">{ explanation(&worker, lang) }{ " " }<span>{ offer }</span></p> },
+        html! { <p class="fl-note fl-denied">{ explanation(&worker, lang) }{ " " }<span>{ offer }</span></p> },
     )
 }
 
