@@ -100,15 +100,15 @@ mod tests {
     #[test]
     fn a_denied_request_moves_behind_the_lease_with_the_lines_below_it() {
         let start = "lock L  lease 30s\nstore S\n0s A acquire\n";
-        let text = format!("{start}9s B acquire\n+1s B read\n13s B write 2\n14s A write 1\n");
-        let moved = format!("{start}31s B acquire\n+1s B read\n35s B write 2\n36s A write 1\n");
+        let text = format!("{start}9s B acquire\n+1s B read\n13s B write +2\n14s A write +1\n");
+        let moved = format!("{start}31s B acquire\n+1s B read\n35s B write +2\n36s A write +1\n");
         assert_eq!(offered(&text), Some(Some(moved.clone())));
         assert_eq!(offered(&moved), None);
     }
 
     #[test]
     fn a_lock_that_stays_held_gets_an_explanation_and_no_offer() {
-        let text = "lock L  lease forever\nstore S\n0s A acquire\n1s B acquire\n2s B write 2\n";
+        let text = "lock L  lease forever\nstore S\n0s A acquire\n1s B acquire\n2s B write +2\n";
         assert_eq!(offered(text), Some(None));
         assert_eq!(offered(&text.replace("B write", "B check then write")), None);
     }
