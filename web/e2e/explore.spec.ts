@@ -65,15 +65,18 @@ test("a longer lease denies the second worker, and the lab says so and moves its
   await page.goto("/en/lab/");
   await expect(page.locator("fencelab-timeline[data-awake]")).toBeVisible();
   const { root, text } = new Timeline(page, "en");
-  await paste(text, 'lock L  lease 30s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write "2"\n32s A write "1"\n');
+  await paste(text, 'lock L  lease 10s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write "2"\n32s A write "1"\n');
+  await root.getByRole("spinbutton", { name: "Length of a lease" }).fill("30");
+  await page.keyboard.press("Tab");
+  await expect(text).toHaveValue(/lease 30s/);
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
-  const note = root.getByText("B is denied the lock and writes anyway");
+  const note = root.locator(".fl-denied", { hasText: "B asks too early" });
   await note.getByRole("button", { name: "Let B ask at 31s" }).click();
   await expect(text).toHaveValue(/31s B acquire\n33s B write "2"\n52s A write "1"/);
   await expect(note).toBeHidden();
   await expect(root.locator(".fl-proved")).toHaveText("Every order is safe (assumptions below).");
   await paste(text, (await text.inputValue()).replace('33s B write "2"\n52s A write "1"', '32s A write "1"\n33s B write "2"'));
-  await expect(root.locator(".fl-proved")).toContainText("looks risky, but does no harm");
+  await expect(root.locator(".fl-proved")).toContainText("this risky-looking one too");
 });
 
 test("the front page offers it under “More”, and nothing is loaded before", async ({ page }) => {

@@ -65,14 +65,18 @@ pub const NOTHING: HandleId = HandleId { kind: HandleKind::PauseEnd, line: u32::
 #[must_use]
 pub fn one_run_comment(lang: Lang) -> &'static str {
     match lang {
-        Lang::Zh => "# 这是程序的一次运行，只能播放，不能改",
-        Lang::En => "# One run of a program, which a figure can't change",
+        Lang::Zh => "# 这是程序的一次运行，只供播放。请保留这一行，它会关掉滑块",
+        Lang::En => {
+            "# One run of a program, for playing only. Keep this line: it turns off the slider"
+        }
     }
 }
 
 /// Whether a figure may only play this text.
 pub fn is_one_run(text: &str) -> bool {
-    Lang::ALL.into_iter().any(|lang| text.trim_start().starts_with(one_run_comment(lang)))
+    // Only the first clause counts, so that shared texts outlive a change of the rest.
+    let clauses = Lang::ALL.map(|lang| one_run_comment(lang).split_inclusive([',', '，']).next());
+    clauses.into_iter().flatten().any(|clause| text.trim_start().starts_with(clause))
 }
 
 /// The author's choices, and what is found from the timeline where there are none, so that a page needn't search.

@@ -10,7 +10,7 @@ use crate::{
     figure::is_one_run,
     ui::note::note,
 };
-use fencelab::sim::EventKind;
+use fencelab::{sim::EventKind, verdict::Outcome};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
@@ -59,12 +59,20 @@ fn answer(parts: &Parts) -> Html {
     // A drag is explored when it ends.
     let text = model.settled_text().to_owned();
     let points_to_cases = parts.props.cases.is_some() && parts.case.is_none();
-    let caveat = if model.is_proved && has_only_blind_writes(model) {
+    let caveat = caveat(model, context);
+    html! { <Explorer lang={context.lang} host={Host::Lab} {text} start={parts.start()} {points_to_cases} {caveat} {request} /> }
+}
+
+/// What a safe answer leaves to the reader.
+fn caveat(model: &Model, context: &Context) -> &'static str {
+    let is_rejected = matches!(model.picture.run.outcome, Outcome::LateRefused { .. });
+    if model.is_proved && has_only_blind_writes(model) {
         context.words().nobody_reads
+    } else if model.is_proved && is_rejected {
+        context.words().rejected_is_not_done
     } else {
         ""
-    };
-    html! { <Explorer lang={context.lang} host={Host::Lab} {text} start={parts.start()} {points_to_cases} {caveat} {request} /> }
+    }
 }
 
 /// Whether a timeline writes values without ever reading. A reader may still think of such a value as the result of a sum.

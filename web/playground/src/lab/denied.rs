@@ -78,12 +78,12 @@ fn with_later_lines(picture: &Picture, denial: &Event, moved: Ms) -> String {
 
 fn explanation(worker: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "{worker}没有拿到锁，却照样写入了：时间线里的每一步都会执行，不看加锁是否成功。",
-        en: "{worker} is denied the lock and writes anyway: a timeline runs every step, whatever the lock's answer was.")
+        zh: "{worker}来得太早，没有拿到锁。时间线里没有if，所以{worker}照样写入了。",
+        en: "{worker} asks too early, and is denied the lock. It writes anyway, because a timeline has no “if”.")
 }
 
 fn ask_later(worker: &str, at: Ms, lang: Lang) -> String {
-    say!(lang, zh: "让{worker}等到{at}再加锁", en: "Let {worker} ask at {at}, when the lock is free")
+    say!(lang, zh: "让{worker}等到{at}，后面的步骤顺延", en: "Let {worker} ask at {at}, and move the later steps")
 }
 
 #[cfg(test)]

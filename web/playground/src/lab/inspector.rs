@@ -16,7 +16,11 @@ use crate::{
         words::{handle_name, outcome_from},
     },
 };
-use fencelab::{edit::drag::Handle, time::Ms, wording};
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    time::Ms,
+    wording,
+};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts) -> Html {
@@ -60,7 +64,7 @@ fn chosen(parts: &Parts) -> Html {
     };
     let line = model.selected_line();
     let handles = picture.handles.iter().filter(|handle| Some(handle.line) == line);
-    let fields = handles.map(|handle| field(model, context, handle));
+    let fields = handles.map(|handle| field(model, context, handle)).chain(lease_field(parts));
     let has_line =
         model.is_current() && picture.timeline().lines.iter().any(|own| Some(own.number) == line);
     html! {
@@ -75,13 +79,37 @@ fn chosen(parts: &Parts) -> Html {
     }
 }
 
+/// Every accident has its own lease, so the lease of a story's only lock has a field beside those of any step.
+/// A new value leaves that step selected, and its fields in their places.
+fn lease_field(Parts { model, context, .. }: &Parts) -> Option<Html> {
+    let [lock] = &model.picture.timeline().locks[..] else { return None };
+    let mut handles = model.picture.handles.iter();
+    let lease = *handles.find(|it| it.kind == HandleKind::LeaseEnd && it.line == lock.line)?;
+    let picture = model.picture.clone();
+    let action = move |value: Ms| {
+        Action::Apply(lease.edit(picture.parsed.text(), value.clamp(lease.min, Ms::MAX)))
+    };
+    (model.selected_line() != Some(lease.line)).then(|| number(model, context, &lease, action))
+}
+
+/// A field whose new value also selects its number.
 pub(super) fn field(model: &Model, context: &Context, handle: &Handle) -> Html {
+    let id = HandleId::of(handle);
+    number(model, context, handle, move |value| Action::Set(id, value))
+}
+
+fn number(
+    model: &Model,
+    context: &Context,
+    handle: &Handle,
+    action: impl Fn(Ms) -> Action + 'static,
+) -> Html {
     let (id, context_now) = (HandleId::of(handle), context.clone());
     let name =
         handle_name(handle.kind, handle.place, handle.line, model.picture.cast(), context.lang);
     let is_chosen = model.choice.handle() == Some(id);
     let key = format!("{}-{}", handle.kind.as_text(), handle.line);
-    let give = Callback::from(move |value: Ms| context_now.tell(Action::Set(id, value)));
+    let give = Callback::from(move |value: Ms| context_now.tell(action(value)));
     html! {
         <Number {key} {name} {is_chosen} value={handle.value} min={handle.min}
             lang={context.lang} disabled={!model.is_current() || context.act.is_none()} {give} />

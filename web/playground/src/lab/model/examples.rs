@@ -1,7 +1,8 @@
 //! The explorer's examples, which take the place of the text's own run in the picture.
 
 use super::{Model, history::Streak};
-use crate::draw::action::Example;
+use crate::draw::{action::Example, picture::Picture};
+use fencelab::verdict::Impact;
 use std::rc::Rc;
 
 impl Model {
@@ -19,10 +20,23 @@ impl Model {
 
     pub(super) fn hear_answer(&mut self, example: Option<Example>) {
         self.is_proved = false;
-        self.found = example.filter(|_| self.is_exploring).map(Rc::new);
+        let example = example.filter(|example| self.is_exploring && !self.already_shows(example));
+        self.found = example.map(Rc::new);
         if self.follows_examples && self.drag.is_none() {
             self.show_example(self.found.clone());
         }
+    }
+
+    /// Whether the reader's own timeline already ends in the example's harm. That picture then stays, since it has the reader's
+    /// times, which an example replaces with the shortest ones. The page's text has no times of the reader's to keep.
+    fn already_shows(&self, example: &Example) -> bool {
+        if self.document.is_program || !self.document.is_readable() || *self.text == *self.original
+        {
+            return false;
+        }
+        let own = Picture::of_document(&self.document).headline;
+        let found = Picture::of_example(&example.text, &self.document).headline;
+        own.impact() == Impact::Harm && own.as_text() == found.as_text()
     }
 
     pub(super) fn choose_example(&mut self, example: Option<Example>) {

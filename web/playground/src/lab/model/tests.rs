@@ -267,6 +267,20 @@ fn an_example_takes_the_picture_but_never_the_text() {
 }
 
 #[test]
+fn a_readers_run_that_already_does_the_harm_keeps_its_times() {
+    let story = |pause: &str| {
+        format!(
+            "lock L\nstore S\n0s A acquire\n1s A pause {pause}\n2s A write \"a\"\n11s B acquire\n12s B write \"b\"\n"
+        )
+    };
+    let shows_example = |pause| {
+        let found = Action::Found(Some(Example { text: story("12s"), title: String::new() }));
+        does([Action::Type(story(pause)), Action::Explore(true), found]).example.is_some()
+    };
+    assert_eq!(["45s", "5s"].map(shows_example), [false, true]);
+}
+
+#[test]
 fn after_the_way_back_only_the_main_button_shows_an_example_again() {
     let left = does([Action::Explore(true), found(), Action::LeaveExample, found()]);
     assert_eq!(left.example, None);
