@@ -68,7 +68,8 @@ test("a longer lease denies the second worker, and the lab says so and moves its
   await paste(text, 'lock L  lease 10s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write "2"\n32s A write "1"\n');
   await root.getByRole("spinbutton", { name: "Length of a lease" }).fill("30");
   await page.keyboard.press("Tab");
-  await expect(text).toHaveValue(/lease 30s/);
+  await expect(text, "the field takes the second worker along").toHaveValue(/lease 30s[^]*31s B acquire/);
+  await paste(text, (await text.inputValue()).replace("31s", "11s").replace("33s", "13s").replace("52s", "32s"));
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
   const note = root.locator(".fl-denied", { hasText: "B asks too early" });
   await note.getByRole("button", { name: "Let B ask at 31s" }).click();

@@ -123,8 +123,8 @@ pub fn shortest_wrong(lang: Lang) -> String {
 }
 
 pub fn overtaken(worker: &str, lang: Lang) -> String {
-    say!(lang, zh: "例如：{worker}卡住后被抢先，只能重来",
-        en: "For example, {worker} stalls, is overtaken, and has to try again")
+    say!(lang, zh: "例如：{worker}卡住后被抢先，写入被拒绝",
+        en: "For example, {worker} stalls, is overtaken, and has its write rejected")
 }
 
 pub fn under(check: &str, problem: &str, lang: Lang) -> String {

@@ -1,14 +1,17 @@
 //! Explains a write that follows a denied request for the lock, and offers to move that request.
 //!
-//! A reader gets there by giving a story their own, longer lease: the second worker's steps keep their times.
+//! A reader gets there by typing a longer lease into the text: the second worker's steps keep their times.
 
-use super::{Parts, outdated::without_old_expectations};
+use super::{
+    Parts,
+    lease::{applied, moved_lines, start_of},
+    outdated::without_old_expectations,
+};
 use crate::draw::{action::Action, picture::Picture};
 use fencelab::{
     say,
     sim::{Event, EventKind},
     time::Ms,
-    timeline::{ast::When, set_time},
     wording::Lang,
 };
 use fencelab_lesson::denied_writes;
@@ -54,26 +57,19 @@ fn ignored_denial(picture: &Picture) -> Option<&Event> {
 
 /// When the denied worker should ask instead. `None` if the lock never gets free, or the request has no time of its own.
 fn moved_request(picture: &Picture, denial: &Event) -> Option<Ms> {
-    let line = picture.timeline().lines.iter().find(|line| Some(line.number) == denial.line)?;
     let freed = picture.run.events.iter().find(|event| {
         let frees_lock =
             matches!(event.kind, EventKind::LeaseExpired { .. } | EventKind::Released { .. });
         frees_lock && event.id > denial.id && event.kind.place() == denial.kind.place()
     })?;
-    matches!(line.when, When::At(_)).then_some(freed.at.plus(MARGIN))
+    start_of(picture, denial.line?).map(|_| freed.at.plus(MARGIN))
 }
 
 /// The text in which the denied request starts at `moved`. The lines below move along, so the steps keep their order.
 fn with_later_lines(picture: &Picture, denial: &Event, moved: Ms) -> String {
-    let lines = picture.timeline().lines.iter().filter(|line| Some(line.number) >= denial.line);
-    let starts: Vec<_> = lines
-        .filter_map(|line| if let When::At(start) = line.when { Some(start) } else { None })
-        .collect();
-    let delay = starts.first().map_or(Ms::ZERO, |request| moved.minus(request.value));
-    // From the last line up, so that an edit doesn't move the places of the others.
-    starts.iter().rev().fold(picture.parsed.text().to_owned(), |text, start| {
-        set_time(&text, start.span, start.value.plus(delay)).apply(&text)
-    })
+    let line = denial.line.unwrap_or_default();
+    let delay = start_of(picture, line).map_or(Ms::ZERO, |start| moved.minus(start));
+    applied(picture.parsed.text(), &moved_lines(picture, line, |start| start.plus(delay)))
 }
 
 fn explanation(worker: &str, lang: Lang) -> String {

@@ -2,6 +2,7 @@
 
 use super::{
     Parts,
+    lease::with_lease,
     model::{Model, Notice},
     number::Number,
 };
@@ -86,9 +87,7 @@ fn lease_field(Parts { model, context, .. }: &Parts) -> Option<Html> {
     let mut handles = model.picture.handles.iter();
     let lease = *handles.find(|it| it.kind == HandleKind::LeaseEnd && it.line == lock.line)?;
     let picture = model.picture.clone();
-    let action = move |value: Ms| {
-        Action::Apply(lease.edit(picture.parsed.text(), value.clamp(lease.min, Ms::MAX)))
-    };
+    let action = move |length: Ms| Action::Type(with_lease(&picture, &lease, length));
     (model.selected_line() != Some(lease.line)).then(|| number(model, context, &lease, action))
 }
 

@@ -11,6 +11,7 @@ mod head;
 mod hooks;
 mod inspector;
 mod keys_list;
+mod lease;
 mod menu;
 pub mod model;
 mod moment;
