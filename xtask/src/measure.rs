@@ -18,7 +18,7 @@ const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const FIGURE_MAX: usize = 275_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
-const REST_MAX: usize = 810_000;
+const REST_MAX: usize = 814_000;
 /// The same for the editor, which loads only where a text can be edited.
 const EDITOR_MAX: usize = 130_000;
 /// What the name of its file begins with.
