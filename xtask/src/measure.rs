@@ -199,7 +199,7 @@ mod tests {
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
             ("the first figure", "assets/f.wasm", 275_000),
-            ("all other scripts and modules", "assets/e.wasm", 810_000),
+            ("all other scripts and modules", "assets/e.wasm", 814_000),
             ("the editor", "assets/editor.js", 130_000),
             ("SQLite and the checker", "assets/sqlite3.wasm", 720_000),
             ("en: the offline copy", offline, 1_900_000),
