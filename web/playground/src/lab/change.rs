@@ -15,7 +15,8 @@ use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     let Parts { model, context, .. } = *parts;
-    // The note on a denial explains the answer, if there is one. Above a number's buttons, it would move them between two taps.
+    // The note on a denial goes above an open answer, which it explains. Otherwise it goes below the number fields,
+    // so that their buttons don't move between two taps.
     let denied = denied::view(parts);
     let (above, below) = if model.is_exploring { (denied, None) } else { (None, denied) };
     html! {

@@ -80,8 +80,8 @@ fn chosen(parts: &Parts) -> Html {
     }
 }
 
-/// Every accident has its own lease, so the lease of a story's only lock has a field beside those of any step.
-/// A new value leaves that step selected, and its fields in their places.
+/// The field for the lease, if the story has just one lock. Most readers change the lease, so it's shown with every step.
+/// A new value keeps the step selected, so that no field moves.
 fn lease_field(Parts { model, context, .. }: &Parts) -> Option<Html> {
     let [lock] = &model.picture.timeline().locks[..] else { return None };
     let mut handles = model.picture.handles.iter();

@@ -26,7 +26,7 @@ pub(super) fn with_lease(picture: &Picture, lease: &Handle, length: Ms) -> Strin
     applied(text, &edits)
 }
 
-/// The time that is written at the start of this line, unless it counts from the line above.
+/// The line's absolute start time, such as `11s`. `None` for a line that counts from the one above, such as `+1s`.
 pub(super) fn start_of(picture: &Picture, number: u32) -> Option<Ms> {
     let line = picture.timeline().lines.iter().find(|line| line.number == number)?;
     if let When::At(start) = line.when { Some(start.value) } else { None }

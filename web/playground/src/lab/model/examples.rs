@@ -27,8 +27,8 @@ impl Model {
         }
     }
 
-    /// Whether the reader's own timeline already ends in the example's harm. That picture then stays, since it has the reader's
-    /// times, which an example replaces with the shortest ones. The page's text has no times of the reader's to keep.
+    /// Whether the reader's own timeline already ends in the example's harm. If so, the picture stays, because the example
+    /// would replace the reader's times with shorter ones. An unedited text always shows the example.
     fn already_shows(&self, example: &Example) -> bool {
         if self.document.is_program || !self.document.is_readable() || *self.text == *self.original
         {
