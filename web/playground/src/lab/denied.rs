@@ -15,7 +15,6 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_lesson::denied_writes;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// A moved request comes this long after the lock is free.
@@ -27,12 +26,12 @@ pub(super) fn view(parts: &Parts) -> Option<Html> {
         return None;
     }
     let own = match model.example {
-        Some(_) => Rc::new(Picture::of_document(&model.document)),
-        None => model.settled_picture().clone(),
+        Some(_) => &model.own_picture,
+        None => model.settled_picture(),
     };
-    let denial = ignored_denial(&own)?;
+    let denial = ignored_denial(own)?;
     let (worker, lang) = (own.cast().client(denial.kind.client()?).to_string(), context.lang);
-    let offer = moved_request(&own, denial).map(|moved| {
+    let offer = moved_request(own, denial).map(|moved| {
         let (own, denial, context) = (own.clone(), denial.clone(), context.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let text = with_later_lines(&own, &denial, moved);
@@ -74,8 +73,8 @@ fn with_later_lines(picture: &Picture, denial: &Event, moved: Ms) -> String {
 
 fn explanation(worker: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "{worker}来得太早，没有拿到锁。时间线里没有if，所以{worker}照样写入了。",
-        en: "{worker} asks too early, and is denied the lock. It writes anyway, because a timeline has no “if”.")
+        zh: "{worker}来得太早，没有拿到锁。时间线的每一步都会执行，所以{worker}照样写入了。",
+        en: "{worker} asks too early, and is denied the lock. It still writes, because a timeline does every step, whatever the answer was.")
 }
 
 fn ask_later(worker: &str, at: Ms, lang: Lang) -> String {

@@ -2,7 +2,7 @@
 
 use super::{
     Parts,
-    lease::with_lease,
+    lease::{lease_handle, with_lease},
     model::{Model, Notice},
     number::Number,
 };
@@ -17,11 +17,7 @@ use crate::{
         words::{handle_name, outcome_from},
     },
 };
-use fencelab::{
-    edit::drag::{Handle, HandleKind},
-    time::Ms,
-    wording,
-};
+use fencelab::{edit::drag::Handle, time::Ms, wording};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts) -> Html {
@@ -84,8 +80,7 @@ fn chosen(parts: &Parts) -> Html {
 /// A new value keeps the step selected, so that no field moves.
 fn lease_field(Parts { model, context, .. }: &Parts) -> Option<Html> {
     let [lock] = &model.picture.timeline().locks[..] else { return None };
-    let mut handles = model.picture.handles.iter();
-    let lease = *handles.find(|it| it.kind == HandleKind::LeaseEnd && it.line == lock.line)?;
+    let lease = *lease_handle(&model.picture, lock.line)?;
     let picture = model.picture.clone();
     let action = move |length: Ms| Action::Type(with_lease(&picture, &lease, length));
     (model.selected_line() != Some(lease.line)).then(|| number(model, context, &lease, action))

@@ -2,11 +2,16 @@
 
 use crate::draw::picture::Picture;
 use fencelab::{
-    edit::drag::Handle,
+    edit::drag::{Handle, HandleKind},
     sim::EventKind,
     time::Ms,
     timeline::{Edit, ast::When, set_time},
 };
+
+/// The handle at the end of the lease of the lock that's declared on this line. A lock that's never granted has none.
+pub(super) fn lease_handle(picture: &Picture, lock_line: u32) -> Option<&Handle> {
+    picture.handles.iter().find(|it| it.kind == HandleKind::LeaseEnd && it.line == lock_line)
+}
 
 /// The text with this length for the lease. The first grant after an expiry moves by as much, with the lines below it.
 pub(super) fn with_lease(picture: &Picture, lease: &Handle, length: Ms) -> String {
@@ -50,11 +55,11 @@ pub(super) fn applied(text: &str, edits: &[Edit]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab::{edit::drag::HandleKind, program::Document};
+    use fencelab::program::Document;
 
     fn with_seconds(text: &str, seconds: u32) -> String {
         let picture = Picture::of_document(&Document::parse(text));
-        let lease = picture.handles.iter().find(|it| it.kind == HandleKind::LeaseEnd);
+        let lease = lease_handle(&picture, picture.timeline().locks[0].line);
         with_lease(&picture, lease.expect("it has a lease"), Ms(seconds * 1_000))
     }
 

@@ -1,6 +1,8 @@
 //! "Add a step": the menu of statements that can be added at a free spot of the picture. It stands beside that spot.
 
-use super::{Parts, inspector, model::Model, number::Number, rename::RenameMenu};
+use super::{
+    Parts, inspector, lease::lease_handle, model::Model, number::Number, rename::RenameMenu,
+};
 use crate::{
     draw::{
         action::{Action, Spot},
@@ -12,10 +14,7 @@ use crate::{
 };
 use fencelab::{
     Run,
-    edit::{
-        drag::HandleKind,
-        suggestion::{Suggestion, suggestions},
-    },
+    edit::suggestion::{Suggestion, suggestions},
     ids::{Cast, ClientId, LockId, StoreId},
     sim::Place,
     time::Ms,
@@ -94,9 +93,7 @@ fn name_of(place: Place, cast: &Cast) -> &str {
 fn lease_field(model: &Model, context: &Context, place: Place) -> Option<Html> {
     let Place::Lock(lock) = place else { return None };
     let line = model.picture.timeline().locks.get(lock.index())?.line;
-    let mut handles = model.picture.handles.iter();
-    let lease = handles.find(|it| it.kind == HandleKind::LeaseEnd && it.line == line)?;
-    Some(inspector::field(model, context, lease))
+    Some(inspector::field(model, context, lease_handle(&model.picture, line)?))
 }
 
 /// Buttons that move the spot to another lane.

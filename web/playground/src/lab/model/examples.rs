@@ -34,7 +34,7 @@ impl Model {
         {
             return false;
         }
-        let own = Picture::of_document(&self.document).headline;
+        let own = &self.own_picture.headline;
         let found = Picture::of_example(&example.text, &self.document).headline;
         own.impact() == Impact::Harm && own.as_text() == found.as_text()
     }

@@ -66,6 +66,8 @@ pub struct Model {
     pub document: Rc<Document>,
     /// The last valid text, with its run.
     pub picture: Rc<Picture>,
+    /// The same, even while [`Self::picture`] shows an example.
+    pub(super) own_picture: Rc<Picture>,
     /// The drag in progress.
     pub drag: Option<Drag>,
     /// The selected stop, with the values at which the outcome changes.
@@ -115,6 +117,7 @@ impl Model {
             text: text.to_owned(),
             original: original.into(),
             document,
+            own_picture: picture.clone(),
             picture,
             drag: None,
             choice: Choice::default(),
@@ -259,6 +262,9 @@ impl Model {
     fn show(&mut self, text: String) {
         self.document = Rc::new(Document::parse(&text));
         self.text = text;
+        if self.is_current() {
+            self.own_picture = Rc::new(Picture::of_document(&self.document));
+        }
         // An example stays until the next answer, so that the picture doesn't change twice.
         self.is_example_old = self.example.is_some();
         self.found = None;
@@ -269,10 +275,10 @@ impl Model {
     /// Brings the picture up to date, and what depends on it.
     fn draw(&mut self) {
         if self.is_current() {
-            self.picture = Rc::new(match &self.example {
-                Some(example) => Picture::of_example(&example.text, &self.document),
-                None => Picture::of_document(&self.document),
-            });
+            self.picture = match &self.example {
+                Some(example) => Rc::new(Picture::of_example(&example.text, &self.document)),
+                None => self.own_picture.clone(),
+            };
         }
         // The lane may be gone.
         let Picture { parsed, run, .. } = &*self.picture;
