@@ -80,6 +80,16 @@ test("a longer lease denies the second worker, and the lab says so and moves its
   await expect(root.locator(".fl-proved")).toContainText("this risky-looking one too");
 });
 
+test("a goal is judged in every order, and isn't taken for safety", async ({ page }) => {
+  const { root, text } = await Timeline.open(page, "en");
+  const story = 'lock L\nstore S = "5"  accepts any\n0s A acquire\n11s B acquire\n12s B write "2"\n13s A write "1"\n';
+  await paste(text, `${story}always S >= 1\n`);
+  await root.getByRole("button", { name: WORDS.en.inLab }).click();
+  await expect(root.locator(".fl-proved")).toContainText("Other harm can still happen");
+  await paste(text, `${story.replace("13s", "11.5s")}finally S = 2\n`);
+  await expect(root.locator(".fl-shown-example")).toContainText("The shortest order that goes wrong");
+});
+
 test("the front page offers it under “More”, and nothing is loaded before", async ({ page }) => {
   const loaded: string[] = [];
   page.on("request", (request) => loaded.push(new URL(request.url()).pathname));

@@ -2,7 +2,7 @@
 
 use super::{
     grip::Gesture,
-    plan::{Fix, NOTHING, Setting, Setup},
+    plan::{Fix, NOTHING, Setting, Setup, is_one_run, one_run_comment},
     play::Playback,
     reveal::Revealed,
     state::{Act, Figure},
@@ -272,4 +272,16 @@ fn an_authors_sentence_is_not_said_of_a_text_from_the_lab() {
 fn a_question_about_a_slider_is_not_asked_without_one() {
     let text = "ask \"How long?\"\nstore S\n0s A write \"a\"\n1s A pause 5s drag";
     assert!(!super::task(&figure(text), &Setup::default(), Lang::En).contains("How long?"));
+}
+
+#[test]
+fn a_shared_run_is_recognised_by_each_comment_that_the_lab_has_written() {
+    let earlier = [
+        "# One run of a program, which a figure can't change",
+        "# 这是程序的一次运行，只能播放，不能改",
+    ];
+    for comment in earlier.into_iter().chain(Lang::ALL.map(one_run_comment)) {
+        assert!(is_one_run(&format!("{comment}\n{FIRST}")), "{comment}");
+    }
+    assert!(!is_one_run(&format!("# One run of a programme\n{FIRST}")));
 }
