@@ -13,7 +13,7 @@ use std::{
 /// Who gets the processor when both want it.
 #[derive(Clone, Copy)]
 pub enum Priority {
-    /// It gets what the foreground leaves.
+    /// It gets what the foreground leaves, and a tenth of the rest. With less, it would still be compiling when it's needed.
     Low,
     /// For a command that mostly waits, and has to be on time when it doesn't.
     Normal,
@@ -37,7 +37,7 @@ impl Background {
         let log = target().join(format!("{name}.log"));
         let file = about(&log, File::create(&log))?;
         let niceness = match priority {
-            Priority::Low => "19",
+            Priority::Low => "10",
             Priority::Normal => "0",
         };
         let mut nice = program("nice");

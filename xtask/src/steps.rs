@@ -43,8 +43,11 @@ const fn step(
 /// The step that mostly waits for leases, and so runs beside the others.
 const REAL: &str = "real";
 
-/// The first step that needs the optimised modules, which are built beside the steps before it.
+/// The first step that needs the site's optimised modules, which are built beside the steps before it.
 const SITE: &str = "site";
+
+/// The first step that needs the npm package's optimised modules, which are built beside the steps since [`SITE`].
+const TYPES: &str = "types";
 
 static STEPS: [Step; 19] = [
     step("fmt", ALL, "the Rust code is formatted", rust::fmt),
@@ -66,10 +69,10 @@ static STEPS: [Step; 19] = [
     step("package", QUICK, "the npm package, with unoptimised modules", web::package),
     step("serve", ALL, "`serve` builds the course, and the main journeys work", web::serve),
     step(SITE, ALL, "the optimised site is built", web::build_site),
-    step("types", ALL, "TypeScript agrees", web::types),
+    step("browser", ALL, "every page in a headless browser", web::pages),
+    step(TYPES, ALL, "TypeScript agrees", web::types),
     step("node", ALL, "the optimised npm package and the links in Node", web::node),
     step("compat", ALL, "programs and data of releases still work", web::compat),
-    step("browser", ALL, "every page in a headless browser", web::pages),
     step("engines", ALL, "the main journeys in Firefox and WebKit", web::engines),
     step("measure", ALL, "sizes keep within the budgets", web::sizes),
 ];
@@ -153,21 +156,30 @@ fn quick() -> Outcome {
 
 fn all() -> Outcome {
     let mut times = Times::start();
-    let (mut modules, mut real) = times.measure("(installing)", || {
+    let (mut bundle, mut real) = times.measure("(installing)", || {
         setup::for_the_site()?;
-        let modules = Background::start("modules", &["modules"], &[], Priority::Low)?;
+        let bundle = Background::start("bundle", &["bundle"], &[], Priority::Low)?;
         setup::for_tests()?;
         servers::install_if_possible()?;
         let real = Background::start(REAL, &["step", REAL], &[], Priority::Normal)?;
-        Ok((Some(modules), Some(real)))
+        // While apt waits for the network, the two others can compile.
+        setup::engines()?;
+        Ok((Some(bundle), Some(real)))
     })?;
+    let mut modules = None;
     for step in Tier::All.steps().filter(|step| step.name != REAL) {
         times.measure(step.name, || {
-            if let Some(modules) = modules.take_if(|_| step.name == SITE) {
-                modules.wait()?;
-            }
+            let needed_build = match step.name {
+                SITE => bundle.take(),
+                TYPES => modules.take(),
+                _ => None,
+            };
+            needed_build.map_or(Ok(()), Background::wait)?;
             perform(step)
         })?;
+        if step.name == SITE {
+            modules = Some(Background::start("modules", &["modules"], &[], Priority::Low)?);
+        }
         if let Some(real) = real.take_if(Background::has_ended) {
             real.wait()?;
         }
@@ -246,8 +258,8 @@ mod tests {
         assert_eq!(names(Tier::Quick), "native lessons wasm journeys package");
         assert_eq!(
             names(Tier::All),
-            "fmt lint notices clippy doc native real lessons wasm serve site types node compat \
-             browser engines measure"
+            "fmt lint notices clippy doc native real lessons wasm serve site browser types node \
+             compat engines measure"
         );
     }
 

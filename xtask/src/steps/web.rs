@@ -83,28 +83,32 @@ pub fn types() -> Outcome {
 
 pub fn package() -> Outcome {
     npm::package_for_tests(Profile::Dev)?;
-    // Node would leave one core idle, which is half of a small machine.
-    let cores = std::thread::available_parallelism()?;
-    run(&mut node_tests(Profile::Dev, &[&format!("--test-concurrency={cores}")])?)
+    run(&mut node_tests(Profile::Dev)?)
 }
 
 pub fn node() -> Outcome {
     build_package()?;
     npm::check_notices()?;
-    run(node_tests(Profile::Release, &[])?.arg("web/bindings/tests/size.optimised.mjs"))
+    run(node_tests(Profile::Release)?.arg("web/bindings/tests/size.optimised.mjs"))
+}
+
+/// Node's test runner. By itself it would leave one core idle, which is half of a small machine.
+fn node_runner() -> Outcome<Command> {
+    let cores = std::thread::available_parallelism()?;
+    let mut node = program("node");
+    node.args(["--test", &format!("--test-concurrency={cores}")]);
+    Ok(node)
 }
 
 /// The command that tests the package as last built, and the pages' scripts.
-fn node_tests(profile: Profile, options: &[&str]) -> Outcome<Command> {
+fn node_tests(profile: Profile) -> Outcome<Command> {
     // Pictures of the package are compared with those of the command.
     let command = test_program("fencelab")?;
     let mut tests = sorted(&root().join("web/bindings/tests"))?;
     tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     tests.extend(loader_tests()?);
-    let mut node = program("node");
-    node.arg("--test")
-        .args(options)
-        .args(tests)
+    let mut node = node_runner()?;
+    node.args(tests)
         .env("FENCELAB_CLI", command.get_program())
         .env("FENCELAB_NPM", npm::package_folder(profile))
         .env(browser::VARIABLE, browser::path()?);
@@ -129,8 +133,7 @@ pub fn compat() -> Outcome {
     run(cargo().args(["test", "--workspace", "--test", "testsuite", "compat::"]))?;
     build_site()?;
     build_package()?;
-    run(program("node")
-        .arg("--test")
+    run(node_runner()?
         .args(
             ["released", "figures", "element"].map(|name| format!("tests/compat/{name}.test.mjs")),
         )
