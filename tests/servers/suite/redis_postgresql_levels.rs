@@ -16,10 +16,14 @@ use std::{
     fs,
     path::Path,
     process::{Command, Stdio},
+    sync::LazyLock,
     thread,
 };
 
-fn levels() -> Vec<Level> {
+/// Reading a level explores all its versions, so the tests share them.
+static LEVELS: LazyLock<Vec<Level>> = LazyLock::new(read_levels);
+
+fn read_levels() -> Vec<Level> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/levels");
     let names = fs::read_dir(folder).expect("it's there").flatten();
     let names = names.map(|it| it.file_name().display().to_string());
@@ -192,9 +196,9 @@ fn compare(level: &Level, version: &Version, listing: &Listing) -> (usize, Optio
 
 #[test]
 fn each_listing_does_what_its_program_does() {
-    for level in levels() {
+    for level in &*LEVELS {
         for version in &level.versions {
-            let (damaged, differs) = compare(&level, version, python(version));
+            let (damaged, differs) = compare(level, version, python(version));
             assert_eq!(differs, None, "{} {}", level.id, version.id);
             assert_eq!(
                 damaged > 0,
@@ -211,8 +215,8 @@ fn fix(level: &Level) -> &Version {
     level.versions.iter().find(|version| version.verdict == Verdict::Safe).expect("it can be won")
 }
 
-fn fenced_levels() -> Vec<Level> {
-    let mut levels = levels();
+fn fenced_levels() -> Vec<&'static Level> {
+    let mut levels: Vec<_> = LEVELS.iter().collect();
     levels.retain(|level| {
         let Listing { code, helpers, .. } = python(fix(level));
         code.contains("AND fence") || helpers.contains("AND fence")
@@ -224,20 +228,19 @@ fn fenced_levels() -> Vec<Level> {
 #[test]
 fn a_fixed_listing_without_its_fence_does_damage() {
     for level in fenced_levels() {
-        let mut listing = python(fix(&level)).clone();
+        let mut listing = python(fix(level)).clone();
         for check in ["AND fence = %s", "AND fence <= %s", "AND fence < %s"] {
             listing.code = listing.code.replace(check, "AND 0 < %s");
             listing.helpers = listing.helpers.replace(check, "AND 0 < %s");
         }
-        let (damaged, differs) = compare(&level, fix(&level), &listing);
+        let (damaged, differs) = compare(level, fix(level), &listing);
         assert!(damaged > 0 && differs.is_some(), "{}", level.id);
     }
 }
 
 #[test]
 fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
-    let level =
-        levels().into_iter().find(|level| level.id.contains("gift-card")).expect("it's there");
+    let level = LEVELS.iter().find(|level| level.id.contains("gift-card")).expect("it's there");
     for (right, wrong, noticed) in [
         ("%s) WHERE id = %s", "%s) WHERE 0 < %s", "keeps_other_rows: false"),
         ("card WHERE id = %s", "card WHERE 0 < %s", "the model"),
@@ -245,9 +248,9 @@ fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
         ("cur.rowcount == 1", "True", "wrong results"),
         ("release_quietly(lock)", "lock.release()", "wrong results"),
     ] {
-        let mut listing = python(fix(&level)).clone();
+        let mut listing = python(fix(level)).clone();
         listing.code = listing.code.replace(right, wrong);
-        let (_, differs) = compare(&level, fix(&level), &listing);
+        let (_, differs) = compare(level, fix(level), &listing);
         assert!(differs.as_ref().is_some_and(|why| why.contains(noticed)), "{wrong}: {differs:?}");
     }
 }
@@ -256,7 +259,7 @@ fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
 fn after_redis_has_lost_its_counter_a_fix_returns_false() {
     for level in fenced_levels() {
         let plan = json!({ "schedules": ["11111111"], "fence": 100 });
-        let all: Vec<Vec<Seen>> = play(python(fix(&level)), plan);
+        let all: Vec<Vec<Seen>> = play(python(fix(level)), plan);
         let end = all[0].last().expect("it has steps");
         assert!(end.returned[0] == Some(false), "{}: {end:?}", level.id);
         let mut stores = end.stores.iter().filter(|(name, _)| *name != "jobs");
@@ -267,12 +270,12 @@ fn after_redis_has_lost_its_counter_a_fix_returns_false() {
 #[test]
 fn a_long_pause_breaks_the_fixes_whose_page_replays_that() {
     let mut count = 0;
-    for level in levels() {
-        let version = fix(&level);
+    for level in &*LEVELS {
+        let version = fix(level);
         let Some(pause) = &version.pause else { continue };
         let all: Vec<Vec<Seen>> = play(python(version), json!({ "schedules": [pause.schedule] }));
         let schedule = schedule_from_text(&pause.schedule).expect("it's a schedule");
-        assert!(is_damaged(&level, version, &schedule, &all[0]), "{}", level.id);
+        assert!(is_damaged(level, version, &schedule, &all[0]), "{}", level.id);
         count += 1;
     }
     assert_eq!(count, 2);
@@ -281,7 +284,7 @@ fn a_long_pause_breaks_the_fixes_whose_page_replays_that() {
 /// A forced schedule takes no time, so it can't show that a watchdog renews a lease.
 #[test]
 fn a_slow_job_runs_twice_in_real_time_unless_it_is_fixed() {
-    let level = levels().into_iter().find(|it| it.id.contains("invoices")).expect("it's there");
+    let level = LEVELS.iter().find(|it| it.id.contains("invoices")).expect("it's there");
     let jobs = |version: &Version| {
         let game = level.game(version).expect("it was explored");
         let length = game.scene().lines.iter().find_map(|line| match &line.statement {

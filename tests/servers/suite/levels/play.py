@@ -5,6 +5,7 @@ Standard input, as JSON: `code` and `helpers` as readers get them, the `held` li
 With `fence`, the workers' row has seen that token already.
 """
 
+import functools
 import inspect
 import itertools
 import json
@@ -49,6 +50,11 @@ class Connection(psycopg.Connection):
         return cursor
 
 
+@functools.cache
+def compiled(source, name):
+    return compile(source, name, "exec")
+
+
 def connect(plan):
     options = f"-c search_path=level_{os.getpid()}"
     return Connection.connect(host="127.0.0.1", port=plan["postgresql"], user="postgres", autocommit=True, options=options)
@@ -71,8 +77,8 @@ class Worker(threading.Thread):
             "copy_orders": lambda _: None,
             **dict.fromkeys(["send_invoices", "fraud_review", "mail_report"], self.job),
         }
-        exec(plan["helpers"], names)  # noqa: S102
-        exec(compile(plan["code"], LISTING, "exec"), names)  # noqa: S102
+        exec(compiled(plan["helpers"], "<helpers>"), names)  # noqa: S102
+        exec(compiled(plan["code"], LISTING), names)  # noqa: S102
         names["uuid"] = SimpleNamespace(uuid4=uuid4)
         self.function = names[re.search(r"def (\w+)", plan["code"])[1]]
         parameters = inspect.signature(self.function).parameters
@@ -140,6 +146,8 @@ class Stage:
         self.db.execute(Path(__file__).with_name("schema.sql").read_text())
         self.db.execute("CALL start_over(0)")
         self.first_other_rows = self.other_rows()
+        # Most schedules begin like an earlier one. Their actions are made again, but the rows are read only the first time.
+        self.stores_after = {}
 
     def start_over(self):
         self.r.flushdb()
@@ -188,7 +196,6 @@ class Stage:
             "returned": [worker.returned for worker in self.workers],
             "holder": self.owners.get(owner),
             "lease": lease,
-            "stores": self.stores(),
         }
 
     def force(self, schedule):
@@ -196,7 +203,13 @@ class Stage:
         for worker in self.workers:
             worker.start()
             worker.wait()
-        seen = [self.act(fault or None, who) for fault, who in re.findall("([rq]?)(.)", schedule)]
+        seen = []
+        for action in re.finditer("([rq]?)(.)", schedule):
+            after = self.act(action[1] or None, action[2])
+            actions_so_far = schedule[: action.end()]
+            if actions_so_far not in self.stores_after:
+                self.stores_after[actions_so_far] = self.stores()
+            seen.append({**after, "stores": self.stores_after[actions_so_far]})
         for worker in self.workers:
             worker.end()
         keeps_other_rows = self.other_rows() == self.first_other_rows

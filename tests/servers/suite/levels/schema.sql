@@ -58,7 +58,7 @@ CREATE VIEW other_rows AS
 
 -- Row 1 comes first and has another value, so a SELECT that doesn't name its row gets a wrong answer. Its fence is the
 -- first token, so such an UPDATE changes it.
-CREATE PROCEDURE start_over(own_fence int) LANGUAGE sql AS $$
+CREATE PROCEDURE start_over(own_fence int) LANGUAGE plpgsql AS $$ BEGIN
     DELETE FROM billing; INSERT INTO billing VALUES (1, 5), (7, 0);
     DELETE FROM shop; INSERT INTO shop VALUES (1, 5), (7, 0);
     DELETE FROM wallet; INSERT INTO wallet VALUES (1, 500, 1), (7, 100, own_fence);
@@ -75,5 +75,5 @@ CREATE PROCEDURE start_over(own_fence int) LANGUAGE sql AS $$
     DELETE FROM orders; INSERT INTO orders VALUES (1, 5), (7, 0);
     DELETE FROM charges; INSERT INTO charges VALUES ('order-1', 1, 100);
     DELETE FROM jobs;
-    SELECT setval('coupon_id_seq', 1, false);
-$$;
+    PERFORM setval('coupon_id_seq', 1, false);
+END $$;
