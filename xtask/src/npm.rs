@@ -43,8 +43,7 @@ pub fn package() -> Outcome<PathBuf> {
 
 /// Builds the package, and a variant with exports that panic.
 pub fn package_for_tests(profile: Profile) -> Outcome {
-    package_with(vec![(wasm::PANIC_TEST, folder("fencelab-that-panics", profile))], profile)
-        .map(drop)
+    package_with(vec![("panic-test", folder("fencelab-that-panics", profile))], profile).map(drop)
 }
 
 /// Builds the package and more variants, each a feature of the bindings and a folder that can then be imported.

@@ -48,9 +48,6 @@ pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
 /// The module of the npm package's element, named in the same way.
 pub const ELEMENT: &str = "element";
 
-/// The feature of the bindings that adds exports that panic. Only tests load that module, so it skips `wasm-opt`.
-pub const PANIC_TEST: &str = "panic-test";
-
 /// Cargo's argument for the modules that have no explorer.
 const SMALLEST_CORE: &str = "--config=profile.web.package.fencelab.opt-level='z'";
 
@@ -158,7 +155,7 @@ pub fn build_for_package(variants: &[(&str, PathBuf)], profile: Profile) -> Outc
             let module = Module { folder: folder.clone(), name: "fencelab" };
             let Some(stamp) = link_bindings(feature, &module, profile)? else { continue };
             optimising.push(scope.spawn(move || {
-                if profile == Profile::Release && *feature != PANIC_TEST {
+                if profile == Profile::Release {
                     module.optimise("-O3")?;
                 }
                 stamp.set()

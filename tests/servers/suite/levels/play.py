@@ -146,8 +146,6 @@ class Stage:
         self.db.execute(Path(__file__).with_name("schema.sql").read_text())
         self.db.execute("CALL start_over(0)")
         self.first_other_rows = self.other_rows()
-        # Most schedules begin like an earlier one. Their actions are made again, but the rows are read only the first time.
-        self.stores_after = {}
 
     def start_over(self):
         self.r.flushdb()
@@ -196,6 +194,7 @@ class Stage:
             "returned": [worker.returned for worker in self.workers],
             "holder": self.owners.get(owner),
             "lease": lease,
+            "stores": self.stores(),
         }
 
     def force(self, schedule):
@@ -203,13 +202,7 @@ class Stage:
         for worker in self.workers:
             worker.start()
             worker.wait()
-        seen = []
-        for action in re.finditer("([rq]?)(.)", schedule):
-            after = self.act(action[1] or None, action[2])
-            actions_so_far = schedule[: action.end()]
-            if actions_so_far not in self.stores_after:
-                self.stores_after[actions_so_far] = self.stores()
-            seen.append({**after, "stores": self.stores_after[actions_so_far]})
+        seen = [self.act(fault or None, who) for fault, who in re.findall("([rq]?)(.)", schedule)]
         for worker in self.workers:
             worker.end()
         keeps_other_rows = self.other_rows() == self.first_other_rows
