@@ -13,7 +13,7 @@ use std::{
 /// Who gets the processor when both want it.
 #[derive(Clone, Copy)]
 pub enum Priority {
-    /// It gets what the foreground leaves, and a tenth of the rest. With less, it would still be compiling when it's needed.
+    /// About a tenth of a busy core, and all of an idle one. At the lowest priority, a build wouldn't be done in time.
     Low,
     /// For a command that mostly waits, and has to be on time when it doesn't.
     Normal,

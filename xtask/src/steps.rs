@@ -46,7 +46,7 @@ const REAL: &str = "real";
 /// The first step that needs the site's optimised modules, which are built beside the steps before it.
 const SITE: &str = "site";
 
-/// The first step that needs the npm package's optimised modules, which are built beside the steps since [`SITE`].
+/// The first step that needs the npm package's optimised modules. Their build starts when [`SITE`] has ended.
 const TYPES: &str = "types";
 
 static STEPS: [Step; 19] = [
@@ -162,7 +162,7 @@ fn all() -> Outcome {
         setup::for_tests()?;
         servers::install_if_possible()?;
         let real = Background::start(REAL, &["step", REAL], &[], Priority::Normal)?;
-        // While apt waits for the network, the two others can compile.
+        // Installed now, so that both background jobs can compile while apt waits for the network.
         setup::engines()?;
         Ok((Some(bundle), Some(real)))
     })?;

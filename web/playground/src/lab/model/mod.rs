@@ -66,7 +66,7 @@ pub struct Model {
     pub document: Rc<Document>,
     /// The last valid text, with its run.
     pub picture: Rc<Picture>,
-    /// The same, even while [`Self::picture`] shows an example.
+    /// The run of the reader's last valid text, kept while [`Self::picture`] shows an example.
     pub(super) own_picture: Rc<Picture>,
     /// The drag in progress.
     pub drag: Option<Drag>,
