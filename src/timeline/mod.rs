@@ -339,7 +339,7 @@ impl<'t> Reader<'t> {
         let Self { text, names, step, statements, expects, goals, mut figure, mut diagnostics } =
             self;
         diagnostics.extend(take_drag_marks(lines, &mut figure));
-        figure.spans.sort_unstable();
+        figure.spans.sort_unstable_by_key(|span| span.start);
         figure.has_minutes = lines.iter().any(|line| line.has_minutes.get());
         diagnostics.extend(out_of_order(&statements));
         diagnostics.extend(names.stores.iter().filter_map(unused_lock));

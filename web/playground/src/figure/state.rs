@@ -18,7 +18,7 @@ use fencelab::{
     timeline::set_policy,
     wording::Lang,
 };
-use std::{collections::BTreeSet, rc::Rc};
+use std::rc::Rc;
 use yew::Reducible;
 
 /// The state of a figure.
@@ -320,11 +320,18 @@ fn read(text: &str, setup: &Setup) -> Picture {
 
 /// The first line that a lock or a store turns down in only one of two runs.
 fn first_other_answer(one: &Picture, other: &Picture) -> Option<u32> {
-    let turned_down = |picture: &Picture| -> BTreeSet<u32> {
-        let events = picture.run.events.iter();
-        let refusals =
-            events.filter(|event| event.kind.denied().is_some() || event.kind.rejected().is_some());
-        refusals.filter_map(|event| event.line).collect()
-    };
-    turned_down(one).symmetric_difference(&turned_down(other)).next().copied()
+    let (one, other) = (refused_lines(one), refused_lines(other));
+    let is_in_only_one =
+        |line: &&u32| one.binary_search(line).is_ok() != other.binary_search(line).is_ok();
+    one.iter().chain(&other).filter(is_in_only_one).min().copied()
+}
+
+/// The lines that a lock or a store turns down, in ascending order.
+fn refused_lines(picture: &Picture) -> Vec<u32> {
+    let events = picture.run.events.iter();
+    let refusals =
+        events.filter(|event| event.kind.denied().is_some() || event.kind.rejected().is_some());
+    let mut lines: Vec<u32> = refusals.filter_map(|event| event.line).collect();
+    lines.sort_unstable();
+    lines
 }

@@ -56,26 +56,32 @@ pub fn lane_of_place(place: Place) -> Lane {
 #[must_use]
 pub fn lanes_of(timeline: &Timeline, run: &Run) -> (Vec<Lane>, bool) {
     let (locks, clients) = (timeline.locks.len(), timeline.cast.clients.len());
-    // Faults of a store are drawn in the lane of its first row.
-    let of_rows = run.events.iter().filter(|event| event.kind.row().is_some());
-    let mut rows: Vec<(StoreId, RowId)> = of_rows
-        .filter_map(|event| match lane_of(&event.kind) {
-            Lane::Row(store, row) => Some((store, row)),
-            _ => None,
-        })
-        .collect();
-    rows.sort_unstable();
-    rows.dedup();
-    let has_rows = |store: &StoreId| rows.binary_search_by_key(store, |(it, _)| *it).is_ok();
-    let stores = (0..).map(StoreId).take(timeline.stores.len());
-    let without: Vec<StoreId> = stores.filter(|store| !has_rows(store)).collect();
-    rows.extend(without.into_iter().map(|store| (store, RowId(0))));
-    rows.sort_unstable();
-
+    let rows = row_lanes(timeline, run);
     let lacks_lanes = locks.max(clients).max(rows.len()) > LANES_MAX;
     let mut lanes: Vec<Lane> =
         (0..).map(LockId).take(locks.min(LANES_MAX)).map(Lane::Lock).collect();
     lanes.extend((0..).map(ClientId).take(clients.min(LANES_MAX)).map(Lane::Client));
-    lanes.extend(rows.into_iter().take(LANES_MAX).map(|(store, row)| Lane::Row(store, row)));
+    lanes.extend(rows.into_iter().take(LANES_MAX));
     (lanes, lacks_lanes)
+}
+
+/// A lane for each row that the run uses, store by store. A store with no such row gets the lane of its first row, where
+/// its faults are drawn.
+fn row_lanes(timeline: &Timeline, run: &Run) -> Vec<Lane> {
+    let mut rows_by_store = vec![Vec::new(); timeline.stores.len()];
+    for event in run.events.iter().filter(|event| event.kind.row().is_some()) {
+        if let Lane::Row(store, row) = lane_of(&event.kind) {
+            rows_by_store[store.0 as usize].push(row);
+        }
+    }
+    let mut lanes = Vec::new();
+    for (store, mut rows) in (0..).map(StoreId).zip(rows_by_store) {
+        if rows.is_empty() {
+            rows.push(RowId(0));
+        }
+        rows.sort_unstable();
+        rows.dedup();
+        lanes.extend(rows.into_iter().map(|row| Lane::Row(store, row)));
+    }
+    lanes
 }
