@@ -96,7 +96,7 @@ fn command(arguments: &[String]) -> Outcome {
         ["fmt"] => format(),
         ["build", options @ ..] => build(options),
         ["bundle"] => {
-            setup::for_the_site_beside(wasm::compile_lab_and_checker)?;
+            setup::for_the_site_beside(|| wasm::compile_for_site(wasm::Profile::Release))?;
             site::build_bundle(wasm::Profile::Release)
         }
         ["package"] => setup::for_the_site().and_then(|()| npm::package().map(drop)),

@@ -16,7 +16,7 @@ use std::{
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const FIGURE_MAX: usize = 275_000;
+const FIGURE_MAX: usize = 286_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
 const REST_MAX: usize = 814_000;
 /// The same for the editor, which loads only where a text can be edited.

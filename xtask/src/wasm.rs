@@ -48,9 +48,6 @@ pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
 /// The module of the npm package's element, named in the same way.
 pub const ELEMENT: &str = "element";
 
-/// Cargo's argument for the modules that have no explorer.
-const SMALLEST_CORE: &str = "--config=profile.web.package.fencelab.opt-level='z'";
-
 /// Cargo's arguments for the site's modules.
 pub fn packages() -> [String; 3] {
     OF_SITE.map(|name| format!("--package=fencelab-{name}"))
@@ -70,44 +67,29 @@ pub const TESTED: [&str; 8] = [
 
 /// Builds the site's modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm.
 pub fn build_for_site(profile: Profile) -> Outcome {
+    compile_for_site(profile)?;
+    finish_for_site(profile)
+}
+
+/// The first half of [`build_for_site`]. Only this half needs cargo.
+pub fn compile_for_site(profile: Profile) -> Outcome {
+    let mut command = compile(profile)?;
+    command.args(packages());
+    // Without optimisation, the element only gives work to a core that would be idle.
     if profile == Profile::Dev {
-        compile_for_serve()?;
-        return finish_for_serve();
+        command.arg("--package=fencelab-element");
     }
-    compile_lab_and_checker()?;
-    thread::scope(|scope| {
-        let others = scope.spawn(|| {
-            finish("lab", profile)?;
-            finish("sql-checker", profile)
-        });
-        run(compile(profile)?.args(["--package=fencelab-figure", SMALLEST_CORE]))?;
-        finish("figure", profile)?;
-        joined(others)
-    })
-}
-
-/// The first part of [`build_for_site`] with [`Profile::Release`], which needs nothing but cargo.
-pub fn compile_lab_and_checker() -> Outcome {
-    // One profile for all, so that their dependencies are compiled once.
-    run(compile(Profile::Release)?
-        .args(["--package=fencelab-lab", "--package=fencelab-sql-checker"]))
-}
-
-/// The first half of [`build_for_site`] with [`Profile::Dev`]. Only this half needs cargo.
-///
-/// The element is compiled in the same call, because cargo then has work for a core that would be idle.
-pub fn compile_for_serve() -> Outcome {
-    run(compile(Profile::Dev)?.args(packages()).arg("--package=fencelab-element"))
+    run(&mut command)
 }
 
 /// The second half, which writes what pages load.
-pub fn finish_for_serve() -> Outcome {
-    together(&OF_SITE, |name| finish(name, Profile::Dev))
+pub fn finish_for_site(profile: Profile) -> Outcome {
+    together(&OF_SITE, |name| finish(name, profile))
 }
 
 /// Compiles the element's module, for [`finish`].
 pub fn compile_element(profile: Profile) -> Outcome {
-    run(compile(profile)?.args(["--package=fencelab-element", SMALLEST_CORE]))
+    run(compile(profile)?.arg("--package=fencelab-element"))
 }
 
 fn compile(profile: Profile) -> Outcome<Command> {

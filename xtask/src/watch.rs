@@ -70,7 +70,7 @@ fn first_build(port: u16) -> Outcome<u16> {
 
 /// Builds the start page's figure and the course. `announce` is called as each later stage begins.
 pub fn build_everything(announce: impl Fn(Stage)) -> Outcome {
-    wasm::compile_for_serve()?;
+    wasm::compile_for_site(Profile::Dev)?;
     beside_pages(|| {
         start_page::finish_figure()?;
         announce(Stage::Modules);
@@ -94,7 +94,7 @@ fn beside_pages(work: impl FnOnce() -> Outcome) -> Outcome {
 }
 
 fn finish_bundle() -> Outcome {
-    wasm::finish_for_serve()?;
+    wasm::finish_for_site(Profile::Dev)?;
     bundle::all(Profile::Dev)
 }
 
@@ -106,7 +106,7 @@ fn update(work: Work, style_first: bool, server: &mut Server) -> Outcome {
         Work::Style => bundle::style_only(Profile::Dev),
         Work::Scripts => bundle::all(Profile::Dev),
         Work::Compile => {
-            wasm::compile_for_serve()?;
+            wasm::compile_for_site(Profile::Dev)?;
             beside_pages(finish_bundle)?;
             server.restart()
         }
