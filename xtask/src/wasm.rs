@@ -84,7 +84,9 @@ pub fn compile_for_site(profile: Profile) -> Outcome {
 
 /// The second half, which writes what pages load.
 pub fn finish_for_site(profile: Profile) -> Outcome {
-    together(&OF_SITE, |name| finish(name, profile))
+    // The lab's module takes as long as the others together, so it gets a core to itself.
+    let (lab, others): (Vec<&str>, _) = OF_SITE.into_iter().partition(|name| *name == "lab");
+    together(&[lab, others], |names| names.iter().try_for_each(|name| finish(name, profile)))
 }
 
 /// Compiles the element's module, for [`finish`].
