@@ -80,6 +80,20 @@ test("Enter and Tab take a word that was begun. Otherwise Enter starts a line, a
   await expect.poll(async () => (await lab.text.inputValue()).split("\n").slice(2).map((line) => line.trim())).toEqual(["A acquire", "A renew", "A"]);
 });
 
+test("no list of completions opens if the reader leaves the editor right after a key", async ({ page }) => {
+  const lab = await Timeline.open(page, "en");
+  await paste(lab.text, `${SCENE}A re`);
+  await lab.editor.evaluate((editor: HTMLElement) =>
+    editor.addEventListener("input", () => setTimeout(() => editor.blur()), { once: true }),
+  );
+  await page.keyboard.type("l");
+  await expect(lab.text).toHaveValue(`${SCENE}A rel`);
+  // A timer in the page fires after CodeMirror's shorter one, however slow the machine is.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 200)));
+  await expect(lab.editor).not.toBeFocused();
+  await expect(completions(lab)).toHaveCount(0);
+});
+
 test("Enter after a worker's or a condition's colon indents the next line", async ({ page }) => {
   await page.goto("/en/lab/");
   const lab = new Timeline(page, "en");

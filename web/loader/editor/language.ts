@@ -121,7 +121,9 @@ export function indentation(language: Language): Extension {
 
 // Enter and Tab take the marked completion. Without one, they start a line and leave the editor, as in any field.
 export function completions(language: Language): Extension {
-  const source = ({ state, pos }: CompletionContext): CompletionResult | null => {
+  const source = ({ state, pos, view }: CompletionContext): CompletionResult | null => {
+    // The list opens a moment after a key. If the reader has left the editor by then, nothing would close it.
+    if (view && view.root.activeElement !== view.contentDOM) return null;
     const found = language.complete(state.doc.toString(), pos);
     // An open list follows each key at once, so that a quick Tab finds it ready.
     return found ? { ...found, filter: false, update: (_old, _from, _to, context) => source(context) } : null;
