@@ -71,7 +71,7 @@ fn row_lanes(timeline: &Timeline, run: &Run) -> Vec<Lane> {
     let mut rows_by_store = vec![Vec::new(); timeline.stores.len()];
     for event in run.events.iter().filter(|event| event.kind.row().is_some()) {
         if let Lane::Row(store, row) = lane_of(&event.kind) {
-            rows_by_store[store.0 as usize].push(row);
+            rows_by_store[store.index()].push(row);
         }
     }
     let mut lanes = Vec::new();
