@@ -85,9 +85,9 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     }
     answers(book, report);
     words::check(book, report);
+    sentences::check(book, report);
     if book.author == Author::Project {
         denied::check(book, report);
-        sentences::check(book, report);
         guessing::check(book, folder, report);
         exercises::check(book, report);
         minutes::check(book, report);

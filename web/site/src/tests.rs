@@ -8,6 +8,7 @@ mod markdown;
 mod notes;
 mod notices;
 mod questions;
+mod sentences;
 
 use crate::{Author, Bundle, Place, Plan, build, content::link};
 use std::{

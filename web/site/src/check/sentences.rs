@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, figure::Figure, spot},
     problem::Problem,
 };
-use fencelab::{Headline, Run, timeline::parse, wording::Lang};
+use fencelab::{Headline, Run, timeline::parse};
 use fencelab_lesson::holds;
 use fencelab_playground::{Setup, sweep};
 use std::{cell::RefCell, collections::BTreeSet};
@@ -15,9 +15,9 @@ pub fn check(book: &Book, report: &mut Report) {
     for (_, lesson) in book.prose() {
         for (name, text) in &lesson.timelines {
             let figure = lesson.figure(name);
-            // `denied::check` reports a setup that fails.
+            // A setup that fails is reported when the figure's page is made.
             if !figure.outcomes.is_empty()
-                && let Ok(setup) = lesson.setup(name, text, Lang::En)
+                && let Ok(setup) = lesson.setup(name, text, book.langs[0])
             {
                 report.counts.add("sentences of figures", figure.outcomes.len());
                 let place = spot::of(&lesson.file, &format!("figures.{name}.outcomes"));
@@ -69,6 +69,7 @@ fn untrue(figure: &Figure, outcome: &str, text: &str) -> Option<Problem> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use fencelab::wording::Lang;
     use std::collections::BTreeMap;
 
     const LATE: &str = "lock L\nstore S\n0s A acquire\n1s A pause 18s\n2s A write \"a\"\n11s B acquire\n13s B write \"b\"";

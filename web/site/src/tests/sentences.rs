@@ -1,0 +1,47 @@
+//! An author's own sentences about a figure's outcomes are checked, as ours are.
+
+use super::{put, scratch, told};
+use std::fs;
+
+const LATE: &str = "lock L\nstore S\n0s A acquire\n1s A pause 18s\n2s A write \"a\"\n\
+                    11s B acquire\n13s B write \"b\"\n";
+
+const LESSON: &str = r#"
+title = "T"
+description = "D"
+timelines.late = "late.tl"
+
+[figures.late]
+handle = "A pause"
+accepts = []
+
+[figures.late.outcomes]
+in-order = { text = "x", claim = 'expect S = "b"' }
+let-in = { text = "x", claim = 'expect S = "b"' }
+overwritten = { text = "x", claim = 'expect S = "a"' }
+"#;
+
+fn problems(lang: &str, settings: &str) -> String {
+    let folder = scratch("sentences");
+    put(&folder.join("lessons/01-first/lesson.toml"), settings);
+    put(&folder.join("lessons/01-first/late.tl"), LATE);
+    put(&folder.join(format!("lessons/01-first/{lang}.md")), "{{timeline late}}\n");
+    let problems = told(&folder);
+    fs::remove_dir_all(folder).expect("removed");
+    problems
+}
+
+#[test]
+fn a_false_claim_a_missing_sentence_and_a_wrong_handle_are_reported() {
+    for lang in ["en", "zh"] {
+        assert_eq!(problems(lang, LESSON), "");
+        for (right, wrong, expected) in [
+            ("\"a\"", "\"z\"", "`overwritten` needs a `claim`"),
+            ("let-in", "doubled", "add a sentence for the outcome `let-in`"),
+            ("A pause", "D pause", "no `D pause`"),
+        ] {
+            let found = problems(lang, &LESSON.replace(right, wrong));
+            assert!(found.contains("lesson.toml:") && found.contains(expected), "{lang}: {found}");
+        }
+    }
+}
