@@ -14,7 +14,7 @@ export interface UnreadableTimeline extends Error {
   diagnostics: Diagnostic[];
 }
 
-/** `explore` can't handle some lines of a text. */
+/** No longer thrown, since `explore` handles every text without errors. Code that names this type still compiles. */
 export interface UnexploredTimeline extends Error {
   code: "unexplored-timeline";
   /** These, each with the reason and what to do. */
