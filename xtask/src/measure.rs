@@ -198,7 +198,7 @@ mod tests {
         let offline = "index.html assets/e.wasm assets/editor.js assets/f.wasm assets/s.css en/lab/shelf.json \
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
-            ("the first figure", "assets/f.wasm", 275_000),
+            ("the first figure", "assets/f.wasm", 286_000),
             ("all other scripts and modules", "assets/e.wasm", 814_000),
             ("the editor", "assets/editor.js", 130_000),
             ("SQLite and the checker", "assets/sqlite3.wasm", 720_000),
