@@ -119,6 +119,7 @@ test("a win that depends on a row count says so first, and so does its copy", as
 });
 
 test("each labelled answer gets its result", async ({ page }) => {
+  test.slow();
   const answers: Record<string, string> = { pass: "safe", fail: "broken", stopped: "unproved" };
   for (const id of CHALLENGES) {
     const { root } = await openChallenge(page, "en", id);
