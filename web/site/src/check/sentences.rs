@@ -8,7 +8,7 @@ use crate::{
 use fencelab::{Headline, Run, timeline::parse};
 use fencelab_lesson::holds;
 use fencelab_playground::{Setup, sweep};
-use std::{cell::RefCell, collections::BTreeSet};
+use std::{cell::RefCell, collections::BTreeMap};
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.
 pub fn check(book: &Book, report: &mut Report) {
@@ -21,30 +21,35 @@ pub fn check(book: &Book, report: &mut Report) {
             {
                 report.counts.add("sentences of figures", figure.outcomes.len());
                 let place = spot::of(&lesson.file, &format!("figures.{name}.outcomes"));
-                report
-                    .problems
-                    .extend(first_problem(&figure, text, setup).map(|why| why.at(place)));
+                let found = problems(&figure, text, setup).into_iter();
+                report.problems.extend(found.map(|why| why.at(&place)));
             }
         }
     }
 }
 
-fn first_problem(figure: &Figure, text: &str, setup: Setup) -> Option<Problem> {
-    let reached = RefCell::new(BTreeSet::new());
-    let found = sweep(text, setup, |text: &str, run: &Run| {
+/// At most one problem for each outcome.
+fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
+    let reached = RefCell::new(BTreeMap::new());
+    sweep(text, setup, |text: &str, run: &Run| {
         let outcome = Headline::of(&parse(text), run).as_text();
-        reached.borrow_mut().insert(outcome);
-        untrue(figure, outcome, text)
+        let mut reached = reached.borrow_mut();
+        let problem: &mut Option<Problem> = reached.entry(outcome).or_default();
+        if problem.is_none() {
+            *problem = untrue(figure, outcome, text);
+        }
+        None::<()>
     });
-    if let Some((problem, _)) = found {
-        return Some(problem);
-    }
-    let unused = figure.outcomes.keys().find(|word| !reached.borrow().contains(word.as_str()))?;
-    let reached = Vec::from_iter(reached.take()).join(", ");
-    Some(Problem::new(
-        format!("the figure never has the outcome `{unused}`. It can have: {reached}"),
-        format!("这张图不会出现结果“{unused}”。可能出现的是：{reached}"),
-    ))
+    let reached = reached.into_inner();
+    let names = Vec::from_iter(reached.keys().copied()).join(", ");
+    let unused = figure.outcomes.keys().filter(|word| !reached.contains_key(word.as_str()));
+    let unused = Vec::from_iter(unused.map(|unused| {
+        Problem::new(
+            format!("the figure never has the outcome `{unused}`. It can have: {names}"),
+            format!("这张图不会出现结果“{unused}”。可能出现的是：{names}"),
+        )
+    }));
+    reached.into_values().flatten().chain(unused).collect()
 }
 
 /// What's wrong with the figure's sentence for this state of its text.
@@ -64,39 +69,4 @@ fn untrue(figure: &Figure, outcome: &str, text: &str) -> Option<Problem> {
             format!("“{outcome}”的claim要写成expect行，而且在这里也要成立：\n{text}"),
         )
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use fencelab::wording::Lang;
-    use std::collections::BTreeMap;
-
-    const LATE: &str = "lock L\nstore S\n0s A acquire\n1s A pause 18s\n2s A write \"a\"\n11s B acquire\n13s B write \"b\"";
-    const TRUE: &str = r#"
-        handle = "A pause"
-        accepts = []
-        outcomes.in-order = { text = "x", claim = 'expect S = "b"' }
-        outcomes.let-in = { text = "x", claim = 'expect S = "b"' }
-        outcomes.overwritten = { text = "x", claim = 'expect S = "a"' }
-    "#;
-
-    fn problem(settings: &str) -> String {
-        let figure: Figure = toml::from_str(settings).expect("it's a figure");
-        let setup = figure.setup(LATE, &BTreeMap::new(), Lang::En).expect("it fits");
-        first_problem(&figure, LATE, setup).map(|why| why.to_string()).unwrap_or_default()
-    }
-
-    #[test]
-    fn each_outcome_needs_a_sentence_that_is_true_wherever_it_is_shown() {
-        assert_eq!(problem(TRUE), "");
-        let only_at_first = TRUE.replace("= \"a\"'", "= \"a\" at 19s'");
-        assert!(problem(&only_at_first).contains("`overwritten` needs a `claim`"));
-        assert!(
-            problem(&TRUE.replace("let-in", "doubled"))
-                .contains("add a sentence for the outcome `let-in`")
-        );
-        let unused = format!("{TRUE}outcomes.doubled = {{ text = \"x\", claim = \"\" }}");
-        assert!(problem(&unused).contains("never has the outcome `doubled`"));
-    }
 }

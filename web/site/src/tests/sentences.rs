@@ -21,8 +21,8 @@ let-in = { text = "x", claim = 'expect S = "b"' }
 overwritten = { text = "x", claim = 'expect S = "a"' }
 "#;
 
-fn problems(lang: &str, settings: &str) -> String {
-    let folder = scratch("sentences");
+fn problems(name: &str, lang: &str, settings: &str) -> String {
+    let folder = scratch(name);
     put(&folder.join("lessons/01-first/lesson.toml"), settings);
     put(&folder.join("lessons/01-first/late.tl"), LATE);
     put(&folder.join(format!("lessons/01-first/{lang}.md")), "{{timeline late}}\n");
@@ -34,14 +34,27 @@ fn problems(lang: &str, settings: &str) -> String {
 #[test]
 fn a_false_claim_a_missing_sentence_and_a_wrong_handle_are_reported() {
     for lang in ["en", "zh"] {
-        assert_eq!(problems(lang, LESSON), "");
+        assert_eq!(problems("sentences", lang, LESSON), "");
         for (right, wrong, expected) in [
             ("\"a\"", "\"z\"", "`overwritten` needs a `claim`"),
+            // This claim is true only where the slider starts.
+            ("\"a\"", "\"a\" at 19s", "`overwritten` needs a `claim`"),
             ("let-in", "doubled", "add a sentence for the outcome `let-in`"),
+            ("let-in", "doubled", "never has the outcome `doubled`"),
             ("A pause", "D pause", "no `D pause`"),
         ] {
-            let found = problems(lang, &LESSON.replace(right, wrong));
+            let found = problems("sentences", lang, &LESSON.replace(right, wrong));
             assert!(found.contains("lesson.toml:") && found.contains(expected), "{lang}: {found}");
         }
+    }
+}
+
+#[test]
+fn every_missing_sentence_is_reported_at_once() {
+    let with_one = LESSON.replace("in-order", "# in-order").replace("let-in", "# let-in");
+    let found = problems("missing-sentences", "en", &with_one);
+    for outcome in ["in-order", "let-in"] {
+        let expected = format!("add a sentence for the outcome `{outcome}`");
+        assert_eq!(found.matches(&expected).count(), 1, "{found}");
     }
 }
