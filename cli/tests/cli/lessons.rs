@@ -223,7 +223,9 @@ fn a_folder_says_what_it_lacks() {
     assert!(told(&folder.join("01-first")).contains("name the folder that it is in"));
     fs::rename(folder.join("01-first"), folder.join("assets")).expect("renamed");
     assert!(told(&folder).contains("has to begin with a number: 01-assets"));
-    fs::rename(folder.join("assets"), folder.join("02-second")).expect("renamed");
+    fs::rename(folder.join("assets"), folder.join("teach")).expect("renamed");
+    assert!(told(&folder).contains("move its files from teach into teach/class"));
+    fs::rename(folder.join("teach"), folder.join("02-second")).expect("renamed");
     assert!(told(&folder).contains("no mistakes found"));
     fs::remove_file(folder.join("02-second/en.md")).expect("removed");
     assert!(told(&folder).contains("write it in en.md"));

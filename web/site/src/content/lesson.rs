@@ -265,11 +265,17 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
     if id.starts_with(|first: char| first.is_ascii_digit()) {
         return Ok(());
     }
-    Err(Problem::new(
-        format!("the folder's name has to begin with a number: 01-{id}"),
-        format!("文件夹的名字要以数字开头：01-{id}"),
-    )
-    .at(lesson.file.display()))
+    let problem = match id.as_str() {
+        "teach" => Problem::new(
+            "a class needs a folder of its own: move its files from teach into teach/class",
+            "带幻灯片的课要放在teach/class里：请把这些文件从teach移过去",
+        ),
+        _ => Problem::new(
+            format!("the folder's name has to begin with a number: 01-{id}"),
+            format!("文件夹的名字要以数字开头：01-{id}"),
+        ),
+    };
+    Err(problem.at(lesson.file.display()))
 }
 
 /// Reads the lesson in a folder.
