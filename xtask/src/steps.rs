@@ -49,6 +49,9 @@ const SITE: &str = "site";
 /// The first step that needs the npm package's optimised modules. Their build starts when [`SITE`] has ended.
 const TYPES: &str = "types";
 
+/// The step that only compresses the site. It fills the idle time of the steps from [`TYPES`] on.
+const MEASURE: &str = "measure";
+
 static STEPS: [Step; 19] = [
     step("fmt", ALL, "the Rust code is formatted", rust::fmt),
     step("lint", ALL, "newer scripts are formatted, and have no warnings", lint::check),
@@ -71,10 +74,11 @@ static STEPS: [Step; 19] = [
     step(SITE, ALL, "the optimised site is built", web::build_site),
     step("browser", ALL, "every page in a headless browser", web::pages),
     step(TYPES, ALL, "TypeScript agrees", web::types),
-    step("node", ALL, "the optimised npm package and the links in Node", web::node),
+    // `compat` uses the command as `browser` has built it. `node` builds it without the bundle.
     step("compat", ALL, "programs and data of releases still work", web::compat),
+    step("node", ALL, "the optimised npm package and the links in Node", web::node),
     step("engines", ALL, "the main journeys in Firefox and WebKit", web::engines),
-    step("measure", ALL, "sizes keep within the budgets", web::sizes),
+    step(MEASURE, ALL, "sizes keep within the budgets", web::sizes),
 ];
 
 impl Tier {
@@ -167,7 +171,11 @@ fn all() -> Outcome {
         Ok((Some(bundle), Some(real)))
     })?;
     let mut modules = None;
-    for step in Tier::All.steps().filter(|step| step.name != REAL) {
+    let mut sizes = None;
+    for step in Tier::All.steps().filter(|step| ![REAL, MEASURE].contains(&step.name)) {
+        if step.name == TYPES {
+            sizes = Some(Background::start(MEASURE, &["step", MEASURE], &[], Priority::Low)?);
+        }
         times.measure(step.name, || {
             let needed_build = match step.name {
                 SITE => bundle.take(),
@@ -184,11 +192,9 @@ fn all() -> Outcome {
             real.wait()?;
         }
     }
-    if let Some(real) = real {
-        real.wait()?;
-    }
+    [real, sizes].into_iter().flatten().try_for_each(Background::wait)?;
     times.print();
-    println!("`{REAL}` ran beside these.");
+    println!("`{REAL}` and `{MEASURE}` ran beside these.");
     println!("\n{}", last_line(servers::skipped()?.as_deref()));
     Ok(())
 }
@@ -258,8 +264,8 @@ mod tests {
         assert_eq!(names(Tier::Quick), "native lessons wasm journeys package");
         assert_eq!(
             names(Tier::All),
-            "fmt lint notices clippy doc native real lessons wasm serve site browser types node \
-             compat engines measure"
+            "fmt lint notices clippy doc native real lessons wasm serve site browser types compat \
+             node engines measure"
         );
     }
 
