@@ -231,8 +231,10 @@ fn postgresql_gives_the_answers_in_the_manual() {
     let lease = manual_block("A lease in a table", "sql", 0);
     let write = lease.lines().find(|line| line.starts_with("UPDATE product")).expect("it writes");
     let fenced_lease = lease.replace(write, manual_block("A lease in a table", "sql", 1));
+    let mail = manual_block("Modelling your own queue", "sql", 0);
     let database = Database::postgresql();
     for (script, section, place) in [
+        (mail, "Modelling your own queue", 0),
         (queue, "On a server", 0),
         (&fixed_queue, "On a server", 1),
         (lease, "A lease in a table", 0),
@@ -251,6 +253,18 @@ fn postgresql_gives_the_answers_in_the_manual() {
         let says = lines.join("\n- ").replace(server, "PostgreSQL 15.18");
         assert!(says.starts_with(manual_block(section, "text", place)), "{says}");
     }
+}
+
+#[test]
+fn postgresql_holds_the_manuals_queue_with_faults_once_the_receiver_has_a_key() {
+    let script = manual_block("Modelling your own queue", "sql", 0);
+    let fixed = script.replace("sent (mail int)", "sent (mail int PRIMARY KEY)");
+    let exercise = Exercise::read_in(Some(Dialect::Postgresql), &fixed);
+    let kinds = ["crash", "reply-lost"].map(String::from);
+    let faults = Settings::default().with_one_fault(&kinds).expect("they're kinds");
+    let report =
+        Database::postgresql().run(&exercise, &ServerSettings::new(faults)).expect("it runs");
+    assert_eq!(report.answer, Answer::Safe, "{}", wording::answer(&report, Lang::En));
 }
 
 /// A block of code in docs/sql.md, counted from the heading of its section.

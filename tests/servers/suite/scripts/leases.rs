@@ -188,26 +188,6 @@ fn postgresql_compares_no_time_that_only_a_crash_leaves() {
 }
 
 #[test]
-fn postgresql_gives_the_answers_of_the_manuals_queue() {
-    let manual = include_str!("../../../../docs/sql.md");
-    let (_, section) = manual.split_once("### Modelling your own queue").expect("it's there");
-    let block = |fence| {
-        let (_, rest) = section.split_once(fence).expect("the section has one");
-        rest.split_once("\n```").expect("it's closed").0
-    };
-    let database = Database::postgresql();
-    let says = database.says(block("```sql\n"));
-    assert!(says.starts_with(block("```text\n")), "{says}");
-
-    let fixed = block("```sql\n").replace("sent (mail int)", "sent (mail int PRIMARY KEY)");
-    let exercise = Exercise::read_in(Some(Dialect::Postgresql), &fixed);
-    let kinds = ["crash", "reply-lost"].map(String::from);
-    let faults = Settings::default().with_one_fault(&kinds).expect("they're kinds");
-    let report = database.run(&exercise, &ServerSettings::new(faults)).expect("it runs");
-    assert_eq!(report.answer, Answer::Safe, "{}", wording::answer(&report, Lang::En));
-}
-
-#[test]
 fn postgresql_tries_a_pause_that_outlasts_only_the_lease() {
     let says = Database::postgresql().says(
         "CREATE TABLE lease (until timestamptz); INSERT INTO lease VALUES ('2000-01-01');
