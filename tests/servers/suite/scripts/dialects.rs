@@ -260,8 +260,7 @@ fn postgresql_holds_the_manuals_queue_with_faults_once_the_receiver_has_a_key() 
     let script = manual_block("Modelling your own queue", "sql", 0);
     let fixed = script.replace("sent (mail int)", "sent (mail int PRIMARY KEY)");
     let exercise = Exercise::read_in(Some(Dialect::Postgresql), &fixed);
-    let kinds = ["crash", "reply-lost"].map(String::from);
-    let faults = Settings::default().with_one_fault(&kinds).expect("they're kinds");
+    let faults = Settings { faults: 1, ..Settings::default() };
     let report =
         Database::postgresql().run(&exercise, &ServerSettings::new(faults)).expect("it runs");
     assert_eq!(report.answer, Answer::Safe, "{}", wording::answer(&report, Lang::En));

@@ -14,7 +14,7 @@ use yew::Reducible;
 pub fn sweep<T>(
     text: &str,
     setup: Setup,
-    find: impl Fn(&str, &Run) -> Option<T>,
+    mut find: impl FnMut(&str, &Run) -> Option<T>,
 ) -> Option<(T, String)> {
     let mut states = switched(text, setup).into_iter().flat_map(dragged);
     states.find_map(|figure| {

@@ -8,7 +8,7 @@ use crate::{
 use fencelab::{Headline, Run, timeline::parse};
 use fencelab_lesson::holds;
 use fencelab_playground::{Setup, sweep};
-use std::{cell::RefCell, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.
 pub fn check(book: &Book, report: &mut Report) {
@@ -28,19 +28,18 @@ pub fn check(book: &Book, report: &mut Report) {
     }
 }
 
-/// At most one problem for each outcome.
+/// The first problem of each outcome that a reader can reach, and one for each sentence that is never shown.
 fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
-    let reached = RefCell::new(BTreeMap::new());
+    let mut reached: BTreeMap<&str, Option<Problem>> = BTreeMap::new();
     sweep(text, setup, |text: &str, run: &Run| {
         let outcome = Headline::of(&parse(text), run).as_text();
-        let mut reached = reached.borrow_mut();
-        let problem: &mut Option<Problem> = reached.entry(outcome).or_default();
+        let problem = reached.entry(outcome).or_default();
         if problem.is_none() {
             *problem = untrue(figure, outcome, text);
         }
+        // A result would end the sweep, and hide the other outcomes.
         None::<()>
     });
-    let reached = reached.into_inner();
     let names = Vec::from_iter(reached.keys().copied()).join(", ");
     let unused = figure.outcomes.keys().filter(|word| !reached.contains_key(word.as_str()));
     let unused = Vec::from_iter(unused.map(|unused| {
