@@ -102,6 +102,16 @@ pub fn own_program(name: &str) -> Outcome<Command> {
     Ok(built(name))
 }
 
+/// The command that builds a program of this workspace, and the example that the `wasm` step runs.
+///
+/// With an example, cargo gives dependencies the features that they have in tests. Otherwise it would compile Yew and all our
+/// crates a second time.
+pub fn build_as_tested(name: &str) -> Command {
+    let mut command = cargo();
+    command.args(["build", "--workspace", "--example", "digests", "--bin", name]);
+    command
+}
+
 /// A program of this workspace, as last built.
 pub fn built(name: &str) -> Command {
     program(target().join("debug").join(name))

@@ -1,14 +1,13 @@
 //! How `serve` calls cargo, and which files that compiles.
 
 use crate::{
-    run::{Outcome, root, target},
-    setup::WASM,
+    run::{Outcome, about, root, target},
     stamp::Stamp,
 };
 use std::path::PathBuf;
 
 /// Cargo's argument that turns optimisation off.
-pub const UNOPTIMISED: &str = "--config=xtask/serve.toml";
+const UNOPTIMISED: &str = "--config=xtask/serve.toml";
 
 /// The files and folders that are compiled into the site's modules, or into the program that makes pages.
 pub const COMPILED: [&str; 12] = [
@@ -27,15 +26,16 @@ pub const COMPILED: [&str; 12] = [
     "web/styles/light.css",
 ];
 
-/// Cargo's arguments for all that `serve` compiles.
+/// Cargo's arguments for all that `serve` compiles, and for the WebAssembly tests.
 ///
 /// An incremental build takes over a third longer the first time, and pays only when Rust is edited. Most people who start
 /// `serve` never do that, so the builds become incremental with the first edit.
 pub fn arguments() -> Outcome<[String; 2]> {
     let sources = COMPILED.map(|path| root().join(path));
     let stamp = Stamp::new("serve-sources", &sources.each_ref().map(PathBuf::as_path))?;
-    let is_first_build = !target().join(WASM).join("debug/fencelab_figure.wasm").exists();
-    let is_incremental = has_ever_changed(&stamp, is_first_build)?;
+    let has_built = target().join("xtask/serve-has-built");
+    let is_incremental = has_ever_changed(&stamp, !has_built.exists())?;
+    about(&has_built, std::fs::write(&has_built, ""))?;
     Ok([UNOPTIMISED.to_owned(), format!("--config=profile.dev.incremental={is_incremental}")])
 }
 

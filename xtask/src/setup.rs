@@ -3,8 +3,8 @@
 use crate::{
     browser,
     run::{
-        Failure, Outcome, Tools, about, cargo, cargo_on_idle_cores, joined, output, program, root,
-        run, show, target, works,
+        Failure, Outcome, Tools, about, build_as_tested, cargo, cargo_on_idle_cores, joined,
+        output, program, root, run, show, target, works,
     },
     stamp::Stamp,
 };
@@ -21,12 +21,22 @@ const ENGINES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
 
 /// Installs what building the site needs.
 pub fn for_the_site() -> Outcome {
+    for_the_site_with(build_bindgen(cargo()))
+}
+
+/// As [`for_the_site`], before the Rust tests. Our tool shares most of its dependencies with them, and these are compiled
+/// once if it's built with the tests' features.
+pub fn for_the_site_and_rust_tests() -> Outcome {
+    for_the_site_with(build_as_tested(BINDGEN))
+}
+
+fn for_the_site_with(build_tool: Command) -> Outcome {
     node()?;
     rust_target(WASM)?;
     // npm mostly waits for the network.
     thread::scope(|scope| {
         let installing = scope.spawn(|| npm(Tools::Site));
-        bindgen(cargo())?;
+        bindgen(build_tool)?;
         joined(installing)
     })
 }
@@ -39,7 +49,7 @@ pub fn for_the_site_beside(compile: fn() -> Outcome) -> Outcome {
     thread::scope(|scope| {
         let installing = scope.spawn(|| {
             npm(Tools::Site)?;
-            bindgen(cargo_on_idle_cores())
+            bindgen(build_bindgen(cargo_on_idle_cores()))
         });
         compile()?;
         joined(installing)
@@ -51,13 +61,18 @@ pub fn is_ci() -> bool {
     env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.to_lowercase().as_str()))
 }
 
-fn bindgen(mut cargo: Command) -> Outcome {
+fn build_bindgen(mut cargo: Command) -> Command {
+    cargo.args(["build", "--package", BINDGEN]);
+    cargo
+}
+
+fn bindgen(mut build: Command) -> Outcome {
     // Even with nothing to do, cargo would wait for the builds of other test steps.
     let stamp = Stamp::new(BINDGEN, &[&root().join("Cargo.lock")])?;
     if stamp.is_fresh(&[&target().join("debug").join(BINDGEN)]) {
         return Ok(());
     }
-    run(cargo.args(["build", "--package", BINDGEN]))?;
+    run(&mut build)?;
     stamp.set()
 }
 
@@ -84,9 +99,16 @@ pub fn for_releases(targets: &[&str]) -> Outcome {
 
 /// Installs what a plain `cargo xtask test` needs.
 pub fn for_quick_tests() -> Outcome {
-    browser::install_if_missing()?;
-    for_the_site()?;
-    npm(Tools::Tests)
+    node()?;
+    // apt and npm mostly wait for the network.
+    thread::scope(|scope| {
+        let installing = scope.spawn(|| {
+            browser::install_if_missing()?;
+            npm(Tools::Tests)
+        });
+        for_the_site_and_rust_tests()?;
+        joined(installing)
+    })
 }
 
 /// Installs what all steps need, except for servers and other engines.

@@ -40,6 +40,9 @@ const fn step(
     Step { name, about, tiers, run }
 }
 
+/// The step whose test programs run one after another, and often leave a core idle. In the quick tier, it runs beside the others.
+const NATIVE: &str = "native";
+
 /// The step that mostly waits for leases, and so runs beside the others.
 const REAL: &str = "real";
 
@@ -58,12 +61,7 @@ static STEPS: [Step; 19] = [
     step("notices", ALL, "the licences that we hand out are current", notices::check),
     step("clippy", ALL, "no warnings, natively and for browsers", rust::clippy),
     step("doc", ALL, "rustdoc has no warnings", rust::doc),
-    step(
-        "native",
-        BOTH,
-        "`cargo test`: all Rust tests without a server or a browser",
-        rust::native,
-    ),
+    step(NATIVE, BOTH, "`cargo test`: all Rust tests without a server or a browser", rust::native),
     step(REAL, ALL, "databases and lock services agree with the model", servers::test),
     step("lessons", BOTH, "everything in the lessons is executed", rust::lessons),
     step("wasm", BOTH, "components and bindings in a headless browser", rust::wasm_tests),
@@ -110,7 +108,7 @@ pub fn only(name: &str) -> Outcome {
     let step = named(name)?;
     match name {
         REAL => servers::install()?,
-        "fmt" | "doc" | "native" | "lessons" => {}
+        "fmt" | "doc" | NATIVE | "lessons" => {}
         _ if step.tiers.contains(&Tier::Quick) => setup::for_quick_tests()?,
         _ => setup::for_tests()?,
     }
@@ -150,10 +148,17 @@ pub fn run(tier: Tier) -> Outcome {
 fn quick() -> Outcome {
     let mut times = Times::start();
     times.measure("(installing)", setup::for_quick_tests)?;
-    for step in Tier::Quick.steps() {
+    times.measure("(compiling the Rust tests)", rust::compile_native)?;
+    let mut native = Some(Background::start(NATIVE, &["step", NATIVE], &[], Priority::Normal)?);
+    for step in Tier::Quick.steps().filter(|step| step.name != NATIVE) {
         times.measure(step.name, || perform(step))?;
+        if let Some(native) = native.take_if(Background::has_ended) {
+            native.wait()?;
+        }
     }
+    native.map_or(Ok(()), Background::wait)?;
     times.print();
+    println!("`{NATIVE}` ran beside these.");
     println!("\n{}", last_quick_line());
     Ok(())
 }
@@ -161,7 +166,7 @@ fn quick() -> Outcome {
 fn all() -> Outcome {
     let mut times = Times::start();
     let (mut bundle, mut real) = times.measure("(installing)", || {
-        setup::for_the_site()?;
+        setup::for_the_site_and_rust_tests()?;
         let bundle = Background::start("bundle", &["bundle"], &[], Priority::Low)?;
         setup::for_tests()?;
         servers::install_if_possible()?;

@@ -2,7 +2,7 @@
 
 use crate::{
     browser,
-    run::{Outcome, built, cargo, output, root, run, target},
+    run::{Outcome, build_as_tested, built, cargo, output, root, run, target},
     serve_settings,
     setup::WASM,
     site, wasm,
@@ -34,18 +34,13 @@ pub fn doc() -> Outcome {
         .env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-pub fn native() -> Outcome {
-    run(cargo().args(["test", "--workspace"]))
+/// The first half of [`native`].
+pub fn compile_native() -> Outcome {
+    run(cargo().args(["test", "--workspace", "--no-run"]))
 }
 
-/// The command that builds a program of this workspace, and the example that the `wasm` step runs.
-///
-/// With an example, cargo gives dependencies the features that they have in tests. Otherwise it would compile Yew and all our
-/// crates a second time.
-pub fn build_as_tested(name: &str) -> Command {
-    let mut command = cargo();
-    command.args(["build", "--workspace", "--example", "digests", "--bin", name]);
-    command
+pub fn native() -> Outcome {
+    run(cargo().args(["test", "--workspace"]))
 }
 
 /// Builds a program of this workspace, and returns the command that starts it.
@@ -71,7 +66,8 @@ pub fn wasm_tests() -> Outcome {
         .args(["test", "--tests"])
         .args(wasm::TESTED)
         // These tests are so short that only compiling them takes time.
-        .args([serve_settings::UNOPTIMISED, "--config=profile.dev.debug-assertions=true"])
+        .args(serve_settings::arguments()?)
+        .arg("--config=profile.dev.debug-assertions=true")
         .arg(format!("--config=target.{WASM}.runner={runner}"))
         .env("FENCELAB_NATIVE_DIGESTS", native_digests)
         .env(browser::VARIABLE, browser::path()?))

@@ -1,10 +1,13 @@
 //! The steps that Node and Playwright run, on the site and on the npm package.
 
-use super::rust::{build_as_tested, test_program};
+use super::rust::test_program;
 use crate::{
     background::{Background, Priority},
     browser, bundle, measure, npm,
-    run::{Outcome, Tools, built, cargo, clear, npm_program, program, root, run, target},
+    run::{
+        Outcome, Tools, build_as_tested, built, cargo, clear, npm_program, program, root, run,
+        target,
+    },
     setup,
     site::{self, Site},
     stamp::sorted,
