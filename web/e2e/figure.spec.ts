@@ -104,10 +104,13 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   const press = (name: string): Promise<void> => figure.getByRole("button", { name, exact: true }).click();
   const [said, past] = [figure.locator("[data-outcome]"), figure.locator(".fl-so-far-line")];
   await page.clock.install();
+  // With a running clock, a slow machine could reach the story's end before "Pause" is pressed.
+  await page.clock.pauseAt(Date.now() + 60_000);
   for (let count = 0; count < 5; count++) await press("Step");
   await expect(said).toContainText("accepts “price 95” from B");
   await expect(figure.locator(".fl-value")).toHaveText(["price 95"]);
   await press("Play");
+  await page.clock.runFor(500);
   await press("Pause");
   const end = (await past.getAttribute("x2")) ?? "";
   await page.clock.runFor(20_000);

@@ -108,7 +108,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let said =
         use_said(if figure.playing.is_some_and(|it| it.is_paused) { &shown } else { &outcome });
     use_still_page(&place);
-    use_playing(figure.playing.is_some_and(|it| !it.is_paused), &act);
+    use_playing(figure.is_playing(), &act);
     use_revealing(figure.revealed, &act);
     use_changes(&root, figure.text(), worst.as_text(), figure.is_held());
 
@@ -235,12 +235,12 @@ fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
 
 fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRef) -> Html {
     let (words, still) = (words(props.lang), props.still);
-    let is_playing = figure.playing.is_some_and(|it| !it.is_paused);
+    let is_playing = figure.is_playing();
     let (back, on_back) =
         if figure.playing.is_some() { (words.stop, Act::Stop) } else { (words.reset, Act::Reset) };
     let on_play = act.reform(move |_: MouseEvent| match is_playing {
         true => Act::Pause,
-        false => Act::Play(0, wants_less_motion()),
+        false => Act::Play(wants_less_motion()),
     });
     let (play, class) =
         if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
@@ -329,7 +329,7 @@ fn use_playing(is_playing: bool, act: &Callback<Act>) {
             Interval::new(FRAME, move || {
                 let now = js_sys::Date::now();
                 let elapsed = crate::draw::layout::rounded(now - std::mem::replace(&mut last, now));
-                act.emit(Act::Play(u32::try_from(elapsed).unwrap_or(0), steps));
+                act.emit(Act::Tick(u32::try_from(elapsed).unwrap_or(0), steps));
             })
         });
         move || drop(timer)

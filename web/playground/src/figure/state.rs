@@ -53,8 +53,10 @@ pub enum Act {
     Grip(Gesture),
     /// Sets the switch.
     Switch(Setting),
-    /// Plays for this many more milliseconds of real time, and whether with less motion.
-    Play(u32, bool),
+    /// Starts playing, or goes on after a pause. The flag says whether with less motion.
+    Play(bool),
+    /// Plays for this many more milliseconds of real time. The flag is that of `Play`.
+    Tick(u32, bool),
     /// Holds the picture where it has played to.
     Pause,
     /// Goes to the next event that matters, and holds the picture there. The flag is that of `Play`.
@@ -218,6 +220,11 @@ impl Figure {
         (least, fitting.min(most).max(least))
     }
 
+    /// Whether the story goes on by itself.
+    pub fn is_playing(&self) -> bool {
+        self.playing.is_some_and(|playback| !playback.is_paused)
+    }
+
     /// The step of dragging: about a pixel, in a length that people say.
     #[must_use]
     pub fn step(&self) -> u32 {
@@ -297,6 +304,15 @@ impl Reducible for Figure {
     type Action = Act;
 
     fn reduce(self: Rc<Self>, act: Act) -> Rc<Self> {
+        // After a slow render, Yew cancels a timer only in a later task. Until then, the timer may fire once more.
+        let is_late = match act {
+            Act::Tick(..) => !self.is_playing(),
+            Act::Reveal => self.revealed.is_none(),
+            _ => false,
+        };
+        if is_late {
+            return self;
+        }
         let mut next = Rc::unwrap_or_clone(self);
         let (playing, run) = (next.playing.take(), &next.picture.run);
         let revealed = next.revealed.take();
@@ -304,7 +320,8 @@ impl Reducible for Figure {
             Act::Reveal => next.revealed = revealed.map(|revealed| revealed.next(&next.picture)),
             Act::Grip(gesture) => next.follow(gesture),
             Act::Switch(setting) => next.switch_to(setting),
-            Act::Play(more, steps) => next.playing = Playback::play(playing, run, more, steps),
+            Act::Play(steps) => next.playing = Playback::play(playing, run, 0, steps),
+            Act::Tick(more, steps) => next.playing = Playback::play(playing, run, more, steps),
             Act::Pause => next.playing = playing.map(Playback::paused),
             Act::Step(steps) => next.playing = Playback::step(playing, run, steps),
             Act::Stop => {}

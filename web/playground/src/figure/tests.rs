@@ -202,9 +202,22 @@ fn steps_visit_each_stop_and_playing_goes_on_from_there() {
     let stepped = |count| after(figure(FIRST), &vec![Act::Step(false); count]);
     let moments: Vec<u32> = (1..20).map_while(|count| now(&stepped(count))).collect();
     assert_eq!(moments, [0, 1_000, 8_000, 8_000, 10_000, 11_000, 12_000]);
-    let on = after(stepped(5), &[Act::Play(0, false)]);
+    let on = after(stepped(5), &[Act::Play(false)]);
     assert_eq!(now(&on), Some(10_000));
-    assert_eq!(after(on.clone(), &[Act::Pause, Act::Play(0, false)]).playing, on.playing);
+    assert_eq!(after(on.clone(), &[Act::Pause, Act::Play(false)]).playing, on.playing);
+}
+
+#[test]
+fn a_timer_that_fires_late_undoes_nothing_that_the_reader_did() {
+    let tick = Act::Tick(33, false);
+    let playing = after(figure(FIRST), &[Act::Play(false), tick]);
+    assert_ne!(after(playing.clone(), &[tick]).playing, playing.playing);
+    for act in [Act::Pause, Act::Stop, Act::Step(false), Act::Reset, Act::Switch(CHECKS)] {
+        let stopped = after(playing.clone(), &[act]);
+        assert!(!stopped.is_playing(), "{act:?}");
+        assert_eq!(after(stopped.clone(), &[tick]).playing, stopped.playing, "{act:?}");
+    }
+    assert_eq!(after(playing.clone(), &[Act::Reveal]).playing, playing.playing);
 }
 
 #[test]
