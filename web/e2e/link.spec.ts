@@ -107,6 +107,19 @@ test("a link can arrive while the page is open, and leaves when the address is e
   await expect(timeline.root.locator(".fl-fig .fl-pause"), "it's a figure again").toContainText("paused 30s");
 });
 
+test("a link that arrives just before the address is written is opened all the same", async ({ page }) => {
+  const [first, second] = frozen;
+  const timeline = await arrive(page, `/en/02-timeline/${second?.link}`);
+  await expect(timeline.text).toHaveValue(second?.state.text ?? "");
+  await timeline.root.evaluate((island, link) => {
+    location.hash = link;
+    // A slow lab reports its state this late. After a click, the state is written without a pause.
+    island.dispatchEvent(new CustomEvent("fencelab-change", { bubbles: true, detail: { text: "lock Old" } }));
+    document.body.click();
+  }, first?.link ?? "");
+  await expect(timeline.text).toHaveValue(first?.state.text ?? "");
+});
+
 for (const [what, hash, says] of [
   ["garbage", "#v1.seed.d.!!!", "incomplete"],
   ["a cut link", frozen[0]?.link.slice(0, -6), "incomplete"],

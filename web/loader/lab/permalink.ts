@@ -45,10 +45,16 @@ interface Guest {
 let guest: Guest | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let stale = false;
+// The address that this module wrote last.
+let written: string | undefined;
 
 // Follows the address from now on, starting with the current one.
 export function follow(main: Element, tools: Tools): void {
-  addEventListener("hashchange", () => arrive(main, tools));
+  addEventListener("hashchange", ({ newURL }) => {
+    // The event comes a moment after the address has changed, and the old state may have been written over it since.
+    if (location.href === written) put(newURL);
+    arrive(main, tools);
+  });
   addEventListener("fencelab-change", (event) => {
     if (guest && event instanceof CustomEvent && guest.island.contains(event.target as Node)) {
       guest.state = event.detail as State;
@@ -159,6 +165,7 @@ function flush(tools: Tools): void {
 function put(address: string): void {
   try {
     history.replaceState(history.state, "", address);
+    written = location.href;
   } catch {
     // The browser's limit is reached, or the page is in a sandbox: the old address stays.
   }
