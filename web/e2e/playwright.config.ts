@@ -28,7 +28,8 @@ export default defineConfig({
     toHaveScreenshot: { maxDiffPixelRatio: 0.005, pathTemplate: "{testDir}/pictures/{arg}{ext}" },
   },
   updateSnapshots: process.env["UPDATE"] ? "all" : "none",
-  reporter: [["line"]],
+  // "line" prints a failure when it happens, and "dot" at the end, which is the part of a log that gets read.
+  reporter: process.stdout.isTTY ? "line" : "dot",
   use: {
     baseURL: process.env["FENCELAB_URL"] ?? "http://127.0.0.1:8080",
     browserName: "chromium",
