@@ -49,7 +49,8 @@ export function encode({ name, state }: Link): string | undefined {
 
 // Compresses bytes that look like timelines, and adds the checksum: CODEC.DATA.
 export function pack(raw: Uint8Array): string {
-  const packed = deflateSync(raw, { level: 9, mem: 12, dictionary: DICTIONARY });
+  // Each call allocates a table of 2 ** (13 + mem) bytes. A larger one makes links no shorter, and a GIFT file has hundreds of them.
+  const packed = deflateSync(raw, { level: 9, mem: 4, dictionary: DICTIONARY });
   const [codec, data] = packed.length < raw.length ? ["d", packed] : ["r", raw];
   return `${codec}.${toBase64([...data, ...sum(raw)])}`;
 }
