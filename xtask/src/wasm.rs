@@ -159,9 +159,14 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     if list.exists() && Stamp::of_sources(&step, &list)?.is_fresh(&[&module.wasm()]) {
         return Ok(None);
     }
-    run(wasm_cargo("rustc", profile)?
-        .args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"])
-        .args(["--features", feature]))?;
+    let mut command = wasm_cargo("rustc", profile)?;
+    command.args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"]);
+    command.args(["--features", feature]);
+    if profile == Profile::Dev {
+        // With the features of the site's modules, js-sys, Yew and the playground aren't compiled again.
+        command.args(["--features", "fencelab-playground/csr"]);
+    }
+    run(&mut command)?;
     let raw = target().join(WASM).join(profile.cargo_folder()).join("fencelab_bindings.wasm");
     about(&list, fs::create_dir_all(target().join("xtask")))?;
     about(&list, fs::copy(raw.with_extension("d"), &list))?;
