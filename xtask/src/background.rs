@@ -71,6 +71,11 @@ impl Background {
         }
     }
 
+    /// Waits for its end, and shows its output only if it has failed.
+    pub fn wait_quietly(mut self) -> Outcome {
+        if self.child.wait()?.success() { Ok(()) } else { self.wait() }
+    }
+
     /// Waits for its end, and shows its output.
     pub fn wait(mut self) -> Outcome {
         let name = self.name;

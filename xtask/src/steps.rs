@@ -151,7 +151,14 @@ fn quick() -> Outcome {
     times.measure("(compiling the Rust tests)", rust::compile_native)?;
     let mut native = Some(Background::start(NATIVE, &["step", NATIVE], &[], Priority::Normal)?);
     for step in Tier::Quick.steps().filter(|step| step.name != NATIVE) {
-        times.measure(step.name, || perform(step))?;
+        if let Err(failure) = times.measure(step.name, || perform(step)) {
+            // A failed Rust test may be the cause, so it's reported first.
+            if let Some(native) = native {
+                println!("\n`{}` has failed. Waiting for `{NATIVE}` to end.", step.name);
+                native.wait_quietly()?;
+            }
+            return Err(failure);
+        }
         if let Some(native) = native.take_if(Background::has_ended) {
             native.wait()?;
         }
