@@ -28,7 +28,7 @@ export default defineConfig({
     toHaveScreenshot: { maxDiffPixelRatio: 0.005, pathTemplate: "{testDir}/pictures/{arg}{ext}" },
   },
   updateSnapshots: process.env["UPDATE"] ? "all" : "none",
-  // "line" prints a failure when it happens, and "dot" at the end, which is the part of a log that gets read.
+  // CI may show only the end of a log. "dot" prints failures there, while "line" prints each when it happens.
   reporter: process.stdout.isTTY ? "line" : "dot",
   use: {
     baseURL: process.env["FENCELAB_URL"] ?? "http://127.0.0.1:8080",

@@ -24,8 +24,8 @@ pub fn for_the_site() -> Outcome {
     for_the_site_with(build_bindgen(cargo()))
 }
 
-/// As [`for_the_site`], before the Rust tests. Our tool shares most of its dependencies with them, and these are compiled
-/// once if it's built with the tests' features.
+/// As [`for_the_site`], when the Rust tests follow. [`BINDGEN`] is then built with the tests' features, so that the
+/// dependencies that they share are compiled only once.
 pub fn for_the_site_and_rust_tests() -> Outcome {
     for_the_site_with(build_as_tested(BINDGEN))
 }

@@ -49,7 +49,7 @@ export function encode({ name, state }: Link): string | undefined {
 
 // Compresses bytes that look like timelines, and adds the checksum: CODEC.DATA.
 export function pack(raw: Uint8Array): string {
-  // Each call allocates a table of 2 ** (13 + mem) bytes. A larger one makes links no shorter, and a GIFT file has hundreds of them.
+  // `mem` is small because each call allocates 2 ** (13 + mem) bytes, and a GIFT file has hundreds of links.
   const packed = deflateSync(raw, { level: 9, mem: 4, dictionary: DICTIONARY });
   const [codec, data] = packed.length < raw.length ? ["d", packed] : ["r", raw];
   return `${codec}.${toBase64([...data, ...sum(raw)])}`;

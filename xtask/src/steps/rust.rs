@@ -34,7 +34,7 @@ pub fn doc() -> Outcome {
         .env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-/// The first half of [`native`].
+/// Compiles the tests of [`native`], without running them.
 pub fn compile_native() -> Outcome {
     run(cargo().args(["test", "--workspace", "--no-run"]))
 }
