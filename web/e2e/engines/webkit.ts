@@ -66,6 +66,9 @@ function environment(home: string, display: string): NodeJS.ProcessEnv {
     NO_AT_BRIDGE: "1",
     // There's no graphics card, and imitating one is slow.
     WEBKIT_DISABLE_COMPOSITING_MODE: "1",
+    // After compiling a function in the background, WebKit sends the page a signal. In WebKitGTK 2.50 on x86-64, a
+    // signal can crash the WebAssembly interpreter. With this option, the page waits for the compiler instead.
+    JSC_useConcurrentJIT: "false",
   };
 }
 
