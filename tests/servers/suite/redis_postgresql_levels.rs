@@ -14,8 +14,10 @@ use serde_json::json;
 use std::{
     collections::BTreeMap,
     fs,
+    io::{BufRead, BufReader, Write},
+    iter::zip,
     path::Path,
-    process::{Command, Stdio},
+    process::{Child, ChildStdout, Command, Stdio},
     sync::LazyLock,
     thread,
 };
@@ -61,21 +63,46 @@ struct Seen {
     keeps_other_rows: bool,
 }
 
-fn play<T: DeserializeOwned>(listing: &Listing, mut plan: serde_json::Value) -> T {
-    let redis = Server::start(&redis::SETUP);
-    plan["code"] = json!(listing.code);
-    plan["helpers"] = json!(listing.helpers);
-    plan["held"] = listing.steps.iter().map(|it| it[1]).collect();
-    (plan["redis"], plan["postgresql"]) = (json!(redis.port()), json!(POSTGRESQL.port()));
-    // The libraries are Debian's, which another Python wouldn't find.
-    let mut python = Command::new("/usr/bin/python3");
-    python.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("suite/levels/play.py"));
-    let mut child =
-        python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("it's installed");
-    serde_json::to_writer(child.stdin.take().expect("it's piped"), &plan).expect("it reads");
-    let output = child.wait_with_output().expect("it ends");
-    assert!(output.status.success(), "this doesn't run:\n{}", listing.code);
-    serde_json::from_slice(&output.stdout).expect("it's JSON")
+/// A running `play.py`, with a Redis of its own. Starting one takes as long as dozens of schedules.
+struct Player {
+    python: Child,
+    answers: BufReader<ChildStdout>,
+    _redis: Server,
+}
+
+impl Player {
+    fn start() -> Self {
+        let redis = Server::start(&redis::SETUP);
+        // The libraries are Debian's, which another Python wouldn't find.
+        let mut python = Command::new("/usr/bin/python3")
+            .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("suite/levels/play.py"))
+            .args([redis.port(), POSTGRESQL.port()])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("it's installed");
+        let answers = BufReader::new(python.stdout.take().expect("it's piped"));
+        Self { python, answers, _redis: redis }
+    }
+
+    fn play<T: DeserializeOwned>(&mut self, listing: &Listing, mut plan: serde_json::Value) -> T {
+        plan["code"] = json!(listing.code);
+        plan["helpers"] = json!(listing.helpers);
+        plan["held"] = listing.steps.iter().map(|it| it[1]).collect();
+        let plans = self.python.stdin.as_mut().expect("it's piped");
+        plans.write_all(format!("{plan}\n").as_bytes()).expect("it reads");
+        let mut answer = String::new();
+        self.answers.read_line(&mut answer).expect("it's text");
+        assert!(!answer.is_empty(), "this doesn't run:\n{}", listing.code);
+        serde_json::from_str(&answer).expect("it's JSON")
+    }
+}
+
+impl Drop for Player {
+    fn drop(&mut self) {
+        drop(self.python.stdin.take());
+        self.python.wait().expect("it ends after its input");
+    }
 }
 
 /// Whether the last action has done the damage. This looks only at the servers, not at the model's state.
@@ -166,47 +193,64 @@ fn schedules(game: &Game) -> Vec<Vec<Action>> {
     all
 }
 
-/// Returns how many schedules did damage, and the first that the model doesn't predict or whose results are wrong.
-fn compare(level: &Level, version: &Version, listing: &Listing) -> (usize, Option<String>) {
+/// What came of one schedule.
+struct Comparison {
+    has_damaged: bool,
+    /// The first thing that the model doesn't predict, or else a wrong result.
+    difference: Option<String>,
+}
+
+/// Plays each schedule only when it's asked for, so a test that looks for a difference stops at the first.
+fn compare(
+    player: &mut Player,
+    level: &Level,
+    version: &Version,
+    listing: &Listing,
+) -> impl Iterator<Item = Comparison> {
     let game = level.game(version).expect("it was explored");
-    let schedules = schedules(&game);
-    let texts: Vec<_> = schedules.iter().map(|it| schedule_to_text(it)).collect();
-    let all: Vec<Vec<Seen>> = play(listing, json!({ "schedules": texts }));
-    let (mut damaged, mut differs) = (0, None);
-    for (schedule, seen) in schedules.iter().zip(&all) {
-        for count in 1..=schedule.len() {
+    let mut previous: Vec<Action> = Vec::new();
+    let mut seen: Vec<Seen> = Vec::new();
+    schedules(&game).into_iter().map(move |schedule| {
+        // Most schedules begin like the previous one, and those actions have been compared already.
+        let all_but_last = &schedule[..schedule.len() - 1];
+        let skip = zip(all_but_last, &previous).take_while(|(own, other)| own == other).count();
+        let text = schedule_to_text(&schedule);
+        seen.truncate(skip);
+        seen.extend(player.play::<Vec<Seen>>(listing, json!({ "schedule": text, "skip": skip })));
+        let (mut has_damaged, mut difference) = (false, None);
+        for count in skip + 1..=schedule.len() {
             let (schedule, seen) = (&schedule[..count], &seen[..count]);
             let position = game.position(schedule).expect("it's possible");
             let is_damaged = is_damaged(level, version, schedule, seen);
-            damaged += usize::from(is_damaged);
+            has_damaged |= is_damaged;
             if is_damaged != position.is_broken
                 || !agrees(&game, listing, &position, &seen[count - 1])
             {
                 let (text, seen) = (schedule_to_text(schedule), &seen[count - 1]);
-                differs.get_or_insert(format!("after {text}: {seen:?}\nthe model: {position:?}"));
+                difference
+                    .get_or_insert(format!("after {text}: {seen:?}\nthe model: {position:?}"));
             }
         }
-        if version.verdict == Verdict::Safe && !results_are_honest(schedule, seen) {
-            let text = schedule_to_text(schedule);
-            differs.get_or_insert(format!("wrong results after {text}: {:?}", seen.last()));
+        if version.verdict == Verdict::Safe && !results_are_honest(&schedule, &seen) {
+            difference.get_or_insert(format!("wrong results after {text}: {:?}", seen.last()));
         }
-    }
-    (damaged, differs)
+        previous = schedule;
+        Comparison { has_damaged, difference }
+    })
 }
 
 #[test]
 fn each_listing_does_what_its_program_does() {
+    let mut player = Player::start();
     for level in &*LEVELS {
         for version in &level.versions {
-            let (damaged, differs) = compare(level, version, python(version));
-            assert_eq!(differs, None, "{} {}", level.id, version.id);
-            assert_eq!(
-                damaged > 0,
-                version.verdict == Verdict::Broken,
-                "{} {}",
-                level.id,
-                version.id
-            );
+            let name = format!("{} {}", level.id, version.id);
+            let mut has_damaged = false;
+            for comparison in compare(&mut player, level, version, python(version)) {
+                assert_eq!(comparison.difference, None, "{name}");
+                has_damaged |= comparison.has_damaged;
+            }
+            assert_eq!(has_damaged, version.verdict == Verdict::Broken, "{name}");
         }
     }
 }
@@ -227,19 +271,21 @@ fn fenced_levels() -> Vec<&'static Level> {
 
 #[test]
 fn a_fixed_listing_without_its_fence_does_damage() {
+    let mut player = Player::start();
     for level in fenced_levels() {
         let mut listing = python(fix(level)).clone();
         for check in ["AND fence = %s", "AND fence <= %s", "AND fence < %s"] {
             listing.code = listing.code.replace(check, "AND 0 < %s");
             listing.helpers = listing.helpers.replace(check, "AND 0 < %s");
         }
-        let (damaged, differs) = compare(level, fix(level), &listing);
-        assert!(damaged > 0 && differs.is_some(), "{}", level.id);
+        let mut comparisons = compare(&mut player, level, fix(level), &listing);
+        assert!(comparisons.any(|it| it.has_damaged && it.difference.is_some()), "{}", level.id);
     }
 }
 
 #[test]
 fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
+    let mut player = Player::start();
     let level = LEVELS.iter().find(|level| level.id.contains("gift-card")).expect("it's there");
     for (right, wrong, noticed) in [
         ("%s) WHERE id = %s", "%s) WHERE 0 < %s", "keeps_other_rows: false"),
@@ -250,32 +296,34 @@ fn a_statement_without_its_row_and_a_lost_result_are_noticed() {
     ] {
         let mut listing = python(fix(level)).clone();
         listing.code = listing.code.replace(right, wrong);
-        let (_, differs) = compare(level, fix(level), &listing);
-        assert!(differs.as_ref().is_some_and(|why| why.contains(noticed)), "{wrong}: {differs:?}");
+        let first = compare(&mut player, level, fix(level), &listing).find_map(|it| it.difference);
+        assert!(first.as_ref().is_some_and(|why| why.contains(noticed)), "{wrong}: {first:?}");
     }
 }
 
 #[test]
 fn after_redis_has_lost_its_counter_a_fix_returns_false() {
+    let mut player = Player::start();
     for level in fenced_levels() {
-        let plan = json!({ "schedules": ["11111111"], "fence": 100 });
-        let all: Vec<Vec<Seen>> = play(python(fix(level)), plan);
-        let end = all[0].last().expect("it has steps");
+        let plan = json!({ "schedule": "11111111", "fence": 100 });
+        let seen: Vec<Seen> = player.play(python(fix(level)), plan);
+        let end = seen.last().expect("it has steps");
         assert!(end.returned[0] == Some(false), "{}: {end:?}", level.id);
         let mut stores = end.stores.iter().filter(|(name, _)| *name != "jobs");
-        assert!(stores.all(|(name, value)| all[0][0].stores[name] == *value), "{}", level.id);
+        assert!(stores.all(|(name, value)| seen[0].stores[name] == *value), "{}", level.id);
     }
 }
 
 #[test]
 fn a_long_pause_breaks_the_fixes_whose_page_replays_that() {
+    let mut player = Player::start();
     let mut count = 0;
     for level in &*LEVELS {
         let version = fix(level);
         let Some(pause) = &version.pause else { continue };
-        let all: Vec<Vec<Seen>> = play(python(version), json!({ "schedules": [pause.schedule] }));
+        let seen: Vec<Seen> = player.play(python(version), json!({ "schedule": pause.schedule }));
         let schedule = schedule_from_text(&pause.schedule).expect("it's a schedule");
-        assert!(is_damaged(level, version, &schedule, &all[0]), "{}", level.id);
+        assert!(is_damaged(level, version, &schedule, &seen), "{}", level.id);
         count += 1;
     }
     assert_eq!(count, 2);
@@ -291,7 +339,7 @@ fn a_slow_job_runs_twice_in_real_time_unless_it_is_fixed() {
             Statement::Do(_, ast::Action::Work(job)) => Some(job.length.value.0),
             _ => None,
         });
-        play::<Stores>(
+        Player::start().play::<Stores>(
             python(version),
             json!({ "job_seconds": length.expect("it has a job") / 1_000 }),
         )["jobs"]

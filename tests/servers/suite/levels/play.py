@@ -1,8 +1,12 @@
 """Runs a level's listing in two threads, on Redis and PostgreSQL, and reports what the servers hold after each action.
 
-Standard input, as JSON: `code` and `helpers` as readers get them, the `held` lines (from 0), the ports `redis` and
-`postgresql`, and `schedules`. With `job_seconds` in their place, nobody is held, and jobs and leases take their real time.
-With `fence`, the workers' row has seen that token already.
+The arguments are the ports of Redis and PostgreSQL. Each line of standard input is a plan, and gets one line in answer,
+both as JSON. A plan has:
+
+- `code` and `helpers` as readers get them, and the `held` lines (from 0)
+- a `schedule`. With `job_seconds` in its place, nobody is held, and jobs and leases take their real time
+- optionally `skip`: how many of the first actions are made without a report
+- optionally `fence`: a token that the workers' row has seen already
 """
 
 import functools
@@ -27,6 +31,12 @@ LISTING = "<listing>"
 PATIENCE_S = 30
 # The row of schema.sql that the workers are asked about.
 ROW = 7
+# The lock's key, its owner and the time at which it expires, in one round trip.
+READ_LOCK = """
+for _, key in ipairs(redis.call('KEYS', '*')) do
+    if not key:find(':token$') then return {key, redis.call('GET', key), redis.call('PEXPIRETIME', key)} end
+end
+"""
 
 
 class Over(BaseException):
@@ -55,9 +65,14 @@ def compiled(source, name):
     return compile(source, name, "exec")
 
 
-def connect(plan):
+def now_ms():
+    """Redis runs on this machine, so it has the same clock."""
+    return time.time_ns() // 1_000_000
+
+
+def connect(port):
     options = f"-c search_path=level_{os.getpid()}"
-    return Connection.connect(host="127.0.0.1", port=plan["postgresql"], user="postgres", autocommit=True, options=options)
+    return Connection.connect(host="127.0.0.1", port=port, user="postgres", autocommit=True, options=options)
 
 
 class Worker(threading.Thread):
@@ -86,7 +101,7 @@ class Worker(threading.Thread):
 
     def run(self):
         error = None
-        if "schedules" in self.plan:
+        if "schedule" in self.plan:
             sys.settrace(self.trace)
         try:
             self.returned = self.function(*self.arguments)
@@ -114,7 +129,7 @@ class Worker(threading.Thread):
 
     def job(self, _):
         self.db.execute("INSERT INTO jobs VALUES (%s)", [self.name])
-        if "schedules" in self.plan:
+        if "schedule" in self.plan:
             self.hold()
         else:
             time.sleep(self.plan["job_seconds"])
@@ -139,54 +154,48 @@ class Worker(threading.Thread):
 
 
 class Stage:
-    def __init__(self, plan):
-        self.plan, self.r = plan, redis.Redis("127.0.0.1", plan["redis"])
-        self.db, *self.connections = (connect(plan) for _ in range(3))
+    def __init__(self, redis_port, postgresql_port):
+        self.r = redis.Redis("127.0.0.1", redis_port)
+        self.db, *self.connections = (connect(postgresql_port) for _ in range(3))
         self.db.execute(f"CREATE SCHEMA level_{os.getpid()}")
         self.db.execute(Path(__file__).with_name("schema.sql").read_text())
         self.db.execute("CALL start_over(0)")
         self.first_other_rows = self.other_rows()
 
-    def start_over(self):
+    def start_over(self, plan):
         self.r.flushdb()
-        self.db.execute("CALL start_over(%s)", [self.plan.get("fence", 0)])
+        self.db.execute("CALL start_over(%s)", [plan.get("fence", 0)])
         self.owners = {}
         # Chance is part of the schedule: as in the model, the first UUID is higher than the second.
         # They are as high as UUIDs get, to overflow any column that's too narrow, and differ in their upper half.
         numbers = itertools.count(2**128 - 1, -(2**96))
         self.workers = [
-            Worker(place, self.plan, self.r, db, lambda: uuid.UUID(int=next(numbers)))
+            Worker(place, plan, self.r, db, lambda: uuid.UUID(int=next(numbers)))
             for place, db in enumerate(self.connections)
         ]
 
     def lock(self):
-        return next((key for key in self.r.scan_iter() if not key.endswith(b":token")), None)
+        return self.r.eval(READ_LOCK, 0) or (None, None, None)
 
-    def now(self):
-        seconds, micros = self.r.time()
-        return seconds * 1000 + micros // 1000
-
+    # These two ask for one cell, because Debian's psycopg is pure Python, and takes long for each cell.
     def stores(self):
-        cursor = self.db.execute("SELECT * FROM stores")
-        return dict(zip((column.name for column in cursor.description), cursor.fetchone(), strict=True))
+        return self.db.execute("SELECT to_json(stores) FROM stores").fetchone()[0]
 
     def other_rows(self):
-        return sorted(self.db.execute("SELECT * FROM other_rows"))
+        return self.db.execute("SELECT json_agg(other_rows ORDER BY other_rows) FROM other_rows").fetchone()[0]
 
     def act(self, fault, who):
-        before, lease = self.now(), None
+        before, lease = now_ms(), None
         if who == "x":
-            key = self.lock()
+            key, _, _ = self.lock()
             while key and self.r.pexpire(key, 1):
                 time.sleep(0.002)
         else:
             self.workers[int(who) - 1].step(fault)
-        key = self.lock()
-        owner = key and self.r.get(key)
+        key, owner, expires = self.lock()
         if owner and owner not in self.owners:
             self.owners[owner] = int(who) - 1
-            expires = self.r.execute_command("PEXPIRETIME", key)
-            lease = [expires - self.now(), expires - before]
+            lease = [expires - now_ms(), expires - before]
             # From here on, only the schedule ends this lease.
             self.r.persist(key)
         return {
@@ -194,31 +203,35 @@ class Stage:
             "returned": [worker.returned for worker in self.workers],
             "holder": self.owners.get(owner),
             "lease": lease,
-            "stores": self.stores(),
         }
 
-    def force(self, schedule):
-        self.start_over()
+    def force(self, plan):
+        self.start_over(plan)
         for worker in self.workers:
             worker.start()
             worker.wait()
-        seen = [self.act(fault or None, who) for fault, who in re.findall("([rq]?)(.)", schedule)]
+        seen = []
+        for place, (fault, who) in enumerate(re.findall("([rq]?)(.)", plan["schedule"])):
+            after = self.act(fault or None, who)
+            if place >= plan.get("skip", 0):
+                seen.append({**after, "stores": self.stores()})
         for worker in self.workers:
             worker.end()
         keeps_other_rows = self.other_rows() == self.first_other_rows
         return [{**after, "keeps_other_rows": keeps_other_rows} for after in seen]
 
-    def run_freely(self):
-        self.start_over()
+    def run_freely(self, plan):
+        self.start_over(plan)
         for worker in self.workers:
             worker.start()
         for worker in self.workers:
-            worker.wait(2 * self.plan["job_seconds"] + PATIENCE_S)
+            worker.wait(2 * plan["job_seconds"] + PATIENCE_S)
         return self.stores()
 
 
 # The helpers warn of each expired lease.
 logging.disable()
-stage = Stage(json.load(sys.stdin))
-schedules = stage.plan.get("schedules")
-json.dump(stage.run_freely() if schedules is None else [stage.force(it) for it in schedules], sys.stdout)
+stage = Stage(*sys.argv[1:])
+for plan in map(json.loads, sys.stdin):
+    answer = stage.force(plan) if "schedule" in plan else stage.run_freely(plan)
+    print(json.dumps(answer), flush=True)
