@@ -48,6 +48,7 @@ use search::Search;
 use session::Session;
 use std::{collections::BTreeMap, mem::take, sync::Arc};
 use tables::Tables;
+use vendor::Lookup;
 use vendor::vendor;
 
 /// Why a check has no report.
@@ -117,7 +118,7 @@ fn check_in(
         last_refusal: None,
     };
     // A missing right shows now, and not in the first order in which somebody waits.
-    vendor.waits(&administrator, &[], false)?;
+    vendor.waits(&administrator, &[], Lookup::CommonWaits)?;
     database.create(&administrator)?;
     drop(administrator);
     let mut sessions = Vec::new();

@@ -32,6 +32,16 @@ pub(super) struct Wait {
     pub(super) holders: Vec<ConnectionId>,
 }
 
+/// How much to find out about who waits for a lock. Each level takes longer than the one before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lookup {
+    /// One query, which may miss a wait of a rare kind.
+    CommonWaits,
+    AllWaits,
+    /// Also who holds the locks.
+    Holders,
+}
+
 pub(super) trait Vendor {
     /// Such as `PostgreSQL 15.18`.
     fn name(&self, session: &Session) -> Result<String, ServerError>;
@@ -79,12 +89,12 @@ pub(super) trait Vendor {
     /// The statements that give the tables these rows, and the counters these values.
     fn restore(&self, catalog: &Catalog, image: &Image, care: Care) -> Vec<String>;
 
-    /// Which of these connections wait for a lock right now. To ask `with_holders` may take long.
+    /// Which of these connections wait for a lock right now.
     fn waits(
         &self,
         session: &Session,
         connections: &[ConnectionId],
-        with_holders: bool,
+        lookup: Lookup,
     ) -> Result<Vec<Wait>, ServerError>;
 
     /// The statement that makes a connection give way in a deadlock, unless the server does that

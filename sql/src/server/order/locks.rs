@@ -3,7 +3,7 @@
 use super::Order;
 use crate::{
     rule::limit::{Halt, Limit},
-    server::{client::Message, session::STATEMENT_TIMEOUT},
+    server::{client::Message, session::STATEMENT_TIMEOUT, vendor::Lookup},
 };
 use std::time::{Duration, Instant};
 
@@ -13,6 +13,10 @@ const LONGEST_PATIENCE: Duration = Duration::from_millis(20);
 
 /// In place of [`FIRST_PATIENCE`], if a wait is unlikely.
 const CONFIDENT_PATIENCE: Duration = Duration::from_millis(10);
+
+/// With less patience than this, a missing answer is most likely on its way. Looking for every kind of wait would take
+/// longer than the statement does.
+const THOROUGH_PATIENCE: Duration = Duration::from_millis(2);
 
 /// A worker that waits for a lock, and those that may hold it.
 #[derive(PartialEq, Eq)]
@@ -34,7 +38,9 @@ impl Order<'_, '_> {
             }
             let mut senders = self.started.clone();
             senders.retain(|worker| self.has_sent(*worker));
-            let waits = self.waits(&senders, false)?;
+            let lookup =
+                if patience < THOROUGH_PATIENCE { Lookup::CommonWaits } else { Lookup::AllWaits };
+            let waits = self.waits(&senders, lookup)?;
             busy = senders
                 .iter()
                 .copied()
@@ -42,7 +48,7 @@ impl Order<'_, '_> {
             if busy.is_none() {
                 busy = deadlock_victim(&waits, mover);
                 // The server isn't asked about all at the same instant.
-                let is_certain = waits.len() < 2 || self.waits(&senders, false)? == waits;
+                let is_certain = waits.len() < 2 || self.waits(&senders, lookup)? == waits;
                 match busy {
                     None if is_certain => return self.record_waits(waits),
                     Some(victim) if is_certain => busy = self.end_deadlock(victim, waits)?,
@@ -65,7 +71,8 @@ impl Order<'_, '_> {
             senders.retain(|worker| self.has_sent(*worker));
             let ids: Vec<_> = senders.iter().map(|own| self.runner.clients[*own].id).collect();
             let vendor = self.runner.context.vendor;
-            if vendor.waits(&self.runner.tables.session, &ids, false)?.len() == ids.len() {
+            let waits = vendor.waits(&self.runner.tables.session, &ids, Lookup::AllWaits)?;
+            if waits.len() == ids.len() {
                 break;
             }
             for worker in senders {
@@ -115,7 +122,7 @@ impl Order<'_, '_> {
     }
 
     /// Those of these workers that wait for another one.
-    fn waits(&self, workers: &[usize], with_holders: bool) -> Result<Vec<WorkerWait>, Halt> {
+    fn waits(&self, workers: &[usize], lookup: Lookup) -> Result<Vec<WorkerWait>, Halt> {
         if workers.is_empty() {
             return Ok(Vec::new());
         }
@@ -123,7 +130,7 @@ impl Order<'_, '_> {
         let ids: Vec<_> = workers.iter().map(|worker| clients[*worker].id).collect();
         let session = &self.runner.tables.session;
         let mut all = Vec::new();
-        for wait in self.runner.context.vendor.waits(session, &ids, with_holders)? {
+        for wait in self.runner.context.vendor.waits(session, &ids, lookup)? {
             let Some(worker) = clients.iter().position(|own| own.id == wait.waiter) else {
                 continue;
             };
@@ -147,7 +154,8 @@ impl Order<'_, '_> {
                 continue;
             }
             if holders.len() > 1 {
-                holders = self.waits(&[worker], true)?.pop().map_or(holders, |wait| wait.holders);
+                let exact_wait = self.waits(&[worker], Lookup::Holders)?.pop();
+                holders = exact_wait.map_or(holders, |wait| wait.holders);
             }
             if let Some(recorder) = &mut self.recorder {
                 recorder.wait(worker, &self.runner.clients[worker], &holders);
