@@ -16,7 +16,10 @@ use fencelab_sql::{
     server::{self, Connector, NoReport, ServerSettings},
     wording,
 };
-use std::{env, sync::Arc};
+use std::{
+    env,
+    sync::{Arc, LazyLock},
+};
 
 /// How many generated scripts that we call safe run on each server, unless `FENCELAB_SCRIPTS` says.
 const SAFE_SCRIPTS: usize = 80;
@@ -129,14 +132,35 @@ fn mysql_breaks_no_generated_script_that_we_call_safe() {
     breaks_no_safe_script(&Database::mysql());
 }
 
-fn breaks_no_safe_script(database: &Database) {
-    let count = env::var("FENCELAB_SCRIPTS")
-        .map_or(SAFE_SCRIPTS, |count| count.parse().expect("FENCELAB_SCRIPTS is a number"));
+fn safe_script_count() -> usize {
+    env::var("FENCELAB_SCRIPTS")
+        .map_or(SAFE_SCRIPTS, |count| count.parse().expect("FENCELAB_SCRIPTS is a number"))
+}
+
+/// The first generated scripts that we call safe, and enough of them for each dialect.
+fn generate_safe_cases() -> Vec<Case> {
+    let mut missing = [Dialect::Postgresql, Dialect::Mysql].map(|it| (it, safe_script_count()));
     let cases = generator::scripts().map(|script| Case::new(&script.text, None, script.faults));
-    let safe = cases.filter(|case| case.report.answer == Answer::Safe);
-    let safe: Vec<_> = safe.filter(|case| case.runs_on(database.dialect())).take(count).collect();
+    let mut safe = Vec::new();
+    for case in cases.filter(|case| case.report.answer == Answer::Safe) {
+        for (dialect, count) in &mut missing {
+            *count = count.saturating_sub(case.runs_on(*dialect).into());
+        }
+        safe.push(case);
+        if missing.iter().all(|(_, count)| *count == 0) {
+            break;
+        }
+    }
+    safe
+}
+
+fn breaks_no_safe_script(database: &Database) {
+    static SAFE_CASES: LazyLock<Vec<Case>> = LazyLock::new(generate_safe_cases);
+    let runnable = SAFE_CASES.iter().filter(|case| case.runs_on(database.dialect()));
+    let safe: Vec<_> = runnable.take(safe_script_count()).collect();
+    assert_eq!(safe.len(), safe_script_count());
     assert!(safe.iter().any(|case| case.report.time.is_some()), "no script reads the clock");
-    database.assert_agrees(safe.iter());
+    database.assert_agrees(safe.into_iter());
 }
 
 #[test]
