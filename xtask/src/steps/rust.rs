@@ -4,11 +4,13 @@ use crate::{
     browser,
     run::{Outcome, build_as_tested, built, cargo, output, root, run, target},
     serve_settings,
-    setup::WASM,
+    setup::{BINDGEN, WASM},
     site, wasm,
 };
 use serde_json::json;
 use std::process::Command;
+
+const WASM_TEST_SERVER: &str = "wasm-test-runner";
 
 pub fn fmt() -> Outcome {
     run(cargo().args(["fmt", "--all", "--check"]))
@@ -29,8 +31,13 @@ pub fn clippy() -> Outcome {
 }
 
 pub fn doc() -> Outcome {
+    // Cargo's own choice of programs: those that aren't named like a library.
+    let programs = [BINDGEN, WASM_TEST_SERVER, "worker", "xtask"];
     run(cargo()
         .args(["doc", "--workspace", "--no-deps", "--features", "fencelab-bindings/draw"])
+        // With an example, dependencies get the features that they have in `clippy`, and aren't checked again.
+        .args(["--lib", "--example", "digests"])
+        .args(programs.map(|name| format!("--bin={name}")))
         .env("RUSTDOCFLAGS", "-D warnings"))
 }
 
@@ -54,12 +61,11 @@ pub fn lessons() -> Outcome {
 }
 
 pub fn wasm_tests() -> Outcome {
-    const SERVER: &str = "wasm-test-runner";
-    test_program(SERVER)?;
+    test_program(WASM_TEST_SERVER)?;
     let runner = json!([
         "node",
         root().join("web/e2e/wasm-tests.mjs").to_string_lossy(),
-        target().join("debug").join(SERVER).to_string_lossy(),
+        target().join("debug").join(WASM_TEST_SERVER).to_string_lossy(),
     ]);
     let native_digests = output(&mut built("examples/digests"))?;
     run(cargo()
@@ -67,7 +73,6 @@ pub fn wasm_tests() -> Outcome {
         .args(wasm::TESTED)
         // These tests are so short that only compiling them takes time.
         .args(serve_settings::arguments()?)
-        .arg("--config=profile.dev.debug-assertions=true")
         .arg(format!("--config=target.{WASM}.runner={runner}"))
         .env("FENCELAB_NATIVE_DIGESTS", native_digests)
         .env(browser::VARIABLE, browser::path()?))

@@ -24,8 +24,8 @@ use std::{
 };
 
 /// Each is measured this often, in turns; the fastest time counts, because other work on the machine only
-/// makes a run slower. A debug build only shows that the benchmark works.
-const ROUNDS: usize = if cfg!(debug_assertions) { 1 } else { 5 };
+/// makes a run slower.
+const ROUNDS: usize = 5;
 
 /// With a text in this variable, the process only explores it and prints its own peak memory.
 const MEMORY_OF: &str = "FENCELAB_MEMORY_OF";
