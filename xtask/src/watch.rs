@@ -63,21 +63,16 @@ fn first_build(port: u16) -> Outcome<u16> {
     let page = StartPage::serve(port)?;
     page.announce(Stage::Figure);
     setup::for_the_site()?;
-    build_everything(|stage| page.announce(stage))?;
-    println!("Built in {:.0} s.", start.elapsed().as_secs_f32());
-    Ok(page.stop())
-}
-
-/// Builds the start page's figure and the course. `announce` is called as each later stage begins.
-pub fn build_everything(announce: impl Fn(Stage)) -> Outcome {
     wasm::compile_for_site(Profile::Dev)?;
     beside_pages(|| {
         start_page::finish_figure()?;
-        announce(Stage::Modules);
+        page.announce(Stage::Modules);
         finish_bundle()?;
-        announce(Stage::Pages);
+        page.announce(Stage::Pages);
         Ok(())
-    })
+    })?;
+    println!("Built in {:.0} s.", start.elapsed().as_secs_f32());
+    Ok(page.stop())
 }
 
 /// Compiles the program that makes pages, while `work` uses any core that cargo leaves idle.

@@ -11,6 +11,6 @@ until [ -e "$FENCELAB_GATES/$gate" ]; do
   kill -0 "$PPID" 2>/dev/null || exit 1
   sleep 0.1
 done
-# The step `journeys` reuses the site generator that the other tests have built, so it skips that call of cargo.
-[ "$gate" = "$FENCELAB_PREBUILT" ] && exit 0
+# The other tests have built the site generator already. With `serve`'s settings, cargo would compile it again for minutes.
+[ "$gate" = pages ] && exit 0
 exec "$FENCELAB_CARGO" "$@"

@@ -13,7 +13,6 @@ use crate::{
     stamp::sorted,
     start_page,
     wasm::Profile,
-    watch,
 };
 use std::{
     path::PathBuf,
@@ -21,23 +20,19 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-/// Builds all that `cargo xtask serve` builds, and then tests that command in a browser.
+/// As [`journeys`], and checks that the site generator compiles by itself, as `cargo xtask serve` compiles it. In the
+/// whole workspace, another crate may turn on a feature that it lacks.
 pub fn serve() -> Outcome {
-    watch::build_everything(|_| {})?;
-    serve_and_browse(None)
+    run(cargo().args(["check", "--package", site::WRITER]))?;
+    journeys()
 }
 
-/// As [`serve`], but with the site generator that the other tests have built. Compiling it again would take over a minute.
+/// Starts `cargo xtask serve`, follows its start page to the course, and takes the main journeys there.
 pub fn journeys() -> Outcome {
+    // Built beforehand, so that no test waits for cargo.
     site::build_bundle(Profile::Dev)?;
     start_page::finish_figure()?;
     test_program(site::WRITER)?;
-    serve_and_browse(Some("pages"))
-}
-
-/// Starts `cargo xtask serve`, follows its start page to the course, and takes the main journeys there. The caller has
-/// compiled everything, so that no test waits for cargo. For the stage `prebuilt`, cargo isn't even asked.
-fn serve_and_browse(prebuilt: Option<&str>) -> Outcome {
     let gates = target().join("serve-gates");
     clear(&gates)?;
     let gated_cargo = root().join("web/e2e/serve/gated-cargo.sh");
@@ -46,7 +41,6 @@ fn serve_and_browse(prebuilt: Option<&str>) -> Outcome {
         ("CARGO", gated_cargo.as_os_str()),
         ("FENCELAB_CARGO", real_cargo.get_program()),
         ("FENCELAB_GATES", gates.as_os_str()),
-        ("FENCELAB_PREBUILT", prebuilt.unwrap_or_default().as_ref()),
     ];
     let mut server =
         Background::start("serve", &["serve", "--port", "0"], &variables, Priority::Normal)?;
