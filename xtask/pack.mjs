@@ -1,24 +1,17 @@
-// Compresses all files of a folder as hosts do: node pack.mjs FROM TO writes TO/NAME.br and TO/NAME.gz for each NAME.
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+// Compresses files as hosts do: node pack.mjs br|gz FROM TO NAME... writes TO/NAME.br or TO/NAME.gz for each FROM/NAME.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompress, constants, gzipSync } from "node:zlib";
+import { brotliCompress, gzip } from "node:zlib";
 
-const [from, to] = process.argv.slice(2);
-const entries = readdirSync(from, { recursive: true, withFileTypes: true });
-const files = entries.filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name));
+const [extension, from, to, ...names] = process.argv.slice(2);
+const compress = promisify({ br: brotliCompress, gz: gzip }[extension]);
 // Node's threads share the work.
 const pack = async () => {
-  for (let entry = files.pop(); entry; entry = files.pop()) {
-    const file = join(entry.parentPath, entry.name);
-    const packed = join(to, file.slice(from.length));
+  for (let name = names.pop(); name; name = names.pop()) {
+    const packed = join(to, `${name}.${extension}`);
     mkdirSync(dirname(packed), { recursive: true });
-    // SCORM packages are most of the site, and compressed already. Trying hard takes minutes.
-    const isPacked = file.endsWith(".zip");
-    const params = isPacked ? { [constants.BROTLI_PARAM_QUALITY]: 1 } : {};
-    const bytes = readFileSync(file);
-    writeFileSync(`${packed}.gz`, gzipSync(bytes, isPacked ? { level: 0 } : {}));
-    writeFileSync(`${packed}.br`, await promisify(brotliCompress)(bytes, { params }));
+    writeFileSync(packed, await compress(readFileSync(join(from, name))));
   }
 };
 await Promise.all([pack(), pack(), pack(), pack()]);

@@ -3,6 +3,7 @@
 mod background;
 mod browser;
 mod bundle;
+mod compress;
 mod deny;
 mod element;
 mod lighthouse;
@@ -52,7 +53,7 @@ Usage: cargo xtask COMMAND
   bundle             builds only what pages load, which the `fencelab` command contains, in target/web/bundle
   package            builds the npm package, in target/npm/fencelab
   modules            builds the WebAssembly modules of both, as the tests need them
-  measure [OPTIONS]  prints the size of each file on the wire, what a drag, a key and a long run
+  measure [OPTIONS]  prints the size of each download, what a drag, a key and a long run
                      cost in a browser, and what Lighthouse says; exit status 1 when a size is over
                      its budget or a page misses a goal
     --only PART      only `speed` or `lighthouse`

@@ -2,16 +2,12 @@
 
 use crate::{
     bundle,
-    run::{Failure, Outcome, about, program, run, target},
-    stamp::sorted,
+    compress::{self, Format},
+    run::{Failure, Outcome, about},
     wasm::Profile,
 };
-use fencelab_server::packed;
 use serde_json::Value;
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-};
+use std::{collections::BTreeMap, path::Path};
 
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 35 * 1024;
@@ -31,65 +27,56 @@ const SQL: &str = "assets/sql";
 const OFFLINE_MAX: usize = 1_900_000;
 
 /// Bytes on the wire.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Size {
     brotli: usize,
     /// For hosts that have no brotli, such as GitHub Pages.
     gzip: usize,
 }
 
-impl Size {
-    fn plus(self, other: Self) -> Self {
-        Self { brotli: self.brotli + other.brotli, gzip: self.gzip + other.gzip }
-    }
-}
-
-/// Prints the table. Fails if anything is over its budget.
+/// Prints the sizes. Fails if anything is over its budget.
 pub fn measure(site: &Path) -> Outcome {
-    let mut sizes = BTreeMap::new();
-    let compressed = target().join("packed");
-    pack(site, &compressed)?;
-    println!("{:>9} {:>9} {:>9}", "raw", "gzip", "brotli");
-    for file in files(site)? {
-        let name = file.strip_prefix(site).unwrap_or(&file).to_string_lossy().into_owned();
-        let brotli = packed(&compressed.join(&name));
-        let size = Size { brotli: bytes(&brotli)?, gzip: bytes(&brotli.with_extension("gz"))? };
-        println!("{:>9} {:>9} {:>9}  {name}", bytes(&file)?, size.gzip, size.brotli);
-        sizes.insert(name, size);
-    }
-    let with = |ending: &'static str| {
-        let fitting = sizes.iter().filter(move |(name, _)| name.ends_with(ending));
-        fitting.map(|(name, size)| (name.as_str(), *size))
-    };
-    let style = with(".css").fold(Size::default(), |sum, (_, size)| sum.plus(size));
-    let mut over = Vec::new();
-    println!("\n{:>9} {:>9} {:>9}  (bytes; the budget is for brotli)", "gzip", "brotli", "budget");
-    for (name, size) in with(".html") {
-        check(&format!("{name} with its style"), size.plus(style), PAGE_MAX, &mut over);
-    }
     let assets = read_json(&bundle::list(Profile::Release), "")?;
     let worker = read_json(&site.join("sw.js"), "const SITE=")?;
-    for Download { name, files, budget } in &downloads(&assets, &worker) {
-        let size = files.iter().try_fold(Size::default(), |sum, name| match sizes.get(name) {
-            Some(size) => Ok(sum.plus(*size)),
-            None => Err(Failure(format!("{name} is not in the site: build it anew"))),
-        })?;
-        check(name, size, *budget, &mut over);
+    let mut files = compress::worthwhile_files(site)?;
+    let gzip = compress::sizes(Format::Gzip, site, &files)?;
+
+    // Brotli is slow, and does better than gzip. So it only gets the pages that gzip leaves too large.
+    let (mut checked, mut small_pages) = (Vec::new(), 0);
+    for page in pages(&files) {
+        match total(&gzip, &page)? > page.budget {
+            true => checked.push(page),
+            false => small_pages += 1,
+        }
     }
+    checked.extend(downloads(&assets, &worker));
+    files.retain(|name| checked.iter().any(|download| download.files.contains(name)));
+    let brotli = compress::sizes(Format::Brotli, site, &files)?;
+
+    println!("{:>9} {:>9}", "gzip", "brotli");
+    for (name, size) in &brotli {
+        println!("{:>9} {size:>9}  {name}", gzip[name]);
+    }
+    println!("\n{:>9} {:>9} {:>9}  (bytes; the budget is for brotli)", "gzip", "brotli", "budget");
+    let mut over = Vec::new();
+    for download in &checked {
+        let size = Size { brotli: total(&brotli, download)?, gzip: total(&gzip, download)? };
+        check(&download.name, size, download.budget, &mut over);
+    }
+    println!("{small_pages} more pages are within their budget even with gzip.");
     match over.is_empty() {
         true => Ok(()),
         false => Err(Failure(format!("over budget: {}", over.join(", ")))),
     }
 }
 
-/// Writes compressed copies of each file of `site` to `out`.
-pub fn pack(site: &Path, out: &Path) -> Outcome {
-    run(program("node").arg("xtask/pack.mjs").args([site, out]))
-}
-
-fn bytes(file: &Path) -> Outcome<usize> {
-    let size = about(file, file.metadata())?.len();
-    Ok(usize::try_from(size).unwrap_or(usize::MAX))
+/// The compressed size of a download, from those of its files.
+fn total(sizes: &BTreeMap<String, usize>, download: &Download) -> Outcome<usize> {
+    let size = |name: &String| {
+        let missing = || Failure(format!("{name} is not in the site: build it anew"));
+        sizes.get(name).copied().ok_or_else(missing)
+    };
+    download.files.iter().map(size).sum()
 }
 
 /// Files that a browser loads together.
@@ -97,6 +84,17 @@ struct Download {
     name: String,
     files: Vec<String>,
     budget: usize,
+}
+
+/// Each page among these files, with the style sheet.
+fn pages(files: &[String]) -> Vec<Download> {
+    let with = |ending: &'static str| files.iter().filter(move |name| name.ends_with(ending));
+    let page = |name: &String| Download {
+        name: format!("{name} with its style"),
+        files: with(".css").cloned().chain([name.clone()]).collect(),
+        budget: PAGE_MAX,
+    };
+    with(".html").map(page).collect()
 }
 
 /// All that has a budget besides pages, from the lists of the bundle and of the service worker.
@@ -169,17 +167,6 @@ fn check(name: &str, Size { brotli, gzip }: Size, budget: usize, over: &mut Vec<
     }
 }
 
-fn files(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    let mut all = Vec::new();
-    for path in sorted(folder)? {
-        match path.is_dir() {
-            true => all.extend(files(&path)?),
-            false => all.push(path),
-        }
-    }
-    Ok(all)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -207,6 +194,16 @@ mod tests {
             let found = all.iter().find(|it| it.name == name).expect(name);
             assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));
         }
+    }
+
+    #[test]
+    fn a_page_counts_with_the_style_sheet() {
+        let sizes = [("a.html", 1), ("assets/m.js", 20), ("assets/s.css", 300), ("b.html", 4000)];
+        let files = sizes.map(|(name, _)| name.to_owned());
+        let sizes = sizes.map(|(name, size)| (name.to_owned(), size)).into();
+        let totals: Vec<_> = pages(&files).iter().map(|page| total(&sizes, page).ok()).collect();
+        assert_eq!(totals, [Some(301), Some(4300)]);
+        assert!(total(&BTreeMap::new(), &pages(&files)[0]).is_err());
     }
 
     #[test]

@@ -8,7 +8,7 @@ use request::{Request, read};
 use std::{
     io::{BufReader, Error, ErrorKind, Write},
     net::{SocketAddr, TcpListener, TcpStream},
-    path::{Path, PathBuf},
+    path::Path,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -231,14 +231,6 @@ fn content(site: Files<'_>, name: &str, takes_brotli: bool) -> Option<Reply> {
 /// What the name of a compressed copy ends with.
 const PACKED: &str = ".br";
 
-/// The path of a file's compressed copy, as on static hosts.
-#[must_use]
-pub fn packed(file: &Path) -> PathBuf {
-    let mut name = file.as_os_str().to_owned();
-    name.push(PACKED);
-    name.into()
-}
-
 fn not_found(site: Files<'_>) -> Reply {
     let body = site("404.html").unwrap_or_default();
     let (status, kind) = ("404 Not Found", "text/html; charset=utf-8");
@@ -385,7 +377,7 @@ mod tests {
         let site = std::env::temp_dir().join(format!("fencelab-server-{}", std::process::id()));
         std::fs::create_dir_all(&site).expect("a temporary folder");
         std::fs::write(site.join("index.html"), "whole").expect("written");
-        std::fs::write(packed(&site.join("index.html")), "packed").expect("written");
+        std::fs::write(site.join("index.html.br"), "packed").expect("written");
         let [plain, small] =
             [false, true].map(|takes_brotli| reply(&in_folder(&site), "/", takes_brotli));
         std::fs::remove_dir_all(&site).expect("removed");
