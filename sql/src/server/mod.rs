@@ -48,8 +48,7 @@ use search::Search;
 use session::Session;
 use std::{collections::BTreeMap, mem::take, sync::Arc};
 use tables::Tables;
-use vendor::Lookup;
-use vendor::vendor;
+use vendor::{Lookup, vendor};
 
 /// Why a check has no report.
 #[derive(Clone, Debug)]
