@@ -68,7 +68,7 @@ static STEPS: [Step; 19] = [
     // These two run the tests of `serve` and of `node`, and compile less for them.
     step("journeys", QUICK, "`serve` shows the course, and the main journeys work", web::journeys),
     step("package", QUICK, "the npm package, with unoptimised modules", web::package),
-    step("serve", ALL, "the journeys, and the site generator compiles by itself", web::serve),
+    step("serve", ALL, "as `journeys`, and the site generator compiles alone", web::serve),
     step(SITE, ALL, "the optimised site is built", web::build_site),
     step("browser", ALL, "every page in a headless browser", web::pages),
     step(TYPES, ALL, "TypeScript agrees", web::types),
@@ -240,7 +240,8 @@ impl Times {
 fn last_quick_line() -> String {
     format!(
         "{} passed, 0 failed. `cargo xtask test --all` adds the linters, the database servers, \
-         the optimised site with every page, Firefox and WebKit, and the size budgets.",
+         the optimised site with every page, the programs and data of earlier releases, \
+         Firefox and WebKit, and the size budgets.",
         Tier::Quick.steps().count()
     )
 }

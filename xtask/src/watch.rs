@@ -10,7 +10,7 @@ use crate::{
 use fencelab_server::{WATCH_PAUSE, changed, changes};
 use std::{
     path::Path,
-    process::{Child, Stdio},
+    process::{Child, Command, Stdio},
     thread::{self, sleep},
     time::Instant,
 };
@@ -75,14 +75,17 @@ fn first_build(port: u16) -> Outcome<u16> {
     Ok(page.stop())
 }
 
+/// Cargo's `build` or `check` for the program that makes pages, without the rest of the workspace.
+pub fn cargo_for_pages(subcommand: &str) -> Outcome<Command> {
+    let mut command = cargo();
+    command.args([subcommand, "--package", site::WRITER]).args(serve_settings::arguments()?);
+    Ok(command)
+}
+
 /// Compiles the program that makes pages, while `work` uses any core that cargo leaves idle.
 fn beside_pages(work: impl FnOnce() -> Outcome) -> Outcome {
     thread::scope(|scope| {
-        let compiling = scope.spawn(|| {
-            run(cargo()
-                .args(["build", "--package", site::WRITER])
-                .args(serve_settings::arguments()?))
-        });
+        let compiling = scope.spawn(|| run(&mut cargo_for_pages("build")?));
         work()?;
         joined(compiling)
     })

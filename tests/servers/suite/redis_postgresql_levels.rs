@@ -93,7 +93,7 @@ impl Player {
         plans.write_all(format!("{plan}\n").as_bytes()).expect("it reads");
         let mut answer = String::new();
         self.answers.read_line(&mut answer).expect("it's text");
-        assert!(!answer.is_empty(), "this doesn't run:\n{}", listing.code);
+        assert!(!answer.is_empty(), "this fails at {}:\n{}", plan["schedule"], listing.code);
         serde_json::from_str(&answer).expect("it's JSON")
     }
 }
@@ -101,7 +101,8 @@ impl Player {
 impl Drop for Player {
     fn drop(&mut self) {
         drop(self.python.stdin.take());
-        self.python.wait().expect("it ends after its input");
+        let status = self.python.wait().expect("it ends after its input");
+        assert!(status.success() || thread::panicking(), "play.py has failed");
     }
 }
 

@@ -13,6 +13,7 @@ use crate::{
     stamp::sorted,
     start_page,
     wasm::Profile,
+    watch,
 };
 use std::{
     path::PathBuf,
@@ -20,10 +21,10 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-/// As [`journeys`], and checks that the site generator compiles by itself, as `cargo xtask serve` compiles it. In the
-/// whole workspace, another crate may turn on a feature that it lacks.
+/// As [`journeys`], and checks that the site generator compiles with the arguments of `cargo xtask serve`. When the whole
+/// workspace is built, another crate may turn on a feature that the generator has forgotten to ask for.
 pub fn serve() -> Outcome {
-    run(cargo().args(["check", "--package", site::WRITER]))?;
+    run(&mut watch::cargo_for_pages("check")?)?;
     journeys()
 }
 
