@@ -24,8 +24,8 @@ impl Format {
     }
 }
 
-/// The paths below `site` of the files that aren't compressed already. SCORM packages are, and they're most of the site.
-pub fn worthwhile_files(site: &Path) -> Outcome<Vec<String>> {
+/// The site's files, as paths below `site`. Compressed files are left out: the SCORM zips alone would take minutes.
+pub fn compressible_files(site: &Path) -> Outcome<Vec<String>> {
     let name =
         |file: &PathBuf| file.strip_prefix(site).unwrap_or(file).to_string_lossy().into_owned();
     let mut names: Vec<String> = files(site)?.iter().map(name).collect();
@@ -35,7 +35,7 @@ pub fn worthwhile_files(site: &Path) -> Outcome<Vec<String>> {
 
 /// Puts a brotli copy beside each file, which our server then sends instead.
 pub fn add_brotli_copies(site: &Path) -> Outcome {
-    write_copies(Format::Brotli, site, site, &worthwhile_files(site)?)
+    write_copies(Format::Brotli, site, site, &compressible_files(site)?)
 }
 
 /// The compressed size of each of these files, in bytes.

@@ -38,10 +38,10 @@ struct Size {
 pub fn measure(site: &Path) -> Outcome {
     let assets = read_json(&bundle::list(Profile::Release), "")?;
     let worker = read_json(&site.join("sw.js"), "const SITE=")?;
-    let mut files = compress::worthwhile_files(site)?;
+    let mut files = compress::compressible_files(site)?;
     let gzip = compress::sizes(Format::Gzip, site, &files)?;
 
-    // Brotli is slow, and does better than gzip. So it only gets the pages that gzip leaves too large.
+    // Brotli is slow, and compresses better than gzip. So a page that fits with gzip needs no further check.
     let (mut checked, mut small_pages) = (Vec::new(), 0);
     for page in pages(&files) {
         match total(&gzip, &page)? > page.budget {

@@ -213,6 +213,7 @@ fn compare(
     let mut seen: Vec<Seen> = Vec::new();
     schedules(&game).into_iter().map(move |schedule| {
         // Most schedules begin like the previous one, and those actions have been compared already.
+        // The last action is never skipped, because its report says whether other rows have changed.
         let all_but_last = &schedule[..schedule.len() - 1];
         let skip = zip(all_but_last, &previous).take_while(|(own, other)| own == other).count();
         let text = schedule_to_text(&schedule);

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 
-// The program that makes pages first explores every level.
+// The site generator explores every level before it serves a page.
 const COURSE_MS = 180_000;
 
 function letBuild(stage: "figure" | "pages"): void {
