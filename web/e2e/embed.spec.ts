@@ -142,6 +142,29 @@ test("the options in the address choose theme and workbench, and hide the outcom
   await expect(page.getByRole("radiogroup")).toBeVisible();
 });
 
+test("the options work in a sandbox, where a script may not read the style sheet", async ({ page, course, baseURL }) => {
+  await allowAllOrigins(page);
+  const frame = await course.open(
+    `<iframe sandbox="allow-scripts" width="700" height="600" src="${baseURL}/en/embed/02-timeline/seed/?theme=dark&verdict=hidden"></iframe>`,
+  );
+  await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
+  await expect(frame.locator("[data-outcome]")).toBeHidden();
+  await expect(frame.locator("body")).toHaveCSS("background-color", "rgb(21, 23, 28)");
+});
+
+for (const theme of ["light", "dark"]) {
+  test(`print and forced colours win over ?theme=${theme}`, async ({ page }) => {
+    await page.goto(`/en/embed/02-timeline/seed/?theme=${theme}`);
+    const root = page.locator("html");
+    await expect(root).toHaveCSS("color-scheme", theme);
+    await page.emulateMedia({ media: "print" });
+    await expect(root).toHaveCSS("--paper", "#fff");
+    await expect(root).toHaveCSS("--ink", "#1d1f24");
+    await page.emulateMedia({ media: "screen", forcedColors: "active" });
+    await expect(root).toHaveCSS("--ink", "CanvasText");
+  });
+}
+
 test("what was typed in the lab is in the figure after the way back", async ({ page }) => {
   await page.goto("/en/embed/02-timeline/seed/");
   await otherRule(page).click();

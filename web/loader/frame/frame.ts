@@ -43,17 +43,10 @@ export function start(tools: Tools): string | undefined {
   return reportScore(tools);
 }
 
-// The style sheet has the dark colours for readers who prefer them: now they are for everybody, or for nobody.
+// Overrides the reader's preferred theme (base.css).
 function setTheme(theme: "light" | "dark"): void {
-  const change = (rules: CSSRuleList): void => {
-    for (const rule of rules) {
-      if (rule instanceof CSSMediaRule && rule.media.mediaText.includes("prefers-color-scheme: dark")) {
-        rule.media.mediaText = theme === "dark" ? "screen" : "not all";
-      } else if (rule instanceof CSSGroupingRule) change(rule.cssRules);
-    }
-  };
+  document.documentElement.dataset["theme"] = theme;
   document.documentElement.style.colorScheme = theme;
-  for (const sheet of document.styleSheets) change(sheet.cssRules);
 }
 
 // The timeline of the link in the address. Its name is the link, so that readers' versions of two such timelines
