@@ -10,6 +10,7 @@ import { keepFocus } from "./page/focus";
 import { closeMenus, keepPlace, leadToLanguage } from "./page/header";
 import { openBeside } from "./page/links";
 import { langOf, note, tools } from "./page/notes";
+import { styled } from "./page/styled";
 import { markReturn, printAll, showResults, uncoverTargets } from "./page/view";
 
 leadToLanguage();
@@ -62,7 +63,7 @@ const main = document.querySelector("main") ?? document.body;
 function arrive(): void {
   if (!/^#v\d+\./.test(location.hash) || "alone" in document.body.dataset) return;
   removeEventListener("hashchange", arrive);
-  lazily(main, () => import("./lab/permalink"), (part) => part.follow(main, tools));
+  lazily(main, () => styled.then(() => import("./lab/permalink")), (part) => part.follow(main, tools));
 }
 addEventListener("hashchange", arrive);
 arrive();

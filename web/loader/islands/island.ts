@@ -3,6 +3,7 @@
 import { loadEditorFor } from "../editor/load";
 import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
+import { styled } from "../page/styled";
 import { focusOn, keepQuestion, scrollTo } from "../page/view";
 import { load, settled, type Part, type Parts } from "./modules";
 import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
@@ -51,7 +52,7 @@ export const painted = new Promise<void>((resolve) => {
   const isTold = PerformanceObserver.supportedEntryTypes.includes("paint");
   if (isTold) new PerformanceObserver(() => resolve()).observe({ type: "paint", buffered: true });
   setTimeout(resolve, isTold ? UNPAINTED_MS : 0);
-});
+}).then(() => styled);
 
 // What islands wait for before they wake up.
 let ready: Promise<unknown> = painted;
