@@ -142,7 +142,7 @@ test("the options in the address choose theme and workbench, and hide the outcom
   await expect(page.getByRole("radiogroup")).toBeVisible();
 });
 
-test("the options work in a sandbox, where a script may not read the style sheet", async ({ page, course, baseURL }) => {
+test("the options work in a sandbox, where scripts can't read the style sheet", async ({ page, course, baseURL }) => {
   await allowAllOrigins(page);
   const frame = await course.open(
     `<iframe sandbox="allow-scripts" width="700" height="600" src="${baseURL}/en/embed/02-timeline/seed/?theme=dark&verdict=hidden"></iframe>`,
@@ -158,6 +158,7 @@ for (const theme of ["light", "dark"]) {
     const root = page.locator("html");
     await expect(root).toHaveCSS("color-scheme", theme);
     await page.emulateMedia({ media: "print" });
+    await expect(root).toHaveCSS("color-scheme", "light");
     await expect(root).toHaveCSS("--paper", "#fff");
     await expect(root).toHaveCSS("--ink", "#1d1f24");
     await page.emulateMedia({ media: "screen", forcedColors: "active" });

@@ -23,7 +23,7 @@ function hideVerdict(): void {
 export function start(tools: Tools): string | undefined {
   const options = new URLSearchParams(location.search);
   const theme = options.get("theme");
-  if (theme === "light" || theme === "dark") setTheme(theme);
+  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
   if (options.get("verdict") === "hidden") hideVerdict();
   if (options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
   const own = document.querySelector<HTMLElement>("[data-own]");
@@ -41,12 +41,6 @@ export function start(tools: Tools): string | undefined {
     tell("change", { text, outcome });
   });
   return reportScore(tools);
-}
-
-// Overrides the reader's preferred theme (base.css).
-function setTheme(theme: "light" | "dark"): void {
-  document.documentElement.dataset["theme"] = theme;
-  document.documentElement.style.colorScheme = theme;
 }
 
 // The timeline of the link in the address. Its name is the link, so that readers' versions of two such timelines

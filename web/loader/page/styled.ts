@@ -1,6 +1,6 @@
 // The page's script is `async`, so it may run before the style sheet has arrived.
 
-// Resolves when the style sheet has loaded or failed. Code that measures the page or scrolls has to wait for this.
+// Resolves when the style sheet has loaded or failed. Wait for this before you scroll or read a computed style.
 export const styled: Promise<void> = new Promise((resolve) => {
   const link = document.querySelector<HTMLLinkElement>("link[rel=stylesheet]");
   if (!link || link.sheet || document.readyState === "complete") {
@@ -8,6 +8,6 @@ export const styled: Promise<void> = new Promise((resolve) => {
     return;
   }
   link.addEventListener("load", () => resolve());
-  // The link's `error` event may have fired before this script ran, but the window's `load` is still to come.
+  // If the sheet fails, resolve on the window's `load`, since we may have missed the link's `error`.
   addEventListener("load", () => resolve());
 });
