@@ -9,10 +9,10 @@ import { launchBrowser, project } from "../../web/bindings/tests/project.mjs";
 import { root } from "../../web/bindings/tests/support.mjs";
 
 const { place } = project();
-const page = join(place, "64b823dc/element.html");
-cpSync(join(root, "tests/compat/64b823dc/element.html"), page);
 
-async function open(context, id) {
+async function open(context, id, release = "64b823dc") {
+  const page = join(place, release, "element.html");
+  cpSync(join(root, "tests/compat", release, "element.html"), page);
   const browser = await launchBrowser();
   context.after(() => browser.close());
   const { tab, errors } = await openTab(browser);
@@ -50,5 +50,19 @@ test("64b823dc: the element's text, language, theme, solution and hidden verdict
   await figure.getByRole("radio", { name: "校验令牌" }).check();
   await figure.locator('[data-outcome="late-refused"]').waitFor({ state: "attached" });
   assert.deepEqual((await heard()).map(({ id, outcome }) => [id, outcome]), [["fixed", "late-refused"]]);
+  assert.deepEqual(errors, []);
+});
+
+test("334499e7: the text's title, question and note, and the page's font and colours", async (context) => {
+  const { errors, figure } = await open(context, "story", "334499e7");
+  await showsOutcome(figure, "overwritten");
+  for (const words of ["A lock isn't enough", "How long can Client 1 be paused?", "stop-the-world"]) {
+    assert.ok((await figure.locator(".fl-card").textContent()).includes(words), words);
+  }
+
+  const styles = await figure.locator("*").evaluateAll((parts) =>
+    parts.map((part) => getComputedStyle(part)).flatMap(({ color, backgroundColor, fill, fontFamily }) => [color, backgroundColor, fill, fontFamily]));
+  const colours = ["250, 250, 1", "0, 0, 2", "0, 0, 203", "0, 100, 4", "150, 100, 5", "200, 0, 6"].map((parts) => `rgb(${parts})`);
+  assert.deepEqual([...colours, "Georgia, serif"].filter((style) => !styles.includes(style)), []);
   assert.deepEqual(errors, []);
 });

@@ -36,7 +36,7 @@ function statement(line) {
 }
 
 /** The kind of number that is dragged, and its statement: `pause-end: 1s A pause 18s`. */
-function slider(text, handle) {
+export function slider(text, handle) {
   const [kind, number] = handle ?? [];
   const line = text.split("\n")[number];
   return line === undefined ? null : `${kind}: ${statement(line)}`;

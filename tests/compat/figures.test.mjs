@@ -69,6 +69,13 @@ function earlierLosses(name, before, now) {
 for (const lang of ["zh", "en"]) {
   const today = figures(join(target, "site"), lang);
 
+  test(`334499e7, ${lang}: each embedded figure has its story and its controls`, () => {
+    const published = frozen("334499e7");
+    assert.ok(published.length > 100);
+    const lost = published.flatMap(([name, before]) => losses(before, today[name]).map((what) => `${name} has lost ${what}`));
+    assert.deepEqual(lost, [], "give a figure with another story or other controls a new name");
+  });
+
   test(`64b823dc, ${lang}: each embedded figure has its story and its controls`, () => {
     const published = frozen("64b823dc");
     assert.ok(published.length > 100);

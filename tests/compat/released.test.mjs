@@ -1,7 +1,7 @@
 // Tries the frozen command lines, JavaScript programs, timelines, URLs and lessons of each release (docs/testing.md).
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { output, project, tool } from "../../web/bindings/tests/project.mjs";
@@ -12,6 +12,7 @@ const api = await load(folder, "index.js");
 // Commands write files, so everything runs in a copy.
 const { place } = project();
 cpSync(join(root, "tests/compat"), place, { recursive: true });
+symlinkSync(join(root, "web/e2e/node_modules/markdown-it"), join(place, "node_modules/markdown-it"));
 
 const text = (name) => readFileSync(join(place, name), "utf8");
 const json = (name) => JSON.parse(text(name));
@@ -37,7 +38,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc"]) {
+for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -62,7 +63,7 @@ for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc"])
   }
 }
 
-for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc"]) {
+for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7"]) {
   for (const { call, args, fields } of json(`${release}/calls.json`)) {
     test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
   }
@@ -103,6 +104,16 @@ test("64b823dc: the order of the fields of every kind of event, in the command a
   hasOrders(texts.map((text) => api.run(text)), order.runs.package);
 });
 
+const laterOrder = json("334499e7/field-order.json");
+
+for (const { line, input, orders } of laterOrder.commands) {
+  test(`334499e7: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab("334499e7", line, input).stdout), orders));
+}
+
+for (const { call, args, orders } of laterOrder.calls) {
+  test(`334499e7: the order of the fields of ${call}()`, () => hasOrders(api[call](...args), orders));
+}
+
 test("an order allows new fields, but none that are swapped or gone", () => {
   const frozen = ["list[]: a b"];
   assert.deepEqual(brokenOrders({ list: [{ a: 1, added: 1, b: 1 }, { b: 1 }] }, frozen), []);
@@ -140,5 +151,16 @@ for (const { line, status, header, rows, filled } of json("c7b2835c/grades.json"
     assert.deepEqual(columns.slice(0, header.length), header);
     assert.deepEqual(graded.map(([who, result, _why, id, name, score]) => [who, result, id, name, score]), rows);
     if (filled) assert.equal(text(`c7b2835c/${filled.file}`), filled.text);
+  });
+}
+
+// 334499e7 added `stamp` and `graded`.
+for (const { line, status, header, rows } of json("334499e7/grades.json")) {
+  test(`334499e7: the table of fencelab ${line}`, () => {
+    const result = fencelab("334499e7", line);
+    assert.equal(result.status, status, result.stdout + result.stderr);
+    const [columns, ...graded] = table(result.stdout);
+    assert.deepEqual(columns.slice(0, header.length), header);
+    assert.deepEqual(graded.map((cells) => cells.slice(0, header.length).toSpliced(header.indexOf("why"), 1)), rows);
   });
 }

@@ -1,5 +1,7 @@
 //! Rust programs that were written for earlier releases still compile and run (docs/testing.md).
 
+#[path = "../compat/334499e7/program.rs"]
+mod release_334499e7;
 #[path = "../compat/64b823dc/program.rs"]
 mod release_64b823dc;
 #[path = "../compat/8885458/program.rs"]

@@ -76,7 +76,10 @@ fn every_link_leads_to_a_file_and_a_section() {
 
 #[test]
 fn links_to_the_released_manual_still_work() {
-    let released = include_str!("../compat/64b823dc/manual-anchors.txt");
+    let released = concat!(
+        include_str!("../compat/64b823dc/manual-anchors.txt"),
+        include_str!("../compat/334499e7/manual-anchors.txt")
+    );
     assert!(released.lines().count() > 100);
     for link in released.lines() {
         assert_leads_somewhere(&root().join("README.md"), link);

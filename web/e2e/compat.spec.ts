@@ -19,6 +19,10 @@ import sqlStorage from "../../tests/compat/c7b2835c/storage.json" with { type: "
 import topicScorm from "../../tests/compat/64b823dc/scorm.json" with { type: "json" };
 import topicSplice from "../../tests/compat/64b823dc/splice.json" with { type: "json" };
 import topicStorage from "../../tests/compat/64b823dc/storage.json" with { type: "json" };
+import draftLinks from "../../tests/compat/334499e7/links.json" with { type: "json" };
+import draftScorm from "../../tests/compat/334499e7/scorm.json" with { type: "json" };
+import draftSplice from "../../tests/compat/334499e7/splice.json" with { type: "json" };
+import draftStorage from "../../tests/compat/334499e7/storage.json" with { type: "json" };
 import { check } from "./challenge";
 import { test } from "./course";
 import { LANGS, Timeline, otherRule } from "./lesson";
@@ -451,5 +455,68 @@ test.describe("64b823dc", () => {
 
   test("an answer that a SPLICE host kept", async ({ course, baseURL }) => {
     await expectAnswers(await course.open(spliceHost(`${baseURL}/en/02-timeline/`, topicSplice["02-timeline"].state)), ANSWERED);
+  });
+});
+
+test.describe("334499e7", () => {
+  const ANSWERED = [{ question: "asked-first", right: true, choice: "overwritten" }];
+  const STORY = readFileSync(frozen("334499e7/story.tl"), "utf8");
+  const DRAFTS = { "A lock isn't enough": STORY, 还没写完: "# 还没写完\nlock 订单锁\nA aquire\n" };
+
+  // This asks the pages, so it also holds if the drafts are migrated to other keys.
+  async function expectDrafts(page: Page): Promise<void> {
+    await page.goto("/en/lab/");
+    const lab = new Timeline(page, "en");
+    await expect(lab.text).toHaveValue(draftStorage["fencelab:1:lab:lab"]);
+    for (const [title, text] of Object.entries(DRAFTS)) {
+      await (await openList(page)).locator("#edited a", { hasText: title }).click();
+      await expect(lab.text).toHaveValue(text);
+    }
+
+    await page.goto("/en/lab/sql/");
+    await expect(page.locator("#sql-text")).toHaveValue(readFileSync(frozen("334499e7/sql/lease.sql"), "utf8"));
+  }
+
+  test("the lab has its drafts, the interview its points, and the instructor's page its address", async ({ page }) => {
+    await store(page, draftStorage);
+    await expectDrafts(page);
+
+    await page.goto("/en/08-remember/");
+    await wake(page.locator("fencelab-interview"));
+    await expect(page.locator(".fl-interview input:checked")).toHaveCount(5);
+
+    await page.goto("/en/teach/");
+    await expect(page.locator("#public-address")).toHaveValue("https://example.org/locks/");
+  });
+
+  test("a progress file brings back drafts and answers", async ({ page }) => {
+    await page.goto("/en/review/");
+    await page.locator("[data-progress] input").setInputFiles(frozen("334499e7/progress.json"));
+    await expect.poll(() => stored(page)).toHaveProperty(["fencelab:1:02-timeline:quiz:asked-first"]);
+    await expectDrafts(page);
+    await page.goto("/en/02-timeline/");
+    await expectAnswers(page, ANSWERED);
+  });
+
+  test("links open a story with its title, question, note and slider", async ({ page, course, baseURL }) => {
+    await page.goto(draftLinks.lab);
+    await expect(new Timeline(page, "en").text).toHaveValue(STORY);
+
+    const frame = await course.open(`<iframe width="800" height="640" src="${baseURL}${draftLinks.frame}"></iframe>`);
+    for (const words of ["A lock isn't enough", "How long can Client 1 be paused?", "stop-the-world"]) {
+      await expect(frame.locator(".fl-fig")).toContainText(words);
+    }
+    await expect(frame.getByRole("slider")).toHaveAttribute("aria-valuenow", "15000");
+  });
+
+  test("a finished lesson keeps its answer and its score in an LMS", async ({ page, course }) => {
+    const record = draftScorm["02-timeline"];
+    await expectAnswers(await course.open(await lmsPage(page, "02-timeline", record), "here"), ANSWERED);
+    await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+    expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
+  });
+
+  test("an answer that a SPLICE host kept", async ({ course, baseURL }) => {
+    await expectAnswers(await course.open(spliceHost(`${baseURL}/en/02-timeline/`, draftSplice["02-timeline"].state)), ANSWERED);
   });
 });

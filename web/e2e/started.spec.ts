@@ -1,6 +1,7 @@
 // A started attempt shows the questions that it began with, and is scored by them, however its lesson has changed.
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import of64b823dc from "../../tests/compat/64b823dc/questions.json" with { type: "json" };
+import of334499e7 from "../../tests/compat/334499e7/questions.json" with { type: "json" };
 import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
 import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "json" };
 import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
@@ -64,7 +65,7 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
 }
 
 // Some of these lessons have only one question, and most have two.
-for (const [release, lessons] of Object.entries({ c7b2835c, "64b823dc": of64b823dc })) {
+for (const [release, lessons] of Object.entries({ c7b2835c, "64b823dc": of64b823dc, "334499e7": of334499e7 })) {
   for (const [lesson, ids] of Object.entries(lessons)) {
     test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
       page,

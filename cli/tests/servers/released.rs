@@ -1,20 +1,33 @@
-//! `--on` still answers as release 64b823dc did. Each script in `tests/compat/64b823dc/on-server/`
+//! `--on` still answers as earlier releases did. Each script in a release's folder `on-server`, in `tests/compat/`,
 //! begins with its exit status, and has that release's JSON beside it.
 
 use std::{fs, process::Command};
 
-const FROZEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat/64b823dc/on-server");
+const COMPAT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat");
+
+/// Each script's release, name and further flags.
+const SCRIPTS: [(&str, &str, &[&str]); 7] = [
+    ("64b823dc", "0.held", &[]),
+    ("64b823dc", "1.broken", &[]),
+    ("64b823dc", "2.mistake", &[]),
+    ("64b823dc", "4.untried", &[]),
+    ("334499e7", "0.deadlock", &[]),
+    ("334499e7", "1.denied-deadlock", &["--deny", "deadlock"]),
+    ("334499e7", "1.lease", &[]),
+];
 
 /// Their values are sentences, counts or the server's version, which may change.
-const FREE_FIELDS: [&str; 7] = ["help", "message", "name", "note", "rules", "says", "states"];
+const FREE_FIELDS: [&str; 8] =
+    ["help", "message", "name", "note", "rules", "says", "states", "verdict"];
 
 pub fn answers_as_released(postgresql_url: &str) {
-    for name in ["0.held", "1.broken", "2.mistake", "4.untried"] {
+    for (release, name, flags) in SCRIPTS {
+        let frozen = format!("{COMPAT}/{release}/on-server/{name}");
         let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
-        command.args(["explore", &format!("{FROZEN}/{name}.sql"), "--json", "--lang", "en"]);
+        command.args(["explore", &format!("{frozen}.sql"), "--json", "--lang", "en"]).args(flags);
         let output = command.args(["--on", postgresql_url]).env_clear().output().expect("it runs");
         assert_eq!(output.status.code(), name[..1].parse().ok(), "{name}");
-        let released = fs::read_to_string(format!("{FROZEN}/{name}.json")).expect("it's frozen");
+        let released = fs::read_to_string(format!("{frozen}.json")).expect("it's frozen");
         let printed = String::from_utf8(output.stdout).expect("it's UTF-8");
         let mut todays = fields(&printed).into_iter();
         for field in fields(&released) {

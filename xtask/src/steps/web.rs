@@ -133,7 +133,8 @@ pub fn compat() -> Outcome {
     build_package()?;
     run(node_runner()?
         .args(
-            ["released", "figures", "element"].map(|name| format!("tests/compat/{name}.test.mjs")),
+            ["released", "figures", "element", "controls"]
+                .map(|name| format!("tests/compat/{name}.test.mjs")),
         )
         .env("FENCELAB_CLI", command_with_bundle()?.get_program())
         .env(browser::VARIABLE, browser::path()?))?;

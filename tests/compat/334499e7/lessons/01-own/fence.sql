@@ -1,0 +1,1 @@
+UPDATE product SET price = :price, fence = :token WHERE id = :id AND fence < :token
