@@ -238,8 +238,8 @@ impl Mistake {
             ],
             Self::DragChangesNothing => [
                 say!(lang,
-                    zh: "无论把{word}拖到哪里，结果都不会更好或更坏，所以图上没有滑块",
-                    en: "wherever {word} is dragged, the story ends no better and no worse, so the figure has no slider"),
+                    zh: "无论把{word}拖到哪里，结果都不会更好或更坏",
+                    en: "wherever {word} is dragged, the story ends no better and no worse"),
                 say!(lang,
                     zh: "没拿到锁的客户端也会照常执行每一行。要让它看锁行事，就写“B check then write …”或“B work 20s while held”。然后把drag挪到租约后面，或者删掉它，让图自己选",
                     en: "a client runs its lines even if it was denied the lock. To make it depend on the lock, write `B check then write …` or `B work 20s while held`. Then put `drag` behind the lease, or remove it to let the figure choose"),

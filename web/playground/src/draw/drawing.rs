@@ -13,7 +13,11 @@ use yew::prelude::*;
 pub fn view(text: &str, lang: Lang, width: u32, has_slider: bool) -> Html {
     let picture = &Picture::of_document(&Document::parse(text));
     let view = View { all: true, ..View::whole(f64::from(width)) };
-    let choice = if has_slider { Choice::best(picture) } else { Choice::default() };
+    let choice = if has_slider {
+        Choice::best(picture).or_fallback(picture, Picture::published_drawing_handle)
+    } else {
+        Choice::default()
+    };
     let layout = match choice.handle() {
         Some(_) => Layout::new(&picture.parsed, &picture.run, view, picture.axis_end()),
         None => {

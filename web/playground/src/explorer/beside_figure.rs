@@ -67,6 +67,7 @@ fn figure(data: &ExplorerData, example: &Example, has_title: bool) -> Html {
     set(&props, "lang", data.lang.as_tag().into());
     set(&props, "lesson", "explored".into());
     set(&props, "name", "example".into());
+    set(&props, "example", true.into());
     set(&props, "text", example.text.as_str().into());
     let names = data.names.iter().flatten();
     let names: Array = names.map(|(old, new)| Array::of2(&old.into(), &new.into())).collect();

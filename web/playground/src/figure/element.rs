@@ -129,8 +129,8 @@ fn read_attributes(
     let setup = planned(text, Setup { is_standalone: true, ..chosen });
     if wants_buttons && setup.fix.is_none() && setup.store.is_none() {
         return Err(say!(lang,
-            zh: "accepts：要写`store`那一行的规则（没写就是`any`），再加上至少一条别的",
-            en: "accepts: list the rule of a `store` line (`any` if it has none), and at least one more"));
+            zh: "accepts：时间线里没有存储，先加一行`store S`",
+            en: "accepts: the timeline has no store. Add a line such as `store S`"));
     }
     Ok(setup)
 }
@@ -242,12 +242,12 @@ mod tests {
             (("names", "Db=orders"), "names: `Db` is not in the timeline"),
             (("names", "S"), "names: `S` has no `=`"),
             (("accepts", "any, newer"), "accepts: `newer` is not one of"),
-            (("accepts", "token > seen"), "accepts: list the rule"),
             (("fix", "raise first"), "write both"),
             (("fixed", "lock L\nA aquire"), "fixed: Line 2"),
         ] {
             let said = messages(LATE, &[attribute]);
             assert!(said.contains(expected), "{attribute:?}: {said}");
         }
+        assert!(messages("lock L\nA acquire", &[("accepts", "any")]).contains("has no store"));
     }
 }

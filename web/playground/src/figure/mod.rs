@@ -1,6 +1,8 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the lab.
 
 pub mod element;
+#[cfg(test)]
+mod fallback_tests;
 pub mod grip;
 pub mod options;
 pub mod picture;
@@ -14,6 +16,7 @@ mod rules;
 mod state;
 #[cfg(feature = "ssr")]
 pub mod sweep;
+mod switch;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "csr")]
@@ -202,7 +205,7 @@ fn task(figure: &Figure, setup: &Setup, lang: Lang) -> String {
         _ if !setup.say.is_empty() || !setup.ask.is_empty() => (setup.say.clone(), &*setup.ask),
         Some(handle) => {
             let to_do = words::to_drag(handle, figure.picture.timeline(), lang);
-            (to_do, asked.as_deref().unwrap_or(words(lang).when))
+            (to_do, asked.as_deref().unwrap_or_else(|| figure.prompt(handle, lang)))
         }
         None => (words(lang).watch.to_owned(), asked.as_deref().unwrap_or_default()),
     };

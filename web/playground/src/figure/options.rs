@@ -1,7 +1,7 @@
 //! Checks what an author writes about a figure against its timeline: in a lesson's settings, or in an element's attributes.
 
 use super::plan::{Fix, NOTHING, Setup};
-use crate::draw::picture::HandleId;
+use crate::draw::picture::{HandleId, Picture};
 use fencelab::{
     ids::{Cast, StoreId},
     store::Policy,
@@ -43,7 +43,11 @@ impl FigureOptions {
         }
         let statement = self.handle.as_deref();
         let fix = match self.fix {
-            Some((label, text)) => Some(Fix { label, handle: handle_in(&text, statement)?, text }),
+            Some((label, text)) => {
+                let named = handle_in(&text, statement)?;
+                let handle = named.or_else(|| Picture::with_names(&text, &[]).marked_handle());
+                Some(Fix { label, text, handle, has_own_slider: handle != named })
+            }
             None => None,
         };
         let accepts = self.accepts.map(|all| all.iter().map(|rule| policy(rule)).collect());

@@ -1,18 +1,12 @@
 //! What a figure lets its readers change: one number, and one switch.
 
+use super::switch::switch;
 use crate::draw::{
     diagram::Reveal,
     picture::{Choice, HandleId, Picture, StopId},
 };
 use fencelab::{
-    Run,
-    edit::drag::HandleKind,
-    ids::StoreId,
-    run::without_expectations,
-    store::Policy,
-    time::Ms,
-    timeline::{parse_as_typed, set_policy},
-    verdict::Impact,
+    Run, edit::drag::HandleKind, ids::StoreId, store::Policy, time::Ms, timeline::parse_as_typed,
     wording::Lang,
 };
 use std::rc::Rc;
@@ -24,6 +18,8 @@ pub struct Setup {
     pub handle: Option<HandleId>,
     /// Its first and last position, if we chose it, and beyond those the story would make no sense.
     pub limits: Option<(Ms, Ms)>,
+    /// Whether that number is shown although it isn't worth dragging.
+    pub is_fallback: bool,
     /// The store with the switch.
     pub store: Option<StoreId>,
     /// The policies to choose from. Empty for none.
@@ -40,6 +36,8 @@ pub struct Setup {
     pub is_folded: bool,
     /// Whether it's on somebody else's page, which has no lab and no explorer.
     pub is_standalone: bool,
+    /// Whether it illustrates the answer of a question or of the explorer. No page describes the buttons of such a figure.
+    pub is_example: bool,
     /// Whether its page hides the outcome, so that students find it out.
     pub hides_outcome: bool,
     /// What the author says about an outcome, in place of our general sentence. Each is keyed by the outcome's word.
@@ -55,6 +53,8 @@ pub struct Fix {
     pub text: String,
     /// The number to drag in it.
     pub handle: Option<HandleId>,
+    /// Whether that number comes from its own `drag`. It may be another one than the problem's, so it keeps its value.
+    pub has_own_slider: bool,
 }
 
 /// The handle of a figure in which nothing can be dragged: no text has this line.
@@ -92,45 +92,29 @@ pub fn planned(text: &str, setup: Setup) -> Setup {
     Setup {
         handle: choice.handle().or(Some(NOTHING)),
         limits,
+        is_fallback: choice.is_fallback,
         store,
         accepts: Some(accepts),
         ..setup
     }
 }
 
-/// What a store may check.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Switch {
-    /// The store.
-    pub store: StoreId,
-    /// The policies to choose from.
-    pub policies: Vec<Policy>,
-}
-
-impl Switch {
-    /// Whether it turns one check on and off.
-    pub fn is_toggle(&self) -> bool {
-        self.policies.len() == 2 && self.policies[0] == Policy::Any
-    }
-}
-
-/// What is set with the switch.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Setting {
-    /// What the store checks.
-    Checks(Policy),
-    /// Whether the problem is solved.
-    Fixed(bool),
-}
-
 /// The number to drag, with the values at which the outcome changes: the author's, or else one that the timeline suggests.
 pub fn choice(picture: &Picture, setup: &Setup) -> Choice {
-    match setup.handle {
-        None if is_one_run(picture.parsed.text()) => Choice::default(),
-        Some(_) => chosen(picture, setup.handle).within(setup.limits),
-        None if setup.is_standalone => Choice::best(picture),
-        None => Choice::first_that_matters(picture),
+    if setup.handle.is_some() {
+        let named = chosen(picture, setup.handle).within(setup.limits);
+        return Choice { is_fallback: setup.is_fallback, ..named };
     }
+    if is_one_run(picture.parsed.text()) {
+        return Choice::default();
+    }
+
+    let useful = if setup.is_standalone {
+        Choice::best(picture)
+    } else {
+        Choice::first_that_matters(picture)
+    };
+    useful.or_fallback(picture, Picture::published_figure_handle)
 }
 
 /// The same for this handle, if there is one.
@@ -139,77 +123,6 @@ pub fn chosen(picture: &Picture, handle: Option<HandleId>) -> Choice {
         Some(id) => Choice::of(picture, Some(StopId::Handle(id))),
         None => Choice::default(),
     }
-}
-
-/// What can be switched: the author's choice, or between "no check" and a check, for the first store for which that
-/// changes an outcome. None if the switch shows a solution instead.
-pub fn switch(picture: &Picture, choice: &Choice, setup: &Setup) -> Option<Switch> {
-    if setup.fix.is_some() || is_one_run(picture.parsed.text()) {
-        return None;
-    }
-    let stores = (0..).map(StoreId).zip(&picture.timeline().stores);
-    let stores = stores.filter(|(store, _)| setup.store.is_none_or(|chosen| chosen == *store));
-    let chosen = setup.accepts.as_deref();
-    let mut found = { stores }.filter_map(|(store, spec)| {
-        let now = spec.policy.value;
-        let check = if now == Policy::Any { Policy::GreaterOrEqual } else { now };
-        let mut policies = chosen.map_or_else(|| vec![Policy::Any, check], <[Policy]>::to_vec);
-        // Only an element gets another check than the tokens': a lesson's figure keeps its published buttons.
-        let picks_check = chosen.is_none() && setup.is_standalone && now == Policy::Any;
-        if let Some(helpful) = picks_check.then(|| helpful_check(picture, store)).flatten() {
-            policies.retain(|policy| *policy == now || has_tokens_to_check(picture));
-            policies.push(helpful);
-            return Some(Switch { store, policies });
-        }
-        let other = *policies.iter().find(|it| **it != now)?;
-        let is_offered =
-            policies.contains(&now) && set_policy(&picture.parsed, store, now).is_some();
-        let matters = || {
-            chosen.is_some()
-                || (!picks_check || has_tokens_to_check(picture))
-                    && course(picture, choice) != with(picture, choice, store, other)
-        };
-        (is_offered && matters()).then_some(Switch { store, policies })
-    });
-    found.next()
-}
-
-/// A check that prevents the story's harm, where comparing tokens doesn't.
-fn helpful_check(picture: &Picture, store: StoreId) -> Option<Policy> {
-    let prevents_harm = |policy: Policy| {
-        let edit = set_policy(&picture.parsed, store, policy);
-        let checked = edit.map(|edit| parse_as_typed(&edit.apply(picture.parsed.text())));
-        checked.is_some_and(|checked| {
-            without_expectations(&checked.timeline).outcome.impact() != Impact::Harm
-        })
-    };
-    if picture.run.outcome.impact() != Impact::Harm
-        || has_tokens_to_check(picture) && prevents_harm(Policy::GreaterOrEqual)
-    {
-        return None;
-    }
-    let has_keys = !picture.cast().keys.is_empty();
-    let checks = [Policy::KeyOnce, Policy::Version].into_iter();
-    checks.filter(|check| has_keys || *check != Policy::KeyOnce).find(|check| prevents_harm(*check))
-}
-
-/// Without tokens, as with Redlock, a store that checks them would only reject every write.
-fn has_tokens_to_check(picture: &Picture) -> bool {
-    picture.run.messages.iter().any(|message| message.request.token.is_some())
-}
-
-/// The outcomes that dragging passes through.
-fn course(picture: &Picture, choice: &Choice) -> Vec<&'static str> {
-    let first = choice.flips.first().map_or(picture.run.outcome, |flip| flip.before);
-    let rest = choice.flips.iter().map(|flip| flip.after);
-    std::iter::once(first).chain(rest).map(|it| it.as_text()).collect()
-}
-
-fn with(picture: &Picture, choice: &Choice, store: StoreId, policy: Policy) -> Vec<&'static str> {
-    let edit = set_policy(&picture.parsed, store, policy);
-    let text = edit.map(|edit| edit.apply(picture.parsed.text())).unwrap_or_default();
-    let picture = Picture::of(Rc::new(parse_as_typed(&text)));
-    course(&picture, &chosen(&picture, choice.handle()).within(choice.limits))
 }
 
 /// When the run is over, without a last event that is far from all others: a lease of a day would leave no room for

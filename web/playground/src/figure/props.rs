@@ -19,6 +19,7 @@ struct PageData {
     name: String,
     text: String,
     handle: Option<(HandleKind, u32)>,
+    fallback: Option<bool>,
     store: Option<StoreId>,
     /// Policies, as a timeline spells them.
     accepts: Option<Vec<String>>,
@@ -27,6 +28,7 @@ struct PageData {
     names: Option<Vec<(String, String)>>,
     fix: Option<PageFix>,
     folded: Option<bool>,
+    example: Option<bool>,
     untold: Option<bool>,
     width: Option<f64>,
     now: Option<String>,
@@ -39,18 +41,21 @@ struct PageFix {
     label: String,
     text: String,
     handle: Option<(HandleKind, u32)>,
+    marked: Option<bool>,
 }
 
 pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
     let data: PageData = props::read(object)?;
-    let fix = data.fix.map(|PageFix { label, text, handle }| Fix {
+    let fix = data.fix.map(|PageFix { label, text, handle, marked }| Fix {
         label,
         text,
         handle: handle.map(handle_id),
+        has_own_slider: marked.unwrap_or_default(),
     });
     let setup = Setup {
         handle: data.handle.map(handle_id),
         limits: None,
+        is_fallback: data.fallback.unwrap_or_default(),
         store: data.store,
         accepts: data.accepts.as_deref().and_then(policies),
         say: data.say.unwrap_or_default(),
@@ -59,6 +64,7 @@ pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
         fix,
         is_folded: data.folded.unwrap_or_default(),
         is_standalone: false,
+        is_example: data.example.unwrap_or_default(),
         hides_outcome: data.untold.unwrap_or_default(),
         sentences: data.sentences.unwrap_or_default(),
     };

@@ -1,11 +1,11 @@
-//! A figure's buttons: what a store checks, or whether the author's solution is on.
+//! A figure's buttons: what a store checks, and whether the author's solution is on.
 
 use super::{
-    plan::Setting,
     state::{Act, Figure},
+    switch::Setting,
     words::{self, words},
 };
-use crate::ui::list::each;
+use crate::ui::{list::each, words::colon};
 use fencelab::wording::{self, Lang};
 use yew::prelude::*;
 
@@ -29,19 +29,27 @@ pub fn view(figure: &Figure, id: &str, act: &Callback<Act>, lang: Lang) -> Html 
 
 /// What the buttons are about, and each setting with its label.
 fn settings(figure: &Figure, lang: Lang) -> (String, Vec<(Setting, String)>) {
-    if let Some(label) = figure.fix() {
+    let solution = figure.fix().map(|label| (Setting::Fixed(true), label.to_owned()));
+    let Some(switch) = &figure.switch else {
+        let Some((on, label)) = solution else { return Default::default() };
         let off = (Setting::Fixed(false), words(lang).unfixed.to_owned());
-        return (label.to_owned(), vec![off, (Setting::Fixed(true), label.to_owned())]);
-    }
-    let Some(switch) = &figure.switch else { return Default::default() };
+        return (label.clone(), vec![off, (on, label)]);
+    };
+
+    let original = figure.original.timeline().stores[switch.store.index()].policy.value;
     let settings = switch.policies.iter().map(|&policy| {
         let label = if switch.is_toggle() {
             words::policy(policy, lang)
         } else {
             wording::policy(policy, lang)
         };
-        (Setting::Checks(policy), label.to_owned())
+        let label = if figure.fix().is_some() && policy == original {
+            format!("{}{}{label}", words(lang).unfixed, colon(lang))
+        } else {
+            label.to_owned()
+        };
+        (Setting::Checks(policy), label)
     });
-    let store = figure.picture.cast().store(switch.store).to_string();
-    (words::checks(&store, lang), settings.collect())
+    let store = figure.original.cast().store(switch.store).to_string();
+    (words::checks(&store, lang), settings.chain(solution).collect())
 }

@@ -2,9 +2,10 @@
 
 use super::{
     grip::Gesture,
-    plan::{self, Setting, Setup, Switch},
+    plan::{self, Setup},
     play::Playback,
     reveal::Revealed,
+    switch::{Setting, Switch, switch},
     words,
 };
 use crate::{
@@ -15,7 +16,7 @@ use fencelab::{
     edit::drag::{Followers, Handle, HandleKind},
     sim::EventId,
     time::Ms,
-    timeline::set_policy,
+    timeline::{parse_as_typed, set_policy},
     wording::Lang,
 };
 use std::rc::Rc;
@@ -24,7 +25,8 @@ use yew::Reducible;
 /// The state of a figure.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Figure {
-    original: Rc<Picture>,
+    /// The text as the page has it, with its run.
+    pub original: Rc<Picture>,
     setup: Rc<Setup>,
     /// The text with its run.
     pub picture: Rc<Picture>,
@@ -75,7 +77,7 @@ impl Figure {
     pub fn new(text: &str, setup: Rc<Setup>) -> Self {
         let picture = Rc::new(read(text, &setup));
         let choice = plan::choice(&picture, &setup);
-        let switch = plan::switch(&picture, &choice, &setup);
+        let switch = switch(&picture, &choice, &setup);
         let mut end = plan::end(&picture, &choice);
         if let Some(fix) = &setup.fix {
             let solved = read(&fix.text, &setup);
@@ -184,6 +186,29 @@ impl Figure {
         format!("{value}{}{}", colon(lang), self.sentence(lang))
     }
 
+    /// What to find out by dragging, or that there's nothing to find on the part of the track that a reader can reach.
+    #[must_use]
+    pub fn prompt(&self, handle: &Handle, lang: Lang) -> &'static str {
+        let words = words(lang);
+        if !self.choice.is_fallback || self.setup.hides_outcome {
+            return words.when;
+        }
+
+        let (_, most) = self.limits(handle);
+        let bands = self.choice.bands(&self.picture, handle.anchor.plus(most).plus(Ms(1)));
+        let now = self.picture.run.outcome;
+        if bands.is_empty() {
+            // The outcomes aren't known, so nothing is promised.
+            ""
+        } else if bands.iter().all(|(_, _, outcome)| *outcome == now) {
+            words.same
+        } else if bands.iter().all(|(_, _, outcome)| outcome.impact() == now.impact()) {
+            words.no_better
+        } else {
+            words.when
+        }
+    }
+
     /// Whether the handle is being dragged.
     #[must_use]
     pub fn is_held(&self) -> bool {
@@ -199,7 +224,8 @@ impl Figure {
     /// How the switch is set.
     #[must_use]
     pub fn setting(&self) -> Option<Setting> {
-        if self.setup.fix.is_some() {
+        // Beside a solution, the buttons of the rules stand for the timeline with the problem.
+        if self.is_fixed || self.setup.fix.is_some() && self.switch.is_none() {
             return Some(Setting::Fixed(self.is_fixed));
         }
         let store = self.switch.as_ref()?.store;
@@ -258,12 +284,15 @@ impl Figure {
 
     /// The text with another setting.
     fn with(&self, setting: Setting) -> Option<String> {
+        let shares_slider = self.setup.fix.as_ref().is_some_and(|fix| !fix.has_own_slider);
+        let value = self.handle().filter(|_| shares_slider).map(|handle| handle.value);
         match setting {
             Setting::Checks(policy) => {
-                let edit = set_policy(&self.picture.parsed, self.switch.as_ref()?.store, policy)?;
-                Some(edit.apply(self.text()))
+                let text = if self.is_fixed { &self.solved(false, value) } else { self.text() };
+                let edit = set_policy(&parse_as_typed(text), self.switch.as_ref()?.store, policy)?;
+                Some(edit.apply(text))
             }
-            Setting::Fixed(on) => Some(self.solved(on, self.handle().map(|handle| handle.value))),
+            Setting::Fixed(on) => Some(self.solved(on, value)),
         }
     }
 
@@ -296,7 +325,8 @@ impl Figure {
             Some(_) => self.setup.handle,
             None => self.choice.handle(),
         };
-        self.choice = plan::chosen(&self.picture, handle).within(limits);
+        let choice = plan::chosen(&self.picture, handle).within(limits);
+        self.choice = Choice { is_fallback: self.choice.is_fallback, ..choice };
     }
 }
 

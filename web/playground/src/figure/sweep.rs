@@ -2,8 +2,9 @@
 
 use super::{
     grip::Gesture,
-    plan::{Setting, Setup},
+    plan::Setup,
     state::{Act, Figure},
+    switch::{Setting, preferred},
 };
 use fencelab::{Run, time::Ms};
 use std::rc::Rc;
@@ -29,6 +30,15 @@ pub fn slider_matters(text: &str, setup: Setup) -> bool {
         let outcome = figure.picture.run.outcome;
         dragged(figure).any(|moved| moved.picture.run.outcome != outcome)
     })
+}
+
+/// Whether the author's choices give the figure a control that release 334499e7 left out.
+#[must_use]
+pub fn has_restored_control(text: &str, chosen: &Setup) -> bool {
+    let figure = Figure::new(text, Rc::new(chosen.clone()));
+    let solution_has_drag = chosen.fix.as_ref().is_some_and(|fix| fix.has_own_slider);
+    let has_fallback_buttons = figure.switch != preferred(&figure.picture, &figure.choice, chosen);
+    figure.choice.is_fallback || solution_has_drag || has_fallback_buttons
 }
 
 /// The figure as it starts, and in each other position of its switch.

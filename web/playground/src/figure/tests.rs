@@ -2,10 +2,11 @@
 
 use super::{
     grip::Gesture,
-    plan::{Fix, NOTHING, Setting, Setup, is_one_run, one_run_comment},
+    plan::{Fix, NOTHING, Setup, is_one_run, one_run_comment},
     play::Playback,
     reveal::Revealed,
     state::{Act, Figure},
+    switch::Setting,
     words::to_drag,
 };
 use crate::draw::picture::HandleId;
@@ -138,7 +139,7 @@ fn the_axis_has_room_for_a_number_that_the_reader_has_left() {
 fn the_switch_can_show_a_solution_with_the_readers_number() {
     let text = format!("# So it works.\n{}", FIRST.replace("accepts any", "accepts token > seen"));
     let id = |line| Some(HandleId { kind: HandleKind::PauseEnd, line });
-    let fix = Some(Fix { label: "check".to_owned(), text, handle: id(5) });
+    let fix = Some(Fix { label: "check".to_owned(), text, handle: id(5), has_own_slider: false });
     let setup = Rc::new(Setup { handle: id(4), fix, ..Setup::default() });
     let start = Rc::new(Figure::new(FIRST, setup.clone()));
     let late = after(start, &[Act::Grip(Gesture::Set(Ms(13_000)))]);
@@ -284,7 +285,12 @@ fn an_authors_sentence_is_not_said_of_a_text_from_the_lab() {
 #[test]
 fn a_question_about_a_slider_is_not_asked_without_one() {
     let text = "ask \"How long?\"\nstore S\n0s A write \"a\"\n1s A pause 5s drag";
-    assert!(!super::task(&figure(text), &Setup::default(), Lang::En).contains("How long?"));
+    assert!(super::task(&figure(text), &Setup::default(), Lang::En).contains("How long?"));
+
+    let setup = Rc::new(Setup { handle: Some(NOTHING), ..Setup::default() });
+    assert!(
+        !super::task(&Figure::new(text, setup.clone()), &setup, Lang::En).contains("How long?")
+    );
 }
 
 #[test]

@@ -25,6 +25,8 @@ pub struct Words {
     pub older: &'static str,
     pub unfixed: &'static str,
     pub when: &'static str,
+    pub same: &'static str,
+    pub no_better: &'static str,
     pub watch: &'static str,
 }
 
@@ -41,6 +43,8 @@ const ZH: Words = Words {
     older: "拒绝过时令牌",
     unfixed: "原来的做法",
     when: "到哪里结果会变？",
+    same: "拖到哪里，结果都一样。",
+    no_better: "结果不会更好，也不会更坏。",
     watch: "播放，看每一步。",
 };
 
@@ -57,6 +61,8 @@ const EN: Words = Words {
     older: "reject older tokens",
     unfixed: "as it was",
     when: "When does the outcome change?",
+    same: "The outcome stays the same.",
+    no_better: "It ends no better and no worse.",
     watch: "Play it, and watch each step.",
 };
 

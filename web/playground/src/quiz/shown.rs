@@ -25,6 +25,7 @@ pub fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<
     }
     let names = props.item().names.iter().map(|(old, new)| Array::of2(&old.into(), &new.into()));
     let _ = Reflect::set(&object, &"names".into(), &names.collect::<Array>());
+    let _ = Reflect::set(&object, &"example".into(), &true.into());
     if let Some(EventId(event)) = deciding {
         let _ = Reflect::set(&object, &"deciding".into(), &event.into());
     }

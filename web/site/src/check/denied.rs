@@ -111,7 +111,7 @@ mod tests {
         let careful = format!("{WATCHDOG}51s B check then write \"B\" after 1s\n");
         assert_eq!(problems(&careful, Setup::default(), &[]), "");
         let text = "lock L\nstore S accepts any\nA acquire\nC acquire\nC write \"C\"\n".to_owned();
-        let fix = Some(Fix { label: String::new(), text, handle: None });
+        let fix = Some(Fix { label: String::new(), text, handle: None, has_own_slider: false });
         assert!(problems(&careful, Setup { fix, ..Setup::default() }, &[]).contains("C is denied"));
     }
 }

@@ -7,7 +7,7 @@ use crate::{
 };
 use fencelab::{Headline, Run, timeline::parse};
 use fencelab_lesson::holds;
-use fencelab_playground::{Setup, sweep};
+use fencelab_playground::{Setup, has_restored_control, sweep};
 use std::collections::BTreeMap;
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.
@@ -21,8 +21,12 @@ pub fn check(book: &Book, report: &mut Report) {
             {
                 report.counts.add("sentences of figures", figure.outcomes.len());
                 let place = spot::of(&lesson.file, &format!("figures.{name}.outcomes"));
-                let found = problems(&figure, text, setup).into_iter();
-                report.problems.extend(found.map(|why| why.at(&place)));
+                for problem in problems(&figure, text, setup) {
+                    // A lesson whose sentences were written without that control still has to build.
+                    let chosen = figure.setup(text, &lesson.timelines, book.langs[0]);
+                    let is_excused = chosen.is_ok_and(|chosen| has_restored_control(text, &chosen));
+                    report.problems.push(problem.warning_if(is_excused).at(&place));
+                }
             }
         }
     }

@@ -74,13 +74,14 @@ fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) 
     let policies = accepts.iter().flatten().map(|policy| policy.as_text());
     json!({
         "lang": lang, "lesson": lesson, "name": name, "text": text,
-        "handle": said(*handle),
+        "handle": said(*handle), "fallback": setup.is_fallback,
         "store": store.map(|store| store.0),
         "accepts": policies.collect::<Vec<_>>(),
         "say": say, "ask": ask, "names": names,
         "folded": is_folded, "sentences": sentences,
         "fix": fix.as_ref().map(|fix| json!({
             "label": fix.label, "text": fix.text, "handle": said(fix.handle),
+            "marked": fix.has_own_slider,
         })),
     })
 }

@@ -58,3 +58,11 @@ fn every_missing_sentence_is_reported_at_once() {
         assert_eq!(found.matches(&expected).count(), 1, "{found}");
     }
 }
+
+#[test]
+fn a_sentence_that_only_a_restored_button_needs_is_a_warning() {
+    // Release 334499e7 showed no buttons for a list without the store's own rule.
+    let settings = LESSON.replace("accepts = []", "accepts = [\"token > seen\"]");
+    let found = problems("restored-button", "en", &settings);
+    assert!(found.contains("warning: add a sentence for the outcome `late-refused`"), "{found}");
+}

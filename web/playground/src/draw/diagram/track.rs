@@ -37,6 +37,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     let Some(handle) = handle(canvas) else { return group() };
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
+    let is_constant = canvas.choice.is_fallback && bands.len() == 1;
     // Outcomes that differ only in their details are one band.
     bands.dedup_by(|later, earlier| {
         let is_alike = later.2.as_text() == earlier.2.as_text();
@@ -51,7 +52,11 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let first = canvas.choice.first_position(handle);
     group()
         .with(piece(layout, first, canvas.track_end).class("fl-track"))
-        .with(group().with_all(bands.into_iter().map(|band| self::band(canvas, handle, band))))
+        .with(
+            group().with_all(
+                bands.into_iter().map(|band| self::band(canvas, handle, band, is_constant)),
+            ),
+        )
         .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-position"))
 }
 
@@ -75,13 +80,21 @@ fn label(canvas: &Canvas, word: String, (from, until): (Ms, Ms)) -> Option<Shape
     Some(text(area.x, below + 4.0).says(word))
 }
 
-fn band(canvas: &Canvas, handle: &Handle, (from, until, outcome): (Ms, Ms, Outcome)) -> Shape {
+fn band(
+    canvas: &Canvas,
+    handle: &Handle,
+    (from, until, outcome): (Ms, Ms, Outcome),
+    is_constant: bool,
+) -> Shape {
     let layout = canvas.layout;
     let mut texts = track_words::outcome(outcome, canvas.lang);
     // It would crowd out the words of its neighbours.
     let width = layout.x(until) - layout.x(from);
     if texts.len() > 1 && text_width(&texts[0], TEXT) > width + OVERHANG_MAX {
         texts.remove(0);
+    }
+    if is_constant {
+        texts = track_words::constant_outcome(outcome, canvas.lang);
     }
     let label = texts.into_iter().find_map(|word| label(canvas, word, (from, until)));
     group()

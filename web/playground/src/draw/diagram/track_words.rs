@@ -26,6 +26,13 @@ pub(super) fn outcome(outcome: Outcome, lang: Lang) -> Vec<String> {
     [words.to_owned()].into_iter().chain(shorter).collect()
 }
 
+/// The only outcome on a track, with the longest text first.
+pub(super) fn constant_outcome(only: Outcome, lang: Lang) -> Vec<String> {
+    let words = outcome(only, lang).into_iter();
+    let named = words.map(|word| say!(lang, zh: "结果不变：{word}", en: "stays the same: {word}"));
+    named.chain([say!(lang, zh: "结果不变", en: "stays the same")]).collect()
+}
+
 /// Whether a line may extend a lease, which then ends later than its handle says.
 fn renews(line: &Line) -> bool {
     match &line.statement {

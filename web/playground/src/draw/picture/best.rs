@@ -1,9 +1,10 @@
 //! Chooses the number that is most worth dragging.
 
-use super::{Choice, HandleId, Picture, StopId};
+use super::{Choice, HandleId, Picture, StopId, stops::first_choice};
 use fencelab::{
     edit::{
         drag::{Handle, HandleKind},
+        flip::flips,
         track::Track,
     },
     sim::{Event, EventKind},
@@ -71,6 +72,25 @@ impl Choice {
         choices.find(|choice| !choice.flips.is_empty()).unwrap_or_default()
     }
 
+    /// This choice or, if nothing is selected, a slider that isn't worth dragging: the one that the text marks with
+    /// `drag`, or else the `published` one, which other people's pages may describe.
+    #[must_use]
+    pub fn or_fallback(
+        self,
+        picture: &Picture,
+        published: fn(&Picture) -> Option<HandleId>,
+    ) -> Self {
+        if self.handle().is_some() {
+            return self;
+        }
+        let handle = match picture.parsed.figure().drag {
+            Some(_) => picture.marked_handle(),
+            None => published(picture),
+        };
+        let Some(handle) = handle else { return self };
+        Self { is_fallback: true, ..Self::of(picture, Some(StopId::Handle(handle))) }
+    }
+
     fn on_track(handle: &Handle, track: Track) -> Self {
         Self {
             stop: Some(StopId::Handle(HandleId::of(handle))),
@@ -78,6 +98,28 @@ impl Choice {
             known: track.last.plus(Ms(1)),
             followers: track.followers,
             limits: Some((track.first, track.last)),
+            is_fallback: false,
+        }
+    }
+}
+
+impl Picture {
+    /// The slider of a figure in release 64b823dc: the first number that changes the outcome while no other line moves.
+    #[must_use]
+    pub fn published_figure_handle(&self) -> Option<HandleId> {
+        if self.is_long() || self.has_goals() {
+            return None;
+        }
+        let changes_outcome = |handle: &&Handle| !flips(&self.parsed, &self.run, handle).is_empty();
+        candidates(self).into_iter().find(changes_outcome).map(HandleId::of)
+    }
+
+    /// The slider of `draw` in release 64b823dc: the default selection, whatever it changes.
+    #[must_use]
+    pub fn published_drawing_handle(&self) -> Option<HandleId> {
+        match first_choice(&self.stops)? {
+            StopId::Handle(id) => Some(id),
+            StopId::Event(_) => None,
         }
     }
 }

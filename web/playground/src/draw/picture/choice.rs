@@ -25,6 +25,8 @@ pub struct Choice {
     pub followers: Followers,
     /// Its first and last position, if beyond those the story would make no sense.
     pub limits: Option<(Ms, Ms)>,
+    /// Whether it's selected although it isn't worth dragging: its author has marked it, or a release has shown it.
+    pub is_fallback: bool,
 }
 
 impl Choice {
