@@ -68,15 +68,21 @@ fn a_marked_time_gets_its_slider_and_a_warning() {
 
 #[test]
 fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
-    let idle = poster(IDLE_PAUSE, &[]);
-    assert!(idle.task.ends_with("The outcome stays the same."), "{}", idle.task);
-    assert!(idle.svg.contains("stays the same"));
-    assert!(drawing::svg(IDLE_PAUSE, Lang::Zh, 360, true).contains("结果不变"));
+    for text in [SLIDER, IDLE_PAUSE] {
+        let idle = poster(text, &[]);
+        assert!(idle.task.ends_with("The outcome stays the same."), "{}", idle.task);
+        assert!(idle.svg.contains("stays the same"));
+        assert!(drawing::svg(text, Lang::Zh, 360, true).contains("结果不变"));
+    }
 
-    // One harm turns into another.
-    let twice = poster(SLIDER, &[]);
-    assert!(twice.task.ends_with("no better and no worse."), "{}", twice.task);
-    assert!(!twice.svg.contains("stays the same"));
+    let two_harms =
+        format!("{}\n14s B write +1 row n\n15s B retry", LATE.replace("18s", "18s drag"));
+    let stuck = "lock L lease forever\n0s A acquire\n5s A crash 1h\n20s B acquire";
+    for (text, ending) in [(&*two_harms, "no better and no worse."), (stuck, "outcome change?")] {
+        let changing = poster(text, &[]);
+        assert!(changing.task.ends_with(ending), "{}", changing.task);
+        assert!(!changing.svg.contains("stays the same"));
+    }
 }
 
 #[test]

@@ -200,7 +200,7 @@ impl Figure {
         if bands.is_empty() {
             // The outcomes aren't known, so nothing is promised.
             ""
-        } else if bands.iter().all(|(_, _, outcome)| *outcome == now) {
+        } else if bands.iter().all(|(_, _, outcome)| outcome.as_text() == now.as_text()) {
             words.same
         } else if bands.iter().all(|(_, _, outcome)| outcome.impact() == now.impact()) {
             words.no_better

@@ -62,7 +62,7 @@ const EN: Words = Words {
     unfixed: "as it was",
     when: "When does the outcome change?",
     same: "The outcome stays the same.",
-    no_better: "It ends no better and no worse.",
+    no_better: "The story ends no better and no worse.",
     watch: "Play it, and watch each step.",
 };
 

@@ -37,7 +37,6 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let layout = canvas.layout;
     let Some(handle) = handle(canvas) else { return group() };
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
-    let is_constant = canvas.choice.is_fallback && bands.len() == 1;
     // Outcomes that differ only in their details are one band.
     bands.dedup_by(|later, earlier| {
         let is_alike = later.2.as_text() == earlier.2.as_text();
@@ -46,6 +45,7 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         }
         is_alike
     });
+    let is_constant = canvas.choice.is_fallback && bands.len() == 1;
     // A word may be wider than its band if there's room. The current one comes first.
     let current = bands.iter().position(|(from, until, _)| (*from..*until).contains(&handle.at));
     bands.rotate_left(current.unwrap_or(0));
