@@ -165,6 +165,12 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     if profile == Profile::Dev {
         // With the features of the site's modules, js-sys, Yew and the playground aren't compiled again.
         command.args(["--features", "fencelab-playground/csr"]);
+        if feature == "draw" {
+            // With its functions' names, this module is over the 8 MiB that Chromium compiles synchronously.
+            command.args(["--", "-Cstrip=symbols"]);
+            // wasm-bindgen reads this section.
+            command.arg("-Clink-arg=--keep-section=target_features");
+        }
     }
     run(&mut command)?;
     let raw = target().join(WASM).join(profile.cargo_folder()).join("fencelab_bindings.wasm");

@@ -16,7 +16,7 @@ const uses = `
   document.title = [run(${JSON.stringify(seed)}).outcome.kind, store.policy, pictured].join(" ");
 `;
 const imports = (from) => `import { FencedStore, run } from "${from}";`;
-const page = (...scripts) => `<!doctype html><html lang="en"><title>…</title>${scripts.join("")}`;
+const page = (...scripts) => `<!doctype html><html lang="en"><meta charset="utf-8"><title>…</title>${scripts.join("")}`;
 const script = (src) => `<script src="${src}"></script>`;
 const module = (src) => `<script type="module" src="${src}"></script>`;
 const write = (name, text) => writeFileSync(join(place, name), text);
