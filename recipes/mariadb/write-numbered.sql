@@ -1,5 +1,5 @@
 -- Writes several times under one grant: number your operations 1, 2, 3 … under each token.
 -- Wait for each answer before you send the next one. 0 rows mean rejected ("stale" in why.sql), or
--- that this operation or a later one was done ("duplicate").
+-- that this operation or a later one was done ("duplicate"), provided that tokens never repeat.
 UPDATE account SET balance = @balance, fence = @token, operation = @operation
 WHERE id = @id AND (fence, operation) < (@token, @operation);

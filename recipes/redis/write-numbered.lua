@@ -1,6 +1,6 @@
 -- Writes several times under one grant: number your operations 1, 2, 3 … under each token.
 -- Wait for each answer before you send the next one. Answers "accepted", or why not: "stale", "missing",
--- "old-operation" (it, or a later one, was done).
+-- "old-operation" (it, or a later one, was done, provided that tokens never repeat).
 -- Call: redis-cli -c --eval write-numbered.lua account:7 , 42 1 100
 local token, operation, balance = ARGV[1], tonumber(ARGV[2]), ARGV[3]
 if not token:find('^[1-9]%d*$') then return 'missing' end

@@ -1,5 +1,6 @@
 -- Says why a write made 0 changes. Run it right after the write, in the same transaction.
--- "duplicate" can be your own retry: then the write was done.
+-- "duplicate" means that the row has this token already. Your write was done only if this is a retry of
+-- the very write that stored it, and tokens never repeat. A raise or another write gives the same answer.
 SELECT coalesce((
   SELECT CASE
     WHEN :token IS NULL THEN 'missing'

@@ -45,8 +45,9 @@ pub enum TokenSource {
         /// is, so a restart hands it out again (PostgreSQL bug 6748).
         ahead: u32,
     },
-    /// `log from 41`: the index of the grant in a consensus log, as in etcd and ZooKeeper. The end
-    /// of a grant takes an index too, so tokens go up, but with gaps. A renewal takes none.
+    /// `log from 41`: the index of the grant in a consensus log. The end of a grant takes an index
+    /// too, so tokens go up, but with gaps. A renewal takes none. ZooKeeper's zxid behaves like
+    /// this. So does the creation revision of an etcd key, although it isn't etcd's log index.
     Log(Token),
     /// `uuid`: unique, but in no meaningful order.
     Uuid,

@@ -131,12 +131,16 @@ fn each_incident_says_what_a_fence_does_there_and_the_run_agrees() {
 }
 
 #[test]
-fn a_fence_alone_turns_the_corruption_of_a_restored_lock_into_an_outage() {
+fn a_fence_alone_leaves_a_restored_lock_with_an_outage_or_a_lost_write() {
     let parts = &parts("incidents")["b12-restored-lock"];
     let outage = harm(&parts["outage"]);
     assert!(harm(&parts["without"]).corrupts());
     assert!(!outage.corrupts() && outage.has(Property::RightfulHolderRefused));
     assert!(!harm(&parts["with"]).has(Property::RightfulHolderRefused));
+
+    let outranked = &parts["outranked"];
+    assert!(harm(outranked).has(Property::AcknowledgedWriteLost));
+    assert!(!harm(&outranked.replace("L restore", "L restore bump 1000")).corrupts());
 }
 
 #[test]

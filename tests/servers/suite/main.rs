@@ -3,6 +3,7 @@
 //! A test's module is named after the systems that it needs, so `--skip mariadb` leaves out all that
 //! need MariaDB.
 
+mod advice;
 #[expect(clippy::useless_conversion, reason = "older than the check")]
 mod conditions;
 mod etcd;

@@ -1,4 +1,4 @@
-# A fence alone turns the corruption into an outage. Source: https://github.com/etcd-io/etcd/issues/16028
+# If the store has seen the highest token, a fence alone gives an outage. Source: https://github.com/etcd-io/etcd/issues/16028
 # The restored lock gives old numbers again, and the store refuses the rightful holder.
 lock  L  lease 10s  tokens from 400
 store S  accepts token > seen

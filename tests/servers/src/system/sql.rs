@@ -10,7 +10,10 @@ use fencelab::{
     store::{Policy, WriteRequest},
     token::Token,
 };
-use std::time::Duration;
+use std::{
+    sync::{Mutex, PoisonError},
+    time::Duration,
+};
 
 /// The words of one database and its client.
 pub struct Dialect {
@@ -104,10 +107,17 @@ impl Client {
             if answer.is_some() {
                 return answer;
             }
-            if other.ask(&(self.sql.is_waiting)(&connection)) == "1" {
+            if other.sees_waiting(&connection) {
                 return self.session.answer_within(soon);
             }
         }
+    }
+
+    fn sees_waiting(&mut self, connection: &str) -> bool {
+        // InnoDB updates its list only when nobody has read it for 0.1 s, so tests take turns.
+        static TURN: Mutex<()> = Mutex::new(());
+        let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+        self.ask(&(self.sql.is_waiting)(connection)) == "1"
     }
 
     /// Waits for the answer to what was started.
