@@ -2,11 +2,10 @@ lock L  lease 10s  tokens from 41
 store S  accepts token > seen
 
 0s   L snapshot
-1s   A acquire
-3s   A release
-5s   B acquire
-6s   B pause 18s
-7s   B write "price 95"
-16s  L restore
-18s  C acquire
-19s  C write "price 99"
+0s   A acquire
+10s  B acquire
+11s  B pause 16s
+12s  B write "price 95"
+20s  L restore
+21s  C acquire
+22s  C write "price 99"
