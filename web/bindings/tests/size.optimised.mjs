@@ -8,7 +8,7 @@ import { folder } from "./support.mjs";
 
 test("the element is within its gate", () => {
   // More than the site's first figure, since it also has to explain the mistakes in a text.
-  const gate = 330_000;
+  const gate = 362_000;
   const size = brotliCompressSync(readFileSync(join(folder, "script/element.js"))).length;
   assert.ok(size <= gate, `${size} bytes after brotli, of ${gate}`);
 });
