@@ -87,8 +87,8 @@ impl<'s> Checker<'s> {
             return report.map(Box::new).map_or_else(Checked::Mistake, Checked::Report);
         };
         let outcome = server.check(text, self.settings, lang);
-        if let Some(database) = &outcome.left_behind {
-            *err += &server.left_behind(database, lang);
+        if let Some(statements) = &outcome.left_behind {
+            *err += &server.left_behind(statements, lang);
         }
         match outcome.report {
             Ok(report) => Checked::Report(Box::new(report)),

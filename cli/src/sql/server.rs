@@ -3,12 +3,12 @@
 use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_sql::{
     Dialect, Exercise, Settings,
-    server::{self, Connector, Outcome, Progress, ServerError, ServerSettings},
+    server::{self, Connector, Exposure, Notice, Outcome, ServerError, ServerSettings},
 };
 use indicatif::{ProgressBar, ProgressStyle};
 use std::{
     sync::{
-        Arc,
+        Arc, Once,
         atomic::{AtomicBool, Ordering},
     },
     time::{Duration, Instant},
@@ -16,6 +16,9 @@ use std::{
 
 /// A quicker check shows no progress.
 const QUIET_TIME: Duration = Duration::from_secs(1);
+
+/// A warning names at most this many databases.
+const NAMES_MAX: usize = 5;
 
 /// Each address that `--on` takes has one of these, unless it's in Go's form.
 const ADDRESS_WORDS: [&str; 8] =
@@ -25,9 +28,9 @@ const ADDRESS_WORDS: [&str; 8] =
 #[derive(clap::Args)]
 pub struct Flags {
     /// Run SQL scripts on this PostgreSQL, MySQL or MariaDB, in a database that is made for them and dropped:
-    /// postgresql://user@localhost/postgres or mysql://root@127.0.0.1:3306. They run with the user's rights, so use
-    /// a test server. Your application's DATABASE_URL, a JDBC URL and 'host=… port=…' work too. The password can be
-    /// in PGPASSWORD, ~/.pgpass or MYSQL_PWD
+    /// postgresql://user@localhost/postgres or mysql://root@127.0.0.1:3306. They run as a temporary account, or as
+    /// the user if it can't create one. Use a test server. Your application's DATABASE_URL, a JDBC URL and
+    /// 'host=… port=…' work too. The password can be in PGPASSWORD, ~/.pgpass or MYSQL_PWD
     #[arg(long, value_name = "URL")]
     on: Option<String>,
     /// With --on, try every order with up to this many pauses [default: 2]
@@ -52,7 +55,7 @@ impl Flags {
             en: "{flag} is only for SQL scripts, whose names end in .sql"))
     }
 
-    /// Nothing connects yet. From now on, Ctrl+C lets a check drop its database first.
+    /// Nothing connects yet. From now on, Ctrl+C lets a check drop its database and its account first.
     pub fn server(&self, lang: Lang) -> Result<Option<Server>, String> {
         let Some(url) = &self.on else { return Ok(None) };
         let connector = fencelab_sql_drivers::connector(url, &|name| std::env::var(name).ok())
@@ -63,7 +66,7 @@ impl Flags {
         ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed))
             .map_err(|error| format!("fencelab: {error}\n"))?;
         let pauses = self.pauses.unwrap_or(ServerSettings::PAUSES);
-        Ok(Some(Server { connector, pauses, is_interrupted }))
+        Ok(Some(Server { connector, pauses, is_interrupted, warning: Once::new() }))
     }
 }
 
@@ -71,6 +74,8 @@ pub struct Server {
     connector: Arc<dyn Connector>,
     pauses: u8,
     is_interrupted: Arc<AtomicBool>,
+    /// One warning about the user's rights is enough for all files.
+    warning: Once,
 }
 
 impl Server {
@@ -86,12 +91,17 @@ impl Server {
         let start = Instant::now();
         let mut bar = None;
         let outcome =
-            server::check(&self.connector, &exercise, &settings, &mut |progress: Progress| {
-                if start.elapsed() > QUIET_TIME {
+            server::check(&self.connector, &exercise, &settings, &mut |notice| match notice {
+                Notice::Exposure(exposure) => {
+                    self.warning
+                        .call_once(|| eprintln!("fencelab: {}", self.exposure(&exposure, lang)));
+                }
+                Notice::Progress(progress) if start.elapsed() > QUIET_TIME => {
                     let bar = bar.get_or_insert_with(|| progress_bar(lang));
                     bar.set_length(progress.known_orders.into());
                     bar.set_position(progress.orders.into());
                 }
+                Notice::Progress(_) => {}
             });
         if let Some(bar) = bar {
             bar.finish_and_clear();
@@ -99,14 +109,42 @@ impl Server {
         outcome
     }
 
+    fn needed_rights(&self) -> &'static str {
+        match self.connector.dialect() {
+            Dialect::Postgresql => "ALTER ROLE … CREATEDB",
+            Dialect::Mysql => "GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …",
+        }
+    }
+
+    /// What a script could reach, and how to prevent that.
+    fn exposure(&self, exposure: &Exposure, lang: Lang) -> String {
+        let rights = self.needed_rights();
+        visible(&match exposure {
+            Exposure::OwnDatabases(names) => {
+                let names = first_names(names, lang);
+                say!(lang,
+                    zh: "警告：脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本以这个用户的身份运行。更安全的做法是另建一个用户，只给这些权限：{rights}",
+                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. A user with only these rights is safer: {rights}")
+            }
+            Exposure::OpenDatabases(names) => {
+                let names = first_names(names, lang);
+                say!(lang,
+                    zh: "警告：脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，包括脚本的临时账号",
+                    en: "warning: the script has the right to change other databases: {names}. The server gives that right to every account, including the script's temporary one")
+            }
+            Exposure::SwitchedRole => say!(lang,
+                zh: "警告：服务器不让临时账号登录，所以改由你的连接切换到这个账号。这能防住误操作，但恶意脚本可以切换回来。要避免这种情况，请用pg_hba.conf允许所有用户凭密码登录的地址",
+                en: "warning: the server doesn't let a temporary account log in, so your own connections switch to that account. That stops accidents, but a malicious script could switch back. To avoid this, use an address at which pg_hba.conf admits any user with a password"),
+        })
+    }
+
     /// Why a check couldn't begin, and the way out.
     pub fn refusal(&self, error: &ServerError, lang: Lang) -> String {
         let address = self.connector.address();
-        let (variable, rights) = match self.connector.dialect() {
-            Dialect::Postgresql => ("PGPASSWORD", "ALTER ROLE … CREATEDB"),
-            Dialect::Mysql => {
-                ("MYSQL_PWD", "GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …")
-            }
+        let rights = self.needed_rights();
+        let variable = match self.connector.dialect() {
+            Dialect::Postgresql => "PGPASSWORD",
+            Dialect::Mysql => "MYSQL_PWD",
         };
         let usual_database = match self.connector.dialect() {
             Dialect::Postgresql => "postgres",
@@ -122,6 +160,12 @@ impl Server {
             ServerError::NeedsTls(why) => say!(lang,
                 zh: "{address}不接受不加密的连接：{why}。fencelab不支持TLS，请用本机的测试服务器",
                 en: "{address} takes no connection without TLS: {why}. fencelab doesn't speak TLS, so use a test server on your own machine"),
+            ServerError::NoHbaEntry(why) => say!(lang,
+                zh: "{address}的pg_hba.conf不允许这个连接：{why}。请给这个用户加一行host规则（不是hostssl；套接字用local）。检查要自己建数据库，所以数据库一栏写all",
+                en: "pg_hba.conf on {address} doesn't allow this connection: {why}. Add a `host` line for this user (not `hostssl`; `local` for a socket). A check makes a database of its own, so write `all` for the database"),
+            ServerError::NoAccount(why) => say!(lang,
+                zh: "{address}不接受脚本的临时账号：{why}。脚本没有运行。请改用一个只有这些权限的用户：{rights}",
+                en: "{address} refuses the script's temporary account: {why}. The script hasn't run. Connect as a user with only these rights instead: {rights}"),
             ServerError::Login(why) => say!(lang,
                 zh: "{address}拒绝登录：{why}。用户名写在地址里（://user@host），密码可以放进{variable}",
                 en: "{address} refuses the login: {why}. Name the user in the address (://user@host); the password can be in {variable}"),
@@ -135,8 +179,8 @@ impl Server {
                 zh: "{address}上没有这个数据库：{why}。请在地址里写一个已有的数据库，比如{usual_database}。脚本在检查自己建的数据库里运行",
                 en: "{address} doesn't have that database: {why}. Name one that exists, such as {usual_database}; the script runs in a database of its own anyway"),
             ServerError::Full(why) => say!(lang,
-                zh: "{address}的连接数满了：{why}。检查要给每个worker开一个连接，另外再开一个。请关掉别的客户端，或调高服务器或这个用户的连接数上限",
-                en: "{address} has no connection left: {why}. A check needs one for each worker, plus one. Close other clients, or raise the connection limit of the server or the user"),
+                zh: "{address}的连接数满了：{why}。检查要给每个worker开一个连接，另外再开一个，使用临时账号时再多一个。请关掉别的客户端，或调高服务器或这个用户的连接数上限",
+                en: "{address} has no connection left: {why}. A check needs one for each worker, plus one, and another if it uses a temporary account. Close other clients, or raise the connection limit of the server or the user"),
             ServerError::Pooler(why) => {
                 let why = why.clone().unwrap_or_else(|| {
                     say!(lang, zh: "两个连接分到了同一个会话", en: "two connections got the same session")
@@ -158,12 +202,21 @@ impl Server {
     }
 
     /// For standard error.
-    pub fn left_behind(&self, database: &str, lang: Lang) -> String {
+    pub fn left_behind(&self, statements: &str, lang: Lang) -> String {
         let address = self.connector.address();
         say!(lang,
-            zh: "fencelab: 这次检查的数据库可能还留在{address}上。请删除它：DROP DATABASE {database};\n",
-            en: "fencelab: this check's database may be left on {address}. To remove it: DROP DATABASE {database};\n")
+            zh: "fencelab: 这次检查的数据库或账号可能还留在{address}上。请这样删除：{statements}\n",
+            en: "fencelab: this check's database or account may be left on {address}. To clean up: {statements}\n")
     }
+}
+
+/// `a, b, c, …`
+fn first_names(names: &[String], lang: Lang) -> String {
+    let mut shown: Vec<_> = names.iter().take(NAMES_MAX).map(String::as_str).collect();
+    if names.len() > NAMES_MAX {
+        shown.push("…");
+    }
+    shown.join(&say!(lang, zh: "、", en: ", "))
 }
 
 /// It's drawn on standard error, and only if that's a terminal.

@@ -21,6 +21,9 @@ fn postgresql_says_why_it_refuses() {
     assert!(status == 2 && told.contains("doesn't have that database"), "{told}");
 
     shop.ask(None, &["CREATE DATABASE shop"]);
+    let (status, told) = end(shop.start(&shop.url("stranger"), HOLDS, None));
+    assert!(status == 2 && told.contains("pg_hba.conf on") && !told.contains("TLS"), "{told}");
+
     reads_the_password_file(&shop);
     notices_a_placeholder_for_the_password(&shop);
     needs_a_connection_for_each_worker_plus_one(&shop, "ALTER USER li CONNECTION LIMIT");

@@ -1,6 +1,8 @@
 //! `--on` harms nothing, and says what's wrong. Each test has a server to itself, since it counts
 //! databases, changes settings and ends that server.
 
+mod account;
+mod libpq;
 mod login;
 mod released;
 
@@ -35,6 +37,8 @@ struct System {
     /// The user `li` has the rights that docs/sql.md names, `guest` has none, and `tls` needs TLS.
     users: &'static [&'static str],
     require_tls: &'static [&'static str],
+    refusal_without_tls: &'static str,
+    scratch_accounts: &'static str,
     password_variable: &'static str,
     scratch_databases: &'static str,
     sleep: &'static str,
@@ -57,6 +61,8 @@ const POSTGRESQL: System = System {
         "CREATE USER tls PASSWORD 'swordfish'",
     ],
     require_tls: &[],
+    refusal_without_tls: "Add a `host` line for this user (not `hostssl`",
+    scratch_accounts: "SELECT rolname FROM pg_roles WHERE rolname LIKE 'fencelab%'",
     password_variable: "PGPASSWORD",
     scratch_databases: "SELECT datname FROM pg_database WHERE datname LIKE 'fencelab%'",
     sleep: "SELECT pg_sleep(600);",
@@ -80,6 +86,8 @@ const MYSQL: System = System {
         "GRANT PROCESS ON *.* TO li",
     ],
     require_tls: &["SET GLOBAL require_secure_transport = ON"],
+    refusal_without_tls: "takes no connection without TLS",
+    scratch_accounts: "SELECT user FROM mysql.user WHERE user LIKE 'fencelab%'",
     password_variable: "MYSQL_PWD",
     scratch_databases: "SHOW DATABASES LIKE 'fencelab%'",
     sleep: "SELECT SLEEP(600);",
@@ -105,9 +113,8 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
     shop.ask(Some("shop"), &table);
 
     two_runs_do_not_meet(&shop);
-    drops_its_database_after_a_mistake(&shop);
+    cleans_up_after_a_mistake_and_ctrl_c(&shop, &shop.url_of_li());
     stops_a_statement_that_never_ends(&shop);
-    drops_its_database_after_ctrl_c(&shop);
     takes_a_password_and_never_prints_it(&shop);
     names_a_wrong_port(&shop);
     if system.scheme == "mysql" {
@@ -118,16 +125,16 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
     let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
     assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);
 
-    let run = shop.start_endless_run();
+    let run = shop.start_endless_run(&shop.url(system.administrator));
     let database = shop.scratch_databases().concat();
     shop.ask(None, system.require_tls);
     let (status, told) = end(shop.start(&shop.url(&format!("tls:{PASSWORD}")), HOLDS, None));
-    assert!(status == 2 && told.contains("takes no connection without TLS"), "{told}");
+    assert!(status == 2 && told.contains(system.refusal_without_tls), "{told}");
 
     drop(server);
     let (status, told) = end(run);
     assert!(status == 3 && told.contains("the connection to the server was lost"), "{told}");
-    assert!(told.contains(&format!("DROP DATABASE {database};")), "{told}");
+    assert!(told.contains(&format!("DROP DATABASE {database}; DROP USER ")), "{told}");
 }
 
 fn two_runs_do_not_meet(shop: &Shop) {
@@ -157,20 +164,18 @@ fn tells_a_table_from_the_database_of_its_name(shop: &Shop) {
     assert_eq!(status, 0, "{told}");
 }
 
-fn drops_its_database_after_a_mistake(shop: &Shop) {
-    let (status, told) = end(shop.start(&shop.url_of_li(), "DELETE FORM account;", None));
-    assert!(status == 2 && told.contains("syntax") && told.contains(":4"), "{told}");
-    shop.assert_nothing_is_left();
-}
-
 fn stops_a_statement_that_never_ends(shop: &Shop) {
-    let (status, told) = end(shop.start_endless_run());
+    let (status, told) = end(shop.start_endless_run(&shop.url_of_li()));
     assert!(status == 3 && told.contains("hasn't ended after 5 s"), "{told}");
     shop.assert_nothing_is_left();
 }
 
-fn drops_its_database_after_ctrl_c(shop: &Shop) {
-    let run = shop.start_endless_run();
+fn cleans_up_after_a_mistake_and_ctrl_c(shop: &Shop, url: &str) {
+    let (status, told) = end(shop.start(url, "DELETE FORM account;", None));
+    assert!(status == 2 && told.contains("syntax") && told.contains(":4"), "{told}");
+    shop.assert_nothing_is_left();
+
+    let run = shop.start_endless_run(url);
     let signal = Command::new("sh").args(["-c", "kill -INT $0", &run.id().to_string()]).status();
     assert!(signal.expect("there is a shell").success());
     let (status, told) = end(run);
@@ -239,30 +244,36 @@ impl Shop {
 
     fn assert_nothing_is_left(&self) {
         assert_eq!(self.scratch_databases(), [""; 0]);
+        assert_eq!(self.ask(None, &[self.system.scratch_accounts]).concat(), []);
         assert!(self.ask(None, &[self.system.sleepers]).is_empty());
     }
 
     fn start(&self, url: &str, script: &str, password: Option<&str>) -> Child {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
-        command.args(["explore", "-", "--lang", "en", "--on", url]).env_clear();
-        command.envs(password.map(|password| (self.system.password_variable, password)));
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut run = command.spawn().expect("the command was built");
-        let mut input = run.stdin.take().expect("it's piped");
-        write!(input, "{ACCOUNTS}{script}").expect("it reads its input");
-        run
+        let variable = password.map(|password| (self.system.password_variable, password));
+        start(url, &format!("{ACCOUNTS}{script}"), variable.as_slice())
     }
 
     /// Returns once its first statement runs.
-    fn start_endless_run(&self) -> Child {
+    fn start_endless_run(&self, url: &str) -> Child {
         let script = format!("{}\n{HOLDS}", self.system.sleep);
-        let mut run = self.start(&self.url_of_li(), &script, None);
+        let mut run = self.start(url, &script, None);
         while self.ask(None, &[self.system.sleepers]).is_empty() {
             assert_eq!(run.try_wait().expect("it has started"), None);
             sleep(Duration::from_millis(20));
         }
         run
     }
+}
+
+fn start(url: &str, text: &str, variables: &[(&str, &str)]) -> Child {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+    command.args(["explore", "-", "--lang", "en", "--on", url]).env_clear();
+    command.envs(variables.iter().copied());
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut run = command.spawn().expect("the command was built");
+    let mut input = run.stdin.take().expect("it's piped");
+    write!(input, "{text}").expect("it reads its input");
+    run
 }
 
 /// The exit status, and all that it has printed.

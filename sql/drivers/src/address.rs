@@ -9,7 +9,7 @@ use fencelab_sql::Dialect;
 
 pub(crate) struct Address {
     pub(crate) dialect: Dialect,
-    /// Those before a URL's path. Parameters can name more.
+    /// Those before a URL's path. Parameters can replace them.
     pub(crate) endpoints: Vec<Endpoint>,
     pub(crate) user: Option<String>,
     /// PostgreSQL takes any bytes.
@@ -31,7 +31,7 @@ impl Address {
     }
 
     /// The values of the parameters with this meaning, in their order and without empty ones.
-    pub(crate) fn values(&self, meaning: Meaning) -> impl Iterator<Item = &str> {
+    fn values(&self, meaning: Meaning) -> impl Iterator<Item = &str> {
         let parameters = self.parameters.iter();
         parameters
             .filter(move |parameter| parameter.meaning() == Some(meaning))

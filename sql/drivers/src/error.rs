@@ -28,6 +28,10 @@ pub enum UrlError {
     Value(&'static str),
     /// The parameter with this name picks the server in a way that we don't follow.
     Unsupported(&'static str),
+    /// The environment variable with this name has a value that we can't use.
+    VariableValue(&'static str),
+    /// The environment variable with this name picks the server in a way that we don't follow.
+    UnsupportedVariable(&'static str),
     /// A parameter sets the isolation level, which a verdict depends on.
     Isolation,
     /// It lists several MySQL servers, or more or fewer ports than hosts.
@@ -116,6 +120,12 @@ impl UrlError {
             Self::Unsupported(name) => say!(lang,
                 zh: "参数{name}决定连接哪台服务器，fencelab不支持。请去掉它，直接写主机和端口",
                 en: "the parameter {name} decides which server to connect to, and fencelab doesn't support it; leave it out, and name the host and the port"),
+            Self::VariableValue(name) => say!(lang,
+                zh: "环境变量{name}的值用不了。请改正或去掉这个变量",
+                en: "the variable {name} has a value that fencelab can't use; correct it or unset it"),
+            Self::UnsupportedVariable(name) => say!(lang,
+                zh: "环境变量{name}决定psql连接哪台服务器，而fencelab不支持，所以没有连接。请去掉这个变量，在地址里写主机和端口",
+                en: "{name} decides which server psql connects to, and fencelab doesn't support it, so it didn't connect; unset {name}, and name the host and the port in the address"),
             Self::Isolation => say!(lang,
                 zh: "地址里有参数设置隔离级别，fencelab不会应用它。请去掉这个参数，在脚本里用SET设置隔离级别",
                 en: "a parameter sets the isolation level, and fencelab wouldn't apply it; leave it out, and SET the level in the script"),

@@ -16,7 +16,7 @@ use mysql::{
     consts::{CapabilityFlags, ColumnFlags, ColumnType},
     prelude::Queryable,
 };
-use std::ops::Range;
+use std::{ops::Range, sync::Arc};
 
 /// The server's defaults may differ, and come back with each reset. A text in a variable can only
 /// be compared with a column of the same collation.
@@ -34,7 +34,11 @@ const REJECTIONS: [u16; 8] = [1020, 1205, 1264, 1690, 1643, 1644, 3572, 3819];
 /// MySQL's own errors, and MariaDB's. A `SIGNAL` may set any other number.
 const SERVER_ERRORS: [Range<u16>; 2] = [1000..5000, 6000..7000];
 const DEADLOCK: u16 = 1213;
-const MISSING_RIGHTS: [u16; 4] = [1044, 1142, 1227, 1419];
+/// For a database, `KILL`, a table, a column, an administrator's statement, what a server option
+/// forbids, a routine, a `GRANT`, and a trigger with the binary log.
+const MISSING_RIGHTS: [u16; 9] = [1044, 1095, 1142, 1143, 1227, 1290, 1370, 1410, 1419];
+/// A wrong password at the login, and a missing global right after it.
+const ACCESS_DENIED: u16 = 1045;
 const INSECURE_TRANSPORT: u16 = 3159;
 const UNKNOWN_DATABASE: u16 = 1049;
 /// For the server, for each user, and for this account.
@@ -73,6 +77,12 @@ impl Connector for Server {
 
     fn database(&self) -> Option<String> {
         self.options.get_db_name().map(str::to_owned)
+    }
+
+    fn with_login(&self, user: &str, password: &str) -> Arc<dyn Connector> {
+        let options = OptsBuilder::from_opts(self.options.clone());
+        let options = options.user(Some(user)).pass(Some(password)).into();
+        Arc::new(Self { options, password_doubt: None })
     }
 
     fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError> {
@@ -207,7 +217,7 @@ fn run_error(error: Error) -> ServerError {
     {
         return ServerError::Rejected(message);
     }
-    if MISSING_RIGHTS.contains(&code) {
+    if MISSING_RIGHTS.contains(&code) || code == ACCESS_DENIED {
         return ServerError::NoRight(message);
     }
     if FAREWELLS.contains(&code) {

@@ -7,7 +7,8 @@ use std::{
 };
 
 /// A line for `localhost` also holds for a socket in libpq's default folder, which depends on the build.
-const DEFAULT_SOCKET_FOLDERS: [&str; 3] = ["/var/run/postgresql", "/run/postgresql", "/tmp"];
+pub(crate) const DEFAULT_SOCKET_FOLDERS: [&str; 3] =
+    ["/var/run/postgresql", "/run/postgresql", "/tmp"];
 
 /// What the first four fields of a line have to match.
 pub(crate) struct Login<'l> {

@@ -17,7 +17,11 @@ use postgres::{
     error::{DbError, ErrorPosition, SqlState},
     types::Type,
 };
-use std::{collections::HashMap, error::Error, sync::OnceLock};
+use std::{
+    collections::HashMap,
+    error::Error,
+    sync::{Arc, OnceLock},
+};
 
 /// `DISCARD ALL` would also drop the driver's own prepared statements, so this lists the script's.
 const RESET: &str = "RESET ALL; CLOSE ALL; DISCARD TEMP; DISCARD SEQUENCES; \
@@ -67,6 +71,18 @@ impl Connector for Server {
 
     fn database(&self) -> Option<String> {
         self.settings.database.clone()
+    }
+
+    fn with_login(&self, user: &str, password: &str) -> Arc<dyn Connector> {
+        let mut config = self.settings.config.clone();
+        config.user(user).password(password);
+        let settings = Settings {
+            config,
+            address: self.address(),
+            database: self.database(),
+            password_doubt: None,
+        };
+        Arc::new(Self { settings, is_pooled: self.is_pooled.clone() })
     }
 
     fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError> {
@@ -187,10 +203,11 @@ fn login_error(error: &postgres::Error) -> ServerError {
         };
     };
     let message = refusal.message();
-    if ["no encryption", "SSL off", "SSL connection is required"]
-        .iter()
-        .any(|words| message.contains(words))
-    {
+    // This message ends in "no encryption" whether or not TLS would have helped.
+    if message.contains("pg_hba.conf") {
+        return ServerError::NoHbaEntry(message.to_owned());
+    }
+    if message.contains("SSL connection is required") {
         return ServerError::NeedsTls(message.to_owned());
     }
     if pooler::is_refusal(message) {

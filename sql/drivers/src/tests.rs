@@ -64,7 +64,7 @@ fn each_part_is_decoded_or_has_a_default() {
     for (text, expected) in [
         ("postgresql://localhost/postgres", ":@localhost:6000/postgres"),
         ("postgresql:///postgres", ":@localhost:6000/postgres"),
-        ("postgresql://:5433", ":@localhost:5433/"),
+        ("postgresql://:6001", ":@localhost:6001/"),
         ("postgresql://[::1]:5433/my%20shop", ":@[::1]:5433/my shop"),
         ("postgresql://a:1,b:2/shop", ":@a:1/shop"),
         ("postgresql://%2Frun%2Fpg/shop", ":@/run/pg:6000/shop"),
@@ -93,13 +93,27 @@ fn the_drivers_still_get_their_own_parameters() {
     assert_eq!(config.get_options(), Some("-c a='b'"));
     assert_eq!(config.get_connect_timeout(), Some(&Duration::from_secs(3)));
     assert_eq!(config.get_target_session_attrs(), TargetSessionAttrs::ReadWrite);
-    assert_eq!(config.get_hosts()[0], Host::Tcp("db".to_owned()));
-    assert_eq!(config.get_ports(), [1, 1]);
+    assert_eq!(config.get_hosts(), [Host::Unix("/run".into())]);
+    assert_eq!(config.get_ports(), [1]);
 
     let address = read("mysql://db?tcp_connect_timeout_ms=70&compress=true").expect("it's fine");
     let options = Opts::from(mysql_options::options(&address, &only_port).expect("it's fine"));
     assert_eq!(options.get_tcp_connect_timeout(), Some(Duration::from_millis(70)));
     assert!(options.get_compress().is_some());
+}
+
+#[test]
+fn a_variable_that_we_cannot_follow_is_refused() {
+    for (name, value, expected) in [
+        ("PGSERVICE", "shop", Some(UrlError::UnsupportedVariable("PGSERVICE"))),
+        ("PGSERVICE", "", None),
+        ("PGPORT", "54x2", Some(UrlError::VariableValue("PGPORT"))),
+        ("PGHOSTADDR", "db", Some(UrlError::VariableValue("PGHOSTADDR"))),
+    ] {
+        let variable = |wanted: &str| (wanted == name).then(|| value.to_owned());
+        assert_eq!(connector("postgresql://db", &variable).err(), expected, "{name}={value}");
+        assert!(connector("mysql://db", &variable).is_ok());
+    }
 }
 
 #[test]

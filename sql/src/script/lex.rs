@@ -36,6 +36,11 @@ impl Token {
         texts.iter().any(|text| self.is(text))
     }
 
+    /// Whether it's a semicolon that goes to the server, as in a routine's body.
+    pub(crate) fn is_inner_semicolon(&self) -> bool {
+        self.kind == Kind::Verbatim && self.text == ";"
+    }
+
     /// As SQL.
     pub(crate) fn written(&self) -> String {
         match self.kind {

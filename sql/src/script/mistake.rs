@@ -113,6 +113,9 @@ pub(crate) enum Problem {
     /// A server's message.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
     Server(String),
+    /// A server's message about a right that the script lacks.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
+    NoRight(String),
     /// A server's message about a statement that reads or resets the tables.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
     OwnStatement(String),
@@ -208,7 +211,10 @@ impl Mistake {
             | Problem::NearComment(_)
             | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
-            Problem::Other(_) | Problem::Server(_) | Problem::OwnStatement(_) => "sql-error",
+            Problem::Other(_)
+            | Problem::Server(_)
+            | Problem::NoRight(_)
+            | Problem::OwnStatement(_) => "sql-error",
         }
     }
 
@@ -303,7 +309,7 @@ impl Mistake {
             Problem::OutsideDatabase(words) => say!(lang,
                 zh: "`{words}`会影响到这次检查的数据库之外",
                 en: "`{words}` would reach beyond the database of this check"),
-            Problem::Server(message) => {
+            Problem::Server(message) | Problem::NoRight(message) => {
                 say!(lang, zh: "服务器报错：{message}", en: "the server says: {message}")
             }
             Problem::OwnStatement(message) => say!(lang,

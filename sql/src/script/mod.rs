@@ -1,8 +1,10 @@
 //! Reads a file: its tokens, statements, workers and mistakes. Nothing here runs a statement.
 
+pub(crate) mod body;
 pub(crate) mod comment;
 pub(crate) mod ddl;
 mod definition;
+pub(crate) mod dump;
 pub(crate) mod file;
 pub(crate) mod lex;
 pub(crate) mod mistake;

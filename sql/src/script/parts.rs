@@ -1,15 +1,17 @@
 //! Splits a text at the comments that mean something.
 
 use super::{
+    body::{defines_routine, is_complete, is_in_body},
     comment::{
         NEVER, NO_LOCK, RESULT, TAKES_LOCK, ZERO_ROWS, after_longest_pause, duration, is_comment,
         near_comment,
     },
+    dump,
     lex::{Dialect, Kind, Token, tokens_in},
     mistake::{Mistake, Problem, TEXT_BYTES_MAX},
     placeholder::suggest_names,
     statement::{Purpose, Statement},
-    value::{TOKEN, Values},
+    value::TOKEN,
     worker::{Worker, workers},
 };
 use std::{mem::take, ops::RangeInclusive, time::Duration};
@@ -99,7 +101,8 @@ impl Parts {
             follows_comment = token.kind == Kind::Comment;
             if token.is(";") && dialect.is_some() && is_in_body(&parts.open_tokens) {
                 parts.open_tokens.push(Token { kind: Kind::Verbatim, ..token });
-            } else if token.is(";") {
+            } else if token.is(";") || token.is_inner_semicolon() && is_complete(&parts.open_tokens)
+            {
                 semicolon_line = Some(token.line);
                 parts.end_statement();
             } else if token.kind != Kind::Comment {
@@ -155,6 +158,13 @@ impl Parts {
             return;
         }
         let mut tokens = take(&mut self.open_tokens);
+        if let Some(dialect) = self.dialect {
+            tokens = dump::adapted(tokens, dialect, self.current == Part::Setup);
+        }
+        if tokens.is_empty() {
+            self.open_marks.clear();
+            return;
+        }
         if self.dialect == Some(Dialect::Postgresql)
             && (tokens[0].is("PREPARE") || defines_routine(&tokens))
         {
@@ -283,39 +293,7 @@ impl Parts {
         // The setup is one thing anyway.
         self.setup
             .retain(|statement| !matches!(statement.purpose, Purpose::Begin | Purpose::Commit));
-        if self.dialect == Some(Dialect::Postgresql) {
-            self.setup.retain(|statement| !empties_search_path(statement));
-        }
     }
-}
-
-fn defines_routine(tokens: &[Token]) -> bool {
-    let mut head = tokens.iter().take_while(|token| !token.is("("));
-    head.next().is_some_and(|verb| verb.is("CREATE"))
-        && head.any(|token| token.is_any(&["FUNCTION", "PROCEDURE", "TRIGGER"]))
-}
-
-/// Whether a semicolon after these tokens is within a routine's body: PostgreSQL's `BEGIN ATOMIC`,
-/// or MySQL's `BEGIN` in a file without `DELIMITER`.
-fn is_in_body(tokens: &[Token]) -> bool {
-    if !defines_routine(tokens) {
-        return false;
-    }
-    let mut depth = 0;
-    for (place, token) in tokens.iter().enumerate().skip(1) {
-        let before = &tokens[place - 1];
-        if before.is("END") && token.is_any(&["IF", "LOOP", "REPEAT", "WHILE"]) {
-            // That `END` has closed no `BEGIN` and no `CASE`.
-            depth += 1;
-        } else if before.is(".") || before.is("END") && token.is("CASE") {
-            continue;
-        } else if token.is_any(&["BEGIN", "CASE"]) {
-            depth += 1;
-        } else if token.is("END") {
-            depth -= 1;
-        }
-    }
-    depth > 0
 }
 
 /// The line on which these statements use a `:token` that none of them has returned before.
@@ -325,12 +303,6 @@ fn service_token_line(statements: &[Statement]) -> Option<u32> {
         .iter()
         .any(|earlier| earlier.names(TOKEN) && (earlier.has("SELECT") || earlier.has("RETURNING")));
     (!is_returned).then(|| statements[first_use].line())
-}
-
-/// `pg_dump` writes this, since it names the schema of everything. A script needn't.
-fn empties_search_path(statement: &Statement) -> bool {
-    let text = statement.with_values(&Values::new());
-    text == "SELECT pg_catalog.set_config('search_path', '', false)"
 }
 
 /// One that we don't run has its own mistake.

@@ -1,6 +1,6 @@
 //! One statement: its purpose, its text for SQLite, and what is refused before SQLite sees it.
 
-mod dialect;
+pub(crate) mod dialect;
 
 use super::{
     definition,

@@ -1,6 +1,7 @@
 //! What the engine needs of a driver. This crate has none, so that the site builds without them.
 
 use crate::{rule::rows::Rows, script::lex::Dialect};
+use std::sync::Arc;
 
 /// A server, and the login for it.
 pub trait Connector: Send + Sync {
@@ -12,6 +13,9 @@ pub trait Connector: Send + Sync {
 
     /// The database that the address names, if any. On PostgreSQL, `PGDATABASE` can name it too.
     fn database(&self) -> Option<String>;
+
+    /// The same server, for another user.
+    fn with_login(&self, user: &str, password: &str) -> Arc<dyn Connector>;
 
     /// Connects to this database or, without one, only so as to make and drop ours.
     ///
@@ -42,6 +46,10 @@ pub enum ServerError {
     Unreachable(String),
     /// It takes only encrypted connections.
     NeedsTls(String),
+    /// PostgreSQL's `pg_hba.conf` doesn't admit this user to this database from this host.
+    NoHbaEntry(String),
+    /// The user may create accounts, but the check's own couldn't be created, or can't log in.
+    NoAccount(String),
     /// It doesn't accept the user or the password.
     Login(String),
     /// It refuses the login, and the password looks like `${DB_PASSWORD}`.

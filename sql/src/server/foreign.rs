@@ -41,7 +41,6 @@ enum Clause {
 
 /// A mistake for each name that may reach one of these `databases`.
 pub(super) fn mistakes(exercise: &Exercise, databases: &[String]) -> Vec<Mistake> {
-    let databases: Vec<String> = databases.iter().map(|name| name.to_lowercase()).collect();
     let script = &exercise.script;
     let parts =
         [&exercise.setup, &script.migration, &script.statements, &exercise.result, &exercise.never];
@@ -50,10 +49,10 @@ pub(super) fn mistakes(exercise: &Exercise, databases: &[String]) -> Vec<Mistake
         statements.iter().any(|own| own.has("PREPARE") || own.has("EXECUTE IMMEDIATE"));
     let mut mistakes = Vec::new();
     for statement in statements {
-        mistakes.extend(in_tokens(&statement.tokens, &databases));
+        mistakes.extend(in_tokens(&statement.tokens, databases));
         if runs_strings {
             for string in &statement.tokens {
-                mistakes.extend(in_tokens(&tokens_of_string(string), &databases));
+                mistakes.extend(in_tokens(&tokens_of_string(string), databases));
             }
         }
     }
@@ -67,7 +66,8 @@ fn tokens_of_string(token: &Token) -> Vec<Token> {
     tokens_in(Some(Dialect::Mysql), text, token.line).0
 }
 
-fn in_tokens(tokens: &[Token], databases: &[String]) -> Vec<Mistake> {
+pub(super) fn in_tokens(tokens: &[Token], databases: &[String]) -> Vec<Mistake> {
+    let databases: Vec<String> = databases.iter().map(|name| name.to_lowercase()).collect();
     let tokens: Vec<&Token> =
         tokens.iter().filter(|token| !token.text.starts_with("/*+")).collect();
     let mut mistakes = Vec::new();

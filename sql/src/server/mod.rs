@@ -1,7 +1,8 @@
-//! Checks a script on the user's own PostgreSQL, MySQL or MariaDB, in a database of its own
-//! (`scratch`). `search` picks the orders, `order` runs one with a `client` for each worker, and
-//! `runner` lets the workers take turns, which says what's right.
+//! Checks a script on the user's own PostgreSQL, MySQL or MariaDB, with a database and an `account`
+//! of its own (`scratch`). `search` picks the orders, `order` runs one with a `client` for each
+//! worker, and `runner` lets the workers take turns, which says what's right.
 
+mod account;
 mod client;
 mod clocks;
 mod comparison;
@@ -10,6 +11,7 @@ mod context;
 mod definitions;
 mod ending;
 mod foreign;
+mod guard;
 mod isolation;
 mod order;
 mod recorder;
@@ -19,12 +21,13 @@ mod script;
 mod search;
 mod session;
 mod settings;
+mod setup;
 mod tables;
 mod text;
 mod vendor;
 
 pub use connection::{Connection, Connector, ServerError};
-pub use settings::{Progress, ServerSettings};
+pub use settings::{Exposure, Notice, Progress, ServerSettings};
 
 use crate::{
     explain::{
@@ -43,9 +46,8 @@ use context::Context;
 use fencelab::explore::Answer;
 use isolation::isolation_levels;
 use runner::ServerRunner;
-use scratch::ScratchDatabase;
+use scratch::{ScratchDatabase, Sessions};
 use search::Search;
-use session::Session;
 use std::{collections::BTreeMap, mem::take, sync::Arc};
 use tables::Tables;
 use vendor::{Lookup, vendor};
@@ -70,7 +72,7 @@ impl From<ServerError> for NoReport {
 pub struct Outcome {
     /// [`Answer::Safe`] means that the script has held in the orders that were tried.
     pub report: Result<Report, NoReport>,
-    /// The name of the check's database, if it couldn't be dropped.
+    /// If the check's database or account couldn't be dropped: the statements that do it.
     pub left_behind: Option<String>,
 }
 
@@ -79,10 +81,10 @@ pub fn check(
     connector: &Arc<dyn Connector>,
     exercise: &Exercise,
     settings: &ServerSettings,
-    show: &mut dyn FnMut(Progress),
+    tell: &mut dyn FnMut(Notice),
 ) -> Outcome {
-    let mut database = ScratchDatabase::new(connector);
-    let report = check_in(&mut database, connector, exercise, settings, show);
+    let mut database = ScratchDatabase::new(connector, &settings.is_interrupted);
+    let report = check_in(&mut database, connector, exercise, settings, tell);
     Outcome { report, left_behind: database.remove() }
 }
 
@@ -91,7 +93,7 @@ fn check_in(
     connector: &Arc<dyn Connector>,
     exercise: &Exercise,
     settings: &ServerSettings,
-    show: &mut dyn FnMut(Progress),
+    tell: &mut dyn FnMut(Notice),
 ) -> Result<Report, NoReport> {
     let vendor = vendor(connector.dialect());
     Mistake::any(script::mistakes(exercise, connector.dialect())).map_err(NoReport::Mistake)?;
@@ -120,14 +122,11 @@ fn check_in(
     vendor.waits(&administrator, &[], Lookup::CommonWaits)?;
     database.create(&administrator)?;
     drop(administrator);
-    let mut sessions = Vec::new();
-    for _ in 0..=exercise.workers.len() {
-        sessions.push(Session::open(
-            connector,
-            Some(&database.name),
-            Arc::clone(&settings.is_interrupted),
-        )?);
+    let sessions = database.open_sessions(exercise)?;
+    if let Some(exposure) = &sessions.exposure {
+        tell(Notice::Exposure(exposure.clone()));
     }
+    let show = &mut |progress| tell(Notice::Progress(progress));
     let mut report = Report { server: Some(server), ..Report::new(exercise, settings.assumptions) };
     match try_orders(&mut report, sessions, &context, settings, show) {
         Ok(()) => Ok(report),
@@ -136,21 +135,22 @@ fn check_in(
     }
 }
 
-/// There's a session for the tables, and one for each worker.
 fn try_orders(
     report: &mut Report,
-    mut sessions: Vec<Session>,
+    sessions: Sessions,
     context: &Context,
     settings: &ServerSettings,
     show: &mut dyn FnMut(Progress),
 ) -> Result<(), Halt> {
-    let tables = Tables::set_up(sessions.remove(0), context)?;
+    setup::set_up(&sessions, context)?;
+    let tables = Tables::new(sessions.tables, sessions.administrator, context)?;
     if let Some(doubt) = tables.hidden_rows() {
         report.answer = Answer::NothingToBreak;
         report.doubt = Some(doubt);
         return Ok(());
     }
     let clients = sessions
+        .workers
         .into_iter()
         .enumerate()
         .map(|(worker, session)| Client::new(session, context, worker));

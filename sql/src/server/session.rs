@@ -157,12 +157,15 @@ impl ServerError {
                 let line = (statement.line() + line).min(statement.last_line());
                 Problem::Server(message).at(line).into()
             }
-            Self::Rejected(message) | Self::Deadlock(message) | Self::NoRight(message) => {
+            Self::Rejected(message) | Self::Deadlock(message) => {
                 Problem::Server(message).at(statement.line()).into()
             }
+            Self::NoRight(message) => Problem::NoRight(message).at(statement.line()).into(),
             Self::TimedOut => Halt::Limit(Limit::ServerTime, Some(statement.line())),
             Self::Unreachable(_)
             | Self::NeedsTls(_)
+            | Self::NoHbaEntry(_)
+            | Self::NoAccount(_)
             | Self::Login(_)
             | Self::PlaceholderPassword(_)
             | Self::ExposedPasswordFile { .. }
@@ -186,6 +189,8 @@ impl From<ServerError> for Halt {
             ServerError::Interrupted => Self::Limit(Limit::Interrupted, None),
             ServerError::Unreachable(_)
             | ServerError::NeedsTls(_)
+            | ServerError::NoHbaEntry(_)
+            | ServerError::NoAccount(_)
             | ServerError::Login(_)
             | ServerError::PlaceholderPassword(_)
             | ServerError::ExposedPasswordFile { .. }

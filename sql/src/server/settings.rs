@@ -1,4 +1,4 @@
-//! What a check on a server assumes, and how far it is.
+//! What a check on a server assumes, and what it tells while it runs.
 
 use crate::rule::settings::Settings;
 use std::sync::{Arc, atomic::AtomicBool};
@@ -10,7 +10,7 @@ pub struct ServerSettings {
     pub assumptions: Settings,
     /// At most this many in one order.
     pub pauses: u8,
-    /// Set it to stop the check. Its database is still dropped.
+    /// Set it to stop the check. Its database and its account are still dropped.
     pub is_interrupted: Arc<AtomicBool>,
 }
 
@@ -23,6 +23,26 @@ impl ServerSettings {
     pub fn new(assumptions: Settings) -> Self {
         Self { assumptions, pauses: Self::PAUSES, is_interrupted: Arc::default() }
     }
+}
+
+/// What a check tells while it runs.
+#[derive(Clone, Debug)]
+pub enum Notice {
+    /// Comes before any statement of the script has run.
+    Exposure(Exposure),
+    /// Comes with each order.
+    Progress(Progress),
+}
+
+/// Why the server can't keep a script within the check's database.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Exposure {
+    /// The script runs as the user, who can't create accounts, and can change these databases.
+    OwnDatabases(Vec<String>),
+    /// The server lets every account change these databases.
+    OpenDatabases(Vec<String>),
+    /// The check's account can't log in, so the user's sessions switch to it, and could switch back.
+    SwitchedRole,
 }
 
 /// How far a check is.

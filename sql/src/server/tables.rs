@@ -1,10 +1,12 @@
-//! The tables on the server: makes them, reads them, and restores them. Each content that is kept
+//! The tables on the server: reads them, and restores them. Each content that is kept
 //! gets a number.
 
 use super::{
+    account::{Administrator, run_or_delegate},
     connection::ServerError,
     context::Context,
     session::Session,
+    setup::run_all,
     vendor::{Care, Catalog, Image},
 };
 use crate::{
@@ -14,7 +16,7 @@ use crate::{
         limit::{Halt, Limit},
         rows::{ColumnName, Rows, Table},
     },
-    script::{lex::Token, statement::Statement, value::Value},
+    script::{lex::Token, value::Value},
 };
 use std::{collections::HashMap, time::Duration};
 
@@ -59,7 +61,8 @@ impl Snapshot {
 
 pub(super) struct Tables<'t> {
     /// It's no worker's, so it sees only what is committed.
-    pub(super) session: Session,
+    session: Session,
+    administrator: Option<Administrator>,
     context: &'t Context<'t>,
     catalog: Catalog,
     table_queries: Vec<String>,
@@ -73,21 +76,20 @@ pub(super) struct Tables<'t> {
 }
 
 impl<'t> Tables<'t> {
-    /// Runs the setup and the migration. What they leave is [`START`].
-    pub(super) fn set_up(session: Session, context: &'t Context) -> Result<Self, Halt> {
+    /// The session has run the setup and the migration. What they've left is [`START`].
+    pub(super) fn new(
+        session: Session,
+        administrator: Option<Administrator>,
+        context: &'t Context,
+    ) -> Result<Self, Halt> {
         let exercise = context.exercise;
-        if context.translator.sets_clock {
-            for statement in context.vendor.install_clock() {
-                session.ask(&statement)?;
-            }
-        }
-        run_all(&session, context, exercise.setup.iter().chain(&exercise.script.migration))?;
         session.reset()?;
         run_all(&session, context, context.session_setup())?;
         let catalog = context.vendor.catalog(&session, exercise)?;
         run_all(&session, context, exercise.result.iter().chain(&exercise.never))?;
         let mut tables = Self {
             session,
+            administrator,
             context,
             table_queries: table_queries(&catalog),
             catalog,
@@ -101,6 +103,11 @@ impl<'t> Tables<'t> {
         tables.keep()?;
         tables.snapshots.extend([Snapshot::default(), Snapshot::default()]);
         Ok(tables)
+    }
+
+    /// The session that may ask who waits for a lock, and cancel a worker's statement.
+    pub(super) fn monitor(&self) -> &Session {
+        self.administrator.as_ref().map_or(&self.session, |administrator| &administrator.session)
     }
 
     /// The doubt about the first statement that reaches a table whose rows we can't see or restore.
@@ -129,8 +136,8 @@ impl<'t> Tables<'t> {
         let own = self.session.ask_texts(self.context.vendor.connection_id())?.concat();
         for statement in self.context.vendor.jitter(&self.catalog, own.parse().unwrap_or_default())
         {
-            match self.session.ask(&statement) {
-                Ok(_) | Err(ServerError::Statement { .. } | ServerError::NoRight(_)) => {}
+            match run_or_delegate(&self.session, self.administrator.as_ref(), &statement) {
+                Ok(()) | Err(ServerError::Statement { .. } | ServerError::NoRight(_)) => {}
                 Err(error) => return Err(error.into()),
             }
         }
@@ -236,7 +243,13 @@ impl<'t> Tables<'t> {
             &self.snapshot(content).image,
             care,
         ));
-        self.session.run(statements)?;
+        if self.catalog.recreates_triggers {
+            for statement in statements {
+                run_or_delegate(&self.session, self.administrator.as_ref(), &statement)?;
+            }
+        } else {
+            self.session.run(statements)?;
+        }
         Ok(())
     }
 
@@ -324,23 +337,6 @@ impl<'t> Tables<'t> {
         let queries = exercise.result.iter().chain(&exercise.never);
         run_all(&self.session, self.context, queries).err().unwrap_or_else(|| error.into())
     }
-}
-
-/// Runs statements that are no worker's, at the time of the setup.
-fn run_all<'s>(
-    session: &Session,
-    context: &Context,
-    statements: impl Iterator<Item = &'s Statement>,
-) -> Result<(), Halt> {
-    for setting in context.set_clock(context.start, true) {
-        session.ask(&setting)?;
-    }
-    for statement in statements {
-        session
-            .ask(&context.text_at(statement, context.start)?)
-            .map_err(|error| error.at(statement))?;
-    }
-    Ok(())
 }
 
 fn table_queries(catalog: &Catalog) -> Vec<String> {

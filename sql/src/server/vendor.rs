@@ -78,8 +78,8 @@ pub(super) trait Vendor {
         like: Option<&str>,
     ) -> Result<String, ServerError>;
 
-    /// It ends the connections to it first.
-    fn drop_database(&self, session: &Session, name: &str) -> Result<(), ServerError>;
+    /// Ends the other connections to the check's database, whose account has the same name.
+    fn end_connections(&self, session: &Session, name: &str) -> Result<(), ServerError>;
 
     /// Those that a statement could reach by their names.
     fn reachable_databases(&self, session: &Session) -> Result<Vec<String>, ServerError>;
@@ -122,6 +122,8 @@ pub(super) struct Catalog {
     /// Triggers mustn't fire while we restore rows.
     pub(super) triggers_off: Vec<String>,
     pub(super) triggers_on: Vec<String>,
+    /// Those statements drop and create the triggers, which may take the administrator.
+    pub(super) recreates_triggers: bool,
     /// The tables whose rows we can't see or restore, by their names.
     pub(super) hidden: Vec<(String, TableFeature)>,
 }

@@ -82,8 +82,15 @@ fn refusal(tokens: &[Token], dialect: Dialect) -> Option<Problem> {
     if first.is("ROLLBACK") && !tokens.iter().any(|token| token.is("TO")) || first.is("COPY") {
         return Some(Problem::unsupported(&verb));
     }
+    outside_words(tokens, dialect).map(Problem::OutsideDatabase)
+}
+
+/// If the statement at the start of these tokens reaches beyond one database: the words that say so.
+pub(crate) fn outside_words(tokens: &[Token], dialect: Dialect) -> Option<String> {
+    let first = tokens.first()?;
+    let verb = first.text.to_uppercase();
     if first.is_any(&SERVER_STATEMENTS) {
-        return Some(Problem::OutsideDatabase(verb));
+        return Some(verb);
     }
     let object = if first.is("SET") {
         let mut words = tokens.iter().map(|token| token.text.to_uppercase());
@@ -93,7 +100,8 @@ fn refusal(tokens: &[Token], dialect: Dialect) -> Option<Problem> {
         let is_database = dialect == Dialect::Mysql && object.is("SCHEMA");
         (object.is_any(&SERVER_OBJECTS) || is_database).then(|| object.text.to_uppercase())?
     } else {
-        return None;
+        let object = after(tokens, "COMMENT ON")?.first()?;
+        object.is_any(&SERVER_OBJECTS).then(|| format!("ON {}", object.text.to_uppercase()))?
     };
-    Some(Problem::OutsideDatabase(format!("{verb} {object}")))
+    Some(format!("{verb} {object}"))
 }

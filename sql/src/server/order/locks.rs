@@ -71,7 +71,7 @@ impl Order<'_, '_> {
             senders.retain(|worker| self.has_sent(*worker));
             let ids: Vec<_> = senders.iter().map(|own| self.runner.clients[*own].id).collect();
             let vendor = self.runner.context.vendor;
-            let waits = vendor.waits(&self.runner.tables.session, &ids, Lookup::AllWaits)?;
+            let waits = vendor.waits(self.runner.tables.monitor(), &ids, Lookup::AllWaits)?;
             if waits.len() == ids.len() {
                 break;
             }
@@ -113,7 +113,7 @@ impl Order<'_, '_> {
             return Ok(Some(victim));
         };
         self.record_waits(waits)?;
-        self.runner.tables.session.ask(&cancel)?;
+        self.runner.tables.monitor().ask(&cancel)?;
         let client = &mut self.runner.clients[victim];
         client.is_victim = true;
         let response = client.receive(client.session.wait())?;
@@ -128,7 +128,7 @@ impl Order<'_, '_> {
         }
         let clients = &self.runner.clients;
         let ids: Vec<_> = workers.iter().map(|worker| clients[*worker].id).collect();
-        let session = &self.runner.tables.session;
+        let session = self.runner.tables.monitor();
         let mut all = Vec::new();
         for wait in self.runner.context.vendor.waits(session, &ids, lookup)? {
             let Some(worker) = clients.iter().position(|own| own.id == wait.waiter) else {

@@ -70,6 +70,6 @@ pub fn copy(lang: Lang) -> String {
 
 pub fn use_test_server(lang: Lang) -> String {
     say!(lang,
-        zh: "命令会新建一个数据库，用完就删。脚本以你的权限执行，所以请用测试服务器。安装方法见Fencelab的README。",
-        en: "It makes a database of its own, and drops it afterwards. The script runs with your rights, so use a test server. Fencelab's README says how to install the command.")
+        zh: "命令会新建一个数据库，用完就删。请用测试服务器。安装方法见Fencelab的README。",
+        en: "It makes a database of its own, and drops it afterwards. Use a test server. Fencelab's README says how to install the command.")
 }

@@ -1,0 +1,208 @@
+//! Accounts on MySQL and MariaDB.
+
+use super::{Account, Accounts, is_allowed};
+use crate::{
+    script::{
+        dump::definer_clause,
+        file::Exercise,
+        lex::{Dialect, Token, after, find, spans, split_at_commas, tokens_in},
+        value::Value,
+    },
+    server::{
+        connection::ServerError,
+        session::{Session, text},
+    },
+};
+use std::{collections::BTreeSet, ops::Range};
+
+/// The first words of the privileges with which a script could change a database.
+const CHANGING_PRIVILEGES: [&str; 11] = [
+    "ALL", "ALTER", "CREATE", "DELETE", "DROP", "EVENT", "EXECUTE", "INDEX", "INSERT", "TRIGGER",
+    "UPDATE",
+];
+
+/// MySQL's error for a statement that it has parsed, but can't prepare.
+const NOT_PREPARABLE: Value = Value::Integer(1295);
+
+pub(super) struct Mysql;
+
+impl Accounts for Mysql {
+    /// The account is for our own host. With `%`, an anonymous account for that host would win.
+    fn name_as_sql(&self, administrator: &Session, name: &str) -> Result<String, ServerError> {
+        let host = administrator.ask_texts("SELECT QUOTE(SUBSTRING_INDEX(USER(), '@', -1))")?;
+        Ok(format!("'{name}'@{}", host.concat()))
+    }
+
+    fn create(&self, administrator: &Session, account: &Account) -> Result<(), ServerError> {
+        let Account { sql, password, .. } = account;
+        administrator.ask(&format!("CREATE USER {sql} IDENTIFIED BY '{password}'")).map(drop)
+    }
+
+    fn grant(
+        &self,
+        administrator: &Session,
+        account: &Account,
+        _: &Exercise,
+    ) -> Result<(), ServerError> {
+        let Account { name, sql, .. } = account;
+        // With `partial_revokes`, only the plain name works. Otherwise its `_` is a wildcard, which
+        // a user who only has `fencelab\_%` has to escape.
+        if !is_allowed(administrator.ask(&format!("GRANT ALL ON `{name}`.* TO {sql}")))? {
+            let escaped = name.replace('_', "\\_");
+            administrator.ask(&format!("GRANT ALL ON `{escaped}`.* TO {sql}"))?;
+        }
+        Ok(())
+    }
+
+    fn switch_statement(&self, _: &Session, _: &Account) -> Result<Option<String>, ServerError> {
+        Ok(None)
+    }
+
+    fn remove(&self, administrator: &Session, account: &Account) -> Result<(), ServerError> {
+        administrator.ask(&format!("DROP USER IF EXISTS {}", account.sql)).map(drop)
+    }
+
+    /// Only databases with tables count, since MariaDB comes with an empty `test` that's open to all.
+    fn exposed_databases(&self, session: &Session) -> Result<Vec<String>, ServerError> {
+        let patterns = match session.ask_texts("SHOW GRANTS") {
+            // With `--skip-grant-tables`, everybody has every right.
+            Err(ServerError::NoRight(_)) => vec!["%".to_owned()],
+            grants => grants?.iter().filter_map(|grant| changeable_pattern(grant)).collect(),
+        };
+
+        let mut names = BTreeSet::new();
+        for pattern in patterns {
+            let databases = session.ask_texts(&format!(
+                "SELECT DISTINCT table_schema FROM information_schema.tables
+                 WHERE table_schema LIKE {} ESCAPE '|' AND table_schema NOT LIKE 'fencelab|_%' ESCAPE '|'
+                     AND table_schema NOT IN ('information_schema', 'performance_schema', 'sys')",
+                literal(&pattern.replace('|', "||").replace('\\', "|"))
+            ))?;
+            names.extend(databases);
+        }
+        Ok(names.into_iter().collect())
+    }
+
+    /// With the binary log on, only an administrator may create a trigger or a function. Their
+    /// bodies run with the rights of their `DEFINER`.
+    fn delegate(
+        &self,
+        administrator: &Session,
+        account: &Account,
+        session: &Session,
+        statement: &str,
+    ) -> Result<bool, ServerError> {
+        let Some(statement) = for_administrator(statement, &account.sql) else { return Ok(false) };
+
+        // A routine keeps the settings that it was created with.
+        let settings = session.ask("SELECT @@sql_mode, @@collation_connection")?.concat();
+        let mode = literal(&text(&settings[0]));
+        let collation = literal(&text(&settings[1]));
+        administrator.ask(&format!("SET sql_mode = {mode}, collation_connection = {collation}"))?;
+
+        if !is_one_statement(administrator, &statement)? {
+            return Ok(false);
+        }
+        administrator.ask(&statement)?;
+        Ok(true)
+    }
+}
+
+fn literal(text: &str) -> String {
+    Value::Text(text.to_owned()).literal(Dialect::Mysql)
+}
+
+/// For a row of `SHOW GRANTS` that allows changes: its databases, as a pattern for `LIKE`.
+fn changeable_pattern(grant: &str) -> Option<String> {
+    let (tokens, _) = tokens_in(Some(Dialect::Mysql), grant, 1);
+    let rest = after(&tokens, "GRANT")?;
+    let (privileges, target) = rest.split_at(find(rest, "ON")?);
+
+    let mut first_words = split_at_commas(privileges).filter_map(<[Token]>::first);
+    if !first_words.any(|word| word.is_any(&CHANGING_PRIVILEGES)) {
+        return None;
+    }
+
+    let database = &target[find(target, ".")? - 1];
+    let pattern = if database.is("*") { "%" } else { database.text.trim_matches(['`', '"']) };
+    Some(pattern.to_owned())
+}
+
+/// A `CREATE TRIGGER` or `CREATE FUNCTION` with this `definer`, or a `DROP TRIGGER`. `None` for any
+/// other statement, and for a name that comes with a database.
+fn for_administrator(statement: &str, definer: &str) -> Option<String> {
+    let (tokens, bytes): (Vec<Token>, Vec<Range<usize>>) =
+        spans(Some(Dialect::Mysql), statement).unzip();
+    if let Some(rest) = after(&tokens, "DROP TRIGGER") {
+        let name = after(rest, "IF EXISTS").unwrap_or(rest);
+        return (name.len() == 1).then(|| statement.to_owned());
+    }
+
+    let verb =
+        ["CREATE OR REPLACE", "CREATE"].into_iter().find(|verb| after(&tokens, verb).is_some())?;
+    let start = definer_clause(&tokens).map_or(verb.split(' ').count(), |clause| clause.end);
+    let rest = ["TRIGGER", "FUNCTION", "AGGREGATE FUNCTION"]
+        .into_iter()
+        .find_map(|kind| after(&tokens[start..], kind))?;
+
+    let after_name = after(rest, "IF NOT EXISTS").unwrap_or(rest).get(1)?;
+    if !after_name.is_any(&["BEFORE", "AFTER", "("]) {
+        return None;
+    }
+    Some(format!("{verb} DEFINER = {definer} {}", &statement[bytes[start].start..]))
+}
+
+/// Asks the server's own parser, since a second statement would run with the administrator's
+/// rights. `PREPARE` runs nothing, and takes a second statement for a syntax error.
+fn is_one_statement(administrator: &Session, statement: &str) -> Result<bool, ServerError> {
+    administrator.ask(&format!("SET @statement = {}", literal(statement)))?;
+    match administrator.ask("PREPARE parsed FROM @statement") {
+        Ok(_) => Ok(true),
+        Err(ServerError::Statement { .. }) => {
+            let errors = administrator.ask("SHOW ERRORS")?;
+            Ok(errors.first().is_some_and(|error| error[1] == NOT_PREPARABLE))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_administrator_only_gets_triggers_and_functions_of_our_database() {
+        for (statement, expected) in [
+            (
+                "create function f() RETURNS int",
+                Some("CREATE DEFINER = us function f() RETURNS int"),
+            ),
+            (
+                "CREATE OR REPLACE DEFINER=`root`@`%` TRIGGER `t` AFTER INSERT",
+                Some("CREATE OR REPLACE DEFINER = us TRIGGER `t` AFTER INSERT"),
+            ),
+            ("DROP TRIGGER IF EXISTS t", Some("DROP TRIGGER IF EXISTS t")),
+            ("DROP TRIGGER shop.t", None),
+            ("CREATE TRIGGER IF NOT EXISTS shop . t BEFORE INSERT", None),
+            ("CREATE FUNCTION shop.1f() RETURNS int", None),
+            ("CREATE FUNCTION f RETURNS STRING SONAME 'f.so'", None),
+            ("CREATE TABLE copy (id int) SELECT f()", None),
+            ("CREATE", None),
+        ] {
+            assert_eq!(for_administrator(statement, "us").as_deref(), expected, "{statement}");
+        }
+    }
+
+    #[test]
+    fn a_grant_exposes_a_database_if_it_allows_changes() {
+        for (grant, expected) in [
+            ("GRANT ALL PRIVILEGES ON *.* TO `li`@`%`", Some("%")),
+            ("GRANT SELECT (`a`, `b`), UPDATE (`a`) ON `Shop`.`product` TO `li`@`%`", Some("Shop")),
+            ("GRANT EXECUTE ON PROCEDURE `my\\_shop`.`reset` TO `li`@`%`", Some("my\\_shop")),
+            ("GRANT SELECT, PROCESS, SHOW VIEW ON *.* TO `li`@`%`", None),
+            ("GRANT `writer`@`%` TO `li`@`%`", None),
+        ] {
+            assert_eq!(changeable_pattern(grant).as_deref(), expected, "{grant}");
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Accounts on PostgreSQL, which calls them roles.
+
+use super::{Account, Accounts, is_allowed};
+use crate::{
+    script::{
+        file::Exercise,
+        lex::{Dialect, after, tokens_in},
+    },
+    server::{connection::ServerError, definitions::statements, session::Session},
+};
+
+/// The settings that `ALTER ROLE … SET` has given the user, such as an isolation level.
+const OWN_SETTINGS: &str = "
+    SELECT quote_ident(name) FROM pg_roles, unnest(rolconfig) setting, split_part(setting, '=', 1) name
+    WHERE rolname = session_user AND name NOT IN ('role', 'session_authorization')";
+
+/// Settings that only affect their own session, but are reserved for superusers.
+const HARMLESS_SETTINGS: [&str; 2] = ["deadlock_timeout", "session_replication_role"];
+
+/// No connection reaches another database's tables, but an owner can alter or drop the database.
+const OWNED_DATABASES: &str = "
+    SELECT datname::text FROM pg_database
+    WHERE pg_has_role(datdba, 'MEMBER') AND datname NOT LIKE 'fencelab\\_%' ORDER BY 1";
+
+pub(super) struct Postgresql;
+
+impl Accounts for Postgresql {
+    fn name_as_sql(&self, _: &Session, name: &str) -> Result<String, ServerError> {
+        Ok(name.to_owned())
+    }
+
+    fn create(&self, administrator: &Session, account: &Account) -> Result<(), ServerError> {
+        let Account { name, password, .. } = account;
+        administrator.ask(&format!("CREATE ROLE {name} LOGIN PASSWORD '{password}'")).map(drop)
+    }
+
+    /// The user stays the database's owner, so that a script can't keep us from dropping it.
+    fn grant(
+        &self,
+        administrator: &Session,
+        account: &Account,
+        exercise: &Exercise,
+    ) -> Result<(), ServerError> {
+        let name = &account.name;
+        administrator.ask(&format!("GRANT ALL ON DATABASE {name} TO {name}"))?;
+        if is_superuser(administrator)? {
+            // A superuser's setup can fill a table that forces row security.
+            administrator.ask(&format!("ALTER ROLE {name} BYPASSRLS"))?;
+        } else {
+            administrator.ask(&format!("GRANT {name} TO CURRENT_USER"))?;
+        }
+
+        // Each of these depends on the server's version or the user's rights. Before PostgreSQL 15,
+        // everybody can create tables in `public` anyway.
+        let mut optional = vec![format!("ALTER SCHEMA public OWNER TO {name}")];
+        for setting in administrator.ask_texts(OWN_SETTINGS)? {
+            optional.push(format!("ALTER ROLE {name} SET {setting} FROM CURRENT"));
+        }
+        for setting in HARMLESS_SETTINGS {
+            if statements(exercise).any(|statement| statement.names(setting)) {
+                optional.push(format!("GRANT SET ON PARAMETER {setting} TO {name}"));
+            }
+        }
+        for statement in optional {
+            match administrator.ask(&statement) {
+                Ok(_) | Err(ServerError::NoRight(_) | ServerError::Statement { .. }) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    fn switch_statement(
+        &self,
+        administrator: &Session,
+        account: &Account,
+    ) -> Result<Option<String>, ServerError> {
+        let setting = if is_superuser(administrator)? { "SESSION AUTHORIZATION" } else { "ROLE" };
+        Ok(Some(format!("SET {setting} {}", account.name)))
+    }
+
+    fn remove(&self, administrator: &Session, account: &Account) -> Result<(), ServerError> {
+        let drop_role = format!("DROP ROLE IF EXISTS {}", account.name);
+        if administrator.ask(&drop_role).is_ok() {
+            return Ok(());
+        }
+        // A right to one of `HARMLESS_SETTINGS` outlasts the database.
+        administrator.run(vec![format!("DROP OWNED BY {}", account.name), drop_role]).map(drop)
+    }
+
+    fn exposed_databases(&self, session: &Session) -> Result<Vec<String>, ServerError> {
+        session.ask_texts(OWNED_DATABASES)
+    }
+
+    fn delegate(
+        &self,
+        administrator: &Session,
+        _: &Account,
+        session: &Session,
+        statement: &str,
+    ) -> Result<bool, ServerError> {
+        if !is_for_administrator(statement) {
+            return Ok(false);
+        }
+        let path = session.ask_texts("SHOW search_path")?.concat();
+        let path = path.replace('\\', "\\\\").replace('\'', "''");
+        let use_path = format!("SELECT pg_catalog.set_config('search_path', E'{path}', true)");
+        is_allowed(administrator.run(vec![use_path, statement.to_owned()]))
+    }
+}
+
+fn is_superuser(session: &Session) -> Result<bool, ServerError> {
+    Ok(session.ask_texts("SHOW is_superuser")? == ["on"])
+}
+
+/// Whether this is one statement that installs or drops an extension, or that switches all triggers
+/// of a table, as `pg_dump --disable-triggers` does.
+fn is_for_administrator(statement: &str) -> bool {
+    // Even in what we take for a string: the server mustn't find a second statement.
+    if statement.contains(';') {
+        return false;
+    }
+    let (tokens, _) = tokens_in(Some(Dialect::Postgresql), statement, 1);
+    if ["CREATE EXTENSION", "DROP EXTENSION"].iter().any(|words| after(&tokens, words).is_some()) {
+        return true;
+    }
+
+    let Some(rest) = after(&tokens, "ALTER TABLE") else { return false };
+    let action = match after(rest, "ONLY").unwrap_or(rest) {
+        [_schema, dot, _table, action @ ..] if dot.is(".") => action,
+        [_table, action @ ..] => action,
+        [] => return false,
+    };
+    ["DISABLE TRIGGER ALL", "ENABLE TRIGGER ALL"]
+        .iter()
+        .any(|words| after(action, words).is_some_and(<[_]>::is_empty))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_administrator_gets_no_statement_that_runs_code_of_the_script() {
+        for (statement, expected) in [
+            ("CREATE EXTENSION IF NOT EXISTS \"uuid-ossp\" WITH SCHEMA public", true),
+            ("ALTER TABLE public.product DISABLE TRIGGER ALL", true),
+            ("CREATE EXTENSION hstore; SELECT f()", false),
+            ("ALTER TABLE product ENABLE TRIGGER ALL, ADD n int DEFAULT f()", false),
+            ("CREATE FUNCTION f() RETURNS int LANGUAGE c AS 'f'", false),
+        ] {
+            assert_eq!(is_for_administrator(statement), expected, "{statement}");
+        }
+    }
+}
