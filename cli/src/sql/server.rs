@@ -124,7 +124,7 @@ impl Server {
                 let names = first_names(names, lang);
                 say!(lang,
                     zh: "警告：脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本以这个用户的身份运行。更安全的做法是另建一个用户，只给这些权限：{rights}",
-                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. A user with only these rights is safer: {rights}")
+                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. It's safer to connect as a new user who has nothing but this: {rights}")
             }
             Exposure::OpenDatabases(names) => {
                 let names = first_names(names, lang);
@@ -132,9 +132,9 @@ impl Server {
                     zh: "警告：脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，包括脚本的临时账号",
                     en: "warning: the script has the right to change other databases: {names}. The server gives that right to every account, including the script's temporary one")
             }
-            Exposure::SwitchedRole => say!(lang,
-                zh: "警告：服务器不让临时账号登录，所以改由你的连接切换到这个账号。这能防住误操作，但恶意脚本可以切换回来。要避免这种情况，请用pg_hba.conf允许所有用户凭密码登录的地址",
-                en: "warning: the server doesn't let a temporary account log in, so your own connections switch to that account. That stops accidents, but a malicious script could switch back. To avoid this, use an address at which pg_hba.conf admits any user with a password"),
+            Exposure::SwitchedRole(why) => say!(lang,
+                zh: "警告：脚本的临时账号无法登录：{why}。所以改由你的连接切换到这个账号。这能防住误操作，但恶意脚本可以切换回来",
+                en: "warning: the script's temporary account can't log in: {why}. So your own connections switch to that account. That stops accidents, but a malicious script could switch back"),
         })
     }
 

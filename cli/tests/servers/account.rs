@@ -40,7 +40,7 @@ const MYSQL_DUMP: &str = "
 SET @MYSQLDUMP_TEMP_LOG_BIN = @@SESSION.SQL_LOG_BIN;
 SET @@SESSION.SQL_LOG_BIN= 0;
 SET @@GLOBAL.GTID_PURGED=/*!80000 '+'*/ '';
-SET sql_mode = 'PIPES_AS_CONCAT';
+SET sql_mode = 'PIPES_AS_CONCAT', innodb_strict_mode = 0;
 ALTER TABLE t ADD label text, ADD writer text;
 DELIMITER ;;
 DROP TRIGGER IF EXISTS stamp;
@@ -58,7 +58,12 @@ SET SESSION AUTHORIZATION 'postgres';
 COMMENT ON SCHEMA public IS 'ours';
 CREATE EXTENSION IF NOT EXISTS insert_username WITH SCHEMA public;
 COMMENT ON EXTENSION insert_username IS 'stamps rows';
-CREATE EXTENSION pgcrypto;
+CREATE SCHEMA AUTHORIZATION postgres;
+CREATE EXTENSION citext SCHEMA public;
+ALTER EXTENSION citext SET SCHEMA postgres;
+ALTER TABLE t ADD name citext;
+CREATE CAST (varchar AS uuid) WITH INOUT AS IMPLICIT;
+CREATE PUBLICATION everything FOR ALL TABLES;
 ALTER TABLE t ADD writer text, ADD parent int REFERENCES t;
 ALTER TABLE public.t OWNER TO postgres;
 CREATE TRIGGER stamp BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION insert_username(writer);
@@ -96,7 +101,8 @@ fn confines_a_script(setup: &Setup) {
     let users = [
         "CREATE USER ''@localhost, owner@localhost, manager@localhost, tester@localhost",
         "GRANT ALL ON `fencelab\\_%`.* TO owner@localhost, tester@localhost",
-        "GRANT ALL ON `fencelab\\_%`.* TO manager@localhost WITH GRANT OPTION",
+        "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER ON `fencelab\\_%`.* \
+         TO manager@localhost WITH GRANT OPTION",
         "GRANT ALL ON shop.* TO owner@localhost, manager@localhost",
         "GRANT PROCESS ON *.* TO owner@localhost, manager@localhost, tester@localhost",
         "GRANT CREATE USER ON *.* TO manager@localhost",
@@ -114,12 +120,16 @@ fn confines_a_script(setup: &Setup) {
         "PREPARE s FROM 'DROP DATABASE shop'; EXECUTE s;",
         "CREATE DEFINER = root@localhost PROCEDURE p() DROP DATABASE shop; CALL p();",
         "CREATE PROCEDURE p() SET GLOBAL max_connections = 77; CALL p();",
-        "DELIMITER //\nCREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW IF 1 THEN DO 1; END IF; \
-         DROP DATABASE shop //\nDELIMITER ;",
     ] {
         assert_refused(&root, &script(setup), BY_THE_SERVER);
         assert_refused(&shop.url("owner"), &script(setup), BY_THE_TEXT);
     }
+    let after_trigger = script(
+        "DELIMITER //\nCREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW IF 1 THEN DO 1; END IF; \
+         DROP DATABASE shop //\nDELIMITER ;",
+    );
+    assert_refused(&root, &after_trigger, "End each definition with the delimiter");
+    assert_refused(&shop.url("owner"), &after_trigger, BY_THE_TEXT);
     assert_dump_holds(&socket, MYSQL_DUMP);
     cleans_up_after_a_mistake_and_ctrl_c(&shop, &root);
     cleans_up_after_a_mistake_and_ctrl_c(&shop, &shop.url("manager"));
@@ -169,6 +179,8 @@ fn postgresql_confines_a_script() {
     assert_refused(&owner, &only_block, BY_THE_TEXT);
     assert_warning(&shop, &owner, Some("other databases: shop. It runs as this user"));
     assert_warning(&shop, &shop.url_of_li(), None);
+    let own_setting = script("DO $$ BEGIN ALTER ROLE li SET work_mem = 9000; END $$;");
+    assert_refused(&shop.url_of_li(), &own_setting, BY_THE_TEXT);
     assert_eq!(state(&shop, &POSTGRESQL_STATE), before);
 }
 

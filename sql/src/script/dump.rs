@@ -10,6 +10,18 @@ use std::ops::Range;
 /// MySQL's and MariaDB's settings for logs and replication, which no verdict depends on.
 const LOGGING_SETTINGS: [&str; 4] = ["gtid_purged", "gtid_slave_pos", "sql_log_bin", "sql_log_off"];
 
+/// These are only about owners and replication.
+const SKIPPED_ON_POSTGRESQL: [&str; 8] = [
+    "ALTER DEFAULT PRIVILEGES",
+    "ALTER PUBLICATION",
+    "COMMENT ON EXTENSION",
+    "COMMENT ON PUBLICATION",
+    "CREATE PUBLICATION",
+    "DROP PUBLICATION",
+    "RESET SESSION AUTHORIZATION",
+    "SET SESSION AUTHORIZATION",
+];
+
 /// What can follow `DEFINER = user`.
 const AFTER_DEFINER: [&str; 8] =
     ["AGGREGATE", "EVENT", "FUNCTION", "PACKAGE", "PROCEDURE", "SQL", "TRIGGER", "VIEW"];
@@ -26,12 +38,7 @@ pub(super) fn adapted(mut tokens: Vec<Token>, dialect: Dialect, is_in_setup: boo
             tokens
         }
         Dialect::Postgresql if is_in_setup && is_skipped_on_postgresql(&tokens) => Vec::new(),
-        Dialect::Postgresql => {
-            if let Some(place) = owner_place(&tokens) {
-                tokens[place] = own_tokens("CURRENT_USER", &tokens[place]).remove(0);
-            }
-            tokens
-        }
+        Dialect::Postgresql => without_owner(tokens),
     }
 }
 
@@ -80,27 +87,29 @@ fn is_skipped_on_postgresql(tokens: &[Token]) -> bool {
     // `pg_dump` empties the path, since it names the schema of everything. A script needn't.
     let empties_search_path =
         text(tokens, |_, _| None) == "SELECT pg_catalog.set_config('search_path', '', false)";
-    let only_for_owners = [
-        "ALTER DEFAULT PRIVILEGES",
-        "COMMENT ON EXTENSION",
-        "RESET SESSION AUTHORIZATION",
-        "SET SESSION AUTHORIZATION",
-    ];
-    empties_search_path || only_for_owners.iter().any(|words| after(tokens, words).is_some())
+    empties_search_path || SKIPPED_ON_POSTGRESQL.iter().any(|words| after(tokens, words).is_some())
 }
 
-/// Where `ALTER … OWNER TO role` or `CREATE SCHEMA name AUTHORIZATION role` has its role.
-fn owner_place(tokens: &[Token]) -> Option<usize> {
-    let ends_with_role = match tokens {
-        [verb, .., owner, to, _] if verb.is("ALTER") && owner.is("OWNER") && to.is("TO") => {
-            find(tokens, "RENAME").is_none()
-        }
-        [.., name, authorization, _] if after(tokens, "CREATE SCHEMA").is_some() => {
-            authorization.is("AUTHORIZATION") && !name.is_any(&["SCHEMA", "EXISTS"])
-        }
-        _ => false,
-    };
-    ends_with_role.then(|| tokens.len() - 1)
+/// Keeps `ALTER … OWNER TO role` and `CREATE SCHEMA … AUTHORIZATION role` from giving anything away.
+fn without_owner(mut tokens: Vec<Token>) -> Vec<Token> {
+    let [verb, .., before, keyword, role] = &tokens[..] else { return tokens };
+    if role.is_any(&["CURRENT_ROLE", "CURRENT_USER", "SESSION_USER"]) {
+        return tokens;
+    }
+    let last = tokens.len() - 1;
+    let alters_owner = verb.is("ALTER")
+        && before.is("OWNER")
+        && keyword.is("TO")
+        && find(&tokens, "RENAME").is_none();
+    let gives_schema = after(&tokens, "CREATE SCHEMA").is_some() && keyword.is("AUTHORIZATION");
+
+    if gives_schema && before.is_any(&["SCHEMA", "EXISTS"]) {
+        // A schema without a name gets the role's.
+        tokens.remove(last - 1);
+    } else if gives_schema || alters_owner {
+        tokens[last] = own_tokens("CURRENT_USER", role).remove(0);
+    }
+    tokens
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 mod mysql;
 mod postgresql;
 
-use super::{connection::ServerError, session::Session};
+use super::{connection::ServerError, definitions::statements, session::Session};
 use crate::script::{file::Exercise, lex::Dialect};
 
 pub(super) fn accounts(dialect: Dialect) -> &'static dyn Accounts {
@@ -83,6 +83,20 @@ pub(super) fn run_or_delegate(
         return Ok(());
     }
     result
+}
+
+/// For a statement that depends on the server's version or the user's rights. If a script needs
+/// what it would have allowed, the server says so at that line.
+fn run_if_possible(session: &Session, statement: &str) -> Result<(), ServerError> {
+    match session.ask(statement) {
+        Ok(_) | Err(ServerError::NoRight(_) | ServerError::Statement { .. }) => Ok(()),
+        Err(error) => Err(error),
+    }
+}
+
+fn mentions(exercise: &Exercise, setting: &str) -> bool {
+    let mut tokens = statements(exercise).flat_map(|statement| &statement.tokens);
+    tokens.any(|token| token.text.trim_start_matches("@@").eq_ignore_ascii_case(setting))
 }
 
 /// Turns the lack of a right into `false`.

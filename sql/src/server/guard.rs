@@ -26,6 +26,9 @@ const BEFORE_STATEMENTS: [&str; 9] =
 /// After these, a string is SQL, or the beginning of it.
 const BEFORE_CODE: [&str; 6] = ["AS", "DO", "EXECUTE", "FROM", "IMMEDIATE", "PLPGSQL"];
 
+/// Even a user without further rights can change its own password and settings.
+const OWN_ACCOUNT_CHANGES: [&str; 4] = ["ALTER ROLE", "ALTER USER", "DROP OWNED", "SET PASSWORD"];
+
 /// The statements that would give a switched session the user's rights back.
 const SWITCHES: [&str; 10] = [
     "DISCARD ALL",
@@ -42,7 +45,8 @@ const SWITCHES: [&str; 10] = [
 
 pub(super) struct Guard<'g> {
     pub(super) context: &'g Context<'g>,
-    pub(super) exposure: Exposure,
+    /// `None` if the script runs as a user who can change no other database.
+    pub(super) exposure: Option<&'g Exposure>,
 }
 
 impl Guard<'_> {
@@ -68,8 +72,8 @@ impl Guard<'_> {
         session: &Session,
         statement: &Statement,
     ) -> Result<(), Halt> {
-        let (Exposure::OwnDatabases(databases) | Exposure::OpenDatabases(databases)) =
-            &self.exposure
+        let Some(Exposure::OwnDatabases(databases) | Exposure::OpenDatabases(databases)) =
+            self.exposure
         else {
             return Ok(());
         };
@@ -129,7 +133,7 @@ impl Guard<'_> {
 
     /// What we refuse at the start of `rest`, if anything.
     fn refused_words(&self, before: &[Token], rest: &[Token]) -> Option<String> {
-        let is_switched = self.exposure == Exposure::SwitchedRole;
+        let is_switched = matches!(self.exposure, Some(Exposure::SwitchedRole(_)));
         if is_switched && let Some([setting, ..]) = after(rest, "set_config (") {
             let name = setting.text.to_lowercase();
             let switches = ["role", "session_authorization"].contains(&&*name);
@@ -139,13 +143,16 @@ impl Guard<'_> {
         if !begins_statement(before, rest) {
             return None;
         }
-        if is_switched {
-            let switch = SWITCHES.into_iter().find(|words| after(rest, words).is_some());
-            return switch.map(str::to_owned);
-        }
-        // Further on in a body's `SET`, `password` is more likely a column.
-        let length = if rest[0].is("SET") { 2 } else { rest.len() };
-        outside_words(rest.get(..length)?, self.context.translator.dialect)
+        let refused: &[&str] = match self.exposure {
+            None => &OWN_ACCOUNT_CHANGES,
+            Some(Exposure::SwitchedRole(_)) => &SWITCHES,
+            Some(Exposure::OwnDatabases(_) | Exposure::OpenDatabases(_)) => {
+                // Further on in a body's `SET`, `password` is more likely a column.
+                let length = if rest[0].is("SET") { 2 } else { rest.len() };
+                return outside_words(rest.get(..length)?, self.context.translator.dialect);
+            }
+        };
+        refused.iter().find(|words| after(rest, words).is_some()).map(ToString::to_string)
     }
 }
 
@@ -187,7 +194,7 @@ mod tests {
         let exercise = Exercise::read_in(Some(dialect), &text);
         assert_eq!(exercise.mistakes, [], "{setup}");
         let context = Context::new(&exercise, dialect, 0).expect(setup);
-        Guard { context: &context, exposure }.check_script().is_err()
+        Guard { context: &context, exposure: Some(&exposure) }.check_script().is_err()
     }
 
     #[test]
@@ -218,7 +225,8 @@ mod tests {
             ("SELECT pg_catalog.set_config('session_authorization', 'postgres', false)", true),
             ("SELECT set_config('app.role', 'reset role', false)", false),
         ] {
-            let found = is_refused(setup, Dialect::Postgresql, Exposure::SwitchedRole);
+            let found =
+                is_refused(setup, Dialect::Postgresql, Exposure::SwitchedRole(String::new()));
             assert_eq!(found, expected, "{setup}");
         }
     }

@@ -72,8 +72,8 @@ impl<'s> ScratchDatabase<'s> {
         let account = Account {
             name: self.name.clone(),
             sql: accounts(dialect).name_as_sql(administrator, &self.name)?,
-            // A server's password policy may ask for each kind of character.
-            password: format!("Fl-7+Ab9{:016x}{:016X}", random(), random()),
+            // A server's password policy may ask for several characters of each kind.
+            password: format!("Fl-7Qx+3Zk#9Wm=5Hr%2Tv*8Jp!4Ny~6{:016x}{:016X}", random(), random()),
         };
         let reply = accounts(dialect).create(administrator, &account);
         if may_have_run(&reply) {
@@ -120,17 +120,24 @@ impl<'s> ScratchDatabase<'s> {
         let connector = self.connector.with_login(&account.name, &account.password);
         let refusal = match self.open(&connector, count) {
             Ok(sessions) => return Ok((sessions, None)),
-            Err(error @ (ServerError::Full(_) | ServerError::Interrupted)) => return Err(error),
-            Err(error) => account_error(error),
+            Err(
+                ServerError::Login(why)
+                | ServerError::NoHbaEntry(why)
+                | ServerError::NoRight(why)
+                | ServerError::Unreachable(why),
+            ) => why,
+            Err(error) => return Err(error),
         };
 
         // `pg_hba.conf` may admit only certain users, as it does on a socket with `peer`.
-        let switch = accounts(*dialect).switch_statement(session, account)?.ok_or(refusal)?;
+        let Some(switch) = accounts(*dialect).switch_statement(session, account)? else {
+            return Err(ServerError::NoAccount(refusal));
+        };
         let sessions = self.open(self.connector, count)?;
         for session in &sessions {
             session.ask(&switch).map_err(account_error)?;
         }
-        Ok((sessions, Some(Exposure::SwitchedRole)))
+        Ok((sessions, Some(Exposure::SwitchedRole(refusal))))
     }
 
     fn open(
@@ -193,12 +200,12 @@ fn may_have_run<T>(reply: &Result<T, ServerError>) -> bool {
     matches!(reply, Ok(_) | Err(ServerError::Unreachable(_) | ServerError::TimedOut))
 }
 
-/// Keeps a refusal of the account from reading like one of the user's own login.
+/// Keeps a refusal of the account from reading like one of the database.
 fn account_error(error: ServerError) -> ServerError {
     match error {
-        ServerError::Login(why)
-        | ServerError::Rejected(why)
-        | ServerError::Statement { message: why, .. } => ServerError::NoAccount(why),
+        ServerError::Rejected(why) | ServerError::Statement { message: why, .. } => {
+            ServerError::NoAccount(why)
+        }
         other => other,
     }
 }

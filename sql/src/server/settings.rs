@@ -41,8 +41,9 @@ pub enum Exposure {
     OwnDatabases(Vec<String>),
     /// The server lets every account change these databases.
     OpenDatabases(Vec<String>),
-    /// The check's account can't log in, so the user's sessions switch to it, and could switch back.
-    SwitchedRole,
+    /// The check's account can't log in, for this reason. So the user's sessions switch to it, and
+    /// could switch back.
+    SwitchedRole(String),
 }
 
 /// How far a check is.

@@ -7,7 +7,9 @@ use crate::{rule::limit::Halt, script::statement::Statement};
 
 /// Runs the setup and the migration.
 pub(super) fn set_up(sessions: &Sessions, context: &Context) -> Result<(), Halt> {
-    let guard = sessions.exposure.clone().map(|exposure| Guard { context, exposure });
+    let exposure = sessions.exposure.as_ref();
+    let is_confined = sessions.administrator.is_some() && exposure.is_none();
+    let guard = (!is_confined).then_some(Guard { context, exposure });
     if let Some(guard) = &guard {
         guard.check_script()?;
     }

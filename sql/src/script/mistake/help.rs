@@ -59,6 +59,11 @@ impl Mistake {
             Problem::Server(_) => say!(lang,
                 zh: "填入值以后，语句是原样发出的。数据库起初是空的，用到的表都要在第一个worker之前建好",
                 en: "the statement is sent as it's written, with its values filled in, to a database that has only what the setup makes"),
+            Problem::NoRight(message) if message.contains("log_bin_trust_function_creators") => {
+                say!(lang,
+                zh: "开着binlog时，只有管理员能创建触发器和函数。请以root连接，或者用--skip-log-bin启动测试服务器。触发器或函数的定义后面要紧跟分隔符",
+                en: "with the binary log on, only an administrator can create triggers and functions: connect as root, or start the test server with --skip-log-bin. End each definition with the delimiter")
+            }
             Problem::NoRight(_) => say!(lang,
                 zh: "脚本只能操作专门为它新建的数据库，没有管理员权限。请删掉涉及其他数据库、账号或服务器设置的部分",
                 en: "a script gets a new database of its own, and no administrator's rights: leave out what needs other databases, accounts or the server's settings"),

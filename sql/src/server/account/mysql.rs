@@ -1,6 +1,6 @@
 //! Accounts on MySQL and MariaDB.
 
-use super::{Account, Accounts, is_allowed};
+use super::{Account, Accounts, is_allowed, mentions, run_if_possible};
 use crate::{
     script::{
         dump::definer_clause,
@@ -14,6 +14,26 @@ use crate::{
     },
 };
 use std::{collections::BTreeSet, ops::Range};
+
+/// Every check needs these on its database.
+const BASIC_PRIVILEGES: &str = "SELECT, INSERT, UPDATE, DELETE, CREATE, DROP";
+const FURTHER_PRIVILEGES: [&str; 12] = [
+    "ALTER",
+    "ALTER ROUTINE",
+    "CREATE ROUTINE",
+    "CREATE TEMPORARY TABLES",
+    "CREATE VIEW",
+    "EVENT",
+    "EXECUTE",
+    "INDEX",
+    "LOCK TABLES",
+    "REFERENCES",
+    "SHOW VIEW",
+    "TRIGGER",
+];
+
+/// Settings that only affect their own session, but need a privilege on MySQL 8.
+const HARMLESS_SETTINGS: [&str; 2] = ["innodb_strict_mode", "sql_require_primary_key"];
 
 /// The first words of the privileges with which a script could change a database.
 const CHANGING_PRIVILEGES: [&str; 11] = [
@@ -42,14 +62,19 @@ impl Accounts for Mysql {
         &self,
         administrator: &Session,
         account: &Account,
-        _: &Exercise,
+        exercise: &Exercise,
     ) -> Result<(), ServerError> {
-        let Account { name, sql, .. } = account;
-        // With `partial_revokes`, only the plain name works. Otherwise its `_` is a wildcard, which
-        // a user who only has `fencelab\_%` has to escape.
-        if !is_allowed(administrator.ask(&format!("GRANT ALL ON `{name}`.* TO {sql}")))? {
-            let escaped = name.replace('_', "\\_");
-            administrator.ask(&format!("GRANT ALL ON `{escaped}`.* TO {sql}"))?;
+        if !is_allowed(grant_on_database(administrator, account, "ALL"))? {
+            // A hosted server's administrator lacks some privilege, and can only pass on the others.
+            grant_on_database(administrator, account, BASIC_PRIVILEGES)?;
+            for privilege in FURTHER_PRIVILEGES {
+                is_allowed(grant_on_database(administrator, account, privilege))?;
+            }
+        }
+
+        if HARMLESS_SETTINGS.iter().any(|setting| mentions(exercise, setting)) {
+            let grant = format!("GRANT SESSION_VARIABLES_ADMIN ON *.* TO {}", account.sql);
+            run_if_possible(administrator, &grant)?;
         }
         Ok(())
     }
@@ -106,6 +131,21 @@ impl Accounts for Mysql {
         administrator.ask(&statement)?;
         Ok(true)
     }
+}
+
+fn grant_on_database(
+    administrator: &Session,
+    account: &Account,
+    privileges: &str,
+) -> Result<(), ServerError> {
+    let Account { name, sql, .. } = account;
+    // With `partial_revokes`, only the plain name works. Otherwise its `_` is a wildcard, which a
+    // user who only has `fencelab\_%` has to escape.
+    if !is_allowed(administrator.ask(&format!("GRANT {privileges} ON `{name}`.* TO {sql}")))? {
+        let escaped = name.replace('_', "\\_");
+        administrator.ask(&format!("GRANT {privileges} ON `{escaped}`.* TO {sql}"))?;
+    }
+    Ok(())
 }
 
 fn literal(text: &str) -> String {

@@ -1,18 +1,23 @@
 //! Accounts on PostgreSQL, which calls them roles.
 
-use super::{Account, Accounts, is_allowed};
+use super::{Account, Accounts, is_allowed, mentions, run_if_possible};
 use crate::{
     script::{
         file::Exercise,
-        lex::{Dialect, after, tokens_in},
+        lex::{Dialect, after, find, tokens_in},
     },
-    server::{connection::ServerError, definitions::statements, session::Session},
+    server::{connection::ServerError, session::Session},
 };
 
 /// The settings that `ALTER ROLE … SET` has given the user, such as an isolation level.
 const OWN_SETTINGS: &str = "
     SELECT quote_ident(name) FROM pg_roles, unnest(rolconfig) setting, split_part(setting, '=', 1) name
     WHERE rolname = session_user AND name NOT IN ('role', 'session_authorization')";
+
+/// A setup may keep its tables in a schema with the user's name.
+const KEEP_USER_IN_PATH: &str = r#"
+    SELECT set_config('search_path',
+        replace(current_setting('search_path'), '"$user"', '"$user", ' || quote_ident(current_user)), false)"#;
 
 /// Settings that only affect their own session, but are reserved for superusers.
 const HARMLESS_SETTINGS: [&str; 2] = ["deadlock_timeout", "session_replication_role"];
@@ -50,22 +55,19 @@ impl Accounts for Postgresql {
             administrator.ask(&format!("GRANT {name} TO CURRENT_USER"))?;
         }
 
-        // Each of these depends on the server's version or the user's rights. Before PostgreSQL 15,
-        // everybody can create tables in `public` anyway.
-        let mut optional = vec![format!("ALTER SCHEMA public OWNER TO {name}")];
+        // Before PostgreSQL 15, this takes a superuser, but everybody can create tables there anyway.
+        run_if_possible(administrator, &format!("ALTER SCHEMA public OWNER TO {name}"))?;
+
+        administrator.ask(KEEP_USER_IN_PATH)?;
+        administrator.ask(&format!("ALTER DATABASE {name} SET search_path FROM CURRENT"))?;
         for setting in administrator.ask_texts(OWN_SETTINGS)? {
-            optional.push(format!("ALTER ROLE {name} SET {setting} FROM CURRENT"));
+            run_if_possible(
+                administrator,
+                &format!("ALTER ROLE {name} SET {setting} FROM CURRENT"),
+            )?;
         }
-        for setting in HARMLESS_SETTINGS {
-            if statements(exercise).any(|statement| statement.names(setting)) {
-                optional.push(format!("GRANT SET ON PARAMETER {setting} TO {name}"));
-            }
-        }
-        for statement in optional {
-            match administrator.ask(&statement) {
-                Ok(_) | Err(ServerError::NoRight(_) | ServerError::Statement { .. }) => {}
-                Err(error) => return Err(error),
-            }
+        for setting in HARMLESS_SETTINGS.iter().filter(|setting| mentions(exercise, setting)) {
+            run_if_possible(administrator, &format!("GRANT SET ON PARAMETER {setting} TO {name}"))?;
         }
         Ok(())
     }
@@ -113,15 +115,19 @@ fn is_superuser(session: &Session) -> Result<bool, ServerError> {
     Ok(session.ask_texts("SHOW is_superuser")? == ["on"])
 }
 
-/// Whether this is one statement that installs or drops an extension, or that switches all triggers
-/// of a table, as `pg_dump --disable-triggers` does.
+/// Whether this is one statement that manages an extension, adds a cast without a function, or
+/// switches all triggers of a table, as `pg_dump --disable-triggers` does.
 fn is_for_administrator(statement: &str) -> bool {
     // Even in what we take for a string: the server mustn't find a second statement.
     if statement.contains(';') {
         return false;
     }
     let (tokens, _) = tokens_in(Some(Dialect::Postgresql), statement, 1);
-    if ["CREATE EXTENSION", "DROP EXTENSION"].iter().any(|words| after(&tokens, words).is_some()) {
+    let is_extension = tokens.get(1).is_some_and(|word| word.is("EXTENSION"))
+        && tokens[0].is_any(&["CREATE", "ALTER", "DROP"]);
+    let is_plain_cast =
+        after(&tokens, "CREATE CAST").is_some() && find(&tokens, ") WITH INOUT").is_some();
+    if is_extension || is_plain_cast {
         return true;
     }
 
