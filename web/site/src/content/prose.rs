@@ -5,6 +5,7 @@ mod blocks;
 mod callouts;
 mod containers;
 mod foreign;
+mod front_matter;
 pub mod html;
 mod marks;
 mod nesting;

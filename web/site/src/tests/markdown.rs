@@ -246,3 +246,51 @@ fn a_class_in_one_language_has_slides_and_questions_with_links_that_work() {
     assert!(site["en/teach/index.html"].contains("week-1/#s3\">Two"));
     assert!(site["en/teach/variants.json"].contains("garbage collection"));
 }
+
+#[test]
+fn front_matter_is_hidden_however_it_was_typed() {
+    for top in [
+        "---\n\tprivate: exam\n---",
+        "---\n\n\u{3000}私密：考试\n\n---",
+        " \n    ---\n    private: exam\n    ---",
+        "\u{200b}---\u{a0}\nprivate: exam\n ----",
+        "<!-- generated -->\n---\n  # a comment\n  private: exam\n...",
+        "---yaml\n\"exam date\": Friday\n---",
+        "---\nDate of the exam (private): Friday\n---",
+        "---\n- private: exam\n---",
+        "---\nnotes: |\n  ---\n\n  ...\n  exam\n---",
+        "---\n{\n  \"private\": \"exam\"\n}\n---",
+        "—\nprivate: exam\n—",
+        "－－－\nprivate：exam\n－－－",
+        "+++\n[extra]\n  exam.day = \"Friday\"\n+++",
+    ] {
+        let (html, problems) = read(&format!("{top}\n\na\n\n---\n\nb"));
+        assert_eq!((&*html, &*problems), ("<p>a</p><hr /><p>b</p>", ""), "{top}");
+    }
+}
+
+#[test]
+fn prose_between_two_rules_is_no_front_matter() {
+    for prose in ["\nRead this first: leases", "**Topic**: leases", "See https://b.org on leases"] {
+        let (html, _) = read(&format!("---\n{prose}\n\n---\n"));
+        assert!(html.contains("leases"), "{prose}");
+    }
+}
+
+#[test]
+fn front_matter_without_an_end_gets_a_warning() {
+    let (_, problems) = read("\n---\nprivate: exam\n\na");
+    assert!(problems.starts_with("en.md:2: warning: readers see this front matter"), "{problems}");
+}
+
+#[test]
+fn indented_front_matter_is_in_no_file_of_the_site() {
+    let folder = starter("front-matter", "en");
+    let file = folder.join("lessons/01-first/en.md");
+    let prose = fs::read_to_string(&file).expect("the starter has prose");
+    put(&file, format!("---\n    private: exam on Friday\n---\n\n{prose}"));
+
+    for (path, content) in built(&folder) {
+        assert!(!content.contains("exam on Friday"), "{path}");
+    }
+}

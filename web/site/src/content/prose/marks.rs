@@ -7,7 +7,7 @@
 use super::{
     Mark, OPTIONS, Prose,
     containers::{self, Numbered},
-    foreign, slips,
+    foreign, front_matter, slips,
 };
 use crate::content::{
     facts::{self, FACTS},
@@ -81,7 +81,7 @@ pub fn restored(text: &str, prose: &Prose) -> String {
 /// Returns the lines without comments, and with placeholders. Adds the marks to `prose`.
 pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
     let text = filled(text, &[]).replace(is_newline, "\n");
-    let skipped = front_matter(&text);
+    let skipped = front_matter::length(&text, prose);
     let first = text[..skipped].matches('\n').count() + 1;
     let mut lines = Vec::new();
     let numbered: Vec<_> = (first..).zip(text[skipped..].split('\n').map(str::to_owned)).collect();
@@ -104,32 +104,6 @@ pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
         lines.push(line);
     }
     lines
-}
-
-/// The length of the settings that other site generators and note-taking programs put at the top.
-fn front_matter(text: &str) -> usize {
-    let blank = text.len() - text.trim_start_matches('\n').len();
-    let mut lines = text[blank..].split_inclusive('\n');
-    let Some(open) = lines.next().filter(|it| ["---", "+++"].contains(&it.trim_end())) else {
-        return 0;
-    };
-    let is_setting = |line: &str| {
-        let key = line.split_once([':', '：', '=']).map(|it| it.0.trim_end());
-        key.is_some_and(|key| key.chars().all(|it| it.is_alphanumeric() || "-_".contains(it)))
-    };
-    let (mut end, mut has_setting) = (blank + open.len(), false);
-    for line in lines {
-        end += line.len();
-        if [open.trim_end(), "..."].contains(&line.trim_end()) {
-            // Otherwise these are two rules, with prose between them.
-            return if has_setting { end } else { 0 };
-        }
-        has_setting |= is_setting(line);
-        if !has_setting && !line.trim().is_empty() && !line.starts_with('#') {
-            return 0;
-        }
-    }
-    0
 }
 
 /// Where code is, in the order of the text.

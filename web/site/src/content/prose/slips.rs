@@ -201,6 +201,15 @@ pub fn too_many_marks(most: usize) -> Problem {
     )
 }
 
+pub fn open_front_matter(fence: &str) -> Problem {
+    Problem::warning(
+        format!(
+            "readers see this front matter, since it never ends: put a line with `{fence}` below it"
+        ),
+        format!("front matter没有结束，读者能看到它：在它下面单独写一行{fence}"),
+    )
+}
+
 pub fn second_title() -> Problem {
     Problem::warning(
         "the title comes from lesson.toml, so this is shown as a heading below it: remove this line, or begin it with `##`",
