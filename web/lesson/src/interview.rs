@@ -34,6 +34,9 @@ pub struct Point<Text> {
     pub follow_up: Text,
     /// The answer to that.
     pub follow_up_answer: Text,
+    /// Whether the interview was published without this point. An answer that made all other points then stays complete.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub added_later: bool,
 }
 
 impl Interview<crate::Words> {
@@ -47,6 +50,7 @@ impl Interview<crate::Words> {
             misconception: point.misconception.clone(),
             follow_up: text(&point.follow_up),
             follow_up_answer: text(&point.follow_up_answer),
+            added_later: point.added_later,
         });
         Interview {
             question: text(&self.question),

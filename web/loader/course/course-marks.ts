@@ -89,7 +89,7 @@ function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): vo
     lesson.element.toggleAttribute("data-finished", isFinished(lesson));
     lesson.element.toggleAttribute("data-next", lesson === next);
     const left = wordsIn(lesson.element.dataset["beliefs"]).filter((belief) => held.includes(belief)).length;
-    if (lesson.done > 0) lesson.element.append(markOf(lesson, left, words));
+    if (lesson.done > 0 || hasStar(lesson.element)) lesson.element.append(markOf(lesson, left, words));
     // A question of a later lesson can lead to one that the reader has skipped.
     else if (left > 0) lesson.element.append(make("span", "mark mark-held", words.held(left)));
   }
@@ -97,9 +97,13 @@ function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): vo
   if (lessons.some(({ done }) => done > 0)) offerToContinue(list, lessons, words);
 }
 
+function hasStar({ dataset }: HTMLElement): boolean {
+  const levels = [...wordsIn(dataset["levels"]), ...wordsIn(dataset["formerStars"])];
+  return levels.some((level) => levelStar(level) === "first");
+}
+
 function markOf({ element, done, tasks }: Standing, left: number, words: Words): HTMLElement {
-  const hasStar = wordsIn(element.dataset["levels"]).some((level) => levelStar(level) === "first");
-  const parts = [words.answered(done, tasks) + (hasStar ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
+  const parts = [words.answered(done, tasks) + (hasStar(element) ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
   const mark = make("span", "mark mark-answered", parts.join(" · "));
   mark.prepend(Object.assign(document.createElement("progress"), { max: tasks, value: done, ariaHidden: "true" }));
   return mark;

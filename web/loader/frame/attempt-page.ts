@@ -52,6 +52,8 @@ export function showQuestions(asked: string[], tools: Tools): void {
   const last = islands.at(-1) ?? spareList();
   if (!last) return;
   const spare = spareSources().filter((source) => asked.includes(source.id));
+  // A question that is shown again brings its own anchor.
+  for (const { id } of spare) document.getElementById(`fl-${last.dataset["lesson"]}-${id}-stem`)?.remove();
   const spareItems = spare.filter((source) => !isLevel(source));
   const lastQuiz = islands.filter((island) => island.localName === "fencelab-quiz").at(-1);
   last.after(...spare.filter(isLevel).map(({ src }) => islandLike(last, "fencelab-level", src)));

@@ -44,6 +44,14 @@ impl InterviewData {
     fn key(&self) -> String {
         format!("fencelab:1:{}:interview:answer", self.lesson)
     }
+
+    fn load(&self) -> Option<State> {
+        let is_in_review = |point: &Point<String>| {
+            let mistake = cards::load(&point.misconception).and_then(|card| card.mistake);
+            mistake == Some(missed_point(&self.lesson, &point.id))
+        };
+        State::from_text(&storage::load(&self.key())?, &self.interview.points, is_in_review)
+    }
 }
 
 /// The properties of the interview.
@@ -71,8 +79,8 @@ impl Parts<'_> {
 pub fn InterviewIsland(props: &InterviewProps) -> Html {
     let data = &*props.data;
     let state = use_reducer(|| {
-        let stored = if data.still { None } else { storage::load(&data.key()) };
-        stored.and_then(|text| State::from_text(&text)).unwrap_or_default()
+        let stored = if data.still { None } else { data.load() };
+        stored.unwrap_or_default()
     });
     let root = use_node_ref();
     let is_saved = use_state_eq(|| true);
@@ -107,7 +115,7 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
 
 /// Saves the state after an act. Once the points are ticked, the missed ones go to the review. Returns whether that worked.
 fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
-    let mut is_saved = storage::save(&data.key(), &state.to_text());
+    let mut is_saved = storage::save(&data.key(), &state.to_text(&data.interview.points));
     if matches!(act, Act::Go(Stage::FollowUp)) {
         for Point { id, misconception, .. } in state.missed(&data.interview.points) {
             let last = cards::load(misconception).map(|kept| kept.last).unwrap_or_default();

@@ -9,6 +9,8 @@ pub struct Kept {
     pub last: String,
     /// Whether the reader has been right, and not by a guess, since the last wrong answer.
     pub is_known: bool,
+    /// The wrong option that the reader chose last, or the point that an interview answer left out.
+    pub mistake: Option<String>,
 }
 
 /// The storage key of a card. The page's script reads cards, too (web/loader/page/kept.ts).
@@ -24,8 +26,9 @@ pub fn load(belief: &str) -> Option<Kept> {
     let step = u8::try_from(step).ok()?;
     let last = parts.next()?.to_owned();
     // Cards of earlier releases lack this field. Only knowing takes a card up a step.
-    let is_known = step > 0 || parts.next() == Some("1");
-    Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last, is_known })
+    let is_known = parts.next() == Some("1") || step > 0;
+    let mistake = parts.next().map(str::to_owned);
+    Some(Kept { card: Card { step, due, sure_and_wrong: wrong == 1 }, last, is_known, mistake })
 }
 
 /// Moves a card after an answer to the question `last`. `option` is the id of the chosen one, if there was a choice,

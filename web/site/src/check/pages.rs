@@ -18,11 +18,11 @@ pub fn check(book: &Book, report: &mut Report) {
         let data = book.root.text(&lesson.file).unwrap_or_default();
         report.problems.extend(toml_file::escapes(&lesson.file, &data));
         report.problems.extend(lesson.embeds().err());
-        for id in &lesson.former_levels {
-            let problem = directive::level(id, book).err();
-            report
-                .problems
-                .extend(problem.map(|why| why.at(spot::of(&lesson.file, "former_levels"))));
+        for (key, ids) in
+            [("former_levels", &lesson.former_levels), ("former_stars", &lesson.former_stars)]
+        {
+            let unknown = ids.iter().filter_map(|id| directive::level(id, book).err());
+            report.problems.extend(unknown.map(|why| why.at(spot::of(&lesson.file, key))));
         }
         for lang in book.langs.iter().copied() {
             let prose = lesson.prose(lang);

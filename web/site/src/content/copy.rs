@@ -145,8 +145,9 @@ fn copy_data(
     }
     // Without its id, the folder can be renamed. No old link leads to a copy, so its former sections and levels can go.
     let data = data.replacen(&format!("id = \"{}\"\n", name_of(&from)), "", 1);
-    let is_former =
-        |line: &str| line.starts_with("former_sections") || line.starts_with("former_levels");
+    let is_former = |line: &str| {
+        ["former_sections", "former_levels", "former_stars"].iter().any(|key| line.starts_with(key))
+    };
     let lines = data.split_inclusive('\n').filter(|line| !is_former(line));
     files.insert(Path::new(id).join("lesson.toml"), lines.collect());
     Ok(())

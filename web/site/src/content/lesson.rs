@@ -54,6 +54,8 @@ pub struct Lesson {
     pub quizzes: BTreeMap<String, Quiz>,
     /// The ids of levels that it no longer shows, for attempts that began with them.
     pub former_levels: Vec<String>,
+    /// Those of them whose star is still the lesson's star.
+    pub former_stars: Vec<String>,
     /// The ids of predictions that it no longer shows. Other sites may still embed them.
     pub former_predictions: Vec<String>,
     /// The names of the sections to which `#s1`, `#s2`, … lead, whatever their order is now.
@@ -247,6 +249,8 @@ struct File {
     #[serde(default)]
     former_levels: Vec<String>,
     #[serde(default)]
+    former_stars: Vec<String>,
+    #[serde(default)]
     former_predictions: Vec<String>,
     #[serde(default)]
     former_sections: Vec<String>,
@@ -372,6 +376,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         covers_until,
         quizzes,
         former_levels: file.former_levels,
+        former_stars: file.former_stars,
         former_predictions: file.former_predictions,
         former_sections: file.former_sections,
         interview: file.interview,

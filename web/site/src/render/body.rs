@@ -62,6 +62,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
         }
         (joined(&sections))
         (moved_levels(lesson, book, lang))
+        (moved_questions(lesson, book, lang))
         (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         (asides.lists(lang))
@@ -79,6 +80,27 @@ fn moved_levels(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
             p.moved-level id={ "Level-" (filed.id()) } {
                 (pick(lang, "这一关已经移到了单独的页面：", "This level now has a page of its own: "))
                 a href={ "../" (filed.path()) } { (filed.title().in_lang(lang)) }
+            }
+        }
+    }
+}
+
+/// The same for questions and predictions. Each has a page for frames, which also works by itself.
+fn moved_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+    let own_page = book.prose().find(|(_, page)| std::ptr::eq(*page, lesson));
+    let root = "../".repeat(own_page.map_or(0, |(path, _)| path.matches('/').count()));
+
+    let guesses = lesson.prose(lang).shown("predict");
+    let shown: Vec<&str> = lesson.asked().map(|item| item.id.as_str()).chain(guesses).collect();
+    let questions = lesson.items().map(|item| (&item.id, ""));
+    let predictions = lesson.former_predictions.iter().map(|id| (id, "predict-"));
+    let moved = questions.chain(predictions).filter(|(id, _)| !shown.contains(&id.as_str()));
+    html! {
+        @for (id, prefix) in moved {
+            p.moved-question id={ "fl-" (lesson.id) "-" (id) "-stem" } {
+                a href={ (root) "embed/" (lesson.id) "/" (prefix) (id) "/" } {
+                    (pick(lang, "这道题已经移到了单独的页面 →", "This question now has a page of its own →"))
+                }
             }
         }
     }

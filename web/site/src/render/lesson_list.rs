@@ -19,7 +19,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
     html! {
         ol.lessons id=(LESSONS_ID) data-course data-end=(end.path) data-end-label=(end.label) {
             @for lesson in book.course() {
-                li data-lesson=(lesson.id) data-items=(item_ids(lesson))
+                li data-lesson=(lesson.id) data-items=(item_ids(lesson)) data-former-stars=(lesson.former_stars.join(" "))
                     data-beliefs=(topic::taught_in(lesson, book).join(" ")) data-levels=(level_ids(lesson, book, lang)) {
                     a href={ (lesson.id) "/" } { (lesson.title.in_lang(lang)) }
                     p.about { (lesson.description.in_lang(lang)) }

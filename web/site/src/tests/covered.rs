@@ -49,7 +49,11 @@ fn a_former_prediction_keeps_its_page_for_frames() {
     assert!(told(&folder).contains("there is no prediction `nope`"));
     put(&file, format!("former_predictions = [\"old\"]\n{text}"));
     assert_eq!(told(&folder), "");
-    assert!(built(&folder).contains_key("en/embed/01-first/predict-old/index.html"));
+
+    let site = built(&folder);
+    assert!(site.contains_key("en/embed/01-first/predict-old/index.html"));
+    let anchor = r#"id="fl-01-first-old-stem"><a href="../embed/01-first/predict-old/""#;
+    assert!(site["en/01-first/index.html"].contains(anchor));
 }
 
 #[test]
