@@ -3,7 +3,9 @@
 import { pack, unpack } from "../link/codec";
 import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "../page/kept";
 import { unlistedQuestions } from "./attempt-v1";
+import type { EmbedAnswers } from "./embed-answers";
 import { firstAnswer, keepFirstAnswer } from "./first-answers";
+import { keysOf, replaceStorage } from "./page-storage";
 
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
 const STATE_MAX = 4_095;
@@ -31,13 +33,17 @@ export class Attempt {
   readonly #newKeys = new Set<string>();
   readonly #prefix: string;
   #isApart = false;
+  // What was answered in this embed on earlier visits. That counts until a system gives its state.
+  #inBrowser: EmbedAnswers | undefined;
   // The questions that the attempt began with. It keeps them, however the lesson changes.
   #began: string[];
 
   constructor(
     readonly lesson: string,
     readonly questions: Questions,
+    inBrowser?: EmbedAnswers,
   ) {
+    this.#inBrowser = inBrowser;
     this.#prefix = `${PREFIX}${lesson}:`;
     this.#began = questions.current;
   }
@@ -67,11 +73,10 @@ export class Attempt {
     if (isOnce && !this.#isApart) keepFirstAnswer(this.lesson, question, isRight);
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
-    this.#newKeys.add(`${this.#prefix}quiz:${question}`).add(this.#prefix + question);
-    if (question.startsWith("level-")) {
-      const progress = PREFIX + question.replace("level-", LEVEL);
-      this.#newKeys.add(progress).add(`${progress}:stars`);
-    }
+    if (this.#right.has(question)) this.#inBrowser?.keepRight(question);
+
+    const { answer, beside } = keysOf(this.lesson, question);
+    this.#newKeys.add(answer).add(beside);
   }
 
   // From 0 to 1. There's none before the first answer that counts.
@@ -83,7 +88,7 @@ export class Attempt {
   // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
   #isRight(id: string): boolean {
     const first = this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
-    return first ?? this.#right.has(id);
+    return first ?? (this.#right.has(id) || this.#inBrowser?.wasRight(id) === true);
   }
 
   get isComplete(): boolean {
@@ -142,26 +147,10 @@ export class Attempt {
   #storeApart(): void {
     const kept = new Map(all().filter(([key]) => this.#newKeys.has(key)));
     this.#isApart = true;
-    Object.defineProperty(window, "localStorage", { configurable: true, value: memory(kept) });
+    this.#inBrowser = undefined;
+    replaceStorage(kept);
   }
 }
 
 // A level's key has no lesson, because several pages show it.
 const isOfLevel = (key: string): boolean => key.startsWith(PREFIX + LEVEL);
-
-// Like the browser's storage, for this page only.
-function memory(kept: Map<string, string>): Storage {
-  const methods = {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
-    removeItem: (key: string) => void kept.delete(key),
-    key: (place: number) => [...kept.keys()][place] ?? null,
-    clear: () => kept.clear(),
-  };
-  return new Proxy(methods as unknown as Storage, {
-    get: (_, name) =>
-      name === "length" ? kept.size : (methods[name as keyof typeof methods] ?? kept.get(String(name))),
-    ownKeys: () => [...kept.keys()],
-    getOwnPropertyDescriptor: (_, name) => ({ configurable: true, enumerable: true, value: kept.get(String(name)) }),
-  });
-}

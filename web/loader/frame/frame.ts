@@ -6,6 +6,7 @@ import { decode, type State } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
 import { reportScore } from "./score";
 import { tell } from "./splice";
+import { followVisit } from "./visit";
 
 // The site around it is told of a new height no more often than this.
 const PAUSE_MS = 250;
@@ -21,11 +22,12 @@ function hideVerdict(): void {
 
 // Returns the student's id, if there's an LMS.
 export function start(tools: Tools): string | undefined {
+  const visit = followVisit();
   const options = new URLSearchParams(location.search);
   const theme = options.get("theme");
   if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
   if (options.get("verdict") === "hidden") hideVerdict();
-  if (options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
+  if (visit.isScored && options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
   const own = document.querySelector<HTMLElement>("[data-own]");
   if (own) showOwn(own, tools.langOf(own));
   if (options.has("workbench")) {
@@ -40,7 +42,7 @@ export function start(tools: Tools): string | undefined {
     const { text, outcome = shown } = event.detail as State & { outcome?: string };
     tell("change", { text, outcome });
   });
-  return reportScore(tools);
+  return reportScore(visit, tools);
 }
 
 // The timeline of the link in the address. Its name is the link, so that readers' versions of two such timelines

@@ -3,11 +3,14 @@
 
 import type { Island } from "../islands/island";
 import type { Tools } from "../page/notes";
-import { Attempt, SCORED } from "./attempt";
+import { Attempt, type Questions, SCORED } from "./attempt";
 import { pageLesson, pageQuestions, showQuestions } from "./attempt-page";
+import { EmbedAnswers } from "./embed-answers";
+import { offerEarlierAnswers, sayUnscored } from "./score-notes";
 import { connectScorm } from "./scorm";
 import { findLms, type Lms } from "./scorm-api";
 import { connectSplice, tell } from "./splice";
+import type { Visit } from "./visit";
 
 // What the page dispatches when an answer is checked.
 interface Answer {
@@ -19,21 +22,37 @@ interface Answer {
 }
 
 // Returns the student's id, if there's an LMS.
-export function reportScore(tools: Tools): string | undefined {
-  const questions = pageQuestions();
+export function reportScore(visit: Visit, tools: Tools): string | undefined {
   const lesson = pageLesson();
   if (lesson === undefined) return undefined;
-  const attempt = new Attempt(lesson, questions);
-  const isScored = questions.current.length + questions.spare.length > 0;
-  const lms = isScored ? findLms() : undefined;
-  const report = isScored ? connect(lms, attempt, tools) : undefined;
-  addEventListener("fencelab-answer", (event) => {
-    const answer = (event as CustomEvent<Answer>).detail;
-    tell("answer", answer);
-    attempt.record(answer.question, answer.correct);
-    report?.(answer.question);
+  onAnswer((answer) => tell("answer", answer));
+
+  const questions = pageQuestions();
+  if (questions.current.length + questions.spare.length === 0) return undefined;
+  if (!visit.isScored) {
+    sayUnscored(visit, tools);
+    return undefined;
+  }
+
+  const lms = findLms();
+  const inBrowser = lms || self === top ? undefined : keepAnswersApart(visit, lesson, questions, tools);
+  const attempt = new Attempt(lesson, questions, inBrowser);
+  const report = connect(lms, attempt, tools);
+  onAnswer(({ question, correct }) => {
+    attempt.record(question, correct);
+    report(question);
   });
   return lms?.get("cmi.core.student_id");
+}
+
+function onAnswer(listener: (answer: Answer) => void): void {
+  addEventListener("fencelab-answer", (event) => listener((event as CustomEvent<Answer>).detail));
+}
+
+function keepAnswersApart(visit: Visit, lesson: string, questions: Questions, tools: Tools): EmbedAnswers | undefined {
+  const answers = EmbedAnswers.install(visit.embedded, lesson, questions.current);
+  if (answers?.hidesAnswers) offerEarlierAnswers(tools);
+  return answers;
 }
 
 function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {

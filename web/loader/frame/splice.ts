@@ -4,6 +4,7 @@ import type { Island } from "../islands/island";
 import type { Tools } from "../page/notes";
 import { type Attempt, SCORED } from "./attempt";
 import { showQuestions } from "./attempt-page";
+import { withdrawEarlierAnswers } from "./score-notes";
 
 // What a site may send. Some of them give the state back as JSON.
 interface Message {
@@ -32,6 +33,7 @@ export function connectSplice(attempt: Attempt, tools: Tools): (question: string
     removeEventListener("message", take);
     if (data.error !== undefined) return;
     attempt.restore(kept(data.state));
+    withdrawEarlierAnswers();
     showQuestions(attempt.asked, tools);
     // The reports so far lacked the earlier answers, and have lowered the score.
     if (attempt.hasNewAnswers) report();

@@ -43,8 +43,11 @@ export function open(at: HTMLElement, tools: Tools): void {
       if (field.value.trim() !== asked) return;
       said.textContent = asked.length === 0 ? "" : words.found(found.length);
       list.replaceChildren(...found.slice(0, LISTED_MAX).map((entry) => item(entry, asked)));
-      const query = field.value === "" ? "" : `?${new URLSearchParams({ q: field.value }).toString()}`;
-      history.replaceState(history.state, "", location.pathname + query);
+      // In a frame, the address has other parameters, too.
+      const address = new URL(location.href);
+      if (field.value === "") address.searchParams.delete("q");
+      else address.searchParams.set("q", field.value);
+      history.replaceState(history.state, "", address);
     } catch (error) {
       console.error(error);
       said.textContent = words.failed;

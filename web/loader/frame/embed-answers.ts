@@ -1,0 +1,99 @@
+// Keeps an embed's answers in the browser, apart from those that were given on the site or in other embeds. So a question
+// shows as answered only where the host was sent a score for it.
+
+import { LEVEL, PREFIX, saysSolved } from "../page/kept";
+import { type Entries, keysOf, type QuestionKeys, replaceStorage } from "./page-storage";
+
+export class EmbedAnswers implements Entries {
+  private constructor(
+    private readonly storage: Storage,
+    // What the keys of this embed's entries begin with.
+    private readonly scope: string,
+    private readonly questions: QuestionKeys[],
+  ) {}
+
+  // Puts the embed's answers in place of the page's storage. Returns nothing if storage is blocked.
+  static install(page: string, lesson: string, questions: string[]): EmbedAnswers | undefined {
+    // Not every browser names the host.
+    const host = location.ancestorOrigins?.[0] ?? "";
+    const firstCounts = document.querySelector("[data-attempts=first]") !== null;
+    // Not below the prefix of progress, so that a progress file doesn't bring answers that the host never heard of.
+    const scope = `fencelab:embed:${JSON.stringify([host, page, lesson, firstCounts])}:`;
+    const keys = questions.map((question) => keysOf(lesson, question));
+    try {
+      const answers = new EmbedAnswers(localStorage, scope, keys);
+      // Some web views have `null` in place of storage.
+      if (!answers.storage) return undefined;
+      replaceStorage(answers);
+      return answers;
+    } catch {
+      return undefined;
+    }
+  }
+
+  get hidesAnswers(): boolean {
+    return this.questions.some((question) => this.#isAnsweredOnlyElsewhere(question));
+  }
+
+  wasRight(question: string): boolean {
+    return this.storage.getItem(`${this.scope}right:${question}`) !== null;
+  }
+
+  keepRight(question: string): void {
+    try {
+      this.storage.setItem(`${this.scope}right:${question}`, "");
+    } catch {
+      // Storage is full: the attempt remembers the answer while the page is open.
+    }
+  }
+
+  // Unfinished work from the site, such as half a script, goes on in the embed.
+  get(key: string): string | undefined {
+    const question = this.#questionOf(key);
+    if (!question) return this.#onSite(key);
+    return this.#own(key) ?? (this.#isAnsweredOnlyElsewhere(question) ? undefined : this.#onSite(key));
+  }
+
+  set(key: string, value: string): void {
+    for (const target of this.#targets(key)) this.storage.setItem(target, value);
+  }
+
+  delete(key: string): void {
+    for (const target of this.#targets(key)) this.storage.removeItem(target);
+  }
+
+  keys(): string[] {
+    const own = this.questions.flatMap(({ answer, beside }) => [answer, beside]);
+    return [...new Set([...Object.keys(this.storage), ...own])].filter((key) => this.get(key) !== undefined);
+  }
+
+  // Work in the embed also counts for the reader's progress on the site, but never replaces what was done there.
+  #targets(key: string): string[] {
+    const question = this.#questionOf(key);
+    if (!question) return [key];
+
+    // The mark lasts, because the embed's answer may come to equal the site's.
+    const apart = `${this.scope}apart:${question.answer}`;
+    const onSite = this.#onSite(key);
+    if (onSite !== undefined && onSite !== this.get(key)) this.storage.setItem(apart, "");
+    return this.storage.getItem(apart) === null ? [this.scope + key, key] : [this.scope + key];
+  }
+
+  #isAnsweredOnlyElsewhere({ answer }: QuestionKeys): boolean {
+    const onSite = this.#onSite(answer);
+    if (onSite === undefined || this.#own(answer) !== undefined) return false;
+    return answer.startsWith(PREFIX + LEVEL) ? saysSolved(onSite) : true;
+  }
+
+  #questionOf(key: string): QuestionKeys | undefined {
+    return this.questions.find(({ answer, beside }) => key === answer || key === beside);
+  }
+
+  #own(key: string): string | undefined {
+    return this.storage.getItem(this.scope + key) ?? undefined;
+  }
+
+  #onSite(key: string): string | undefined {
+    return this.storage.getItem(key) ?? undefined;
+  }
+}
