@@ -179,10 +179,10 @@ test("a number that ends as it began follows the picture again", async ({ page }
   await expect(timeline.field).toHaveValue("29");
 });
 
-test("what is changed in one tab is seen in the other, and lost in none", async ({ page, context }) => {
-  const here = await Timeline.open(page, "en");
+test("what is changed in a lesson's figure in one tab is seen in the other, and lost in none", async ({ page, context }) => {
+  const here = await Timeline.inLesson(page, "en");
   const elsewhere = await context.newPage();
-  const there = await Timeline.open(elsewhere, "en");
+  const there = await Timeline.inLesson(elsewhere, "en");
   const before = await here.text.inputValue();
   await paste(here.text, `${before}# here\n`);
   await expect(there.text).toHaveValue(`${before}# here\n`);
@@ -190,7 +190,7 @@ test("what is changed in one tab is seen in the other, and lost in none", async 
   await expect(here.text).toHaveValue(`${before}# here\n# there\n`);
   await there.show("more");
   await there.button(there.words.reset).click();
-  await expect(here.text).toHaveValue(/A pause 18s/);
+  await expect(here.text).toHaveValue(before);
   await here.button(here.words.undo).click();
   await expect(here.text).toHaveValue(`${before}# here\n# there\n`);
 });

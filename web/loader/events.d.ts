@@ -35,7 +35,7 @@ declare global {
     // A challenge wants a link to this script copied.
     "fencelab-challenge-share": CustomEvent<string>;
     // "Check my SQL" shows this script.
-    "fencelab-sql-draft": CustomEvent<Draft & { change: Change }>;
+    "fencelab-sql-draft": CustomEvent<Draft & { change: Change; isSaved: boolean }>;
     // It wants a link to that script copied, the script saved under this name, or this command copied.
     "fencelab-sql-link": CustomEvent<string>;
     "fencelab-sql-download": CustomEvent<string>;

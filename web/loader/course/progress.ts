@@ -146,8 +146,19 @@ const canUndo = (): boolean => changes.length > 0;
 function imported(entries: readonly Entry[]): boolean {
   const kept = new Map(all());
   if (!keepAll(entries)) return false;
+  showInThisTab(entries.map(([key]) => key));
   remember(entries.map(([key, value]) => [key, kept.get(key), value]));
   return true;
+}
+
+// The lab shows a tab that has visited it that tab's own text (web/playground/src/opener/tab_text.rs), which would hide
+// an imported one. The tab's text stays among the drafts.
+function showInThisTab(keys: string[]): void {
+  try {
+    for (const key of keys) sessionStorage.removeItem(`${key}:visited`);
+  } catch {
+    // Without session storage, a tab has no text of its own.
+  }
 }
 
 // Undoes the last import, except for entries that have changed since.
@@ -155,6 +166,7 @@ function undone(): boolean {
   const kept = new Map(all());
   const untouched = changes.filter(([key, , after]) => kept.get(key) === after);
   if (!keepAll(untouched.map(([key, before]) => [key, before]))) return false;
+  showInThisTab(untouched.map(([key]) => key));
   remember([]);
   return true;
 }

@@ -1,10 +1,10 @@
-// Mounts "Check my SQL", and does what it asks of the page: keeps the draft, copies, saves a file, and shows a verdict.
+// Mounts "Check my SQL", and does what it asks of the page: updates the address, copies, saves a file, and shows a verdict.
 
 import { copy } from "../link/copy-link";
 import type { Lang, Tools } from "../page/notes";
 import { save } from "../page/save";
 import { offerChecks } from "../sql/checks";
-import { type Change, type Draft, fromHash, isLink, keep, kept, toHash } from "../sql/draft";
+import { type Change, type Draft, fromHash, isLink, keepInAddress, toHash } from "../sql/draft";
 import type { Island } from "./island";
 import type { Lab } from "./lab-module";
 import type { Mount } from "./level";
@@ -60,10 +60,10 @@ function mount(
     shortPauses: shown.shortPauses,
     lang,
   }));
-  root.addEventListener("fencelab-sql-draft", ({ detail: { change, ...draft } }) => {
+  root.addEventListener("fencelab-sql-draft", ({ detail: { change, isSaved, ...draft } }) => {
     shown = draft;
     client.stop();
-    said().replaceChildren(follow(change, draft) ? "" : words.notKept);
+    said().replaceChildren(follow(change, draft, isSaved) ? "" : words.notKept);
   });
   root.addEventListener(
     "fencelab-sql-link",
@@ -83,7 +83,7 @@ function mount(
   );
   root.addEventListener("fencelab-sql-news", () => showNews(root));
   const linked = fromHash(location.hash);
-  const app = mount_check_sql(root, { ...props, own: unstored ?? kept(), linked });
+  const app = mount_check_sql(root, { ...props, unstored, linked });
   if (isLink(location.hash) && !linked) root.prepend(tools.notice(lang, "link", words.damaged));
   return {
     destroy(): void {
@@ -93,23 +93,18 @@ function mount(
   };
 }
 
-// Brings the storage or the address up to date. Returns whether that worked.
-function follow(change: Change, draft: Draft): boolean {
-  switch (change) {
-    case "loaded":
-      return true;
-    case "edited": {
-      const isKept = keep(draft);
-      if (!fromHash(location.hash)) unstored = isKept ? undefined : draft;
-      return isKept;
-    }
-    case "opened":
-      history.pushState(null, "", toHash(draft));
-      return true;
-    case "left":
-      history.pushState(null, "", location.pathname + location.search);
-      return true;
+// Brings the address up to date. Returns whether the script is kept, there or in storage.
+function follow(change: Change, draft: Draft, isSaved: boolean): boolean {
+  if (change === "loaded") return true;
+  if (change === "opened") {
+    history.pushState(null, "", toHash(draft));
+    return true;
   }
+
+  if (change === "left") history.pushState(null, "", location.pathname + location.search);
+  if (fromHash(location.hash)) return keepInAddress(draft);
+  unstored = isSaved ? undefined : draft;
+  return isSaved;
 }
 
 function showNews(root: HTMLElement): void {

@@ -193,7 +193,7 @@ export class Island extends HTMLElement {
 
   get hasOwn(): boolean {
     try {
-      return localStorage.getItem(this.key) !== null;
+      return (sessionStorage.getItem(this.key) ?? localStorage.getItem(this.key)) !== null;
     } catch {
       return false;
     }

@@ -62,10 +62,10 @@ export function watch(stop: () => void): void {
   addEventListener("unhandledrejection", (event) => look(event.reason));
 }
 
-// The text stored under this key, if storage works.
+// The text stored under this key, if storage works. The lab's page has one for each tab.
 export function kept(key: string | undefined): string | undefined {
   try {
-    return (key && localStorage.getItem(key)) || undefined;
+    return (key && (sessionStorage.getItem(key) ?? localStorage.getItem(key))) || undefined;
   } catch {
     return undefined;
   }
@@ -87,7 +87,8 @@ export function failedStartNote(lang: Lang, key: string): HTMLElement {
   if (text === undefined) return note(words, lang, words.again, []);
   const card = note(words, lang, words.start, [text]);
   const back = (): void => {
-    localStorage.removeItem(key);
+    sessionStorage.removeItem(key);
+    if (localStorage.getItem(key) === text) localStorage.removeItem(key);
     location.reload();
   };
   card.append(button(words.original, back));

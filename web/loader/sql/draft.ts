@@ -1,7 +1,6 @@
-// Keeps the reader's SQL script in the browser, and puts one into a link: `#sql1.CODEC.DATA`, packed as in codec.ts.
+// Puts an SQL script into a link: `#sql1.CODEC.DATA`, packed as in codec.ts.
 
 import { pack, unpack } from "../link/codec";
-import { all, keepAll, PREFIX } from "../page/kept";
 
 export interface Draft {
   text: string;
@@ -10,14 +9,12 @@ export interface Draft {
 }
 
 // How the script on the page has come about: `Change` in web/playground/src/check_sql/state.rs.
-export type Change = "loaded" | "edited" | "opened" | "left";
+export type Change = "loaded" | "edited" | "replaced" | "opened" | "left";
 
-const KEY = `${PREFIX}sql:lab`;
 const LINK = "#sql1.";
 
-// Returns whether it was stored. Changes to a link's script go into the address, so that they don't replace the reader's own.
-export function keep(draft: Draft): boolean {
-  if (!fromHash(location.hash)) return keepAll([[KEY, JSON.stringify(draft)]]);
+// Changes to a link's script go into the address, so that a reload shows them. Returns whether that worked.
+export function keepInAddress(draft: Draft): boolean {
   try {
     history.replaceState(null, "", toHash(draft));
     return true;
@@ -25,10 +22,6 @@ export function keep(draft: Draft): boolean {
     // Safari limits how often.
     return false;
   }
-}
-
-export function kept(): Draft | undefined {
-  return read(new Map(all()).get(KEY) ?? "");
 }
 
 export const toHash = (draft: Draft): string => LINK + pack(new TextEncoder().encode(JSON.stringify(draft)));

@@ -1,6 +1,7 @@
-//! "Check my SQL": the reader's own tables, workers and script. The page keeps the draft, and makes links and files
+//! "Check my SQL": the reader's own tables, workers and script. The page makes links and files
 //! (web/loader/islands/check-sql.ts).
 
+mod autosave;
 mod server;
 mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -8,7 +9,7 @@ mod tests;
 mod words;
 
 use crate::{
-    opener::{LabPage, Opener, ShelfEntry},
+    opener::{DraftWriter, LabPage, Opener, ShelfEntry, stored_draft, use_draft_writer},
     sql::{self, SqlParts, editor, replay::Replay, use_check, verdict},
     ui::{
         list::each,
@@ -21,10 +22,8 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
-use js_sys::Object;
 use serde::{Deserialize, Serialize};
-use state::{Act, Assumptions, Change, Draft, Origin, State};
-use wasm_bindgen::JsValue;
+use state::{Act, Assumptions, Draft, Origin, State};
 use yew::prelude::*;
 
 /// What the page starts with.
@@ -36,9 +35,9 @@ pub struct CheckSqlData {
     samples: Vec<String>,
     /// How to write a script: pieces of one, each with its meaning.
     format: Vec<(String, String)>,
-    /// The reader's stored draft.
+    /// The reader's draft, if the browser couldn't store it.
     #[serde(skip_serializing)]
-    own: Option<Draft>,
+    unstored: Option<Draft>,
     /// The one in the page's address.
     #[serde(skip_serializing)]
     linked: Option<Draft>,
@@ -51,7 +50,7 @@ impl CheckSqlData {
     /// For static HTML. As JSON, it's the data that the page needs.
     #[must_use]
     pub fn still(samples: Vec<String>, format: Vec<(String, String)>, lang: Lang) -> Self {
-        Self { lang, samples, format, own: None, linked: None, still: true }
+        Self { lang, samples, format, unstored: None, linked: None, still: true }
     }
 }
 
@@ -70,7 +69,10 @@ struct Parts<'a> {
 #[component]
 pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
     let CheckSqlData { lang, still, .. } = *props.data;
-    let state = use_reducer(|| State::new(props.data.clone()));
+    let state = use_reducer(|| {
+        let stored = if still { None } else { autosave::load() };
+        State::new(props.data.clone(), props.data.unstored.clone().or(stored))
+    });
     let root = use_node_ref();
     let editor = editor::use_script(&state.check, "", lang);
     use_effects(&state, &root);
@@ -115,7 +117,10 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
 /// The same places as for a timeline.
 fn bar(Parts { lang, act, sql, .. }: &Parts) -> Html {
     let (lang, labels) = (*lang, common_words::words(*lang));
-    let on_open = act.reform(|entry: ShelfEntry| Act::OpenSample(entry.text));
+    let on_open = act.reform(|entry: ShelfEntry| {
+        let draft = stored_draft(&entry).and_then(|json| autosave::from_json(&json));
+        draft.map_or(Act::OpenSample(entry.text), Act::OpenDraft)
+    });
     let editor = sql.editor.clone();
     let undo = sql.button("undo", labels.undo.to_owned(), Callback::from(move |_| editor.undo()));
     let link = sql.asking("link", labels.link.to_owned(), "fencelab-sql-link", String::new());
@@ -152,28 +157,24 @@ fn reference(Parts { state, lang, .. }: &Parts) -> Html {
     }
 }
 
-/// After each act: tells the page what to keep, and what to show.
+/// After each act: saves the script, and tells the page what to show.
 #[hook]
 fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) {
+    let writer = use_draft_writer(|| DraftWriter::new(LabPage::Sql, Vec::new()));
     let state = state.clone();
     let root = root.clone();
     use_effect_with(state.turn, move |_| {
         if let Some(change) = state.change {
-            tell(&root, "fencelab-sql-draft", &draft_detail(&state.draft(), change));
+            let is_saved = autosave::save(&state, change, &mut writer.borrow_mut());
+            let detail = autosave::to_object(&state.draft());
+            set(&detail, "change", change.as_text().into());
+            set(&detail, "isSaved", is_saved.into());
+            tell(&root, "fencelab-sql-draft", &detail);
         }
         if state.has_news {
             sql::announce_news(&root);
         }
     });
-}
-
-fn draft_detail(Draft { text, faults, short_pauses }: &Draft, change: Change) -> JsValue {
-    let detail = Object::new();
-    set(&detail, "change", change.as_text().into());
-    set(&detail, "text", text.into());
-    set(&detail, "faults", (*faults).into());
-    set(&detail, "shortPauses", (*short_pauses).into());
-    detail.into()
 }
 
 /// Says that the script isn't the reader's draft, and leads back to that.

@@ -11,7 +11,9 @@ use yew::Reducible;
 #[serde(rename_all = "camelCase")]
 pub struct Draft {
     pub text: String,
+    #[serde(default)]
     pub faults: u8,
+    #[serde(default)]
     pub short_pauses: bool,
 }
 
@@ -38,6 +40,7 @@ fencelab::words! {
 
     Loaded = "loaded",
     Edited = "edited",
+    Replaced = "replaced",
     Opened = "opened",
     Left = "left",
 }
@@ -47,6 +50,8 @@ pub enum Act {
     Check(CheckAct),
     Assume(Assumptions),
     OpenSample(String),
+    /// Makes a stored draft this tab's script.
+    OpenDraft(Draft),
     /// Goes back to the reader's draft.
     Leave,
 }
@@ -69,7 +74,7 @@ pub struct State {
 
 impl State {
     /// A link's script is checked at once.
-    pub fn new(data: Rc<CheckSqlData>) -> Self {
+    pub fn new(data: Rc<CheckSqlData>, own: Option<Draft>) -> Self {
         let mut state = Self {
             data,
             check: Check::default(),
@@ -82,11 +87,11 @@ impl State {
         };
         if let Some(linked) = state.data.linked.clone() {
             state.origin = Origin::Link;
-            state.own = state.data.own.clone();
+            state.own = own;
             state.show(linked);
             state.check.apply(CheckAct::Start);
         } else {
-            state.show(state.data.own.clone().unwrap_or_else(|| {
+            state.show(own.unwrap_or_else(|| {
                 sample(state.data.samples.first().cloned().unwrap_or_default())
             }));
         }
@@ -109,7 +114,7 @@ impl State {
     /// It becomes the draft only if the reader has written nothing there.
     fn open_sample(&mut self, text: String) {
         if self.origin == Origin::Draft && !self.has_own_text() {
-            self.change = Some(Change::Edited);
+            self.change = Some(Change::Replaced);
         } else {
             if self.origin == Origin::Draft {
                 self.own = Some(self.draft());
@@ -118,6 +123,14 @@ impl State {
             self.change = Some(Change::Opened);
         }
         self.show(sample(text));
+    }
+
+    fn open_draft(&mut self, draft: Draft) {
+        let change = if self.origin == Origin::Draft { Change::Replaced } else { Change::Left };
+        self.change = Some(change);
+        self.origin = Origin::Draft;
+        self.own = None;
+        self.show(draft);
     }
 
     fn has_own_text(&self) -> bool {
@@ -149,11 +162,10 @@ impl Reducible for State {
                 state.change = Some(Change::Edited);
             }
             Act::OpenSample(text) => state.open_sample(text),
+            Act::OpenDraft(draft) => state.open_draft(draft),
             Act::Leave => {
                 if let Some(own) = state.own.take() {
-                    state.show(own);
-                    state.origin = Origin::Draft;
-                    state.change = Some(Change::Left);
+                    state.open_draft(own);
                 }
             }
         }

@@ -21,7 +21,7 @@ fn draft(text: &str) -> Draft {
 
 fn opened(own: Option<&str>, linked: Option<&str>) -> State {
     let data = CheckSqlData::still(vec!["first".into(), "second".into()], Vec::new(), Lang::En);
-    State::new(Rc::new(CheckSqlData { own: own.map(draft), linked: linked.map(draft), ..data }))
+    State::new(Rc::new(CheckSqlData { linked: linked.map(draft), ..data }), own.map(draft))
 }
 
 fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {
@@ -36,7 +36,7 @@ fn hear_safe() -> Act {
 fn a_sample_becomes_the_draft_of_a_reader_who_has_written_nothing() {
     for own in [None, Some("first"), Some(" \n")] {
         let state = after(opened(own, None), [Act::OpenSample("second".into())]);
-        assert_eq!((state.origin, state.change), (Origin::Draft, Some(Change::Edited)));
+        assert_eq!((state.origin, state.change), (Origin::Draft, Some(Change::Replaced)));
         assert_eq!(state.draft(), Draft { text: "second".into(), ..Draft::default() });
     }
 }

@@ -20,8 +20,8 @@ pub fn script_is_linked(lang: Lang) -> String {
 
 pub fn script_is_sample(lang: Lang) -> String {
     say!(lang,
-        zh: "这是例子，对它的修改只存在网址里。你自己的草稿还在。",
-        en: "This is an example, and your changes to it stay in the address. Your own draft is still there.")
+        zh: "这是例子，改动会另存为一份草稿。你自己的草稿还在。",
+        en: "This is an example, and your changes to it become a new draft. Your own draft is still there.")
 }
 
 pub fn format(lang: Lang) -> String {

@@ -28,8 +28,10 @@ fn opener(parts: &Parts) -> Option<Html> {
         parts.case.as_ref().is_some_and(|case| case.values.is_some() && case.renames.is_empty());
     let is_own = *model.text != *model.original && !has_only_numbers;
     let context = parts.context.clone();
+    let autosave = parts.autosave.clone();
     let on_open = Callback::from(move |entry: ShelfEntry| {
         context.tell(Action::Explore(false));
+        autosave.open(&entry.text);
         context.tell(Action::Open(entry.text));
         if entry.anchor.starts_with("case=") {
             context.tell(Action::Explore(true));

@@ -1,20 +1,16 @@
-//! Hooks that connect the editor to its page: scrolling, storage, timers and focus.
+//! Hooks that connect the editor to its page: scrolling, timers and focus.
 
-use super::{Panel, Screen, menu, model::Model};
+use super::{Panel, Screen, menu};
 use crate::{
     draw::{
         action::Action,
         context::{Context, Want},
     },
-    ui::{
-        hooks::wants_less_motion,
-        storage::{self, replaced_key},
-    },
+    ui::hooks::wants_less_motion,
 };
 use gloo_timers::callback::Interval;
-use std::{cell::RefCell, rc::Rc};
-use wasm_bindgen::{JsCast, closure::Closure};
-use web_sys::{Element, HtmlElement, StorageEvent};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Keeps the middle of the diagram in place when its width changes.
@@ -34,64 +30,6 @@ pub fn use_steady_middle(figure: &NodeRef, width: f64) {
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i32 holds")]
 fn rounded(pixels: f64) -> i32 {
     pixels.clamp(0.0, 1e9).round() as i32
-}
-
-/// Saves the reader's version under `key` whenever it changes, and returns whether that worked. It isn't an
-/// effect: effects run after rendering, so if rendering fails, they never run.
-#[hook]
-pub fn use_autosave(key: Option<&str>, model: &UseReducerHandle<Model>) -> bool {
-    // What was last saved, and whether that worked.
-    let last = use_mut_ref(|| (None, true));
-    use_other_tabs(key, model, &last);
-    let mut last = last.borrow_mut();
-    // A drag is saved when it ends.
-    if let Some(key) = key.filter(|_| model.drag.is_none() && last.0.as_ref() != Some(&model.text))
-    {
-        let saved = match *model.text == *model.original {
-            true => storage::forget(key),
-            false => storage::save(key, &model.text),
-        };
-        // Without storage, undoing works until the page is closed.
-        let before = replaced_key(key);
-        let _ = match model.replaced.as_deref().filter(|before| **before != *model.text) {
-            Some(text) => storage::save(&before, text),
-            None => storage::forget(&before),
-        };
-        *last = (Some(model.text.clone()), saved);
-    }
-    last.1
-}
-
-/// Takes over a version that another tab saved. It is already in storage.
-#[hook]
-fn use_other_tabs(
-    key: Option<&str>,
-    model: &UseReducerHandle<Model>,
-    last: &Rc<RefCell<(Option<String>, bool)>>,
-) {
-    let (dispatcher, last, original) = (model.dispatcher(), last.clone(), model.original.clone());
-    use_effect_with(key.map(str::to_owned), move |key| {
-        let key = key.clone();
-        let follow = Closure::<dyn Fn(StorageEvent)>::new(move |event: StorageEvent| {
-            if key.is_some() && event.key() == key {
-                let text = event.new_value().unwrap_or_else(|| original.to_string());
-                last.replace((Some(text.clone()), true));
-                dispatcher.dispatch(Action::Follow(text));
-            }
-        });
-        let window = web_sys::window();
-        if let Some(window) = &window {
-            let listener = follow.as_ref().unchecked_ref();
-            // This never fails for a window; if it did, the last tab to change the text would win.
-            let _ = window.add_event_listener_with_callback("storage", listener);
-        }
-        move || {
-            if let Some(window) = window {
-                let listener = follow.as_ref().unchecked_ref();
-                let _ = window.remove_event_listener_with_callback("storage", listener);
-            }
-        }
-    });
 }
 
 /// The time between two frames, in milliseconds.

@@ -2,6 +2,7 @@
 //!
 //! `web/styles/lab.css` arranges the parts. In a narrow place, only one [`Panel`] is seen below the picture.
 
+mod autosave;
 mod bar;
 pub mod cases;
 mod change;
@@ -45,14 +46,14 @@ use crate::{
     ui::{
         hooks::{use_said, use_still_page},
         list::each,
-        storage::{self, replaced_key},
         translatable::translatable,
         words,
     },
 };
+use autosave::{Autosave, first_model, use_autosave};
 use cases::{Case, Recognised};
 use fencelab::{store::Policy, wording::Lang};
-use hooks::{use_autosave, use_panel_of_case, use_play, use_steady_middle, use_wanted_focus};
+use hooks::{use_panel_of_case, use_play, use_steady_middle, use_wanted_focus};
 use model::Model;
 use std::rc::Rc;
 use trace::Trace;
@@ -69,7 +70,7 @@ pub struct LabProps {
     pub name: String,
     /// The text that the page has.
     pub text: String,
-    /// The content of a permalink. Such a timeline is saved in the address, not in local storage.
+    /// The content of a permalink. Such a timeline is saved in the address, and its edits also as a draft.
     #[prop_or_default]
     pub opened: Option<Opened>,
     /// The last text that the page passed in.
@@ -120,6 +121,7 @@ struct Parts<'a> {
     screen: &'a UseStateHandle<Screen>,
     layout: &'a Layout,
     editor: &'a Editor,
+    autosave: &'a Rc<Autosave>,
     /// The case that the text comes from.
     case: Option<Recognised<'a>>,
     verdicts: &'a Easel,
@@ -148,11 +150,9 @@ impl Parts<'_> {
 /// The lab.
 #[component]
 pub fn LabIsland(props: &LabProps) -> Html {
-    // The storage key of the reader's version. A timeline from a permalink is saved in the address instead.
-    let key = (!props.still && props.opened.is_none())
-        .then(|| format!("fencelab:1:{}:{}", props.lesson, props.name));
-    let model = use_reducer(|| first_model(props, key.as_deref()));
-    let context = use_lab_context(props, key.clone(), &model);
+    let model = use_reducer(|| first_model(props));
+    let autosave = use_autosave(props, &model);
+    let context = use_lab_context(props, autosave.clone(), &model);
     let context: &Context = &context;
     let [root, figure] = [use_node_ref(), use_node_ref()];
     let [live, pinned, verdicts] = [use_easel(), use_easel(), use_easel()];
@@ -174,7 +174,6 @@ pub fn LabIsland(props: &LabProps) -> Html {
     use_panel_of_case(case.as_ref().map(|it| it.case.title.clone()), &screen);
     share::use_given(&props.given, &model);
     share::use_changes(&root, &props.name, &model);
-    let is_saved = use_autosave(key.as_deref(), &model);
     let (outcome, impact) = head::outcome(&model, context);
     let said = use_said(&outcome);
     use_still_page(&figure);
@@ -189,13 +188,14 @@ pub fn LabIsland(props: &LabProps) -> Html {
         screen: &screen,
         layout: &layout,
         editor: &editor,
+        autosave: &autosave,
         case,
         verdicts: &verdicts,
     };
     let words = context.words();
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
-            data-key={key} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
+            data-key={autosave.key()} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
             data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.picture.is_of_other_text() { words.text_only } else { words.how } }</p>
@@ -218,7 +218,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
                         { text::view(&parts) }
                     </div>
                     <div class="fl-lab-right">
-                        { change::view(&parts, is_saved) }
+                        { change::view(&parts, autosave.is_saved()) }
                         <Trace picture={model.settled_picture().clone()} at={model.stand.map(|stand| stand.at)}
                             blamed={model.settled_picture().blamed(model.lit)} context={context.clone()} />
                     </div>
@@ -230,29 +230,16 @@ pub fn LabIsland(props: &LabProps) -> Html {
     })
 }
 
-fn first_model(props: &LabProps, key: Option<&str>) -> Model {
-    if let Some(opened) = &props.opened {
-        return opened.model(&props.text);
-    }
-    let kept = key.and_then(storage::load);
-    let replaced = key.and_then(|key| storage::load(&replaced_key(key)));
-    Model::new(&props.text, kept.as_deref().unwrap_or(&props.text)).after(replaced)
-}
-
 #[hook]
 fn use_lab_context(
     props: &LabProps,
-    key: Option<String>,
+    autosave: Rc<Autosave>,
     model: &UseReducerHandle<Model>,
 ) -> Rc<Context> {
     let dispatcher = model.dispatcher();
     use_memo((), |()| {
         let act = Callback::from(move |action: Action| {
-            // Save what was typed before parsing and running it: if that fails, the text is safe.
-            // `use_autosave` reports whether it was saved.
-            if let (Action::Type(text), Some(key)) = (&action, &key) {
-                let _ = storage::save(key, text);
-            }
+            autosave.prepare(&action);
             dispatcher.dispatch(action);
         });
         let id = AttrValue::from(format!("fl-{}-{}", props.lesson, props.name));

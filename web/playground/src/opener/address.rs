@@ -1,34 +1,19 @@
 //! The anchor of the lab's address, which can name an example or a part of the list.
 
-use wasm_bindgen::{JsCast, JsValue, closure::Closure};
+use crate::ui::hooks::use_window_event;
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// Calls `follow` with the anchor that the page opens with, and with each later one.
 #[hook]
 pub fn use_anchor(follow: Callback<String>) {
-    use_effect_with((), move |()| {
-        let look = move || {
-            if let Some(anchor) = anchor() {
-                follow.emit(anchor);
-            }
-        };
-        look();
-        let listener = Closure::<dyn Fn()>::new(look);
-        let window = web_sys::window();
-        if let Some(window) = &window {
-            // This never fails for a window.
-            let _ = window
-                .add_event_listener_with_callback("hashchange", listener.as_ref().unchecked_ref());
-        }
-        move || {
-            if let Some(window) = window {
-                let _ = window.remove_event_listener_with_callback(
-                    "hashchange",
-                    listener.as_ref().unchecked_ref(),
-                );
-            }
+    let look = Callback::from(move |()| {
+        if let Some(anchor) = anchor() {
+            follow.emit(anchor);
         }
     });
+    use_window_event("hashchange", look.reform(|_| ()));
+    use_effect_with((), move |()| look.emit(()));
 }
 
 /// Permalinks have a dot and no `=`, and the page's script opens those.

@@ -1,4 +1,4 @@
-//! The reader's own timelines: drafts that made room for another text, and figures that were edited in a lesson.
+//! The reader's own texts: drafts of timelines and of SQL scripts, and figures that were edited in a lesson.
 
 use super::{
     shelf::{LabPage, ShelfEntry},
@@ -6,12 +6,10 @@ use super::{
 };
 use crate::ui::storage;
 use fencelab::wording::Lang;
-use js_sys::Date;
+use js_sys::{Date, JSON, Reflect};
 use wasm_bindgen::JsValue;
 
 const PREFIX: &str = "fencelab:1:";
-/// The key of a draft goes on with the time at which it was put away, in milliseconds since 1970.
-const DRAFT: &str = "fencelab:1:lab:draft:";
 const DRAFT_ANCHOR: &str = "start=draft/";
 
 /// Keys that look like an edit's: review cards, levels, and the texts that the lab's pages show anyway.
@@ -23,25 +21,83 @@ const TITLE_CHARS_MAX: usize = 60;
 pub fn all(lang: Lang) -> Vec<ShelfEntry> {
     let mut stored = storage::all(PREFIX);
     stored.sort();
-    let drafts = stored.iter().rev().filter_map(|(key, text)| draft(key, text, lang));
-    drafts.chain(stored.iter().filter_map(|(key, text)| edit(key, text, lang))).collect()
+
+    let mut entries = Vec::new();
+    for page in [LabPage::Timeline, LabPage::Sql] {
+        entries.extend(stored.iter().filter_map(|(key, text)| draft(page, key, text, lang)));
+    }
+    entries.sort_by(|one, other| other.anchor.cmp(&one.anchor));
+    entries.extend(stored.iter().filter_map(|(key, text)| edit(key, text, lang)));
+    entries
 }
 
-/// Keeps a text among the drafts. Returns whether that worked.
-pub fn put_away(text: &str) -> bool {
-    storage::save(&format!("{DRAFT}{}", Date::now()), text)
+/// Keeps a text among the drafts, unless it's blank or there already. Returns `false` if it can't be stored.
+pub fn put_away(page: LabPage, stored: &str) -> bool {
+    is_blank(page, stored)
+        || !keys_with(page, stored).is_empty()
+        || storage::save(&new_key(page), stored)
+}
+
+/// The keys of the drafts that have exactly this content.
+pub fn keys_with(page: LabPage, stored: &str) -> Vec<String> {
+    let drafts = storage::all(key_prefix(page)).into_iter();
+    drafts.filter(|(_, other)| other == stored).map(|(key, _)| key).collect()
+}
+
+/// A key that no draft has yet.
+pub fn new_key(page: LabPage) -> String {
+    let mut time = Date::now();
+    loop {
+        let key = format!("{}{time}", key_prefix(page));
+        if storage::load(&key).is_none() {
+            return key;
+        }
+        time += 1.0;
+    }
 }
 
 /// The storage key of an entry, if it's a draft.
 pub fn key_of(entry: &ShelfEntry) -> Option<String> {
-    entry.anchor.strip_prefix(DRAFT_ANCHOR).map(|time| format!("{DRAFT}{time}"))
+    let time = entry.anchor.strip_prefix(DRAFT_ANCHOR)?;
+    Some(format!("{}{time}", key_prefix(entry.page)))
 }
 
-fn draft(key: &str, text: &str, lang: Lang) -> Option<ShelfEntry> {
-    let time = key.strip_prefix(DRAFT)?;
+/// What is stored of an entry, if it's a draft.
+pub fn stored_draft(entry: &ShelfEntry) -> Option<String> {
+    storage::load(&key_of(entry)?)
+}
+
+pub fn is_blank(page: LabPage, stored: &str) -> bool {
+    text_of(page, stored).is_none_or(|text| text.trim().is_empty())
+}
+
+/// The key of a draft goes on with the time at which it was begun, in milliseconds since 1970.
+fn key_prefix(page: LabPage) -> &'static str {
+    match page {
+        LabPage::Timeline => "fencelab:1:lab:draft:",
+        LabPage::Sql => "fencelab:1:sql:draft:",
+    }
+}
+
+/// A script is stored with its assumptions, as JSON.
+fn text_of(page: LabPage, stored: &str) -> Option<String> {
+    match page {
+        LabPage::Timeline => Some(stored.to_owned()),
+        LabPage::Sql => Reflect::get(&JSON::parse(stored).ok()?, &"text".into()).ok()?.as_string(),
+    }
+}
+
+fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntry> {
+    let time = key.strip_prefix(key_prefix(page))?;
+    let text = text_of(page, stored)?;
+
     let date = Date::new(&js_sys::parse_float(time).into());
     let date = String::from(date.to_locale_string(lang.as_tag(), &JsValue::UNDEFINED));
-    Some(entry(format!("{DRAFT_ANCHOR}{time}"), title(text), words::draft_of(&date, lang), text))
+    let note = match page {
+        LabPage::Timeline => words::draft_of(&date, lang),
+        LabPage::Sql => words::sql_draft_of(&date, lang),
+    };
+    Some(ShelfEntry { page, ..entry(format!("{DRAFT_ANCHOR}{time}"), title(&text), note, &text) })
 }
 
 /// Figures leave the lessons, and then this list is the only way to such an edit.
@@ -66,7 +122,7 @@ fn title(text: &str) -> String {
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let given = lines().find_map(|line| line.strip_prefix("title "));
     let line = given.or_else(|| lines().next()).unwrap_or_default();
-    line.trim_matches(['#', ' ', '"']).chars().take(TITLE_CHARS_MAX).collect()
+    line.trim_matches(['#', '-', ' ', '"']).chars().take(TITLE_CHARS_MAX).collect()
 }
 
 #[cfg(test)]
@@ -78,6 +134,7 @@ mod tests {
         assert_eq!(title("lock L\ntitle \"My outage\"\n"), "My outage");
         assert_eq!(title("\n# 锁过期了\nlock L"), "锁过期了");
         assert_eq!(title("lock Mine\n"), "lock Mine");
+        assert_eq!(title("-- My prices\nSELECT 1;"), "My prices");
     }
 
     #[test]

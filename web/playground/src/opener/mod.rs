@@ -2,12 +2,17 @@
 //! such as `#start=blank` opens the same entries.
 
 mod address;
+mod draft_writer;
 mod drafts;
 mod list;
 mod shelf;
+mod tab_text;
 mod words;
 
+pub use draft_writer::{DraftWriter, TextSource, use_draft_writer};
+pub use drafts::stored_draft;
 pub use shelf::{LabPage, ShelfEntry, ShelfSection};
+pub use tab_text::TabText;
 
 use crate::{editor::Editor, ui::translatable::translatable};
 use fencelab::wording::Lang;
@@ -169,11 +174,15 @@ fn follow(props: &OpenerProps, anchor: &str, shelf: &Shelf) -> Option<Act> {
     let own = drafts::all(props.lang);
     let sections = if let Shelf::Loaded(sections) = shelf { &sections[..] } else { &[] };
     let mut entries = own.iter().chain(sections.iter().flat_map(|section| &section.entries));
-    let is_listed = |text: &str| entries.clone().any(|entry| entry.text == text);
+    // Examples and edited figures are in the list as they are.
+    let needs_no_draft = |text: &str| {
+        entries.clone().any(|entry| entry.text == text && drafts::key_of(entry).is_none())
+    };
     let current = props.own.as_ref().and_then(Editor::text);
-    let unlisted = current.filter(|text| !text.trim().is_empty() && !is_listed(text));
+    let work = current.filter(|text| !text.trim().is_empty() && !needs_no_draft(text));
     if let Some(entry) = entries.find(|entry| entry.page == props.page && entry.anchor == anchor) {
-        let is_put_away = unlisted.is_some_and(|text| drafts::put_away(&text));
+        let is_put_away =
+            work.is_some_and(|text| text != entry.text && drafts::put_away(props.page, &text));
         props.on_open.emit(entry.clone());
         return Some(Act::Done(is_put_away.then_some(Note::PutAway)));
     }

@@ -62,6 +62,10 @@ pub fn draft_of(date: &str, lang: Lang) -> String {
     say!(lang, zh: "草稿，{date}", en: "A draft of {date}")
 }
 
+pub fn sql_draft_of(date: &str, lang: Lang) -> String {
+    say!(lang, zh: "SQL草稿，{date}", en: "An SQL draft of {date}")
+}
+
 pub fn delete_draft(title: &str, lang: Lang) -> String {
     say!(lang, zh: "删除“{title}”", en: "Delete “{title}”")
 }

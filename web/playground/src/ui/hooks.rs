@@ -1,4 +1,4 @@
-//! Hooks that connect any island to its page: touch, reduced motion and speech.
+//! Hooks that connect any island to its page: events, touch, reduced motion and speech.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -33,6 +33,26 @@ pub fn use_still_page(figure: &NodeRef) {
         }
         // The element goes when the island unmounts, and its listener with it.
         move || drop(stop)
+    });
+}
+
+/// Listens to an event of the window while the component is mounted. Only the first render's callback is used.
+#[hook]
+pub fn use_window_event(name: &'static str, callback: Callback<Event>) {
+    use_effect_with((), move |()| {
+        let listener = Closure::<dyn Fn(Event)>::new(move |event| callback.emit(event));
+        let window = web_sys::window();
+        if let Some(window) = &window {
+            // This never fails for a window.
+            let _ =
+                window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
+        }
+        move || {
+            if let Some(window) = window {
+                let _ = window
+                    .remove_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
+            }
+        }
     });
 }
 

@@ -3,19 +3,58 @@
 
 use web_sys::Storage;
 
-fn storage() -> Option<Storage> {
-    // In a sandboxed frame, even reading `localStorage` throws.
-    web_sys::window()?.local_storage().ok().flatten()
+/// Who sees what is saved.
+#[derive(Clone, Copy)]
+pub enum Area {
+    /// Local storage: all tabs.
+    Browser,
+    /// Session storage: this tab, until it's closed.
+    Tab,
+}
+
+impl Area {
+    fn storage(self) -> Option<Storage> {
+        let window = web_sys::window()?;
+        // In a sandboxed frame, even reading `localStorage` throws.
+        match self {
+            Self::Browser => window.local_storage().ok()?,
+            Self::Tab => window.session_storage().ok()?,
+        }
+    }
+
+    pub fn load(self, key: &str) -> Option<String> {
+        self.storage()?.get_item(key).ok().flatten()
+    }
+
+    pub fn save(self, key: &str, text: &str) -> bool {
+        self.storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+    }
+
+    pub fn forget(self, key: &str) -> bool {
+        self.storage().is_some_and(|storage| storage.remove_item(key).is_ok())
+    }
+
+    /// Saves a text and the one that it replaced. `None` deletes either. Returns whether that worked for `text`.
+    pub fn save_with_undo(self, key: &str, text: Option<&str>, replaced: Option<&str>) -> bool {
+        let set = |key: &str, text: Option<&str>| match text {
+            Some(text) => self.save(key, text),
+            None => self.forget(key),
+        };
+        let is_saved = set(key, text);
+        // If this fails, undoing works until the page is closed.
+        set(&replaced_key(key), replaced);
+        is_saved
+    }
 }
 
 /// The text saved under this key.
 pub fn load(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok().flatten()
+    Area::Browser.load(key)
 }
 
 /// Each key that begins with `prefix`, with its text.
 pub fn all(prefix: &str) -> Vec<(String, String)> {
-    let Some(storage) = storage() else { return Vec::new() };
+    let Some(storage) = Area::Browser.storage() else { return Vec::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|place| storage.key(place).ok()?);
     keys.filter(|key| key.starts_with(prefix))
         .filter_map(|key| load(&key).map(|text| (key, text)))
@@ -24,12 +63,12 @@ pub fn all(prefix: &str) -> Vec<(String, String)> {
 
 /// Saves a text. Returns whether that worked.
 pub fn save(key: &str, text: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+    Area::Browser.save(key, text)
 }
 
 /// Deletes a saved text. Returns whether storage is available.
 pub fn forget(key: &str) -> bool {
-    storage().is_some_and(|storage| storage.remove_item(key).is_ok())
+    Area::Browser.forget(key)
 }
 
 /// Where the text is saved that the page replaced.

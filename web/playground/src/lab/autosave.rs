@@ -1,0 +1,182 @@
+//! Saves the lab's text whenever it changes, and finds it again.
+
+use super::{LabProps, model::Model};
+use crate::{
+    draw::action::Action,
+    opener::{DraftWriter, LabPage, TabText, TextSource, use_draft_writer},
+    ui::{
+        hooks::use_window_event,
+        storage::{self, Area, replaced_key},
+    },
+};
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
+use web_sys::StorageEvent;
+use yew::prelude::*;
+
+/// Where a reload finds the text.
+#[derive(Clone, Copy, PartialEq)]
+enum Home {
+    /// Static HTML.
+    Nowhere,
+    /// The text came with a link. The page's script keeps the address up to date.
+    Address,
+    /// The lab's own page has a text for each browser tab.
+    Tab,
+    /// A lesson's figure has one version of the reader's, which all tabs share.
+    Lesson,
+}
+
+impl Home {
+    fn of(props: &LabProps) -> Self {
+        if props.still {
+            Self::Nowhere
+        } else if props.opened.is_some() {
+            Self::Address
+        } else if props.cases.is_some() {
+            Self::Tab
+        } else {
+            Self::Lesson
+        }
+    }
+}
+
+fn key_of(props: &LabProps) -> String {
+    format!("fencelab:1:{}:{}", props.lesson, props.name)
+}
+
+pub fn first_model(props: &LabProps) -> Model {
+    if let Some(opened) = &props.opened {
+        return opened.model(&props.text);
+    }
+
+    let key = key_of(props);
+    let TabText { text, replaced } = match Home::of(props) {
+        Home::Nowhere | Home::Address => TabText::default(),
+        Home::Tab => TabText::load(LabPage::Timeline),
+        Home::Lesson => {
+            TabText { text: storage::load(&key), replaced: storage::load(&replaced_key(&key)) }
+        }
+    };
+    Model::new(&props.text, text.as_deref().unwrap_or(&props.text)).after(replaced)
+}
+
+pub struct Autosave {
+    home: Home,
+    key: String,
+    original: Rc<str>,
+    writer: Rc<RefCell<DraftWriter>>,
+    last: RefCell<LastSave>,
+}
+
+/// What the model had when it was last saved.
+struct LastSave {
+    text: String,
+    replaced: Option<Rc<str>>,
+    has_worked: bool,
+}
+
+impl Autosave {
+    /// The storage key of the text, if it has one.
+    pub fn key(&self) -> Option<String> {
+        matches!(self.home, Home::Tab | Home::Lesson).then(|| self.key.clone())
+    }
+
+    pub fn is_saved(&self) -> bool {
+        self.last.borrow().has_worked
+    }
+
+    /// Call it before the model gets an action.
+    pub fn prepare(&self, action: &Action) {
+        match action {
+            // If parsing or running the text fails, it's safe already.
+            Action::Type(text) => {
+                self.save(text, self.last.borrow().replaced.as_deref());
+            }
+            Action::Reset => self.open(&self.original),
+            Action::TakeExample => self.writer.borrow_mut().park(),
+            _ => {}
+        }
+    }
+
+    /// The lab is about to show this text, which is no edit of the last one.
+    pub fn open(&self, text: &str) {
+        match self.home {
+            Home::Tab => self.writer.borrow_mut().open(text, TextSource::Tab),
+            Home::Address => self.writer.borrow_mut().open(text, TextSource::Link),
+            Home::Nowhere | Home::Lesson => {}
+        }
+    }
+
+    /// Returns whether the text is safe.
+    fn save(&self, text: &str, replaced: Option<&str>) -> bool {
+        let changed = (*text != *self.original).then_some(text);
+        let replaced = replaced.filter(|replaced| *replaced != text);
+        match self.home {
+            Home::Nowhere => true,
+            Home::Address => {
+                // Without a draft, the address still has the text.
+                self.writer.borrow_mut().save(text);
+                true
+            }
+            Home::Tab => {
+                let tab = TabText {
+                    text: changed.map(str::to_owned),
+                    replaced: replaced.map(str::to_owned),
+                };
+                let is_in_tab = tab.save(LabPage::Timeline);
+                let is_draft = self.writer.borrow_mut().save(text);
+                is_in_tab && is_draft
+            }
+            Home::Lesson => Area::Browser.save_with_undo(&self.key, changed, replaced),
+        }
+    }
+}
+
+impl LastSave {
+    fn of(model: &Model, has_worked: bool) -> Self {
+        Self { text: model.text.clone(), replaced: model.replaced.clone(), has_worked }
+    }
+}
+
+/// Saving isn't an effect: effects run after rendering, so if rendering fails, they never run.
+#[hook]
+pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Autosave> {
+    let writer = use_draft_writer(|| DraftWriter::new(LabPage::Timeline, vec![props.text.clone()]));
+    let autosave = use_memo((), |()| {
+        let autosave = Autosave {
+            home: Home::of(props),
+            key: key_of(props),
+            original: model.original.clone(),
+            writer,
+            last: RefCell::new(LastSave::of(model, true)),
+        };
+        autosave.open(&model.text);
+        autosave
+    });
+    use_window_event("storage", follow_other_tabs(autosave.clone(), model.dispatcher()));
+
+    // A drag is saved when it ends.
+    if model.drag.is_none() && autosave.last.borrow().text != model.text {
+        let has_worked = autosave.save(&model.text, model.replaced.as_deref());
+        autosave.last.replace(LastSave::of(model, has_worked));
+    }
+    autosave
+}
+
+/// Takes over the version of a lesson's figure that another tab has saved.
+fn follow_other_tabs(
+    autosave: Rc<Autosave>,
+    model: UseReducerDispatcher<Model>,
+) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let event: StorageEvent = event.unchecked_into();
+        if autosave.home != Home::Lesson || event.key() != autosave.key() {
+            return;
+        }
+
+        let text = event.new_value().unwrap_or_else(|| autosave.original.to_string());
+        autosave.last.borrow_mut().text.clone_from(&text);
+        model.dispatch(Action::Follow(text));
+    })
+}
