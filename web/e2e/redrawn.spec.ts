@@ -43,6 +43,8 @@ test("after a change, the editor shows what it shows when it opens with that tex
     await expect(opened.locator("textarea")).toHaveValue(text);
     await expect(async () => expect(await elements(lab)).toEqual(await elements(opened))).toPass();
     expect((await elements(lab)).length).toBeGreaterThan(100);
+    // Without a text of its own, the tab opens with the latest one again.
+    await fresh.evaluate(() => sessionStorage.clear());
     await fresh.goto("about:blank");
   }
 });
