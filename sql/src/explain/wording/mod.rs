@@ -171,8 +171,8 @@ pub fn rules_of(report: &Report, lang: Lang) -> String {
 fn retries(has_tokens: bool, lang: Lang) -> String {
     if has_tokens {
         say!(lang,
-            zh: "没成功的客户端最后拿新令牌重来一次。令牌按加锁顺序递增。",
-            en: "A worker that didn't succeed runs again at the end, with a new token. Tokens grow with each grant.")
+            zh: "没成功的客户端最后拿新令牌重来一次，这代表重读数据后的新决定。令牌按加锁顺序递增。",
+            en: "A worker that didn't succeed runs again at the end, with a new token. That stands for reading and deciding again. Tokens grow with each grant.")
     } else {
         say!(lang,
             zh: "没成功的客户端最后重来一次。",
