@@ -8,11 +8,11 @@ type Kind = "unscored" | "earlier";
 const WORDS: Record<Lang, Record<Kind, { text: string; link: string }>> = {
   zh: {
     unscored: { text: "这一页的作答不计分。", link: "回到原来的页面" },
-    earlier: { text: "你以前的作答不计入这里的成绩，请再答一次。", link: "查看以前的作答" },
+    earlier: { text: "只有在这里的作答才计分。", link: "查看以前的作答" },
   },
   en: {
     unscored: { text: "Answers on this page aren't scored. ", link: "Back to where you started" },
-    earlier: { text: "Your earlier answers aren't scored here, so please answer again. ", link: "See earlier answers" },
+    earlier: { text: "Only the answers that you give here are scored. ", link: "See earlier answers" },
   },
 };
 

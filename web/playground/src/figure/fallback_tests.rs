@@ -67,6 +67,12 @@ fn a_marked_time_gets_its_slider_and_a_warning() {
 }
 
 #[test]
+fn a_named_slider_that_changes_nothing_asks_no_question() {
+    let task = poster(SLIDER, &[("handle", "B work")]).task;
+    assert!(task.ends_with("The outcome stays the same."), "{task}");
+}
+
+#[test]
 fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
     for text in [SLIDER, IDLE_PAUSE] {
         let idle = poster(text, &[]);

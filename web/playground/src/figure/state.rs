@@ -190,7 +190,10 @@ impl Figure {
     #[must_use]
     pub fn prompt(&self, handle: &Handle, lang: Lang) -> &'static str {
         let words = words(lang);
-        if !self.choice.is_fallback || self.setup.hides_outcome {
+        // An author's slider may be there for another position of the switch.
+        let has_switch = self.switch.is_some() || self.setup.fix.is_some();
+        let is_idle = self.choice.is_fallback || self.choice.flips.is_empty() && !has_switch;
+        if !is_idle || self.setup.hides_outcome {
             return words.when;
         }
 

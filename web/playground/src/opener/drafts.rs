@@ -7,6 +7,7 @@ use super::{
 use crate::ui::storage;
 use fencelab::wording::Lang;
 use js_sys::{Date, JSON, Reflect};
+use std::collections::{BTreeMap, BTreeSet};
 use wasm_bindgen::JsValue;
 
 const PREFIX: &str = "fencelab:1:";
@@ -27,6 +28,7 @@ pub fn all(lang: Lang) -> Vec<ShelfEntry> {
         entries.extend(stored.iter().filter_map(|(key, text)| draft(page, key, text, lang)));
     }
     entries.sort_by(|one, other| other.anchor.cmp(&one.anchor));
+    tell_apart(&mut entries);
     entries.extend(stored.iter().filter_map(|(key, text)| edit(key, text, lang)));
     entries
 }
@@ -119,10 +121,37 @@ fn entry(anchor: String, title: String, note: String, text: &str) -> ShelfEntry 
 
 /// A draft's `title`, or else its first line.
 fn title(text: &str) -> String {
-    let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
-    let given = lines().find_map(|line| line.strip_prefix("title "));
-    let line = given.or_else(|| lines().next()).unwrap_or_default();
+    let given = filled_lines(text).find_map(|line| line.strip_prefix("title "));
+    let line = given.or_else(|| filled_lines(text).next()).unwrap_or_default();
     line.trim_matches(['#', '-', ' ', '"']).chars().take(TITLE_CHARS_MAX).collect()
+}
+
+/// Drafts of one story have the same title, so each also gets the line that the fewest of them have.
+fn tell_apart(drafts: &mut [ShelfEntry]) {
+    let mut counts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
+    for draft in &*drafts {
+        for line in filled_lines(&draft.text).collect::<BTreeSet<_>>() {
+            *counts.entry((&draft.title, line)).or_default() += 1;
+        }
+    }
+
+    let mut titles = Vec::new();
+    for draft in &*drafts {
+        let namesakes = drafts.iter().filter(|other| other.title == draft.title).count();
+        let count = |line: &str| counts[&(&*draft.title, line)];
+        let rarest = filled_lines(&draft.text).min_by_key(|line| count(line));
+        titles.push(match rarest {
+            Some(line) if count(line) < namesakes => format!("{} … {}", draft.title, title(line)),
+            _ => draft.title.clone(),
+        });
+    }
+    for (draft, title) in drafts.iter_mut().zip(titles) {
+        draft.title = title;
+    }
+}
+
+fn filled_lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().map(str::trim).filter(|line| !line.is_empty())
 }
 
 #[cfg(test)]
@@ -135,6 +164,15 @@ mod tests {
         assert_eq!(title("\n# 锁过期了\nlock L"), "锁过期了");
         assert_eq!(title("lock Mine\n"), "lock Mine");
         assert_eq!(title("-- My prices\nSELECT 1;"), "My prices");
+    }
+
+    #[test]
+    fn drafts_with_one_title_show_where_they_differ() {
+        let texts = ["lock L\nA pause 5s", "lock L\nA pause 9s", "lock L", "lock M\nA pause 5s"];
+        let mut drafts = texts.map(|text| entry(String::new(), title(text), String::new(), text));
+        tell_apart(&mut drafts);
+        let expected = ["lock L … A pause 5s", "lock L … A pause 9s", "lock L", "lock M"];
+        assert_eq!(drafts.map(|draft| draft.title), expected);
     }
 
     #[test]

@@ -99,7 +99,7 @@ fn moved_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
         @for (id, prefix) in moved {
             p.moved-question id={ "fl-" (lesson.id) "-" (id) "-stem" } {
                 a href={ (root) "embed/" (lesson.id) "/" (prefix) (id) "/" } {
-                    (pick(lang, "这道题已经移到了单独的页面 →", "This question now has a page of its own →"))
+                    (pick(lang, "你要找的那道题已经移到了单独的页面 →", "The question that you're looking for now has a page of its own →"))
                 }
             }
         }

@@ -284,6 +284,12 @@ fn front_matter_without_an_end_gets_a_warning() {
 }
 
 #[test]
+fn front_matter_that_hides_a_paragraph_gets_a_warning() {
+    let (_, problems) = read("---\nprivate: exam\n\nLeases expire.\n\n---\n\nb");
+    assert!(problems.starts_with("en.md:1: warning: everything down to line 6"), "{problems}");
+}
+
+#[test]
 fn indented_front_matter_is_in_no_file_of_the_site() {
     let folder = starter("front-matter", "en");
     let file = folder.join("lessons/01-first/en.md");

@@ -25,7 +25,21 @@ pub fn length(text: &str, prose: &mut Prose) -> usize {
         prose.report(text[..start].lines().count(), slips::open_front_matter(trimmed(opening)));
         return 0;
     };
+    if has_paragraph(&inside[..end]) {
+        let last_line = text[..start + end].lines().count();
+        prose.report(text[..start].lines().count(), slips::prose_in_front_matter(last_line));
+    }
     start + end
+}
+
+/// Whether prose seems to stand among these settings, as when a later rule has ended them.
+fn has_paragraph(settings: &str) -> bool {
+    let mut pairs = settings.lines().zip(settings.lines().skip(1));
+    pairs.any(|(above, line)| {
+        trimmed(above).is_empty()
+            && line.starts_with(char::is_alphanumeric)
+            && (!line.contains([':', '：', '=', '＝']) || line.ends_with(['.', '。']))
+    })
 }
 
 fn without_preamble(text: &str) -> &str {

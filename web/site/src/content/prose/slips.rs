@@ -210,6 +210,17 @@ pub fn open_front_matter(fence: &str) -> Problem {
     )
 }
 
+pub fn prose_in_front_matter(last_line: usize) -> Problem {
+    Problem::warning(
+        format!(
+            "everything down to line {last_line} is front matter, which readers don't see: if some of it is your text, end the front matter above it"
+        ),
+        format!(
+            "从这里到第{last_line}行都是front matter，读者看不到：如果其中有正文，请在正文之前结束front matter"
+        ),
+    )
+}
+
 pub fn second_title() -> Problem {
     Problem::warning(
         "the title comes from lesson.toml, so this is shown as a heading below it: remove this line, or begin it with `##`",
