@@ -310,3 +310,27 @@ fn is_query(statement: &Statement) -> bool {
     statement.purpose == Purpose::Other
         || statement.written[0].is_any(&["SELECT", "WITH", "VALUES"])
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn after_delimiter_a_semicolon_outside_a_body_ends_a_statement() {
+        for (text, count) in [
+            ("SET NAMES utf8mb4; USE shop; DROP PROCEDURE IF EXISTS p", 3),
+            (
+                "CREATE PROCEDURE p() BEGIN BEGIN SELECT end; END; IF a THEN DO 1; END IF; END; DO 2;",
+                2,
+            ),
+            ("CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW SET NEW.n = 1; DO 2", 2),
+            ("CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW IF a THEN DO 1; DO 2; END IF", 1),
+            ("CREATE EVENT e ON SCHEDULE EVERY 1 DAY DO BEGIN DO 1; DO 2; END", 1),
+            ("WHILE @n DO SET @n = 0; END WHILE", 1),
+        ] {
+            let parts =
+                Parts::in_dialect(&format!("DELIMITER //\n{text} //"), Some(Dialect::Mysql));
+            assert_eq!(parts.setup.len(), count, "{text}");
+        }
+    }
+}

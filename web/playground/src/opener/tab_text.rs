@@ -31,7 +31,7 @@ impl TabText {
         let is_in_tab = self.save_in_tab(page);
         let is_latest = rescue_latest(page) && self.write(Area::Browser, page);
         if is_latest {
-            storage::save(&checksum_key(page), &self.checksum());
+            storage::save(checksum_key(page), &self.checksum());
         }
         is_in_tab || is_latest
     }
@@ -63,7 +63,7 @@ impl TabText {
 /// copy. Returns whether the latest text can be replaced now.
 fn rescue_latest(page: LabPage) -> bool {
     let latest = TabText::read(Area::Browser, page);
-    if storage::load(&checksum_key(page)) == Some(latest.checksum()) {
+    if storage::load(checksum_key(page)) == Some(latest.checksum()) {
         return true;
     }
     [latest.replaced, latest.text].iter().flatten().all(|text| drafts::put_away(page, text))
