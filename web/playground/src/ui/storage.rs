@@ -14,6 +14,10 @@ pub enum Area {
 
 impl Area {
     fn storage(self) -> Option<Storage> {
+        // Outside a browser, where islands are rendered to HTML, asking for the window panics.
+        if cfg!(not(target_arch = "wasm32")) {
+            return None;
+        }
         let window = web_sys::window()?;
         // In a sandboxed frame, even reading `localStorage` throws.
         match self {
