@@ -115,14 +115,14 @@ impl Guard<'_> {
             [rest @ .., name, open] if name.is_any(&["CONCAT", "FORMAT"]) && open.is("(") => {
                 self.precedes_code(rest)
             }
-            [.., variable, equals] if equals.is("=") => self.is_run(variable),
+            [.., variable, equals] if equals.is("=") => self.is_executed(variable),
             [.., last] => last.is_any(&BEFORE_CODE),
             [] => false,
         }
     }
 
     /// Whether this is a variable of MySQL's whose text is run somewhere.
-    fn is_run(&self, variable: &Token) -> bool {
+    fn is_executed(&self, variable: &Token) -> bool {
         let all = statements(self.context.exercise);
         let mut pairs = all.flat_map(|statement| statement.tokens.windows(2));
         variable.text.starts_with('@')

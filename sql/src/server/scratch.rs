@@ -28,7 +28,7 @@ pub(super) struct Sessions {
     pub(super) exposure: Option<Exposure>,
 }
 
-/// Whatever may exist is dropped, also after a panic.
+/// A check's database and account. Both are dropped at the end, also after a panic.
 pub(super) struct ScratchDatabase<'s> {
     connector: &'s Arc<dyn Connector>,
     is_interrupted: &'s Arc<AtomicBool>,
@@ -47,7 +47,7 @@ impl<'s> ScratchDatabase<'s> {
         Self { connector, is_interrupted, name, may_exist: false, account: None }
     }
 
-    /// A connection outside of it. Ctrl+C doesn't interrupt that one: we have to know whether the
+    /// The user's own connection. Ctrl+C doesn't interrupt it, since we have to know whether the
     /// database and the account are there.
     pub(super) fn administrator(&self) -> Result<Session, ServerError> {
         self.uninterrupted_session(None)

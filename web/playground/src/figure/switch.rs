@@ -112,19 +112,19 @@ fn published(picture: &Picture, choice: &Choice, setup: &Setup) -> Option<Switch
     if drag == Some(Drag::Nothing) {
         return None;
     }
-    let is_ours = setup.handle.is_none() && drag.is_none();
+    let is_automatic = setup.handle.is_none() && drag.is_none();
     let handle = match choice.handle() {
-        Some(_) if is_ours && !choice.is_fallback => picture.published_figure_handle(),
+        Some(_) if is_automatic && !choice.is_fallback => picture.published_figure_handle(),
         same => same,
     };
 
-    let outcomes = course_alone(picture, handle);
+    let outcomes = course_without_followers(picture, handle);
     stores(picture, setup).find_map(|(store, now)| {
         let other = with_policy(picture, store, opposite(now))?;
         // Even without a slider, that release dragged some number under the other rule.
         let dragged = handle.filter(|id| other.handle(*id).is_some());
         let dragged = dragged.or_else(|| other.published_drawing_handle());
-        (outcomes != course_alone(&other, dragged)).then(|| toggle(store, now))
+        (outcomes != course_without_followers(&other, dragged)).then(|| toggle(store, now))
     })
 }
 
@@ -185,8 +185,8 @@ fn course(picture: &Picture, flips: &[Flip]) -> Vec<&'static str> {
     std::iter::once(first).chain(rest).map(|outcome| outcome.as_text()).collect()
 }
 
-/// The same for a number that takes no other line along.
-fn course_alone(picture: &Picture, handle: Option<HandleId>) -> Vec<&'static str> {
+/// The outcomes that dragging passes through if no other line moves along.
+fn course_without_followers(picture: &Picture, handle: Option<HandleId>) -> Vec<&'static str> {
     match handle.and_then(|id| picture.handle(id)) {
         Some(handle) if !picture.is_long() && !picture.has_goals() => {
             course(picture, &flips(&picture.parsed, &picture.run, handle))
