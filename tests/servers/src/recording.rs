@@ -12,7 +12,7 @@ use std::{
     env, fs,
     path::Path,
     thread::sleep,
-    time::{Duration, Instant},
+    time::{Duration, UNIX_EPOCH},
 };
 
 /// The tokens that the model would grant. `None` before the first grant.
@@ -28,7 +28,7 @@ struct Tokens {
 pub struct Recording {
     job: Job,
     lease: Ms,
-    start: Instant,
+    start: Duration,
     /// When the latest lease ends, at the earliest.
     lease_end: Ms,
     tokens: Tokens,
@@ -39,7 +39,8 @@ impl Recording {
     /// Begins a run with leases of this length.
     #[must_use]
     pub fn start(job: &Job, lease: Ms) -> Self {
-        let (job, start) = (job.clone(), Instant::now());
+        let job = job.clone();
+        let start = server_clock();
         Self { job, lease, start, lease_end: Ms(0), tokens: Tokens::default(), lines: Vec::new() }
     }
 
@@ -50,7 +51,7 @@ impl Recording {
     }
 
     fn now(&self) -> Ms {
-        Ms::try_from(self.start.elapsed()).expect("a run is short")
+        Ms::try_from(server_clock().saturating_sub(self.start)).expect("a run is short")
     }
 
     /// The time of the next step. Steps are some way apart, so that the picture is readable.
@@ -67,7 +68,12 @@ impl Recording {
         let sent = if self.lines.is_empty() { self.now() } else { self.next_step() };
         let token = worker.ask(&format!("acquire {}", self.lease.0));
         let granted = sent.max(self.lease_end);
-        assert!(granted <= self.now(), "{} got the lock before the lease had ended", worker.name);
+        let answered = self.now();
+        let name = worker.name;
+        assert!(
+            granted <= answered,
+            "{name} had the lock at {answered}, but it was free only at {granted}"
+        );
         self.lease_end = granted.plus(self.lease);
         let number: u64 = token.parse().expect("a token is a number");
         let next = self.tokens.next.unwrap_or(number);
@@ -233,6 +239,13 @@ impl Recording {
         }
         text
     }
+}
+
+/// The time as SQLite and Redis read it: the wall clock, in whole milliseconds. By any other clock, their lease of a
+/// second can be a little shorter than that.
+fn server_clock() -> Duration {
+    let now = UNIX_EPOCH.elapsed().expect("the clock is set");
+    Duration::from_secs(now.as_secs()) + Duration::from_millis(now.subsec_millis().into())
 }
 
 /// Runs a recording in the simulator. Every expectation has to be met.
