@@ -81,17 +81,25 @@ impl Headline {
 /// Runs a timeline to its end.
 #[must_use]
 pub fn run(timeline: &Timeline) -> Run {
-    run_with(timeline, verdict::check_expectations)
+    judged(timeline, sim::simulate(timeline), verdict::check_expectations)
 }
 
 /// The same, for callers that don't look at [`Run::expectations`]: that list stays empty.
 #[must_use]
 pub fn without_expectations(timeline: &Timeline) -> Run {
-    run_with(timeline, |_, _, _| Vec::new())
+    of_trace(timeline, sim::simulate(timeline))
 }
 
-fn run_with(timeline: &Timeline, check: fn(&Timeline, &Trace, &[Verdict]) -> Vec<Checked>) -> Run {
-    let trace = sim::simulate(timeline);
+/// The run of a timeline that has already been simulated, without its expectations.
+pub(crate) fn of_trace(timeline: &Timeline, trace: Trace) -> Run {
+    judged(timeline, trace, |_, _, _| Vec::new())
+}
+
+fn judged(
+    timeline: &Timeline,
+    trace: Trace,
+    check: fn(&Timeline, &Trace, &[Verdict]) -> Vec<Checked>,
+) -> Run {
     let verdicts = verdict::judge(timeline, &trace.events);
     let spans = Spans::of(&trace.events);
     let outcome = Outcome::of(timeline, &trace.events, &spans, &verdicts);

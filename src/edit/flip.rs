@@ -6,7 +6,7 @@ use crate::{
     run::without_expectations,
     time::Ms,
     timeline::{Parsed, parse_as_typed},
-    verdict::Outcome,
+    verdict::{Headline, Outcome},
 };
 use std::cell::{Cell, RefCell};
 
@@ -51,7 +51,6 @@ pub fn flips(parsed: &Parsed, run: &Run, handle: &Handle) -> Vec<Flip> {
 #[must_use]
 pub fn flips_with(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Followers) -> Vec<Flip> {
     let text = parsed.text();
-    let cost = run.events.len() + text.len() / BYTES_AN_EVENT;
     // Parsing takes longer than running.
     let retimed = RefCell::new(parsed.timeline.clone());
     let outcome = |value: Ms| {
@@ -63,11 +62,54 @@ pub fn flips_with(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Follo
         let edited = followers.edit(parsed, handle, value).apply(text);
         without_expectations(&parse_as_typed(&edited).timeline).outcome
     };
+    outcome_flips(parsed, run, handle, &outcome)
+}
+
+/// The flip points of a handle, given the outcome of each value.
+pub(super) fn outcome_flips(
+    parsed: &Parsed,
+    run: &Run,
+    handle: &Handle,
+    outcome: &dyn Fn(Ms) -> Outcome,
+) -> Vec<Flip> {
+    let found = changes(parsed, run, handle, outcome).into_iter();
+    found
+        .map(|(value, before, after)| Flip { value, at: handle.anchor.plus(value), before, after })
+        .collect()
+}
+
+/// The headline for the handle's lowest value, and for each value at which the headline's kind changes. Unlike flip
+/// points, headlines know of the text's goals. `edited` gives the text for a value.
+///
+/// The search is that of [`flips`], so the list may be incomplete.
+#[must_use]
+pub fn headlines(
+    parsed: &Parsed,
+    run: &Run,
+    handle: &Handle,
+    edited: &dyn Fn(Ms) -> String,
+) -> Vec<(Ms, Headline)> {
+    let headline = |value: Ms| {
+        let parsed = parse_as_typed(&edited(value));
+        Headline::of(&parsed, &without_expectations(&parsed.timeline))
+    };
+    let found = changes(parsed, run, handle, &|value| headline(value).as_text());
+    let values = [handle.min].into_iter().chain(found.into_iter().map(|(value, ..)| value));
+    values.map(|value| (value, headline(value))).collect()
+}
+
+/// Each value at which `outcome` changes, with its result before and after.
+fn changes<T: Copy + Eq>(
+    parsed: &Parsed,
+    run: &Run,
+    handle: &Handle,
+    outcome: &dyn Fn(Ms) -> T,
+) -> Vec<(Ms, T, T)> {
+    let cost = run.events.len() + parsed.text().len() / BYTES_AN_EVENT;
     let tries = (TRIES_COST_MAX / cost.max(1)).min(TRIES_MAX);
     let values = candidates(run, handle, tries);
     let left = Cell::new((COST_MAX / cost.max(1)).saturating_sub(values.len()));
-    let tried: Vec<(Ms, Outcome)> =
-        values.into_iter().map(|value| (value, outcome(value))).collect();
+    let tried: Vec<(Ms, T)> = values.into_iter().map(|value| (value, outcome(value))).collect();
     let outcome = |value: Ms| {
         left.set(left.get().checked_sub(1)?);
         Some(outcome(value))
@@ -79,9 +121,6 @@ pub fn flips_with(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Follo
         }
     }
     found
-        .into_iter()
-        .map(|(value, before, after)| Flip { value, at: handle.anchor.plus(value), before, after })
-        .collect()
 }
 
 fn candidates(run: &Run, handle: &Handle, tries: usize) -> Vec<Ms> {
@@ -108,11 +147,11 @@ fn candidates(run: &Run, handle: &Handle, tries: usize) -> Vec<Ms> {
 
 /// Finds the changes between two values with different outcomes by bisection, until `outcome` runs
 /// out of budget.
-fn narrow(
-    outcome: &impl Fn(Ms) -> Option<Outcome>,
-    low: (Ms, Outcome),
-    high: (Ms, Outcome),
-    found: &mut Vec<(Ms, Outcome, Outcome)>,
+fn narrow<T: Copy + Eq>(
+    outcome: &impl Fn(Ms) -> Option<T>,
+    low: (Ms, T),
+    high: (Ms, T),
+    found: &mut Vec<(Ms, T, T)>,
 ) {
     if low.1 == high.1 {
         return;

@@ -5,6 +5,7 @@ pub mod drag;
 pub mod flip;
 mod insert;
 pub mod options;
+pub mod reschedule;
 pub mod suggestion;
 pub mod track;
 

@@ -32,6 +32,7 @@ mod pitfalls;
 mod printable;
 mod program_language;
 mod properties;
+mod reschedule;
 mod simulation;
 mod stories;
 mod suggestions;
