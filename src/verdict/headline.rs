@@ -1,8 +1,8 @@
 //! The headline of a run: its outcome, and what [`Outcome`] has no variant for.
 
 use super::{
-    Impact, Outcome, Property, Starved, Verdict, Wait, deadlock, goals, missed_goal, starved,
-    uses_lock, worst,
+    Impact, Outage, Outcome, Property, Starved, Verdict, Wait, deadlock, goals, missed_goal,
+    outage, starved, uses_lock, worst,
 };
 use crate::{
     ids::Value,
@@ -24,6 +24,8 @@ pub struct Headline {
     /// The run was cut short, so something worse may follow.
     pub cut: bool,
     pub(crate) detail: Detail,
+    /// Only the sentence tells of it. The kind and the impact are those of the outcome.
+    pub(crate) outage: Option<Outage>,
 }
 
 /// What a headline is about.
@@ -53,7 +55,7 @@ impl Headline {
         let mut goals = goals.iter().filter(|goal| goal.always || !cut);
         let missed = goals.find_map(|goal| Some((goal, missed_goal(goal, timeline, events)?)));
         let is_stuck = matches!(outcome, Outcome::StuckLock { .. });
-        let (events, detail) = if let Some((goal, missed)) = missed {
+        let (blamed, detail) = if let Some((goal, missed)) = missed {
             let blamed = goals::blamed(goal, missed, events);
             (blamed.as_slice().to_vec(), Detail::Goal(goal.clone(), missed.1))
         } else if is_stuck && let Some(waits) = deadlock(timeline, events) {
@@ -68,7 +70,18 @@ impl Headline {
             };
             (blamed.to_vec(), detail)
         };
-        Self { outcome, events, cut, detail }
+
+        // Harm and deadlocks matter more than a wait that has ended.
+        let is_worse = outcome.impact() == Impact::Harm
+            || matches!(detail, Detail::Goal(..) | Detail::Deadlock(_));
+        let outage = if is_worse { None } else { outage::longest(timeline, events) };
+        Self { outcome, events: blamed, cut, detail, outage }
+    }
+
+    /// Whether its sentence tells of a lock that was stuck for more than a minute, and then recovered.
+    #[must_use]
+    pub fn has_outage(&self) -> bool {
+        self.outage.is_some()
     }
 
     /// How bad it is.

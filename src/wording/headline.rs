@@ -4,6 +4,7 @@ use super::{
     Lang,
     event::target,
     judgement::{outcome, outcome_in_short, outcome_of_design},
+    outage::outage,
     pick, say,
 };
 use crate::{
@@ -15,7 +16,7 @@ use crate::{
 use std::cmp::Ordering::{Equal, Greater, Less};
 
 /// The headline of a run as one sentence. If something went wrong before the run was cut short,
-/// a second one says so.
+/// a second one says so. A long wait for a stuck lock is told first.
 #[must_use]
 pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
     let mut text = match &headline.detail {
@@ -32,7 +33,12 @@ pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
         text += pick!(lang, zh: "", en: " ");
         text += &cut;
     }
-    text
+
+    let Some(wait) = headline.outage.map(|stuck| outage(&stuck, cast, lang)) else { return text };
+    if headline.outcome == Outcome::NoWrites && !headline.cut {
+        return wait;
+    }
+    say!(lang, zh: "{wait}{text}", en: "{wait} {text}")
 }
 
 /// A headline in a word or two, for tight spaces.

@@ -11,6 +11,7 @@ mod headline;
 mod judgement;
 pub mod limit;
 mod options;
+mod outage;
 pub mod report;
 mod state;
 mod suggestion;

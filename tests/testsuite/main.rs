@@ -27,6 +27,7 @@ mod messages;
 mod options;
 mod oracle;
 mod orders;
+mod outages;
 mod pins;
 mod pitfalls;
 mod printable;

@@ -139,7 +139,8 @@ impl Picture {
     /// The headline as a sentence. A good run's headline is about lost writes, so a text's own goals take its place.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        if self.has_goals() && self.headline.impact() == Impact::Fine && !self.run.cut {
+        let is_good = self.headline.impact() == Impact::Fine && !self.headline.has_outage();
+        if self.has_goals() && is_good && !self.run.cut {
             let goals = self.parsed.goals().iter();
             let met: Vec<_> =
                 goals.map(|goal| wording::met_goal(goal, self.cast(), lang)).collect();
