@@ -12,10 +12,13 @@ use super::{
     unroll::{Step, unroll},
 };
 use crate::timeline::{
-    self, Completion, Piece, Problem,
+    self, Completion, Piece, Problem, Severity,
     ast::{Action, Span, Write},
     limits::{LINES_MAX, TEXT_BYTES_MAX},
-    parts::{Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, spells, too_much},
+    parts::{
+        Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, meant_in_program, spells,
+        too_much,
+    },
     pieces,
 };
 
@@ -81,9 +84,24 @@ pub fn parse(text: &str) -> Parsed {
         _ => None,
     };
     let mut diagnostics = findings.all;
+    if program.is_none() {
+        name_habits(&scene, &mut diagnostics);
+    }
     diagnostics.extend(program.as_ref().and_then(pitfalls::of_program));
     diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
     Parsed { diagnostics, scene, program, depths }
+}
+
+/// Replaces each error whose meaning is clear, such as `renew every 10s`, with one that says what to write.
+fn name_habits(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) {
+    let spans: Vec<Span> = diagnostics.iter().map(|found| found.span).collect();
+    for (found, better) in diagnostics.iter_mut().zip(meant_in_program(scene, &spans)) {
+        if found.severity == Severity::Error
+            && let Some(better) = better
+        {
+            *found = better.into();
+        }
+    }
 }
 
 /// Completes the word at this byte offset, as [`timeline::complete`] does.

@@ -6,7 +6,7 @@ use super::{
     diagnostic::Severity,
     duration::has_ambiguous_comma,
     problem::Problem,
-    spelling::{folded, keyword, spells},
+    spelling::{folded, keyword, means_token, spells},
 };
 use crate::lang::{Lang, say};
 
@@ -14,6 +14,9 @@ use crate::lang::{Lang, say};
 /// start a condition or a loop.
 pub(super) const UNSUPPORTED: [&str; 9] =
     ["for", "if", "unless", "else", "until", "while", "repeat", "retry", "try"];
+
+/// The option of a job that renews its lease.
+pub(super) const WATCHDOG: &str = "renewing every";
 
 const ENDLESS: [&str; 8] = ["forever", "never", "infinite", "inf", "none", "∞", "永久", "永远"];
 
@@ -60,6 +63,12 @@ pub(super) fn cause(problem: &Problem, lang: Lang) -> Option<[String; 2]> {
                 zh: "要画在图上，写note \"……\"；不用画，写在“#”后面",
                 en: "to show it in the picture, write `note \"…\"`; otherwise put it after `#`"),
         ]),
+        Problem::UnknownSetting { known, .. } if known.starts_with(WATCHDOG) => {
+            Some(of_watchdog(known, lang))
+        }
+        Problem::UnknownSetting { word, known } if is_token_keyword(known) && means_token(word) => {
+            Some(of_token(word, known, lang))
+        }
         Problem::UnknownSetting { word, known } if known.starts_with("on ") => Some([
             say!(lang, zh: "锁的节点不能写成“{word}”", en: "the nodes of a lock can't be written as `{word}`"),
             say!(lang,
@@ -122,6 +131,30 @@ pub(super) fn cause(problem: &Problem, lang: Lang) -> Option<[String; 2]> {
 fn needs_quotes(name: &str) -> bool {
     name.starts_with(char::is_alphanumeric)
         && name.contains(|c: char| c == ' ' || c.is_ascii_punctuation() && c != '-' && c != '_')
+}
+
+fn of_watchdog(option: &str, lang: Lang) -> [String; 2] {
+    [
+        say!(lang,
+            zh: "看门狗（后台续期）要写成work的选项：{option}",
+            en: "a watchdog is an option of `work`: `{option}`"),
+        say!(lang,
+            zh: "例如work 1m {option}，任务执行多久就续期多久。单独的renew只续期一次",
+            en: "`work 1m {option}` renews the lease until that job ends; a plain `renew` renews it once"),
+    ]
+}
+
+fn is_token_keyword(known: &str) -> bool {
+    matches!(known, "token" | "tokens" | "with token" | "-> token")
+}
+
+fn of_token(word: &str, known: &str, lang: Lang) -> [String; 2] {
+    [
+        say!(lang, zh: "“{word}”在这里要写成{known}", en: "`{word}` is written `{known}` here"),
+        say!(lang,
+            zh: "随锁发出的编号都写token，不管你的系统叫它epoch、term还是revision",
+            en: "the number that comes with a grant is a token, whether your system calls it an epoch, a term or a revision"),
+    ]
 }
 
 fn of_flow(word: &str, lang: Lang) -> [String; 2] {

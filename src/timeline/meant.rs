@@ -9,8 +9,11 @@ mod names;
 mod nodes;
 mod phrases;
 mod remarks;
+mod schedule;
 mod times_of_day;
+mod tokens;
 mod typed;
+mod watchdog;
 
 use super::{Diagnostic, Edit, Parsed, Problem, Severity, ast::Span, parse_as_typed};
 use typed::{TypedLine, typed_lines};
@@ -34,12 +37,15 @@ impl Repair {
 type Stage = fn(&Parsed, &[TypedLine]) -> Vec<Repair>;
 
 /// From the left of a line to its right.
-const STAGES: [Stage; 7] = [
+const STAGES: [Stage; 9] = [
     mermaid::repairs,
     remarks::headings,
     times_of_day::repairs,
     nodes::repairs,
+    // Before names, or `lock Raft terms from 1` would declare a lock with a long name.
+    tokens::repairs,
     names::repairs,
+    watchdog::repairs,
     phrases::repairs,
     remarks::notes,
 ];
@@ -49,6 +55,23 @@ pub(super) fn diagnostics(parsed: &Parsed) -> Vec<Diagnostic> {
     let mut all = after_stages(parsed, &STAGES);
     all.sort_by_key(|found| (found.span.start, found.span.end, found.code() as u32));
     once_each(all, parsed)
+}
+
+/// For each of a program's errors, a better diagnostic if its cause is a habit that timelines have, too.
+pub(crate) fn meant_in_program(scene: &Parsed, errors: &[Span]) -> Vec<Option<Diagnostic>> {
+    let lines = typed_lines(scene);
+    let diagnostics = errors.iter().map(|error| {
+        let number = scene.line_of(error.start);
+        let line = lines.iter().find(|line| line.number == number)?;
+        let token = tokens::of_line(scene, line, *error).into_iter().next();
+        let Repair { problem, span, edits } =
+            token.or_else(|| watchdog::in_program(scene, &lines, line, *error))?;
+        Some(Diagnostic {
+            fix: joined(scene.text(), &edits),
+            ..Diagnostic::new(problem, number, span)
+        })
+    });
+    diagnostics.collect()
 }
 
 fn after_stages(parsed: &Parsed, mut stages: &[Stage]) -> Vec<Diagnostic> {

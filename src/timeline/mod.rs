@@ -59,6 +59,7 @@ pub(crate) mod parts {
         format::format_line,
         goal::{GOALS, comparison},
         lines,
+        meant::meant_in_program,
         names::{Names, is_ordinal, unquoted},
         spelling::{folded, initial, is_invisible, keyword, spells},
         statement::{ACTIONS, WORK_OPTIONS, WRITE_OPTIONS, action_reader, is_subject, lock},

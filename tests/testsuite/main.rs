@@ -27,6 +27,7 @@ mod messages;
 mod options;
 mod oracle;
 mod orders;
+mod other_words;
 mod outages;
 mod pins;
 mod pitfalls;

@@ -52,6 +52,26 @@ pub(super) struct TypedLine<'t> {
     pub(super) error: Option<&'t Diagnostic>,
 }
 
+impl<'t> TypedLine<'t> {
+    /// No statement has more words, and a crafted line must not make a repair slow.
+    pub(super) const WORDS_MAX: usize = 64;
+
+    /// The words before the line's note and expectations.
+    pub(super) fn statement(&self) -> &[TypedWord<'t>] {
+        let is_own = |word: &&TypedWord| word.kind != PieceKind::Arrow && !word.spells("note");
+        &self.words[..self.words.iter().take(Self::WORDS_MAX).take_while(is_own).count()]
+    }
+
+    /// Whether the statement has this keyword, other than as a name.
+    pub(super) fn has(&self, keyword: &str) -> bool {
+        let words = self.statement();
+        let Some(place) = words.iter().position(|word| word.spells(keyword)) else { return false };
+        !words[..place]
+            .last()
+            .is_some_and(|word| word.is_any(&["task", "row", "to", "lock", "store"]))
+    }
+}
+
 /// The lines that have more than a comment.
 pub(super) fn typed_lines(parsed: &Parsed) -> Vec<TypedLine<'_>> {
     let mut errors =

@@ -19,7 +19,7 @@ A work 40s under M
 A work 40s task a task b
 #! 18..22 given-twice
 A work 40s renewing 10s
-#! 20..23 unknown-setting
+#! 11..23 unknown-setting => A work 40s renewing every 10s
 A work 40s renewing every
 #! 25..25 missing-duration
 A work 40s renewing every 0s
