@@ -243,7 +243,8 @@ impl Recording {
 
 /// The time as SQLite and Redis read it: the wall clock, in whole milliseconds. By any other clock, their lease of a
 /// second can be a little shorter than that.
-fn server_clock() -> Duration {
+#[must_use]
+pub fn server_clock() -> Duration {
     let now = UNIX_EPOCH.elapsed().expect("the clock is set");
     Duration::from_secs(now.as_secs()) + Duration::from_millis(now.subsec_millis().into())
 }

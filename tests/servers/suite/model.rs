@@ -10,6 +10,7 @@ use fencelab::{
 };
 use fencelab_test_servers::{
     answer::of_the_model,
+    recording::server_clock,
     system::{Lock, Store, lock},
 };
 use proptest::{
@@ -22,7 +23,7 @@ use std::{
     cell::RefCell,
     sync::Barrier,
     thread::{self, sleep},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 /// The policies that every store has a recipe for.
@@ -169,11 +170,12 @@ pub fn agrees_with_the_model_lock(mut server: Box<dyn Lock>) {
 
 /// Fails if a lease ends early. Returns whether there was time to look.
 fn is_held_until_its_lease_ends(server: &mut dyn Lock) -> bool {
-    let (name, start) = (format!("lasts-{}", fresh_row().0), Instant::now());
+    let name = format!("lasts-{}", fresh_row().0);
+    let start = server_clock();
     server.acquire(&name, 400).expect("it's free");
     sleep(Duration::from_millis(300));
     let next = server.acquire(&name, 400);
-    let is_in_time = start.elapsed() < Duration::from_millis(400);
+    let is_in_time = server_clock() < start + Duration::from_millis(400);
     assert!(next.is_none() || !is_in_time, "the lease ended early");
     is_in_time
 }
