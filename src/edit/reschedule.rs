@@ -36,7 +36,7 @@ const ROUNDS_MAX: usize = 32;
 /// - What a client does after its own pause, job or partition moves with the end of that.
 /// - Every other line keeps its time, wherever it stands in the text.
 ///
-/// Keep one value for a whole drag, so that dragging back gives the first text again.
+/// Keep the same `Rescheduler` for a whole drag, so that dragging back gives the first text again.
 ///
 /// ```
 /// use fencelab::{edit::{drag::{HandleKind, handles}, reschedule::Rescheduler}, time::Ms, timeline::parse};

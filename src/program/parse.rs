@@ -85,7 +85,7 @@ pub fn parse(text: &str) -> Parsed {
     };
     let mut diagnostics = findings.all;
     if program.is_none() {
-        name_habits(&scene, &mut diagnostics);
+        replace_with_meant(&scene, &mut diagnostics);
     }
     diagnostics.extend(program.as_ref().and_then(pitfalls::of_program));
     diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
@@ -93,7 +93,7 @@ pub fn parse(text: &str) -> Parsed {
 }
 
 /// Replaces each error whose meaning is clear, such as `renew every 10s`, with one that says what to write.
-fn name_habits(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) {
+fn replace_with_meant(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) {
     let spans: Vec<Span> = diagnostics.iter().map(|found| found.span).collect();
     for (found, better) in diagnostics.iter_mut().zip(meant_in_program(scene, &spans)) {
         if found.severity == Severity::Error

@@ -57,7 +57,7 @@ pub(super) fn diagnostics(parsed: &Parsed) -> Vec<Diagnostic> {
     once_each(all, parsed)
 }
 
-/// For each of a program's errors, a better diagnostic if its cause is a habit that timelines have, too.
+/// For each of a program's errors, a better diagnostic if it's about a watchdog or another word for a token.
 pub(crate) fn meant_in_program(scene: &Parsed, errors: &[Span]) -> Vec<Option<Diagnostic>> {
     let lines = typed_lines(scene);
     let diagnostics = errors.iter().map(|error| {

@@ -24,7 +24,7 @@ pub struct Headline {
     /// The run was cut short, so something worse may follow.
     pub cut: bool,
     pub(crate) detail: Detail,
-    /// Only the sentence tells of it. The kind and the impact are those of the outcome.
+    /// A long wait for a stuck lock. It changes only the sentence, and not the kind or the impact.
     pub(crate) outage: Option<Outage>,
 }
 

@@ -43,7 +43,7 @@ struct Cause {
     line: usize,
     /// Whether the time counts from when that line is done, or from its start.
     is_done: bool,
-    /// The time of that in the old run.
+    /// When that line started, or was done, in the old run.
     at: Ms,
 }
 

@@ -24,7 +24,7 @@ pub(super) struct Holding<'l> {
     /// The client's other statements in that time, in order.
     steps: Vec<TimedLine<'l>>,
     /// The next line counts its time from this one.
-    pub(super) times_next_line: bool,
+    pub(super) is_next_line_relative: bool,
 }
 
 impl<'l> Holding<'l> {
@@ -37,7 +37,7 @@ impl<'l> Holding<'l> {
         let story_end = steps.iter().map(|step| step.until).max()?;
         let place = steps.iter().position(|step| step.line.number == first.number)?;
         let from = steps.remove(place).from;
-        let times_next_line = steps.get(place).is_some_and(|next| {
+        let is_next_line_relative = steps.get(place).is_some_and(|next| {
             next.line.label.is_none_or(|label| parse_time(label.text).is_err())
         });
 
@@ -52,7 +52,7 @@ impl<'l> Holding<'l> {
             until = steps[release].until;
             steps.truncate(release + 1);
         }
-        Some(Self { from, until, steps, times_next_line })
+        Some(Self { from, until, steps, is_next_line_relative })
     }
 
     pub(super) fn length(&self) -> Ms {

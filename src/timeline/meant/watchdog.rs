@@ -38,7 +38,7 @@ pub(super) fn repairs(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> {
         .map(|phrase| {
             phrase.repair(
                 parsed,
-                phrase.for_named_jobs(lines).or_else(|| phrase.for_client(parsed, lines)),
+                phrase.for_job_or_lock(lines).or_else(|| phrase.for_client(parsed, lines)),
             )
         })
         .collect()
@@ -52,7 +52,7 @@ pub(super) fn in_program(
     error: Span,
 ) -> Option<Repair> {
     let phrase = Phrase::find(parsed, line, error)?;
-    let edits = phrase.for_named_jobs(lines).or_else(|| phrase.for_worker(parsed, lines));
+    let edits = phrase.for_job_or_lock(lines).or_else(|| phrase.for_worker(parsed, lines));
     Some(phrase.repair(parsed, edits))
 }
 
@@ -110,7 +110,7 @@ impl<'w> Phrase<'w> {
     }
 
     /// On a job's line, the phrase is about that job. On a lock's line, it's about all jobs under that lock.
-    fn for_named_jobs(&self, lines: &[TypedLine]) -> Option<Vec<Edit>> {
+    fn for_job_or_lock(&self, lines: &[TypedLine]) -> Option<Vec<Edit>> {
         if self.line.has("work") {
             return Some(vec![self.replaced_by(format!(" {}", self.option()))]);
         }
@@ -151,7 +151,7 @@ impl<'w> Phrase<'w> {
             let has_remark = span_of(&self.line.words).end > self.span.end;
             let removal = if !is_alone {
                 self.replaced_by(String::new())
-            } else if has_remark || holding.times_next_line {
+            } else if has_remark || holding.is_next_line_relative {
                 self.replaced_by(
                     self.lock.map_or(" renew".to_owned(), |lock| format!(" renew {lock}")),
                 )
