@@ -164,8 +164,9 @@ pub fn file(
     let mut changes = Changes::default();
     match (explored.answer, &explored.open) {
         (explore::Answer::Broken, _) => {
-            let fix = explorer.fix(&parsed, go_on);
-            changes.fix = fix.map(|it| change(&wording::fix(&it, &explored.cast, lang), it.text));
+            let fix = explorer.remedy(&parsed, go_on);
+            changes.fix =
+                fix.map(|fix| change(&wording::remedy(&fix, &explored.cast, lang), fix.text));
         }
         (explore::Answer::Safe | explore::Answer::NothingToBreak, open) => {
             let from_read = explorer.with_from_read(&parsed, go_on);

@@ -65,7 +65,7 @@ impl Explorer {
 }
 
 /// Lets the stores that check nothing, or refuse equal tokens, refuse older ones only.
-fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {
+pub(super) fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {
     let (mut text, mut stores) = (parsed.text().to_owned(), Vec::new());
     for (place, spec) in parsed.timeline.stores.iter().enumerate() {
         let store = StoreId(u32::try_from(place).unwrap_or(u32::MAX));
@@ -80,7 +80,7 @@ fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {
 }
 
 /// Makes every client raise the watermark before it reads.
-fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
+pub(super) fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
     let (mut text, mut clients) = (parsed.text().to_owned(), Vec::new());
     let mut lines = Vec::new();
     let Some(subject) = Subject::new(parsed) else { return (text, clients) };

@@ -12,6 +12,7 @@ mod judgement;
 pub mod limit;
 mod options;
 mod outage;
+mod remedy;
 pub mod report;
 mod state;
 mod suggestion;
@@ -24,5 +25,6 @@ pub use explored::{assumptions, explored, faults, fix, from_read, near, unfit, u
 pub use headline::{headline, headline_in_short, met_goal};
 pub use judgement::{judged, outcome, outcome_in_short, property, verdict};
 pub use options::{option, way};
+pub use remedy::remedy;
 pub use state::{client_state, lock_state, place, policy, row_state};
 pub use suggestion::suggestion;

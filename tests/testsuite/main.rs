@@ -34,6 +34,7 @@ mod pitfalls;
 mod printable;
 mod program_language;
 mod properties;
+mod remedies;
 mod reschedule;
 mod simulation;
 mod stories;

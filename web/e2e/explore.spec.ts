@@ -162,7 +162,7 @@ test("a figure's answer goes when the figure turns into the lab, which has its o
 
 test("an answer without a fix points to the lab's cases", async ({ page }) => {
   const { root, text } = await Timeline.open(page, "en");
-  await paste(text, 'lock L\nstore S  accepts token >= seen\n0s A acquire\n1s L failover losing 5s\n2s B acquire\n3s B write "b"\n4s A write "a"\n');
+  await paste(text, 'lock L\nstore S\n0s A acquire\n1s S snapshot\n2s A write "a"\n3s S restore\n');
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
   await expect(panel(page, "en").all).toContainText("No small change was found");
 });

@@ -113,7 +113,7 @@ pub fn explore(
     let (mut fixed, mut from_read) = (None, None);
     match tried.answer {
         explore::Answer::Broken if fix => {
-            fixed = explorer.fix(&source.document.parsed, &mut progress);
+            fixed = explorer.remedy(&source.document.parsed, &mut progress);
         }
         explore::Answer::Safe | explore::Answer::NothingToBreak if fix => {
             from_read = explorer.with_from_read(&source.document.parsed, &mut progress);

@@ -78,8 +78,8 @@ export interface Explored {
   /** For a broken timeline, the order that works and differs least: one step happens earlier or later. */
   near: { text: string; step: string; isEarlier: boolean; sentence: Words } | undefined;
   /**
-   * If asked for, a change of the text after which it's safe in every order: its stores check tokens, its clients raise
-   * the watermark before they read, or both. `undefined` if that isn't enough.
+   * If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an
+   * idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found.
    */
   fix: { text: string; sentence: Words } | undefined;
   /** If asked for, and if nothing can go wrong as long as no write depends on what was read: the text in which they do. */

@@ -3,7 +3,7 @@
 use crate::view::Words;
 use fencelab::{
     JSON_VERSION,
-    explore::{Answer, Example, FaultKind, Finding, Fix, Near, PolicyReport, Reason, Report},
+    explore::{Answer, Example, FaultKind, Finding, Near, PolicyReport, Reason, Remedy, Report},
     ids::StoreId,
     store::Policy,
     wording::{self, Lang, report as words},
@@ -73,7 +73,7 @@ struct PolicyView<'a> {
 impl<'a> ExploredView<'a> {
     pub(super) fn of(
         report: &'a Report,
-        (fix, from_read): (Option<&'a Fix>, Option<&'a str>),
+        (fix, from_read): (Option<&'a Remedy>, Option<&'a str>),
         (store, table): (StoreId, &'a [PolicyReport]),
     ) -> Self {
         let near = |near| NearView { near, sentence: Words::of(|lang| wording::near(near, lang)) };
@@ -101,7 +101,7 @@ impl<'a> ExploredView<'a> {
             near: report.near.as_ref().map(near),
             fix: fix.map(|it| ChangeView {
                 text: &it.text,
-                sentence: Words::of(|lang| wording::fix(it, &report.cast, lang)),
+                sentence: Words::of(|lang| wording::remedy(it, &report.cast, lang)),
             }),
             from_read: from_read
                 .map(|text| ChangeView { text, sentence: Words::of(wording::from_read) }),

@@ -6,7 +6,7 @@ use super::{
     words,
 };
 use crate::ui::{list::each, spans::with_code};
-use fencelab::wording::Lang;
+use fencelab::{program::is_program, wording::Lang};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -47,9 +47,11 @@ fn offers(Parts { props, explored, taken_fix, .. }: &Parts) -> Html {
     let mut offers = Vec::new();
     if let Some(advice) = explored.fix.as_ref().or(explored.from_read.as_ref()) {
         let (setter, fix, text) = (taken_fix.setter(), explored.fix.clone(), advice.text.clone());
+        // A timeline's figure can't turn into a program, so the lab opens that.
+        let needs_lab = props.host == Host::Figure && is_program(&text) && !is_program(&props.text);
         let onclick = props.request.reform(move |_| {
             setter.set(fix.clone());
-            Request::Fix(text.clone())
+            if needs_lab { Request::OpenProgram(text.clone()) } else { Request::Fix(text.clone()) }
         });
         let label =
             if explored.fix.is_some() { words::change(lang) } else { words::try_from_read(lang) };

@@ -1,0 +1,205 @@
+//! The changes that a remedy is made of.
+
+use super::{claim, draft::Draft, keys};
+use crate::{
+    explore::{fix, options::Options},
+    store::Policy,
+    time::Ms,
+    timeline::{
+        Edit,
+        ast::{Action, Comparison, Goal, LockSpec, Span, Write},
+        spell_time,
+    },
+    token::TokenSource,
+};
+use std::cmp::Ordering;
+
+/// One change to a design, made wherever it applies.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Measure {
+    CheckedRelease,
+    Watchdog,
+    AtomicSum,
+    /// With the first limit that it sets.
+    LowerLimit(u32),
+    AtomicCheck,
+    DurableWatermark,
+    TokenWithGrant,
+    NoCache,
+    Version,
+    Fence,
+    Raise,
+    Keys,
+    SharedKeys,
+    Consensus,
+    EndlessLease,
+    Claim,
+}
+
+impl Measure {
+    /// The measures worth trying, in the order in which they're preferred and applied.
+    pub(super) fn all(draft: &Draft, options: Options) -> Vec<Self> {
+        let scenario = draft.scenario();
+        let limit = draft.writes().find_map(|(_, write)| lower_limit(write, &scenario.goals));
+        let has_unnamed_job =
+            scenario.steps.iter().any(|step| step.job().is_some_and(|job| job.task.is_none()));
+        let all = [
+            (Self::CheckedRelease, true),
+            // A long pause stops the watchdog, too.
+            (Self::Watchdog, options.short_pauses),
+            (Self::AtomicSum, true),
+            (Self::LowerLimit(limit.unwrap_or_default()), true),
+            (Self::AtomicCheck, true),
+            (Self::DurableWatermark, true),
+            (Self::TokenWithGrant, true),
+            (Self::NoCache, true),
+            (Self::Version, true),
+            (Self::Fence, scenario.has_tokens()),
+            (Self::Raise, scenario.has_tokens()),
+            (Self::Keys, true),
+            (Self::SharedKeys, true),
+            (Self::Consensus, true),
+            // No store can keep two jobs from overlapping.
+            (Self::EndlessLease, has_unnamed_job),
+            (Self::Claim, true),
+        ];
+        all.into_iter().filter_map(|(measure, is_tried)| is_tried.then_some(measure)).collect()
+    }
+
+    /// `None` if there's nothing to change.
+    pub(super) fn apply(self, draft: &Draft) -> Option<Draft> {
+        let scene = draft.scene();
+        let steps =
+            draft.scenario().steps[..draft.scenario().own_steps].iter().map(|step| step.line);
+        let stores = scene.stores.iter().map(|store| store.line);
+        let locks = scene.locks.iter().map(|lock| lock.line);
+        let has_fence = scene.stores.iter().any(|store| store.policy.value.is_fence());
+
+        let edits = match self {
+            Self::CheckedRelease => without(draft, steps, &["unchecked"]),
+            Self::Watchdog => watchdogs(draft),
+            Self::AtomicSum => {
+                let sums = draft.writes().filter_map(|(line, write)| write.adds.then_some(line));
+                without(draft, sums, &["from", "read"])
+            }
+            Self::LowerLimit(_) => lower_limits(draft),
+            Self::AtomicCheck => {
+                stores.filter_map(|line| replace_length(draft, line, "gap", "")).collect()
+            }
+            Self::DurableWatermark => without(draft, stores, &["watermark", "volatile"]),
+            Self::TokenWithGrant => {
+                tokens_with_grants(draft, without(draft, locks, &["minted", "later"]))
+            }
+            Self::NoCache => without(draft, steps, &["from", "cache"]),
+            Self::Version => versions(draft),
+            Self::Fence => return draft.changed_to(&fix::check(&draft.parsed).0),
+            Self::Raise | Self::Consensus if !has_fence => return None,
+            Self::Raise => return draft.changed_to(&fix::raise(&draft.parsed).0),
+            Self::Keys => keys::for_repeats(draft),
+            Self::SharedKeys => keys::for_equal_writes(draft),
+            Self::Consensus => {
+                let mut edits: Vec<Edit> =
+                    scene.locks.iter().filter_map(|lock| consensus(draft, lock)).collect();
+                let failovers = draft.scenario().steps[..draft.scenario().own_steps]
+                    .iter()
+                    .filter(|step| step.failover().is_some());
+                edits.extend(without(draft, failovers.map(|step| step.line), &["losing", "*"]));
+                edits
+            }
+            Self::EndlessLease => {
+                scene.locks.iter().filter_map(|lock| endless_lease(draft, lock)).collect()
+            }
+            Self::Claim => return claim::apply(draft),
+        };
+        draft.edited(edits)
+    }
+}
+
+fn without(draft: &Draft, lines: impl Iterator<Item = u32>, keywords: &[&str]) -> Vec<Edit> {
+    lines.filter_map(|line| draft.replace(line, keywords, "")).collect()
+}
+
+/// Replaces a setting such as `lease 10s`, along with its slider.
+fn replace_length(draft: &Draft, line: u32, setting: &str, text: &str) -> Option<Edit> {
+    draft
+        .replace(line, &[setting, "*", "drag"], text)
+        .or_else(|| draft.replace(line, &[setting, "*"], text))
+}
+
+/// Each job renews three times in a lease, as Redisson does.
+fn watchdogs(draft: &Draft) -> Vec<Edit> {
+    let edits = draft.scenario().steps.iter().filter_map(|step| {
+        let job = step.job().filter(|job| job.renewing.is_none())?;
+        let lease = draft.scene().locks.get(job.lock?.index())?.lease.value;
+        let interval = match lease.0 / 3 {
+            _ if lease == Ms::FOREVER => return None,
+            third @ ..1_000 => third,
+            third => third / 1_000 * 1_000,
+        };
+        draft.append(step.line, &format!("renewing every {}", spell_time(Ms(interval))))
+    });
+    edits.collect()
+}
+
+fn lower_limits(draft: &Draft) -> Vec<Edit> {
+    let edits = draft.writes().filter(|(_, write)| !write.from_read).filter_map(|(line, write)| {
+        draft.append(line, &format!("min {}", lower_limit(write, &draft.scenario().goals)?))
+    });
+    edits.collect()
+}
+
+/// For a subtraction without a limit: the least that the goals allow its row to hold, or else 0.
+fn lower_limit(write: &Write, goals: &[Goal]) -> Option<u32> {
+    if !write.adds || write.value.number() >= 0 || write.min.is_some() {
+        return None;
+    }
+
+    let own = goals.iter().filter(|goal| goal.store == write.store && goal.row == write.row);
+    let limits = own.filter_map(|goal| match goal.comparison {
+        Comparison::Number { allowed, number }
+            if allowed.contains(&Ordering::Greater) && !allowed.contains(&Ordering::Less) =>
+        {
+            Some(if allowed.contains(&Ordering::Equal) { number } else { number.saturating_add(1) })
+        }
+        _ => None,
+    });
+    u32::try_from(limits.max().unwrap_or(0)).ok()
+}
+
+/// Adds the removal of each `mint` line to the edits of the locks.
+fn tokens_with_grants(draft: &Draft, mut edits: Vec<Edit>) -> Vec<Edit> {
+    for step in &draft.scenario().steps {
+        if matches!(step.action(), Some(Action::Mint(_))) && step.implied.is_empty() {
+            edits.push(Edit { span: draft.parsed.whole_line(step.line), text: String::new() });
+        }
+    }
+    edits
+}
+
+fn versions(draft: &Draft) -> Vec<Edit> {
+    let derived = draft.writes().filter(|(_, write)| write.from_read);
+    derived.filter_map(|(_, write)| draft.set_policy(write.store, Policy::Version)).collect()
+}
+
+fn consensus(draft: &Draft, lock: &LockSpec) -> Option<Edit> {
+    let first = match lock.tokens.value {
+        TokenSource::Log(_) => return None,
+        TokenSource::PerKey(first)
+        | TokenSource::Global(first)
+        | TokenSource::Sequence { first, .. } => first.0,
+        TokenSource::Uuid | TokenSource::ClientTime => 1,
+    };
+    let text = format!("tokens log from {first}");
+    if lock.spans.tokens == Span::default() {
+        draft.append(lock.line, &text)
+    } else {
+        Some(Edit { span: lock.spans.tokens, text })
+    }
+}
+
+/// With a queue, a client that finds the lock held does its job later, and doesn't skip it.
+fn endless_lease(draft: &Draft, lock: &LockSpec) -> Option<Edit> {
+    let settings = if lock.queue.is_some() { " lease forever" } else { " lease forever  queue" };
+    replace_length(draft, lock.line, "lease", settings)
+        .or_else(|| draft.append(lock.line, settings))
+}

@@ -1,0 +1,146 @@
+//! Looks for the fewest changes after which a text is safe in every order, and still does its work.
+
+mod claim;
+mod draft;
+mod keys;
+mod measure;
+
+pub(crate) use measure::Measure;
+
+use super::{
+    answer::{Answer, Problem, Reason, Report},
+    fix::Fix,
+    options::Explorer,
+};
+use crate::timeline::{Parsed, ast::Property};
+use draft::Draft;
+use std::{collections::VecDeque, ops::ControlFlow};
+
+/// With more measures, it would be another design.
+const MEASURES_MAX: usize = 4;
+
+/// A reader waits for the answer, so only this many texts are tried.
+const CANDIDATES_MAX: usize = 64;
+
+/// For the same reason, their searches share this many states.
+const STATES_MAX: u32 = 100_000;
+
+/// A changed text that the explorer has found safe. [`wording::remedy`](crate::wording::remedy) says what has changed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Remedy {
+    /// The changed text. A timeline becomes a program if the change needs a condition.
+    pub text: String,
+    pub(crate) change: RemedyChange,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum RemedyChange {
+    Fence(Fix),
+    Measures { measures: Vec<Measure>, becomes_program: bool, may_overlap: bool },
+}
+
+impl Explorer {
+    /// Like [`Self::fix`]. If a fence isn't enough, it also tries lower limits, idempotency keys, version checks and
+    /// more. `None` if it finds nothing that is safe under this explorer's options.
+    pub fn remedy(
+        self,
+        parsed: &Parsed,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Option<Remedy> {
+        let states_left = self.options.states_max.min(STATES_MAX);
+        let mut trial = Trial { explorer: self, progress, states_left };
+        if let Some(fix) = self.fix(parsed, &mut |states| trial.tell(states)) {
+            return Some(Remedy { text: fix.text.clone(), change: RemedyChange::Fence(fix) });
+        }
+        trial.fewest_measures(&Draft::new(parsed.text())?)
+    }
+}
+
+/// Searches that share one budget.
+struct Trial<'p> {
+    explorer: Explorer,
+    progress: &'p mut dyn FnMut(u32) -> ControlFlow<()>,
+    states_left: u32,
+}
+
+impl Trial<'_> {
+    /// Tries each measure, then each pair, and so on.
+    fn fewest_measures(&mut self, original: &Draft) -> Option<Remedy> {
+        let all = Measure::all(original, self.explorer.options);
+        let mut queue = VecDeque::from([(original.text().to_owned(), Vec::new(), 0)]);
+        let mut tried = 0;
+        while let Some((text, taken, next)) = queue.pop_front() {
+            let base = Draft::new(&text)?;
+            for (place, measure) in all.iter().enumerate().skip(next) {
+                if tried == CANDIDATES_MAX || self.states_left == 0 {
+                    return None;
+                }
+                let Some(draft) = measure.apply(&base) else { continue };
+                tried += 1;
+
+                let mut measures = taken.clone();
+                measures.push(*measure);
+                if draft.runs_well()
+                    && draft.does_work_of(original)
+                    && let Some((text, report)) = self.confirmed(&draft)
+                {
+                    let becomes_program =
+                        draft.scenario().is_program && !original.scenario().is_program;
+                    return Some(Remedy {
+                        text,
+                        change: RemedyChange::Measures {
+                            measures,
+                            becomes_program,
+                            may_overlap: !report.harm.is_empty(),
+                        },
+                    });
+                }
+                if measures.len() < MEASURES_MAX {
+                    queue.push_back((draft.text().to_owned(), measures, place + 1));
+                }
+                // An unchecked release is a bug even where another measure would hide it, so each remedy builds on this.
+                if *measure == Measure::CheckedRelease {
+                    break;
+                }
+            }
+        }
+        None
+    }
+
+    /// The text to offer and its report, if the draft is safe.
+    fn confirmed(&mut self, draft: &Draft) -> Option<(String, Report)> {
+        let report = self.report(draft)?;
+        // A lone client's retry puts no fence to the test. With a goal, there's something to prove.
+        if report.reason == Some(Reason::NoLateWrite) {
+            let with_goal = draft.with_result_as_goal()?;
+            let report = self.report(&with_goal)?;
+            return is_sound(&report, draft).then(|| (with_goal.text().to_owned(), report));
+        }
+        is_sound(&report, draft).then(|| (draft.text().to_owned(), report))
+    }
+
+    fn report(&mut self, draft: &Draft) -> Option<Report> {
+        let mut explorer = self.explorer;
+        explorer.options.states_max = self.states_left;
+        let report = explorer.report(&draft.parsed, &mut |states| self.tell(states))?;
+        self.states_left = self.states_left.saturating_sub(report.states);
+        Some(report)
+    }
+
+    /// A caller that stops one search wants no further ones.
+    fn tell(&mut self, states: u32) -> ControlFlow<()> {
+        let flow = (self.progress)(states);
+        if flow.is_break() {
+            self.states_left = 0;
+        }
+        flow
+    }
+}
+
+fn is_sound(report: &Report, draft: &Draft) -> bool {
+    let overlap = Problem::Property(Property::JobRanTwice);
+    let is_harmless =
+        report.harm.iter().all(|finding| finding.problem == overlap && draft.allows_overlap());
+    report.answer == Answer::Safe && is_harmless && !report.accepts_no_write
+}
