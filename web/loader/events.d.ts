@@ -1,6 +1,7 @@
 // The events of timelines on a page, with their details.
 
 import type { SearchRequest } from "./explore/search";
+import type { FigureState } from "./islands/figure-edit";
 import type { State } from "./link/codec";
 import type { Change, Draft } from "./sql/draft";
 import type { Verdict } from "./sql/verdict";
@@ -11,6 +12,9 @@ declare global {
     "fencelab-change": CustomEvent<State>;
     // A figure asks for the lab, with its text or, without one, with the reader's last version.
     "fencelab-open": CustomEvent<string | null>;
+    // A figure asks for its editor, and the editor for the figure again.
+    "fencelab-edit": CustomEvent<FigureState>;
+    "fencelab-edit-done": CustomEvent<FigureState>;
     // The reader wants every order of this text to be tried.
     "fencelab-explore": CustomEvent<string>;
     // An explorer has a question for its worker.

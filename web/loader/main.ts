@@ -1,5 +1,6 @@
 // Loaded by every page: starts the islands, and loads everything else only if it's needed.
 
+import { fitEditorAboveKeyboard } from "./islands/figure-edit";
 import { calm, define, Island, painted, waitFor } from "./islands/island";
 import { load } from "./islands/modules";
 import { shuffled, shuffleStatic } from "./islands/shuffle";
@@ -41,6 +42,7 @@ offerCopies();
 keepFocus(tools);
 printAll();
 showResults();
+fitEditorAboveKeyboard();
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.
 function lazily<Part>(at: Element, load: () => Promise<Part>, use: (part: Part) => void): void {
@@ -68,13 +70,22 @@ function arrive(): void {
 addEventListener("hashchange", arrive);
 arrive();
 
+function timelineOf({ target }: Event): Island | undefined {
+  const island = target instanceof Element ? target.closest("fencelab-timeline") : null;
+  return island instanceof Island ? island : undefined;
+}
+
+addEventListener("fencelab-edit", (event) => void timelineOf(event)?.edit(event.detail));
+addEventListener("fencelab-edit-done", (event) => void timelineOf(event)?.closeEditor(event.detail));
+
 addEventListener("fencelab-open", (event) => {
-  const island = event.target instanceof Element ? event.target.closest("fencelab-timeline") : null;
-  if (!(island instanceof Island)) return;
+  const island = timelineOf(event);
+  if (!island) return;
   const text = event.detail;
   if (text !== null) island.left = text;
   const isAsOnPage = text === island.text && !island.hasOwn;
-  if (text === null || isAsOnPage) void island.openLab();
+  if (text === null) void island.openOwn();
+  else if (isAsOnPage) void island.openLab();
   // No link leads to a question's timeline, because it isn't there before the answer, nor to a page for frames.
   else if (island.closest("fencelab-quiz") || "alone" in document.body.dataset) void island.openLab(text);
   else lazily(island, () => import("./link/codec"), ({ encode }) => {
@@ -83,10 +94,7 @@ addEventListener("fencelab-open", (event) => {
   });
 });
 
-addEventListener("fencelab-change", (event) => {
-  const island = event.target instanceof Element ? event.target.closest("fencelab-timeline") : null;
-  if (island instanceof Island) island.noteChange(event.detail);
-});
+addEventListener("fencelab-change", (event) => timelineOf(event)?.noteChange(event.detail));
 
 // A guess is answered by a figure, which should be there when the reader runs it. A failure is reported then.
 addEventListener("change", ({ target }) => {

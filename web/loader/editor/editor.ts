@@ -30,6 +30,7 @@ class EditorElement extends HTMLElement {
     // Yew says so while it draws, and is done a moment later.
     this.addEventListener("fencelab-editor-update", () => queueMicrotask(() => this.#update()));
     this.addEventListener("fencelab-editor-select", () => this.#editor?.takeFocus());
+    this.addEventListener("fencelab-editor-show-caret", () => this.#editor?.showCaret());
     this.addEventListener("fencelab-editor-undo", () => this.#editor?.undo());
   }
 
@@ -155,6 +156,10 @@ class Editor {
     this.#takeText();
     this.#view.focus();
     this.#view.dispatch({ selection, scrollIntoView: true });
+  }
+
+  showCaret(): void {
+    this.#view.dispatch({ scrollIntoView: true });
   }
 
   undo(): void {

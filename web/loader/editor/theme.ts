@@ -24,9 +24,10 @@ export const theme = EditorView.theme({
   ".keyword": { color: "var(--accent)" },
   ...Object.fromEntries(workers),
   ".lit": { background: "var(--accent-soft)" },
+  ".moved": { background: "var(--panel)", boxShadow: "inset 3px 0 var(--accent)" },
   ".faulty": { background: "var(--warm-soft)", boxShadow: "inset 3px 0 var(--warm)" },
   // A line's background would cover the editor's focus ring.
-  ".lit, .faulty": { clipPath: "inset(0 2px 0 0)" },
+  ".lit, .moved, .faulty": { clipPath: "inset(0 2px 0 0)" },
   "[data-result]::after": {
     content: "attr(data-result)",
     float: "right",

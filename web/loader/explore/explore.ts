@@ -61,7 +61,7 @@ class Panel {
   }
 
   #follow({ detail: { text } }: CustomEvent<State>): void {
-    if (this.island?.dataset["part"] === "lab") this.#close();
+    if (["lab", "editor"].includes(this.island?.dataset["part"] ?? "")) this.#close();
     else this.#app.open(text);
   }
 

@@ -5,6 +5,7 @@ import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
 import { styled } from "../page/styled";
 import { focusOn, keepQuestion, scrollTo } from "../page/view";
+import type { FigureState } from "./figure-edit";
 import { load, settled, type Part, type Parts } from "./modules";
 import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
 
@@ -86,6 +87,9 @@ export class Island extends HTMLElement {
   #part: Part | undefined;
   #props: Props | undefined;
   #opened: State | undefined;
+  // The figure whose editor is shown, and what the last editor has made of it.
+  #editing: FigureState | undefined;
+  #edited: FigureState | undefined;
   #watch: IntersectionObserver | undefined;
   #waking: Promise<void> | undefined;
   // Counts what was asked for: only the last counts.
@@ -100,6 +104,10 @@ export class Island extends HTMLElement {
   connectedCallback(): void {
     this.#props ??= read(this);
     if (!this.#hasProps || this.#app !== undefined) return;
+    if ("edit" in this.dataset && this.text !== undefined) {
+      void this.edit({ text: this.text, isRetold: false });
+      return;
+    }
     if (typeof IntersectionObserver !== "function") {
       void this.wake();
       return;
@@ -143,6 +151,28 @@ export class Island extends HTMLElement {
   async openLab(text?: string): Promise<void> {
     await this.#change("lab", text === undefined ? undefined : { text });
     this.enter();
+  }
+
+  // Puts the editor in the figure's place.
+  async edit(figure: FigureState): Promise<void> {
+    const typed = figure.text === this.#edited?.text ? this.#edited.typed : undefined;
+    await this.#change("lab", undefined, typed === undefined ? figure : { text: typed, isRetold: true });
+    this.enter();
+  }
+
+  async closeEditor(figure: FigureState): Promise<void> {
+    this.#edited = figure;
+    this.left = figure.text;
+    await this.#change("figure");
+    if (this.getBoundingClientRect().top < 0) scrollTo(this);
+    focusOn(this.querySelector<HTMLElement>(".fl-edit"));
+  }
+
+  // Opens the reader's own version: in the figure's editor where the page offers that, and otherwise in the lab.
+  openOwn(): Promise<void> {
+    const text = this.#own;
+    const offersEditor = Boolean(this.querySelector<HTMLElement>(".fl-edit")?.offsetParent);
+    return text !== null && offersEditor && !looksLikeProgram(text) ? this.edit({ text, isRetold: true }) : this.openLab();
   }
 
   // Replaces the text in the lab or the figure. Returns whether it was there to take it.
@@ -192,10 +222,14 @@ export class Island extends HTMLElement {
   }
 
   get hasOwn(): boolean {
+    return this.#own !== null;
+  }
+
+  get #own(): string | null {
     try {
-      return (sessionStorage.getItem(this.key) ?? localStorage.getItem(this.key)) !== null;
+      return sessionStorage.getItem(this.key) ?? localStorage.getItem(this.key);
     } catch {
-      return false;
+      return null;
     }
   }
 
@@ -215,7 +249,7 @@ export class Island extends HTMLElement {
   }
 
   // Shows it by another part, or anew by the same. Until that is loaded, the old one stays.
-  async #change(part: Part, opened?: State): Promise<void> {
+  async #change(part: Part, opened?: State, editing?: FigureState): Promise<void> {
     const turn = (this.#turn += 1);
     this.ariaBusy = "true";
     try {
@@ -225,7 +259,7 @@ export class Island extends HTMLElement {
       // What's there goes on. Without anything there, `wake` says what is wrong.
       if (this.#app && turn === this.#turn) {
         console.error(error);
-        note(this, langOf(this), failure(), () => void this.#change(part, opened));
+        note(this, langOf(this), failure(), () => void this.#change(part, opened, editing));
         return;
       }
     } finally {
@@ -235,6 +269,7 @@ export class Island extends HTMLElement {
     if (turn !== this.#turn) return;
     this.#sleep();
     [this.#part, this.#opened] = [part, opened];
+    this.#editing = editing;
     await this.wake();
   }
 
@@ -312,18 +347,19 @@ export class Island extends HTMLElement {
       const untold = document.body.classList.contains("fl-untold");
       // The author's sentences aren't about the explorer's examples.
       const chosen = { ...question?.figure, ...(this.closest(".fl-explored") && { sentences: [] }) };
-      const app = mount(part, { ...chosen, ...this.#props, ...here, shortPauses, untold, showsText: "lab" in this.dataset });
+      const edit = { editing: this.#editing, retold: this.#edited?.isRetold };
+      const app = mount(part, { ...chosen, ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));
       if (hasStopped()) return;
       this.querySelector(":scope > .fl-note")?.remove();
       this.#first = [...this.childNodes];
-      const parts = at === this.#home || this.#isOfAddress ? [part] : [this.#closing(), part];
+      const parts = at === this.#home || this.#isOfAddress || this.#editing ? [part] : [this.#closing(), part];
       keepQuestion(this, () => this.replaceChildren(...parts));
       this.#app = app;
       this.dataset["awake"] = "";
-      this.dataset["part"] = at;
+      this.dataset["part"] = this.#editing ? "editor" : at;
       loadEditorFor(part);
       // What a component says before it's on the page, nobody hears.
       const text = this.shown;

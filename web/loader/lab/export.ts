@@ -5,6 +5,7 @@ import { copy, copyLink, lab } from "../link/copy-link";
 import type { Write } from "../page/copy";
 import type { Lang, Tools } from "../page/notes";
 import { save } from "../page/save";
+import { frameHeight } from "./frame-height";
 import { TooLarge, drawn, runningLab, standAlone } from "./picture";
 import { elementHtml, frameHtml, markdownBlock } from "./snippets";
 
@@ -56,7 +57,7 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
     return;
   }
   if (format === "iframe" || format === "markdown" || format === "html") {
-    const code = figure === undefined ? undefined : snippet(format, figure, tools.langOf(root));
+    const code = figure === undefined ? undefined : await snippet(format, figure, tools.langOf(root));
     if (code === undefined) say(figure === undefined ? words.unreadable : words.noFrame);
     else await copy(code, "textarea", place, words, write);
     return;
@@ -77,11 +78,11 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
   }
 }
 
-function snippet(format: Snippet, text: string, lang: Lang): string | undefined {
+async function snippet(format: Snippet, text: string, lang: Lang): Promise<string | undefined> {
   if (format === "markdown") return markdownBlock(text);
   if (format === "html") return elementHtml(text, lang);
   const page = lab()?.page;
-  return page && frameHtml(text, new URL("../embed/", page));
+  return page && frameHtml(text, new URL("../embed/", page), await frameHeight(text, lang));
 }
 
 // By then, the picture has been redrawn.

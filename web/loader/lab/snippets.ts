@@ -3,9 +3,6 @@
 import { encode } from "../link/codec";
 import type { Lang } from "../page/notes";
 
-// Most figures fit, and a frame scrolls if one doesn't.
-const FRAME_HEIGHT = 640;
-
 export function markdownBlock(text: string): string {
   const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map((marks) => marks.length));
   const fence = "`".repeat(longest + 1);
@@ -20,9 +17,9 @@ export function elementHtml(text: string, lang: Lang): string {
 }
 
 // `undefined` if the text is too long for an address. `page` is the site's page for frames.
-export function frameHtml(text: string, page: URL): string | undefined {
+export function frameHtml(text: string, page: URL, height: number): string | undefined {
   const hash = encode({ name: "shared", state: { text } });
   if (hash === undefined) return undefined;
   const address = new URL(hash, page).href.replaceAll("&", "&amp;");
-  return `<iframe src="${address}" title="Fencelab" width="100%" height="${FRAME_HEIGHT}" frameborder="0"></iframe>\n`;
+  return `<iframe src="${address}" title="Fencelab" width="100%" height="${height}" frameborder="0"></iframe>\n`;
 }

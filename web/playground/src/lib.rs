@@ -40,7 +40,7 @@ pub use figure::{
     poster::Poster,
 };
 pub use interview::{InterviewData, InterviewIsland, InterviewProps};
-pub use lab::{Given, LabIsland, LabProps, Opened, cases, model};
+pub use lab::{EditedFigure, FigureState, Given, LabIsland, LabProps, Opened, cases, model};
 pub use level::{LevelData, LevelIsland, LevelProps};
 #[cfg(feature = "csr")]
 pub use mount::*;

@@ -115,6 +115,7 @@ pub fn mount_element(
         setup,
         width,
         now,
+        is_retold: false,
         deciding: None,
         still: false,
     };

@@ -64,6 +64,7 @@ impl Mounted {
             text: SEED.to_owned(),
             opened: None,
             given: None,
+            figure: None,
             syntax: None,
             cases: None,
             short_pauses: false,

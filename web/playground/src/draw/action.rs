@@ -36,6 +36,10 @@ pub enum Action {
     Key(Option<Box<Action>>, Option<Box<Action>>),
     /// Sets a number from its field.
     Set(HandleId, Ms),
+    /// Sets a number, and keeps the selection.
+    SetUnselected(HandleId, Ms),
+    /// Takes the offer to move a denied request for the lock.
+    AskLater(HandleId, Ms),
     /// Selects a stop.
     Select(StopId),
     /// Selects the stop of this line, to which the caret has moved.

@@ -241,7 +241,7 @@ impl Layout {
         Self { has_track: false, height: self.height_without_track(), ..self }
     }
 
-    /// The same layout, for the run of a program in an editor.
+    /// The same layout, for the run of a program, or an explorer's example, in an editor.
     #[must_use]
     pub fn of_program(self) -> Self {
         Self { has_track: false, height: self.axis + PROGRAM_FOOT, ..self }

@@ -94,7 +94,7 @@ fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
 #[test]
 fn a_hidden_outcome_is_not_said_to_stay_the_same() {
     let setup = Rc::new(Setup { hides_outcome: true, ..Setup::default() });
-    assert!(!task(&Figure::new(IDLE_PAUSE, setup.clone()), &setup, Lang::En).contains("same"));
+    assert!(!task(&Figure::new(IDLE_PAUSE, setup), Lang::En).contains("same"));
 }
 
 #[test]

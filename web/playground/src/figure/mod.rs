@@ -1,8 +1,9 @@
-//! A figure: one timeline with one thing to drag, one switch, its outcome, and a way to the lab.
+//! A figure: one timeline with one thing to drag, one switch, its outcome, and ways to edit it.
 
 pub mod element;
 #[cfg(test)]
 mod fallback_tests;
+mod foot;
 pub mod grip;
 pub mod options;
 pub mod picture;
@@ -37,20 +38,12 @@ use crate::{
         hooks::{use_said, use_still_page, wants_less_motion},
         list::each,
         phrases::in_phrases,
-        share::{tell, use_changes},
-        storage,
+        share::use_changes,
         translatable::translatable,
         words::handle_name,
     },
 };
-use fencelab::{
-    printable::visible,
-    say,
-    sim::EventId,
-    time::Ms,
-    timeline::Drag,
-    wording::{self, Lang},
-};
+use fencelab::{printable::visible, say, sim::EventId, time::Ms, timeline::Drag, wording::Lang};
 use gloo_timers::callback::{Interval, Timeout};
 use grip::Grip;
 use picture::Scene;
@@ -79,6 +72,9 @@ pub struct FigureProps {
     /// The text that it had when the reader left it for the lab.
     #[prop_or_default]
     pub now: Option<String>,
+    /// Whether `now` is a story that the reader has edited.
+    #[prop_or_default]
+    pub is_retold: bool,
     /// If it answers a guess that was just made: the first event that the question left open.
     #[prop_or_default]
     pub deciding: Option<EventId>,
@@ -90,12 +86,17 @@ pub struct FigureProps {
 /// A figure.
 #[component]
 pub fn FigureIsland(props: &FigureProps) -> Html {
-    let FigureProps { lang, lesson, name, text, setup, width, now, deciding, still } = props;
+    let FigureProps { lang, lesson, name, text, setup, width, now, is_retold, deciding, still } =
+        props;
     let (lang, still) = (*lang, *still);
     let state = use_reducer(|| {
         // A reader who comes back from the lab has seen the answer.
         let deciding = deciding.filter(|_| now.is_none());
-        Figure::new(text, setup.clone()).left_at(now.as_deref()).asked_at(deciding)
+        let figure = Figure::new(text, setup.clone());
+        match now {
+            Some(now) if *is_retold && now != text => figure.retold(now),
+            _ => figure.left_at(now.as_deref()).asked_at(deciding),
+        }
     });
     let act = {
         let dispatcher = state.dispatcher();
@@ -130,7 +131,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     };
     let drawing = picture::view(&scene);
     let id = format!("fl-{lesson}-{name}-{}", lang.as_tag());
-    let task = task(figure, setup, lang);
+    let task = task(figure, lang);
     let is_told = figure.playing.is_none() && !figure.is_revealing();
     let impact = if is_told { worst.impact().as_text() } else { "nothing" };
     let class = classes!(
@@ -152,7 +153,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
             { rules::view(figure, &id, &act, lang) }
-            <div class="fl-foot">{ foot(props, figure, &act, &root) }</div>
+            <div class="fl-foot">{ foot::view(props, figure, &act, &root) }</div>
             <div class="fl-explore-part"></div>
         </div>
     })
@@ -196,7 +197,8 @@ fn grip<'a>(figure: &'a Figure, act: Option<&Callback<Act>>, lang: Lang) -> Opti
 }
 
 /// What to do, and what to find out. A lesson or an attribute that says either has said enough.
-fn task(figure: &Figure, setup: &Setup, lang: Lang) -> String {
+fn task(figure: &Figure, lang: Lang) -> String {
+    let setup = &figure.setup;
     let said = figure.picture.parsed.figure();
     // The question is about the time with `drag`, so it makes no sense without that slider.
     let lacks_slider = matches!(said.drag, Some(Drag::Time(_))) && figure.handle().is_none();
@@ -215,11 +217,10 @@ fn task(figure: &Figure, setup: &Setup, lang: Lang) -> String {
 /// All outcomes that dragging passes through, unseen: a longer one moves nothing when it comes.
 fn room(figure: &Figure, lang: Lang) -> Html {
     let bands = figure.choice.bands(&figure.picture, figure.end).into_iter();
-    each(bands.map(|(from, _, outcome)| {
-        let own = figure.authors_sentence(outcome.as_text());
-        let sentence =
-            own.unwrap_or_else(|| wording::outcome(outcome, figure.picture.cast(), lang));
-        html! { <p key={from.0}>{ in_phrases(&sentence) }</p> }
+    each(bands.map(|band| {
+        let own = figure.authors_sentence(band.kind());
+        let sentence = own.unwrap_or_else(|| band.sentence(&figure.picture, lang));
+        html! { <p key={band.from.0}>{ in_phrases(&sentence) }</p> }
     }))
 }
 
@@ -234,74 +235,6 @@ fn headline(figure: &Figure, outcome: &str, lang: Lang) -> String {
     let last = about.and_then(|event| figure.picture.run.event(event));
     let sentence = last.map(|event| figure.picture.event_sentence(event, lang));
     figure.picture.capitalised(sentence.unwrap_or_default(), lang)
-}
-
-fn foot(props: &FigureProps, figure: &Figure, act: &Callback<Act>, root: &NodeRef) -> Html {
-    let (words, still) = (words(props.lang), props.still);
-    let is_playing = figure.is_playing();
-    let (back, on_back) =
-        if figure.playing.is_some() { (words.stop, Act::Stop) } else { (words.reset, Act::Reset) };
-    let on_play = act.reform(move |_: MouseEvent| match is_playing {
-        true => Act::Pause,
-        false => Act::Play(wants_less_motion()),
-    });
-    let (play, class) =
-        if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
-    let is_unchanged = on_back == Act::Reset && !figure.is_changed();
-    let step = button(words.step, "", still, act.reform(|_| Act::Step(wants_less_motion())));
-    let [own, leave] =
-        if props.setup.is_standalone { Default::default() } else { exits(props, figure, root) };
-    let [before_reset, after_own] = if props.setup.is_folded {
-        let fold = html! {
-            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }</div></details>
-        };
-        [Html::default(), fold]
-    } else {
-        [step, leave]
-    };
-    html! {
-        <>
-            { button(play, class, still, on_play) }
-            { before_reset }
-            { button(back, "", is_unchanged, act.reform(move |_| on_back)) }
-            { own }
-            { after_own }
-        </>
-    }
-}
-
-/// The button to the reader's last version, and those to the explorer and the lab.
-fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
-    let (words, still) = (words(props.lang), props.still);
-    // The page opens it: with this text or, without one, with the reader's last version.
-    let open = |text: Option<String>| {
-        let root = root.clone();
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
-    };
-    let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
-    let on_explore = {
-        let (root, text) = (root.clone(), figure.text().to_owned());
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
-    };
-    let has_own = !still && storage::load(&key).is_some();
-    let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
-    let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
-    let leave = html! {
-        <>
-            { button(words.explore, explore_class, still, on_explore) }
-            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
-        </>
-    };
-    [own, leave]
-}
-
-fn button(
-    label: &'static str,
-    class: &'static str,
-    disabled: bool,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    html! { <button type="button" {class} {disabled} {onclick}>{ label }</button> }
 }
 
 /// Shows the answer to a guess step by step.

@@ -8,10 +8,7 @@ use super::{
     task,
 };
 use crate::{draw::diagram::Reveal, ui::markup};
-use fencelab::{
-    printable::visible,
-    wording::{self, Lang},
-};
+use fencelab::{printable::visible, wording::Lang};
 use fencelab_lesson::phrases;
 use std::rc::Rc;
 use yew::{prelude::*, virtual_dom::VNode};
@@ -41,10 +38,10 @@ impl Poster {
         let setup = Rc::new(setup);
         let figure = Figure::new(text, Rc::clone(&setup));
         let mut other_outcomes = Vec::new();
-        for (_, _, outcome) in figure.choice.bands(&figure.picture, figure.end) {
-            other_outcomes.push(split(&wording::outcome(outcome, figure.picture.cast(), lang)));
+        for band in figure.choice.bands(&figure.picture, figure.end) {
+            other_outcomes.push(split(&band.sentence(&figure.picture, lang)));
         }
-        let (task, said) = (task(&figure, &setup, lang), figure.picture.parsed.figure());
+        let (task, said) = (task(&figure, lang), figure.picture.parsed.figure());
         let is_from_attributes = !setup.say.is_empty() || !setup.ask.is_empty();
         let asked = said.ask.as_deref().map(visible);
         Self {

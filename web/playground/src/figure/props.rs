@@ -32,6 +32,7 @@ struct PageData {
     untold: Option<bool>,
     width: Option<f64>,
     now: Option<String>,
+    retold: Option<bool>,
     sentences: Option<Vec<(String, String)>>,
     deciding: Option<u32>,
 }
@@ -76,6 +77,7 @@ pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
         setup: Rc::new(setup),
         width: data.width.filter(|width| *width > 0.0).unwrap_or(WIDTH),
         now: data.now,
+        is_retold: data.retold.unwrap_or_default(),
         deciding: data.deciding.map(EventId),
         still: false,
     })

@@ -9,7 +9,10 @@ use super::{
     words,
 };
 use crate::{
-    draw::picture::{Choice, HandleId, Picture},
+    draw::{
+        layout::names::names_with_articles,
+        picture::{Choice, HandleId, Picture},
+    },
     ui::words::colon,
 };
 use fencelab::{
@@ -25,9 +28,12 @@ use yew::Reducible;
 /// The state of a figure.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Figure {
-    /// The text as the page has it, with its run.
+    /// The text before any control was used, with its run.
     pub original: Rc<Picture>,
-    setup: Rc<Setup>,
+    /// What was chosen for that text.
+    pub setup: Rc<Setup>,
+    /// The page's figure, while this one tells a story that the reader has edited.
+    of_page: Option<Rc<Self>>,
     /// The text with its run.
     pub picture: Rc<Picture>,
     /// The handle, with the values at which the outcome changes.
@@ -87,6 +93,7 @@ impl Figure {
         Self {
             original,
             setup,
+            of_page: None,
             picture,
             choice,
             switch,
@@ -114,6 +121,23 @@ impl Figure {
             }
         }
         self
+    }
+
+    /// The figure of a story that the reader has made of this one. The author's words and slider were about other lines.
+    #[must_use]
+    pub fn retold(self, text: &str) -> Self {
+        let setup = Setup {
+            accepts: self.setup.accepts.clone(),
+            names: [names_with_articles(&self.setup.names), self.setup.names.clone()].concat(),
+            ..Setup::default()
+        };
+        Self { of_page: Some(Rc::new(self)), ..Self::new(text, Rc::new(setup)) }
+    }
+
+    /// Whether the story is one that the reader has edited.
+    #[must_use]
+    pub fn is_retold(&self) -> bool {
+        self.of_page.is_some()
     }
 
     /// The same, as the picture of a question that leaves this event open.
@@ -167,7 +191,7 @@ impl Figure {
     /// Whether it differs from what the page has.
     #[must_use]
     pub fn is_changed(&self) -> bool {
-        self.picture != self.original
+        self.is_retold() || self.picture != self.original
     }
 
     /// The number that can be dragged.
@@ -199,13 +223,11 @@ impl Figure {
 
         let (_, most) = self.limits(handle);
         let bands = self.choice.bands(&self.picture, handle.anchor.plus(most).plus(Ms(1)));
-        let now = self.picture.run.outcome;
-        if bands.is_empty() {
-            // The outcomes aren't known, so nothing is promised.
-            ""
-        } else if bands.iter().all(|(_, _, outcome)| outcome.as_text() == now.as_text()) {
+        // If the outcomes aren't known, nothing is promised.
+        let Some(first) = bands.first() else { return "" };
+        if bands.iter().all(|band| band.kind() == first.kind()) {
             words.same
-        } else if bands.iter().all(|(_, _, outcome)| outcome.impact() == now.impact()) {
+        } else if bands.iter().all(|band| band.impact() == first.impact()) {
             words.no_better
         } else {
             words.when
@@ -358,7 +380,10 @@ impl Reducible for Figure {
             Act::Pause => next.playing = playing.map(Playback::paused),
             Act::Step(steps) => next.playing = Playback::step(playing, run, steps),
             Act::Stop => {}
-            Act::Reset => next = Self::new(next.original.parsed.text(), next.setup),
+            Act::Reset => {
+                let first = next.of_page.as_deref().unwrap_or(&next);
+                next = Self::new(first.original.parsed.text(), first.setup.clone());
+            }
         }
         Rc::new(next)
     }

@@ -285,12 +285,10 @@ fn an_authors_sentence_is_not_said_of_a_text_from_the_lab() {
 #[test]
 fn a_question_about_a_slider_is_not_asked_without_one() {
     let text = "ask \"How long?\"\nstore S\n0s A write \"a\"\n1s A pause 5s drag";
-    assert!(super::task(&figure(text), &Setup::default(), Lang::En).contains("How long?"));
+    assert!(super::task(&figure(text), Lang::En).contains("How long?"));
 
     let setup = Rc::new(Setup { handle: Some(NOTHING), ..Setup::default() });
-    assert!(
-        !super::task(&Figure::new(text, setup.clone()), &setup, Lang::En).contains("How long?")
-    );
+    assert!(!super::task(&Figure::new(text, setup), Lang::En).contains("How long?"));
 }
 
 #[test]

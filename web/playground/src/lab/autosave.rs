@@ -3,7 +3,7 @@
 use super::{LabProps, model::Model};
 use crate::{
     draw::action::Action,
-    opener::{DraftWriter, LabPage, TabText, TextSource, use_draft_writer},
+    opener::{DraftWriter, LabPage, TabText, TextSource, put_away, use_draft_writer},
     ui::{
         hooks::use_window_event,
         storage::{self, Area, replaced_key},
@@ -25,12 +25,16 @@ enum Home {
     Tab,
     /// A lesson's figure has one version of the reader's, which all tabs share.
     Lesson,
+    /// "Edit" replaces that version with one that starts from the figure. So each version is also a draft.
+    Figure,
 }
 
 impl Home {
     fn of(props: &LabProps) -> Self {
         if props.still {
             Self::Nowhere
+        } else if props.figure.is_some() {
+            Self::Figure
         } else if props.opened.is_some() {
             Self::Address
         } else if props.cases.is_some() {
@@ -46,13 +50,16 @@ fn key_of(props: &LabProps) -> String {
 }
 
 pub fn first_model(props: &LabProps) -> Model {
+    if let Some(figure) = &props.figure {
+        return figure.model(&props.text);
+    }
     if let Some(opened) = &props.opened {
         return opened.model(&props.text);
     }
 
     let key = key_of(props);
     let TabText { text, replaced } = match Home::of(props) {
-        Home::Nowhere | Home::Address => TabText::default(),
+        Home::Nowhere | Home::Address | Home::Figure => TabText::default(),
         Home::Tab => TabText::load(LabPage::Timeline),
         Home::Lesson => {
             TabText { text: storage::load(&key), replaced: storage::load(&replaced_key(&key)) }
@@ -79,7 +86,7 @@ struct LastSave {
 impl Autosave {
     /// The storage key of the text, if it has one.
     pub fn key(&self) -> Option<String> {
-        matches!(self.home, Home::Tab | Home::Lesson).then(|| self.key.clone())
+        matches!(self.home, Home::Tab | Home::Lesson | Home::Figure).then(|| self.key.clone())
     }
 
     pub fn is_saved(&self) -> bool {
@@ -103,7 +110,7 @@ impl Autosave {
     pub fn open(&self, text: &str) {
         match self.home {
             Home::Tab => self.writer.borrow_mut().open(text, TextSource::Tab),
-            Home::Address => self.writer.borrow_mut().open(text, TextSource::Link),
+            Home::Address | Home::Figure => self.writer.borrow_mut().open(text, TextSource::Link),
             Home::Nowhere | Home::Lesson => {}
         }
     }
@@ -129,6 +136,12 @@ impl Autosave {
                 is_in_tab && is_draft
             }
             Home::Lesson => Area::Browser.save_with_undo(&self.key, changed, replaced),
+            Home::Figure => {
+                let is_old_kept =
+                    storage::load(&self.key).is_none_or(|old| put_away(LabPage::Timeline, &old));
+                let is_draft = self.writer.borrow_mut().save(text);
+                is_old_kept && is_draft && Area::Browser.save_with_undo(&self.key, changed, None)
+            }
         }
     }
 }

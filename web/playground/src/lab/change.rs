@@ -1,8 +1,8 @@
 //! The panel "Change": the answer about every order, the stores' rules, the selected step, and the rarer tools.
 
 use super::{
-    Parts, compare, denied, inspector, model::Model, more, outdated::without_old_expectations,
-    policy,
+    Panel, Parts, compare, denied, inspector, model::Model, more,
+    outdated::without_old_expectations, policy,
 };
 use crate::{
     draw::{action::Action, context::Context},
@@ -17,7 +17,7 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     let Parts { model, context, .. } = *parts;
     // The note on a denial goes above an open answer, which it explains. Otherwise it goes below the number fields,
     // so that their buttons don't move between two taps.
-    let denied = denied::view(parts);
+    let denied = denied::view(parts).filter(|_| parts.screen.panel != Panel::Text);
     let (above, below) = if model.is_exploring { (denied, None) } else { (None, denied) };
     html! {
         <div class="fl-lab-change">
@@ -34,7 +34,7 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
 }
 
 /// Says if the run is incomplete, if it is only one run of a program, and if the text would be lost on a reload.
-fn notes(model: &Model, is_saved: bool, context: &Context) -> Html {
+pub(super) fn notes(model: &Model, is_saved: bool, context: &Context) -> Html {
     let words = context.words();
     let is_lost = !is_saved && *model.text != *model.original;
     html! {

@@ -8,9 +8,19 @@ use crate::{
 use fencelab::verdict::Impact;
 use yew::prelude::*;
 
-/// What to say about the run, and how bad that is. One good run of a program mustn't look like a proof.
+/// What to say about the run, and how bad that is. A text with a mistake has no verdict, and one good run of a program
+/// mustn't look like a proof.
 pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
     let (words, picture) = (context.words(), &model.picture);
+    if let Some(error) = model.document.errors().next() {
+        let why = if is_other_code(&model.document) {
+            words.other_code.to_owned()
+        } else {
+            picture_is_old(error.line, context.lang)
+        };
+        return (why, Impact::Nothing);
+    }
+
     let (sentence, impact) = (picture.sentence(context.lang), picture.headline.impact());
     let in_turn = if picture.cast().clients.len() > 1 { words.in_turn } else { "" };
     match impact {
@@ -34,7 +44,7 @@ pub(super) fn view(parts: &Parts, outcome: &str, impact: Impact) -> Html {
         <div class="fl-head">
             <p class="fl-proved" hidden={!model.is_proved}>{ proved }</p>
             <div class="fl-shown-example">{ example(parts) }</div>
-            <p class="fl-headline" hidden={model.stand.is_some()} data-outcome={model.picture.headline.as_text()}
+            <p class="fl-headline" hidden={model.stand.is_some() && model.is_current()} data-outcome={model.picture.headline.as_text()}
                 data-impact={impact.as_text()}>{ in_phrases(outcome) }</p>
             <div class="fl-last">{ last_event(parts) }</div>
         </div>
@@ -56,7 +66,7 @@ fn example(parts: &Parts) -> Option<Html> {
 
 fn last_event(parts: &Parts) -> Option<Html> {
     let Parts { model, context, .. } = *parts;
-    let stand = model.stand?;
+    let stand = model.stand.filter(|_| model.is_current())?;
     let sentence =
         model.last_event().map(|event| model.picture.event_sentence(event, context.lang));
     let at = model.last_event().map_or(stand.at, |event| event.at);
@@ -66,17 +76,4 @@ fn last_event(parts: &Parts) -> Option<Html> {
             { parts.button("end", context.words().to_the_end, Some(Action::Stand(None))) }
         </>
     })
-}
-
-/// Says on a dimmed picture why it's dimmed. Screen readers have the list below the text.
-pub(super) fn first_error(parts: &Parts) -> Html {
-    let (document, lang) = (&parts.model.document, parts.context.lang);
-    let said = document.errors().next().map(|error| {
-        if is_other_code(document) {
-            parts.context.words().other_code.to_owned()
-        } else {
-            picture_is_old(error.line, lang)
-        }
-    });
-    html! { <p class="fl-mistake-part" hidden={said.is_none()} aria-hidden="true">{ said.unwrap_or_default() }</p> }
 }

@@ -2,22 +2,26 @@
 
 use super::{
     Parts,
-    lease::{lease_handle, with_lease},
     model::{Model, Notice},
+    moved,
     number::Number,
 };
 use crate::{
     draw::{
         action::{Action, Limit},
         context::Context,
-        picture::HandleId,
+        picture::{HandleId, Picture},
     },
     ui::{
         list::each,
         words::{handle_name, outcome_from},
     },
 };
-use fencelab::{edit::drag::Handle, time::Ms, wording};
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    time::Ms,
+    wording,
+};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts) -> Html {
@@ -25,6 +29,7 @@ pub(super) fn view(parts: &Parts) -> Html {
     html! {
         <>
             <div class="fl-chosen-part">{ chosen(parts) }</div>
+            { moved::view(parts) }
             <p class="fl-notice">{ notice(model, context) }</p>
         </>
     }
@@ -66,7 +71,7 @@ fn chosen(parts: &Parts) -> Html {
         model.is_current() && picture.timeline().lines.iter().any(|own| Some(own.number) == line);
     html! {
         <>
-            <p class="fl-chosen-event"><b>{ stop.at.to_string() }</b>{ " " }{ sentence }</p>
+            <p class="fl-chosen-event"><b>{ parts.layout.spell(stop.at) }</b>{ " " }{ sentence }</p>
             <div class="fl-does">
                 { parts.button("duplicate", words.duplicate, has_line.then_some(Action::Duplicate)) }
                 { parts.button("delete", words.delete, has_line.then_some(Action::Delete)) }
@@ -81,9 +86,13 @@ fn chosen(parts: &Parts) -> Html {
 fn lease_field(Parts { model, context, .. }: &Parts) -> Option<Html> {
     let [lock] = &model.picture.timeline().locks[..] else { return None };
     let lease = *lease_handle(&model.picture, lock.line)?;
-    let picture = model.picture.clone();
-    let action = move |length: Ms| Action::Type(with_lease(&picture, &lease, length));
+    let action = move |length: Ms| Action::SetUnselected(lease.into(), length);
     (model.selected_line() != Some(lease.line)).then(|| number(model, context, &lease, action))
+}
+
+/// The handle at the end of the lease of the lock that's declared on this line. A lock that's never granted has none.
+pub(super) fn lease_handle(picture: &Picture, lock_line: u32) -> Option<&Handle> {
+    picture.handle(HandleId { kind: HandleKind::LeaseEnd, line: lock_line })
 }
 
 /// A field whose new value also selects its number.
@@ -105,7 +114,7 @@ fn number(
     let key = format!("{}-{}", handle.kind.as_text(), handle.line);
     let give = Callback::from(move |value: Ms| context_now.tell(action(value)));
     html! {
-        <Number {key} {name} {is_chosen} value={handle.value} min={handle.min}
+        <Number {key} {name} {is_chosen} value={handle.value} min={handle.min} has_minutes={model.picture.parsed.figure().has_minutes}
             lang={context.lang} disabled={!model.is_current() || context.act.is_none()} {give} />
     }
 }

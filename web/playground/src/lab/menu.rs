@@ -1,7 +1,11 @@
 //! "Add a step": the menu of statements that can be added at a free spot of the picture. It stands beside that spot.
 
 use super::{
-    Parts, inspector, lease::lease_handle, model::Model, number::Number, rename::RenameMenu,
+    Parts,
+    inspector::{self, lease_handle},
+    model::Model,
+    number::Number,
+    rename::RenameMenu,
 };
 use crate::{
     draw::{
@@ -27,10 +31,10 @@ use yew::prelude::*;
 /// How long after the story's last step the next one is, unless the reader says otherwise.
 const NEXT_STEP: Ms = Ms(1_000);
 
-/// The row below the text, with the button that opens this menu.
-pub(super) fn foot(parts: &Parts) -> Html {
+/// The button that opens this menu.
+pub(super) fn add_button(parts: &Parts) -> Html {
     let Parts { model, props, .. } = *parts;
-    let (context, words) = (parts.context.clone(), parts.context.words());
+    let context = parts.context.clone();
     let spot = next_spot(model).filter(|_| model.is_current() && !props.still);
     let onclick = Callback::from(move |_: MouseEvent| {
         context.want.set(Want::Menu);
@@ -38,9 +42,18 @@ pub(super) fn foot(parts: &Parts) -> Html {
         context.tell(Action::Spot(spot));
     });
     html! {
+        <button type="button" name="add" hidden={model.document.is_program} disabled={spot.is_none()} {onclick}>{ parts.context.words().add_step }</button>
+    }
+}
+
+/// The row below the text.
+pub(super) fn foot(parts: &Parts) -> Html {
+    let Parts { model, props, .. } = *parts;
+    let words = parts.context.words();
+    html! {
         <div class="fl-lab-foot">
             <RenameMenu document={model.calm_document().clone()} shows_values={parts.case.is_none()} context={parts.context.clone()} />
-            <button type="button" name="add" hidden={model.document.is_program} disabled={spot.is_none()} {onclick}>{ words.add_step }</button>
+            { add_button(parts) }
             // In a new tab, since a frame or a browser without storage would lose the text.
             <a href={props.syntax.clone()} hidden={props.syntax.is_none()} target="_blank" rel="noopener">{ words.syntax }</a>
         </div>
@@ -122,7 +135,7 @@ pub fn view(model: &Model, context: &Context) -> Html {
             <button type="button" name="close" aria-label={words.close} onclick={close(context)}>{ "✕" }</button>
             { lane_buttons(model, context, spot) }
             <div>{ lease_field(model, context, spot.lane.place()) }</div>
-            <Number name={words.at_moment} value={spot.at} {lang} give={move_to(context, spot)} />
+            <Number name={words.at_moment} value={spot.at} has_minutes={picture.parsed.figure().has_minutes} {lang} give={move_to(context, spot)} />
             <ul>{ each(items) }</ul>
         </div>
     }
@@ -147,7 +160,7 @@ fn item(model: &Model, context: &Context, suggestion: &Suggestion) -> Html {
 pub fn place(find: impl Fn(&str) -> Option<Element>) -> Option<()> {
     const EDGE: f64 = 8.0;
     let menu = find(".fl-menu")?.unchecked_into::<HtmlElement>();
-    let [own, spot, stage] = [menu.as_ref(), &find(".fl-spot circle")?, &find(".fl-lab-grid")?]
+    let [own, spot, stage] = [menu.as_ref(), &find(".fl-spot circle")?, &find(".fl-menu-part")?]
         .map(Element::get_bounding_client_rect);
     let bottom = web_sys::window()?.inner_height().ok()?.as_f64()?;
     let left = spot.right().min(stage.right() - own.width()).max(stage.left());

@@ -8,15 +8,17 @@ pub mod cases;
 mod change;
 mod compare;
 mod denied;
+mod figure_editor;
+mod figure_story;
 mod head;
 mod hooks;
 mod inspector;
 mod keys_list;
-mod lease;
 mod menu;
 pub mod model;
 mod moment;
 mod more;
+mod moved;
 mod names;
 mod number;
 mod options;
@@ -27,10 +29,12 @@ mod policy;
 pub mod props;
 mod rename;
 mod share;
+mod slider_mark;
 mod text;
 mod trace;
 mod verdicts;
 
+pub use figure_story::{EditedFigure, FigureState};
 pub use share::{Given, Opened};
 
 use crate::{
@@ -76,6 +80,9 @@ pub struct LabProps {
     /// The last text that the page passed in.
     #[prop_or_default]
     pub given: Option<Given>,
+    /// The figure whose "Edit" has opened it. The lab then shows only what's needed to change that story.
+    #[prop_or_default]
+    pub figure: Option<EditedFigure>,
     /// The address of the syntax reference, if the site has one.
     #[prop_or_default]
     pub syntax: Option<AttrValue>,
@@ -129,10 +136,15 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     /// A button that is disabled without an action.
-    fn button(&self, name: &'static str, label: &'static str, action: Option<Action>) -> Html {
+    fn button(
+        &self,
+        name: &'static str,
+        label: impl Into<AttrValue>,
+        action: Option<Action>,
+    ) -> Html {
         let (context, disabled) = (self.context.clone(), action.is_none() || self.props.still);
         let onclick = action.map(|action| Callback::from(move |_| context.tell(action.clone())));
-        html! { <button type="button" {name} {disabled} {onclick}>{ label }</button> }
+        html! { <button type="button" {name} {disabled} {onclick}>{ label.into() }</button> }
     }
 
     fn on_click(&self, screen: Screen) -> Callback<MouseEvent> {
@@ -192,42 +204,57 @@ pub fn LabIsland(props: &LabProps) -> Html {
         case,
         verdicts: &verdicts,
     };
+    let picture = html! {
+        <div class="fl-view">
+            <figure class="fl-figure" ref={figure} aria-label={words::diagram_name(context.lang)}>
+                { compare::pinned(&model, &layout, context, &pinned) }
+                { live.show(compare::live(&model, context), picture::view(&model, &layout, context)) }
+            </figure>
+        </div>
+    };
+    let content = match &props.figure {
+        Some(edited) => figure_editor::view(&parts, edited, picture, &root),
+        None => whole_lab(&parts, head::view(&parts, &outcome, impact), picture),
+    };
     let words = context.words();
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
             data-key={autosave.key()} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
-            data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
+            data-example={model.example.is_some().then_some("")} data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.picture.is_of_other_text() { words.text_only } else { words.how } }</p>
-            <div class="fl-lab-grid">
-                { bar::view(&parts) }
-                { bar::explore_button(&parts) }
-                { head::view(&parts, &outcome, impact) }
-                <div class="fl-view">
-                    { head::first_error(&parts) }
-                    <figure class="fl-figure" ref={figure} aria-label={words::diagram_name(context.lang)}>
-                        { compare::pinned(&model, &layout, context, &pinned) }
-                        { live.show(compare::live(&model, context), picture::view(&model, &layout, context)) }
-                    </figure>
-                </div>
-                { moment::player(&parts) }
-                { panel_buttons(&parts) }
-                <div class="fl-lab-sheet">
-                    <div class="fl-lab-left">
-                        <div class="fl-lab-case">{ cases::view(&parts) }</div>
-                        { text::view(&parts) }
-                    </div>
-                    <div class="fl-lab-right">
-                        { change::view(&parts, autosave.is_saved()) }
-                        <Trace picture={model.settled_picture().clone()} at={model.stand.map(|stand| stand.at)}
-                            blamed={model.settled_picture().blamed(model.lit)} context={context.clone()} />
-                    </div>
-                </div>
-                { menu::foot(&parts) }
-                <div class="fl-menu-part">{ menu::view(&model, context) }</div>
-            </div>
+            { content }
         </div>
     })
+}
+
+fn whole_lab(parts: &Parts, head: Html, picture: Html) -> Html {
+    let Parts { model, context, .. } = *parts;
+    // A narrow lab shows one panel, and the offer has to be in that one.
+    let offer = if parts.screen.panel == Panel::Text { denied::view(parts) } else { None };
+    html! {
+        <div class="fl-lab-grid">
+            { bar::view(parts) }
+            { bar::explore_button(parts) }
+            { head }
+            { picture }
+            { moment::player(parts) }
+            { panel_buttons(parts) }
+            <div class="fl-lab-sheet">
+                <div class="fl-lab-left">
+                    <div class="fl-lab-case">{ cases::view(parts) }</div>
+                    { text::view(parts, offer) }
+                </div>
+                <div class="fl-lab-right">
+                    { change::view(parts, parts.autosave.is_saved()) }
+                    <Trace picture={model.settled_picture().clone()} at={model.stand.map(|stand| stand.at)}
+                        blamed={model.settled_picture().blamed(model.lit)} context={context.clone()} />
+                </div>
+            </div>
+            { menu::foot(parts) }
+            <div class="fl-menu-part">{ menu::view(model, context) }</div>
+        </div>
+    }
 }
 
 #[hook]

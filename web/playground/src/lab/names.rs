@@ -81,13 +81,16 @@ fn spellings(document: &Document) -> impl Iterator<Item = String> {
 }
 
 /// What a word of the reader's own choice stands for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum NameKind {
     Worker,
     Lock,
     Store,
-    /// Anything else in quotes.
+    /// Anything in quotes that's of no other kind.
     Value,
+    Title,
+    Question,
+    Note,
 }
 
 /// A word of a text that the reader may change.
@@ -101,7 +104,9 @@ pub struct Name {
 impl Name {
     fn spelled(&self) -> String {
         match self.kind {
-            NameKind::Value => format!("\"{}\"", self.text),
+            NameKind::Value | NameKind::Title | NameKind::Question | NameKind::Note => {
+                format!("\"{}\"", self.text)
+            }
             NameKind::Worker | NameKind::Lock | NameKind::Store => spell_name(&self.text),
         }
     }
@@ -122,9 +127,25 @@ pub fn names_in(document: &Document) -> Vec<Name> {
     let values = words
         .iter()
         .filter_map(|word| word.strip_prefix('"')?.strip_suffix('"'))
-        .map(|text| Name { kind: NameKind::Value, text: text.to_owned() });
+        .map(|text| Name { kind: kind_of_quoted(document, text), text: text.to_owned() });
     let mut unlisted: BTreeSet<String> = words.iter().cloned().collect();
-    named.chain(values).filter(|name| unlisted.remove(&name.spelled())).collect()
+    let mut names: Vec<Name> =
+        named.chain(values).filter(|name| unlisted.remove(&name.spelled())).collect();
+    names.sort_by_key(|name| name.kind);
+    names
+}
+
+fn kind_of_quoted(document: &Document, text: &str) -> NameKind {
+    let figure = document.parsed.figure();
+    if figure.title.as_deref() == Some(text) {
+        NameKind::Title
+    } else if figure.ask.as_deref() == Some(text) {
+        NameKind::Question
+    } else if figure.notes.iter().any(|note| note.text == text) {
+        NameKind::Note
+    } else {
+        NameKind::Value
+    }
 }
 
 /// The text with one name replaced. `None` if the text already has the new name, or would tell another story with it.
@@ -181,6 +202,16 @@ mod tests {
         let names: Vec<_> = names.iter().map(|name| (name.kind, name.text.as_str())).collect();
         let (worker, store, value) = (NameKind::Worker, NameKind::Store, NameKind::Value);
         assert_eq!(names, [(worker, "Job 1"), (worker, "B"), (store, "S"), (value, "x")]);
+    }
+
+    #[test]
+    fn a_title_a_question_and_a_note_are_no_values() {
+        use NameKind::{Note, Question, Store, Title, Value, Worker};
+        let text =
+            "title \"T\"\nask \"Q\"\nstore S\n0s A write \"x\" note \"N\"\n1s A write \"y\"\n";
+        let kinds: Vec<_> = names_in(&Document::parse(text)).iter().map(|name| name.kind).collect();
+        assert_eq!(kinds, [Worker, Store, Value, Value, Title, Question, Note]);
+        assert_eq!(rename(text, "T", Title, "Mine"), Some(text.replace('T', "Mine")));
     }
 
     #[test]

@@ -1,10 +1,16 @@
-//! A number field for a duration in seconds. Re-rendering (playback, a spoken outcome, a new run) keeps what is
+//! A number field for a duration. Re-rendering (playback, a spoken outcome, a new run) keeps what is
 //! being typed.
 
 use crate::ui::{translatable::translatable, words::words};
-use fencelab::{time::Ms, wording::Lang};
+use fencelab::{
+    time::Ms,
+    timeline::{parse_time, spell_time},
+    wording::Lang,
+};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+const HOUR: Ms = Ms(3_600_000);
 
 /// The properties of the field.
 #[derive(Clone, PartialEq, Properties)]
@@ -16,6 +22,8 @@ pub struct NumberProps {
     /// The minimum that the field offers.
     #[prop_or(Ms::ZERO)]
     pub min: Ms,
+    /// Whether the story counts in minutes or hours. The field then has its units in it, as in `8h1s`.
+    pub has_minutes: bool,
     /// The language.
     pub lang: Lang,
     /// Whether this is the number of the selected stop.
@@ -51,7 +59,9 @@ pub fn Number(props: &NumberProps) -> Html {
         Callback::from(move |_: FocusEvent| typed.set(None))
     };
     let onfocus = select_on_focus();
-    let value = (*typed).clone().unwrap_or_else(|| seconds(props.value));
+    let has_units = props.has_minutes || props.value >= HOUR;
+    let spell = if has_units { spell_time } else { seconds };
+    let value = (*typed).clone().unwrap_or_else(|| spell(props.value));
     let words = words(props.lang);
     let less = props.value.minus(step(props.value.minus(Ms(1)))).max(props.min);
     let more = props.value.plus(step(props.value)).min(Ms::MAX);
@@ -59,9 +69,10 @@ pub fn Number(props: &NumberProps) -> Html {
         <div class={classes!("fl-number", props.is_chosen.then_some("fl-on"))}>
             <span aria-hidden="true">{ &props.name }</span>
             { step_button(props, "−", words.less, less) }
-            <input type="number" inputmode="decimal" step="any" {value} min={seconds(props.min)} aria-label={props.name.clone()}
+            <input type={if has_units { "text" } else { "number" }} inputmode={(!has_units).then_some("decimal")}
+                step="any" {value} min={seconds(props.min)} aria-label={props.name.clone()} autocapitalize="off"
                 disabled={props.disabled} {oninput} {onchange} {onfocus} {onblur} />
-            <span>{ words.seconds }</span>
+            <span hidden={has_units}>{ words.seconds }</span>
             { step_button(props, "+", words.further, more) }
         </div>
     })
@@ -74,7 +85,12 @@ pub(super) fn select_on_focus() -> Callback<FocusEvent> {
 
 /// How much a tap adds to a duration.
 fn step(value: Ms) -> Ms {
-    if value < Ms(60_000) { Ms(1_000) } else { Ms(10_000) }
+    match value.0 / 60_000 {
+        0 => Ms(1_000),
+        1..10 => Ms(10_000),
+        10..120 => Ms(60_000),
+        _ => HOUR,
+    }
 }
 
 /// For fingers. A keyboard has the arrow keys.
@@ -93,9 +109,11 @@ fn seconds(value: Ms) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Parses a number of seconds; `None` if it isn't a valid duration.
+/// Parses a number of seconds, or a time with its units; `None` if it isn't a valid duration.
 fn milliseconds(text: &str) -> Option<Ms> {
-    format!("{}s", text.trim()).parse().ok()
+    let text = text.trim();
+    let has_unit = text.contains(char::is_alphabetic);
+    parse_time(&if has_unit { text.to_owned() } else { format!("{text}s") }).ok()
 }
 
 #[cfg(test)]
@@ -109,6 +127,9 @@ mod tests {
         }
         assert_eq!(seconds(Ms(1_500)), "1.5");
         assert_eq!(milliseconds(" 5 "), Some(Ms(5_000)));
+        assert_eq!(milliseconds("8h1s"), Some(Ms(28_801_000)));
+        assert_eq!(milliseconds("30分钟"), Some(Ms(1_800_000)));
+        assert_eq!(milliseconds("1h30"), None);
         assert_eq!(milliseconds("-1"), None);
         assert_eq!(milliseconds(""), None);
         assert_eq!(milliseconds("1e3"), None);

@@ -1,6 +1,6 @@
 //! Reads the props of the lab from a plain JavaScript object.
 
-use super::{LabProps, Opened, cases::Case};
+use super::{EditedFigure, FigureState, LabProps, Opened, cases::Case};
 use crate::ui::props::{self, language_tag};
 use fencelab::wording::Lang;
 use serde::Deserialize;
@@ -16,6 +16,8 @@ struct PageData {
     name: String,
     text: String,
     opened: Option<Opened>,
+    editing: Option<FigureState>,
+    names: Option<Vec<(String, String)>>,
     syntax: Option<String>,
     cases: Option<Vec<Case>>,
     #[serde(default)]
@@ -23,7 +25,7 @@ struct PageData {
 }
 
 pub fn read(object: &JsValue) -> Result<LabProps, JsError> {
-    let PageData { lang, lesson, name, text, opened, syntax, cases, short_pauses } =
+    let PageData { lang, lesson, name, text, opened, editing, names, syntax, cases, short_pauses } =
         props::read(object)?;
     let (syntax, cases) = (syntax.map(Into::into), cases.map(Into::into));
     Ok(LabProps {
@@ -33,6 +35,7 @@ pub fn read(object: &JsValue) -> Result<LabProps, JsError> {
         text,
         opened,
         given: None,
+        figure: editing.map(|state| EditedFigure { state, names: names.unwrap_or_default() }),
         syntax,
         cases,
         short_pauses,

@@ -1,6 +1,6 @@
 //! Permalinks, imports and exports of the lab. The page's loader creates the links and files on request.
 
-use super::{Parts, model::Model};
+use super::{Parts, model::Model, slider_mark};
 use crate::{
     draw::action::Action,
     figure::one_run_comment,
@@ -78,7 +78,16 @@ pub(super) fn menu(parts: &Parts) -> Html {
     let detail_of = move |format: &str| {
         let detail = detail(&name, &now);
         if now.is_current() {
-            set(&detail, "figure", figure_text(&now, lang).into());
+            let slider = now.choice.handle();
+            let figure = slider_mark::for_figures(&figure_text(&now, lang), slider);
+            match (format, slider) {
+                ("link", Some(slider)) => {
+                    set(&detail, "text", slider_mark::for_lab(&now.picture, slider).into())
+                }
+                ("tl", Some(_)) => set(&detail, "text", figure.as_str().into()),
+                _ => {}
+            }
+            set(&detail, "figure", figure.into());
         }
         // The trace is long, and no other format needs it.
         if format == "trace" && now.is_current() {

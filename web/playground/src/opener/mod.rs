@@ -10,7 +10,7 @@ mod tab_text;
 mod words;
 
 pub use draft_writer::{DraftWriter, TextSource, use_draft_writer};
-pub use drafts::stored_draft;
+pub use drafts::{put_away, stored_draft};
 pub use shelf::{LabPage, ShelfEntry, ShelfSection};
 pub use tab_text::TabText;
 
@@ -182,7 +182,7 @@ fn follow(props: &OpenerProps, anchor: &str, shelf: &Shelf) -> Option<Act> {
     let work = current.filter(|text| !text.trim().is_empty() && !needs_no_draft(text));
     if let Some(entry) = entries.find(|entry| entry.page == props.page && entry.anchor == anchor) {
         let is_put_away =
-            work.is_some_and(|text| text != entry.text && drafts::put_away(props.page, &text));
+            work.is_some_and(|text| text != entry.text && put_away(props.page, &text));
         props.on_open.emit(entry.clone());
         return Some(Act::Done(is_put_away.then_some(Note::PutAway)));
     }

@@ -4,6 +4,7 @@ use super::{
     answer::Answer,
     change::{goals, stage::use_stage},
     question::{QuestionProps, feedback},
+    shown::Editable,
     words::Word,
 };
 use crate::{
@@ -84,6 +85,7 @@ fn Ordered(OrderedProps { question, text }: &OrderedProps) -> Html {
         <div class="fl-ordered" role="group" aria-label={question.say(Word::YourOrder).to_owned()}>
             { stage }
             <p class={if is_right { "fl-why" } else { "fl-hidden" }}>{ with_code(&question.item.explain) }</p>
+            <Editable question={question.clone()} text={text.clone()} />
             <details class="fl-typed">
                 <summary>{ question.say(Word::AsText) }</summary>
                 <pre translate="no">{ text }</pre>

@@ -4,7 +4,7 @@ use super::{
     answer::Answer,
     picture::{GuessPicture, QuestionPicture},
     question::QuestionProps,
-    shown,
+    shown::{self, Editable},
     words::Word,
 };
 use crate::ui::{list::each, spans::with_code};
@@ -17,7 +17,9 @@ use yew::prelude::*;
 pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
     let (picture, figure) = if item.kind == Kind::Schedule {
-        (of_choices(props, answer), None)
+        let chosen = item.choices.iter().find(|choice| choice.id == answer.given);
+        let text = chosen.and_then(|choice| choice.timeline.as_deref());
+        (of_choices(props, answer), text.and_then(|text| editable(props, answer, text)))
     } else {
         let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
         let asked = QuestionPicture::new(&item.timeline, &item.names, &claims.join("\n"), false);
@@ -30,7 +32,7 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
                 figure,
             )
         } else {
-            (asked.view(answer.checked, lang), None)
+            (asked.view(answer.checked, lang), editable(props, answer, &item.timeline))
         }
     };
     let texts = item
@@ -44,6 +46,10 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
             <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
         </>
     }
+}
+
+fn editable(props: &QuestionProps, answer: &Answer, text: &str) -> Option<Html> {
+    answer.checked.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> })
 }
 
 /// Where each choice is a timeline, one picture follows the reader's choice. The others lie unseen in its place, so that

@@ -1,7 +1,7 @@
 //! A timeline that a question shows beside an answer.
 
 use super::question::QuestionProps;
-use crate::draw::drawing;
+use crate::{draw::drawing, figure::words::words, ui::translatable::translatable};
 use fencelab::sim::EventId;
 use js_sys::{Array, JSON, Object, Reflect};
 use yew::prelude::*;
@@ -16,9 +16,38 @@ pub fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<
     if cfg!(feature = "ssr") && data.still {
         return html! { <div class="fl-drawing" tabindex="0">{ drawing::view(text, lang, WIDTH, false) }</div> };
     }
+    let json = figure_data(props, name, text, deciding);
+    html! { <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={json} /> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct EditableProps {
+    pub question: QuestionProps,
+    pub text: String,
+}
+
+/// "Edit", for the picture of an answered question. The editor then takes that picture's place.
+#[component]
+pub fn Editable(EditableProps { question, text }: &EditableProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let lang = question.data.lang;
+    let content = if *is_open {
+        // The question's own id is where an attempt keeps its answer's text.
+        let name = format!("{}.picture", question.item().id);
+        let json = figure_data(question, &name, text, None);
+        html! { <fencelab-timeline lang={lang.as_tag()} {name} data-props={json} data-edit="" /> }
+    } else {
+        let onclick = Callback::from(move |_: MouseEvent| is_open.set(true));
+        html! { <button type="button" class="fl-edit" {onclick}>{ words(lang).edit }</button> }
+    };
+    translatable(html! { <div class="fl-editable">{ content }</div> })
+}
+
+fn figure_data(props: &QuestionProps, name: &str, text: &str, deciding: Option<EventId>) -> String {
+    let data = &props.data;
     let object = Object::new();
     let fields =
-        [("lang", lang.as_tag()), ("lesson", &data.lesson), ("name", name), ("text", text)];
+        [("lang", data.lang.as_tag()), ("lesson", &data.lesson), ("name", name), ("text", text)];
     for (key, value) in fields {
         // Setting a property of a plain object never fails, and neither does writing it as JSON.
         let _ = Reflect::set(&object, &key.into(), &value.into());
@@ -29,6 +58,5 @@ pub fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<
     if let Some(EventId(event)) = deciding {
         let _ = Reflect::set(&object, &"deciding".into(), &event.into());
     }
-    let json = JSON::stringify(&object).map(String::from).unwrap_or_default();
-    html! { <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={json} /> }
+    JSON::stringify(&object).map(String::from).unwrap_or_default()
 }

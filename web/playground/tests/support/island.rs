@@ -14,6 +14,7 @@ pub fn opened(text: &str, lang: Lang) -> String {
         text: String::new(),
         opened: Some(Opened { text: text.to_owned(), pinned: None, at: None }),
         given: None,
+        figure: None,
         syntax: None,
         cases: None,
         short_pauses: false,

@@ -54,6 +54,7 @@ pub fn figure(lesson: &str, name: &str, text: &str, setup: Setup, lang: Lang) ->
         setup: Rc::new(setup),
         width: 720.0,
         now: None,
+        is_retold: false,
         deciding: None,
         still: false,
     };
@@ -111,6 +112,7 @@ pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Markup {
         text: text.to_owned(),
         opened: None,
         given: None,
+        figure: None,
         syntax: None,
         cases: Some(Rc::new(cases)),
         short_pauses: false,

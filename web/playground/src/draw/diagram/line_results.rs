@@ -51,13 +51,15 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
         |at: Ms| if picture.parsed.figure().has_minutes { spell_time(at) } else { at.to_string() };
     let words = match event.kind {
         _ if event.kind.denied().is_some() => say!(lang, zh: "被锁服务拒绝", en: "denied"),
-        EventKind::Granted { .. } | EventKind::Minted { .. } => match event.kind.token() {
-            Some(token) => {
-                let token = words::token(token, timeline);
-                say!(lang, zh: "令牌{token}", en: "token {token}")
+        EventKind::Granted { .. } | EventKind::Minted { .. } => {
+            match picture.drawn_token(event.kind.token()) {
+                Some(token) => {
+                    let token = words::token(token, timeline);
+                    say!(lang, zh: "令牌{token}", en: "token {token}")
+                }
+                None => say!(lang, zh: "拿到了锁", en: "granted"),
             }
-            None => say!(lang, zh: "拿到了锁", en: "granted"),
-        },
+        }
         EventKind::Queued { .. } => say!(lang, zh: "排队", en: "queues"),
         EventKind::Renewed { grant, .. } if grant.expires_at != Ms::FOREVER => {
             let until = time(grant.expires_at);

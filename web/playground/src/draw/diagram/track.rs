@@ -3,10 +3,11 @@
 use super::{Canvas, lanes, track_words};
 use crate::draw::{
     layout::{Layout, TEXT, text_width},
+    picture::Band,
     room::Area,
     shape::{Shape, circle, group, rect, text},
 };
-use fencelab::{edit::drag::Handle, time::Ms, verdict::Outcome};
+use fencelab::{edit::drag::Handle, time::Ms};
 
 /// How thick it is.
 const THICK: f64 = 7.0;
@@ -39,15 +40,15 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
     // Outcomes that differ only in their details are one band.
     bands.dedup_by(|later, earlier| {
-        let is_alike = later.2.as_text() == earlier.2.as_text();
+        let is_alike = later.kind() == earlier.kind();
         if is_alike {
-            earlier.1 = later.1;
+            earlier.until = later.until;
         }
         is_alike
     });
     let is_constant = canvas.choice.is_fallback && bands.len() == 1;
     // A word may be wider than its band if there's room. The current one comes first.
-    let current = bands.iter().position(|(from, until, _)| (*from..*until).contains(&handle.at));
+    let current = bands.iter().position(|band| band.contains(handle.at));
     bands.rotate_left(current.unwrap_or(0));
     let first = canvas.choice.first_position(handle);
     group()
@@ -80,28 +81,30 @@ fn label(canvas: &Canvas, word: String, (from, until): (Ms, Ms)) -> Option<Shape
     Some(text(area.x, below + 4.0).says(word))
 }
 
-fn band(
-    canvas: &Canvas,
-    handle: &Handle,
-    (from, until, outcome): (Ms, Ms, Outcome),
-    is_constant: bool,
-) -> Shape {
+fn band(canvas: &Canvas, handle: &Handle, band: Band, is_constant: bool) -> Shape {
     let layout = canvas.layout;
-    let mut texts = track_words::outcome(outcome, canvas.lang);
+    let Band { from, until, .. } = band;
+    let mut texts = track_words::outcome(band, canvas.lang);
     // It would crowd out the words of its neighbours.
     let width = layout.x(until) - layout.x(from);
     if texts.len() > 1 && text_width(&texts[0], TEXT) > width + OVERHANG_MAX {
         texts.remove(0);
     }
     if is_constant {
-        texts = track_words::constant_outcome(outcome, canvas.lang);
+        texts = track_words::constant_outcome(band, canvas.lang);
     }
     let label = texts.into_iter().find_map(|word| label(canvas, word, (from, until)));
+    let is_current = band.contains(handle.at);
+    let sentence = if is_current {
+        canvas.picture.sentence(canvas.lang)
+    } else {
+        band.sentence(canvas.picture, canvas.lang)
+    };
     group()
-        .word("data-band", outcome.as_text())
-        .word("data-impact", outcome.impact().as_text())
-        .class(if (from..until).contains(&handle.at) { "fl-band fl-on" } else { "fl-band" })
-        .with(Shape::new("title").says(canvas.picture.sentence_for(outcome, canvas.lang)))
+        .word("data-band", band.kind())
+        .word("data-impact", band.impact().as_text())
+        .class(if is_current { "fl-band fl-on" } else { "fl-band" })
+        .with(Shape::new("title").says(sentence))
         .with(piece(layout, from, until))
         .with(group().with_all(label))
 }

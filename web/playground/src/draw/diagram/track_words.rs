@@ -1,6 +1,7 @@
 //! The words beside and below a slider's track.
 
 use super::words::{clock, lock_fault, store_fault};
+use crate::draw::picture::Band;
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     say,
@@ -10,7 +11,15 @@ use fencelab::{
 };
 
 /// An outcome on the track. Colour mustn't be the only sign of a narrow band.
-pub(super) fn outcome(outcome: Outcome, lang: Lang) -> Vec<String> {
+pub(super) fn outcome(band: Band, lang: Lang) -> Vec<String> {
+    if band.kind() == "goal-missed" {
+        return vec![
+            say!(lang, zh: "不符合要求", en: "goal missed"),
+            say!(lang, zh: "出错", en: "harm"),
+        ];
+    }
+
+    let outcome = band.outcome;
     let shorter = match outcome.impact() {
         _ if matches!(outcome, Outcome::LetIn { .. }) => Some(say!(lang, zh: "迟到", en: "late")),
         Impact::Risk => Some(say!(lang, zh: "危险", en: "risky")),
@@ -27,7 +36,7 @@ pub(super) fn outcome(outcome: Outcome, lang: Lang) -> Vec<String> {
 }
 
 /// The only outcome on a track, with the longest text first.
-pub(super) fn constant_outcome(only: Outcome, lang: Lang) -> Vec<String> {
+pub(super) fn constant_outcome(only: Band, lang: Lang) -> Vec<String> {
     let words = outcome(only, lang).into_iter();
     let named = words.map(|word| say!(lang, zh: "结果不变：{word}", en: "stays the same: {word}"));
     named.chain([say!(lang, zh: "结果不变", en: "stays the same")]).collect()

@@ -39,8 +39,13 @@ pub fn name(cast: &Cast, lane: Lane, lang: Lang) -> String {
 }
 
 /// A figure's own names are made for sentences.
-fn without_article(name: &str) -> String {
+pub(crate) fn without_article(name: &str) -> String {
     name.strip_prefix("the ").unwrap_or(name).to_owned()
+}
+
+/// The names for sentences about a text that already has the figure's names as its lanes show them.
+pub(crate) fn names_with_articles(names: &[(String, String)]) -> Vec<(String, String)> {
+    names.iter().map(|(_, given)| (without_article(given), given.clone())).collect()
 }
 
 /// The width of the column, in a diagram of this width. It's the same in both languages.

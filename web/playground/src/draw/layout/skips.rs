@@ -1,11 +1,9 @@
-//! An axis that skips time, so that on a phone two steps a second apart stay apart after a pause of a minute.
+//! An axis on which time runs evenly, except for a wait that would leave no room for the rest of the story.
 
 use fencelab::time::Ms;
 
-/// The distance that two moments need for their words, in pixels.
-const APART: f64 = 60.0;
-/// Moments that are closer than this belong together, unless most are: then the story is a race.
-const TOGETHER: Ms = Ms(400);
+/// A wait is skipped if it's over this many times as long as the rest, which would then get under a quarter of the axis.
+const LONG_WAIT: f64 = 3.0;
 
 /// A time at which something happens, and its place on the axis.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -18,34 +16,40 @@ pub struct Moment {
     pub follows_skip: bool,
 }
 
-/// Places these times, which are sorted and different, on an axis of this length. It skips as little as it can.
+/// Places these times, which are sorted and different, on an axis of this length. Skipped waits take half of it, so a
+/// bar that spans the break is still longer than any that doesn't.
 pub(super) fn place(times: &[Ms], length: f64) -> Vec<Moment> {
     let gaps: Vec<f64> = times.windows(2).map(|pair| pair[1].minus(pair[0]).0.into()).collect();
-    let is_race =
-        gaps.iter().filter(|gap| **gap < f64::from(TOGETHER.0)).count() * 3 > gaps.len() * 2;
-    let apart = gaps.iter().copied().filter(|gap| is_race || *gap >= f64::from(TOGETHER.0));
-    let shortest = apart.fold(f64::MAX, f64::min);
-    let mut longest = gaps.iter().copied().fold(0.0, f64::max);
-    while longest > 1.5 * shortest && shortest * length / total(&gaps, longest) < APART {
-        longest = (longest / 1.5).max(1.5 * shortest);
-    }
-    let scale = length / total(&gaps, longest).max(1.0);
+    let shortest_wait = shortest_skipped(&gaps).unwrap_or(f64::INFINITY);
+    let skipped: f64 = gaps.iter().filter(|gap| **gap >= shortest_wait).sum();
+    let rest: f64 = gaps.iter().filter(|gap| **gap < shortest_wait).sum();
+    let share = if skipped > 0.0 { length / 2.0 } else { length };
+
     let mut offset = 0.0;
     let mut moments = Vec::new();
     for (&at, gap) in times.iter().zip([0.0].into_iter().chain(gaps)) {
-        offset += drawn(gap, longest) * scale;
-        moments.push(Moment { at, offset, follows_skip: drawn(gap, longest) < gap });
+        let follows_skip = gap >= shortest_wait;
+        let whole = if follows_skip { skipped } else { rest.max(1.0) };
+        offset += gap / whole * share;
+        moments.push(Moment { at, offset, follows_skip });
     }
     moments
 }
 
-/// A gap that is only a little too long isn't worth a break.
-fn drawn(gap: f64, longest: f64) -> f64 {
-    if gap > 1.4 * longest { longest } else { gap }
-}
+/// The shortest gap to skip. Several waits are skipped together only if each has a few steps beside it, as the runs of an
+/// hourly job do. Otherwise, those waits are the story.
+fn shortest_skipped(gaps: &[f64]) -> Option<f64> {
+    let mut longest_first = gaps.to_vec();
+    longest_first.sort_by(|one, other| other.total_cmp(one));
 
-fn total(gaps: &[f64], longest: f64) -> f64 {
-    gaps.iter().map(|gap| drawn(*gap, longest)).sum()
+    let mut rest: f64 = gaps.iter().sum();
+    for wait in longest_first.into_iter().take((gaps.len() / 3).max(1)) {
+        rest -= wait;
+        if rest > 0.0 && wait > LONG_WAIT * rest {
+            return Some(wait);
+        }
+    }
+    None
 }
 
 /// The distance of a time from the beginning of the axis. What comes after the last moment is beyond its end.
@@ -61,20 +65,32 @@ pub(super) fn offset(moments: &[Moment], at: Ms) -> f64 {
 mod tests {
     use super::*;
 
-    const TIMES: [Ms; 5] = [Ms(0), Ms(1_000), Ms(2_000), Ms(60_000), Ms(61_000)];
-
-    #[test]
-    fn only_a_long_wait_is_skipped_and_says_so() {
-        let moments = place(&TIMES, 240.0);
-        let skips: Vec<bool> = moments.iter().map(|moment| moment.follows_skip).collect();
-        assert_eq!(skips, [false, false, false, true, false]);
-        assert!(moments[1].offset > 50.0 && moments[4].offset < 240.1);
-        assert_eq!(offset(&moments, Ms(500)), moments[1].offset / 2.0);
+    /// The offset of each time in seconds, with `//` for a break.
+    fn axis(seconds: &[u32], length: f64) -> String {
+        let times: Vec<Ms> = seconds.iter().map(|time| Ms(time * 1_000)).collect();
+        let marks = place(&times, length).into_iter().map(|moment| {
+            format!("{}{:.0}", if moment.follows_skip { "// " } else { "" }, moment.offset)
+        });
+        marks.collect::<Vec<_>>().join(" ")
     }
 
     #[test]
-    fn where_there_is_room_nothing_is_skipped() {
-        assert!(place(&TIMES, 4_000.0).iter().all(|moment| !moment.follows_skip));
-        assert_eq!(place(&TIMES[..1], 300.0)[0].offset, 0.0);
+    fn time_runs_evenly_however_narrow_the_axis_is() {
+        assert_eq!(axis(&[0, 1, 10, 11, 13, 16], 160.0), "0 10 100 110 130 160");
+        assert_eq!(axis(&[0, 1, 30, 31, 41, 71], 71.0), "0 1 30 31 41 71");
+        assert_eq!(axis(&[0, 3_600], 100.0), "0 100");
+        assert_eq!(axis(&[5], 100.0), "0");
+    }
+
+    #[test]
+    fn a_wait_is_skipped_once_the_rest_would_get_less_than_a_quarter() {
+        assert_eq!(axis(&[0, 5, 35, 40], 40.0), "0 5 35 40");
+        assert_eq!(axis(&[0, 5, 36, 41], 40.0), "0 10 // 30 40");
+        assert_eq!(axis(&[0, 1, 2, 3_602, 3_603, 7_203, 7_204], 80.0), "0 10 20 // 40 50 // 70 80");
+    }
+
+    #[test]
+    fn a_time_between_two_moments_is_placed_in_proportion() {
+        assert_eq!(offset(&place(&[Ms(0), Ms(1_000)], 100.0), Ms(250)), 25.0);
     }
 }

@@ -63,7 +63,7 @@ impl Choice {
     /// published figure keeps its slider.
     #[must_use]
     pub fn first_that_matters(picture: &Picture) -> Self {
-        if picture.parsed.figure().drag.is_some() {
+        if picture.parsed.figure().drag.is_some() || picture.has_goals() {
             return Self::best(picture);
         }
         let stops =
@@ -98,12 +98,20 @@ impl Choice {
             known: track.last.plus(Ms(1)),
             followers: track.followers,
             limits: Some((track.first, track.last)),
-            is_fallback: false,
+            ..Self::default()
         }
     }
 }
 
 impl Picture {
+    /// The number that an editor selects at first: the marked one, or else the one that's most worth dragging.
+    #[must_use]
+    pub fn most_useful_stop(&self) -> Option<StopId> {
+        let handle = self.marked_handle().or_else(|| Choice::best(self).handle());
+        let written = || candidates(self).first().copied().map(HandleId::of);
+        handle.or_else(written).map(StopId::Handle).or_else(|| first_choice(&self.stops))
+    }
+
     /// The slider of a figure in release 64b823dc: the first number that changes the outcome while no other line moves.
     #[must_use]
     pub fn published_figure_handle(&self) -> Option<HandleId> {

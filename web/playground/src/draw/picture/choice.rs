@@ -1,14 +1,15 @@
 //! The selected stop of a diagram, and the values of its number at which the outcome changes.
 
-use super::{HandleId, Picture, StopId, stops::first_choice};
+use super::{Band, HandleId, Picture, StopId, stops::first_choice};
 use fencelab::{
+    Headline,
     edit::{
         drag::{Followers, Handle},
-        flip::{Flip, flips_with},
+        flip::{Flip, flips_with, headlines},
+        reschedule::Rescheduler,
     },
     program::Document,
     time::Ms,
-    verdict::Outcome,
 };
 use std::rc::Rc;
 
@@ -19,9 +20,11 @@ pub struct Choice {
     pub stop: Option<StopId>,
     /// The values at which the outcome changes. Empty if the stop has no number.
     pub flips: Rc<Vec<Flip>>,
+    /// In place of those, for a text with goals: each headline, with the first value that has it.
+    pub headlines: Rc<Vec<(Ms, Headline)>>,
     /// The time up to which they are known.
     pub known: Ms,
-    /// The lines that move with its number.
+    /// The lines that move with its number in a figure.
     pub followers: Followers,
     /// Its first and last position, if beyond those the story would make no sense.
     pub limits: Option<(Ms, Ms)>,
@@ -30,37 +33,78 @@ pub struct Choice {
 }
 
 impl Choice {
-    /// Selects this stop or, if it doesn't exist, the default one.
+    /// Selects this stop or, if it doesn't exist, the default one. Nothing is known of its track yet.
     #[must_use]
-    pub fn of(picture: &Picture, stop: Option<StopId>) -> Self {
+    pub fn without_track(picture: &Picture, stop: Option<StopId>) -> Self {
         let stop = stop.filter(|id| picture.stop(*id).is_some());
         let stop = stop.or_else(|| picture.marked_handle().map(StopId::Handle));
         let stop = stop.or_else(|| first_choice(&picture.stops));
-        let mut choice = Self { stop, ..Self::default() };
-        let handle = choice.handle().and_then(|id| picture.handle(id));
-        let Some(handle) = handle else { return choice };
-        choice.followers = Followers::of(picture.timeline(), &picture.run, handle);
-        if !picture.is_long() && !picture.has_goals() {
-            let flips = flips_with(&picture.parsed, &picture.run, handle, &choice.followers);
-            choice.flips = Rc::new(flips);
-            choice.known = handle.anchor.plus(handle.max);
+        Self { stop, ..Self::default() }
+    }
+
+    /// The same selection, with the track of a figure's slider.
+    #[must_use]
+    pub fn of(picture: &Picture, stop: Option<StopId>) -> Self {
+        let Picture { parsed, run, .. } = picture;
+        let mut choice = Self::without_track(picture, stop);
+        let Some(handle) = choice.handle().and_then(|id| picture.handle(id)) else { return choice };
+        choice.followers = Followers::of(picture.timeline(), run, handle);
+        if picture.is_long() {
+            return choice;
         }
+
+        if picture.has_goals() {
+            let edited = |value| choice.followers.edit(parsed, handle, value).apply(parsed.text());
+            choice.headlines = Rc::new(headlines(parsed, run, handle, &edited));
+        } else {
+            choice.flips = Rc::new(flips_with(parsed, run, handle, &choice.followers));
+        }
+        choice.known = handle.anchor.plus(handle.max);
         choice
     }
 
-    /// The outcome that the selected number has from one time of the axis to another, up to `end`. Empty if that
-    /// isn't known.
+    /// Selects a handle, with the track of an editor, in which all that depends on a number moves with it.
     #[must_use]
-    pub fn bands(&self, picture: &Picture, end: Ms) -> Vec<(Ms, Ms, Outcome)> {
-        let handle = self.handle().and_then(|id| picture.handle(id));
-        let from = handle.map_or(Ms::ZERO, |handle| self.first_position(handle));
-        let end = end.min(self.known);
-        let first = [(from, self.flips.first().map_or(picture.run.outcome, |flip| flip.before))];
-        let starts = first.into_iter().chain(self.flips.iter().map(|flip| (flip.at, flip.after)));
-        let ends = self.flips.iter().map(|flip| flip.at).chain([end]);
-        let bands =
-            starts.zip(ends).map(|((from, outcome), until)| (from, until.min(end), outcome));
-        bands.filter(|(from, until, _)| from < until).collect()
+    pub fn rescheduled(picture: &Picture, handle: &Handle, rescheduler: &Rescheduler) -> Self {
+        let Picture { parsed, run, .. } = picture;
+        let mut choice = Self::without_track(picture, Some(StopId::Handle(HandleId::of(handle))));
+        if picture.has_goals() {
+            choice.headlines =
+                Rc::new(headlines(parsed, run, handle, &|value| rescheduler.set(value).text));
+        } else {
+            choice.flips = Rc::new(rescheduler.flips(run, handle));
+        }
+        choice.known = handle.anchor.plus(handle.max);
+        choice
+    }
+
+    /// The bands of the track up to `end`. Empty if the outcomes aren't known.
+    #[must_use]
+    pub fn bands(&self, picture: &Picture, end: Ms) -> Vec<Band<'_>> {
+        let Some(handle) = self.handle().and_then(|id| picture.handle(id)) else {
+            return Vec::new();
+        };
+        let first = self.first_position(handle);
+        let until = end.min(self.known);
+
+        let mut bands = Vec::new();
+        if self.headlines.is_empty() {
+            let outcome = self.flips.first().map_or(picture.run.outcome, |flip| flip.before);
+            bands.push(Band { from: first, until, outcome, headline: None });
+        }
+        for flip in self.flips.iter() {
+            bands.push(Band { from: flip.at, until, outcome: flip.after, headline: None });
+        }
+        for (value, headline) in self.headlines.iter() {
+            let from = handle.anchor.plus(*value).max(first);
+            bands.push(Band { from, until, outcome: headline.outcome, headline: Some(headline) });
+        }
+
+        for next in 1..bands.len() {
+            bands[next - 1].until = bands[next].from.min(until);
+        }
+        bands.retain(|band| band.from < band.until);
+        bands
     }
 
     /// Where the track of its handle begins.

@@ -1,9 +1,11 @@
 //! A valid text and everything computed from it: the run, its drag handles, and the stops for keyboard control.
 
+mod band;
 mod best;
 mod choice;
 mod stops;
 
+pub use band::Band;
 pub use choice::{Choice, Still};
 pub use stops::{Stop, StopId, Way, walk};
 
@@ -17,7 +19,7 @@ use fencelab::{
     time::Ms,
     timeline::{Drag, Parsed, ast::Timeline, parse_as_typed},
     token::Token,
-    verdict::{Impact, Outcome, Property},
+    verdict::{Impact, Property},
     wording::{self, Lang},
 };
 use fencelab_lesson::{has_tokens, rename};
@@ -130,7 +132,7 @@ impl Picture {
         self.other_text.is_some()
     }
 
-    /// Whether the text has goals. Outcomes know nothing of them, so no number is said to lead to an outcome.
+    /// Whether the text has goals. Outcomes know nothing of them, so its tracks show headlines.
     #[must_use]
     pub fn has_goals(&self) -> bool {
         !self.parsed.goals().is_empty()
@@ -139,14 +141,18 @@ impl Picture {
     /// The headline as a sentence. A good run's headline is about lost writes, so a text's own goals take its place.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        let is_good = self.headline.impact() == Impact::Fine && !self.headline.has_outage();
-        if self.has_goals() && is_good && !self.run.cut {
+        self.sentence_of(&self.headline, lang)
+    }
+
+    fn sentence_of(&self, headline: &Headline, lang: Lang) -> String {
+        let is_good = headline.impact() == Impact::Fine && !headline.has_outage();
+        if self.has_goals() && is_good && !headline.cut {
             let goals = self.parsed.goals().iter();
             let met: Vec<_> =
                 goals.map(|goal| wording::met_goal(goal, self.cast(), lang)).collect();
             return met.join(if lang == Lang::En { " " } else { "" });
         }
-        wording::headline(&self.headline, self.cast(), lang)
+        wording::headline(headline, self.cast(), lang)
     }
 
     /// Gives an English sentence its capital, unless it begins with a name from the text, such as `pod-a`.
@@ -173,15 +179,6 @@ impl Picture {
             wording::event(event, self.cast(), lang)
         } else {
             wording::event_without_tokens(event, self.cast(), lang)
-        }
-    }
-
-    /// The sentence for an outcome that dragging leads to.
-    #[must_use]
-    pub fn sentence_for(&self, outcome: Outcome, lang: Lang) -> String {
-        match outcome == self.run.outcome {
-            true => self.sentence(lang),
-            false => wording::outcome(outcome, self.cast(), lang),
         }
     }
 

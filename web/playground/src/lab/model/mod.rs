@@ -5,7 +5,9 @@
 mod drag;
 mod examples;
 mod history;
+mod numbers;
 mod reduce;
+mod selection;
 #[cfg(test)]
 mod tests;
 
@@ -23,7 +25,7 @@ use fencelab::{
     edit::{
         compare::{Difference, compare},
         delete,
-        drag::{Followers, HandleKind},
+        drag::HandleKind,
         duplicate, insert,
     },
     program::Document,
@@ -32,7 +34,9 @@ use fencelab::{
     timeline::{Edit, is_newline},
     verdict::Property,
 };
+use fencelab_lesson::has_tokens;
 use history::{History, Streak};
+use numbers::ChangedNumber;
 use std::rc::Rc;
 
 /// The position of the playhead.
@@ -103,6 +107,9 @@ pub struct Model {
     /// Whether the reader has typed since.
     has_typed: bool,
     history: History,
+    changed_number: Option<Rc<ChangedNumber>>,
+    /// Whether tokens are drawn only if the text uses them, as in a figure.
+    hides_unused_tokens: bool,
 }
 
 impl Model {
@@ -137,9 +144,22 @@ impl Model {
             replaced: None,
             has_typed: false,
             history: History::default(),
+            changed_number: None,
+            hides_unused_tokens: false,
         };
+        model.choice.stop = model.picture.most_useful_stop();
         model.look_again();
         model
+    }
+
+    /// The same editor in the place of a figure that has this slider.
+    pub(crate) fn of_figure(mut self, slider: Option<HandleId>) -> Self {
+        self.hides_unused_tokens = true;
+        self.show(self.text.clone());
+        if let Some(slider) = slider {
+            self.select(StopId::Handle(slider));
+        }
+        self
     }
 
     /// Whether the text is valid, so that the diagram matches it.
@@ -215,9 +235,7 @@ impl Model {
         let layout = Layout::new(parsed, run, view, self.axis_end());
         match &self.drag {
             Some(drag) => layout.as_wide_as(&drag.picture.run),
-            None if self.document.is_program && self.picture.is_of_other_text() => {
-                layout.of_program()
-            }
+            None if self.picture.is_of_other_text() => layout.of_program(),
             None => layout,
         }
     }
@@ -263,7 +281,9 @@ impl Model {
         self.document = Rc::new(Document::parse(&text));
         self.text = text;
         if self.is_current() {
-            self.own_picture = Rc::new(Picture::of_document(&self.document));
+            let mut picture = Picture::of_document(&self.document);
+            picture.draws_tokens = !self.hides_unused_tokens || has_tokens(picture.timeline());
+            self.own_picture = Rc::new(picture);
         }
         // An example stays until the next answer, so that the picture doesn't change twice.
         self.is_example_old = self.example.is_some();
@@ -305,42 +325,13 @@ impl Model {
             return;
         }
         self.history.change(&self.text, streak);
+        let before = self.own_picture.clone();
         self.show(text);
+        let is_written = matches!(streak, Some(Streak::Typing | Streak::Given));
+        if is_written && selection::is_other_story(&before, &self.own_picture) {
+            self.choice.stop = self.picture.most_useful_stop();
+        }
         self.look_again();
-    }
-
-    /// Updates the selection, which may be gone, and the values at which the outcome changes.
-    fn look_again(&mut self) {
-        self.choice = Choice::of(&self.picture, self.choice.stop);
-    }
-
-    fn select(&mut self, id: StopId) {
-        if self.drag.is_none() && self.choice.stop != Some(id) {
-            self.choice.stop = Some(id);
-            self.look_again();
-        }
-    }
-
-    fn select_line(&mut self, line: u32) {
-        if self.is_current()
-            && self.selected_line() != Some(line)
-            && let Some(id) = self.picture.stop_of_line(line)
-        {
-            self.select(id);
-        }
-    }
-
-    fn set(&mut self, id: HandleId, value: Ms) {
-        // The spans belong to the last valid text.
-        if !self.is_current() {
-            return;
-        }
-        let Some(handle) = self.picture.handle(id) else { return };
-        let value = value.clamp(handle.min, Ms::MAX);
-        self.choice.stop = Some(StopId::Handle(id));
-        let followers = Followers::of(self.picture.timeline(), &self.picture.run, handle);
-        let text = followers.edit(&self.picture.parsed, handle, value).apply(&self.text);
-        self.change(text, Some(Streak::OptionGroup(id)));
     }
 
     /// Starts dragging a handle: by pointer at a time of the axis, or by keyboard.
@@ -364,8 +355,8 @@ impl Model {
         let kind = drag.id.kind;
         self.notice = drag.limit.map(|limit| Notice::Stopped(kind, limit));
         if value != handle.value {
-            let edit = self.choice.followers.edit(&self.picture.parsed, handle, value);
-            self.show(edit.apply(&self.text));
+            let text = self.reschedule(*handle, value);
+            self.show(text);
         }
     }
 

@@ -59,7 +59,10 @@ impl Model {
             self.notice = None;
         }
         // Any other action also ends a streak of typing.
-        let is_one_of_many = matches!(action, Action::Type(_) | Action::Set(..) | Action::Open(_));
+        let is_one_of_many = matches!(
+            action,
+            Action::Type(_) | Action::Set(..) | Action::SetUnselected(..) | Action::Open(_)
+        );
         let is_unasked = matches!(
             action,
             Action::Tick(..) | Action::Found(_) | Action::Proved | Action::Explore(_)
@@ -103,7 +106,12 @@ impl Model {
                     self.act(*action);
                 }
             }
-            Action::Set(id, value) => self.set(id, value),
+            Action::Set(id, value) => {
+                self.select(StopId::Handle(id));
+                self.set(id, value);
+            }
+            Action::SetUnselected(id, value) => self.set(id, value),
+            Action::AskLater(id, value) => self.ask_later(id, value),
             Action::Select(id) => self.select(id),
             Action::SelectLine(line) => self.select_line(line),
             Action::Walk(way) => {

@@ -455,3 +455,60 @@ fn a_program_is_run_in_turn_and_its_diagram_edits_nothing() {
     assert_eq!(model.picture.headline.as_text(), "goal-missed");
     assert_eq!(model.pinned.expect("it was pinned").picture.source().text(), program);
 }
+
+const LATE: &str = "lock L lease 10s\nstore S\n0s A acquire\n1s A pause 15s\n2s A write \"old\"\n11s B acquire\n13s B write \"new\"\n";
+
+#[test]
+fn the_field_the_drag_and_the_track_of_a_lease_agree() {
+    let lease = HandleId { kind: HandleKind::LeaseEnd, line: 0 };
+    let model = Rc::new(Model::new(LATE, LATE));
+    let by_field = model.clone().reduce(Action::Set(lease, Ms(60_000)));
+    let by_drag = model.reduce(Action::Grab(lease, 10_000)).reduce(Action::Nudge(50_000));
+    assert_eq!(by_field.text, by_drag.text);
+    assert_eq!(by_field.picture.run.outcome, Outcome::InOrder);
+    assert_eq!(by_field.moved_lines().iter().map(|moved| moved.line).collect::<Vec<_>>(), [5, 6]);
+    assert_eq!(
+        by_field.choice.flips.iter().map(|flip| flip.value.0).collect::<Vec<_>>(),
+        [13_000, 16_001]
+    );
+    assert_eq!(by_field.reduce(Action::Undo).moved_lines(), []);
+}
+
+#[test]
+fn the_answer_for_a_number_does_not_depend_on_the_values_tried_before() {
+    let model = Rc::new(Model::new(LATE, LATE));
+    let id = pause(&model);
+    assert_eq!(
+        model.reduce(Action::Set(id, Ms::ZERO)).reduce(Action::Set(id, Ms(15_000))).text,
+        LATE
+    );
+}
+
+#[test]
+fn a_typed_or_pasted_story_gets_the_most_useful_slider() {
+    let typed = does((0..=LATE.len()).map(|end| Action::Type(LATE[..end].to_owned())));
+    let pasted = does([Action::Walk(Way::First), Action::Type(LATE.to_owned())]);
+    for model in [typed, pasted] {
+        assert_eq!(model.choice.handle(), Some(pause(&model)));
+    }
+
+    let reworded = does([
+        Action::Type(LATE.to_owned()),
+        Action::SelectLine(5),
+        Action::Type(LATE.replace("11s", "12s")),
+    ]);
+    assert_eq!(reworded.selected_line(), Some(5));
+}
+
+#[test]
+fn the_track_of_a_text_with_a_goal_shows_where_that_is_missed() {
+    let text = "lock L\nstore S = 1\nalways S >= 0\n0s A acquire\n1s A pause 15s drag\n2s A write -1\n11s B acquire\n12s B write -1 min 0\n";
+    let model = Model::new(text, text);
+    let of_figure = Choice::of(&model.picture, None);
+    for choice in [&model.choice, &of_figure] {
+        let bands = choice.bands(&model.picture, model.axis_end());
+        let last = bands.last().expect("the track has bands");
+        assert_eq!((last.from, last.kind()), (Ms(12_001), "goal-missed"));
+        assert_ne!(bands[0].impact(), last.impact());
+    }
+}

@@ -26,6 +26,8 @@ pub struct TimelineLanguage {
     /// The last valid text's, or a counterexample's.
     pub picture: Rc<Picture>,
     pub lit_line: Option<u32>,
+    /// The lines that have moved along with a number.
+    pub moved_lines: Vec<u32>,
     /// The number of events up to the playhead.
     pub seen: Option<usize>,
     pub lang: Lang,
@@ -104,7 +106,9 @@ impl TimelineLanguage {
             pieces.extend(self.class(piece).map(|class| (column, end, class)));
             column = end;
         }
-        Line { pieces, class: (self.lit_line == Some(number)).then_some("lit"), result: None }
+        let lit = (self.lit_line == Some(number)).then_some("lit");
+        let moved = self.moved_lines.contains(&number).then_some("moved");
+        Line { pieces, class: lit.or(moved), result: None }
     }
 
     fn class(&self, piece: &Piece) -> Option<&'static str> {

@@ -22,10 +22,13 @@ use yew::prelude::*;
 /// The editor of the model's text. In a long timeline, it changes only when a drag ends.
 #[hook]
 pub fn use_text(model: &Model, context: &Context) -> Editor {
+    let is_behind = model.drag.is_some() && model.calm_picture().is_long();
+    let moved_lines = if is_behind { &[] } else { model.moved_lines() };
     let known = TimelineLanguage {
         document: model.calm_document().clone(),
         picture: model.calm_picture().clone(),
         lit_line: model.lit_line(),
+        moved_lines: moved_lines.iter().map(|moved| moved.line).collect(),
         seen: model.stand.map(|stand| stand.seen),
         lang: context.lang,
     };
@@ -33,7 +36,8 @@ pub fn use_text(model: &Model, context: &Context) -> Editor {
     use_editor(language, context.act.clone().unwrap_or_default().reform(Action::SelectLine))
 }
 
-pub(super) fn view(parts: &Parts) -> Html {
+/// `offer` stands right below the text.
+pub(super) fn view(parts: &Parts, offer: Option<Html>) -> Html {
     let Parts { model, context, editor, .. } = *parts;
     let document = model.calm_document();
     let field = match &context.act {
@@ -50,6 +54,7 @@ pub(super) fn view(parts: &Parts) -> Html {
     html! {
         <div class="fl-text-part">
             { field }
+            <div class="fl-text-offer">{ offer }</div>
             <Notes document={document.clone()} picture={model.calm_picture().clone()} editor={editor.clone()} context={context.clone()} />
         </div>
     }

@@ -9,7 +9,14 @@ const LATE: &str = "lock L tokens from 41\nstore S accepts token >= seen\n0s A a
 
 fn language(text: &str, seen: Option<usize>) -> TimelineLanguage {
     let Model { document, picture, .. } = Model::new(LATE, text);
-    TimelineLanguage { document, picture, lit_line: None, seen, lang: Lang::En }
+    TimelineLanguage {
+        document,
+        picture,
+        lit_line: None,
+        moved_lines: Vec::new(),
+        seen,
+        lang: Lang::En,
+    }
 }
 
 fn results(text: &str, seen: Option<usize>) -> Vec<String> {

@@ -1,0 +1,24 @@
+// How high an iframe has to be for a timeline's figure on a phone. It's measured on an unseen copy of that figure.
+
+import type { Island } from "../islands/island";
+import type { Lang } from "../page/notes";
+
+// If the figure can't be loaded, the frame gets a height that most figures fit.
+const USUAL_HEIGHT = 720;
+
+export async function frameHeight(text: string, lang: Lang): Promise<number> {
+  const figure = document.createElement("fencelab-timeline") as Island;
+  figure.lang = lang;
+  figure.dataset["props"] = JSON.stringify({ lang, lesson: "embed", name: "measured", text });
+  const frame = document.createElement("div");
+  frame.className = "embed fl-measured-frame";
+  frame.append(figure);
+
+  document.body.append(frame);
+  try {
+    await figure.wake();
+    return "awake" in figure.dataset ? Math.ceil(frame.getBoundingClientRect().height) : USUAL_HEIGHT;
+  } finally {
+    frame.remove();
+  }
+}

@@ -1,0 +1,113 @@
+//! What "Edit" shows in a figure's place: the lab's picture, text and "Add a step", and the story's main numbers.
+//!
+//! `web/styles/figure-editor.css` arranges the parts.
+
+use super::{
+    Parts, change, denied, figure_story::EditedFigure, head, inspector, menu, moved, policy, text,
+};
+use crate::{
+    draw::{action::Action, layout::names::names_with_articles, picture::Picture},
+    ui::{
+        list::each,
+        share::{set, tell},
+    },
+};
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    timeline::ast::{Action as Do, AskKind, Statement},
+    verdict::Impact,
+};
+use js_sys::Object;
+use yew::prelude::*;
+
+/// This many fields fit side by side on a phone. Any other number has the slider and the text.
+const FIELDS_MAX: usize = 3;
+
+pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &NodeRef) -> Html {
+    let Parts { model, context, .. } = *parts;
+    let words = context.words();
+    let fields = main_numbers(&model.picture)
+        .into_iter()
+        .map(|handle| inspector::field(model, context, handle));
+    let is_changed = *model.text != *model.original;
+    html! {
+        <div class="fl-figure-editor">
+            <div class="fl-editor-head">{ verdict(parts, figure) }</div>
+            { picture }
+            <div class="fl-fields" role="group" aria-label={words.numbers}>{ each(fields) }</div>
+            { text::view(parts, None) }
+            <div class="fl-editor-rest">
+                { moved::view(parts) }
+                <div>{ change::notes(model, parts.autosave.is_saved(), context) }</div>
+                <div class="fl-policies">{ policy::view(parts) }</div>
+            </div>
+            <div class="fl-lab-foot">
+                { menu::add_button(parts) }
+                { parts.button("undo", words.undo, model.can_undo().then_some(Action::Undo)) }
+                { parts.button("reset", words.reset, is_changed.then_some(Action::Reset)) }
+                <button type="button" name="done" onclick={close(parts, figure, root)}>{ words.done }</button>
+            </div>
+            <div class="fl-menu-part">{ menu::view(model, context) }</div>
+        </div>
+    }
+}
+
+/// The headline, unless an edit has made a worker ignore a denial: harm that comes of that answers nobody's question.
+fn verdict(parts: &Parts, figure: &EditedFigure) -> Html {
+    let Parts { model, context, .. } = *parts;
+    let is_from_edit =
+        |_: &Html| denied::ignored_denial(&Picture::with_names(&model.original, &[])).is_none();
+    if let Some(offer) = denied::view(parts).filter(is_from_edit) {
+        return offer;
+    }
+
+    let (mut sentence, impact) = head::outcome(model, context);
+    if impact != Impact::Nothing && !model.document.is_program {
+        let named = Picture::with_names(&model.text, &names_with_articles(&figure.names));
+        sentence = named.capitalised(named.sentence(context.lang), context.lang);
+    }
+    head::view(parts, &sentence, impact)
+}
+
+/// What learners ask about: the lease, how long the first client takes, and when the second one comes.
+fn main_numbers(picture: &Picture) -> Vec<&Handle> {
+    let is_acquire = |handle: &&Handle| {
+        let line = picture.timeline().lines.iter().find(|line| line.number == handle.line);
+        let statement =
+            line.map(|line| &line.statement).filter(|_| handle.kind == HandleKind::Start);
+        matches!(statement, Some(Statement::Do(_, Do::Ask(ask))) if ask.kind == AskKind::Acquire)
+    };
+    let mut requests = picture.handles.iter().filter(is_acquire);
+    let first_client = requests.next().map(|request| request.place);
+    let second_client = requests.rfind(|request| Some(request.place) != first_client);
+
+    let mut numbers: Vec<&Handle> = picture
+        .handles
+        .iter()
+        .filter(|handle| handle.is_written() && handle.kind != HandleKind::Start)
+        .collect();
+    numbers.sort_by_key(|handle| {
+        !matches!(handle.kind, HandleKind::LeaseEnd | HandleKind::PauseEnd | HandleKind::JobEnd)
+    });
+    numbers.truncate(FIELDS_MAX - second_client.iter().len());
+    numbers.extend(second_client);
+    numbers
+}
+
+/// Asks the page for the figure again. `typed` is what the next "Edit" goes on with, since it may have a mistake.
+fn close(parts: &Parts, figure: &EditedFigure, root: &NodeRef) -> Callback<MouseEvent> {
+    let model = parts.model.clone();
+    let original = parts.props.text.clone();
+    let figure = figure.clone();
+    let root = root.clone();
+    Callback::from(move |_| {
+        let state = figure.after(&model, &original);
+        let detail = Object::new();
+        set(&detail, "text", state.text.into());
+        set(&detail, "isRetold", state.is_retold.into());
+        if !model.takes_statements() {
+            set(&detail, "typed", model.text.as_str().into());
+        }
+        tell(&root, "fencelab-edit-done", &detail);
+    })
+}

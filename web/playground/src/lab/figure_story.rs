@@ -1,0 +1,182 @@
+//! The text that "Edit" shows for a figure, and the text that the figure gets back.
+
+use super::{model::Model, names::renamed};
+use crate::draw::{
+    layout::names::without_article,
+    picture::{HandleId, Picture},
+};
+use fencelab::{
+    edit::drag::HandleKind,
+    ids::Cast,
+    run::without_expectations,
+    timeline::{Edit, Parsed, PieceKind, ast::Span, parse, spell_name},
+};
+use fencelab_lesson::rename;
+use serde::Deserialize;
+
+/// A figure, at the moment when its editor is opened or closed.
+#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct FigureState {
+    /// The text of its timeline.
+    pub text: String,
+    /// Whether the reader has edited that text, and not only used the figure's controls.
+    pub is_retold: bool,
+    /// The kind and the line of the slider's number.
+    pub slider: Option<(HandleKind, u32)>,
+}
+
+/// The figure whose place an editor has taken.
+#[derive(Clone, PartialEq, Debug)]
+pub struct EditedFigure {
+    /// The figure as the reader left it.
+    pub state: FigureState,
+    /// Names in the page's timeline, and what the figure calls them.
+    pub names: Vec<(String, String)>,
+}
+
+impl EditedFigure {
+    /// The editor at first. `original` is the page's timeline.
+    pub(super) fn model(&self, original: &str) -> Model {
+        let model = Model::new(&story(original, &self.names), &self.first_text());
+
+        // The story has fewer lines than the figure's text, but the same handles.
+        let old = Picture::with_names(&self.state.text, &[]).handles;
+        let place =
+            old.iter().position(|handle| Some((handle.kind, handle.line)) == self.state.slider);
+        let slider = place.and_then(|place| model.picture.handles.get(place)).map(HandleId::of);
+        model.of_figure(slider)
+    }
+
+    fn first_text(&self) -> String {
+        if self.state.is_retold {
+            self.state.text.clone()
+        } else {
+            story(&self.state.text, &self.names)
+        }
+    }
+
+    /// The figure after the editor: the last timeline without a mistake.
+    pub(super) fn after(&self, model: &Model, original: &str) -> FigureState {
+        let text = model.own_picture.parsed.text();
+        if *text == *model.original || model.own_picture.is_of_other_text() {
+            FigureState { text: original.to_owned(), ..FigureState::default() }
+        } else if text == self.first_text() {
+            self.state.clone()
+        } else {
+            FigureState { text: text.to_owned(), is_retold: true, slider: None }
+        }
+    }
+}
+
+/// A lesson's timeline with the names of its picture. Its comments and expectations would be untrue after an edit.
+fn story(text: &str, names: &[(String, String)]) -> String {
+    let mut parsed = parse(text);
+    for span in remarks(&parsed).into_iter().rev() {
+        let shorter = Edit { span, text: String::new() }.apply(parsed.text());
+        // An expectation such as `storage accepts` also causes its write.
+        parsed = with_same_run(&parsed, &shorter).unwrap_or(parsed);
+    }
+    for pair in renames(&parsed.timeline.cast, names) {
+        parsed = with_same_run(&parsed, &renamed(parsed.text(), &vec![pair])).unwrap_or(parsed);
+    }
+
+    let lines = parsed.text().lines().map(str::trim_end).filter(|line| !line.is_empty());
+    lines.flat_map(|line| [line, "\n"]).collect()
+}
+
+fn with_same_run(old: &Parsed, text: &str) -> Option<Parsed> {
+    let new = parse(text);
+    let [before, after] = [old, &new].map(|parsed| without_expectations(&parsed.timeline));
+    let [steps_before, steps_after] = [&before, &after]
+        .map(|run| run.events.iter().map(|event| (event.at, std::mem::discriminant(&event.kind))));
+    (new.is_readable() && steps_before.eq(steps_after)).then_some(new)
+}
+
+/// The comments and expectations, in text order.
+fn remarks(parsed: &Parsed) -> Vec<Span> {
+    let mut spans = Vec::new();
+    for line in parsed.pieces.split(|piece| piece.kind == PieceKind::Newline) {
+        let Some(first) = line.first() else { continue };
+        let number = parsed.line_of(first.span.start);
+        let is_expect = parsed.timeline.expects.iter().any(|expect| expect.number == number);
+        let has_note = parsed.figure().notes.iter().any(|note| note.line == number);
+
+        let code_end = line.iter().position(|piece| piece.kind == PieceKind::Comment);
+        let (code, comment) = line.split_at(code_end.unwrap_or(line.len()));
+        let start =
+            code.iter().find(|piece| is_expect || (piece.kind == PieceKind::Arrow && !has_note));
+        spans.extend(start.zip(code.last()).map(|(start, end)| start.span.to(end.span)));
+        spans.extend(comment.first().map(|comment| comment.span));
+    }
+    spans
+}
+
+/// Each name and value that the picture shows differently, as a text spells them.
+fn renames(cast: &Cast, names: &[(String, String)]) -> Vec<(String, String)> {
+    let mut shown = cast.clone();
+    rename(&mut shown, names);
+
+    let mut pairs = Vec::new();
+    let [old, new] = [cast, &shown]
+        .map(|cast| [&cast.locks, &cast.clients, &cast.stores, &cast.rows, &cast.tasks]);
+    for (old, new) in
+        old.into_iter().flatten().zip(new.into_iter().flatten()).filter(|(old, new)| old != new)
+    {
+        pairs.push((spell_name(old), spell_name(&without_article(new))));
+    }
+    let [old, new] = [cast, &shown].map(|cast| cast.values.iter().chain(&cast.keys));
+    for (old, new) in old.zip(new).filter(|(old, new)| old != new) {
+        pairs.push((format!("\"{old}\""), format!("\"{new}\"")));
+    }
+    pairs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::action::Action;
+    use std::rc::Rc;
+    use yew::Reducible;
+
+    const LESSON: &str = "# A is late.\nlock L\nstore S\n\n0s A acquire -> token=1 # first\n1s A pause 20s\n\
+                          2s A write \"90\" to S\n11s B acquire -> storage accepts\nexpect S = \"90\"\n";
+
+    fn figure(text: &str) -> EditedFigure {
+        let names = [("L", "锁"), ("S", "the database"), ("90", "price 90")];
+        EditedFigure {
+            state: FigureState {
+                text: text.to_owned(),
+                is_retold: false,
+                slider: Some((HandleKind::Start, 7)),
+            },
+            names: names.map(|(old, new)| (old.to_owned(), new.to_owned())).to_vec(),
+        }
+    }
+
+    #[test]
+    fn the_editor_has_the_figures_names_numbers_and_slider() {
+        let model = figure(&LESSON.replace("20s", "5s")).model(LESSON);
+        let story = "lock 锁\nstore database\n0s A acquire\n1s A pause 5s\n2s A write \"price 90\" to database\n\
+                     11s B acquire -> storage accepts\n";
+        assert_eq!(model.text, story);
+        assert_eq!(*model.original, story.replace("5s", "20s"));
+        assert_eq!(model.choice.handle(), Some(HandleId { kind: HandleKind::Start, line: 5 }));
+    }
+
+    #[test]
+    fn the_figure_gets_back_its_own_text_unless_the_story_was_edited() {
+        let figure = figure(&LESSON.replace("20s", "5s"));
+        let model = Rc::new(figure.model(LESSON));
+        assert_eq!(figure.after(&model, LESSON), figure.state);
+
+        let edited = model.text.replace("5s", "7s");
+        let model =
+            model.reduce(Action::Type(edited.clone())).reduce(Action::Type("A pasue".to_owned()));
+        assert_eq!(
+            figure.after(&model, LESSON),
+            FigureState { text: edited, is_retold: true, slider: None }
+        );
+        assert_eq!(figure.after(&model.reduce(Action::Reset), LESSON).text, LESSON);
+    }
+}
