@@ -291,6 +291,17 @@ test("g: the lab opens on a first visit", async ({ browser, baseURL }) => {
   table.print();
 });
 
+test("h: a lesson's first figure starts on a first visit", async ({ browser, baseURL }) => {
+  const visits = await onEachSite(browser, baseURL, async (page) => {
+    await page.goto("/zh/02-timeline/", { waitUntil: "commit" });
+    const awake = await page.waitForFunction(() => document.querySelector("fencelab-timeline[data-awake]") && performance.now());
+    return Number(await awake.jsonValue());
+  }, VISITS);
+  const table = new Table("(h) a first visit to lesson 2");
+  table.compare("its first figure can be changed", visits, (awake) => awake);
+  table.print();
+});
+
 test("e: a link with 10,000 events at one moment opens", async ({ page }) => {
   const text = `lock L\n${"0s L restore\n0s A acquire\n".repeat(5_000)}`;
   const hash = encode({ name: "lab", state: { text } });

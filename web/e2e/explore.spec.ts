@@ -69,15 +69,15 @@ test("a longer lease denies the second worker, and the lab says so and moves its
   await root.getByRole("spinbutton", { name: "Length of a lease" }).fill("30");
   await page.keyboard.press("Tab");
   await expect(text, "the field takes the second worker along").toHaveValue(/lease 30s[^]*31s B acquire/);
-  await paste(text, (await text.inputValue()).replace("31s", "11s").replace("33s", "13s").replace("52s", "32s"));
+  await paste(text, (await text.inputValue()).replace("31s", "11s").replace("33s", "13s"));
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
-  const note = root.locator(".fl-denied", { hasText: "B asks too early" });
+  const note = root.locator(".fl-denied", { hasText: "B is denied the lock" });
   await note.getByRole("button", { name: "Let B ask at 31s" }).click();
-  await expect(text).toHaveValue(/31s B acquire\n33s B write "2"\n52s A write "1"/);
+  await expect(text).toHaveValue(/31s B acquire\n33s B write "2"\n32s A write "1"/);
   await expect(note).toBeHidden();
-  await expect(root.locator(".fl-proved")).toHaveText("Every order is safe (assumptions below).");
-  await paste(text, (await text.inputValue()).replace('33s B write "2"\n52s A write "1"', '32s A write "1"\n33s B write "2"'));
   await expect(root.locator(".fl-proved")).toContainText("this risky-looking one too");
+  await paste(text, (await text.inputValue()).replace("32s", "52s"));
+  await expect(root.locator(".fl-proved")).toHaveText("Every order is safe (assumptions below).");
 });
 
 test("a goal is judged in every order, and isn't taken for safety", async ({ page }) => {

@@ -1,6 +1,7 @@
 // The lab is one screen: text and picture are seen together, and a story can be told and shared by tapping.
+import { readFileSync } from "node:fs";
 import { expect, type Locator } from "@playwright/test";
-import { putCaretAfter } from "./editor";
+import { paste, putCaretAfter } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
 
@@ -99,6 +100,28 @@ test.describe("on a phone", () => {
     );
   });
 
+  test("in a low window, the answer leaves the store and the axis in view", async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const lab = await Timeline.open(page, "en");
+    const story = readFileSync(new URL("../../tests/cases/remedies/refresh-token.tl", import.meta.url), "utf8");
+    await paste(lab.text, story);
+    await lab.button(lab.words.explore).tap();
+    await expect(lab.button("Apply this fix")).toBeAttached();
+    for (const part of [".fl-headline", ".fl-tank", ".fl-tick", ".fl-tried"]) {
+      await expect(lab.root.locator(part).first()).toBeInViewport({ ratio: 0.9 });
+    }
+  });
+
+  test("a story that counts in hours has hours in its fields", async ({ page }) => {
+    const lab = await Timeline.open(page, "en");
+    await paste(lab.text, "lock L lease 8h\n0s A acquire\n8h1s B acquire\n");
+    const lease = lab.root.getByRole("textbox", { name: "Length of a lease" });
+    await expect(lease).toHaveValue("8h");
+    await lease.fill("2h");
+    await page.keyboard.press("Enter");
+    await expect(lab.text).toHaveValue(/2h1s B acquire/);
+  });
+
   test("when a keyboard takes half of the window, the line that is typed stays in view", async ({ page }) => {
     const lab = await Timeline.open(page, "en");
     await lab.showPanel("text");
@@ -109,18 +132,25 @@ test.describe("on a phone", () => {
   });
 });
 
-test("the iframe that the lab copies shows the same story", async ({ page, context }) => {
+test("the iframe that the lab copies has the same story and slider, and is as high as its figure on a phone", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-write"]);
   await page.addInitScript(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
   const lab = await Timeline.open(page, "en");
+  await lab.root.locator("[data-handle=lease-end]").first().focus();
   await lab.show("share");
   await lab.root.locator("[data-export=iframe]").click();
   const code = await lab.root.getByRole("textbox", { name: "Code to copy" }).inputValue();
+  await page.setViewportSize({ width: 360, height: 780 });
   await page.goto("/en/glossary/");
   await page.locator("main").evaluate((main, code) => main.insertAdjacentHTML("afterbegin", code), code);
   await expect(page.frameLocator("iframe").locator("[data-awake] .fl-fig [data-outcome]")).toHaveText(
     lab.words.refused,
   );
+  const frame = page.frameLocator("iframe");
+  await expect(frame.getByRole("slider")).toHaveAccessibleName(/lease/);
+  const spare = await frame.locator("body").evaluate((body) => innerHeight - body.getBoundingClientRect().height);
+  expect(spare).toBeGreaterThanOrEqual(0);
+  expect(spare).toBeLessThan(40);
 });
 
 test("what can be added opens at the pointer, within the window", async ({ page }) => {

@@ -53,6 +53,9 @@ for (const [folder, lang, other] of [
       await expect(page).toHaveURL(`${host.address}${lang}/lab/`);
       await wakes(page, lang);
       await page.goto(`${host.address}${lang}/02-timeline/`);
+      const figure = new Timeline(page, lang, "seed");
+      await figure.root.locator(".fl-edit").click();
+      await expect(figure.editor).toBeVisible();
       const quiz = page.locator("fencelab-quiz").last();
       await quiz.scrollIntoViewIfNeeded();
       await expect(quiz).toHaveAttribute("data-awake");

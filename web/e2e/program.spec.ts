@@ -111,5 +111,6 @@ test("the picture of a long text names its first error", async ({ page }) => {
   const { root, text } = await Timeline.open(page, "en");
   await page.setViewportSize({ width: 360, height: 640 });
   await paste(text, `lokc M\n${STOCK}${"\n".repeat(20)}`);
-  await expect(root.locator(".fl-mistake-part")).toContainText("Line 1");
+  await expect(root.locator(".fl-headline")).toContainText("Line 1");
+  await expect(root.locator(".fl-headline")).toHaveAttribute("data-impact", "nothing");
 });

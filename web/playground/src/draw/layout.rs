@@ -60,6 +60,8 @@ const DASHES: f64 = 840.0;
 pub struct View {
     /// The width available on the page.
     pub width: f64,
+    /// The height available to an editor. If its lanes and track need more, the lanes move closer together.
+    pub height: f64,
     /// How far the diagram is scrolled to the right.
     pub left: f64,
     /// The zoom factor that the reader has set.
@@ -72,7 +74,7 @@ impl View {
     /// A view that isn't scrolled or zoomed.
     #[must_use]
     pub fn whole(width: f64) -> Self {
-        Self { width, left: 0.0, zoom: 1.0, all: false }
+        Self { width, height: f64::INFINITY, left: 0.0, zoom: 1.0, all: false }
     }
 
     /// The maximum number of events, leases, pauses, messages and values to draw, for each.
@@ -140,7 +142,14 @@ impl Layout {
     /// a lock go up and writes go down.
     #[must_use]
     pub fn new(parsed: &Parsed, run: &Run, view: View, end: Ms) -> Self {
-        let mut layout = Self::stacked(parsed, run, view, Spacing::Wide, None);
+        let heading = notes::heading(parsed, view.width.max(WIDTH_MIN) - 4.0);
+        let mut layout = Self::stacked(parsed, run, view, Spacing::Wide, heading, None);
+        for spacing in [Spacing::Usual, Spacing::Tight] {
+            if !view.all && layout.height + TRACK_FOOT > view.height {
+                layout = Self::stacked(parsed, run, view, spacing, layout.heading, None);
+            }
+        }
+
         layout.width = width(run, view);
         layout.height += EDITOR_FOOT;
         // An empty timeline gets some time to add events in.
@@ -176,9 +185,9 @@ impl Layout {
         reserved: Option<StoreId>,
     ) -> Self {
         let view = View::whole(width);
-        let mut layout = Self::stacked(parsed, run, view, Spacing::Usual, reserved);
+        let mut layout = Self::stacked(parsed, run, view, Spacing::Usual, Vec::new(), reserved);
         if layout.height > height_max {
-            layout = Self::stacked(parsed, run, view, Spacing::Tight, reserved);
+            layout = Self::stacked(parsed, run, view, Spacing::Tight, Vec::new(), reserved);
         }
         match axis {
             Axis::WithTrack(end) => {
@@ -202,14 +211,13 @@ impl Layout {
         run: &Run,
         view: View,
         spacing: Spacing,
+        heading: Vec<HeadingLine>,
         reserved: Option<StoreId>,
     ) -> Self {
         let timeline = &parsed.timeline;
         let (lanes, lacks_lanes) = lanes_of(timeline, run);
         let names = names::width(&timeline.cast, &lanes, view.width);
         let place = view.width.max(WIDTH_MIN);
-        let has_heading = spacing == Spacing::Wide;
-        let heading = if has_heading { notes::heading(parsed, place - 4.0) } else { Vec::new() };
         let notes = notes::boxes(parsed, &lanes, place);
         let top = heading.iter().map(|_| HEADING_LINE).sum::<f64>()
             + if heading.is_empty() { 0.0 } else { 6.0 };

@@ -24,7 +24,7 @@ pub fn use_view(element: &NodeRef, first: f64) -> View {
                     // An element that isn't laid out has no width.
                     if width > 0.0 {
                         let all = element.has_attribute("data-whole");
-                        setter.set(View { width, left, zoom: 1.0, all });
+                        setter.set(View { left, all, ..View::whole(width) });
                     }
                 }
             });

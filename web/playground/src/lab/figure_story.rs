@@ -82,7 +82,19 @@ fn story(text: &str, names: &[(String, String)]) -> String {
     }
 
     let lines = parsed.text().lines().map(str::trim_end).filter(|line| !line.is_empty());
-    lines.flat_map(|line| [line, "\n"]).collect()
+    lines.map(|line| narrowed(line) + "\n").collect()
+}
+
+/// Lessons put two spaces between a declaration's settings, with which the line would wrap on a phone.
+fn narrowed(line: &str) -> String {
+    if !line.starts_with("lock ") && !line.starts_with("store ") {
+        return line.to_owned();
+    }
+    let mut parts: Vec<String> = line.split('"').map(str::to_owned).collect();
+    for unquoted in parts.iter_mut().step_by(2) {
+        *unquoted = unquoted.replace("  ", " ");
+    }
+    parts.join("\"")
 }
 
 fn with_same_run(old: &Parsed, text: &str) -> Option<Parsed> {
@@ -139,7 +151,7 @@ mod tests {
     use std::rc::Rc;
     use yew::Reducible;
 
-    const LESSON: &str = "# A is late.\nlock L\nstore S\n\n0s A acquire -> token=1 # first\n1s A pause 20s\n\
+    const LESSON: &str = "# A is late.\nlock L  lease 10s\nstore S\n\n0s A acquire -> token=1 # first\n1s A pause 20s\n\
                           2s A write \"90\" to S\n11s B acquire -> storage accepts\nexpect S = \"90\"\n";
 
     fn figure(text: &str) -> EditedFigure {
@@ -157,7 +169,7 @@ mod tests {
     #[test]
     fn the_editor_has_the_figures_names_numbers_and_slider() {
         let model = figure(&LESSON.replace("20s", "5s")).model(LESSON);
-        let story = "lock 锁\nstore database\n0s A acquire\n1s A pause 5s\n2s A write \"price 90\" to database\n\
+        let story = "lock 锁 lease 10s\nstore database\n0s A acquire\n1s A pause 5s\n2s A write \"price 90\" to database\n\
                      11s B acquire -> storage accepts\n";
         assert_eq!(model.text, story);
         assert_eq!(*model.original, story.replace("5s", "20s"));

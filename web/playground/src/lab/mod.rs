@@ -14,6 +14,7 @@ mod head;
 mod hooks;
 mod inspector;
 mod keys_list;
+mod low_window;
 mod menu;
 pub mod model;
 mod moment;
@@ -177,8 +178,10 @@ pub fn LabIsland(props: &LabProps) -> Html {
         left_rule: None,
         is_more_open: false,
     });
-    let view = View { zoom: screen.zoom, ..use_view(&figure, WIDTH) };
-    let layout = model.layout(view);
+    let view = use_view(&figure, WIDTH);
+    let height = low_window::use_picture_height(view.width);
+    let layout = model.layout(View { zoom: screen.zoom, height, ..view });
+    low_window::use_axis_in_view(&figure, &model, &layout);
     let editor = text::use_text(&model, context);
     let cases = props.cases.as_deref().map_or(&[][..], Vec::as_slice);
     let case = cases::recognise(cases, &model.text);
@@ -220,7 +223,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
             data-key={autosave.key()} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
-            data-example={model.example.is_some().then_some("")} data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
+            data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.picture.is_of_other_text() { words.text_only } else { words.how } }</p>
             { content }

@@ -54,17 +54,22 @@ fn switch(parts: &Parts, store: StoreId, spec: &StoreSpec) -> Html {
     let group = format!("{}-policy-{}", context.id, store.0);
     let now = spec.policy.value;
     let offered = Policy::ALL.into_iter().filter(|it| is_offered(*it, timeline) || *it == now);
+    // A figure has one button for the fence, so its editor doesn't add `≥` to `>`.
+    let has_strict_fence = parts.props.figure.is_some()
+        && [Some(now), screen.left_rule].contains(&Some(Policy::Greater));
     let is_shown = |policy: &Policy| {
+        let is_second_fence = has_strict_fence && *policy == Policy::GreaterOrEqual;
         screen.shows_all_rules
-            || is_usual(*policy)
+            || (is_usual(*policy) && !is_second_fence)
             || [Some(now), screen.left_rule].contains(&Some(*policy))
     };
     let left_rule = if is_usual(now) { screen.left_rule } else { Some(now) };
     let (shown, hidden): (Vec<Policy>, Vec<Policy>) = offered.partition(is_shown);
     let show_all = parts.on_click(Screen { shows_all_rules: true, ..**screen });
     // As in a figure, a rule gets its formula only where `>` has to be told from `≥`.
-    let label =
-        if shown.contains(&Policy::Greater) { wording::policy } else { figure::words::policy };
+    let has_both_fences =
+        shown.contains(&Policy::Greater) && shown.contains(&Policy::GreaterOrEqual);
+    let label = if has_both_fences { wording::policy } else { figure::words::policy };
     let choices = shown.into_iter().map(|policy| {
         let chosen = now == policy;
         let (context_now, screen) = (context.clone(), screen.clone());

@@ -67,9 +67,9 @@ fn fields(RenameMenuProps { document, shows_values, context }: &RenameMenuProps)
                 NameKind::Lock => words.lock,
                 NameKind::Store => words.store,
                 NameKind::Value => words.value,
-NameKind::Title => words.title,
-NameKind::Question => words.question,
-NameKind::Note => words.note,
+                NameKind::Title => words.title,
+                NameKind::Question => words.question,
+                NameKind::Note => words.note,
             };
             let label = if of_kind.len() > 1 { format!("{kind} {number}") } else { kind.to_owned() };
             html! {

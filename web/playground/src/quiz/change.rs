@@ -10,6 +10,7 @@ use super::{
     answer::{Answer, announce},
     question::QuestionProps,
     review,
+    shown::Editable,
     words::Word,
 };
 use crate::{
@@ -85,6 +86,7 @@ pub fn Change(props: &QuestionProps) -> Html {
                     onclick={exercise.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
                 <button type="button" class={hidden(!needs_help)} onclick={solve}>{ props.say(Word::Solve) }</button>
             </div>
+            <div>{ is_right.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> }) }</div>
             { text::view(props, &exercise, &act, needs_help) }
             { note(if is_lost || !is_saved { words(lang).not_saved } else { "" }) }
         </div>

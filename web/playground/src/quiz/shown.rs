@@ -26,7 +26,7 @@ pub struct EditableProps {
     pub text: String,
 }
 
-/// "Edit", for the picture of an answered question. The editor then takes that picture's place.
+/// "Edit", for the picture of an answered question. The editor works on a copy, so no score changes.
 #[component]
 pub fn Editable(EditableProps { question, text }: &EditableProps) -> Html {
     let is_open = use_state_eq(|| false);

@@ -1,0 +1,116 @@
+// "Edit" puts the lab's editor in a figure's place, without leaving the lesson.
+import { expect, type Locator, type Page } from "@playwright/test";
+import { allFaults } from "./axe";
+import { paste, putCaretAfter } from "./editor";
+import { test } from "./fixtures";
+import { LANGS, question, Timeline, uncover, wake } from "./lesson";
+
+test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+async function edit(figure: Locator): Promise<void> {
+  await figure.scrollIntoViewIfNeeded();
+  await figure.locator(".fl-edit").tap();
+  await expect(figure.locator(".cm-content")).toBeAttached();
+}
+
+async function editSeed(page: Page): Promise<Timeline> {
+  await page.goto("/en/02-timeline/");
+  const figure = new Timeline(page, "en", "seed");
+  await edit(figure.root);
+  return figure;
+}
+
+test("an edit starts from the figure's state, outlasts the editor, and is one tap from the story", async ({ page }) => {
+  await page.goto("/en/02-timeline/");
+  const figure = new Timeline(page, "en", "seed");
+  await wake(page, "fencelab-timeline[name=seed]");
+  await figure.root.getByRole("radio", { name: "no check" }).check();
+  await edit(figure.root);
+  await expect(figure.text).toHaveValue(/store database accepts any/);
+  await expect(figure.headline).toHaveText(figure.words.inFigure.overwritten);
+  await expect(figure.button("Done")).toBeInViewport();
+  expect(await allFaults(page)).toEqual([]);
+
+  await figure.root.getByRole("spinbutton", { name: "Length of a lease" }).fill("60");
+  await page.keyboard.press("Enter");
+  await expect(figure.text).toHaveValue(/\n6s +A write.*\n60s +B acquire/);
+  await expect(figure.root.locator(".fl-moved")).toContainText("B acquire to 60s");
+  await figure.button("Done").tap();
+  await expect(figure.button("Edit")).toBeFocused();
+  await expect(figure.headline).toHaveText(figure.words.inOrder);
+  await expect(page).toHaveURL("/en/02-timeline/");
+
+  await figure.button("Reset").tap();
+  await expect(figure.headline).toHaveText(figure.words.inLesson.refused);
+  await page.reload();
+  await wake(page, "fencelab-timeline[name=seed]");
+  await figure.button("Your last version").tap();
+  await expect(figure.text).toHaveValue(/lease 60s/);
+});
+
+test("typing moves no other line, and the offer to ask later takes the verdict's place", async ({ page }) => {
+  const figure = await editSeed(page);
+  await paste(figure.text, (await figure.text.inputValue()).replace("lease 10s", "lease 60s"));
+  await expect(figure.text).toHaveValue(/10s +B acquire/);
+  await expect(figure.headline).toHaveCount(0);
+  await figure.button("Let B ask at 61s").tap();
+  await expect(figure.headline).toHaveText(figure.words.inOrder);
+});
+
+test("above a keyboard, the line and the picture stay in view, and closing keeps a half-typed line", async ({ page }) => {
+  const figure = await editSeed(page);
+  await putCaretAfter(figure.text, '"price 95"\n');
+  await page.setViewportSize({ width: 390, height: 360 });
+  await page.keyboard.type("40s A pasue");
+  await expect(figure.headline).toContainText("Line 8");
+  for (const part of [figure.headline, figure.root.locator(".fl-svg"), figure.root.locator(".cm-line").last()]) {
+    await expect(part).toBeInViewport({ ratio: 0.8 });
+  }
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await figure.button("Done").tap();
+  await edit(figure.root);
+  await expect(figure.text).toHaveValue(/40s A pasue/);
+});
+
+test("a question gets Edit with its answer, and an edit changes nothing that it has stored", async ({ page }) => {
+  const asked = await question(page, "/en/01-two-executors/", "asleep");
+  await expect(asked.locator(".fl-edit")).toHaveCount(0);
+  await asked.getByRole("radio").first().check();
+  await asked.locator(".fl-buttons button").first().tap();
+  await edit(asked);
+  const before = await page.evaluate(() => ({ ...localStorage }));
+  expect(Object.keys(before)).toContainEqual(expect.stringContaining(":quiz:asleep"));
+
+  await asked.getByRole("spinbutton", { name: "Length of A's pause" }).fill("2");
+  await page.keyboard.press("Enter");
+  await expect(asked.locator("[data-outcome]")).toHaveAttribute("data-outcome", "in-order");
+  expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(before);
+});
+
+test("an embedded figure has no Edit", async ({ page }) => {
+  await page.goto("/en/embed/02-timeline/seed/");
+  await expect(page.getByRole("button", { name: "Play" })).toBeEnabled();
+  await expect(page.getByRole("button", { name: "Edit" })).toHaveCount(0);
+});
+
+for (const lang of LANGS) {
+  test(`${lang}: each figure's editor has the figure's lanes and outcome`, async ({ page }) => {
+    const drawn = async (figure: Locator) => ({
+      lanes: (await figure.locator(".fl-names-part").textContent())?.replace(/\s/g, ""),
+      outcome: await figure.locator("[data-outcome]").getAttribute("data-outcome"),
+    });
+    for (const lesson of ["02-timeline", "04-checking", "06-limits"]) {
+      await page.goto(`/${lang}/${lesson}/`);
+      await uncover(page);
+      await wake(page, "fencelab-timeline");
+      const figures = await page.locator("fencelab-timeline").all();
+      expect(figures.length).toBeGreaterThan(0);
+      for (const figure of figures) {
+        const before = await drawn(figure);
+        await edit(figure);
+        expect(await drawn(figure)).toEqual(before);
+      }
+    }
+  });
+}
