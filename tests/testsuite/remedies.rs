@@ -43,6 +43,13 @@ fn a_fix_keeps_the_rest_of_each_line() {
 }
 
 #[test]
+fn an_atomic_sum_leaves_no_read_behind() {
+    let text = include_str!("../cases/remedies/lost-increment.tl");
+    let (fixed, _) = offered(text, Options::default()).expect("there's one");
+    assert!(!fixed.contains(" read\n"), "{fixed}");
+}
+
+#[test]
 fn different_operations_keep_their_effects() {
     let text = "store S = 0\nA write +5 reply lost\nA retry\nB write +5\nexpect S = \"10\"\n";
     let (fixed, _) = offered(text, Options::default()).expect("there's one");

@@ -107,6 +107,28 @@ fn each_holder_of_a_chain_moves_but_a_latecomer_only_if_it_has_to() {
 }
 
 #[test]
+fn a_client_that_came_long_after_the_lease_keeps_its_time() {
+    let steps = "0s A acquire; 18s B acquire";
+    assert_eq!(after(steps, LeaseEnd, "lease", "15s"), "0s 18s: no-writes");
+    assert_eq!(after(steps, LeaseEnd, "lease", "5s"), "0s 18s: no-writes");
+}
+
+#[test]
+fn a_scheduled_job_keeps_its_time_and_is_skipped_under_a_longer_lease() {
+    let steps = "0s A acquire; 0s A work 16s task t; 12s B acquire; 12s B work 16s task t";
+    let text = story("lease 10s", steps);
+    let longer = set(&text, LeaseEnd, "lease", "20s").text;
+    assert_eq!(longer, text.replace("10s", "20s"));
+    assert_eq!(run(&parse(&longer).timeline).outcome.impact().as_text(), "fine");
+}
+
+#[test]
+fn a_release_after_an_abandoned_job_stays_when_the_job_gets_to_finish() {
+    let text = story("lease 10s", "0s A acquire; 0s A work 16s while held; 16s A release");
+    assert_eq!(set(&text, LeaseEnd, "lease", "20s").moved, []);
+}
+
+#[test]
 fn another_lock_is_left_alone() {
     let steps =
         "lock M lease 10s; 0s A acquire L; 0s C acquire M; 11s B acquire L; 12s D acquire M";

@@ -139,33 +139,47 @@ impl Dependencies {
                 .plus(timing.start.minus(cause.at));
         }
 
-        if let Some(takeover) = timing.takeover
-            && let Some(lease) = milestones.0[takeover.holder].lease
-            && let Some(length) = lease.free
-        {
-            let free = starts[takeover.holder].plus(length).minus(takeover.delay);
-            let is_tie = takeover.gap == Ms::ZERO && lease.is_released && !takeover.was_released;
-            let gap = if is_tie { AFTER_RELEASE } else { takeover.gap };
-            let is_first_now =
-                self.edited == Some(takeover.holder) && start < starts[takeover.holder];
-            if takeover.has_waited {
-                start = free.plus(gap);
-            } else if start <= free && !is_first_now {
-                start = free.plus(gap.min(SOON));
-            }
+        if let Some(takeover) = timing.takeover {
+            start = self.after_lease(start, takeover, starts, milestones).unwrap_or(start);
         }
-
-        if let Some((holder, lead)) = timing.denied_by
-            && let Some(length) = milestones.0[holder].lease.and_then(|lease| lease.free)
-        {
-            let waited = timing.start.minus(self.lines[holder].start);
-            let last = length.minus(lead).max(Ms(length.0 / 2));
-            if start <= starts[holder] || start >= starts[holder].plus(length) {
-                start = starts[holder].plus(waited.min(last));
-            }
-        }
-
+        start = self.within_lease(start, timing, starts, milestones).unwrap_or(start);
         timing.previous_step.map_or(start, |previous| start.max(starts[previous]))
+    }
+
+    /// The new time of a request that takes over a lock, if the lease before it decides that.
+    fn after_lease(
+        &self,
+        start: Ms,
+        takeover: Takeover,
+        starts: &[Ms],
+        milestones: &Milestones,
+    ) -> Option<Ms> {
+        let lease = milestones.0[takeover.holder].lease?;
+        let free = starts[takeover.holder].plus(lease.free?).minus(takeover.delay);
+        let is_tie = takeover.gap == Ms::ZERO && lease.is_released && !takeover.was_released;
+        let gap = if is_tie { AFTER_RELEASE } else { takeover.gap };
+        if takeover.has_waited {
+            return Some(free.plus(gap));
+        }
+
+        let is_first_now = self.edited == Some(takeover.holder) && start < starts[takeover.holder];
+        (start <= free && !is_first_now).then(|| free.plus(gap.min(SOON)))
+    }
+
+    /// The new time of a denied try, if it would no longer fall within the lease that denied it.
+    fn within_lease(
+        &self,
+        start: Ms,
+        timing: &Timing,
+        starts: &[Ms],
+        milestones: &Milestones,
+    ) -> Option<Ms> {
+        let (holder, lead) = timing.denied_by?;
+        let length = milestones.0[holder].lease?.free?;
+        let waited = timing.start.minus(self.lines[holder].start);
+        let last = length.minus(lead).max(Ms(length.0 / 2));
+        let is_outside = start <= starts[holder] || start >= starts[holder].plus(length);
+        is_outside.then(|| starts[holder].plus(waited.min(last)))
     }
 }
 
@@ -205,11 +219,34 @@ impl OldRun<'_> {
         }
 
         let gap = arrival.minus(free);
-        let is_close = gap <= SOON || gap < lease.free?;
         let has_tried = self.tries_during(holder, past).next().is_some();
+        // A scheduled job keeps its time. If its client is denied, it's skipped, so the story still makes sense.
+        if gap > SOON && !has_tried && self.is_only_for_jobs(index) {
+            return None;
+        }
+
+        let is_close = gap <= SOON || gap.0 <= lease.free?.0 / 2;
         let was_busy = cause.is_some_and(|cause| cause.at > free);
         let has_waited = (is_close || has_tried) && !was_busy;
         Some(Takeover { holder, gap, delay, was_released: lease.is_released, has_waited })
+    }
+
+    /// Whether the client runs a job after this request, and never writes.
+    fn is_only_for_jobs(&self, request: usize) -> bool {
+        let lines = &self.timeline.lines;
+        let client = lines[request].statement.subject();
+        let mut has_job = false;
+        for (line, start) in lines.iter().zip(self.starts) {
+            if line.statement.subject() != client || *start < self.starts[request] {
+                continue;
+            }
+            match line.statement {
+                Statement::Do(_, Action::Write(_)) => return false,
+                Statement::Do(_, Action::Work(_)) => has_job = true,
+                _ => {}
+            }
+        }
+        has_job
     }
 
     /// The client's requests that were denied during this line's lease.

@@ -54,7 +54,9 @@ impl Milestones {
                 EventKind::JobEnded { .. } => {
                     let started = event.causes.first().and_then(|cause| events.get(cause.index()));
                     if let Some(index) = started.and_then(index_of) {
-                        all[index].done = Some(event.at.minus(starts[index]));
+                        // The lines after an abandoned job were timed for the whole job.
+                        let took = event.at.minus(starts[index]);
+                        all[index].done = Some(took).max(job_length(&timeline.lines[index]));
                     }
                 }
                 EventKind::Queued { client, lock, .. } => {
@@ -138,6 +140,11 @@ pub(super) fn acquire(line: &Line) -> Option<(ClientId, &Ask)> {
 
 pub(super) fn line_index(timeline: &Timeline, number: u32) -> Option<usize> {
     timeline.lines.binary_search_by_key(&number, |line| line.number).ok()
+}
+
+fn job_length(line: &Line) -> Option<Ms> {
+    let Statement::Do(_, Action::Work(job)) = &line.statement else { return None };
+    Some(job.length.value)
 }
 
 /// A crash without a length lasts until its client's next line, so that line can't wait for it.

@@ -78,10 +78,7 @@ impl Measure {
         let edits = match self {
             Self::CheckedRelease => without(draft, steps, &["unchecked"]),
             Self::Watchdog => watchdogs(draft),
-            Self::AtomicSum => {
-                let sums = draft.writes().filter_map(|(line, write)| write.adds.then_some(line));
-                without(draft, sums, &["from", "read"])
-            }
+            Self::AtomicSum => atomic_sums(draft),
             Self::LowerLimit(_) => lower_limits(draft),
             Self::AtomicCheck => {
                 stores.filter_map(|line| replace_length(draft, line, "gap", "")).collect()
@@ -139,6 +136,27 @@ fn watchdogs(draft: &Draft) -> Vec<Edit> {
         draft.append(step.line, &format!("renewing every {}", spell_time(Ms(interval))))
     });
     edits.collect()
+}
+
+/// A timeline also loses the reads that nothing uses any more, since the lab would warn of those. In a program, a condition
+/// may still need them.
+fn atomic_sums(draft: &Draft) -> Vec<Edit> {
+    let sums = draft.writes().filter_map(|(line, write)| write.adds.then_some(line));
+    let mut edits = without(draft, sums, &["from", "read"]);
+    let needs_reads = draft.scenario().is_program
+        || draft.writes().any(|(_, write)| write.from_read && !write.adds);
+    if edits.is_empty() || needs_reads {
+        return edits;
+    }
+
+    for step in &draft.scenario().steps {
+        if let Some(Action::Read { store, .. }) = step.action()
+            && draft.writes().any(|(_, write)| write.from_read && write.store == *store)
+        {
+            edits.push(Edit { span: draft.parsed.whole_line(step.line), text: String::new() });
+        }
+    }
+    edits
 }
 
 fn lower_limits(draft: &Draft) -> Vec<Edit> {

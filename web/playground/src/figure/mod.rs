@@ -211,7 +211,8 @@ fn task(figure: &Figure, lang: Lang) -> String {
         }
         None => (words(lang).watch.to_owned(), asked.as_deref().unwrap_or_default()),
     };
-    say!(lang, zh: "{to_do}{question}", en: "{to_do} {question}").trim().to_owned()
+    let whose = if figure.is_retold() { words(lang).retold } else { "" };
+    say!(lang, zh: "{whose}{to_do}{question}", en: "{whose} {to_do} {question}").trim().to_owned()
 }
 
 /// All outcomes that dragging passes through, unseen: a longer one moves nothing when it comes.

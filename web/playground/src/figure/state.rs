@@ -126,7 +126,11 @@ impl Figure {
     /// The figure of a story that the reader has made of this one. The author's words and slider were about other lines.
     #[must_use]
     pub fn retold(self, text: &str) -> Self {
+        // A lesson's usual choice may be a slider that tears a job from its `acquire`.
+        let slider = Choice::best(&read(text, &self.setup));
         let setup = Setup {
+            handle: slider.handle().or(Some(plan::NOTHING)),
+            limits: slider.limits,
             accepts: self.setup.accepts.clone(),
             names: [names_with_articles(&self.setup.names), self.setup.names.clone()].concat(),
             ..Setup::default()

@@ -302,3 +302,14 @@ fn a_shared_run_is_recognised_by_each_comment_that_the_lab_has_written() {
     }
     assert!(!is_one_run(&format!("# One run of a programme\n{FIRST}")));
 }
+
+#[test]
+fn an_edited_story_says_so_and_no_slider_starts_a_job_before_its_request() {
+    let text = "lock L lease 30s\n0s A acquire\n0s A work 20s\n8s B acquire\n8s B work 20s\n";
+    let retold = Rc::new(Figure::new(FIRST, Rc::default()).retold(text));
+    assert!(super::task(&retold, Lang::En).starts_with("You've edited"));
+
+    let dragged = after(retold.clone(), &[Act::Grip(Gesture::Set(Ms(7_000)))]);
+    assert!(dragged.picture.run.starts[2] <= dragged.picture.run.starts[3], "{}", dragged.text());
+    assert_eq!(after(retold, &[Act::Reset]).text(), FIRST);
+}

@@ -69,8 +69,8 @@ fn later_request(picture: &Picture, denial: &Event) -> Option<(Handle, Ms)> {
 
 fn explanation(worker: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "{worker}没有拿到锁。时间线的每一步都会执行，所以{worker}照样写入了。",
-        en: "{worker} is denied the lock. It still writes, because a timeline does every step.")
+        zh: "{worker}没有拿到锁，本该等待。但时间线的每一步都会执行，所以图里它照样写入了。",
+        en: "{worker} is denied the lock, and should wait. It writes only because a timeline does every step.")
 }
 
 fn ask_later(worker: &str, at: &str, lang: Lang) -> String {

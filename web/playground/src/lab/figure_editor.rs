@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{
     draw::{action::Action, layout::names::names_with_articles, picture::Picture},
+    figure,
     ui::{
         list::each,
         share::{set, tell},
@@ -35,16 +36,16 @@ pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &N
             <div class="fl-editor-head">{ verdict(parts, figure) }</div>
             { picture }
             <div class="fl-fields" role="group" aria-label={words.numbers}>{ each(fields) }</div>
+            { moved::view(parts) }
             { text::view(parts, None) }
             <div class="fl-editor-rest">
-                { moved::view(parts) }
                 <div>{ change::notes(model, parts.autosave.is_saved(), context) }</div>
                 <div class="fl-policies">{ policy::view(parts) }</div>
             </div>
             <div class="fl-lab-foot">
                 { menu::add_button(parts) }
                 { parts.button("undo", words.undo, model.can_undo().then_some(Action::Undo)) }
-                { parts.button("reset", words.reset, is_changed.then_some(Action::Reset)) }
+                { parts.button("reset", figure::words::words(context.lang).reset, is_changed.then_some(Action::Reset)) }
                 <button type="button" name="done" onclick={close(parts, figure, root)}>{ words.done }</button>
             </div>
             <div class="fl-menu-part">{ menu::view(model, context) }</div>
@@ -79,7 +80,9 @@ fn main_numbers(picture: &Picture) -> Vec<&Handle> {
     };
     let mut requests = picture.handles.iter().filter(is_acquire);
     let first_client = requests.next().map(|request| request.place);
-    let second_client = requests.rfind(|request| Some(request.place) != first_client);
+    let second_client =
+        requests.clone().map(|request| request.place).find(|client| Some(*client) != first_client);
+    let second_request = requests.rfind(|request| Some(request.place) == second_client);
 
     let mut numbers: Vec<&Handle> = picture
         .handles
@@ -89,8 +92,8 @@ fn main_numbers(picture: &Picture) -> Vec<&Handle> {
     numbers.sort_by_key(|handle| {
         !matches!(handle.kind, HandleKind::LeaseEnd | HandleKind::PauseEnd | HandleKind::JobEnd)
     });
-    numbers.truncate(FIELDS_MAX - second_client.iter().len());
-    numbers.extend(second_client);
+    numbers.truncate(FIELDS_MAX - second_request.iter().len());
+    numbers.extend(second_request);
     numbers
 }
 

@@ -18,7 +18,7 @@ use crate::{
 };
 use fencelab::{
     Run,
-    edit::suggestion::{Suggestion, suggestions},
+    edit::suggestion::{Suggestion, SuggestionKind, suggestions},
     ids::{Cast, ClientId, LockId, StoreId},
     sim::Place,
     time::Ms,
@@ -126,7 +126,14 @@ pub fn view(model: &Model, context: &Context) -> Html {
     let Some(spot) = model.spot else { return html! { <span /> } };
     let (words, picture, lang) = (context.words(), &model.picture, context.lang);
     let place = wording::place(spot.lane.place(), picture.cast(), lang);
-    let list = suggestions(&picture.parsed, &picture.run, spot.lane.place(), spot.at);
+    let mut list = suggestions(&picture.parsed, &picture.run, spot.lane.place(), spot.at);
+    // Nobody would look for a further client under the lock's name.
+    if matches!(spot.lane, Lane::Client(_)) && !picture.timeline().locks.is_empty() {
+        let of_lock = suggestions(&picture.parsed, &picture.run, Place::Lock(LockId(0)), spot.at);
+        list.extend(
+            of_lock.into_iter().find(|step| step.kind == SuggestionKind::NewClientAcquires),
+        );
+    }
     let items = list.iter().map(|suggestion| item(model, context, suggestion));
     html! {
         // Safari gives a tapped button no focus. Then the menu gets it, and so stays open.

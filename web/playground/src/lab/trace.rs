@@ -80,7 +80,7 @@ fn row(props: &TraceProps, event: &Event) -> Shape {
     };
     Shape::new("tr")
         .class(class)
-        .with(Shape::new("td").with(time.says(at.to_string())))
+        .with(Shape::new("td").with(time.says(picture.spell(at))))
         .with(Shape::new("td").says(wording::place(event.kind.place(), picture.cast(), lang)))
         .with(Shape::new("td").says(wording::event(event, picture.cast(), lang)))
 }

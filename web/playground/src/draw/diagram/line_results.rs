@@ -6,7 +6,6 @@ use fencelab::{
     say,
     sim::{Event, EventKind},
     time::Ms,
-    timeline::spell_time,
     verdict::Impact,
     wording::Lang,
 };
@@ -47,8 +46,7 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
             event.kind.rejected().is_some() && picture.headline.impact() == Impact::Blocked;
         return Some((answer, if is_stopped { Impact::Blocked } else { Impact::Fine }));
     }
-    let time =
-        |at: Ms| if picture.parsed.figure().has_minutes { spell_time(at) } else { at.to_string() };
+    let time = |at: Ms| picture.spell(at);
     let words = match event.kind {
         _ if event.kind.denied().is_some() => say!(lang, zh: "被锁服务拒绝", en: "denied"),
         EventKind::Granted { .. } | EventKind::Minted { .. } => {

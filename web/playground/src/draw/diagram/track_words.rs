@@ -58,7 +58,7 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
     let at = |fault: String| say!(lang, zh: "假如这时\n{fault}", en: "{fault} at");
     let (client, (zh, en)) = match (handle.kind, line.map(|line| &line.statement)) {
         (HandleKind::LeaseEnd, _) if timeline.lines.iter().any(renews) => {
-            return say!(lang, zh: "不续期则\n这时到期", en: "end without renewal");
+            return say!(lang, zh: "不续期则\n这时到期", en: "first lease ends at");
         }
         (HandleKind::LeaseEnd, _) => {
             return say!(lang, zh: "假如租约\n这时到期", en: "if the lease ends");

@@ -107,9 +107,20 @@ impl Picture {
     /// The number that an editor selects at first: the marked one, or else the one that's most worth dragging.
     #[must_use]
     pub fn most_useful_stop(&self) -> Option<StopId> {
-        let handle = self.marked_handle().or_else(|| Choice::best(self).handle());
-        let written = || candidates(self).first().copied().map(HandleId::of);
-        handle.or_else(written).map(StopId::Handle).or_else(|| first_choice(&self.stops))
+        let lease = self.handles.iter().find(|handle| handle.kind == HandleKind::LeaseEnd);
+        let stuck_lease = lease.filter(|_| self.headline.has_outage()).map(HandleId::of);
+        let handle = self.marked_handle().or(stuck_lease).or_else(|| {
+            let best = Choice::best(self);
+            let matters = best.flips.iter().any(|flip| flip.before.impact() != flip.after.impact());
+            best.handle().filter(|_| matters)
+        });
+        // If no number changes the ending, a length says more about the story than a step's start.
+        let written =
+            candidates(self).into_iter().min_by_key(|handle| handle.kind == HandleKind::Start);
+        handle
+            .or(written.map(HandleId::of))
+            .map(StopId::Handle)
+            .or_else(|| first_choice(&self.stops))
     }
 
     /// The slider of a figure in release 64b823dc: the first number that changes the outcome while no other line moves.

@@ -17,7 +17,7 @@ use fencelab::{
     run,
     sim::{Event, EventId, EventKind},
     time::Ms,
-    timeline::{Drag, Parsed, ast::Timeline, parse_as_typed},
+    timeline::{Drag, Parsed, ast::Timeline, parse_as_typed, spell_time},
     token::Token,
     verdict::{Impact, Property},
     wording::{self, Lang},
@@ -180,6 +180,12 @@ impl Picture {
         } else {
             wording::event_without_tokens(event, self.cast(), lang)
         }
+    }
+
+    /// A time, with minutes and hours if the text has those.
+    #[must_use]
+    pub fn spell(&self, time: Ms) -> String {
+        if self.parsed.figure().has_minutes { spell_time(time) } else { time.to_string() }
     }
 
     /// The timeline.

@@ -512,3 +512,12 @@ fn the_track_of_a_text_with_a_goal_shows_where_that_is_missed() {
         assert_ne!(bands[0].impact(), last.impact());
     }
 }
+
+#[test]
+fn the_slider_of_a_stuck_lock_is_its_lease() {
+    let text = "lock L lease 8h\n0s A acquire\n5m A crash\n10m B acquire\n8h1s B acquire\n8h2s B work 10m\n";
+    assert_eq!(
+        Model::new(text, text).choice.handle(),
+        Some(HandleId { kind: HandleKind::LeaseEnd, line: 0 })
+    );
+}
