@@ -23,7 +23,7 @@ async function editSeed(page: Page): Promise<Timeline> {
 test("an edit starts from the figure's state, outlasts the editor, and is one tap from the story", async ({ page }) => {
   await page.goto("/en/02-timeline/");
   const figure = new Timeline(page, "en", "seed");
-  await wake(page, "fencelab-timeline[name=seed]");
+  await wake(page, "fencelab-timeline");
   await figure.root.getByRole("radio", { name: "no check" }).check();
   await edit(figure.root);
   await expect(figure.text).toHaveValue(/store database accepts any/);
@@ -57,7 +57,9 @@ test("typing moves no other line, and the offer to ask later takes the verdict's
   await expect(figure.headline).toHaveText(figure.words.inOrder);
 });
 
-test("above a keyboard, the line and the picture stay in view, and closing keeps a half-typed line", async ({ page }) => {
+test("above a keyboard, the line and the picture stay in view, and closing keeps a half-typed line", async ({
+  page,
+}) => {
   const figure = await editSeed(page);
   await putCaretAfter(figure.text, '"price 95"\n');
   await page.setViewportSize({ width: 390, height: 360 });
@@ -97,7 +99,7 @@ test("an embedded figure has no Edit", async ({ page }) => {
 for (const lang of LANGS) {
   test(`${lang}: each figure's editor has the figure's lanes and outcome`, async ({ page }) => {
     const drawn = async (figure: Locator) => ({
-      lanes: (await figure.locator(".fl-names-part").textContent())?.replace(/\s/g, ""),
+      lanes: await figure.locator(".fl-name:not(.fl-track-name *)").allTextContents(),
       outcome: await figure.locator("[data-outcome]").getAttribute("data-outcome"),
     });
     for (const lesson of ["02-timeline", "04-checking", "06-limits"]) {

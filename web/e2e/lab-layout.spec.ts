@@ -132,7 +132,10 @@ test.describe("on a phone", () => {
   });
 });
 
-test("the iframe that the lab copies has the same story and slider, and is as high as its figure on a phone", async ({ page, context }) => {
+test("the iframe that the lab copies has the same story and slider, and is as high as its figure on a phone", async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(["clipboard-write"]);
   await page.addInitScript(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
   const lab = await Timeline.open(page, "en");

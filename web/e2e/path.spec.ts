@@ -77,7 +77,7 @@ test("a card opens with one tap or by a link to it, and its figure folds the con
   await page.getByRole("heading", { name: "What if the token overflows?" }).click();
   await figure.scrollIntoViewIfNeeded();
   await expect(figure).toHaveAttribute("data-awake");
-  await expect(figure.getByRole("button")).toHaveText(["Play", "Reset"]);
+  await expect(figure.getByRole("button")).toHaveText(["Play", "Reset", "Edit"]);
   await figure.getByText("More").click();
   await expect(figure.getByRole("button")).toHaveCount(5);
 });

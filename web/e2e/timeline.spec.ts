@@ -105,7 +105,8 @@ test("the text and the picture are one thing, and unreadable text keeps the last
   await paste(timeline.text, text.replace("pause 30s", "pause 5s"));
   await expect(timeline.headline).toHaveText(timeline.words.inOrder);
   await paste(timeline.text, text.replace("A pause 30s", "A pasue 5s"));
-  await expect(timeline.headline).toHaveText(timeline.words.inOrder);
+  await expect(timeline.headline).toHaveText("Line 5 has a mistake, so this is the last picture without one.");
+  await expect(timeline.headline).toHaveAttribute("data-outcome", "in-order");
   await expect(timeline.root.locator(".fl-svg.fl-old")).toBeVisible();
   await expect(timeline.root.locator(".cm-lintRange-error")).toHaveText("pasue");
   await expect(timeline.root.locator("[data-code=unknown-action]")).toContainText("Line 5");

@@ -27,7 +27,7 @@ use strips::Spacing;
 pub const TEXT: f64 = 12.0;
 /// The margin to the right of the time axis.
 const MARGIN: f64 = 22.0;
-/// The room after the last moment of an axis that skips time, for what it leaves behind.
+/// The room after the last moment of an axis without a track, for what it leaves behind.
 const TAIL: f64 = 62.0;
 /// The room between the names and the beginning of the axis, for half a token.
 const INDENT: f64 = 12.0;
@@ -195,7 +195,8 @@ impl Layout {
                 layout.end = Ms(1).max(*end);
             }
             Axis::Moments(times) | Axis::OpenEnded(times) => {
-                let tail = if matches!(axis, Axis::Moments(_)) { TAIL } else { MARGIN };
+                let needs_tail = matches!(axis, Axis::Moments(_)) || has_crowded_end(times);
+                let tail = if needs_tail { TAIL } else { MARGIN };
                 layout.height += FOOT;
                 layout.has_track = false;
                 layout.end = times.last().map_or(EMPTY, |last| last.plus(Ms(1)));
@@ -437,6 +438,12 @@ impl Layout {
         let least = self.length(pixels).0.max(1);
         STEPS.into_iter().find(|step| *step >= least).unwrap_or(28_800_000)
     }
+}
+
+/// Whether three moments share the last eighth of the time, so that their words need room to the right.
+fn has_crowded_end(times: &[Ms]) -> bool {
+    let [first, .., third_last, _, last] = *times else { return false };
+    last.minus(third_last).0 <= last.minus(first).0 / 8
 }
 
 /// The total width of a run's diagram.

@@ -152,10 +152,10 @@ mod tests {
     use yew::Reducible;
 
     const LESSON: &str = "# A is late.\nlock L  lease 10s\nstore S\n\n0s A acquire -> token=1 # first\n1s A pause 20s\n\
-                          2s A write \"90\" to S\n11s B acquire -> storage accepts\nexpect S = \"90\"\n";
+                          2s A write \"old\" to S\n11s B acquire -> storage accepts\nexpect S = \"old\"\n";
 
     fn figure(text: &str) -> EditedFigure {
-        let names = [("L", "锁"), ("S", "the database"), ("90", "price 90")];
+        let names = [("L", "锁"), ("S", "the database"), ("old", "price 90")];
         EditedFigure {
             state: FigureState {
                 text: text.to_owned(),

@@ -8,18 +8,21 @@ use yew::prelude::*;
 /// A picture up to this wide is on a phone, with the lab's other parts above and below it.
 const PHONE_WIDTH_MAX: f64 = 480.0;
 /// The height that those other parts need at least (`web/styles/lab.css`).
-const OTHER_PARTS: f64 = 320.0;
+const LAB_PARTS: f64 = 320.0;
+/// The same in a figure's editor, which has no bar on top.
+const FIGURE_EDITOR_PARTS: f64 = 270.0;
 
 /// The height that's left for the picture. It's measured once for each width, so that a keyboard moves no lane.
 #[hook]
-pub(super) fn use_picture_height(width: f64) -> f64 {
+pub(super) fn use_picture_height(width: f64, is_figure_editor: bool) -> f64 {
     let window_height = use_memo(width, |width| {
         if *width > PHONE_WIDTH_MAX {
             return None;
         }
         web_sys::window()?.inner_height().ok()?.as_f64()
     });
-    window_height.map_or(f64::INFINITY, |height| height - OTHER_PARTS)
+    let other_parts = if is_figure_editor { FIGURE_EDITOR_PARTS } else { LAB_PARTS };
+    window_height.map_or(f64::INFINITY, |height| height - other_parts)
 }
 
 /// If an answer leaves too little room for the picture, this scrolls its top away, since the harm is drawn at the bottom.

@@ -179,7 +179,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
         is_more_open: false,
     });
     let view = use_view(&figure, WIDTH);
-    let height = low_window::use_picture_height(view.width);
+    let height = low_window::use_picture_height(view.width, props.figure.is_some());
     let layout = model.layout(View { zoom: screen.zoom, height, ..view });
     low_window::use_axis_in_view(&figure, &model, &layout);
     let editor = text::use_text(&model, context);

@@ -36,7 +36,7 @@ fn time_so_far(canvas: &Canvas) -> Option<Shape> {
     Some(line(layout.left, layout.axis, layout.x(frame.now), layout.axis).class("fl-so-far-line"))
 }
 
-/// An even axis has round numbers. One that skips time has those of its moments, the last ones first.
+/// An axis with a track has round numbers. Any other has those of its moments, the last ones first.
 fn ticks(canvas: &Canvas) -> Vec<Shape> {
     let layout = canvas.layout;
     let times = if layout.moments.is_empty() {

@@ -83,7 +83,13 @@ fn first_free<'t>(
             }
         }
     }
-    None
+
+    // As a last resort, the words stand to the right of a token's circle.
+    texts.iter().find_map(|words| {
+        let half = text_width(words, TEXT) / 2.0;
+        let mut areas = heights.iter().map(|y| Area::new(x + half + 3.0 * BESIDE, *y, half, HALF));
+        Some((words.as_str(), areas.find_map(|area| free(canvas, room, area))?))
+    })
 }
 
 /// Like [`before`], but only right over `x`, at one height, and less than half way to `next`.

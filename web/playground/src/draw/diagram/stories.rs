@@ -45,7 +45,7 @@ fn the_axis_ends_with_the_story_and_keeps_its_minutes() {
     let in_seconds = case("long-crash").replace("10m", "600s");
     assert!(words(&figure(&in_seconds, 720.0, Lang::En)).contains(&"down for 600s"));
     let svg = figure(&case("quoted-names"), 720.0, Lang::En);
-    assert!(svg.contains("paused 7m") && words(&svg).contains(&"5m30s"), "{:?}", words(&svg));
+    assert!(svg.contains("paused 7m") && words(&svg).contains(&"7m30s"), "{:?}", words(&svg));
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn harm_that_is_named_below_an_earlier_value_points_to_its_own() {
     };
     let late = "lock L lease 30s\nstore S = 0\n0s A acquire\n1s A work 50s\n31s B acquire\n32s B work 25s\n\
                 51s A write +1 key \"k\"";
-    assert_eq!(pointers(&format!("{late}\n57s B write +1 key \"k\"")), Some(1));
+    assert_eq!(pointers(&format!("{late}\n68s B write +1 key \"k\"")), Some(1));
     assert_eq!(pointers("lock L\nstore S\n0s A acquire\n11s A write \"a\""), Some(0));
 }
 

@@ -469,7 +469,7 @@ fn the_field_the_drag_and_the_track_of_a_lease_agree() {
     assert_eq!(by_field.moved_lines().iter().map(|moved| moved.line).collect::<Vec<_>>(), [5, 6]);
     assert_eq!(
         by_field.choice.flips.iter().map(|flip| flip.value.0).collect::<Vec<_>>(),
-        [13_000, 16_001]
+        [2_001, 13_000, 16_001]
     );
     assert_eq!(by_field.reduce(Action::Undo).moved_lines(), []);
 }
