@@ -44,6 +44,8 @@ test("an edit starts from the figure's state, outlasts the editor, and is one ta
   await expect(figure.headline).toHaveText(figure.words.inLesson.refused);
   await page.reload();
   await wake(page, "fencelab-timeline[name=seed]");
+  await edit(figure.root);
+  await expect(figure.text).toHaveValue(/lease 10s/);
   await figure.button("Your last version").tap();
   await expect(figure.text).toHaveValue(/lease 60s/);
 });
@@ -99,7 +101,7 @@ test("an embedded figure has no Edit", async ({ page }) => {
 for (const lang of LANGS) {
   test(`${lang}: each figure's editor has the figure's lanes and outcome`, async ({ page }) => {
     const drawn = async (figure: Locator) => ({
-      lanes: await figure.locator(".fl-name:not(.fl-track-name *)").allTextContents(),
+      lanes: await figure.locator(".fl-names-part .fl-name:not(.fl-track-name *)").allTextContents(),
       outcome: await figure.locator("[data-outcome]").getAttribute("data-outcome"),
     });
     for (const lesson of ["02-timeline", "04-checking", "06-limits"]) {

@@ -156,7 +156,7 @@ export class Island extends HTMLElement {
   // Puts the editor in the figure's place.
   async edit(figure: FigureState): Promise<void> {
     const typed = figure.text === this.#edited?.text ? this.#edited.typed : undefined;
-    await this.#change("lab", undefined, typed === undefined ? figure : { text: typed, isRetold: true });
+    await this.#change("lab", undefined, typed === undefined ? figure : { ...figure, typed });
     this.enter();
   }
 

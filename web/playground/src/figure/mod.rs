@@ -133,7 +133,8 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let id = format!("fl-{lesson}-{name}-{}", lang.as_tag());
     let task = task(figure, lang);
     let is_told = figure.playing.is_none() && !figure.is_revealing();
-    let impact = if is_told { worst.impact().as_text() } else { "nothing" };
+    let has_verdict = is_told && figure.new_denial(lang).is_none();
+    let impact = if has_verdict { worst.impact().as_text() } else { "nothing" };
     let class = classes!(
         "fl-fig",
         still.then_some("fl-still"),

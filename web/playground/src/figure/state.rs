@@ -159,8 +159,19 @@ impl Figure {
     /// How the story ends.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        let own = self.authors_sentence(self.picture.headline.as_text());
+        let own = self
+            .new_denial(lang)
+            .or_else(|| self.authors_sentence(self.picture.headline.as_text()));
         own.unwrap_or_else(|| self.picture.capitalised(self.picture.sentence(lang), lang))
+    }
+
+    /// What to say in place of the ending, if the reader's edit has made a worker ignore a denial.
+    #[must_use]
+    pub fn new_denial(&self, lang: Lang) -> Option<String> {
+        if self.of_page.as_ref()?.original.ignored_denial().is_some() {
+            return None;
+        }
+        self.picture.denial_sentence(lang)
     }
 
     /// What the author says about the outcome with this word.

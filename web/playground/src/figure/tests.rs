@@ -313,3 +313,11 @@ fn an_edited_story_says_so_and_no_slider_starts_a_job_before_its_request() {
     assert!(dragged.picture.run.starts[2] <= dragged.picture.run.starts[3], "{}", dragged.text());
     assert_eq!(after(retold, &[Act::Reset]).text(), FIRST);
 }
+
+#[test]
+fn an_edit_that_makes_a_worker_ask_too_early_gets_no_verdict() {
+    let early = FIRST.replace("11s", "5s");
+    let retold = Figure::new(FIRST, Rc::default()).retold(&early);
+    assert!(retold.sentence(Lang::En).starts_with("B is denied the lock"));
+    assert_eq!(figure(&early).new_denial(Lang::En), None);
+}

@@ -14,7 +14,6 @@ use fencelab::{
     time::Ms,
     wording::Lang,
 };
-use fencelab_lesson::denied_writes;
 use yew::prelude::*;
 
 /// A moved request comes this long after the lock is free.
@@ -29,7 +28,7 @@ pub(super) fn view(parts: &Parts) -> Option<Html> {
         Some(_) => &model.own_picture,
         None => model.settled_picture(),
     };
-    let denial = ignored_denial(own)?;
+    let denial = own.ignored_denial()?;
     let (worker, lang) = (own.cast().client(denial.kind.client()?).to_string(), context.lang);
     let offer = later_request(own, denial).map(|(request, at)| {
         let action = Action::AskLater(request.into(), at.minus(request.anchor));
@@ -40,18 +39,8 @@ pub(super) fn view(parts: &Parts) -> Option<Html> {
         )
     });
     Some(
-        html! { <p class="fl-note fl-denied"><span>{ explanation(&worker, lang) }</span>{ " " }<span>{ offer }</span></p> },
+        html! { <p class="fl-note fl-denied"><span>{ own.denial_sentence(lang) }</span>{ " " }<span>{ offer }</span></p> },
     )
-}
-
-/// The last denial before the first write that ignores one.
-pub(super) fn ignored_denial(picture: &Picture) -> Option<&Event> {
-    let write = denied_writes(&picture.run).next()?;
-    let request = write.kind.request()?;
-    let mut earlier = picture.run.events.iter().filter(|event| event.id < write.id);
-    earlier.rfind(|event| {
-        matches!(event.kind, EventKind::Denied { client, lock, .. } if (client, lock) == (request.client, request.lock))
-    })
 }
 
 /// The denied request, and when it should be made instead. `None` if the lock never gets free.
@@ -67,12 +56,6 @@ fn later_request(picture: &Picture, denial: &Event) -> Option<(Handle, Ms)> {
     (is_in_the_way && free < Ms::MAX).then_some((*request, free.plus(MARGIN)))
 }
 
-fn explanation(worker: &str, lang: Lang) -> String {
-    say!(lang,
-        zh: "{worker}没有拿到锁，本该等待。但时间线的每一步都会执行，所以图里它照样写入了。",
-        en: "{worker} is denied the lock, and should wait. It writes only because a timeline does every step.")
-}
-
 fn ask_later(worker: &str, at: &str, lang: Lang) -> String {
     say!(lang, zh: "让{worker}等到{at}再加锁", en: "Let {worker} ask at {at}")
 }
@@ -85,7 +68,7 @@ mod tests {
 
     fn offered(text: &str) -> Option<Option<String>> {
         let model = Rc::new(Model::new(text, text));
-        let offer = later_request(&model.picture, ignored_denial(&model.picture)?);
+        let offer = later_request(&model.picture, model.picture.ignored_denial()?);
         Some(
             offer.map(|(request, at)| {
                 model.reduce(Action::AskLater(request.into(), at)).text.clone()

@@ -6,15 +6,22 @@ use super::{
     Parts, change, denied, figure_story::EditedFigure, head, inspector, menu, moved, policy, text,
 };
 use crate::{
-    draw::{action::Action, layout::names::names_with_articles, picture::Picture},
+    draw::{
+        action::Action,
+        layout::names::names_with_articles,
+        picture::{HandleId, Picture},
+    },
     figure,
     ui::{
         list::each,
         share::{set, tell},
+        storage,
     },
 };
 use fencelab::{
     edit::drag::{Handle, HandleKind},
+    say,
+    sim::Place,
     timeline::ast::{Action as Do, AskKind, Statement},
     verdict::Impact,
 };
@@ -27,13 +34,14 @@ const FIELDS_MAX: usize = 3;
 pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &NodeRef) -> Html {
     let Parts { model, context, .. } = *parts;
     let words = context.words();
-    let fields = main_numbers(&model.picture)
-        .into_iter()
-        .map(|handle| inspector::field(model, context, handle));
+    let fields = main_numbers(&model.picture).into_iter().map(|handle| field(parts, handle));
     let is_changed = *model.text != *model.original;
+    // If an edit has made a worker ignore a denial, the harm that comes of that answers nobody's question.
+    let offer = denied::view(parts)
+        .filter(|_| Picture::with_names(&model.original, &[]).ignored_denial().is_none());
     html! {
-        <div class="fl-figure-editor">
-            <div class="fl-editor-head">{ verdict(parts, figure) }</div>
+        <div class="fl-figure-editor" data-denied={offer.is_some().then_some("")}>
+            <div class="fl-editor-head">{ offer.unwrap_or_else(|| verdict(parts, figure)) }</div>
             { picture }
             <div class="fl-fields" role="group" aria-label={words.numbers}>{ each(fields) }</div>
             { moved::view(parts) }
@@ -44,7 +52,7 @@ pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &N
             </div>
             <div class="fl-lab-foot">
                 { menu::add_button(parts) }
-                { parts.button("undo", words.undo, model.can_undo().then_some(Action::Undo)) }
+                { back_button(parts) }
                 { parts.button("reset", figure::words::words(context.lang).reset, is_changed.then_some(Action::Reset)) }
                 <button type="button" name="done" onclick={close(parts, figure, root)}>{ words.done }</button>
             </div>
@@ -53,21 +61,29 @@ pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &N
     }
 }
 
-/// The headline, unless an edit has made a worker ignore a denial: harm that comes of that answers nobody's question.
+/// The headline, with the figure's names.
 fn verdict(parts: &Parts, figure: &EditedFigure) -> Html {
     let Parts { model, context, .. } = *parts;
-    let is_from_edit =
-        |_: &Html| denied::ignored_denial(&Picture::with_names(&model.original, &[])).is_none();
-    if let Some(offer) = denied::view(parts).filter(is_from_edit) {
-        return offer;
-    }
-
     let (mut sentence, impact) = head::outcome(model, context);
     if impact != Impact::Nothing && !model.document.is_program {
         let named = Picture::with_names(&model.text, &names_with_articles(&figure.names));
         sentence = named.capitalised(named.sentence(context.lang), context.lang);
     }
     head::view(parts, &sentence, impact)
+}
+
+/// Undo or, before the first change, the reader's last version, which that change will replace.
+fn back_button(parts: &Parts) -> Html {
+    let Parts { model, context, .. } = *parts;
+    let key = parts.autosave.key().filter(|_| !model.can_undo() && model.drag.is_none());
+    match key.and_then(|key| storage::load(&key)).filter(|own| *own != model.text) {
+        Some(own) => {
+            parts.button("own", figure::words::words(context.lang).own, Some(Action::Follow(own)))
+        }
+        None => {
+            parts.button("undo", context.words().undo, model.can_undo().then_some(Action::Undo))
+        }
+    }
 }
 
 /// What learners ask about: the lease, how long the first client takes, and when the second one comes.
@@ -95,6 +111,18 @@ fn main_numbers(picture: &Picture) -> Vec<&Handle> {
     numbers.truncate(FIELDS_MAX - second_request.iter().len());
     numbers.extend(second_request);
     numbers
+}
+
+/// The only start among the main numbers is that of a request for the lock.
+fn field(parts: &Parts, handle: &Handle) -> Html {
+    let Parts { model, context, .. } = *parts;
+    let (HandleKind::Start, Place::Client(client)) = (handle.kind, handle.place) else {
+        return inspector::field(model, context, handle);
+    };
+    let who = model.picture.cast().client(client);
+    let name = say!(context.lang, zh: "{who}申请锁的时刻", en: "When {who} asks for the lock");
+    let id = HandleId::of(handle);
+    inspector::named_number(model, context, handle, name, move |value| Action::Set(id, value))
 }
 
 /// Asks the page for the figure again. `typed` is what the next "Edit" goes on with, since it may have a mistake.

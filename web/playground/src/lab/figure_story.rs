@@ -24,6 +24,8 @@ pub struct FigureState {
     pub is_retold: bool,
     /// The kind and the line of the slider's number.
     pub slider: Option<(HandleKind, u32)>,
+    /// What the last editor had when it was closed, if a figure can't show that.
+    pub typed: Option<String>,
 }
 
 /// The figure whose place an editor has taken.
@@ -45,7 +47,7 @@ impl EditedFigure {
         let place =
             old.iter().position(|handle| Some((handle.kind, handle.line)) == self.state.slider);
         let slider = place.and_then(|place| model.picture.handles.get(place)).map(HandleId::of);
-        model.of_figure(slider)
+        model.of_figure(slider, self.state.typed.clone())
     }
 
     fn first_text(&self) -> String {
@@ -64,7 +66,7 @@ impl EditedFigure {
         } else if text == self.first_text() {
             self.state.clone()
         } else {
-            FigureState { text: text.to_owned(), is_retold: true, slider: None }
+            FigureState { text: text.to_owned(), is_retold: true, ..FigureState::default() }
         }
     }
 }
@@ -161,6 +163,7 @@ mod tests {
                 text: text.to_owned(),
                 is_retold: false,
                 slider: Some((HandleKind::Start, 7)),
+                typed: None,
             },
             names: names.map(|(old, new)| (old.to_owned(), new.to_owned())).to_vec(),
         }
@@ -187,7 +190,7 @@ mod tests {
             model.reduce(Action::Type(edited.clone())).reduce(Action::Type("A pasue".to_owned()));
         assert_eq!(
             figure.after(&model, LESSON),
-            FigureState { text: edited, is_retold: true, slider: None }
+            FigureState { text: edited, is_retold: true, ..FigureState::default() }
         );
         assert_eq!(figure.after(&model.reduce(Action::Reset), LESSON).text, LESSON);
     }

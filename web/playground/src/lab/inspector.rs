@@ -107,10 +107,20 @@ fn number(
     handle: &Handle,
     action: impl Fn(Ms) -> Action + 'static,
 ) -> Html {
-    let (id, context_now) = (HandleId::of(handle), context.clone());
     let name =
         handle_name(handle.kind, handle.place, handle.line, model.picture.cast(), context.lang);
-    let is_chosen = model.choice.handle() == Some(id);
+    named_number(model, context, handle, name, action)
+}
+
+pub(super) fn named_number(
+    model: &Model,
+    context: &Context,
+    handle: &Handle,
+    name: String,
+    action: impl Fn(Ms) -> Action + 'static,
+) -> Html {
+    let context_now = context.clone();
+    let is_chosen = model.choice.handle() == Some(HandleId::of(handle));
     let key = format!("{}-{}", handle.kind.as_text(), handle.line);
     let give = Callback::from(move |value: Ms| context_now.tell(action(value)));
     html! {

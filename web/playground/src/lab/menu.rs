@@ -52,7 +52,7 @@ pub(super) fn foot(parts: &Parts) -> Html {
     let words = parts.context.words();
     html! {
         <div class="fl-lab-foot">
-            <RenameMenu document={model.calm_document().clone()} shows_values={parts.case.is_none()} context={parts.context.clone()} />
+            <RenameMenu document={model.settled_document().clone()} shows_values={parts.case.is_none()} context={parts.context.clone()} />
             { add_button(parts) }
             // In a new tab, since a frame or a browser without storage would lose the text.
             <a href={props.syntax.clone()} hidden={props.syntax.is_none()} target="_blank" rel="noopener">{ words.syntax }</a>

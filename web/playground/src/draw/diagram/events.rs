@@ -70,8 +70,10 @@ fn dot(canvas: &Canvas, event: &Event) -> Option<Shape> {
             (group().class("fl-fault"), line(x, top, x, bottom))
         }
     };
-    let title =
-        canvas.reveal.tells(event.id).then(|| canvas.picture.event_sentence(event, canvas.lang));
+    // No tooltip shows during a drag, and each would have to be rewritten at every step.
+    let is_dragging = canvas.controls.is_some_and(|controls| controls.held.is_some());
+    let has_title = canvas.reveal.tells(event.id) && !is_dragging;
+    let title = has_title.then(|| canvas.picture.event_sentence(event, canvas.lang));
     Some(shape.with_all(title.map(|title| Shape::new("title").says(title))).with(mark))
 }
 

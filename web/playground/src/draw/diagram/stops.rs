@@ -33,7 +33,11 @@ struct Placed<'a> {
 /// moving an element in the document makes it lose pointer and focus.
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let Some(controls) = canvas.controls else { return group() };
-    let placed = placed(canvas);
+    let mut placed = placed(canvas);
+    // While one handle is held, no other stop can be used. Their places stay reserved, so that no label jumps.
+    if controls.held.is_some() {
+        placed.retain(|placed| controls.holds(placed.stop.id));
+    }
     let (mut grips, events): (Vec<_>, Vec<_>) =
         placed.into_iter().partition(|placed| placed.handle.is_some());
     grips.sort_by_key(|placed| {

@@ -3,6 +3,7 @@
 mod band;
 mod best;
 mod choice;
+mod denial;
 mod stops;
 
 pub use band::Band;

@@ -152,12 +152,15 @@ impl Model {
         model
     }
 
-    /// The same editor in the place of a figure that has this slider.
-    pub(crate) fn of_figure(mut self, slider: Option<HandleId>) -> Self {
+    /// The same editor in the place of a figure that has this slider. `typed` is what the reader had left unfinished.
+    pub(crate) fn of_figure(mut self, slider: Option<HandleId>, typed: Option<String>) -> Self {
         self.hides_unused_tokens = true;
         self.show(self.text.clone());
         if let Some(slider) = slider {
             self.select(StopId::Handle(slider));
+        }
+        if let Some(typed) = typed {
+            self.change(typed, None);
         }
         self
     }
@@ -199,6 +202,12 @@ impl Model {
     #[must_use]
     pub fn settled_text(&self) -> &str {
         self.drag.as_ref().map_or(&self.text, |drag| drag.document.parsed.text())
+    }
+
+    /// The document of [`Self::settled_text`].
+    #[must_use]
+    pub fn settled_document(&self) -> &Rc<Document> {
+        self.drag.as_ref().map_or(&self.document, |drag| &drag.document)
     }
 
     /// The run of [`Self::settled_text`]. The list of events shows it, since nobody reads that during a drag.
@@ -278,7 +287,12 @@ impl Model {
     }
 
     fn show(&mut self, text: String) {
-        self.document = Rc::new(Document::parse(&text));
+        let mut document = Document::parse(&text);
+        // Moved lines keep their place in the text, so times that go backward are then no sign of a typo.
+        if self.changed_number.is_some() {
+            document.diagnostics.retain(|found| found.code() != "out-of-order");
+        }
+        self.document = Rc::new(document);
         self.text = text;
         if self.is_current() {
             let mut picture = Picture::of_document(&self.document);

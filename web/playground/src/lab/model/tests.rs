@@ -521,3 +521,12 @@ fn the_slider_of_a_stuck_lock_is_its_lease() {
         Some(HandleId { kind: HandleKind::LeaseEnd, line: 0 })
     );
 }
+
+#[test]
+fn the_lab_does_not_warn_of_the_order_of_lines_that_it_has_moved() {
+    let text = format!("{LATE}17s A write \"older\"\n");
+    let lease = HandleId { kind: HandleKind::LeaseEnd, line: 0 };
+    let model = Rc::new(Model::new(&text, &text)).reduce(Action::Set(lease, Ms(60_000)));
+    assert_eq!(model.document.diagnostics, []);
+    assert_eq!(Model::new("", &model.text).document.diagnostics.len(), 1);
+}

@@ -55,7 +55,7 @@ pub(super) fn view(parts: &Parts, offer: Option<Html>) -> Html {
         <div class="fl-text-part">
             { field }
             <div class="fl-text-offer">{ offer }</div>
-            <Notes document={document.clone()} picture={model.calm_picture().clone()} editor={editor.clone()} context={context.clone()} />
+            <Notes document={model.settled_document().clone()} picture={model.settled_picture().clone()} editor={editor.clone()} context={context.clone()} />
         </div>
     }
 }
