@@ -92,6 +92,16 @@ test("a question gets Edit with its answer, and an edit changes nothing that it 
   expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(before);
 });
 
+test("the editor of an answered quiz question takes its picture's place", async ({ page }) => {
+  const asked = await question(page, "/en/02-timeline/", "asked-first");
+  await expect(asked.locator(".fl-edit")).toHaveCount(0);
+  await asked.locator("input[value=b-is-safe]").check();
+  await asked.locator("button[type=submit]").tap();
+  await asked.locator(".fl-editable .fl-edit").tap();
+  await expect(asked.locator(".cm-content")).toContainText("A acquire");
+  await expect(asked.locator(".fl-asked-picture")).toBeHidden();
+});
+
 test("an embedded figure has no Edit", async ({ page }) => {
   await page.goto("/en/embed/02-timeline/seed/");
   await expect(page.getByRole("button", { name: "Play" })).toBeEnabled();
