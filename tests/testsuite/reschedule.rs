@@ -108,9 +108,9 @@ fn each_holder_of_a_chain_moves_but_a_latecomer_only_if_it_has_to() {
 
 #[test]
 fn a_client_that_came_long_after_the_lease_keeps_its_time() {
-    let steps = "0s A acquire; 18s B acquire";
-    assert_eq!(after(steps, LeaseEnd, "lease", "15s"), "0s 18s: no-writes");
-    assert_eq!(after(steps, LeaseEnd, "lease", "5s"), "0s 18s: no-writes");
+    let steps = "0s A acquire; 15s B acquire";
+    assert_eq!(after(steps, LeaseEnd, "lease", "12s"), "0s 15s: no-writes");
+    assert_eq!(after(steps, LeaseEnd, "lease", "5s"), "0s 15s: no-writes");
 }
 
 #[test]

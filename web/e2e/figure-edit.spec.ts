@@ -64,6 +64,7 @@ test("above a keyboard, the line and the picture stay in view, and closing keeps
 }) => {
   const figure = await editSeed(page);
   await putCaretAfter(figure.text, '"price 95"\n');
+  await expect(figure.root.locator(".fl-lab-foot")).toHaveCSS("position", "static");
   await page.setViewportSize({ width: 390, height: 360 });
   await page.keyboard.type("40s A pasue");
   await expect(figure.headline).toContainText("Line 8");

@@ -225,7 +225,7 @@ impl OldRun<'_> {
             return None;
         }
 
-        let is_close = gap <= SOON || gap.0 <= lease.free?.0 / 2;
+        let is_close = gap <= SOON || gap.0 < lease.free?.0 / 2;
         let was_busy = cause.is_some_and(|cause| cause.at > free);
         let has_waited = (is_close || has_tried) && !was_busy;
         Some(Takeover { holder, gap, delay, was_released: lease.is_released, has_waited })

@@ -108,8 +108,8 @@ pub struct Model {
     has_typed: bool,
     history: History,
     changed_number: Option<Rc<ChangedNumber>>,
-    /// Whether tokens are drawn only if the text uses them, as in a figure.
-    hides_unused_tokens: bool,
+    /// Whether it edits a figure, which draws tokens only if the text uses them.
+    is_of_figure: bool,
 }
 
 impl Model {
@@ -145,7 +145,7 @@ impl Model {
             has_typed: false,
             history: History::default(),
             changed_number: None,
-            hides_unused_tokens: false,
+            is_of_figure: false,
         };
         model.choice.stop = model.picture.most_useful_stop();
         model.look_again();
@@ -154,7 +154,7 @@ impl Model {
 
     /// The same editor in the place of a figure that has this slider. `typed` is what the reader had left unfinished.
     pub(crate) fn of_figure(mut self, slider: Option<HandleId>, typed: Option<String>) -> Self {
-        self.hides_unused_tokens = true;
+        self.is_of_figure = true;
         self.show(self.text.clone());
         if let Some(slider) = slider {
             self.select(StopId::Handle(slider));
@@ -288,15 +288,15 @@ impl Model {
 
     fn show(&mut self, text: String) {
         let mut document = Document::parse(&text);
-        // Moved lines keep their place in the text, so times that go backward are then no sign of a typo.
-        if self.changed_number.is_some() {
+        // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
+        if self.is_of_figure || self.changed_number.is_some() {
             document.diagnostics.retain(|found| found.code() != "out-of-order");
         }
         self.document = Rc::new(document);
         self.text = text;
         if self.is_current() {
             let mut picture = Picture::of_document(&self.document);
-            picture.draws_tokens = !self.hides_unused_tokens || has_tokens(picture.timeline());
+            picture.draws_tokens = !self.is_of_figure || has_tokens(picture.timeline());
             self.own_picture = Rc::new(picture);
         }
         // An example stays until the next answer, so that the picture doesn't change twice.
