@@ -170,7 +170,10 @@ export class Island extends HTMLElement {
 
   // Opens the reader's own version: in the figure's editor where the page offers that, and otherwise in the lab.
   openOwn(): Promise<void> {
-    const text = this.#own;
+    const text = this.#stored(this.key);
+    // Only the lab's Undo brings back a text that this version has replaced.
+    if (this.#stored(`${this.key}:before`) !== null) return this.openLab();
+
     const offersEditor = Boolean(this.querySelector<HTMLElement>(".fl-edit")?.offsetParent);
     return text !== null && offersEditor && !looksLikeProgram(text) ? this.edit({ text, isRetold: true }) : this.openLab();
   }
@@ -222,12 +225,12 @@ export class Island extends HTMLElement {
   }
 
   get hasOwn(): boolean {
-    return this.#own !== null;
+    return this.#stored(this.key) !== null;
   }
 
-  get #own(): string | null {
+  #stored(key: string): string | null {
     try {
-      return sessionStorage.getItem(this.key) ?? localStorage.getItem(this.key);
+      return sessionStorage.getItem(key) ?? localStorage.getItem(key);
     } catch {
       return null;
     }

@@ -288,12 +288,12 @@ impl Model {
 
     fn show(&mut self, text: String) {
         let mut document = Document::parse(&text);
+        self.text = text;
         // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
-        if self.is_of_figure || self.changed_number.is_some() {
+        if self.is_of_figure || !self.moved_lines().is_empty() {
             document.diagnostics.retain(|found| found.code() != "out-of-order");
         }
         self.document = Rc::new(document);
-        self.text = text;
         if self.is_current() {
             let mut picture = Picture::of_document(&self.document);
             picture.draws_tokens = !self.is_of_figure || has_tokens(picture.timeline());
