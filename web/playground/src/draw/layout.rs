@@ -252,7 +252,7 @@ impl Layout {
 
     /// The same layout, for the run of a program, or an explorer's example, in an editor.
     #[must_use]
-    pub fn of_program(self) -> Self {
+    pub fn with_playhead_only(self) -> Self {
         Self { has_track: false, height: self.axis + PROGRAM_FOOT, ..self }
     }
 

@@ -31,17 +31,23 @@ use yew::prelude::*;
 /// This many fields fit side by side on a phone. Any other number has the slider and the text.
 const FIELDS_MAX: usize = 3;
 
-pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &NodeRef) -> Html {
+pub(super) fn view(
+    parts: &Parts,
+    figure: &EditedFigure,
+    outcome: (String, Impact),
+    picture: Html,
+    root: &NodeRef,
+) -> Html {
     let Parts { model, context, .. } = *parts;
     let words = context.words();
     let fields = main_numbers(&model.picture).into_iter().map(|handle| field(parts, handle));
     let is_changed = *model.text != *model.original;
-    // If an edit has made a worker ignore a denial, the harm that comes of that answers nobody's question.
+    // If an edit makes a denied worker write anyway, a verdict would mislead. The offer takes its place.
     let offer = denied::view(parts)
         .filter(|_| Picture::with_names(&model.original, &[]).ignored_denial().is_none());
     html! {
         <div class="fl-figure-editor" data-denied={offer.is_some().then_some("")}>
-            <div class="fl-editor-head">{ offer.unwrap_or_else(|| verdict(parts, figure)) }</div>
+            <div class="fl-editor-head">{ offer.unwrap_or_else(|| verdict(parts, figure, outcome)) }</div>
             { picture }
             <div class="fl-fields" role="group" aria-label={words.numbers}>{ each(fields) }</div>
             { moved::view(parts) }
@@ -62,9 +68,8 @@ pub(super) fn view(parts: &Parts, figure: &EditedFigure, picture: Html, root: &N
 }
 
 /// The headline, with the figure's names.
-fn verdict(parts: &Parts, figure: &EditedFigure) -> Html {
+fn verdict(parts: &Parts, figure: &EditedFigure, (mut sentence, impact): (String, Impact)) -> Html {
     let Parts { model, context, .. } = *parts;
-    let (mut sentence, impact) = head::outcome(model, context);
     if impact != Impact::Nothing && !model.document.is_program {
         let named = Picture::with_names(&model.text, &names_with_articles(&figure.names));
         sentence = named.capitalised(named.sentence(context.lang), context.lang);
@@ -88,17 +93,8 @@ fn back_button(parts: &Parts) -> Html {
 
 /// What learners ask about: the lease, how long the first client takes, and when the second one comes.
 fn main_numbers(picture: &Picture) -> Vec<&Handle> {
-    let is_acquire = |handle: &&Handle| {
-        let line = picture.timeline().lines.iter().find(|line| line.number == handle.line);
-        let statement =
-            line.map(|line| &line.statement).filter(|_| handle.kind == HandleKind::Start);
-        matches!(statement, Some(Statement::Do(_, Do::Ask(ask))) if ask.kind == AskKind::Acquire)
-    };
-    let mut requests = picture.handles.iter().filter(is_acquire);
-    let first_client = requests.next().map(|request| request.place);
-    let second_client =
-        requests.clone().map(|request| request.place).find(|client| Some(*client) != first_client);
-    let second_request = requests.rfind(|request| Some(request.place) == second_client);
+    let request = second_clients_request(picture);
+    let lengths_max = if request.is_some() { FIELDS_MAX - 1 } else { FIELDS_MAX };
 
     let mut numbers: Vec<&Handle> = picture
         .handles
@@ -108,9 +104,23 @@ fn main_numbers(picture: &Picture) -> Vec<&Handle> {
     numbers.sort_by_key(|handle| {
         !matches!(handle.kind, HandleKind::LeaseEnd | HandleKind::PauseEnd | HandleKind::JobEnd)
     });
-    numbers.truncate(FIELDS_MAX - second_request.iter().len());
-    numbers.extend(second_request);
+    numbers.truncate(lengths_max);
+    numbers.extend(request);
     numbers
+}
+
+/// The second client's last `acquire`. Its earlier ones are usually denied tries.
+fn second_clients_request(picture: &Picture) -> Option<&Handle> {
+    let is_acquire = |handle: &&Handle| {
+        let line = picture.timeline().lines.iter().find(|line| line.number == handle.line);
+        let statement =
+            line.map(|line| &line.statement).filter(|_| handle.kind == HandleKind::Start);
+        matches!(statement, Some(Statement::Do(_, Do::Ask(ask))) if ask.kind == AskKind::Acquire)
+    };
+    let mut requests = picture.handles.iter().filter(is_acquire);
+    let first_client = requests.next()?.place;
+    let second_client = requests.clone().find(|request| request.place != first_client)?.place;
+    requests.rfind(|request| request.place == second_client)
 }
 
 /// The only start among the main numbers is that of a request for the lock.

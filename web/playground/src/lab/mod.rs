@@ -216,7 +216,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
         </div>
     };
     let content = match &props.figure {
-        Some(edited) => figure_editor::view(&parts, edited, picture, &root),
+        Some(edited) => figure_editor::view(&parts, edited, (outcome, impact), picture, &root),
         None => whole_lab(&parts, head::view(&parts, &outcome, impact), picture),
     };
     let words = context.words();

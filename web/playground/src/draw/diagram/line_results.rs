@@ -46,7 +46,6 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
             event.kind.rejected().is_some() && picture.headline.impact() == Impact::Blocked;
         return Some((answer, if is_stopped { Impact::Blocked } else { Impact::Fine }));
     }
-    let time = |at: Ms| picture.spell(at);
     let words = match event.kind {
         _ if event.kind.denied().is_some() => say!(lang, zh: "被锁服务拒绝", en: "denied"),
         EventKind::Granted { .. } | EventKind::Minted { .. } => {
@@ -60,7 +59,7 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
         }
         EventKind::Queued { .. } => say!(lang, zh: "排队", en: "queues"),
         EventKind::Renewed { grant, .. } if grant.expires_at != Ms::FOREVER => {
-            let until = time(grant.expires_at);
+            let until = picture.spell(grant.expires_at);
             say!(lang, zh: "续到{until}", en: "renewed until {until}")
         }
         EventKind::Released { client, holder, .. } if client != holder => {
@@ -71,11 +70,11 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
             ));
         }
         EventKind::Paused { .. } | EventKind::Crashed { .. } => {
-            let until = time(event.kind.until().filter(|until| *until < Ms::MAX)?);
+            let until = picture.spell(event.kind.until().filter(|until| *until < Ms::MAX)?);
             say!(lang, zh: "{until}恢复", en: "back at {until}")
         }
         EventKind::JobEnded { finished: true, .. } => {
-            let at = time(event.at);
+            let at = picture.spell(event.at);
             say!(lang, zh: "{at}做完", en: "done at {at}")
         }
         EventKind::JobEnded { finished: false, .. } => say!(lang, zh: "没做完", en: "not finished"),

@@ -15,12 +15,15 @@ impl Picture {
         let write = denied_writes(&self.run).next()?;
         let request = write.kind.request()?;
         let mut earlier = self.run.events.iter().filter(|event| event.id < write.id);
-        earlier.rfind(|event| {
-        matches!(event.kind, EventKind::Denied { client, lock, .. } if (client, lock) == (request.client, request.lock))
-    })
+        earlier.rfind(|event| match event.kind {
+            EventKind::Denied { client, lock, .. } => {
+                client == request.client && lock == request.lock
+            }
+            _ => false,
+        })
     }
 
-    /// Explains that denial and its write.
+    /// Says why the worker of [`Self::ignored_denial`] still writes.
     #[must_use]
     pub fn denial_sentence(&self, lang: Lang) -> Option<String> {
         let worker = self.cast().client(self.ignored_denial()?.kind.client()?);

@@ -108,7 +108,7 @@ pub struct Model {
     has_typed: bool,
     history: History,
     changed_number: Option<Rc<ChangedNumber>>,
-    /// Whether it edits a figure, which draws tokens only if the text uses them.
+    /// Whether the model edits a figure, which draws tokens only if the text uses them.
     is_of_figure: bool,
 }
 
@@ -244,7 +244,7 @@ impl Model {
         let layout = Layout::new(parsed, run, view, self.axis_end());
         match &self.drag {
             Some(drag) => layout.as_wide_as(&drag.picture.run),
-            None if self.picture.is_of_other_text() => layout.of_program(),
+            None if self.picture.is_of_other_text() => layout.with_playhead_only(),
             None => layout,
         }
     }
@@ -341,8 +341,8 @@ impl Model {
         self.history.change(&self.text, streak);
         let before = self.own_picture.clone();
         self.show(text);
-        let is_written = matches!(streak, Some(Streak::Typing | Streak::Given));
-        if is_written && selection::is_other_story(&before, &self.own_picture) {
+        let is_typed_or_given = matches!(streak, Some(Streak::Typing | Streak::Given));
+        if is_typed_or_given && selection::is_other_story(&before, &self.own_picture) {
             self.choice.stop = self.picture.most_useful_stop();
         }
         self.look_again();
