@@ -79,7 +79,7 @@ test("a card opens with one tap or by a link to it, and its figure folds the con
   await expect(figure).toHaveAttribute("data-awake");
   await expect(figure.getByRole("button")).toHaveText(["Play", "Reset", "Edit"]);
   await figure.getByText("More").click();
-  await expect(figure.getByRole("button")).toHaveCount(5);
+  await expect(figure.getByRole("button")).toHaveCount(6);
 });
 
 // Runs in the page. The words of these elements that reach over two lines, by the browser's own dictionary.

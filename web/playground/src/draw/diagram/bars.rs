@@ -3,8 +3,9 @@
 use super::{Canvas, coloured, deed, drawn::ValueSpan, harm, label, words};
 use crate::draw::{
     layout::{
-        Lane,
+        Lane, TEXT,
         strips::{BAR, BELOW_LINE, JOB},
+        text_width,
     },
     room::Area,
     shape::{Shape, group, line, rect},
@@ -17,6 +18,10 @@ use fencelab::{
 
 /// The height of a pause's bar.
 const PAUSE: f64 = 22.0;
+/// A reader's own text spacing can make a label this many times as wide.
+const WIDE_SPACING: f64 = 1.3;
+/// The room between a picture and the edge of a phone's screen.
+const PAGE_MARGIN: f64 = 12.0;
 
 pub(super) fn view(canvas: &Canvas) -> Shape {
     let drawn = &canvas.drawn;
@@ -65,8 +70,12 @@ fn holder(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
         _ => lease.token,
     };
     let token = canvas.picture.drawn_token(token);
-    let texts = words::holder(lease, token, canvas.picture.timeline(), canvas.lang);
-    let shapes = bar(canvas, ends(canvas, lease.from, lease.until), (y, BAR), &texts);
+    let (left, right) = ends(canvas, lease.from, lease.until);
+
+    let mut texts = words::holder(lease, token, canvas.picture.timeline(), canvas.lang);
+    let to_screen_edge = canvas.layout.right() + PAGE_MARGIN - left;
+    texts.retain(|text| text_width(text, TEXT) * WIDE_SPACING <= to_screen_edge);
+    let shapes = bar(canvas, (left, right), (y, BAR), &texts);
     Some(coloured(canvas.cast, Some(lease.client)).class("fl-bar fl-held").with_all(shapes))
 }
 
