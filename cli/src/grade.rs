@@ -1,78 +1,20 @@
 //! `grade`: checks students' files and links against an exercise, and prints CSV (docs/homework.md).
 
-mod answer;
-mod answer_flag;
-mod archive;
-mod argument;
-mod blackboard;
-mod candidate;
-mod choice;
-mod class;
-mod code;
-mod columns;
-mod content;
-mod corrections;
-mod docx;
-mod encoding;
-mod exercise;
-mod folder;
-mod gradebook;
-mod headings;
-mod html;
-mod identity;
-mod left_out;
-mod link;
-mod list;
-mod names;
-mod output;
-mod piece;
-mod platform;
-mod prose;
-mod records;
-mod result;
-mod roster;
-mod sheet;
-mod sheet_rows;
-mod sql;
-mod sql_blocks;
-mod sql_code;
-mod stamp;
-mod start;
-mod student;
-mod submissions;
-mod suggestion;
-mod table;
-mod unstamped;
-mod upload;
-mod words;
-mod work;
-
-use crate::{Answer, UNMET, explore, files};
-use answer_flag::AnswerFlag;
-use argument::Context;
-use choice::{Choice, Chooser};
-use exercise::Exercise;
-use fencelab::{say, wording::Lang};
-use gradebook::Gradebook;
-use result::{Grade, GradeKind};
-use roster::Roster;
-use std::{
-    collections::BTreeMap,
-    num::NonZero,
-    path::{Path, PathBuf},
-    sync::{
-        OnceLock,
-        atomic::{AtomicUsize, Ordering},
-    },
-    thread,
+use crate::{
+    Answer, UNMET, check,
+    explore::{self, Assumptions},
+    files,
 };
-use student::{HandedIn, Student};
-use table::Row;
+use fencelab::{explore::Explorer, say, wording::Lang};
+use fencelab_grader::{Exercise, GradeKind, Options, SqlAssignment};
+use fencelab_lesson::{grader::Assignment, holds};
+use fencelab_site::{LevelExercise, Problem};
+use std::path::{Path, PathBuf};
 
 /// What to grade, and how.
 #[derive(clap::Args)]
 // Lower than for `explore`: it applies to each submission.
-#[command(mut_arg("states", |it| it.default_value("100000").help("Stop after this many states, in each submission")))]
+#[command(mut_arg("states", |flag| flag.default_value("100000").help("Stop after this many states, in each submission")))]
 pub struct Arguments {
     /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge (its file, or one of our ids, such as sql-price), a program or timeline, or an SQL script
     exercise: PathBuf,
@@ -98,7 +40,7 @@ pub struct Arguments {
     #[arg(long, value_name = "WORDS")]
     keep: Vec<String>,
     #[command(flatten)]
-    assumptions: explore::Assumptions,
+    assumptions: Assumptions,
 }
 
 /// Grades all submissions.
@@ -107,78 +49,30 @@ pub fn all(arguments: &Arguments, lang: Lang) -> Answer {
 }
 
 fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
-    let output = arguments.output.as_deref().filter(|it| !files::is_standard_output(it));
+    let output = arguments.output.as_deref().filter(|path| !files::is_standard_output(path));
     if let Some(path) = output {
-        output::check(path, lang)?;
+        fencelab_grader::check_output(path, lang)?;
     }
     let exercise =
-        Exercise::read(&arguments.exercise, &arguments.keep, &arguments.assumptions, lang)?;
-    let gradebook = arguments
-        .gradebook
-        .as_deref()
-        .map(|path| Gradebook::read(path, arguments.column.as_deref(), lang));
-    let gradebook = gradebook.transpose()?;
-    let roster = arguments.roster.as_deref().map(|path| Roster::read(path, lang)).transpose()?;
-    let mut own_files: Vec<&Path> = vec![&arguments.exercise];
-    own_files.extend(output);
-    own_files.extend(arguments.roster.as_deref());
-    own_files.extend(gradebook.iter().flat_map(Gradebook::files));
-    let answer = AnswerFlag::new(&arguments.answer);
-    let context = Context { own_files: &own_files, start: exercise.start(), answer: &answer, lang };
-    let (class, about_roster) = match &roster {
-        Some(roster) => roster.collect(&arguments.submissions, context)?,
-        None => (submissions::collect(&arguments.submissions, context)?, String::new()),
+        read_exercise(&arguments.exercise, &arguments.keep, &arguments.assumptions, lang)?;
+    let options = Options {
+        exercise: &arguments.exercise,
+        submissions: &arguments.submissions,
+        output,
+        roster: arguments.roster.as_deref(),
+        answer_names: &arguments.answer,
+        gradebook: arguments.gradebook.as_deref(),
+        gradebook_column: arguments.column.as_deref(),
     };
-    answer.check(&class, lang)?;
-    let students: Vec<&Student> = class.iter().map(|handed_in| &handed_in.student).collect();
-    let places = gradebook.as_ref().map(|own| own.places(&students, roster.as_ref(), output, lang));
-    let places = places.transpose()?;
-    let Graded { mut rows, kinds, advice } = grade_class(&class, &exercise, context);
-    let old_table = output.map(|path| output::save(path, &mut rows, lang)).transpose()?;
-    let old_table = old_table.unwrap_or_default();
-    let mut summary = output::summary(&students, &kinds, &rows, lang);
-    summary += &advice;
-    summary += &about_roster;
-    if roster.is_none() {
-        summary += &output::unclear_owners(&students, &rows, lang);
-    }
-    summary += &old_table.said;
-    if let Some((gradebook, places)) = gradebook.zip(places) {
-        summary += &gradebook.fill(&places, &rows, &old_table.corrections, lang)?;
-    }
+    let report = fencelab_grader::grade(&exercise, &options, lang)?;
+
+    let status = status(&report.kinds);
+    let summary = report.summary;
     let Some(path) = output else {
-        return Ok(Answer { out: table::csv(&rows), err: summary, status: status(&kinds) });
+        return Ok(Answer { out: report.csv, err: summary, status });
     };
     let name = files::name(path);
-    Ok(Answer::new(say!(lang, zh: "{name}：{summary}", en: "{name}: {summary}"), status(&kinds)))
-}
-
-/// Our own grades for a class, before any corrections.
-struct Graded {
-    rows: Vec<Row>,
-    kinds: Vec<GradeKind>,
-    /// Which `--answer` to use, and which files to look at.
-    advice: String,
-}
-
-fn grade_class(class: &[HandedIn], exercise: &Exercise, context: Context) -> Graded {
-    let Context { answer, start, lang, .. } = context;
-    let candidates = candidate::candidates(class, answer, start, lang);
-    let pieces = candidates.iter().flatten().filter_map(|candidate| candidate.reading.piece());
-    let grades = in_parallel(pieces.map(|piece| &*piece.code), |code| exercise.grade(code, lang));
-    let chooser = Chooser::new(&candidates, answer, &grades, lang);
-    let choices: Vec<Choice> =
-        class.iter().zip(&candidates).map(|(student, own)| chooser.choose(student, own)).collect();
-    Graded {
-        rows: class
-            .iter()
-            .zip(&choices)
-            .map(|(student, choice)| Row::new(student, choice))
-            .collect(),
-        kinds: choices.iter().map(|choice| choice.grade.kind()).collect(),
-        advice: suggestion::sentences(class, &choices, answer, lang)
-            + &left_out::sentence(class, &choices, context),
-    }
+    Ok(Answer::new(say!(lang, zh: "{name}：{summary}", en: "{name}: {summary}"), status))
 }
 
 fn status(kinds: &[GradeKind]) -> u8 {
@@ -191,21 +85,86 @@ fn status(kinds: &[GradeKind]) -> u8 {
     }
 }
 
-/// Grades each different text once, on all cores.
-fn in_parallel<'t>(
-    texts: impl Iterator<Item = &'t str>,
-    grade: impl Fn(&str) -> Grade + Sync,
-) -> BTreeMap<&'t str, Grade> {
-    let slots: BTreeMap<_, _> = texts.map(|text| (text, OnceLock::new())).collect();
-    let (queue, next) = (Vec::from_iter(&slots), AtomicUsize::new(0));
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
-            scope.spawn(|| {
-                while let Some((text, slot)) = queue.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    slot.get_or_init(|| grade(text));
-                }
-            });
+/// Reads a question, a level or a file, or says why it's no exercise.
+fn read_exercise(
+    path: &Path,
+    keep: &[String],
+    assumptions: &Assumptions,
+    lang: Lang,
+) -> Result<Exercise, String> {
+    let explorer = assumptions.explorer();
+    let refuse = |why: String| files::about(path, &why, lang);
+    let as_on_its_page = || {
+        let assumes = fencelab::explore::Options { states_max: 0, ..explorer.options() }
+            != fencelab::explore::Options { states_max: 0, ..Default::default() };
+        if assumes || !keep.is_empty() {
+            return Err(refuse(say!(lang,
+                zh: "课程里的题按页面的规则评分，--keep和各种假设只用于.tl文件",
+                en: "a question is graded as on its page; --keep and assumptions are for .tl files")));
         }
-    });
-    slots.into_iter().filter_map(|(text, slot)| Some((text, slot.into_inner()?))).collect()
+        Ok(())
+    };
+    let list = |problem| check::list(&[problem], lang);
+    let exercise = if let Some(level) = level_at(path) {
+        let level = level.map_err(list)?;
+        as_on_its_page()?;
+        of_level(level, explorer, lang).map_err(refuse)?
+    } else if let Some(item) = fencelab_site::exercise(path) {
+        let item = item.map_err(list)?.in_lang(lang);
+        as_on_its_page()?;
+        holds(&item.timeline, &item.goal)
+            .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
+        Exercise::Question(Box::new(item))
+    } else {
+        let text = files::read(path, lang)?;
+        of_file(path, text, keep, assumptions, lang).map_err(refuse)?
+    };
+    if exercise.is_already_solved(lang) {
+        return Err(refuse(say!(lang,
+            zh: "题目本身已经达到目标，原样交上来也能通过：请用发给学生的那个版本",
+            en: "the exercise meets its goals already, so an unchanged copy would pass: name the version that students got")));
+    }
+    Ok(exercise)
+}
+
+fn of_level(level: LevelExercise, explorer: Explorer, lang: Lang) -> Result<Exercise, String> {
+    Ok(match level {
+        LevelExercise::Sql(text, exercise, settings) => {
+            Exercise::Sql(SqlAssignment::new(text, exercise, settings, lang)?)
+        }
+        LevelExercise::Review(level, result) => {
+            Exercise::File(Box::new(Assignment::of_level(level, result, explorer, lang)?))
+        }
+    })
+}
+
+fn of_file(
+    path: &Path,
+    text: String,
+    keep: &[String],
+    assumptions: &Assumptions,
+    lang: Lang,
+) -> Result<Exercise, String> {
+    if !crate::sql::is_sql(path, &text) {
+        let assignment = Assignment::new(&text, keep, assumptions.explorer(), lang)?;
+        return Ok(Exercise::File(Box::new(assignment)));
+    }
+    if !keep.is_empty() {
+        return Err(say!(lang,
+            zh: "--keep不能用于SQL脚本：建表语句、worker和结果总是用题目的",
+            en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's"));
+    }
+    let exercise = Box::new(fencelab_sql::Exercise::read(&text));
+    Ok(Exercise::Sql(SqlAssignment::new(text, exercise, assumptions.for_sql(lang)?, lang)?))
+}
+
+/// The level in this file, or ours with this id. A file or a lesson of that name comes first.
+fn level_at(path: &Path) -> Option<Result<LevelExercise, Problem>> {
+    if fencelab_site::is_level_file(path) && !path.ends_with("lesson.toml") {
+        return Some(fencelab_site::level_exercise(path));
+    }
+    if path.is_file() || path.join("lesson.toml").is_file() {
+        return None;
+    }
+    fencelab_site::course_level_exercise(&path.to_string_lossy())
 }

@@ -6,7 +6,6 @@ mod draw;
 mod examples;
 mod explain;
 mod explore;
-mod files;
 mod fmt;
 mod grade;
 mod json;
@@ -19,6 +18,7 @@ mod sql;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use fencelab::{printable::visible, program::Document, say, time::Ms, wording::Lang};
+use fencelab_files as files;
 use std::{
     io::{IsTerminal, Write},
     path::{Path, PathBuf},

@@ -126,7 +126,7 @@ impl<'s> Checker<'s> {
         let status = self.status(&checked);
         match checked {
             Checked::Report(report) => (status, wording::answer(&report, lang)),
-            Checked::Mistake(mistake) => (status, on_one_line(&mistake, lang)),
+            Checked::Mistake(mistake) => (status, mistake.on_one_line(lang)),
             Checked::Refusal(why) => (status, why),
         }
     }
@@ -182,16 +182,6 @@ fn ask_a_server(file: &Path, lang: Lang) -> String {
     say!(lang,
         zh: "\n也可以让你自己的测试服务器原样执行它（MySQL和MariaDB写mysql://root@127.0.0.1:3306）：\n  {command}\n",
         en: "\nOr have your own test server run it as it is (for MySQL and MariaDB, mysql://root@127.0.0.1:3306):\n  {command}\n")
-}
-
-/// Each mistake's line, its cause and the way out.
-pub fn on_one_line(mistake: &Mistake, lang: Lang) -> String {
-    let mut all = Vec::new();
-    for one in mistake.all() {
-        let (line, message, help) = (one.line, one.message(lang), one.help(lang));
-        all.push(say!(lang, zh: "第{line}行：{message}（{help}）", en: "line {line}: {message} ({help})"));
-    }
-    all.join(&say!(lang, zh: "；", en: "; ")).replace('\n', "␊")
 }
 
 /// One of the [`EXAMPLES`], with its mistake.

@@ -6,11 +6,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 19] = [
+const FOLDERS: [&str; 20] = [
     "src",
     "tests",
     "examples",
     "cli",
+    "grader",
     "sql",
     "xtask",
     "docs",
@@ -210,26 +211,45 @@ fn the_site_generator_flows_one_way() {
 }
 
 #[test]
-fn the_files_that_grade_do_not_import_each_other() {
-    for (folder, imports_min) in
-        [("cli/src/grade", 20), ("cli/src/grade/roster", 8), ("web/lesson/src/grader", 20)]
-    {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-        let mut uses = BTreeMap::new();
-        for (path, text) in
-            sources(&["rs"]).iter().filter(|(path, _)| path.parent() == Some(&folder))
-        {
-            let code = text.split("#[cfg(test)]").next().unwrap_or_default();
-            let used: BTreeSet<_> =
-                paths_from("super", code).iter().map(|path| path[1].to_owned()).collect();
-            for name in &used {
-                assert!(folder.join(name).with_extension("rs").is_file(), "{name} is the parent's");
-            }
-            uses.insert(path.file_stem().unwrap_or_default().to_string_lossy().into_owned(), used);
+fn the_files_that_grade_a_lesson_do_not_import_each_other() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/lesson/src/grader");
+    let mut uses = BTreeMap::new();
+    for (path, text) in sources(&["rs"]).iter().filter(|(path, _)| path.parent() == Some(&folder)) {
+        let code = text.split("#[cfg(test)]").next().unwrap_or_default();
+        let used: BTreeSet<_> =
+            paths_from("super", code).iter().map(|path| path[1].to_owned()).collect();
+        for name in &used {
+            assert!(folder.join(name).with_extension("rs").is_file(), "{name} is the parent's");
         }
-        assert!(uses.values().flatten().count() > imports_min, "are imports still found?");
-        assert_no_cycle(uses);
+        uses.insert(path.file_stem().unwrap_or_default().to_string_lossy().into_owned(), used);
     }
+    assert!(uses.values().flatten().count() > 20, "are imports still found?");
+    assert_no_cycle(uses);
+}
+
+/// What the grader's stages share, and then the stages. Each may use only those before it.
+const GRADER: [&str; 7] = ["words", "listing", "read", "assign", "extract", "judge", "report"];
+
+#[test]
+fn the_grader_flows_one_way() {
+    let grader = Path::new(env!("CARGO_MANIFEST_DIR")).join("grader/src");
+    let stage = |path: &str| GRADER.iter().position(|stage| Path::new(path).starts_with(stage));
+    let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (path, text) in sources(&["rs"]) {
+        let Ok(file) = path.strip_prefix(&grader) else { continue };
+        let module = file.with_extension("").to_string_lossy().replace('\\', "/");
+        assert!(module == "lib" || stage(&module).is_some(), "{module} belongs to no stage");
+        for mut used in used_paths(&module, text.split("#[cfg(test)]").next().unwrap_or_default()) {
+            assert!((Some(0)..=stage(&module)).contains(&stage(&used)), "{module} uses `{used}`");
+            while !grader.join(&used).with_extension("rs").is_file() {
+                used.truncate(used.rfind('/').expect("a stage has a file"));
+            }
+            assert!(!Path::new(&module).starts_with(&used), "{module} uses its parent");
+            uses.entry(module.clone()).or_default().insert(used);
+        }
+    }
+    assert!(uses.values().flatten().count() > 100, "are imports still found?");
+    assert_no_cycle(uses);
 }
 
 /// The folders of the SQL checker, each with those that it may use.

@@ -167,6 +167,16 @@ impl Mistake {
             }
         })
     }
+
+    /// Each mistake's line, its cause and the way out.
+    pub fn on_one_line(&self, lang: Lang) -> String {
+        let mut all = Vec::new();
+        for one in self.all() {
+            let (line, message, help) = (one.line, one.message(lang), one.help(lang));
+            all.push(say!(lang, zh: "第{line}行：{message}（{help}）", en: "line {line}: {message} ({help})"));
+        }
+        all.join(&say!(lang, zh: "；", en: "; ")).replace('\n', "␊")
+    }
 }
 
 impl Remedy {

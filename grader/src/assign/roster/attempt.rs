@@ -1,0 +1,101 @@
+//! Tells which of a student's files or rows is from a later attempt. Where nothing says so, both
+//! belong to one attempt.
+
+use super::{spelling::atoms, timestamp::Timestamp};
+
+/// A number after one of these words counts attempts.
+const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
+
+#[derive(Clone)]
+pub struct Attempt {
+    /// The folders around a file, and its name if that names the student. What a student calls the
+    /// files in their own folder says nothing about attempts.
+    pub path: Vec<String>,
+    /// From a list's cell, or from a manifest.
+    pub time: Option<Timestamp>,
+}
+
+impl Attempt {
+    pub fn is_after(&self, other: &Self) -> bool {
+        let shared = self.path.iter().zip(&other.path).take_while(|(own, its)| own == its).count();
+        if let Some((own, its)) = self.time_below(shared).zip(other.time_below(shared))
+            && own != its
+        {
+            return own.is_after(its);
+        }
+        let names = self.path.get(shared).zip(other.path.get(shared));
+        names.is_some_and(|(own, its)| has_higher_number(own, its))
+    }
+
+    /// A time in the `shared` folders is that of the download.
+    fn time_below(&self, shared: usize) -> Option<Timestamp> {
+        let names: Vec<&str> = self.path[shared..].iter().map(String::as_str).collect();
+        self.time.or_else(|| Timestamp::find(&names))
+    }
+}
+
+/// Whether two names differ only in their attempt's number, and the first has the higher one.
+fn has_higher_number(name: &str, other: &str) -> bool {
+    let [name, other] = [name, other].map(str::to_lowercase);
+    [copy_number, counted_number].into_iter().any(|split| {
+        let (rest, number) = split(&name);
+        let (its_rest, its_number) = split(&other);
+        rest == its_rest && number > its_number
+    })
+}
+
+/// WeChat and browsers save a second `张三.sql` as `张三(1).sql`. Returns the name without that number.
+fn copy_number(name: &str) -> (String, u8) {
+    let numbered = name.rsplit_once(['(', '（']).and_then(|(before, rest)| {
+        let (number, after) = rest.split_once([')', '）'])?;
+        Some((format!("{}{after}", before.trim_end()), number.parse().ok()?))
+    });
+    numbered.unwrap_or_else(|| (name.to_owned(), 0))
+}
+
+/// `Attempt 2` or `ana_v2.sql`. Returns the name's other words. Without a number, it's the first.
+fn counted_number(name: &str) -> (String, u8) {
+    let words: Vec<&str> = atoms(name).into_iter().map(|atom| &name[atom]).collect();
+    for (place, pair) in words.windows(2).enumerate() {
+        if let Ok(number) = pair[1].parse()
+            && COUNTING_WORDS.contains(&pair[0])
+        {
+            // A platform may add a status to its folder: `Revision 2 - Late`.
+            if place == 0 {
+                return (pair[0].to_owned(), number);
+            }
+            return ([&words[..place], &words[place + 2..]].concat().join(" "), number);
+        }
+    }
+    (words.join(" "), 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn attempt(path: &str) -> Attempt {
+        Attempt { path: path.split('/').map(str::to_owned).collect(), time: None }
+    }
+
+    #[test]
+    fn a_time_or_a_number_orders_attempts() {
+        for (earlier, later, is_ordered) in [
+            ("2026-12-01/Ana/2026-10-04", "2026-12-01/Ana/2026-10-05", true),
+            ("张三.sql", "张三(1).sql", true),
+            ("Ana (2).zip", "Ana (10).zip", true),
+            ("Ana/Version 1", "Ana/Version 2", true),
+            ("Ana/Revision 1 - On time", "Ana/Revision 2 - Late", true),
+            ("2026-09/张三(1).sql", "2026-10/张三.sql", true),
+            ("ana.sql", "ana_v2.sql", true),
+            ("ana_v1.sql", "ana_v2.sql", true),
+            ("张三.sql", "张三(1).png", false),
+            ("ana.sql", "ana_final.sql", false),
+            ("ana_q1.sql", "ana_q2.sql", false),
+            ("a_attempt_2026-10-05-21-14-02.txt", "a_attempt_2026-10-05-21-14-02_a.sql", false),
+        ] {
+            assert_eq!(attempt(later).is_after(&attempt(earlier)), is_ordered, "{later}");
+            assert!(!attempt(earlier).is_after(&attempt(later)), "{earlier}");
+        }
+    }
+}

@@ -1,0 +1,322 @@
+//! Reads the class list, as a platform, a registrar or the instructor has written it. Headings may
+//! be in any language or missing, so a column's cells also say what it is.
+
+use super::{
+    cells::{
+        is_address, is_participant, is_usable_id, look_alike, looks_like_name, looks_like_number,
+        looks_like_username, plain_id,
+    },
+    header::{header, is_first_name, is_known, is_name_part},
+};
+use crate::{
+    assign::student::{IdSource, Student},
+    read::{
+        encoding::{self, unix},
+        headings::{self, IDS, has_any},
+        table::{self, Record, Table, filled_count},
+    },
+    words::is_chinese,
+};
+use fencelab::{printable::visible, say, wording::Lang};
+use fencelab_files as files;
+use std::{collections::BTreeSet, fs, path::Path};
+
+/// How `.xlsx`, `.xls` and `.pdf` files begin.
+const SPREADSHEET_SIGNATURES: [&[u8]; 3] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF"];
+
+/// Names that platforms leave out of their files.
+const UNUSED_NAMES: &[&str] = &["middle", "nickname", "phonetic", "preferred"];
+
+/// Canvas lists the account with which an instructor tries their own course.
+const TEST_STUDENT: &str = "Student, Test";
+
+/// A student of the class.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Member {
+    /// Student numbers, user names and email addresses, the surest first.
+    pub ids: Vec<String>,
+    /// Each is a whole name. A list may have it twice, as in Chinese and in pinyin.
+    pub names: Vec<String>,
+}
+
+impl Member {
+    pub fn id(&self) -> &str {
+        self.ids.first().map_or("", String::as_str)
+    }
+
+    pub fn name(&self) -> &str {
+        self.names.first().map_or("", String::as_str)
+    }
+
+    pub fn title(&self) -> String {
+        Student::new(self.id(), self.name(), IdSource::Roster).title()
+    }
+}
+
+/// # Errors
+/// Names the file, and says why it's no class list.
+pub fn read(path: &Path, lang: Lang) -> Result<Vec<Member>, String> {
+    let refuse = |why: String| files::about(path, &why, lang);
+    let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
+    // Blackboard exports plain text as `.xls`, so the file's first bytes decide.
+    if SPREADSHEET_SIGNATURES.iter().any(|signature| bytes.starts_with(signature)) {
+        return Err(refuse(say!(lang,
+            zh: "--roster要用CSV文件，请把名单另存为CSV",
+            en: "--roster needs a CSV file; save the class list as one")));
+    }
+    let text = encoding::decode(&bytes, lang).map_err(refuse)?;
+    parse(&unix(&text), lang).map_err(refuse)
+}
+
+fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
+    let table = ClassList::new(&Table::parse(text).records);
+    let id_columns = table.id_columns();
+    let name_columns = table.name_columns(&id_columns);
+    if id_columns.is_empty() && name_columns.is_empty() && !table.rows.is_empty() {
+        let first_row = visible(&table.first_row);
+        return Err(say!(lang,
+            zh: "名单里缺少“学号”“邮箱”或“姓名”这一列，至少要有其中一列。它的第一行是：{first_row}",
+            en: "the class list needs a column “Student ID”, “Email” or “Name”, and has none of them. \
+                 Its first row is: {first_row}"));
+    }
+    let mut members = Vec::new();
+    let mut seen = BTreeSet::new();
+    for row in &table.rows {
+        let mut ids: Vec<String> =
+            id_columns.iter().map(|column| plain_id(&row[*column])).collect();
+        ids.retain(|id| is_usable_id(id));
+        let mut names: Vec<String> =
+            name_columns.iter().map(|parts| whole_name(row, parts)).collect();
+        names.retain(|name| !name.is_empty());
+        let member = Member { ids, names };
+        // A student in two sections is listed twice. Without an id, it may be a namesake.
+        let is_repeated = !member.ids.is_empty() && !seen.insert(member.clone());
+        let is_blank = member.ids.is_empty() && member.names.is_empty();
+        if !is_repeated && !is_blank && member.name() != TEST_STUDENT {
+            members.push(member);
+        }
+    }
+    if members.is_empty() {
+        return Err(say!(lang, zh: "名单里没有学生", en: "the class list has no students"));
+    }
+    Ok(members)
+}
+
+/// A heading for each column, perhaps empty, and rows of that width.
+struct ClassList {
+    headings: Vec<String>,
+    rows: Vec<Vec<String>>,
+    /// For a message.
+    first_row: String,
+}
+
+impl ClassList {
+    fn new(records: &[Record]) -> Self {
+        let header = header(records);
+        let mut headings = header.map(|place| records[place].cells.clone()).unwrap_or_default();
+        let mut rows = Vec::new();
+        for record in &records[header.map_or(0, |place| place + 1)..] {
+            let delimiter = header.map_or(record.delimiter, |place| records[place].delimiter);
+            let cells = record.split_at(delimiter);
+            if !headings::is_total(&cells) && cells != headings {
+                rows.push(cells.iter().map(|cell| cell.trim().to_owned()).collect::<Vec<_>>());
+            }
+        }
+        drop_remarks(&mut rows);
+        let width = table::pad(&mut rows, headings.len());
+        headings.resize(width, String::new());
+        let first_row = records.first().map(|record| record.text.clone()).unwrap_or_default();
+        Self { headings, rows, first_row }
+    }
+
+    /// The cells of a column that aren't empty.
+    fn cells(&self, column: usize) -> Vec<&str> {
+        self.rows.iter().map(|row| &*row[column]).filter(|cell| !cell.is_empty()).collect()
+    }
+
+    /// The columns that could say who a student is: most of their cells differ.
+    fn personal_columns(&self) -> Vec<usize> {
+        let mut columns: Vec<usize> = (0..self.headings.len()).collect();
+        columns.retain(|column| {
+            let heading = &self.headings[*column];
+            let cells = self.cells(*column);
+            let differs = 2 * BTreeSet::from_iter(&cells).len() > cells.len();
+            (differs || is_number_column(heading)) && !headings::is_about_others(heading)
+        });
+        columns
+    }
+
+    /// The surest first: a student number, a platform's id, and then a user name or an address.
+    fn id_columns(&self) -> Vec<usize> {
+        let mut ranked = Vec::new();
+        for column in self.personal_columns() {
+            let cells = self.cells(column);
+            let named_rank = IDS.iter().position(|words| has_any(&self.headings[column], words));
+            let is_counter =
+                (1_usize..).zip(&cells).all(|(number, cell)| *cell == number.to_string());
+            let rank = match named_rank {
+                Some(_) if is_counter && !is_number_column(&self.headings[column]) => continue,
+                Some(rank) => rank,
+                None if cells.iter().all(|cell| looks_like_number(cell)) => IDS.len(),
+                None if cells.iter().all(|cell| is_address(cell)) => IDS.len() + 1,
+                None if cells.iter().all(|cell| is_participant(cell, cells[0])) => IDS.len() + 2,
+                None if self.is_unnamed() && cells.iter().all(|cell| looks_like_username(cell)) => {
+                    IDS.len() + 2
+                }
+                None => continue,
+            };
+            ranked.push((rank, column));
+        }
+        ranked.sort_unstable();
+        ranked.into_iter().map(|(_, column)| column).collect()
+    }
+
+    /// Whether no heading is one that we know.
+    fn is_unnamed(&self) -> bool {
+        !self.headings.iter().any(|heading| is_known(heading))
+    }
+
+    /// For each whole name, the columns that make it up.
+    fn name_columns(&self, id_columns: &[usize]) -> Vec<Vec<usize>> {
+        let mut parts = Vec::new();
+        let mut wholes = Vec::new();
+        for (column, heading) in self.headings.iter().enumerate() {
+            if has_any(heading, UNUSED_NAMES) || id_columns.contains(&column) {
+                continue;
+            }
+            if is_name_part(heading) {
+                parts.push(column);
+            } else if headings::is_name(heading) {
+                wholes.push(column);
+            }
+        }
+        // Beside `Vorname`, `Name` is the last name.
+        if parts.len() == 1 {
+            parts.append(&mut wholes);
+        }
+        if parts.is_empty() && wholes.is_empty() && self.may_have_unnamed_names(id_columns) {
+            parts = self.personal_columns();
+            parts.retain(|column| !id_columns.contains(column));
+            parts.retain(|column| self.cells(*column).iter().all(|cell| looks_like_name(cell)));
+            // Two such columns are a first and a last name. In Chinese, the second is a major or a gender.
+            let is_in_chinese =
+                parts.first().is_some_and(|first| self.cells(*first).concat().contains(is_chinese));
+            parts.truncate(if is_in_chinese { 1 } else { 2 });
+        }
+        let mut all: Vec<Vec<usize>> = wholes.into_iter().map(|column| vec![column]).collect();
+        if !parts.is_empty() {
+            parts.sort_by_key(|column| !is_first_name(&self.headings[*column]));
+            all.push(parts);
+        }
+        all
+    }
+
+    /// Beside ids, or by themselves, words are names. In any other table they could be anything.
+    fn may_have_unnamed_names(&self, id_columns: &[usize]) -> bool {
+        !id_columns.is_empty() || self.headings.len() == 1
+    }
+}
+
+/// Drops titles and footers, such as `Exported on 5 October`: they have one cell, where students
+/// have several. A student may have only one, too, but it looks like the others in its column.
+fn drop_remarks(rows: &mut Vec<Vec<String>>) {
+    let wide_rows: Vec<Vec<String>> =
+        rows.iter().filter(|row| filled_count(row) > 1).cloned().collect();
+    if 2 * wide_rows.len() < rows.len() {
+        return;
+    }
+    rows.retain(|row| {
+        let Some(column) = row.iter().position(|cell| !cell.is_empty()) else { return false };
+        let mut others = wide_rows.iter().filter_map(|other| other.get(column));
+        filled_count(row) > 1 || others.any(|other| look_alike(&row[column], other))
+    });
+}
+
+/// Whether a heading plainly says "student number". Under another one, 1, 2, 3 only counts the rows.
+fn is_number_column(heading: &str) -> bool {
+    has_any(heading, IDS[0])
+}
+
+/// `columns` begin with the first name. In Chinese, that comes last.
+fn whole_name(row: &[String], columns: &[usize]) -> String {
+    if let [first, last] = columns
+        && row[*first].chars().chain(row[*last].chars()).all(is_chinese)
+    {
+        return format!("{}{}", row[*last], row[*first]);
+    }
+    let words = columns.iter().flat_map(|column| row[*column].split_whitespace());
+    words.collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn titles(text: &str) -> String {
+        let members = parse(text, Lang::En).expect(text);
+        members.iter().map(Member::title).collect::<Vec<_>>().join("|")
+    }
+
+    #[test]
+    fn any_platforms_list_is_read() {
+        for (text, students) in [
+            (
+                "Student,ID,SIS User ID,SIS Login ID,Section,HW3 (12345)\n,,,,,Manual Posting\n    \
+                 Points Possible,,,,,10.00\n\"Ruiz, Ana\",201,2026001,aruiz,A,9\nBo Chen,202,,bchen,A,8\n\"Student, Test\",9,,a1,A,",
+                "Ruiz, Ana (2026001)|Bo Chen (202)",
+            ),
+            (
+                "OrgDefinedId,Username,Last Name,First Name,Email,End-of-Line Indicator\n\
+                 #0088121,#aruiz,Ruiz,Ana,a@x.edu,#\n#0088122,#lruiz,Ruiz,Luis,l@x.edu,#",
+                "Ana Ruiz (0088121)|Luis Ruiz (0088122)",
+            ),
+            (
+                "Last Name\tFirst Name\tUsername\tLast Access\nSum\tJo\tjsum\t2026-10-05",
+                "Jo Sum (jsum)",
+            ),
+            ("Name,SID,Email,Role\nAna Ruiz,,a@x.edu,Student", "Ana Ruiz (a@x.edu)"),
+            (
+                "2026级学生名单,,,\n序号,学号/工号,姓名,任课教师姓名\n1,2026001,张三,王五\n2,2026002,张三,王五\n合计,2人,,",
+                "张三 (2026001)|张三 (2026002)",
+            ),
+            (
+                "sep=;\nName;Student ID\nRuiz, Ana;31\nRuiz, Ana;31\nTotal;1\nExported on 5 October;",
+                "Ruiz, Ana (31)",
+            ),
+            ("Matrikelnummer;Name;Vorname\n2026001;Müller;Jan", "Jan Müller (2026001)"),
+            (
+                "Numero,Nimi\n2026001,Aino Virta\n2026002,Eero Koski",
+                "Aino Virta (2026001)|Eero Koski (2026002)",
+            ),
+            (
+                "2026001,Ana Ruiz,Student\n2026002,Bo Chen,Student",
+                "Ana Ruiz (2026001)|Bo Chen (2026002)",
+            ),
+            (
+                "Student list\n2026001,Ana Ruiz\n2026002,Bo Chen",
+                "Ana Ruiz (2026001)|Bo Chen (2026002)",
+            ),
+            (
+                "Last Name,First Name,Email,HW3\nDate,,,\"Oct 5, 2026\"\nPoints,,,10\n张,伟,w@x.edu,",
+                "张伟 (w@x.edu)",
+            ),
+            ("aruiz,Ruiz,Ana\nbchen,Chen,Bo", "Ruiz Ana (aruiz)|Chen Bo (bchen)"),
+            ("Etternavn;Fornavn;Brukernavn\nBerg;Ola;oberg", "Berg Ola (oberg)"),
+            (
+                "Kennung,Name\nTeilnehmer/in7,Bo\nTeilnehmer/in8,Bo",
+                "Bo (Teilnehmer/in7)|Bo (Teilnehmer/in8)",
+            ),
+            ("ID,Name\n1,Ana Ruiz\n2,Bo Chen", "Ana Ruiz|Bo Chen"),
+            ("张三\n李四\n张三", "张三|李四|张三"),
+        ] {
+            assert_eq!(titles(text), students, "{text}");
+        }
+    }
+
+    #[test]
+    fn the_missing_column_is_named() {
+        let why = parse("Grade,Group\n9,A\n8,B", Lang::En).err().expect("it has no students");
+        assert!(why.contains("“Student ID”, “Email” or “Name”") && why.ends_with("Grade,Group"));
+        assert!(parse("Name,Email\n", Lang::En).is_err_and(|why| why.contains("no students")));
+    }
+}

@@ -1,0 +1,241 @@
+//! Splits the command's submissions into files and rows, and finds the owner of each.
+
+use super::{attempt::Attempt, directory::Directory, manifest, timestamp::Timestamp};
+use crate::{
+    assign::{
+        bundle::{self, Bundle},
+        detector::AnswerDetector,
+        item::{CellRole, Item},
+        matching::Owner,
+        platform,
+        responses::Response,
+    },
+    read::{
+        Download,
+        upload::{Upload, stem},
+    },
+};
+use fencelab::wording::Lang;
+use fencelab_files as files;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
+
+/// Extensions that a manifest may have.
+const MANIFEST_FORMATS: [&str; 6] = ["csv", "json", "tsv", "txt", "yaml", "yml"];
+
+/// A file, or a list's row.
+pub struct Delivery {
+    pub owner: Owner,
+    /// The file, folder or row that names its owner.
+    pub who: String,
+    /// Where the instructor finds it.
+    pub place: String,
+    pub attempt: Attempt,
+    pub items: Vec<Item>,
+}
+
+impl Delivery {
+    pub fn has_content(&self) -> bool {
+        self.items.iter().any(|item| !item.content.is_empty())
+    }
+}
+
+/// # Errors
+/// For a zip that can't be read, or a download without files.
+pub fn collect(
+    downloads: Vec<Download>,
+    directory: &Directory,
+    detector: &dyn AnswerDetector,
+    lang: Lang,
+) -> Result<Vec<Delivery>, String> {
+    let mut all = Vec::new();
+    let has_several = downloads.len() > 1;
+    for download in downloads {
+        let name = download.name();
+        let path = download.path.clone();
+        let owner = directory.owner(std::slice::from_ref(&name));
+        let is_student = has_several && owner != Owner::Nobody;
+        match Bundle::new(download, is_student, detector, lang)? {
+            Bundle::Single(item) => {
+                let who = item.place.clone();
+                let place = who.clone();
+                let attempt = Attempt { path: vec![name], time: None };
+                all.push(Delivery { owner, who, place, attempt, items: vec![item] });
+            }
+            Bundle::List(responses) => {
+                all.extend(responses.into_iter().map(|response| of_response(response, directory)));
+            }
+            Bundle::Files { mut uploads, .. } => {
+                // A folder may also have the name of the student who has collected everybody's work.
+                let is_one_of_several = has_several && owner == Owner::Nobody;
+                if is_one_of_several || is_one_students(&uploads, &owner, directory) {
+                    for upload in &mut uploads {
+                        upload.path.insert(0, name.clone());
+                    }
+                }
+                all.extend(of_uploads(uploads, directory));
+            }
+        }
+        if !has_several && all.is_empty() {
+            return Err(bundle::no_submissions(&path, lang));
+        }
+    }
+    Ok(all)
+}
+
+/// Whether a folder's name has an `owner`, and nothing in it names anybody else.
+fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> bool {
+    let mut inner = uploads.iter().map(|upload| directory.owner(&upload.path));
+    *owner != Owner::Nobody && inner.all(|inner| inner == Owner::Nobody || inner == *owner)
+}
+
+fn of_response(Response { submission, labels }: Response, directory: &Directory) -> Delivery {
+    let others = submission.items.iter().filter(|item| item.has_role(CellRole::Other));
+    let mut cells: Vec<&str> = others.filter_map(|item| item.content.as_text()).collect();
+    cells.retain(|cell| !labels.iter().any(|label| label == cell));
+    let time = Timestamp::find(&cells);
+    Delivery {
+        owner: directory.owner(&labels),
+        place: submission.who.clone(),
+        who: submission.who,
+        attempt: Attempt { path: Vec::new(), time },
+        items: submission.items,
+    }
+}
+
+/// Whose a file is, and what says so.
+#[derive(Clone)]
+struct Claim {
+    owner: Owner,
+    /// The place in the file's path of the name that says it.
+    depth: usize,
+    time: Option<Timestamp>,
+}
+
+fn of_uploads(uploads: Vec<Upload>, directory: &Directory) -> Vec<Delivery> {
+    let mut claims: Vec<Claim> = uploads.iter().map(|upload| by_path(upload, directory)).collect();
+    drop_namesakes(&uploads, &mut claims, directory);
+    claim_by_senders(&uploads, &mut claims, directory);
+    let manifests = claim_by_manifests(&uploads, &mut claims, directory);
+    let mut deliveries = Vec::new();
+    for (place, (upload, claim)) in uploads.into_iter().zip(claims).enumerate() {
+        if !manifests.contains(&place) {
+            deliveries.push(of_upload(upload, claim));
+        }
+    }
+    deliveries
+}
+
+fn of_upload(upload: Upload, Claim { owner, depth, time }: Claim) -> Delivery {
+    let has_prefix = depth + 1 == upload.path.len();
+    let folder_count = upload.path.len() - 1;
+    let attempt = Attempt { path: upload.path[..folder_count.max(depth + 1)].to_vec(), time };
+    let who = upload.path[depth].clone();
+    let item = Item::of_file(upload, has_prefix);
+    Delivery { owner, who, place: item.place.clone(), attempt, items: vec![item] }
+}
+
+fn by_path(upload: &Upload, directory: &Directory) -> Claim {
+    let path = &upload.path;
+    let depth = (0..path.len()).find(|depth| directory.owner(&path[..=*depth]) != Owner::Nobody);
+    Claim { owner: directory.owner(path), depth: depth.unwrap_or(0), time: None }
+}
+
+/// Where the download numbers its students as the roster does, a student's name with another
+/// number is a namesake's.
+fn drop_namesakes(uploads: &[Upload], claims: &mut [Claim], directory: &Directory) {
+    let mut own_count = 0;
+    let mut others = Vec::new();
+    for (upload, claim) in uploads.iter().zip(claims) {
+        let Owner::One(student) = claim.owner else { continue };
+        match directory.has_own_number(&upload.path[claim.depth], student) {
+            Some(true) => own_count += 1,
+            Some(false) if platform::students(&[&upload.path[claim.depth]])[0].is_some() => {
+                others.push(claim)
+            }
+            Some(false) | None => {}
+        }
+    }
+    if own_count > others.len() {
+        for claim in others {
+            claim.owner = Owner::Nobody;
+        }
+    }
+}
+
+/// A text that a platform has headed with the student's name also speaks for the files whose names
+/// begin like its own.
+fn claim_by_senders(uploads: &[Upload], claims: &mut [Claim], directory: &Directory) {
+    let by_path = sorted_by_path(uploads);
+    for receipt in uploads {
+        let Some(sender) = &receipt.content.sender else { continue };
+        let owner = directory.owner(std::slice::from_ref(sender));
+        let depth = receipt.path.len() - 1;
+        for place in beginning_with(&by_path, &receipt.path[..depth], stem(receipt.name())) {
+            if claims[place].owner == Owner::Nobody {
+                claims[place] = Claim { owner: owner.clone(), depth, time: None };
+            }
+        }
+    }
+}
+
+/// Returns the places of the uploads that have turned out to be manifests.
+fn claim_by_manifests(
+    uploads: &[Upload],
+    claims: &mut [Claim],
+    directory: &Directory,
+) -> BTreeSet<usize> {
+    let by_path = sorted_by_path(uploads);
+    let mut manifests = BTreeSet::new();
+    let mut strays_by_folder = BTreeMap::new();
+    for (place, candidate) in uploads.iter().enumerate() {
+        let extension = files::extension(Path::new(candidate.name()));
+        if claims[place].owner != Owner::Nobody || !MANIFEST_FORMATS.contains(&&*extension) {
+            continue;
+        }
+        let folder = &candidate.path[..candidate.path.len() - 1];
+        let strays = strays_by_folder.entry(folder).or_insert_with(|| {
+            let mut places = beginning_with(&by_path, folder, "");
+            places.retain(|place| claims[*place].owner == Owner::Nobody);
+            manifest::by_word(places.iter().map(|place| &*uploads[*place].path[folder.len()]))
+        });
+        for (name, lines) in manifest::entries(candidate, strays) {
+            let owner = directory.owner(&lines);
+            if owner == Owner::Nobody {
+                continue;
+            }
+            manifests.insert(place);
+            strays_by_folder.remove(folder);
+            let time = Timestamp::find(&lines.iter().map(String::as_str).collect::<Vec<_>>());
+            let found = Claim { owner, depth: folder.len(), time };
+            for other in beginning_with(&by_path, folder, name) {
+                if claims[other].owner == Owner::Nobody && uploads[other].path[folder.len()] == name
+                {
+                    claims[other] = found.clone();
+                }
+            }
+        }
+    }
+    manifests
+}
+
+/// Each upload's path and place.
+fn sorted_by_path(uploads: &[Upload]) -> BTreeSet<(&[String], usize)> {
+    uploads.iter().map(|upload| &upload.path[..]).zip(0..).collect()
+}
+
+/// The places of the uploads below `folder` whose next name begins with `prefix`.
+fn beginning_with(
+    by_path: &BTreeSet<(&[String], usize)>,
+    folder: &[String],
+    prefix: &str,
+) -> Vec<usize> {
+    let first = [folder, &[prefix.to_owned()]].concat();
+    let found = by_path.range((&first[..], 0)..).take_while(|(path, _)| {
+        let name = path.strip_prefix(folder).and_then(<[String]>::first);
+        name.is_some_and(|name| name.starts_with(prefix))
+    });
+    found.map(|(_, place)| *place).collect()
+}

@@ -1,0 +1,40 @@
+//! All that one student has handed in, which becomes one row of the table.
+
+use super::{item::Item, student::Student};
+use std::collections::BTreeMap;
+
+/// What a student has handed in, in one place or several.
+pub struct Submission {
+    pub who: String,
+    pub student: Student,
+    pub items: Vec<Item>,
+    /// Why none of it is graded, if so.
+    pub refusal: Option<String>,
+}
+
+impl Submission {
+    pub fn new(who: String, student: Student, items: Vec<Item>) -> Self {
+        Self { who, student, items, refusal: None }
+    }
+}
+
+/// Joins the submissions that have the same key, in the place of the first. One without a key stays by itself.
+pub fn merge_by_key<Key: Ord>(
+    keyed: impl IntoIterator<Item = (Option<Key>, Submission)>,
+) -> Vec<Submission> {
+    let mut all: Vec<Submission> = Vec::new();
+    let mut places = BTreeMap::new();
+    for (key, new) in keyed {
+        let place = match key {
+            Some(key) => *places.entry(key).or_insert(all.len()),
+            None => all.len(),
+        };
+        if let Some(first) = all.get_mut(place) {
+            first.items.extend(new.items);
+            first.refusal = first.refusal.take().or(new.refusal);
+        } else {
+            all.push(new);
+        }
+    }
+    all
+}

@@ -1,0 +1,79 @@
+//! The text that students start with. Its language says what looks like an answer.
+
+use fencelab::program::Document;
+use fencelab_lesson::meanings;
+use fencelab_sql::{Exercise, Script};
+
+/// The exercise's text.
+#[derive(Clone, Copy)]
+pub enum StarterCode<'t> {
+    /// A timeline or a program.
+    Document(&'t str),
+    Sql(&'t str, &'t Exercise),
+}
+
+impl<'t> StarterCode<'t> {
+    pub fn text(self) -> &'t str {
+        let (Self::Document(text) | Self::Sql(text, _)) = self;
+        text
+    }
+
+    /// The statements of a text in this language, in plain spelling and without comments.
+    pub fn statements(self, other: &str) -> Vec<String> {
+        let script = matches!(self, Self::Sql(..)).then(|| Script::parse(&other.to_lowercase()));
+        match script {
+            Some(Ok(script)) => script.words().iter().map(|words| words.join(" ")).collect(),
+            _ => meanings(other),
+        }
+    }
+
+    /// Whether a text differs from this one only in spacing and comments.
+    pub fn is_same(self, other: &str) -> bool {
+        let is_sql = matches!(self, Self::Sql(..));
+        self.statements(other) == self.statements(self.text())
+            && (is_sql || indents(other) == indents(self.text()))
+    }
+
+    /// Whether a text is in this language, and has no errors.
+    pub fn can_read(self, other: &str) -> bool {
+        match self {
+            Self::Document(_) => Document::parse(other).is_readable(),
+            Self::Sql(..) => Script::parse(other).is_ok(),
+        }
+    }
+
+    /// The whole text of an answer that has only a program's workers, or only the `lock` or `store` line that it changes.
+    pub fn completed(self, answer: &str) -> String {
+        let own = meanings(answer);
+        if own.iter().all(|line| setting(line).is_some()) && self.can_read(answer) {
+            let is_replaced = |line: &&str| {
+                let old = meanings(line).concat();
+                own.iter().any(|new| setting(new) == setting(&old))
+            };
+            let kept = self.text().lines().filter(|line| !is_replaced(line));
+            return answer.lines().chain(kept).collect::<Vec<_>>().join("\n");
+        }
+        let mut whole = answer.to_owned();
+        if Document::parse(answer).is_program && own.iter().all(|line| setting(line).is_none()) {
+            // They go below, so that its lines keep their numbers.
+            for line in meanings(self.text()).iter().filter(|line| setting(line).is_some()) {
+                whole.extend(["\n", line]);
+            }
+        }
+        whole
+    }
+}
+
+/// What a line sets up, such as `store S`. `None` for any other line.
+fn setting(line: &str) -> Option<[&str; 2]> {
+    let mut words = line.split(' ');
+    let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
+    Some([kind, words.next()?])
+}
+
+/// A program's indentation has a meaning, and formatting keeps that.
+fn indents(text: &str) -> Vec<usize> {
+    let formatted = Document::format(text);
+    let lines = formatted.lines().filter(|line| !meanings(line).is_empty());
+    lines.map(|line| line.len() - line.trim_start().len()).collect()
+}

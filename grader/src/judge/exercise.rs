@@ -1,0 +1,69 @@
+//! The instructor's exercise, which hands each answer to its grader.
+
+use super::{grade::Grade, sql::SqlAssignment};
+use crate::extract::starter_code::StarterCode;
+use fencelab::{program::Document, say, wording::Lang};
+use fencelab_lesson::{
+    ItemView,
+    grader::{Assignment, Outcome, first_error},
+};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// What students were asked to do.
+pub enum Exercise {
+    /// A question of a lesson.
+    Question(Box<ItemView>),
+    /// A program, a timeline or a level.
+    File(Box<Assignment>),
+    /// An SQL script or a challenge.
+    Sql(SqlAssignment),
+}
+
+impl Exercise {
+    /// Whether an unchanged copy would pass.
+    pub fn is_already_solved(&self, lang: Lang) -> bool {
+        matches!(self.judge(self.starter().text(), lang), Grade::Pass(_))
+    }
+
+    /// The text that students start with.
+    pub(crate) fn starter(&self) -> StarterCode<'_> {
+        match self {
+            Self::Question(item) => StarterCode::Document(&item.timeline),
+            Self::File(assignment) => StarterCode::Document(assignment.text()),
+            Self::Sql(assignment) => StarterCode::Sql(&assignment.text, &assignment.exercise),
+        }
+    }
+
+    fn judge(&self, text: &str, lang: Lang) -> Grade {
+        let if_readable = |grade: &dyn Fn(&Document) -> Outcome| {
+            let document = Document::parse(&self.starter().completed(text));
+            first_error(&document, lang).map_or_else(|| grade(&document).into(), Grade::Fail)
+        };
+        match self {
+            Self::Question(item) => if_readable(&|answer| item.outcome(answer, lang)),
+            Self::File(assignment) => if_readable(&|answer| assignment.outcome(answer, lang)),
+            Self::Sql(assignment) => assignment.grade(text, lang),
+        }
+    }
+
+    /// Grades a student's code.
+    pub(crate) fn grade(&self, text: &str, lang: Lang) -> Grade {
+        match catch_unwind(AssertUnwindSafe(|| self.judge(text, lang))) {
+            Ok(Grade::Fail(why))
+                if matches!(self, Self::Sql(_)) && self.starter().is_same(text) =>
+            {
+                Grade::Fail(say!(lang,
+                zh: "脚本和题目的一样，脚本以外的改动不算。{why}",
+                en: "The script is unchanged, and changes outside it don't count. {why}"))
+            }
+            Ok(Grade::Fail(why)) if self.starter().is_same(text) => Grade::Fail(say!(lang,
+                zh: "和题目一样，没有改动。{why}",
+                en: "This is the exercise, unchanged. {why}")),
+            Ok(grade) => grade,
+            // A bug of ours costs neither this student's grade nor the others' rows.
+            Err(_) => Grade::Stopped(say!(lang,
+                zh: "Fencelab在这份作业上出了内部错误，请人工查看。",
+                en: "Fencelab had an internal error on this submission. Look at it yourself.")),
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! What a student's file holds: a text, or the reason why we can't read it.
+
+use super::{
+    blackboard, docx,
+    encoding::{self, unix},
+    html,
+};
+use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
+use fencelab_files as files;
+use std::{
+    io::{self, Read},
+    path::Path,
+};
+
+/// Archives that we can't unpack.
+pub const OTHER_ARCHIVES: [&str; 5] = ["7z", "gz", "rar", "tar", "tgz"];
+
+/// Documents that we can't read.
+pub const DOCUMENTS: [&str; 10] =
+    ["doc", "odt", "pages", "pdf", "ppt", "pptx", "rtf", "wps", "xls", "xlsx"];
+
+pub const PICTURES: [&str; 10] =
+    ["bmp", "gif", "heic", "jpeg", "jpg", "mov", "mp4", "png", "tiff", "webp"];
+
+/// These may be larger than an answer: a whole class's list, or a document with screenshots.
+const LARGE_FORMATS: [&str; 5] = ["csv", "docx", "tsv", "yaml", "yml"];
+const LARGE_BYTES_MAX: usize = 64 << 20;
+
+pub enum Body {
+    /// Its lines end in `\n`.
+    Text(String),
+    /// Why we can't read something that may well be the answer, such as a PDF.
+    Document(String),
+    /// Why we can't read something that usually only comes with an answer, such as a screenshot.
+    Attachment(String),
+}
+
+pub struct Content {
+    pub body: Body,
+    /// Changes when the student hands in something else.
+    pub checksum: u32,
+    /// Whether the text is from a document that also has pictures.
+    pub has_pictures: bool,
+    /// The student's name and id, if a platform has written them above the text.
+    pub sender: Option<String>,
+}
+
+impl Content {
+    pub fn text(text: &str) -> Self {
+        Self::new(Body::Text(text.to_owned()), text.as_bytes())
+    }
+
+    /// For a file whose bytes we haven't got.
+    pub fn unreadable(why: String) -> Self {
+        Self::new(Body::Document(why), &[])
+    }
+
+    fn new(body: Body, bytes: &[u8]) -> Self {
+        Self { body, checksum: checksum(bytes), has_pictures: false, sender: None }
+    }
+
+    /// Reads the file with this name.
+    ///
+    /// # Errors
+    /// The reader's.
+    pub fn read(name: &str, reader: impl Read, lang: Lang) -> io::Result<Self> {
+        let extension = files::extension(Path::new(name));
+        let is_large = LARGE_FORMATS.contains(&&*extension);
+        let size_max = if is_large { LARGE_BYTES_MAX } else { TEXT_BYTES_MAX };
+        let mut bytes = Vec::new();
+        reader.take(size_max as u64 + 1).read_to_end(&mut bytes)?;
+        if let Some(body) = unreadable_format(&extension, &bytes, lang) {
+            return Ok(Self::new(body, &bytes));
+        }
+        if bytes.len() > size_max {
+            return Ok(Self::new(Body::Document(too_long_message(size_max, lang)), &bytes));
+        }
+        if extension == "docx" {
+            return Ok(Self::of_docx(&bytes, lang));
+        }
+        Ok(match decode(&bytes, lang) {
+            Ok(text) => Self::of_text_file(&extension, &text),
+            Err(why) => Self::new(Body::Attachment(why), &bytes),
+        })
+    }
+
+    fn of_docx(bytes: &[u8], lang: Lang) -> Self {
+        let Some(document) = docx::read(bytes) else {
+            let why = say!(lang,
+                zh: "这个.docx文件已损坏、有密码或者太大，读不了。",
+                en: "This .docx file can't be read: it's damaged, has a password, or is too large.");
+            return Self::new(Body::Document(why), bytes);
+        };
+        Self { has_pictures: document.has_pictures, ..Self::new(Body::Text(document.text), bytes) }
+    }
+
+    fn of_text_file(extension: &str, text: &str) -> Self {
+        match blackboard::read(text).filter(|_| extension == "txt") {
+            Some(receipt) => Self { sender: Some(receipt.sender), ..Self::text(&receipt.answer) },
+            None => Self::text(text),
+        }
+    }
+
+    pub fn as_text(&self) -> Option<&str> {
+        match &self.body {
+            Body::Text(text) => Some(text),
+            Body::Document(_) | Body::Attachment(_) => None,
+        }
+    }
+
+    pub fn is_document(&self) -> bool {
+        matches!(self.body, Body::Document(_))
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.as_text().is_some_and(|text| text.trim().is_empty()) && !self.has_pictures
+    }
+}
+
+pub fn checksum(bytes: &[u8]) -> u32 {
+    let mut crc = flate2::Crc::new();
+    crc.update(bytes);
+    crc.sum()
+}
+
+/// `None` if files with this extension may have a text.
+fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> {
+    if OTHER_ARCHIVES.contains(&extension) {
+        return Some(Body::Document(say!(lang,
+            zh: "只能读zip压缩包，.{extension}请先解压。",
+            en: "Only zip archives are read. Unpack this .{extension} file first.")));
+    }
+    if ["xls", "xlsx"].contains(&extension) {
+        return Some(Body::Document(say!(lang,
+            zh: "读不了.{extension}文件。如果是名单，请另存为CSV。",
+            en: "A .{extension} file can't be read. If it's a list, save it as CSV.")));
+    }
+    // Platforms export typed answers as HTML under this extension.
+    if extension == "doc" && html::is_html(&unix(&String::from_utf8_lossy(bytes))) {
+        return None;
+    }
+    let why = say!(lang,
+        zh: "读不了.{extension}文件，需要链接、纯文本或.docx文件。",
+        en: "A .{extension} file can't be read. It has to be a link, plain text or a .docx file.");
+    if PICTURES.contains(&extension) {
+        return Some(Body::Attachment(why));
+    }
+    DOCUMENTS.contains(&extension).then_some(Body::Document(why))
+}
+
+fn decode(bytes: &[u8], lang: Lang) -> Result<String, String> {
+    let text = encoding::decode(bytes, lang).map_err(|why| unreadable_message(&why, lang))?;
+    if text.contains('\0') {
+        return Err(say!(lang, zh: "这不是文本文件。", en: "This isn't a text file."));
+    }
+    Ok(unix(&text))
+}
+
+pub fn too_long_message(size_max: usize, lang: Lang) -> String {
+    say!(lang,
+        zh: "文件太长，最多{size_max}字节。",
+        en: "The file is too long; at most {size_max} bytes.")
+}
+
+pub fn io_error_message(error: &io::Error, lang: Lang) -> String {
+    unreadable_message(&files::reason(error, lang), lang)
+}
+
+fn unreadable_message(why: &str, lang: Lang) -> String {
+    say!(lang, zh: "文件读不了：{why}。", en: "The file can't be read: {why}.")
+}

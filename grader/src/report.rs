@@ -1,0 +1,63 @@
+//! Stage 5: the table of grades, the instructor's corrections, the gradebook and the summary.
+
+mod answer_advice;
+mod corrections;
+pub mod grade_table;
+pub mod gradebook;
+pub mod save;
+mod stamp;
+mod summary;
+mod ungraded_files;
+mod unstamped;
+
+use crate::judge::{Grades, grade::GradeKind};
+use fencelab::wording::Lang;
+use grade_table::GradeRow;
+use gradebook::Gradebook;
+use save::OldTable;
+use std::path::Path;
+
+/// What came of grading a class.
+pub struct Report {
+    /// The table of grades, with the instructor's corrections.
+    pub csv: String,
+    /// What the instructor has to know and do.
+    pub summary: String,
+    /// Our own grade for each row.
+    pub kinds: Vec<GradeKind>,
+}
+
+/// # Errors
+/// Names the file that can't be written.
+pub fn write(
+    Grades { answers, choices }: &Grades,
+    output: Option<&Path>,
+    gradebook: Option<Gradebook>,
+    lang: Lang,
+) -> Result<Report, String> {
+    let class = answers.class;
+    let graded = class.submissions.iter().zip(choices);
+    let mut rows: Vec<GradeRow> =
+        graded.map(|(submission, choice)| GradeRow::new(submission, choice)).collect();
+    let old_table = match output {
+        Some(path) => save::with_corrections(path, &mut rows, lang)?,
+        None => OldTable::default(),
+    };
+
+    let students = class.students();
+    let kinds: Vec<GradeKind> = choices.iter().map(|choice| choice.grade.kind()).collect();
+    let mut summary = summary::counts(&students, &kinds, &rows, lang);
+    summary +=
+        &answer_advice::sentences(&class.submissions, choices, &answers.extractor.flag, lang);
+    summary += &ungraded_files::sentence(&class.submissions, choices, answers.extractor);
+    summary += &summary::set_aside(&class.set_aside, lang);
+    if class.roster.is_none() {
+        summary += &summary::unclear_owners(&students, &rows, lang);
+    }
+    summary += &old_table.said;
+
+    if let Some(gradebook) = gradebook {
+        summary += &gradebook.fill(&rows, &old_table.corrections, lang)?;
+    }
+    Ok(Report { csv: grade_table::csv(&rows), summary, kinds })
+}

@@ -1,0 +1,120 @@
+//! Saves the table without losing what an instructor has changed in the old one.
+
+use super::{
+    corrections::{self, Corrections},
+    grade_table::{self, GradeRow, SavedTable},
+};
+use crate::listing::first_few;
+use fencelab::{say, wording::Lang};
+use fencelab_files as files;
+use std::{collections::BTreeSet, fs, path::Path};
+
+/// Checks that writing there destroys nothing but earlier grades.
+///
+/// # Errors
+/// Names the file, and says why it's the wrong one.
+pub fn check_output(path: &Path, lang: Lang) -> Result<(), String> {
+    let is_free = !path.is_file() || path.metadata().is_ok_and(|file| file.len() == 0);
+    let why = if !is_free && grade_table::read(path).is_none() {
+        say!(lang,
+            zh: "这个文件已经存在，而且不是成绩表，所以没有覆盖。请换一个文件名",
+            en: "this file exists and isn't a table of grades, so it stays as it is; choose another name")
+    } else if grade_table::OTHER_FORMATS.contains(&&*files::extension(path)) {
+        say!(lang,
+            zh: "grade只能写CSV，请用.csv结尾的文件名。Excel可以打开",
+            en: "grade writes only CSV; choose a name that ends in .csv, which Excel opens")
+    } else {
+        return Ok(());
+    };
+    Err(files::about(path, &why, lang))
+}
+
+/// What became of the table that was there before.
+#[derive(Default)]
+pub struct OldTable {
+    pub corrections: Corrections,
+    /// For the summary.
+    pub said: String,
+}
+
+/// Writes the table, with the corrections of the old one.
+///
+/// # Errors
+/// Names the file that can't be written. The old table is still there.
+pub fn with_corrections(
+    path: &Path,
+    rows: &mut [GradeRow],
+    lang: Lang,
+) -> Result<OldTable, String> {
+    let mut about_old = OldTable::default();
+    if let Some(old) = path.is_file().then(|| grade_table::read(path)).flatten() {
+        about_old.corrections = corrections::carry_over(&old.rows, rows);
+        about_old.said = about_corrections(&about_old.corrections, lang);
+        about_old.said += &back_up(path, &old, rows, lang)?;
+    }
+    // Without the byte order mark, Excel assumes the system's legacy encoding.
+    files::write(path, &["\u{feff}", &grade_table::csv(rows)].concat(), lang)?;
+    Ok(about_old)
+}
+
+fn about_corrections(Corrections { kept, unsure, lost }: &Corrections, lang: Lang) -> String {
+    let mut said = String::new();
+    if !kept.is_empty() {
+        let names = first_few(kept, lang);
+        said += &say!(lang,
+            zh: "保留了你在旧表里改过的result和score：{names}。\n",
+            en: "Your corrections of result and score were kept for: {names}.\n");
+    }
+    if !unsure.is_empty() {
+        let names = first_few(unsure, lang);
+        said += &say!(lang,
+            zh: "其中这几份，我们这次给的分和上次不同。如果学生后来重交过，请再看一下：{names}。\n",
+            en: "For some of those, our own score has changed. If they've handed in new work, look at it: {names}.\n");
+    }
+    if !lost.is_empty() {
+        let names = lost.join(&say!(lang, zh: "、", en: ", "));
+        said += &say!(lang,
+            zh: "这些作业已经变了或者不在了，所以你改过的分数没有保留：{names}。\n",
+            en: "Your corrections weren't kept where the work has changed or is gone: {names}.\n");
+    }
+    said
+}
+
+/// Copies the old table if it has anything that the new one hasn't, and says so.
+fn back_up(path: &Path, old: &SavedTable, rows: &[GradeRow], lang: Lang) -> Result<String, String> {
+    let new_rows = BTreeSet::from_iter(rows);
+    let changed: Vec<&GradeRow> = old.rows.iter().filter(|old| !new_rows.contains(old)).collect();
+    if changed.is_empty() && !old.has_other_cells {
+        return Ok(String::new());
+    }
+    let copy = copy_aside(path, lang)?;
+    let mut said = say!(lang, zh: "旧表另存为{copy}。", en: "The old table is now {copy}.");
+    let new_scores: BTreeSet<_> = rows.iter().map(|row| (&row.who, &row.score)).collect();
+    let mut rescored = Vec::new();
+    for old in changed.into_iter().filter(|old| !old.score.is_empty()) {
+        if !new_scores.contains(&(&old.who, &old.score)) {
+            rescored.push(old.who.clone());
+        }
+    }
+    if !rescored.is_empty() {
+        let names = first_few(&rescored, lang);
+        said += &say!(lang, zh: "这些行的成绩和新表不同：{names}。", en: " These rows differ from the new one: {names}.");
+    }
+    if old.has_other_cells {
+        said +=
+            &say!(lang, zh: "你加的列只在旧表里。", en: " Only it has the columns that you added.");
+    }
+    Ok(said + "\n")
+}
+
+/// Copies `grades.csv` to `grades.old-1.csv`, or the next number that's free. Returns that name.
+///
+/// # Errors
+/// Names the file that can't be written.
+pub fn copy_aside(path: &Path, lang: Lang) -> Result<String, String> {
+    let mut names = (1..u32::MAX).map(|number| path.with_extension(format!("old-{number}.csv")));
+    let copy = names.find(|name| name.symlink_metadata().is_err()).unwrap_or_default();
+    fs::copy(path, &copy)
+        .map_err(|error| files::about(&copy, &files::reason(&error, lang), lang))?;
+    Ok(files::name(&copy))
+}

@@ -1,0 +1,120 @@
+//! What the instructor is told about the class as a whole.
+
+use super::grade_table::GradeRow;
+use crate::{
+    assign::{
+        file_names,
+        roster::SetAside,
+        student::{IdSource, Student},
+    },
+    judge::grade::GradeKind,
+    listing::first_few,
+};
+use fencelab::{printable::visible, say, wording::Lang};
+
+/// Counts the grades, and names the rows that have no score.
+pub fn counts(students: &[&Student], kinds: &[GradeKind], rows: &[GradeRow], lang: Lang) -> String {
+    let mut present = Vec::new();
+    let mut absent = Vec::new();
+    let mut unscored = Vec::new();
+    for ((student, kind), row) in students.iter().zip(kinds).zip(rows) {
+        if student.source == IdSource::Absent {
+            absent.push(row.who.clone());
+            continue;
+        }
+        present.push(*kind);
+        if row.score.is_empty() {
+            unscored.push(if student.source == IdSource::Roster {
+                student.title()
+            } else {
+                row.who.clone()
+            });
+        }
+    }
+    let [passed, failed, unread, stopped] =
+        GradeKind::ALL.map(|wanted| present.iter().filter(|kind| **kind == wanted).count());
+    let mut said = say!(lang,
+        zh: "{passed}份通过，{failed}份未通过，{stopped}份提前停止，{unread}份读不了\n",
+        en: "{passed} passed, {failed} failed, {stopped} stopped, {unread} unreadable\n");
+    if !unscored.is_empty() {
+        let count = unscored.len();
+        let names = first_few(&unscored, lang);
+        said += &say!(lang,
+            zh: "{count}份没法判断，没有给分，请人工查看：{names}。\n",
+            en: "{count} couldn't be judged and got no score. Look at them yourself: {names}.\n");
+    }
+    if !absent.is_empty() {
+        let count = absent.len();
+        let names = first_few(&absent, lang);
+        said += &say!(lang,
+            zh: "名单里有{count}名学生没有找到作业：{names}。\n",
+            en: "No work was found for {count} of the roster's students: {names}.\n");
+    }
+    said
+}
+
+/// Names the rows that may be several students', and those that may be one student's.
+pub fn unclear_owners(students: &[&Student], rows: &[GradeRow], lang: Lang) -> String {
+    let mut said = String::new();
+    let shared =
+        students.iter().zip(rows).filter(|(student, _)| student.source == IdSource::SeveralIds);
+    let shared: Vec<String> = shared.map(|(_, row)| row.who.clone()).collect();
+    if !shared.is_empty() {
+        let names = first_few(&shared, lang);
+        said += &say!(lang,
+            zh: "名字里有几个号码，看不出是谁的作业，所以没有填id：{names}。\n",
+            en: "These have several numbers that could be a student's, so they got no id: {names}.\n");
+    }
+    for group in file_names::lookalikes(students) {
+        let whose: Vec<String> = group.iter().map(|place| rows[*place].who.clone()).collect();
+        let names = first_few(&whose, lang);
+        said += &say!(lang,
+            zh: "看不出是不是同一名学生，所以各占一行：{names}。\n",
+            en: "These may be one student's, but got a row each: {names}.\n");
+    }
+    if !said.is_empty() {
+        said += &say!(lang,
+            zh: "用--roster给出名单，每名学生就正好占一行。\n",
+            en: "To get exactly one row for each student, name your class list with --roster.\n");
+    }
+    said
+}
+
+/// Lists every file and row without an owner, since each may be the work of a student who seems absent.
+pub fn set_aside(work: &SetAside, lang: Lang) -> String {
+    let mut of_nobody = String::new();
+    for place in &work.of_nobody {
+        of_nobody += &format!("  {}\n", on_one_line(place));
+    }
+    let mut of_several = String::new();
+    for (place, students) in &work.of_several {
+        let place = on_one_line(place);
+        let names = first_few(students, lang);
+        of_several += &say!(lang, zh: "  {place}：{names}\n", en: "  {place}: {names}\n");
+    }
+
+    let mut said = String::new();
+    if !of_nobody.is_empty() {
+        said += &say!(lang,
+            zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。其中如果有学生的作业，请把名单里的学号写进文件名或那一行：\n{of_nobody}",
+            en: "These weren't graded, because they match nobody in the roster by id, address or whole name. \
+                 If any is a student's work, put their id from the roster into its name or row:\n{of_nobody}");
+    }
+    if !of_several.is_empty() {
+        said += &say!(lang,
+            zh: "这些作业能对上不止一名学生，没有评分。请在文件名或那一行里只写一个人的学号，名单里也要有学号；合作的作业，给每人复制一份：\n{of_several}",
+            en: "These weren't graded, because they match more than one student. \
+                 Have each file's name or row give only one id, as the roster has it. For a pair, make a copy for each student:\n{of_several}");
+    }
+    if !work.repeaters.is_empty() {
+        let names = first_few(&work.repeaters, lang);
+        said += &say!(lang,
+            zh: "这些学生交了不止一次，只评最后一次：{names}。\n",
+            en: "These students handed in more than once, and only their latest attempt counts: {names}.\n");
+    }
+    said
+}
+
+fn on_one_line(place: &str) -> String {
+    visible(place).replace('\n', " ")
+}
