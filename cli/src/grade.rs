@@ -24,7 +24,7 @@ pub struct Arguments {
     /// Write the CSV to this file, in an encoding that Excel recognises
     #[arg(short, long)]
     output: Option<PathBuf>,
-    /// Your class list, as CSV. Each student in it gets exactly one row, and their latest attempt counts
+    /// Your class list, as CSV, .xlsx or .xls. Each student in it gets exactly one row, and their latest attempt counts
     #[arg(long, value_name = "LIST")]
     roster: Option<PathBuf>,
     /// The file or the column that has each student's answer: price.sql, "*.docx" or "Response 1". May be repeated

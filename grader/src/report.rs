@@ -40,7 +40,7 @@ pub fn write(
     let mut rows: Vec<GradeRow> =
         graded.map(|(submission, choice)| GradeRow::new(submission, choice)).collect();
     let old_table = match output {
-        Some(path) => save::with_corrections(path, &mut rows, lang)?,
+        Some(path) => save::with_corrections(path, &mut rows, &class.submissions, lang)?,
         None => OldTable::default(),
     };
 

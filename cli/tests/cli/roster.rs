@@ -4,11 +4,13 @@ use crate::{
     answers::{RIGHT, WRONG, docx, grade_prices},
     downloads::zip,
     grade::put,
-    support::{fencelab, folder},
+    support::{fencelab, finish, folder},
 };
-use std::fs;
+use std::{fs, process::Command};
 
 const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/sources");
+
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/cases/rosters");
 
 const ROSTER: &str = "Student ID,Name,Email
 2026001,Ana Ruiz,aruiz@example.edu
@@ -155,5 +157,77 @@ fn a_roster_that_cannot_be_read_stops_the_command() {
         let (status, out, err) =
             fencelab(&["grade", "sql-price", &answer, "--roster", &roster, "--lang", lang], "");
         assert!(status == Some(2) && out.is_empty() && err.contains(why), "{err}");
+    }
+}
+
+#[test]
+fn each_case_gives_its_scores() {
+    let cases: Vec<_> = fs::read_dir(CASES).expect("it's there").flatten().collect();
+    assert!(cases.len() >= 10);
+    for case in cases.iter().map(fs::DirEntry::path) {
+        let [arguments, wanted] =
+            ["arguments", "scores"].map(|name| fs::read_to_string(case.join(name)).expect(name));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+        command.current_dir(&case).arg("grade").args(arguments.split_whitespace());
+        let (_, out, err) = finish(&mut command, "");
+
+        let rows = csv::Reader::from_reader(out.as_bytes()).into_records();
+        let scores: Vec<String> = rows.map(|row| row.expect("it's CSV")[5].to_owned()).collect();
+        assert_eq!(scores.join(","), wanted.trim(), "{}: {out}{err}", case.display());
+    }
+}
+
+#[test]
+fn one_students_id_beside_anothers_name_replaces_nobodys_score() {
+    for (ana, bo) in [("2026001", "2026002"), ("11", "12")] {
+        for (headings, gap) in [("Name", ' '), ("姓  名", ' '), ("Vorname,Nachname", ',')] {
+            let roster = format!("Student ID,Name\n{ana},Ana Ruiz\n{bo},Bo Chen\n");
+            let list = format!(
+                "Timestamp,Student ID,{headings},Answer\n\
+                 2026/10/05 9:00,{ana},Ana{gap}Ruiz,\"{RIGHT}\"\n\
+                 2026/10/05 9:10,{bo},Bo{gap}Chen,\"{RIGHT}\"\n\
+                 2026/10/05 9:20,{ana},Bo{gap}Chen,\"{WRONG}\"\n"
+            );
+            let (scores, summary) = scores(&roster, "conflict.csv", &list);
+            assert_eq!(scores, "11", "{list}");
+            assert!(summary.contains("match more than one student"), "{summary}");
+        }
+    }
+}
+
+#[test]
+fn canvas_file_numbers_order_downloads_but_not_the_files_of_one() {
+    let download = zip(&[
+        ("a/ruizana_201_9107_price-1.sql", &WRONG),
+        ("b/ruizana_201_9001_price.sql", &RIGHT),
+        ("a/chenbo_202_9002_one.sql", &WRONG),
+        ("a/chenbo_202_9003_two.sql", &RIGHT),
+        ("b/chenbo_202_9002_one.sql", &WRONG),
+        ("b/chenbo_202_9003_two.sql", &RIGHT),
+        ("a/diazcy_LATE_203_text.html", &RIGHT),
+        ("b/diazcy_203_text.html", &WRONG),
+    ]);
+    assert_eq!(scores(ROSTER, "canvas.zip", download).0, "0-1");
+}
+
+/// Release 334499e7 wrote these stamps.
+#[test]
+fn a_correction_stays_where_the_same_work_is_now_read_better() {
+    for (case, row) in [
+        ("html", "Cy.html,fail,,,Cy,0.5,fail-3524e018"),
+        ("word-tabs", "tab-key.docx,fail,,,tab-key,0.5,fail-6fac9a18"),
+        ("word-online", "online.docx,fail,,,online,0.5,unreadable-8d6fe302"),
+        (
+            "second-download",
+            "quillmara_201_9001_price.sql,fail,,2026001,Mara Quill,0.5,unreadable-705c7ef2",
+        ),
+    ] {
+        let table = format!("who,result,why,id,name,score,stamp\n{row}\n");
+        let table = put(&folder("roster-corrected"), "grades.csv", table);
+        let arguments = fs::read_to_string(format!("{CASES}/{case}/arguments")).expect(case);
+        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+        command.current_dir(format!("{CASES}/{case}")).args(["grade", "-o", &table]);
+        let (_, out, _) = finish(command.args(arguments.split_whitespace()), "");
+        assert!(fs::read_to_string(table).expect(case).contains(",0.5,pass-"), "{case}: {out}");
     }
 }

@@ -1,7 +1,8 @@
 //! One file, cell or link that a student has handed in. Any of them may be the answer.
 
 use crate::read::{
-    content::{self, Content},
+    content::Content,
+    encoding,
     headings::{FEEDBACK, has_any},
     html,
     upload::Upload,
@@ -98,7 +99,7 @@ impl Item {
 }
 
 /// A number that changes when a student hands in something else. Names and order don't count.
-pub fn checksum(items: &[Item]) -> u32 {
+pub fn checksum<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
     let mut checksums = Vec::new();
     for item in items {
         let is_own = !item.has_role(CellRole::Other) && !item.has_role(CellRole::Handout);
@@ -107,5 +108,5 @@ pub fn checksum(items: &[Item]) -> u32 {
         }
     }
     checksums.sort_unstable();
-    content::checksum(checksums.as_flattened())
+    encoding::checksum(checksums.as_flattened())
 }

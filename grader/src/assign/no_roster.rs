@@ -3,7 +3,7 @@
 mod folders;
 
 use super::{
-    bundle::{self, Bundle},
+    bundle::{self, Bundle, Scope},
     detector::AnswerDetector,
     file_names,
     item::{Item, Origin},
@@ -32,9 +32,9 @@ pub fn assign(
     for ((download, name), student) in downloads.into_iter().zip(&names).zip(students) {
         let path = download.path.clone();
         let who = path.to_string_lossy().into_owned();
-        // With `*` in a shell, each download is a student's.
-        let is_student = has_several && student.is_numbered();
-        let bundle = Bundle::new(download, is_student, detector, lang)?;
+        let scope = Scope::new(has_several, student.is_numbered());
+        let is_student = scope == Scope::Student;
+        let bundle = Bundle::new(download, scope, detector, lang)?;
         match whose(bundle, name, is_student, detector, lang) {
             Whose::Link(link) => {
                 all.push((

@@ -11,10 +11,11 @@ use std::{
 /// With this many different names, it's no coincidence that they look like Canvas'.
 const CONVINCING_NAMES: usize = 4;
 
-struct CanvasFile<'n> {
-    student: Student,
+pub struct CanvasFile<'n> {
+    pub student: Student,
+    pub is_late: bool,
     /// A typed answer has none.
-    file_id: Option<&'n str>,
+    pub file_id: Option<&'n str>,
     extension: String,
 }
 
@@ -37,7 +38,7 @@ pub fn of_moodle(file: &str) -> Option<Student> {
 }
 
 /// `NAME_ID_FILEID_…`, `NAME_ID_text.html` or `NAME_ID_link.html`, perhaps with `LATE` before the id.
-fn of_canvas(file: &str) -> Option<CanvasFile<'_>> {
+pub fn of_canvas(file: &str) -> Option<CanvasFile<'_>> {
     let parts: Vec<&str> =
         file.split('_').filter(|part| !["LATE", "late"].contains(part)).collect();
     let is_anonymous = parts.first() == Some(&"anon");
@@ -56,7 +57,8 @@ fn of_canvas(file: &str) -> Option<CanvasFile<'_>> {
     }
     let source = if is_anonymous { IdSource::CanvasAnonymous } else { IdSource::Canvas };
     let extension = files::extension(Path::new(file));
-    Some(CanvasFile { student: Student::new(id, &name, source), file_id, extension })
+    let is_late = file.split('_').take(place + 1).any(|part| part.eq_ignore_ascii_case("late"));
+    Some(CanvasFile { student: Student::new(id, &name, source), is_late, file_id, extension })
 }
 
 fn is_id(word: &str) -> bool {

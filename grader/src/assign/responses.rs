@@ -24,6 +24,8 @@ pub struct Response {
     pub submission: Submission,
     /// The cells that say whose it is.
     pub labels: Vec<String>,
+    /// The cell with the student's id. Empty if the list has none, or only counts its responses.
+    pub stated_id: String,
 }
 
 pub fn is_csv_or_tsv(file: &Path) -> bool {
@@ -58,6 +60,7 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
     let id_column = id_column(&headings, &records);
     let is_counted = id_column.is_some_and(|column| is_counter(column, &records));
     let source = if is_counted { IdSource::Counter } else { IdSource::Columns };
+    let counter = id_column.filter(|column| is_counted && !has_any(&headings[*column], IDS[0]));
     let columns = Columns::new(&headings, &records, detector);
     let (whos, items): (Vec<_>, Vec<_>) =
         records.iter().map(|record| split(record, &columns, detector, lang)).unzip();
@@ -66,14 +69,16 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
     for (((record, who), items), guessed) in records.iter().zip(whos).zip(items).zip(guessed) {
         let named = student(&headings, id_column, &record.cells);
         let labels = match &named {
-            Some(student) => {
-                labels(&headings, &record.cells, student, id_column.filter(|_| is_counted))
-            }
+            Some(student) => labels(&headings, &record.cells, student, counter),
             None => vec![who.clone()],
+        };
+        let stated_id = match &named {
+            Some(student) if counter.is_none() => student.id.clone(),
+            _ => String::new(),
         };
         let student = named.map_or(guessed, |student| Student { source, ..student });
         let who = if who.is_empty() { line_name(record, lang) } else { who };
-        all.push(Response { submission: Submission::new(who, student, items), labels });
+        all.push(Response { submission: Submission::new(who, student, items), labels, stated_id });
     }
     all
 }
@@ -90,7 +95,13 @@ fn labels(
     student: &Student,
     counter: Option<usize>,
 ) -> Vec<String> {
+    let parts = headings.iter().zip(cells).filter(|(heading, _)| headings::is_name_part(heading));
+    let name_parts: Vec<&str> = parts.map(|(_, cell)| cell.trim()).collect();
     let mut labels = vec![student.name.clone()];
+    // `Vorname` and `Nachname`, or `姓` and `名`.
+    if student.name.is_empty() && name_parts.len() > 1 {
+        labels.push(name_parts.join(" "));
+    }
     for (column, (heading, cell)) in headings.iter().zip(cells).enumerate() {
         if headings::is_id(heading) && counter != Some(column) {
             labels.push(cell.trim().to_owned());

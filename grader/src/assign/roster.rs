@@ -2,17 +2,21 @@
 //! the platform, work belongs to the one student whose id, address or name it carries.
 
 mod attempt;
+mod blocks;
 mod cells;
 mod class_list;
+mod clock;
 mod directory;
 mod header;
 mod manifest;
 mod ownership;
+mod remarks;
 mod spelling;
 mod timestamp;
 
 use super::{
     detector::AnswerDetector,
+    item,
     matching::Owner,
     student::{IdSource, Student},
     submission::Submission,
@@ -29,6 +33,8 @@ use std::{collections::BTreeMap, path::Path};
 pub struct SetAside {
     /// The files and rows that match no student.
     pub of_nobody: Vec<String>,
+    /// The files that match no student and can't be read, each with the reason.
+    pub unread: Vec<(String, String)>,
     /// The files and rows that match several, each with those students.
     pub of_several: Vec<(String, Vec<String>)>,
     /// The students who have an earlier attempt.
@@ -70,7 +76,10 @@ impl Roster {
             match &delivery.owner {
                 Owner::One(member) => by_member[*member].push(delivery),
                 _ if !delivery.has_content() => {}
-                Owner::Nobody => set_aside.of_nobody.push(delivery.place),
+                Owner::Nobody => match delivery.why_unread() {
+                    Some(why) => set_aside.unread.push((delivery.place.clone(), why.to_owned())),
+                    None => set_aside.of_nobody.push(delivery.place),
+                },
                 Owner::Several(members) => {
                     for member in members {
                         refusals.entry(*member).or_insert_with(|| why_shared(&delivery, lang));
@@ -82,13 +91,21 @@ impl Roster {
             }
         }
 
+        let why_absent = why_unread(&set_aside, lang);
         let mut class = Vec::new();
         for (place, (member, mut deliveries)) in self.members.iter().zip(by_member).enumerate() {
-            if drop_earlier_attempts(&mut deliveries) {
+            let checksum = item::checksum(deliveries.iter().flat_map(|delivery| &delivery.items));
+            let has_repeated = drop_earlier_attempts(&mut deliveries);
+            if has_repeated {
                 set_aside.repeaters.push(member.title());
             }
             let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
-            class.push(submission(member, deliveries, refusal));
+            let mut submission = submission(member, deliveries, refusal);
+            submission.checksum_of_all = has_repeated.then_some(checksum);
+            if submission.student.source == IdSource::Absent {
+                submission.refusal.clone_from(&why_absent);
+            }
+            class.push(submission);
         }
         Ok((class, set_aside))
     }
@@ -97,8 +114,21 @@ impl Roster {
 /// Returns whether there were any.
 fn drop_earlier_attempts(deliveries: &mut Vec<Delivery>) -> bool {
     let attempts: Vec<_> = deliveries.iter().map(|delivery| delivery.attempt.clone()).collect();
-    deliveries.retain(|delivery| !attempts.iter().any(|other| other.is_after(&delivery.attempt)));
+    let is_latest =
+        |delivery: &Delivery| !attempts.iter().any(|other| other.is_after(&delivery.attempt));
+    // If times and numbers contradict each other, each attempt has a later one.
+    if deliveries.iter().any(is_latest) {
+        deliveries.retain(is_latest);
+    }
     deliveries.len() < attempts.len()
+}
+
+/// A file that wasn't read may have the work of each student who seems absent.
+fn why_unread(set_aside: &SetAside, lang: Lang) -> Option<String> {
+    let (place, why) = set_aside.unread.first()?;
+    Some(say!(lang,
+        zh: "这名学生的作业可能在没能读取的{place}里。{why}",
+        en: "This student's work may be in {place}, which wasn't read. {why}"))
 }
 
 fn why_shared(Delivery { place, .. }: &Delivery, lang: Lang) -> String {
@@ -116,5 +146,6 @@ fn submission(member: &Member, deliveries: Vec<Delivery>, refusal: Option<String
     let student = Student::new(member.id(), member.name(), source);
     let who = deliveries.iter().map(|delivery| delivery.who.clone()).min();
     let items = deliveries.into_iter().flat_map(|delivery| delivery.items).collect();
-    Submission { who: who.unwrap_or_else(|| member.title()), student, items, refusal }
+    let who = who.unwrap_or_else(|| member.title());
+    Submission { refusal, ..Submission::new(who, student, items) }
 }

@@ -10,11 +10,13 @@ pub struct Submission {
     pub items: Vec<Item>,
     /// Why none of it is graded, if so.
     pub refusal: Option<String>,
+    /// The checksum of all attempts together, if an earlier one was left out.
+    pub checksum_of_all: Option<u32>,
 }
 
 impl Submission {
     pub fn new(who: String, student: Student, items: Vec<Item>) -> Self {
-        Self { who, student, items, refusal: None }
+        Self { who, student, items, refusal: None, checksum_of_all: None }
     }
 }
 

@@ -5,7 +5,10 @@ use super::{
     snippet::{Certainty, Snippet},
     starter_code::StarterCode,
 };
-use crate::words::digits;
+use crate::{
+    read::layout::{Indentation, Layout},
+    words::digits,
+};
 use fencelab::program::Document;
 use fencelab_lesson::meanings;
 use std::collections::BTreeSet;
@@ -16,6 +19,28 @@ const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 /// These begin a remark that isn't one of our comments: `read  <-- look here`.
 const REMARK_SIGNS: [&str; 5] = ["<-", "←", "--", "/*", "（"];
+
+/// The errors that wrong indentation causes.
+const INDENT_ERRORS: [&str; 7] = [
+    "bad-indent",
+    "empty-block",
+    "inside-worker",
+    "mixed-indent",
+    "outside-worker",
+    "stray-break",
+    "stray-else",
+];
+
+/// Whether this code could fail only because of how we've converted its document.
+pub fn may_be_misindented(code: &str, layout: &Layout) -> bool {
+    match layout.indentation_of(code) {
+        Indentation::Typed => false,
+        Indentation::Converted => {
+            Document::parse(code).errors().any(|error| INDENT_ERRORS.contains(&error.code()))
+        }
+        Indentation::Estimated => Document::parse(code).is_program,
+    }
+}
 
 /// The text itself if it has no errors, or else its first blocks of code.
 pub fn snippets(text: &str, starter: StarterCode, count_max: usize) -> Vec<Snippet> {

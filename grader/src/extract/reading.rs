@@ -12,6 +12,7 @@ use crate::{
         content::{self, Body},
         encoding::unix,
         headings, html,
+        layout::{DEFAULT_TAB_TWIPS, Layout},
         link::{self, LinkKind},
     },
 };
@@ -110,8 +111,22 @@ pub fn read(item: &Item, starter: StarterCode, lang: Lang) -> Reading {
     if text.len() > TEXT_BYTES_MAX {
         return Reading::Document(content::too_long_message(TEXT_BYTES_MAX, lang));
     }
-    let reading = above_key(text, starter, lang)
-        .unwrap_or_else(|| only_answer(readings(text, starter, lang), starter, lang));
+    let html = html::is_html(text).then_some(text.as_str());
+    let Some(page) = html.map_or(Some(Layout::default()), html::layout) else {
+        return Reading::Document(say!(lang,
+            zh: "HTML的标签嵌套太深，读不了。",
+            en: "This HTML can't be read: its tags are nested too deeply."));
+    };
+    let plain = if html.is_some() { &page.text(DEFAULT_TAB_TWIPS) } else { text };
+    let layout = if html.is_some() { &page } else { &item.content.layout };
+
+    let mut reading = above_key(plain, starter, lang)
+        .unwrap_or_else(|| only_answer(readings(plain, html, starter, lang), starter, lang));
+    if let (StarterCode::Document(_), Some(snippet)) = (starter, reading.snippet())
+        && program::may_be_misindented(&snippet.code, layout)
+    {
+        reading.doubt(Certainty::ConvertedIndent);
+    }
     if item.content.has_pictures && !reading.is_attempt() {
         return Reading::Document(say!(lang,
             zh: "文档的文字里没有答案，里面的图片我们读不了。",
@@ -123,8 +138,7 @@ pub fn read(item: &Item, starter: StarterCode, lang: Lang) -> Reading {
 /// Reads what's above a line such as `正确答案：`, where a platform's export has the instructor's key.
 /// A student could have written that line, too, so what fails above it gets no score. `None` if no
 /// code follows such a line, or if there's neither code nor a place for the student's answer above it.
-fn above_key(text: &str, starter: StarterCode, lang: Lang) -> Option<Reading> {
-    let plain = if html::is_html(text) { html::text(text) } else { text.to_owned() };
+fn above_key(plain: &str, starter: StarterCode, lang: Lang) -> Option<Reading> {
     let lines: Vec<&str> = plain.lines().collect();
     let key = lines.iter().position(|line| is_key_label(line))?;
     let above = lines[..key].join("\n");
@@ -133,7 +147,7 @@ fn above_key(text: &str, starter: StarterCode, lang: Lang) -> Option<Reading> {
     if !has_own_part || snippets(&lines[key..].join("\n"), starter).is_empty() {
         return None;
     }
-    let mut reading = only_answer(readings(&above, starter, lang), starter, lang);
+    let mut reading = only_answer(readings(&above, None, starter, lang), starter, lang);
     reading.doubt(Certainty::Guess);
     Some(if reading.is_attempt() {
         reading
@@ -183,18 +197,14 @@ pub fn snippets(text: &str, starter: StarterCode) -> Vec<Snippet> {
     }
 }
 
-/// The code in a text and in its links, or why there's none.
-fn readings(text: &str, starter: StarterCode, lang: Lang) -> Vec<Reading> {
-    let is_html = html::is_html(text);
-    let plain = if is_html { html::text(text) } else { text.to_owned() };
-    let mut found: Vec<_> = snippets(&plain, starter)
-        .into_iter()
-        .map(|snippet| Reading::of(snippet, starter))
-        .collect();
+/// The code in a text and in its links, or why there's none. `html` is what the text was converted from.
+fn readings(plain: &str, html: Option<&str>, starter: StarterCode, lang: Lang) -> Vec<Reading> {
+    let mut found: Vec<_> =
+        snippets(plain, starter).into_iter().map(|snippet| Reading::of(snippet, starter)).collect();
     // A link in a text without errors is in a comment.
-    let may_link = found.is_empty() || !starter.can_read(&plain);
+    let may_link = found.is_empty() || !starter.can_read(plain);
     // In HTML, a link may be an attribute, or be split by tags.
-    let lines = plain.lines().chain(text.lines().filter(|_| is_html));
+    let lines = plain.lines().chain(html.unwrap_or_default().lines());
     let links = lines.filter(|line| may_link && !is_comment(line)).flat_map(link::find);
     let kind =
         if matches!(starter, StarterCode::Sql(..)) { LinkKind::Sql } else { LinkKind::Timeline };
@@ -206,7 +216,7 @@ fn readings(text: &str, starter: StarterCode, lang: Lang) -> Vec<Reading> {
         }
     }
     doubt_choice(&mut found, starter);
-    if !found.is_empty() || starter.statements(&plain).is_empty() {
+    if !found.is_empty() || starter.statements(plain).is_empty() {
         return found;
     }
     if may_link && plain.lines().any(|line| !is_comment(line) && line.contains("://")) {

@@ -7,6 +7,8 @@ pub enum Certainty {
     Whole,
     /// What we cut off is plain prose.
     AmongProse,
+    /// We turned a document's formatting into spaces, and may have spoiled it. Only a pass has a score.
+    ConvertedIndent,
     /// We cut, joined or chose, and may have spoiled it. Only a pass has a score.
     Guess,
     /// Our reading may also have mended it, so it has no score.

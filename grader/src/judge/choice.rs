@@ -52,13 +52,13 @@ impl<'c> Chooser<'c> {
     }
 
     /// Grades one student, whose candidates are `own`.
-    pub fn choose(&self, student: &Submission, own: &'c [Candidate]) -> Choice<'c> {
+    pub fn choose(&self, submission: &Submission, own: &'c [Candidate]) -> Choice<'c> {
         let lang = self.lang;
         let mut codes: Vec<&Candidate> = own.iter().filter(|code| self.counts(code, own)).collect();
         // The student's own come first, so that the reason is about one of them.
         codes.sort_by_key(|code| code.is_handout);
         let Some(first) = codes.first().copied() else {
-            return Choice::unread(self.why_no_code(student, own), Vec::new());
+            return Choice::unread(self.why_no_code(submission, own), Vec::new());
         };
         if first.is_handout {
             return only_handout(first, own, lang);
@@ -134,15 +134,15 @@ impl<'c> Chooser<'c> {
         }
     }
 
-    fn why_no_code(&self, student: &Submission, own: &[Candidate]) -> String {
+    fn why_no_code(&self, submission: &Submission, own: &[Candidate]) -> String {
         let lang = self.lang;
-        if let Some(why) = &student.refusal {
+        if let Some(why) = &submission.refusal {
             return why.clone();
         }
-        if student.student.source == IdSource::Absent {
+        if submission.student.source == IdSource::Absent {
             return say!(lang, zh: "没有找到这名学生的作业。", en: "No work of this student was found.");
         }
-        if self.flag.select(&student.items).len() > FILES_MAX {
+        if self.flag.select(&submission.items).len() > FILES_MAX {
             return say!(lang,
                 zh: "这里的文件超过{FILES_MAX}个。如果这是全班的文件夹，请直接写它的路径。",
                 en: "There are more than {FILES_MAX} files here. If this folder has the whole class, grade it by itself.");
@@ -151,13 +151,13 @@ impl<'c> Chooser<'c> {
         if let Some(candidate) = filled.min_by_key(|other| other.reading.rank()) {
             return self.grade(candidate).why().to_owned();
         }
-        let mut others = student.items.iter().filter(|item| !item.content.is_empty());
+        let mut others = submission.items.iter().filter(|item| !item.content.is_empty());
         match others.next().map(|item| &item.origin) {
             Some(Origin::Cell { .. }) if !self.flag.is_given() => {
                 say!(lang, zh: "这一行没有链接，也没有代码。", en: "There is no link and no code on this line.")
             }
             Some(_) if own.is_empty() => {
-                let files = student.items.iter().filter(|item| !item.content.is_empty());
+                let files = submission.items.iter().filter(|item| !item.content.is_empty());
                 let names = files.map(Item::name).collect::<Vec<_>>().join(", ");
                 say!(lang,
                     zh: "没有--answer指定的文件或列，只有：{names}。",

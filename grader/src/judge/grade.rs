@@ -91,6 +91,9 @@ impl Grade {
             (Certainty::Guess, Self::Fail(why)) => say!(lang,
                 zh: "不确定哪些内容是答案。下面说的是我们选的那部分。{why}",
                 en: "It isn't clear which part is the answer. This is about the part that we chose. {why}"),
+            (Certainty::ConvertedIndent, Self::Fail(why)) => say!(lang,
+                zh: "文档的缩进可能没有转换对，请人工查看。{why}",
+                en: "We may have misread this document's indentation, so look at it yourself. {why}"),
             (_, grade) => return grade,
         };
         Self::Unread(why)

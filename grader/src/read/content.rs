@@ -2,8 +2,10 @@
 
 use super::{
     blackboard, docx,
-    encoding::{self, unix},
+    encoding::{self, checksum, unix},
     html,
+    layout::Layout,
+    workbook,
 };
 use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use fencelab_files as files;
@@ -41,6 +43,8 @@ pub struct Content {
     pub checksum: u32,
     /// Whether the text is from a document that also has pictures.
     pub has_pictures: bool,
+    /// How a Word document's lines were indented.
+    pub layout: Layout,
     /// The student's name and id, if a platform has written them above the text.
     pub sender: Option<String>,
 }
@@ -56,7 +60,13 @@ impl Content {
     }
 
     fn new(body: Body, bytes: &[u8]) -> Self {
-        Self { body, checksum: checksum(bytes), has_pictures: false, sender: None }
+        Self {
+            body,
+            checksum: checksum(bytes),
+            has_pictures: false,
+            layout: Layout::default(),
+            sender: None,
+        }
     }
 
     /// Reads the file with this name.
@@ -91,7 +101,11 @@ impl Content {
                 en: "This .docx file can't be read: it's damaged, has a password, or is too large.");
             return Self::new(Body::Document(why), bytes);
         };
-        Self { has_pictures: document.has_pictures, ..Self::new(Body::Text(document.text), bytes) }
+        Self {
+            has_pictures: document.has_pictures,
+            layout: document.layout,
+            ..Self::new(Body::Text(document.text), bytes)
+        }
     }
 
     fn of_text_file(extension: &str, text: &str) -> Self {
@@ -117,12 +131,6 @@ impl Content {
     }
 }
 
-pub fn checksum(bytes: &[u8]) -> u32 {
-    let mut crc = flate2::Crc::new();
-    crc.update(bytes);
-    crc.sum()
-}
-
 /// `None` if files with this extension may have a text.
 fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> {
     if OTHER_ARCHIVES.contains(&extension) {
@@ -130,10 +138,10 @@ fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> 
             zh: "只能读zip压缩包，.{extension}请先解压。",
             en: "Only zip archives are read. Unpack this .{extension} file first.")));
     }
-    if ["xls", "xlsx"].contains(&extension) {
+    if workbook::EXTENSIONS.contains(&extension) {
         return Some(Body::Document(say!(lang,
-            zh: "读不了.{extension}文件。如果是名单，请另存为CSV。",
-            en: "A .{extension} file can't be read. If it's a list, save it as CSV.")));
+            zh: "只有全班的答案表可以是.{extension}文件，而且要在命令里单独写它的路径。",
+            en: "A .{extension} file is only read as a list of the class's answers, and only if the command names it by itself.")));
     }
     // Platforms export typed answers as HTML under this extension.
     if extension == "doc" && html::is_html(&unix(&String::from_utf8_lossy(bytes))) {

@@ -1,5 +1,6 @@
-//! Reads the text of a Word document: a zip whose `word/document.xml` has the paragraphs.
+//! Reads the text of a Word document: a zip of XML parts, whose relationships say which has the paragraphs.
 
+use super::layout::{DEFAULT_TAB_TWIPS, FormattedLine, Layout, LineFormat, TWIPS_PER_SPACE};
 use quick_xml::{
     Reader,
     events::{BytesStart, Event},
@@ -13,29 +14,71 @@ const XML_BYTES_MAX: u64 = 16 << 20;
 /// for old versions of Word.
 const HIDDEN: [&str; 5] = ["del", "moveFrom", "pPrChange", "rPrChange", "Fallback"];
 
-/// Word's indent button adds 420 or 720 twips, which become two or three spaces.
-const TWIPS_PER_SPACE: u16 = 210;
-
 #[derive(Default)]
-pub struct Document {
+pub struct WordDocument {
     /// A line for each paragraph, without what's crossed out.
     pub text: String,
     pub has_pictures: bool,
+    pub layout: Layout,
 }
 
 /// `None` if it's damaged, has a password or is too large.
-pub fn read(bytes: &[u8]) -> Option<Document> {
+pub fn read(bytes: &[u8]) -> Option<WordDocument> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    let entry = archive.by_name("word/document.xml").ok()?;
+    let main = related_part(&mut archive, "", "/officeDocument");
+    let main = main.as_deref().unwrap_or("word/document.xml");
+    let tab_twips = tab_twips(&mut archive, main).unwrap_or(DEFAULT_TAB_TWIPS);
+    parse(&part(&mut archive, main)?, tab_twips)
+}
+
+type Package<'b> = ZipArchive<Cursor<&'b [u8]>>;
+
+fn part(archive: &mut Package, name: &str) -> Option<String> {
+    let entry = archive.by_name(name).ok()?;
     if entry.size() > XML_BYTES_MAX {
         return None;
     }
     let mut xml = String::new();
     entry.take(XML_BYTES_MAX + 1).read_to_string(&mut xml).ok()?;
-    parse(&xml)
+    Some(xml)
 }
 
-fn parse(xml: &str) -> Option<Document> {
+/// The name of the part that `source` has this kind of relationship to. The package itself has an empty name.
+fn related_part(archive: &mut Package, source: &str, kind: &str) -> Option<String> {
+    let (folder, name) = source.split_at(source.rfind('/').map_or(0, |slash| slash + 1));
+    let xml = part(archive, &format!("{folder}_rels/{name}.rels"))?;
+    let relationship = find_element(&xml, |element| {
+        attribute(element, "Type").is_some_and(|own| own.ends_with(kind))
+    })?;
+    let target = attribute(&relationship, "Target")?;
+    Some(match target.strip_prefix('/') {
+        Some(absolute) => absolute.to_owned(),
+        None => format!("{folder}{}", target.trim_start_matches("./")),
+    })
+}
+
+/// Tab stops are closer together in Chinese Word.
+fn tab_twips(archive: &mut Package, main: &str) -> Option<usize> {
+    let name = related_part(archive, main, "/settings")?;
+    let xml = part(archive, &name)?;
+    let setting = find_element(&xml, |element| element.local_name().as_ref() == "defaultTabStop")?;
+    length(&setting, "val").filter(|twips| *twips >= TWIPS_PER_SPACE)
+}
+
+fn find_element(xml: &str, is_wanted: impl Fn(&BytesStart) -> bool) -> Option<BytesStart<'_>> {
+    let mut reader = Reader::from_str(xml);
+    loop {
+        match reader.read_event().ok()? {
+            Event::Start(element) | Event::Empty(element) if is_wanted(&element) => {
+                return Some(element);
+            }
+            Event::Eof => return None,
+            _ => {}
+        }
+    }
+}
+
+fn parse(xml: &str, tab_twips: usize) -> Option<WordDocument> {
     let mut reader = Reader::from_str(xml);
     reader.config_mut().expand_empty_elements = true;
     let mut parser = Parser::default();
@@ -51,7 +94,7 @@ fn parse(xml: &str) -> Option<Document> {
             Event::GeneralRef(name) => {
                 parser.add_text(&html_escape::decode_html_entities(&format!("&{};", &*name)));
             }
-            Event::Eof => return Some(parser.document),
+            Event::Eof => return Some(parser.finish(tab_twips)),
             _ => {}
         }
     }
@@ -60,7 +103,10 @@ fn parse(xml: &str) -> Option<Document> {
 /// Word keeps text in runs (`r`), each with one format.
 #[derive(Default)]
 struct Parser {
-    document: Document,
+    document: WordDocument,
+    line: FormattedLine,
+    /// The indent of the paragraph's lines after its first.
+    left_twips: usize,
     is_in_shown_run: bool,
     is_in_text: bool,
 }
@@ -72,9 +118,23 @@ impl Parser {
             "t" => self.is_in_text = true,
             "strike" | "dstrike" | "vanish" if is_on(element) => self.is_in_shown_run = false,
             "tab" => self.add_to_run("\t"),
-            "br" | "cr" => self.add_to_run("\n"),
+            "br" | "cr" if self.is_in_shown_run => {
+                let style = self.line.format.style.clone();
+                self.begin_line(LineFormat { twips: self.left_twips, style });
+            }
             "noBreakHyphen" => self.add_to_run("-"),
-            "ind" => self.document.text += &" ".repeat(indent(element)),
+            "ind" => {
+                self.left_twips = indent(element, "left").max(indent(element, "start"));
+                let first_line = self.left_twips + indent(element, "firstLine");
+                self.line.format.twips = first_line.saturating_sub(indent(element, "hanging"));
+            }
+            "pStyle" | "ilvl" | "tabs" => {
+                self.line.format.style = format!(
+                    "{} {}",
+                    element.local_name().as_ref(),
+                    attribute(element, "val").unwrap_or_default()
+                );
+            }
             "blip" | "imagedata" => self.document.has_pictures = true,
             _ => {}
         }
@@ -84,9 +144,22 @@ impl Parser {
         match name {
             "r" => self.is_in_shown_run = false,
             "t" => self.is_in_text = false,
-            "p" => self.document.text.push('\n'),
+            "p" => {
+                self.left_twips = 0;
+                self.begin_line(LineFormat::default());
+            }
             _ => {}
         }
+    }
+
+    fn begin_line(&mut self, format: LineFormat) {
+        self.document.layout.lines.push(std::mem::take(&mut self.line));
+        self.line.format = format;
+    }
+
+    fn finish(mut self, tab_twips: usize) -> WordDocument {
+        self.document.layout.lines.push(self.line);
+        WordDocument { text: self.document.layout.text(tab_twips), ..self.document }
     }
 
     fn add_text(&mut self, text: &str) {
@@ -97,7 +170,7 @@ impl Parser {
 
     fn add_to_run(&mut self, text: &str) {
         if self.is_in_shown_run {
-            self.document.text += text;
+            self.line.text += text;
         }
     }
 }
@@ -112,14 +185,14 @@ fn is_on(format: &BytesStart) -> bool {
     attribute(format, "val").is_none_or(|value| !["0", "false", "off"].contains(&&*value))
 }
 
-/// How many spaces a paragraph's indentation stands for.
-fn indent(element: &BytesStart) -> usize {
-    let mut spaces = 0;
-    for name in ["left", "start", "firstLine"] {
-        let twips = attribute(element, name).and_then(|value| value.parse::<u16>().ok());
-        spaces += usize::from(twips.unwrap_or(0) / TWIPS_PER_SPACE);
-    }
-    spaces
+fn length(element: &BytesStart, name: &str) -> Option<usize> {
+    attribute(element, name)?.parse::<u16>().ok().map(usize::from)
+}
+
+/// In twips. Chinese Word may give an indent only in hundredths of a character.
+fn indent(element: &BytesStart, name: &str) -> usize {
+    let hundredths = length(element, &format!("{name}Chars")).unwrap_or(0);
+    length(element, name).unwrap_or(hundredths * TWIPS_PER_SPACE / 100)
 }
 
 #[cfg(test)]
@@ -137,9 +210,9 @@ mod tests {
             <w:p/>
             <w:p><w:pPr><w:ind w:left="420"/></w:pPr><w:r><w:t>read</w:t><a:blip/></w:r></w:p>
             </w:body></w:document>"#;
-        let document = parse(xml).expect("it's XML");
-        assert_eq!(document.text, "a < b\n\t新\n\n  read\n");
+        let document = parse(xml, 420).expect("it's XML");
+        assert_eq!(document.text, "a < b\n  新\n\n  read\n");
         assert!(document.has_pictures);
-        assert!(parse("<w:p></w:r>").is_none());
+        assert!(parse("<w:p></w:r>", 420).is_none());
     }
 }

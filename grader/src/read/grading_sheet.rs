@@ -8,7 +8,7 @@ use fencelab::{say, wording::Lang};
 use std::ops::Range;
 
 /// How many rows an instructor may have put above the header.
-const TITLE_ROWS_MAX: usize = 10;
+const TITLE_ROWS_MAX: usize = 200;
 
 /// A platform's sheet, with one assignment's column.
 pub struct GradingSheet {
@@ -96,8 +96,8 @@ fn rows(table: &Table, delimiter: u8) -> Vec<Vec<String>> {
 /// The place of Canvas' header, and those of its columns `ID` and `Section`.
 fn canvas_header(rows: &[Vec<String>]) -> Option<(usize, [usize; 2])> {
     rows.iter().take(TITLE_ROWS_MAX + 1).enumerate().find_map(|(place, row)| {
-        let id = row.iter().position(|cell| cell == "ID")?;
-        let section = row.iter().position(|cell| cell == "Section")?;
+        let id = row.iter().position(|cell| cell.trim() == "ID")?;
+        let section = row.iter().position(|cell| cell.trim() == "Section")?;
         Some((place, [id, section]))
     })
 }

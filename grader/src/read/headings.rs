@@ -1,6 +1,6 @@
 //! What the headings and the extra rows of a list or a roster mean, in Chinese and English.
 
-use crate::words::digits;
+use crate::words::{digits, is_chinese};
 
 /// Words in the heading of a column of ids, the surest first.
 pub const IDS: [&[&str]; 3] = [
@@ -89,6 +89,27 @@ const TOTALS: &[&str] = &[
     "共人",
 ];
 
+/// Words in the headings of first names and of last names.
+const FIRST_NAMES: &[&str] =
+    &["first name", "firstname", "given name", "forename", "vorname", "prénom", "nombre", "名字"];
+
+const LAST_NAMES: &[&str] = &[
+    "last name",
+    "lastname",
+    "family name",
+    "surname",
+    "nachname",
+    "nom",
+    "apellido",
+    "apellidos",
+    "姓氏",
+];
+
+/// The same as a whole heading: `Last Access` and `姓名` are neither.
+const SHORT_FIRST_NAMES: [&str; 2] = ["first", "名"];
+
+const SHORT_LAST_NAMES: [&str; 2] = ["last", "姓"];
+
 /// Whether a heading has one of these words.
 pub fn has_any(heading: &str, words: &[&str]) -> bool {
     let spaced = format!(" {} ", letters(heading));
@@ -129,9 +150,28 @@ fn may_be_personal(cell: &str) -> bool {
     cell.starts_with(char::is_alphabetic) && digits(cell) == 0 || cell.contains('@')
 }
 
-/// The words of a heading, in small letters and with single spaces.
+/// The words of a heading, in small letters and with single spaces. Chinese has none: printed
+/// lists pad `姓名` to `姓  名`.
 pub fn letters(heading: &str) -> String {
     let lower = heading.to_lowercase();
     let words = lower.split(|sign: char| !sign.is_alphabetic()).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join(" ")
+    let mut joined = String::new();
+    for word in words {
+        let is_padding = joined.ends_with(is_chinese) && word.starts_with(is_chinese);
+        if !joined.is_empty() && !is_padding {
+            joined.push(' ');
+        }
+        joined += word;
+    }
+    joined
+}
+
+pub fn is_name_part(heading: &str) -> bool {
+    let is_last_name =
+        has_any(heading, LAST_NAMES) || SHORT_LAST_NAMES.contains(&&*letters(heading));
+    (is_first_name(heading) || is_last_name) && !is_about_others(heading)
+}
+
+pub fn is_first_name(heading: &str) -> bool {
+    has_any(heading, FIRST_NAMES) || SHORT_FIRST_NAMES.contains(&&*letters(heading))
 }

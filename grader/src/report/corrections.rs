@@ -3,7 +3,10 @@
 
 use super::{grade_table::GradeRow, stamp::Stamp, unstamped};
 use crate::{
-    assign::matching::{StudentIndex, Students},
+    assign::{
+        matching::{StudentIndex, Students},
+        submission::Submission,
+    },
     judge::grade::GradeKind,
     read::table::parse_number,
 };
@@ -37,7 +40,11 @@ const WITHOUT_STAMP: &[IsSameWork] = &[
 ];
 
 /// Writes the old rows' corrections into the new ones.
-pub fn carry_over(old_rows: &[GradeRow], rows: &mut [GradeRow]) -> Corrections {
+pub fn carry_over(
+    old_rows: &[GradeRow],
+    rows: &mut [GradeRow],
+    class: &[Submission],
+) -> Corrections {
     let mut corrections = Corrections::default();
     let old_index = RowIndex::new(old_rows);
     let new_index = RowIndex::new(rows);
@@ -45,7 +52,11 @@ pub fn carry_over(old_rows: &[GradeRow], rows: &mut [GradeRow]) -> Corrections {
         let stamp = Stamp::parse(&old.stamp);
         let given = stamp.map_or_else(|| unstamped::grade(old), |stamp| stamp.kind);
         let Some(correction) = Correction::of(old, given) else { continue };
-        let Some(place) = place_of(old, (old_rows, &old_index), (rows, &new_index)) else {
+        let place = place_of(old, (old_rows, &old_index), (rows, &new_index)).or_else(|| {
+            let mut related = new_index.related_to(old).into_iter();
+            related.find(|place| is_for_all_attempts(old, &rows[*place], &class[*place]))
+        });
+        let Some(place) = place else {
             corrections.lost.push(old.who.clone());
             continue;
         };
@@ -138,6 +149,12 @@ fn place_of(
         }
     }
     None
+}
+
+/// Whether the old row is about the same work, from a release that couldn't put its attempts in order.
+fn is_for_all_attempts(old: &GradeRow, new: &GradeRow, submission: &Submission) -> bool {
+    let has_same_work = checksum(old).is_some() && checksum(old) == submission.checksum_of_all;
+    has_same_work && old.id == new.id && old.name == new.name
 }
 
 fn checksum(row: &GradeRow) -> Option<u32> {

@@ -4,7 +4,7 @@ use super::{
     corrections::{self, Corrections},
     grade_table::{self, GradeRow, SavedTable},
 };
-use crate::listing::first_few;
+use crate::{assign::submission::Submission, listing::first_few};
 use fencelab::{say, wording::Lang};
 use fencelab_files as files;
 use std::{collections::BTreeSet, fs, path::Path};
@@ -44,11 +44,12 @@ pub struct OldTable {
 pub fn with_corrections(
     path: &Path,
     rows: &mut [GradeRow],
+    class: &[Submission],
     lang: Lang,
 ) -> Result<OldTable, String> {
     let mut about_old = OldTable::default();
     if let Some(old) = path.is_file().then(|| grade_table::read(path)).flatten() {
-        about_old.corrections = corrections::carry_over(&old.rows, rows);
+        about_old.corrections = corrections::carry_over(&old.rows, rows, class);
         about_old.said = about_corrections(&about_old.corrections, lang);
         about_old.said += &back_up(path, &old, rows, lang)?;
     }

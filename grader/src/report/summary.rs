@@ -94,6 +94,12 @@ pub fn set_aside(work: &SetAside, lang: Lang) -> String {
     }
 
     let mut said = String::new();
+    for (place, why) in &work.unread {
+        let place = on_one_line(place);
+        said += &say!(lang,
+            zh: "{place}没能读取，文件名也对不上名单里的学生。{why}\n",
+            en: "{place} wasn't read, and its name matches nobody in the roster. {why}\n");
+    }
     if !of_nobody.is_empty() {
         said += &say!(lang,
             zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。其中如果有学生的作业，请把名单里的学号写进文件名或那一行：\n{of_nobody}",

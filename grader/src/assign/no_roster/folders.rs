@@ -62,7 +62,10 @@ pub fn submissions(
             Item::of_file(upload, has_prefix)
         });
         let key = file_names::merge_key(&who, &student);
-        all.push((Some(key), Submission { who, student, items: items.collect(), refusal }));
+        all.push((
+            Some(key),
+            Submission { refusal, ..Submission::new(who, student, items.collect()) },
+        ));
     }
     merge_by_key(all)
 }

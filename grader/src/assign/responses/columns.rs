@@ -103,7 +103,8 @@ impl<'h> Columns<'h> {
         let all: Vec<Column> = (0..width)
             .map(|place| Column::new(place, columns.heading(place), records, detector))
             .collect();
-        for column in &all {
+        for column in all.iter().filter(|column| column.is_constant || !column.attempts.is_empty())
+        {
             for other in all.iter().filter(|other| other.place != column.place) {
                 if column.is_handout_beside(other) {
                     columns.handouts.insert(column.place);

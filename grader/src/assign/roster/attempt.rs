@@ -6,22 +6,48 @@ use super::{spelling::atoms, timestamp::Timestamp};
 /// A number after one of these words counts attempts.
 const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Attempt {
     /// The folders around a file, and its name if that names the student. What a student calls the
     /// files in their own folder says nothing about attempts.
     pub path: Vec<String>,
     /// From a list's cell, or from a manifest.
     pub time: Option<Timestamp>,
+    pub canvas: Option<CanvasAttempt>,
+}
+
+/// One student's files in one of Canvas' downloads, which has only their latest attempt.
+#[derive(Clone)]
+pub struct CanvasAttempt {
+    pub user_id: String,
+    pub is_late: bool,
+    /// Canvas numbers files as they're uploaded. A typed answer has no number.
+    pub last_file_id: Option<u64>,
+}
+
+impl CanvasAttempt {
+    fn is_after(&self, other: &Self) -> bool {
+        let is_later = match self.last_file_id.zip(other.last_file_id) {
+            Some((own, its)) => own > its,
+            None => self.is_late && !other.is_late,
+        };
+        is_later && self.user_id == other.user_id
+    }
 }
 
 impl Attempt {
     pub fn is_after(&self, other: &Self) -> bool {
-        let shared = self.path.iter().zip(&other.path).take_while(|(own, its)| own == its).count();
-        if let Some((own, its)) = self.time_below(shared).zip(other.time_below(shared))
-            && own != its
+        if let (Some(own), Some(its)) = (&self.canvas, &other.canvas)
+            && (own.is_after(its) || its.is_after(own))
         {
             return own.is_after(its);
+        }
+
+        let shared = self.path.iter().zip(&other.path).take_while(|(own, its)| own == its).count();
+        if let Some((own, its)) = self.time_below(shared).zip(other.time_below(shared))
+            && !own.is_same(&its)
+        {
+            return own.is_after(&its);
         }
         let names = self.path.get(shared).zip(other.path.get(shared));
         names.is_some_and(|(own, its)| has_higher_number(own, its))
@@ -30,7 +56,7 @@ impl Attempt {
     /// A time in the `shared` folders is that of the download.
     fn time_below(&self, shared: usize) -> Option<Timestamp> {
         let names: Vec<&str> = self.path[shared..].iter().map(String::as_str).collect();
-        self.time.or_else(|| Timestamp::find(&names))
+        self.time.clone().or_else(|| Timestamp::find(&names))
     }
 }
 
@@ -75,7 +101,7 @@ mod tests {
     use super::*;
 
     fn attempt(path: &str) -> Attempt {
-        Attempt { path: path.split('/').map(str::to_owned).collect(), time: None }
+        Attempt { path: path.split('/').map(str::to_owned).collect(), ..Attempt::default() }
     }
 
     #[test]

@@ -2,27 +2,29 @@
 //! be in any language or missing, so a column's cells also say what it is.
 
 use super::{
+    blocks,
     cells::{
-        is_address, is_participant, is_usable_id, look_alike, looks_like_name, looks_like_number,
-        looks_like_username, plain_id,
+        has_id, is_address, is_participant, is_usable_id, looks_like_name, looks_like_number,
+        looks_like_username, plain_id, unformatted_number,
     },
-    header::{header, is_first_name, is_known, is_name_part},
+    header::{header, is_known, is_plain_heading},
+    remarks,
 };
 use crate::{
     assign::student::{IdSource, Student},
     read::{
-        encoding::{self, unix},
-        headings::{self, IDS, has_any},
-        table::{self, Record, Table, filled_count},
+        headings::{self, IDS, has_any, is_first_name, is_name_part},
+        table::{self, Record},
+        workbook::{self, Worksheet},
     },
     words::is_chinese,
 };
 use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_files as files;
-use std::{collections::BTreeSet, fs, path::Path};
-
-/// How `.xlsx`, `.xls` and `.pdf` files begin.
-const SPREADSHEET_SIGNATURES: [&[u8]; 3] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF"];
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
 
 /// Names that platforms leave out of their files.
 const UNUSED_NAMES: &[&str] = &["middle", "nickname", "phonetic", "preferred"];
@@ -57,20 +59,34 @@ impl Member {
 /// Names the file, and says why it's no class list.
 pub fn read(path: &Path, lang: Lang) -> Result<Vec<Member>, String> {
     let refuse = |why: String| files::about(path, &why, lang);
-    let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
-    // Blackboard exports plain text as `.xls`, so the file's first bytes decide.
-    if SPREADSHEET_SIGNATURES.iter().any(|signature| bytes.starts_with(signature)) {
-        return Err(refuse(say!(lang,
-            zh: "--roster要用CSV文件，请把名单另存为CSV",
-            en: "--roster needs a CSV file; save the class list as one")));
+    let mut sheets = workbook::read(path, lang).map_err(refuse)?;
+    sheets.retain(|sheet| !sheet.table.records.is_empty());
+    if sheets.len() > 1 && sheets.iter().any(has_students) {
+        sheets.retain(has_students);
     }
-    let text = encoding::decode(&bytes, lang).map_err(refuse)?;
-    parse(&unix(&text), lang).map_err(refuse)
+    let table = workbook::only_sheet(sheets, lang).map_err(refuse)?;
+    members(&table.map(|table| table.records).unwrap_or_default(), lang).map_err(refuse)
 }
 
-fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
-    let table = ClassList::new(&Table::parse(text).records);
+/// Whether a sheet has ids, or names below a heading. A sheet of notes has neither.
+fn has_students(sheet: &Worksheet) -> bool {
+    let list = ClassList::new(&sheet.table.records);
+    let has_heading = list.headings.iter().any(|heading| is_plain_heading(heading));
+    let has_ids =
+        list.id_columns().iter().any(|column| list.cells(*column).into_iter().any(has_id));
+    !list.rows.is_empty() && (has_heading || has_ids)
+}
+
+fn members(records: &[Record], lang: Lang) -> Result<Vec<Member>, String> {
+    let table = ClassList::new(records);
     let id_columns = table.id_columns();
+    if let Some(row) = table.row_of_two_students(&id_columns) {
+        let row = visible(&row.join(","));
+        return Err(say!(lang,
+            zh: "名单的一行里好像有两名学生：{row}。请改成每行一人，或者给每一栏都写上“学号”和“姓名”表头",
+            en: "a row of the class list seems to have two students: {row}. Give each student a row, \
+                 or give each block the headings “Student ID” and “Name”"));
+    }
     let name_columns = table.name_columns(&id_columns);
     if id_columns.is_empty() && name_columns.is_empty() && !table.rows.is_empty() {
         let first_row = visible(&table.first_row);
@@ -82,8 +98,10 @@ fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
     let mut members = Vec::new();
     let mut seen = BTreeSet::new();
     for row in &table.rows {
-        let mut ids: Vec<String> =
-            id_columns.iter().map(|column| plain_id(&row[*column])).collect();
+        let cells = id_columns.iter().map(|column| &*row[*column]);
+        let mut ids: Vec<String> = cells.clone().map(plain_id).collect();
+        // Some schools' numbers really have dots, and then files may have them too.
+        ids.extend(cells.filter(|cell| unformatted_number(cell).is_some()).map(str::to_owned));
         ids.retain(|id| is_usable_id(id));
         let mut names: Vec<String> =
             name_columns.iter().map(|parts| whole_name(row, parts)).collect();
@@ -122,11 +140,44 @@ impl ClassList {
                 rows.push(cells.iter().map(|cell| cell.trim().to_owned()).collect::<Vec<_>>());
             }
         }
-        drop_remarks(&mut rows);
+        remarks::drop_signature_lines(&mut rows, &headings);
+        if let Some(blocks) = blocks::side_by_side(&headings) {
+            table::pad(&mut rows, headings.len());
+            rows = blocks::stacked(&rows, &headings, &blocks);
+            headings.truncate(blocks[0].end);
+            // The last block may have room for these below its students.
+            rows.retain(|row| !headings::is_total(row));
+            remarks::drop_signature_lines(&mut rows, &headings);
+        }
+        remarks::drop_remarks(&mut rows);
+
         let width = table::pad(&mut rows, headings.len());
         headings.resize(width, String::new());
         let first_row = records.first().map(|record| record.text.clone()).unwrap_or_default();
         Self { headings, rows, first_row }
+    }
+
+    /// Finds blocks that their headings don't tell apart. The first row has a student in each block.
+    fn row_of_two_students(&self, id_columns: &[usize]) -> Option<&Vec<String>> {
+        let name_count = self
+            .headings
+            .iter()
+            .filter(|heading| headings::is_name(heading) && !is_name_part(heading))
+            .count();
+        let may_have_blocks =
+            name_count > 1 || !self.headings.iter().any(|heading| headings::is_name(heading));
+        let row = self.rows.first()?;
+        let numbers = id_columns.iter().filter(|column| {
+            is_number_column(&self.headings[**column]) && !row[**column].is_empty()
+        });
+        let mut by_heading = BTreeMap::new();
+        for &column in numbers {
+            let first = *by_heading.entry(&self.headings[column]).or_insert(column);
+            if row[first] != row[column] {
+                return Some(row);
+            }
+        }
+        (may_have_blocks && blocks::has_two_students(row, id_columns)).then_some(row)
     }
 
     /// The cells of a column that aren't empty.
@@ -217,21 +268,6 @@ impl ClassList {
     }
 }
 
-/// Drops titles and footers, such as `Exported on 5 October`: they have one cell, where students
-/// have several. A student may have only one, too, but it looks like the others in its column.
-fn drop_remarks(rows: &mut Vec<Vec<String>>) {
-    let wide_rows: Vec<Vec<String>> =
-        rows.iter().filter(|row| filled_count(row) > 1).cloned().collect();
-    if 2 * wide_rows.len() < rows.len() {
-        return;
-    }
-    rows.retain(|row| {
-        let Some(column) = row.iter().position(|cell| !cell.is_empty()) else { return false };
-        let mut others = wide_rows.iter().filter_map(|other| other.get(column));
-        filled_count(row) > 1 || others.any(|other| look_alike(&row[column], other))
-    });
-}
-
 /// Whether a heading plainly says "student number". Under another one, 1, 2, 3 only counts the rows.
 fn is_number_column(heading: &str) -> bool {
     has_any(heading, IDS[0])
@@ -251,6 +287,11 @@ fn whole_name(row: &[String], columns: &[usize]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::read::table::Table;
+
+    fn parse(text: &str, lang: Lang) -> Result<Vec<Member>, String> {
+        members(&Table::parse(text).records, lang)
+    }
 
     fn titles(text: &str) -> String {
         let members = parse(text, Lang::En).expect(text);
@@ -311,6 +352,55 @@ mod tests {
         ] {
             assert_eq!(titles(text), students, "{text}");
         }
+    }
+
+    #[test]
+    fn a_printed_list_has_the_same_students() {
+        let title = "Term,Fall\nInstructor,lee@x.edu\n".repeat(30);
+        for text in [
+            "序号,学号,姓名,序号,学号,姓名\n1,26001,林晓,3,26003,王五\n2,26002,周敏,4,,",
+            "序号,学号,姓名,,序号,学号,姓名\n1,26001,林晓,,2,26002,周敏\n3,26003,王五",
+            "学号,姓名,学号,姓名,姓名,学号\n26001,林晓,26002,周敏,王五,26003",
+            "学　号,姓 名,备注,学号,姓名\n26001,林晓,,26003,王五\n26002,周敏,,教师签字：,李四",
+            "学号,姓名\n26001,林晓\n26002,周敏\n26003,王五\nSignature ____,Date ____\n制表人：李四,2026-10-05",
+            "组,学号,姓名\n甲：,26001,林晓\n,26002,周敏\n,26003,王五\n李四,,日期：",
+            "学号,姓名,Email 1,Email 2\n26001,林晓,a@x.edu,b@x.edu\n26002,周敏,,\n26003,王五,,",
+        ] {
+            for text in [text, &format!("{title}{text}")] {
+                assert_eq!(titles(text), "林晓 (26001)|周敏 (26002)|王五 (26003)", "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn blocks_without_the_same_headings_are_refused() {
+        for header in [
+            "",
+            "Numero,Nimi,Numero,Nimi\n",
+            "学号,姓名,Student ID,Name\n",
+            "学号,姓名,学号,备注\n",
+        ] {
+            let list = parse(&format!("{header}26001,Ana Ruiz,26002,Bo Chen"), Lang::En);
+            assert!(list.is_err_and(|why| why.contains("two students")), "{header}");
+        }
+    }
+
+    #[test]
+    fn a_numbers_format_does_not_change_an_id() {
+        for id in [
+            "2026001.0",
+            "2026001,00",
+            "2,026,001",
+            "2.026.001,00",
+            "2\u{a0}026\u{a0}001",
+            "2.026001E+06",
+        ] {
+            assert_eq!(titles(&format!("Student ID\tName\n{id}\tAna Ruiz")), "Ana Ruiz (2026001)");
+        }
+        for lost in ["2.03E+06", "#DIV/0!"] {
+            assert_eq!(titles(&format!("Student ID,Name\n{lost},Ana Ruiz")), "Ana Ruiz");
+        }
+        assert_eq!(titles("Student ID,Name\n26.000,Ana Ruiz"), "Ana Ruiz (26000)");
     }
 
     #[test]

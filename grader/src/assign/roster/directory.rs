@@ -2,6 +2,7 @@
 //! name. A part of a name is never enough.
 
 use super::{
+    cells::plain_id,
     class_list::Member,
     spelling::{atoms, folded, is_in_word, spellings},
 };
@@ -136,6 +137,20 @@ impl Directory {
             [] if mentioned.is_empty() => Owner::Nobody,
             [] => Owner::Several(Vec::from_iter(mentioned)),
             ref namesakes => Owner::Several(namesakes.to_vec()),
+        }
+    }
+
+    /// The same for a list's row. In a column of ids, even a short number can't be a coincidence,
+    /// so it contradicts another student's name.
+    pub fn owner_of_row(&self, labels: &[String], id: &str) -> Owner {
+        let mut by_id = self.with_short_id(&folded(&plain_id(id)));
+        let labels: Vec<String> = labels.iter().map(|label| plain_id(label)).collect();
+        match self.owner(&labels) {
+            Owner::One(student) if !by_id.is_empty() && !by_id.contains(&student) => {
+                by_id.insert(student);
+                Owner::Several(Vec::from_iter(by_id))
+            }
+            owner => owner,
         }
     }
 

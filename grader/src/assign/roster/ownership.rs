@@ -1,9 +1,14 @@
 //! Splits the command's submissions into files and rows, and finds the owner of each.
 
-use super::{attempt::Attempt, directory::Directory, manifest, timestamp::Timestamp};
+use super::{
+    attempt::{Attempt, CanvasAttempt},
+    directory::Directory,
+    manifest,
+    timestamp::Timestamp,
+};
 use crate::{
     assign::{
-        bundle::{self, Bundle},
+        bundle::{self, Bundle, Scope},
         detector::AnswerDetector,
         item::{CellRole, Item},
         matching::Owner,
@@ -12,6 +17,7 @@ use crate::{
     },
     read::{
         Download,
+        content::Body,
         upload::{Upload, stem},
     },
 };
@@ -37,6 +43,13 @@ pub struct Delivery {
 }
 
 impl Delivery {
+    pub fn why_unread(&self) -> Option<&str> {
+        match &self.items.first()?.content.body {
+            Body::Document(why) => Some(why),
+            Body::Text(_) | Body::Attachment(_) => None,
+        }
+    }
+
     pub fn has_content(&self) -> bool {
         self.items.iter().any(|item| !item.content.is_empty())
     }
@@ -56,12 +69,16 @@ pub fn collect(
         let name = download.name();
         let path = download.path.clone();
         let owner = directory.owner(std::slice::from_ref(&name));
-        let is_student = has_several && owner != Owner::Nobody;
-        match Bundle::new(download, is_student, detector, lang)? {
-            Bundle::Single(item) => {
+        let scope = Scope::new(has_several, owner != Owner::Nobody);
+        match Bundle::new(download, scope, detector, lang)? {
+            Bundle::Single(mut item) => {
+                // The instructor has named this file, so it's no mere attachment: it may be the whole class's list.
+                if let (Owner::Nobody, Body::Attachment(why)) = (&owner, &item.content.body) {
+                    item.content.body = Body::Document(why.clone());
+                }
                 let who = item.place.clone();
                 let place = who.clone();
-                let attempt = Attempt { path: vec![name], time: None };
+                let attempt = Attempt { path: vec![name], ..Attempt::default() };
                 all.push(Delivery { owner, who, place, attempt, items: vec![item] });
             }
             Bundle::List(responses) => {
@@ -69,8 +86,7 @@ pub fn collect(
             }
             Bundle::Files { mut uploads, .. } => {
                 // A folder may also have the name of the student who has collected everybody's work.
-                let is_one_of_several = has_several && owner == Owner::Nobody;
-                if is_one_of_several || is_one_students(&uploads, &owner, directory) {
+                if scope == Scope::Unknown || is_one_students(&uploads, &owner, directory) {
                     for upload in &mut uploads {
                         upload.path.insert(0, name.clone());
                     }
@@ -91,16 +107,19 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
     *owner != Owner::Nobody && inner.all(|inner| inner == Owner::Nobody || inner == *owner)
 }
 
-fn of_response(Response { submission, labels }: Response, directory: &Directory) -> Delivery {
+fn of_response(
+    Response { submission, labels, stated_id }: Response,
+    directory: &Directory,
+) -> Delivery {
     let others = submission.items.iter().filter(|item| item.has_role(CellRole::Other));
     let mut cells: Vec<&str> = others.filter_map(|item| item.content.as_text()).collect();
     cells.retain(|cell| !labels.iter().any(|label| label == cell));
-    let time = Timestamp::find(&cells);
+    let time = Timestamp::of_cells(&cells);
     Delivery {
-        owner: directory.owner(&labels),
+        owner: directory.owner_of_row(&labels, &stated_id),
         place: submission.who.clone(),
         who: submission.who,
-        attempt: Attempt { path: Vec::new(), time },
+        attempt: Attempt { time, ..Attempt::default() },
         items: submission.items,
     }
 }
@@ -125,13 +144,41 @@ fn of_uploads(uploads: Vec<Upload>, directory: &Directory) -> Vec<Delivery> {
             deliveries.push(of_upload(upload, claim));
         }
     }
+    mark_canvas_attempts(&mut deliveries);
     deliveries
+}
+
+/// A student's files in one folder are one attempt, unless only some of them are late.
+fn mark_canvas_attempts(deliveries: &mut [Delivery]) {
+    let mut attempts: BTreeMap<_, Vec<(usize, Option<u64>)>> = BTreeMap::new();
+    for (place, delivery) in deliveries.iter().enumerate() {
+        let Some(file) = platform::of_canvas(&delivery.who) else { continue };
+        let folder: Vec<String> = delivery
+            .attempt
+            .path
+            .iter()
+            .take_while(|name| **name != delivery.who)
+            .cloned()
+            .collect();
+        // The 2 in `ana_2026001_2_price.sql` is more likely a question's number.
+        let file_id = file.file_id.filter(|id| id.len() > 2).and_then(|id| id.parse().ok());
+        attempts.entry((folder, file.student.id, file.is_late)).or_default().push((place, file_id));
+    }
+
+    for ((_, user_id, is_late), files) in attempts {
+        let last_file_id = files.iter().filter_map(|(_, file_id)| *file_id).max();
+        let attempt = CanvasAttempt { user_id, is_late, last_file_id };
+        for (place, _) in files {
+            deliveries[place].attempt.canvas = Some(attempt.clone());
+        }
+    }
 }
 
 fn of_upload(upload: Upload, Claim { owner, depth, time }: Claim) -> Delivery {
     let has_prefix = depth + 1 == upload.path.len();
     let folder_count = upload.path.len() - 1;
-    let attempt = Attempt { path: upload.path[..folder_count.max(depth + 1)].to_vec(), time };
+    let attempt =
+        Attempt { path: upload.path[..folder_count.max(depth + 1)].to_vec(), time, canvas: None };
     let who = upload.path[depth].clone();
     let item = Item::of_file(upload, has_prefix);
     Delivery { owner, who, place: item.place.clone(), attempt, items: vec![item] }

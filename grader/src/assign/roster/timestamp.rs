@@ -1,7 +1,11 @@
 //! Reads the time of handing in from a file's name or a cell, to tell which attempt is the latest.
 
-use super::spelling::atoms;
+use super::{
+    clock::{Clock, FILLERS, Zone},
+    spelling::atoms,
+};
 use crate::words::{is_date, is_number};
+use unicode_normalization::UnicodeNormalization;
 
 /// How each month begins, in English, German, French, Spanish, Portuguese, Italian and Dutch.
 const MONTHS: [&str; 12] = [
@@ -19,27 +23,27 @@ const MONTHS: [&str; 12] = [
     "dec dez déc dic",
 ];
 
-/// These stand between the parts of a time, and say nothing.
-const FILLERS: &str = "年 月 日 t at de um à st nd rd th";
+const SECONDS_PER_DAY: i64 = 24 * 3600;
 
-/// Year, month and day.
-type Date = [u32; 3];
+/// No two time zones are further apart, in seconds.
+const ZONES_APART_MAX: i64 = 26 * 3600;
 
-/// Hour, minute and second.
-type Clock = [u32; 3];
+/// Days since 2000 began.
+type Date = i64;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Timestamp {
     /// `10/5/2026` with the month first, and with the day first. `None` where that's no date.
     readings: [Option<Date>; 2],
-    clock: Option<Clock>,
+    clock: Clock,
 }
 
 impl Timestamp {
-    /// The first time in these texts. `20261005` may be an id, so it counts only if there's no other.
+    /// The first time in these names or lines. `20261005` may be an id, so it counts only if there's no other.
     pub fn find(texts: &[&str]) -> Option<Self> {
-        let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
-        let all: Vec<Vec<&str>> = texts.iter().map(|text| words(text)).collect();
+        let texts: Vec<String> =
+            texts.iter().map(|text| text.nfkc().collect::<String>().to_lowercase()).collect();
+        let all: Vec<Vec<Word>> = texts.iter().map(|text| words(text)).collect();
         let mut places = all.iter().flat_map(|words| (0..words.len()).map(|start| &words[start..]));
         let found = places.clone().find_map(separated);
         found
@@ -47,99 +51,105 @@ impl Timestamp {
             .or_else(|| all.iter().find_map(|words| month(words)))
     }
 
+    /// The first time in these cells. All that follows its date belongs to it, so with a part that
+    /// we don't understand, it decides nothing.
+    pub fn of_cells(cells: &[&str]) -> Option<Self> {
+        Self::find(cells).filter(|time| time.clock.unknown.is_empty())
+    }
+
     /// Whether it's later, however the two dates are read.
-    pub fn is_after(self, other: Self) -> bool {
-        let is_later_that_day = self.clock.zip(other.clock).is_some_and(|(own, its)| own > its);
+    pub fn is_after(&self, other: &Self) -> bool {
         let pairs = self.readings.into_iter().zip(other.readings);
-        let dates: Vec<(Date, Date)> = pairs.filter_map(|(own, its)| own.zip(its)).collect();
-        !dates.is_empty()
-            && dates.iter().all(|(own, its)| own > its || own == its && is_later_that_day)
+        let days_later: Vec<i64> = pairs.filter_map(|(own, its)| Some(own? - its?)).collect();
+        !days_later.is_empty()
+            && days_later.iter().all(|days| is_later(*days, &self.clock, &other.clock))
+    }
+
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.readings == other.readings
+            && self.clock.seconds == other.clock.seconds
+            && self.clock.zone == other.clock.zone
     }
 }
 
-/// Runs of letters and of digits. A colon after a number stays as a word, so that the clock in
-/// `2. lokakuuta 2026 09:14` isn't taken for the 14th of September.
-fn words(text: &str) -> Vec<&str> {
-    let mut words = Vec::new();
-    for atom in atoms(text) {
-        let word = &text[atom.clone()];
-        let after = &text[atom.end..];
-        if !FILLERS.split(' ').any(|filler| filler == word) {
-            words.push(word);
-        }
-        if is_number(word) && after.starts_with(':') {
-            words.push(":");
-        }
+/// Whether `own` is later than `other`, if its date is this many `days` later.
+fn is_later(days: i64, own: &Clock, other: &Clock) -> bool {
+    let Some((own_seconds, other_seconds)) = own.seconds.zip(other.seconds) else {
+        return days > 0;
+    };
+    // In a file's name, different words after the clock may mean morning and afternoon.
+    if (own.is_half_open || other.is_half_open) && own.unknown != other.unknown {
+        return days > 0;
     }
-    words
+
+    let lead = days * SECONDS_PER_DAY + own_seconds - other_seconds;
+    match (own.zone, other.zone) {
+        (Zone::Offset(own), Zone::Offset(other)) => lead > own - other,
+        (own, other) if own == other => lead > 0,
+        _ => lead > ZONES_APART_MAX,
+    }
+}
+
+/// A run of letters or of digits, and all the text after it.
+type Word<'t> = (&'t str, &'t str);
+
+fn words(text: &str) -> Vec<Word<'_>> {
+    let words = atoms(text).into_iter().map(|atom| (&text[atom.clone()], &text[atom.end..]));
+    words.filter(|(word, _)| !FILLERS.split(' ').any(|filler| filler == *word)).collect()
+}
+
+fn is_hour((word, after): &Word) -> bool {
+    is_number(word) && after.starts_with(':')
 }
 
 /// `2026-10-05`, `Oct 5, 2026`, `5 October 2026` or `10/5/2026`, and then perhaps the clock.
-fn separated(words: &[&str]) -> Option<Timestamp> {
-    let [first, second, third, rest @ ..] = words else { return None };
+fn separated(words: &[Word]) -> Option<Timestamp> {
+    let [(first, _), (second, _), (third, rest), ..] = words else { return None };
+    // The clock in `2. lokakuuta 2026 09:14` isn't the 14th of September.
+    if words[..2].iter().any(is_hour) {
+        return None;
+    }
     let readings = if first.len() == 4 && is_number(first) {
         [date(first, second, third); 2]
     } else if is_number(first) && is_number(second) {
         // Two digits are a year only in front of a clock: `10/5/26 9:14`.
-        let is_short_year = third.len() == 2 && rest.get(1) == Some(&":");
+        let is_short_year =
+            third.len() == 2 && !is_hour(&words[2]) && words.get(3).is_some_and(is_hour);
         let year = if is_short_year { format!("20{third}") } else { (*third).to_owned() };
         [date(&year, first, second), date(&year, second, first)]
     } else {
         [date(third, first, second).or(date(third, second, first)); 2]
     };
-    readings.iter().any(Option::is_some).then(|| Timestamp { readings, clock: clock(rest) })
+    readings.iter().any(Option::is_some).then(|| Timestamp { readings, clock: Clock::read(rest) })
 }
 
 /// `20261005` or `20261005211402`.
-fn compact(words: &[&str]) -> Option<Timestamp> {
-    let word = words.first().filter(|word| is_number(word) && is_date(word))?;
+fn compact(words: &[Word]) -> Option<Timestamp> {
+    let (word, rest) = words.first().filter(|(word, _)| is_number(word) && is_date(word))?;
     let date = date(&word[..4], &word[4..6], &word[6..8]);
-    let clock = if word.len() > 8 { clock(&[&word[8..]]) } else { clock(&words[1..]) };
-    Some(Timestamp { readings: [date; 2], clock })
+    Some(Timestamp { readings: [date; 2], clock: Clock::read(&format!("{}{rest}", &word[8..])) })
 }
 
 /// WeChat saves files in a folder for each month: `2026-10`.
-fn month(words: &[&str]) -> Option<Timestamp> {
-    let [year, month] = words else { return None };
-    Some(Timestamp { readings: [Some(date(year, month, "1")?); 2], clock: None })
+fn month(words: &[Word]) -> Option<Timestamp> {
+    let [(year, _), (month, _)] = words else { return None };
+    Some(Timestamp { readings: [Some(date(year, month, "1")?); 2], clock: Clock::default() })
 }
 
 fn date(year: &str, month: &str, day: &str) -> Option<Date> {
     let named =
         (1..).zip(MONTHS).find(|(_, names)| names.split(' ').any(|name| month.starts_with(name)));
-    let month = named.map(|(number, _)| number).or(month.parse().ok())?;
-    let date = [year.parse().ok()?, month, day.parse().ok()?];
-    let is_valid = (2000..2100).contains(&date[0])
-        && (1..=12).contains(&date[1])
-        && (1..=31).contains(&date[2]);
-    is_valid.then_some(date)
-}
+    let month: usize = named.map(|(number, _)| number).or(month.parse().ok())?;
+    let years = year.parse::<i64>().ok()? - 2000;
+    let day: i64 = day.parse().ok()?;
+    if !(0..100).contains(&years) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+        return None;
+    }
 
-/// `21-14-02`, `211402`, `9:14 PM`, `下午9:14`, or Brightspace's `214 PM`.
-fn clock(words: &[&str]) -> Option<Clock> {
-    let words: Vec<&str> = words.iter().copied().filter(|word| *word != ":").collect();
-    let (in_chinese, words) = match &words[..] {
-        ["上", "午", rest @ ..] => (Some("am"), rest),
-        ["下", "午", rest @ ..] => (Some("pm"), rest),
-        all => (None, all),
-    };
-    let count = words.iter().take(3).take_while(|word| is_number(word)).count();
-    let half = in_chinese.or(words.get(count).copied().filter(|word| ["am", "pm"].contains(word)));
-    let digits = match words[..count] {
-        [all, ..] if all.len() == 6 => all.to_owned(),
-        [all, ..] if all.len() == 4 || all.len() == 3 && half.is_some() => format!("{all:0>4}00"),
-        [hour, minute, second] if second.len() == 2 => format!("{hour:0>2}{minute:0>2}{second}"),
-        [hour, minute, ..] => format!("{hour:0>2}{minute:0>2}00"),
-        _ => return None,
-    };
-    let number: u32 = digits.parse().ok().filter(|_| digits.len() == 6)?;
-    let hour = match half {
-        Some("am") => number / 10_000 % 12,
-        Some(_) => number / 10_000 % 12 + 12,
-        None => number / 10_000,
-    };
-    let minute = number / 100 % 100;
-    (hour < 24 && minute < 60).then_some([hour, minute, number % 100])
+    let february = if years % 4 == 0 { 29 } else { 28 };
+    let lengths = [31, february, 31, 30, 31, 30, 31, 31, 30, 31, 30];
+    let leap_days = (years + 3) / 4;
+    Some(years * 365 + leap_days + lengths[..month - 1].iter().sum::<i64>() + day)
 }
 
 #[cfg(test)]
@@ -171,7 +181,71 @@ mod tests {
             ["张三20261005.sql", "张三20261006083000.sql"],
         ] {
             let [earlier, later] = times(pair);
-            assert!(later.is_after(earlier) && !earlier.is_after(later), "{pair:?}");
+            assert!(later.is_after(&earlier) && !earlier.is_after(&later), "{pair:?}");
+        }
+    }
+
+    fn is_later_cell(one: &str, other: &str) -> bool {
+        let [one, other] = [one, other].map(|cell| Timestamp::of_cells(&[cell]));
+        one.zip(other).is_some_and(|(one, other)| one.is_after(&other))
+    }
+
+    #[test]
+    fn every_hour_of_a_day_is_in_order_in_each_language() {
+        for halves in [
+            ["上午", "下午"],
+            ["午前", "午後"],
+            ["오전", "오후"],
+            ["a.m.", "p.m."],
+            ["a.\u{a0}m.", "p.\u{a0}m."],
+            ["AM", "PM"],
+        ] {
+            for pattern in [
+                "2026/10/05 #:00:00 @ GMT+8",
+                "2026. 10. 5. @ #:00",
+                "2026년 10월 5일 @ #시 00분",
+                "2026年10月5日 星期一 @#：00",
+                "10/5/2026 #:00:00.250@ EST",
+            ] {
+                let cell = |hour: usize| {
+                    pattern
+                        .replace('#', &((hour + 11) % 12 + 1).to_string())
+                        .replace('@', halves[hour / 12])
+                };
+                for hour in 1..24 {
+                    assert!(is_later_cell(&cell(hour), &cell(hour - 1)), "{}", cell(hour));
+                    assert!(!is_later_cell(&cell(hour - 1), &cell(hour)), "{}", cell(hour));
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn time_zones_count() {
+        for [earlier, later] in [
+            ["2026-11-01T01:30:00-04:00", "2026-11-01T01:10:00-05:00"],
+            ["2028-03-01 6:00 GMT+8", "2028-02-29 23:00 UTC"],
+            ["2027-01-01 05:00 +0530", "2026-12-31 23:45Z"],
+            ["2026-10-30 9:00 EDT", "2026-11-02 8:00 EST"],
+        ] {
+            assert!(is_later_cell(later, earlier) && !is_later_cell(earlier, later), "{later}");
+        }
+    }
+
+    #[test]
+    fn a_part_that_we_do_not_understand_decides_nothing() {
+        for clocks in [
+            ["11:00 SA", "2:00 CH"],
+            ["11:00 ص", "2:00 م"],
+            ["11:00", "8:00 晚上"],
+            ["ÖÖ 11:00", "ÖS 2:00"],
+            ["1:30 EDT", "1:10 EST"],
+            ["11:00 AM", "14:00 AM"],
+        ] {
+            let [one, other] = clocks.map(|clock| format!("2026/10/05 {clock}"));
+            assert!(!is_later_cell(&one, &other) && !is_later_cell(&other, &one), "{clocks:?}");
+            let [one, other] = times([&one, &other]);
+            assert!(!one.is_after(&other) && !other.is_after(&one), "in a name: {clocks:?}");
         }
     }
 
@@ -179,7 +253,7 @@ mod tests {
     fn an_order_that_is_unclear_is_none() {
         for pair in [["10/11/2026", "11/10/2026"], ["2026-10-05", "2026-10-05 21:14"]] {
             let [one, other] = times(pair);
-            assert!(!one.is_after(other) && !other.is_after(one), "{pair:?}");
+            assert!(!one.is_after(&other) && !other.is_after(&one), "{pair:?}");
         }
         assert_eq!(Timestamp::find(&["2026001_hw_3_1.sql"]), None);
         assert_eq!(Timestamp::find(&["2. lokakuuta 2026 09:14"]), None);

@@ -1,0 +1,252 @@
+//! Reads the tables in a spreadsheet's file, within limits: `.xlsx`, `.xls`, or text such as CSV.
+
+use super::{
+    encoding::{self, unix},
+    html,
+    table::{self, CELLS_MAX, Table},
+};
+use crate::{listing::first_few, words::is_number};
+use calamine::{
+    Data, ExcelDateTime, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx,
+};
+use fencelab::{printable::visible, say, wording::Lang};
+use fencelab_files as files;
+use std::{
+    fs::File,
+    io::{Cursor, Read, Seek},
+    path::Path,
+};
+use zip::ZipArchive;
+
+pub const EXTENSIONS: [&str; 2] = ["xls", "xlsx"];
+
+/// For the file, and for what it unpacks to.
+const MEBIBYTES_MAX: u64 = 16;
+const BYTES_MAX: u64 = MEBIBYTES_MAX << 20;
+
+/// A sheet's declared range includes cells that are only formatted. Up to this unpacked size, it's
+/// quick to find out where the values really end.
+const SMALL_BYTES_MAX: u64 = 2 << 20;
+
+/// Excel keeps 15 digits of a number, and turns the others into zeros.
+const EXACT_DIGITS: usize = 15;
+
+pub struct Worksheet {
+    /// Empty for a text file.
+    pub name: String,
+    pub table: Table,
+}
+
+/// The sheets that aren't hidden. Blackboard exports plain text as `.xls`, so the file's first bytes decide its format.
+///
+/// # Errors
+/// Says why the file can't be read, or which limit it's beyond.
+pub fn read(path: &Path, lang: Lang) -> Result<Vec<Worksheet>, String> {
+    let mut bytes = Vec::new();
+    let size = File::open(path).and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes));
+    check_size(size.map_err(|error| files::reason(&error, lang))? as u64, lang)?;
+
+    if bytes.starts_with(b"PK\x03\x04") {
+        return read_xlsx(&bytes, lang);
+    }
+    if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+        return read_xls(&bytes, lang);
+    }
+    if bytes.starts_with(b"%PDF") {
+        return Err(no_workbook(lang));
+    }
+    let text = unix(&encoding::decode(&bytes, lang)?);
+    if html::is_html(&text) && text.contains("</") {
+        return Err(say!(lang,
+            zh: "这个文件其实是网页或XML。请用Excel打开，另存为.xlsx或CSV。",
+            en: "This file is really a web page or XML. Open it in Excel, and save it as .xlsx or CSV."));
+    }
+    Ok(vec![Worksheet { name: String::new(), table: Table::parse_within_limits(&text, lang)? }])
+}
+
+/// The one sheet that could be meant, or `None` if there's none.
+///
+/// # Errors
+/// Names the sheets, if there are several.
+pub fn only_sheet(mut sheets: Vec<Worksheet>, lang: Lang) -> Result<Option<Table>, String> {
+    if sheets.len() < 2 {
+        return Ok(sheets.pop().map(|sheet| sheet.table));
+    }
+    let names: Vec<String> =
+        sheets.iter().map(|sheet| format!("“{}”", visible(&sheet.name))).collect();
+    let names = first_few(&names, lang);
+    Err(say!(lang,
+        zh: "看不出该用哪个工作表：{names}。请隐藏或删除其余的，或者把要用的另存为CSV。",
+        en: "Several sheets could be meant: {names}. Hide or delete the others, or save the right one as CSV."))
+}
+
+fn read_xlsx(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
+    let size = unpacked_size(bytes, lang)?;
+
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| no_workbook(lang))?;
+    let mut grid = Grid::default();
+    for name in shown_sheets(&workbook) {
+        let mut reader = workbook.worksheet_cells_reader(&name).map_err(|_| no_workbook(lang))?;
+        if size > SMALL_BYTES_MAX {
+            let (last_row, last_column) = reader.dimensions().end;
+            table::check_range(last_row as usize + 1, last_column as usize + 1, lang)?;
+        }
+        while let Some((cell, style)) =
+            reader.next_cell_with_style_id().map_err(|_| no_workbook(lang))?
+        {
+            let format = reader.styles().get(style).and_then(|style| style.number_format.as_ref());
+            let format = format.map_or("", |format| &format.format_code);
+            let (row, column) = cell.get_position();
+            grid.set(
+                row as usize,
+                column as usize,
+                cell_text(&cell.get_value().clone().into(), format),
+                lang,
+            )?;
+        }
+        grid.end_sheet(name, lang)?;
+    }
+    Ok(grid.sheets)
+}
+
+fn read_xls(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
+    let mut options = XlsOptions::default();
+    options.max_cells = CELLS_MAX;
+    let mut workbook = match Xls::new_with_options(Cursor::new(bytes), options) {
+        Ok(workbook) => workbook,
+        Err(XlsError::CellLimitExceeded { .. }) => return Err(table::too_many_cells(lang)),
+        Err(_) => return Err(no_workbook(lang)),
+    };
+
+    let mut grid = Grid::default();
+    for name in shown_sheets(&workbook) {
+        let range = workbook.worksheet_range(&name).map_err(|_| no_workbook(lang))?;
+        let (top, left) = range.start().unwrap_or_default();
+        for (row, column, value) in range.used_cells() {
+            grid.set(top as usize + row, left as usize + column, cell_text(value, ""), lang)?;
+        }
+        grid.end_sheet(name, lang)?;
+    }
+    Ok(grid.sheets)
+}
+
+/// Checks the limits that need no parsing. A zip may declare wrong sizes, and a sheet may declare no range.
+fn unpacked_size(bytes: &[u8], lang: Lang) -> Result<u64, String> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| no_workbook(lang))?;
+    let mut size = 0;
+    for index in 0..archive.len() {
+        let entry = archive.by_index(index).map_err(|_| no_workbook(lang))?;
+        let mut part = Vec::new();
+        entry.take(BYTES_MAX + 1 - size).read_to_end(&mut part).map_err(|_| no_workbook(lang))?;
+        size += part.len() as u64;
+        check_size(size, lang)?;
+
+        if size > SMALL_BYTES_MAX
+            && let Ok(xml) = str::from_utf8(&part)
+        {
+            table::check_range(xml.matches("</row>").count(), 1, lang)?;
+        }
+    }
+    Ok(size)
+}
+
+fn shown_sheets<Bytes: Read + Seek>(workbook: &impl Reader<Bytes>) -> Vec<String> {
+    let sheets = workbook.sheets_metadata().iter();
+    let shown = sheets.filter(|sheet| {
+        sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet
+    });
+    shown.map(|sheet| sheet.name.clone()).collect()
+}
+
+/// Collects cells, and keeps all sheets together within the limits.
+#[derive(Default)]
+struct Grid {
+    sheets: Vec<Worksheet>,
+    rows: Vec<Vec<String>>,
+    width: usize,
+    cell_count: usize,
+    /// A workbook stores a text once, however many cells have it.
+    text_bytes: u64,
+}
+
+impl Grid {
+    fn set(&mut self, row: usize, column: usize, text: String, lang: Lang) -> Result<(), String> {
+        if text.is_empty() {
+            return Ok(());
+        }
+        let height = self.rows.len().max(row + 1);
+        self.width = self.width.max(column + 1);
+        self.text_bytes += text.len() as u64;
+        table::check_range(height, self.width, lang)?;
+        check_size(self.text_bytes, lang)?;
+
+        self.rows.resize_with(height, Vec::new);
+        self.rows[row].resize_with(self.width, String::new);
+        self.rows[row][column] = text;
+        Ok(())
+    }
+
+    fn end_sheet(&mut self, name: String, lang: Lang) -> Result<(), String> {
+        self.cell_count += self.rows.len() * self.width;
+        if self.cell_count > CELLS_MAX {
+            return Err(table::too_many_cells(lang));
+        }
+        let table = Table::of_rows(std::mem::take(&mut self.rows));
+        self.sheets.push(Worksheet { name, table });
+        self.width = 0;
+        Ok(())
+    }
+}
+
+fn cell_text(value: &Data, format: &str) -> String {
+    match value {
+        Data::String(text) => unix(text),
+        Data::Int(_) | Data::Float(_) => number_text(value.to_string(), format),
+        Data::DateTime(time) if time.is_datetime() => time_text(time),
+        Data::Error(_) => String::new(),
+        _ => value.to_string(),
+    }
+}
+
+/// An id keeps all its digits, and the zeros that a format such as `0000000` puts in front.
+fn number_text(digits: String, format: &str) -> String {
+    if !is_number(&digits) {
+        return digits;
+    }
+    // Students may share a rounded id. In Excel's own spelling, it matches nobody.
+    if digits.len() > EXACT_DIGITS && digits.ends_with('0') {
+        return format!("{}.{}E+{}", &digits[..1], &digits[1..EXACT_DIGITS], digits.len() - 1);
+    }
+    let width = if format.bytes().all(|sign| sign == b'0') { format.len() } else { 0 };
+    "0".repeat(width.saturating_sub(digits.len())) + &digits
+}
+
+/// With the year first, a date has only one reading, however the workbook shows it.
+fn time_text(time: &ExcelDateTime) -> String {
+    let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
+    let date = format!("{year}-{month:02}-{day:02}");
+    let clock = format!("{hour:02}:{minute:02}:{second:02}");
+    if time.as_f64() < 1.0 {
+        clock
+    } else if time.as_f64().fract() == 0.0 {
+        date
+    } else {
+        format!("{date} {clock}")
+    }
+}
+
+fn check_size(bytes: u64, lang: Lang) -> Result<(), String> {
+    if bytes <= BYTES_MAX {
+        return Ok(());
+    }
+    Err(say!(lang,
+        zh: "文件太大，最多{MEBIBYTES_MAX} MiB，工作簿按解压后的大小算。请删掉用不到的工作表、行和列。",
+        en: "The file is too large: at most {MEBIBYTES_MAX} MiB, also when a workbook is unpacked. \
+             Delete the sheets, rows and columns that you don't need."))
+}
+
+fn no_workbook(lang: Lang) -> String {
+    say!(lang,
+        zh: "文件已损坏、有密码，或者是别的格式。grade要用CSV文件，或者.xlsx、.xls工作簿。",
+        en: "The file is damaged, has a password, or is in another format. grade needs a CSV file, or an .xlsx or .xls workbook.")
+}
