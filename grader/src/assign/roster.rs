@@ -1,0 +1,151 @@
+//! `--roster`: the instructor's class list decides who gets a row, and whose each file is. Whatever
+//! the platform, work belongs to the one student whose id, address or name it carries.
+
+mod attempt;
+mod blocks;
+mod cells;
+mod class_list;
+mod clock;
+mod directory;
+mod header;
+mod manifest;
+mod ownership;
+mod remarks;
+mod spelling;
+mod timestamp;
+
+use super::{
+    detector::AnswerDetector,
+    item,
+    matching::Owner,
+    student::{IdSource, Student},
+    submission::Submission,
+};
+use crate::read::Download;
+use class_list::Member;
+use directory::Directory;
+use fencelab::{say, wording::Lang};
+use ownership::Delivery;
+use std::{collections::BTreeMap, path::Path};
+
+/// Work that isn't graded.
+#[derive(Default)]
+pub struct SetAside {
+    /// The files and rows that match no student.
+    pub of_nobody: Vec<String>,
+    /// The files that match no student and can't be read, each with the reason.
+    pub unread: Vec<(String, String)>,
+    /// The files and rows that match several, each with those students.
+    pub of_several: Vec<(String, Vec<String>)>,
+    /// The students who have an earlier attempt.
+    pub repeaters: Vec<String>,
+}
+
+pub struct Roster {
+    members: Vec<Member>,
+    directory: Directory,
+}
+
+impl Roster {
+    /// # Errors
+    /// Names the file, and says why it's no class list.
+    pub fn read(path: &Path, lang: Lang) -> Result<Self, String> {
+        let members = class_list::read(path, lang)?;
+        Ok(Self { directory: Directory::new(&members), members })
+    }
+
+    /// The student whom these file names or cells name.
+    pub fn owner(&self, labels: &[String]) -> Owner {
+        self.directory.owner(labels)
+    }
+
+    /// The latest work of each student, in the roster's order.
+    ///
+    /// # Errors
+    /// For a zip that can't be read, or a download without files.
+    pub fn assign(
+        &self,
+        downloads: Vec<Download>,
+        detector: &dyn AnswerDetector,
+        lang: Lang,
+    ) -> Result<(Vec<Submission>, SetAside), String> {
+        let mut by_member: Vec<Vec<Delivery>> = self.members.iter().map(|_| Vec::new()).collect();
+        let mut refusals = BTreeMap::new();
+        let mut set_aside = SetAside::default();
+        for delivery in ownership::collect(downloads, &self.directory, detector, lang)? {
+            match &delivery.owner {
+                Owner::One(member) => by_member[*member].push(delivery),
+                _ if !delivery.has_content() => {}
+                Owner::Nobody => match delivery.why_unread() {
+                    Some(why) => set_aside.unread.push((delivery.place.clone(), why.to_owned())),
+                    None => set_aside.of_nobody.push(delivery.place),
+                },
+                Owner::Several(members) => {
+                    for member in members {
+                        refusals.entry(*member).or_insert_with(|| why_shared(&delivery, lang));
+                    }
+                    let titles =
+                        members.iter().map(|member| self.members[*member].title()).collect();
+                    set_aside.of_several.push((delivery.place, titles));
+                }
+            }
+        }
+
+        let why_absent = why_unread(&set_aside, lang);
+        let mut class = Vec::new();
+        for (place, (member, mut deliveries)) in self.members.iter().zip(by_member).enumerate() {
+            let checksum = item::checksum(deliveries.iter().flat_map(|delivery| &delivery.items));
+            let has_repeated = drop_earlier_attempts(&mut deliveries);
+            if has_repeated {
+                set_aside.repeaters.push(member.title());
+            }
+            let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
+            let mut submission = submission(member, deliveries, refusal);
+            submission.checksum_of_all = has_repeated.then_some(checksum);
+            if submission.student.source == IdSource::Absent {
+                submission.refusal.clone_from(&why_absent);
+            }
+            class.push(submission);
+        }
+        Ok((class, set_aside))
+    }
+}
+
+/// Returns whether there were any.
+fn drop_earlier_attempts(deliveries: &mut Vec<Delivery>) -> bool {
+    let attempts: Vec<_> = deliveries.iter().map(|delivery| delivery.attempt.clone()).collect();
+    let is_latest =
+        |delivery: &Delivery| !attempts.iter().any(|other| other.is_after(&delivery.attempt));
+    // If times and numbers contradict each other, each attempt has a later one.
+    if deliveries.iter().any(is_latest) {
+        deliveries.retain(is_latest);
+    }
+    deliveries.len() < attempts.len()
+}
+
+/// A file that wasn't read may have the work of each student who seems absent.
+fn why_unread(set_aside: &SetAside, lang: Lang) -> Option<String> {
+    let (place, why) = set_aside.unread.first()?;
+    Some(say!(lang,
+        zh: "这名学生的作业可能在没能读取的{place}里。{why}",
+        en: "This student's work may be in {place}, which wasn't read. {why}"))
+}
+
+fn why_shared(Delivery { place, .. }: &Delivery, lang: Lang) -> String {
+    say!(lang,
+        zh: "{place}可能是这名学生的，但也能对上别的学生，所以没有评分。",
+        en: "{place} may be this student's, but it wasn't graded, because it matches another student, too.")
+}
+
+fn submission(member: &Member, deliveries: Vec<Delivery>, refusal: Option<String>) -> Submission {
+    let source = if deliveries.is_empty() && refusal.is_none() {
+        IdSource::Absent
+    } else {
+        IdSource::Roster
+    };
+    let student = Student::new(member.id(), member.name(), source);
+    let who = deliveries.iter().map(|delivery| delivery.who.clone()).min();
+    let items = deliveries.into_iter().flat_map(|delivery| delivery.items).collect();
+    let who = who.unwrap_or_else(|| member.title());
+    Submission { refusal, ..Submission::new(who, student, items) }
+}
