@@ -1,5 +1,5 @@
 //! Tries every order of an SQL script's workers, and says whether it ends as if the lock had held.
-//! `docs/sql.md` is the reference for users.
+//! `docs/sql-reference.md` is the reference for users.
 //!
 //! Each folder uses only those above it in this list, and the two engines don't use each other:
 //!

@@ -1,8 +1,8 @@
-//! Tests what each fault comes to under each policy, as a table in `docs/verdicts.md`.
+//! Tests what each fault comes to under each policy.
 //!
-//! `tests/timelines/crossed/` holds one timeline for each scenario. The table lists the headlines and violations of
-//! their runs when only the policy of store S changes. With `UPDATE=1` in the environment, the test rewrites the table;
-//! review the diff. Other tests here check rules that must hold in the table.
+//! `tests/timelines/crossed/` holds one timeline for each scenario, which runs once for each policy of store S. The grid in
+//! `docs/verdicts.md` has the runs' impacts and violations, and `verdicts.snapshot.md` also has their headlines. With `UPDATE=1`
+//! in the environment, the tests rewrite both; review the diff. Other tests here check rules that must hold in the table.
 
 use crate::support::fixtures;
 use fencelab::{
@@ -87,8 +87,38 @@ fn table() -> Vec<Scenario> {
     fixtures("crossed").into_iter().map(scenario).collect()
 }
 
-/// The table in Markdown: a row for each result of a scenario, with the policies that lead to it.
-fn printed() -> String {
+fn letters(result: &Result) -> String {
+    let violated = LETTERS.iter().filter(|(_, property)| result.violated.contains(property));
+    violated.map(|(letter, _)| *letter).collect()
+}
+
+/// The manual's legend explains these symbols.
+fn symbol(impact: Impact) -> &'static str {
+    let symbols =
+        [(Impact::Harm, "🔴"), (Impact::Risk, "⚠️"), (Impact::Blocked, "🛡️"), (Impact::Fine, "✅")];
+    symbols.iter().find(|(known, _)| *known == impact).expect("the legend has this impact").1
+}
+
+/// A row for each scenario and a column for each policy, followed by the scenarios' stories.
+fn grid() -> String {
+    let policies = Policy::ALL.map(|policy| format!("`{policy}`")).join("|");
+    let mut rows = format!("|trouble|{policies}|\n|---|{}\n", "---|".repeat(Policy::ALL.len()));
+    let mut stories = String::new();
+
+    for Scenario { name, story, results } in table() {
+        rows += &format!("|{name}|");
+        for (_, result) in &results {
+            rows += &format!("{}{}|", symbol(result.impact), letters(result));
+        }
+        rows.push('\n');
+        stories += &format!("- **{name}**: {story}\n");
+    }
+
+    format!("{rows}\n{stories}")
+}
+
+/// A row for each result of a scenario, with the policies that lead to it.
+fn headlines() -> String {
     let mut text =
         "| trouble | headline | where S accepts | violated |\n|---|---|---|---|\n".to_owned();
     for Scenario { name, story, results } in table() {
@@ -102,8 +132,7 @@ fn printed() -> String {
         for result in distinct {
             let policies = results.iter().filter(|(_, it)| it == result);
             let policies: Vec<_> = policies.map(|(it, _)| format!("`{it}`")).collect();
-            let letters = LETTERS.iter().filter(|(_, it)| result.violated.contains(it));
-            let letters: String = letters.map(|(letter, _)| *letter).collect();
+            let letters = letters(result);
             let (impact, headline) = (result.impact, &result.headline);
             let policies = policies.join(", ");
             text += &format!("| {trouble} | *{impact}*: {headline} | {policies} | {letters} |\n");
@@ -118,11 +147,19 @@ const END: &str = "<!-- end of table -->";
 
 #[test]
 fn the_table_of_the_document_is_what_the_runs_say() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/verdicts.md");
+    assert_has_table("docs/verdicts.md", &grid());
+}
+
+#[test]
+fn the_headlines_match_their_snapshot() {
+    assert_has_table("tests/testsuite/verdicts.snapshot.md", &headlines());
+}
+
+fn assert_has_table(file: &str, expected: &str) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let document = fs::read_to_string(&path).expect("the document is there");
     let (before, rest) = document.split_once(BEGIN).expect("the table begins");
     let (found, after) = rest.split_once(END).expect("the table ends");
-    let expected = printed();
     if std::env::var_os("UPDATE").is_some() && found != expected {
         fs::write(&path, format!("{before}{BEGIN}{expected}{END}{after}"))
             .expect("it can be written");

@@ -34,7 +34,7 @@ UPDATE account SET balance = :balance - :amount WHERE id = :id;";
 struct System {
     scheme: &'static str,
     administrator: &'static str,
-    /// The user `li` has the rights that docs/sql.md names, `guest` has none, and `tls` needs TLS.
+    /// The user `li` has the rights that docs/sql-reference.md names, `guest` has none, and `tls` needs TLS.
     users: &'static [&'static str],
     require_tls: &'static [&'static str],
     refusal_without_tls: &'static str,

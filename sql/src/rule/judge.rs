@@ -1,4 +1,4 @@
-//! The rule: whatever the pauses, it ends as if the lock had held. `docs/sql.md` has its points.
+//! The rule: whatever the pauses, it ends as if the lock had held. `docs/sql-reference.md` has its points.
 
 mod allowed;
 mod ended;

@@ -1,4 +1,4 @@
-//! Writes scripts on the list of what can be proved (`docs/sql.md`), and one step beside it.
+//! Writes scripts on the list of what can be proved (`docs/sql-reference.md`), and one step beside it.
 
 use super::cases::Case;
 use fencelab::explore::Answer;
@@ -307,7 +307,7 @@ fn with_known_seen(role: &str) -> String {
 
 /// The codes in the list's table.
 fn documented_codes() -> BTreeSet<&'static str> {
-    let docs = include_str!("../../../../docs/sql.md");
+    let docs = include_str!("../../../../docs/sql-reference.md");
     let (_, list) = docs.split_once("| on the list |").expect("the list is a table");
     let rows = list.lines().skip(2).take_while(|line| line.starts_with('|'));
     rows.filter_map(|row| row.split(" | ").nth(1)?.split('`').nth(1)).collect()
