@@ -12,13 +12,12 @@ use std::{
 };
 
 /// What the bundle is made from.
-const SOURCES: [&str; 15] = [
+const SOURCES: [&str; 14] = [
     "Cargo.lock",
     "Cargo.toml",
     "sql",
     "src",
     "web/bindings",
-    "web/gloo",
     "web/lesson",
     "web/loader",
     "web/modules",

@@ -9,8 +9,17 @@ use std::{env, path::PathBuf};
 /// Names the browser for Playwright. A developer can set it, too.
 pub const VARIABLE: &str = "FENCELAB_CHROMIUM";
 
-/// Debian's browser without windows, and the font without which it shows Chinese text as boxes.
-const DEBIAN: [&str; 2] = ["chromium-headless-shell", "fonts-noto-cjk"];
+/// Debian's browser without windows.
+const DEBIAN_BROWSER: &str = "chromium-headless-shell";
+
+/// Without this package, a browser shows Chinese text as boxes.
+const FONT: &str = "fonts-noto-cjk";
+
+const HOW_TO_INSTALL: &str = "On Ubuntu, run:
+  curl -fLo /tmp/chrome.deb https://dl.google.com/linux/direct/google-chrome-stable_current_amd64.deb
+  sudo apt-get update && sudo apt-get install /tmp/chrome.deb fonts-noto-cjk
+On Ubuntu for Arm, run: sudo snap install chromium
+On macOS, run: brew install --cask google-chrome";
 
 /// Programs to look for in `PATH`. The first one starts fastest, and the approved screenshots were taken with it.
 const PROGRAMS: [&str; 5] = [
@@ -36,7 +45,9 @@ pub fn path() -> Outcome<PathBuf> {
     let folders: Vec<PathBuf> =
         env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
     first_that_starts(candidates(&folders)).ok_or_else(|| {
-        Failure(format!("the tests need Chromium or Chrome: install one, or name it in {VARIABLE}"))
+        let why =
+            format!("the tests need Chromium or Chrome. Install one, or name it in {VARIABLE}.");
+        Failure(format!("{why}\n{HOW_TO_INSTALL}"))
     })
 }
 
@@ -50,19 +61,24 @@ fn first_that_starts(candidates: Vec<PathBuf>) -> Option<PathBuf> {
     candidates.into_iter().find(|path| works(program(path).arg("--version")))
 }
 
-/// Installs Debian's browser, unless this machine has one.
+/// As [`install`], unless this machine has a browser.
 pub fn install_if_missing() -> Outcome {
     if env::var_os(VARIABLE).is_none() && path().is_err() {
-        install_from_debian()?;
+        install()?;
     }
     path().map(drop)
 }
 
-/// Installs Debian's browser and its font, even beside another browser. Screenshots are compared in that one.
-pub fn install_from_debian() -> Outcome {
-    // Without apt, `path` says what's missing.
-    setup::apt(&DEBIAN, || true)?;
-    path().map(drop)
+/// On Debian, installs its browser even beside another, since screenshots are compared in that one. Elsewhere, says what
+/// to install if there's no browser.
+pub fn install() -> Outcome {
+    if setup::is_debian() {
+        setup::apt(&[DEBIAN_BROWSER, FONT], || true)?;
+    }
+    path()?;
+
+    // A system without apt, such as macOS, brings its own Chinese font.
+    setup::apt(&[FONT], || true)
 }
 
 #[cfg(test)]

@@ -15,7 +15,6 @@ mod npm;
 mod release;
 mod run;
 mod semver;
-mod serve_settings;
 mod servers;
 mod setup;
 mod site;
@@ -97,7 +96,7 @@ fn command(arguments: &[String]) -> Outcome {
         ["fmt"] => format(),
         ["build", options @ ..] => build(options),
         ["bundle"] => {
-            setup::for_the_site_beside(|| wasm::compile_for_site(wasm::Profile::Release))?;
+            setup::for_the_site()?;
             site::build_bundle(wasm::Profile::Release)
         }
         ["package"] => setup::for_the_site().and_then(|()| npm::package().map(drop)),

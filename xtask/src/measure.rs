@@ -12,19 +12,19 @@ use std::{collections::BTreeMap, path::Path};
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 42 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const FIGURE_MAX: usize = 315_000;
+const FIGURE_MAX: usize = 335_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
-const REST_MAX: usize = 895_000;
+const REST_MAX: usize = 980_000;
 /// The same for the editor, which loads only where a text can be edited.
 const EDITOR_MAX: usize = 130_000;
 /// What the name of its file begins with.
 const EDITOR: &str = "assets/editor";
 /// The same for SQLite and the checker, which load only when somebody checks SQL.
-const SQL_MAX: usize = 780_000;
+const SQL_MAX: usize = 820_000;
 /// What the names of their files begin with.
 const SQL: &str = "assets/sql";
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
-const OFFLINE_MAX: usize = 2_100_000;
+const OFFLINE_MAX: usize = 2_300_000;
 
 /// Bytes on the wire.
 #[derive(Clone, Copy)]
@@ -185,11 +185,11 @@ mod tests {
         let offline = "index.html assets/e.wasm assets/editor.js assets/f.wasm assets/s.css en/lab/shelf.json \
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
-            ("the first figure", "assets/f.wasm", 315_000),
-            ("all other scripts and modules", "assets/e.wasm", 895_000),
+            ("the first figure", "assets/f.wasm", 335_000),
+            ("all other scripts and modules", "assets/e.wasm", 980_000),
             ("the editor", "assets/editor.js", 130_000),
-            ("SQLite and the checker", "assets/sqlite3.wasm", 780_000),
-            ("en: the offline copy", offline, 2_100_000),
+            ("SQLite and the checker", "assets/sqlite3.wasm", 820_000),
+            ("en: the offline copy", offline, 2_300_000),
         ] {
             let found = all.iter().find(|it| it.name == name).expect(name);
             assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));

@@ -86,8 +86,6 @@ fn command(system: &System) -> Outcome<PathBuf> {
     let flags = format!("CARGO_TARGET_{}_RUSTFLAGS", triple.to_uppercase().replace('-', "_"));
     run(cargo()
         .args(["build", "--release", "--package", "fencelab-cli", "--target", triple])
-        // Nobody waits for this build, so all of it is optimised.
-        .arg("--config=profile.release.opt-level=3")
         .env("FENCELAB_BUNDLE", bundle::folder(Profile::Release))
         // It runs on any Linux, whatever its C library is.
         .env(flags, "-C target-feature=+crt-static"))?;

@@ -2,7 +2,6 @@
 
 use serde_json::Value;
 use std::{
-    ffi::OsString,
     path::{Path, PathBuf},
     process::Command,
     thread::{self, ScopedJoinHandle},
@@ -65,24 +64,7 @@ pub fn program(name: impl AsRef<std::ffi::OsStr>) -> Command {
 
 /// The cargo that runs this program.
 pub fn cargo() -> Command {
-    for_cargo(program(cargo_path()))
-}
-
-/// The same, with the lowest priority.
-pub fn cargo_on_idle_cores() -> Command {
-    let mut command = for_cargo(program("nice"));
-    command.args(["-n", "19"]).arg(cargo_path());
-    // Under `cargo install`, it would take job slots from that cargo, and hold them while it waits for a core.
-    command.env_remove("CARGO_MAKEFLAGS");
-    command
-}
-
-fn cargo_path() -> OsString {
-    std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
-}
-
-/// Gives a command the environment that cargo needs here.
-fn for_cargo(mut command: Command) -> Command {
+    let mut command = program(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.env("CARGO_TARGET_DIR", target());
     // Remove the variables that cargo set for this program. In the cargo that it runs, a changed
     // variable would trigger a rebuild.

@@ -3,8 +3,8 @@
 use crate::{
     browser,
     run::{
-        Failure, Outcome, Tools, about, build_as_tested, cargo, cargo_on_idle_cores, joined,
-        output, program, root, run, show, target, works,
+        Failure, Outcome, Tools, about, build_as_tested, cargo, joined, output, program, root, run,
+        show, target, works,
     },
     stamp::Stamp,
 };
@@ -16,12 +16,21 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 /// The program that writes a module's JavaScript.
 pub const BINDGEN: &str = "fencelab-bindgen";
 
-/// Debian packages for the tests in Firefox and WebKit, which needs a display.
-const ENGINES: [&str; 3] = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
+/// The packages for the tests in WebKit, which needs a display.
+const WEBKIT: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
+
+/// Both the package and its program.
+const FIREFOX: &str = "firefox-esr";
+
+const NO_FIREFOX: &str = "the step `engines` needs the program firefox-esr. On Ubuntu, run:
+  sudo add-apt-repository ppa:mozillateam/ppa
+  sudo apt-get install firefox-esr";
 
 /// Installs what building the site needs.
 pub fn for_the_site() -> Outcome {
-    for_the_site_with(build_bindgen(cargo()))
+    let mut build_tool = cargo();
+    build_tool.args(["build", "--package", BINDGEN]);
+    for_the_site_with(build_tool)
 }
 
 /// As [`for_the_site`], when the Rust tests follow. [`BINDGEN`] is then built with the tests' features, so that the
@@ -41,29 +50,19 @@ fn for_the_site_with(build_tool: Command) -> Outcome {
     })
 }
 
-/// As [`for_the_site`], while `compile` compiles optimised modules. That often leaves a core idle, which is enough for
-/// building our tool.
-pub fn for_the_site_beside(compile: fn() -> Outcome) -> Outcome {
-    node()?;
-    rust_target(WASM)?;
-    thread::scope(|scope| {
-        let installing = scope.spawn(|| {
-            npm(Tools::Site)?;
-            bindgen(build_bindgen(cargo_on_idle_cores()))
-        });
-        compile()?;
-        joined(installing)
-    })
-}
-
 /// Whether this is a run of continuous integration. Its services set `CI=true`.
 pub fn is_ci() -> bool {
     env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.to_lowercase().as_str()))
 }
 
-fn build_bindgen(mut cargo: Command) -> Command {
-    cargo.args(["build", "--package", BINDGEN]);
-    cargo
+/// Whether apt has Debian's own packages here. Ubuntu's lack Chromium and Firefox, which it ships as snaps.
+pub fn is_debian() -> bool {
+    std::fs::read_to_string("/etc/os-release").is_ok_and(|release| names_debian(&release))
+}
+
+fn names_debian(os_release: &str) -> bool {
+    let id = os_release.lines().find_map(|line| line.strip_prefix("ID="));
+    id.is_some_and(|id| id.trim_matches('"') == "debian")
 }
 
 fn bindgen(mut build: Command) -> Outcome {
@@ -115,20 +114,29 @@ pub fn for_quick_tests() -> Outcome {
 pub fn for_tests() -> Outcome {
     for_the_site()?;
     npm(Tools::Tests)?;
-    browser::install_from_debian()
+    browser::install()
 }
 
 /// Installs Firefox and WebKit.
 pub fn engines() -> Outcome {
-    let find = "command -v firefox-esr && command -v WebKitWebDriver";
-    apt(&ENGINES, || works(program("sh").args(["-c", find])))
+    if !is_debian() && !is_in_path(FIREFOX) {
+        return Err(Failure(NO_FIREFOX.to_owned()));
+    }
+    if is_debian() {
+        apt(&[FIREFOX], || is_in_path(FIREFOX))?;
+    }
+    apt(&WEBKIT, || is_in_path("WebKitWebDriver"))
+}
+
+fn is_in_path(name: &str) -> bool {
+    works(program("sh").args(["-c", "command -v \"$0\"", name]))
 }
 
 /// Installs what the benchmarks need as well.
 pub fn for_measuring() -> Outcome {
     for_the_site()?;
     npm(Tools::Bench)?;
-    browser::install_from_debian()
+    browser::install()
 }
 
 fn rust_target(name: &str) -> Outcome {
@@ -178,15 +186,16 @@ pub fn apt(packages: &[&str], has_programs: impl Fn() -> bool) -> Outcome {
             ))),
         };
     }
-    let by_hand = format!("apt-get update && apt-get install -y --no-install-recommends {list}");
+    let by_hand =
+        format!("apt-get update && sudo apt-get install -y --no-install-recommends {list}");
     let Some(root) = as_root() else {
         return Err(Failure(format!("these packages are missing: {list}\nrun: sudo {by_hand}")));
     };
-    install("the list of Debian's packages", root("apt-get").arg("update"))?;
+    install("apt's list of packages", root("apt-get").arg("update"))?;
     let mut command = root("apt-get");
     // Otherwise apt would replace a developer's MySQL with MariaDB.
     command.args(["install", "-y", "--no-install-recommends", "--no-remove"]).args(missing);
-    install(&format!("Debian's {list}"), &mut command)
+    install(&list, &mut command)
 }
 
 fn is_installed(package: &str) -> bool {
@@ -237,4 +246,15 @@ pub fn cargo_tool(name: &str, version: &str) -> Outcome {
         // A separate target folder, so that a failed install can continue where it stopped.
         .env("CARGO_TARGET_DIR", target().join("tools"));
     install(&format!("cargo-{name} {version} (some minutes)"), &mut command)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::names_debian;
+
+    #[test]
+    fn ubuntu_is_only_like_debian() {
+        assert!(names_debian("VERSION_ID=\"12\"\nID=debian\n"));
+        assert!(!names_debian("VERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n"));
+    }
 }

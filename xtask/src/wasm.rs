@@ -4,7 +4,6 @@ use crate::{
     run::{
         Failure, Outcome, Tools, about, built, cargo, joined, npm_program, run, target, together,
     },
-    serve_settings,
     setup::{BINDGEN, WASM},
     stamp::Stamp,
 };
@@ -14,6 +13,9 @@ use std::{
     process::Command,
     thread,
 };
+
+/// Cargo's argument for all that `serve` compiles, and for the WebAssembly tests.
+pub const UNOPTIMISED: &str = "--config=xtask/serve.toml";
 
 /// How the modules are built.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,9 +75,9 @@ pub fn build_for_site(profile: Profile) -> Outcome {
 
 /// The first half of [`build_for_site`]. Only this half needs cargo.
 pub fn compile_for_site(profile: Profile) -> Outcome {
-    let mut command = compile(profile)?;
+    let mut command = wasm_cargo("build", profile);
     command.args(packages());
-    // Without optimisation, the element only gives work to a core that would be idle.
+    // The start page of `serve` shows the element.
     if profile == Profile::Dev {
         command.arg("--package=fencelab-element");
     }
@@ -84,28 +86,22 @@ pub fn compile_for_site(profile: Profile) -> Outcome {
 
 /// The second half, which writes what pages load.
 pub fn finish_for_site(profile: Profile) -> Outcome {
-    // The lab's module takes as long as the others together, so it gets a core to itself.
-    let (lab, others): (Vec<&str>, _) = OF_SITE.into_iter().partition(|name| *name == "lab");
-    together(&[lab, others], |names| names.iter().try_for_each(|name| finish(name, profile)))
+    together(&OF_SITE, |name| finish(name, profile))
 }
 
 /// Compiles the element's module, for [`finish`].
 pub fn compile_element(profile: Profile) -> Outcome {
-    run(compile(profile)?.arg("--package=fencelab-element"))
+    run(wasm_cargo("build", profile).arg("--package=fencelab-element"))
 }
 
-fn compile(profile: Profile) -> Outcome<Command> {
-    wasm_cargo("build", profile)
-}
-
-fn wasm_cargo(subcommand: &str, profile: Profile) -> Outcome<Command> {
+fn wasm_cargo(subcommand: &str, profile: Profile) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--target", WASM]);
     match profile {
-        Profile::Dev => command.args(serve_settings::arguments()?),
+        Profile::Dev => command.arg(UNOPTIMISED),
         Profile::Release => command.arg("--profile=web"),
     };
-    Ok(command)
+    command
 }
 
 /// Turns cargo's output into a module that a page can load, unless it's as before.
@@ -159,7 +155,7 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     if list.exists() && Stamp::of_sources(&step, &list)?.is_fresh(&[&module.wasm()]) {
         return Ok(None);
     }
-    let mut command = wasm_cargo("rustc", profile)?;
+    let mut command = wasm_cargo("rustc", profile);
     command.args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"]);
     command.args(["--features", feature]);
     if profile == Profile::Dev {

@@ -3,7 +3,7 @@
 use crate::{
     bundle,
     run::{Failure, Outcome, cargo, joined, root, run},
-    serve_settings, setup, site,
+    setup, site,
     start_page::{self, Stage, StartPage},
     wasm::{self, Profile},
 };
@@ -14,6 +14,23 @@ use std::{
     thread::{self, sleep},
     time::Instant,
 };
+
+/// The files and folders that are compiled into the site's modules, or into the program that makes pages.
+const COMPILED: [&str; 12] = [
+    "Cargo.toml",
+    "sql",
+    "src",
+    "web/bindings",
+    "web/lesson",
+    "web/modules",
+    "web/picture",
+    "web/playground",
+    "web/site",
+    // Exported pictures have these styles compiled in.
+    "web/styles/dark.css",
+    "web/styles/diagram.css",
+    "web/styles/light.css",
+];
 
 /// What a change makes necessary. Each kind includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -27,7 +44,7 @@ enum Work {
 fn sources() -> impl Iterator<Item = (&'static str, Work)> {
     let bundled =
         [("web/styles", Work::Style), ("web/loader", Work::Scripts), ("web/worker", Work::Scripts)];
-    bundled.into_iter().chain(serve_settings::COMPILED.map(|path| (path, Work::Compile)))
+    bundled.into_iter().chain(COMPILED.map(|path| (path, Work::Compile)))
 }
 
 /// Serves the site until it's stopped. If a build fails, the last good site stays.
@@ -76,16 +93,16 @@ fn first_build(port: u16) -> Outcome<u16> {
 }
 
 /// Cargo's `build` or `check` for the program that makes pages, without the rest of the workspace.
-pub fn cargo_for_pages(subcommand: &str) -> Outcome<Command> {
+pub fn cargo_for_pages(subcommand: &str) -> Command {
     let mut command = cargo();
-    command.args([subcommand, "--package", site::WRITER]).args(serve_settings::arguments()?);
-    Ok(command)
+    command.args([subcommand, "--package", site::WRITER]).arg(wasm::UNOPTIMISED);
+    command
 }
 
 /// Compiles the program that makes pages, while `work` uses any core that cargo leaves idle.
 fn beside_pages(work: impl FnOnce() -> Outcome) -> Outcome {
     thread::scope(|scope| {
-        let compiling = scope.spawn(|| run(&mut cargo_for_pages("build")?));
+        let compiling = scope.spawn(|| run(&mut cargo_for_pages("build")));
         work()?;
         joined(compiling)
     })

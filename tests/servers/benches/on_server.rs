@@ -1,5 +1,4 @@
-//! Times `--on` on servers of its own, beside the bare round trips of the same orders. Run it with
-//! `--profile release`, which is how the command is built.
+//! Times `--on` on servers of its own, beside the bare round trips of the same orders.
 
 use fencelab::explore::Answer;
 use fencelab_sql::{

@@ -3,11 +3,10 @@
 use crate::{
     browser,
     run::{Outcome, build_as_tested, built, cargo, output, root, run, target},
-    serve_settings,
     setup::WASM,
     site, wasm,
 };
-use serde_json::{Value, json};
+use serde_json::json;
 use std::process::Command;
 
 pub fn fmt() -> Outcome {
@@ -31,29 +30,7 @@ pub fn clippy() -> Outcome {
 pub fn doc() -> Outcome {
     run(cargo()
         .args(["doc", "--workspace", "--no-deps", "--features", "fencelab-bindings/draw"])
-        // With an example, dependencies get the features that they have in `clippy`, and aren't checked again.
-        .args(["--lib", "--example", "digests"])
-        .args(documented_programs()?.iter().map(|name| format!("--bin={name}")))
         .env("RUSTDOCFLAGS", "-D warnings"))
-}
-
-/// The programs that a plain `cargo doc` documents. One that's named like a library would overwrite that library's pages.
-fn documented_programs() -> Outcome<Vec<String>> {
-    let metadata = output(cargo().args(["metadata", "--no-deps", "--format-version=1"]))?;
-    let metadata: Value = serde_json::from_str(&metadata).map_err(std::io::Error::from)?;
-    let (mut programs, mut libraries) = (Vec::new(), Vec::new());
-    for package in metadata["packages"].as_array().into_iter().flatten() {
-        for target in package["targets"].as_array().into_iter().flatten() {
-            let name = target["name"].as_str().unwrap_or_default().to_owned();
-            match target["kind"][0].as_str() {
-                Some("bin") => programs.push(name),
-                Some("lib") => libraries.push(name),
-                _ => {}
-            }
-        }
-    }
-    programs.retain(|name| !libraries.contains(&name.replace('-', "_")));
-    Ok(programs)
 }
 
 /// Compiles the tests of [`native`], without running them.
@@ -88,21 +65,8 @@ pub fn wasm_tests() -> Outcome {
         .args(["test", "--tests"])
         .args(wasm::TESTED)
         // These tests are so short that only compiling them takes time.
-        .args(serve_settings::arguments()?)
+        .arg(wasm::UNOPTIMISED)
         .arg(format!("--config=target.{WASM}.runner={runner}"))
         .env("FENCELAB_NATIVE_DIGESTS", native_digests)
         .env(browser::VARIABLE, browser::path()?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_program_is_documented_unless_a_library_has_its_name() {
-        let programs = documented_programs().expect("cargo lists the workspace");
-        let is_documented = |name: &str| programs.iter().any(|program| program == name);
-        assert!(is_documented("xtask") && is_documented("fencelab-bindgen"));
-        assert!(!is_documented("fencelab") && !is_documented(site::WRITER));
-    }
 }

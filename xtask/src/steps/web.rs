@@ -24,7 +24,7 @@ use std::{
 /// As [`journeys`], and checks that the site generator compiles with the arguments of `cargo xtask serve`. When the whole
 /// workspace is built, another crate may turn on a feature that the generator has forgotten to ask for.
 pub fn serve() -> Outcome {
-    run(&mut watch::cargo_for_pages("check")?)?;
+    run(&mut watch::cargo_for_pages("check"))?;
     journeys()
 }
 
