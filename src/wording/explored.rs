@@ -25,7 +25,7 @@ pub fn explored(explored: &Explored, lang: Lang) -> String {
             can_go_wrong(&names, explored.complete, lang)
         }
         Answer::Safe => {
-            does_no_harm(&in_every_order(&explored.options, explored.states, &[], lang), lang)
+            does_no_harm(&in_every_order(&explored.options, Some(explored.states), &[], lang), lang)
         }
         Answer::Stopped => {
             let states = grouped(explored.states.into());
@@ -70,19 +70,22 @@ pub(super) fn does_no_harm(safe: &str, lang: Lang) -> String {
 /// fault that were tried, if some weren't.
 pub(super) fn in_every_order(
     options: &Options,
-    states: u32,
+    states: Option<u32>,
     only: &[FaultKind],
     lang: Lang,
 ) -> String {
-    let states = checked(states, lang) + &fault_kinds::limit(options.faults, only, lang);
+    let extent = states.map_or_else(String::new, |states| {
+        let extent = checked(states, lang) + &fault_kinds::limit(options.faults, only, lang);
+        say!(lang, zh: "（{extent}）", en: " ({extent})")
+    });
     if options.short_pauses {
         say!(
             lang,
-            zh: "只要暂停不超过租约，任何顺序都安全（{states}）",
-            en: "Safe in every order as long as no pause outlasts a lease ({states})"
+            zh: "只要暂停不超过租约，任何顺序都安全{extent}",
+            en: "Safe in every order as long as no pause outlasts a lease{extent}"
         )
     } else {
-        say!(lang, zh: "任何顺序都安全（{states}）", en: "Safe in every order ({states})")
+        say!(lang, zh: "任何顺序都安全{extent}", en: "Safe in every order{extent}")
     }
 }
 

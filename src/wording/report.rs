@@ -31,7 +31,22 @@ impl fmt::Display for Report {
 /// The answer in one sentence, and another for each catch.
 #[must_use]
 pub fn answer(report: &Report, lang: Lang) -> String {
-    let mut sentences = vec![verdict_on(report, lang)];
+    answer_with(report, Some(report.states), lang)
+}
+
+/// The [`answer`] for a learner. A safe one has no count of states, unless a limit on faults stands beside that.
+#[must_use]
+pub fn short_answer(report: &Report, lang: Lang) -> String {
+    let has_fault_limit = faults_max(report) > 0;
+    answer_with(report, has_fault_limit.then_some(report.states), lang)
+}
+
+fn faults_max(report: &Report) -> u8 {
+    if report.fault_kinds.is_empty() { 0 } else { report.options.faults }
+}
+
+fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
+    let mut sentences = vec![verdict_on(report, states, lang)];
     if report.drops_short_pauses {
         sentences.push(say!(lang,
             zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",
@@ -64,7 +79,7 @@ pub fn answer(report: &Report, lang: Lang) -> String {
     sentences.join(pick!(lang, zh: "", en: " "))
 }
 
-fn verdict_on(report: &Report, lang: Lang) -> String {
+fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let waiting =
         report.harm.iter().find(|it| matches!(it.problem, Problem::Deadlock | Problem::Starved));
     let plain = || explored(&report.clone().into(), lang);
@@ -77,7 +92,7 @@ fn verdict_on(report: &Report, lang: Lang) -> String {
             say!(lang, zh: "可能出错：{what}", en: "It can go wrong: {what}")
         }
         (Answer::Safe, _) => {
-            let safe = safe(report, lang);
+            let safe = safe(report, states, lang);
             match names(&report.harm, lang) {
                 harm if harm.is_empty() => safe,
                 harm => {
@@ -132,13 +147,13 @@ pub fn other_harm(report: &Report, lang: Lang) -> String {
     names(&others.cloned().collect::<Vec<_>>(), lang)
 }
 
-fn safe(report: &Report, lang: Lang) -> String {
+fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let every_kind = Explorer::new(Options { only_clients_fail: false, ..report.options });
     let has_every_kind =
         every_kind.fault_kinds(report.is_program).iter().count() == report.fault_kinds.len();
     let only = if has_every_kind { &[] } else { &report.fault_kinds[..] };
-    let faults = if report.fault_kinds.is_empty() { 0 } else { report.options.faults };
-    let safe = in_every_order(&Options { faults, ..report.options }, report.states, only, lang);
+    let faults = faults_max(report);
+    let safe = in_every_order(&Options { faults, ..report.options }, states, only, lang);
     if report.goals.is_empty() {
         return does_no_harm(&safe, lang);
     }

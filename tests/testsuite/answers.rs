@@ -428,3 +428,15 @@ fn a_fenced_worker_still_has_to_notice_a_read_without_an_answer() {
     };
     assert_answers(one_fault, &[(adds(""), Broken), (adds("if unanswered: stop; "), Safe)]);
 }
+
+#[test]
+fn a_learners_safe_answer_has_no_count_but_keeps_a_limit_on_faults() {
+    let text = "lock L\nstore S accepts token > seen\n0s A acquire\n1s A write \"a\"\n11s B acquire\n12s B write \"b\"";
+    let short = |faults, lang| {
+        let options = Options { faults, only_clients_fail: true, ..Options::default() };
+        words::short_answer(&with(text, options), lang)
+    };
+    assert!(short(0, Lang::En).starts_with("Safe in every order: "));
+    assert!(short(0, Lang::Zh).starts_with("任何顺序都安全："));
+    assert!(short(1, Lang::En).contains("with up to 1 fault"));
+}

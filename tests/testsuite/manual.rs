@@ -14,7 +14,8 @@ fn pages() -> Vec<PathBuf> {
     let files = fs::read_dir(root().join("docs")).expect("the manual is there").flatten();
     let mut pages: Vec<_> = files.map(|file| file.path()).collect();
     pages.retain(|page| page.extension().is_some_and(|ending| ending == "md"));
-    pages.extend(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(|name| root().join(name)));
+    let at_root = ["README.md", "README.zh.md", "CONTRIBUTING.md", "CHANGELOG.md"];
+    pages.extend(at_root.map(|name| root().join(name)));
     pages
 }
 

@@ -4,7 +4,6 @@ import type { SearchRequest } from "./explore/search";
 import type { FigureState } from "./islands/figure-edit";
 import type { State } from "./link/codec";
 import type { Change, Draft } from "./sql/draft";
-import type { Verdict } from "./sql/verdict";
 
 declare global {
   interface GlobalEventHandlersEventMap {
@@ -34,7 +33,7 @@ declare global {
     "fencelab-level-copy": CustomEvent<string>;
     "fencelab-level-lab": CustomEvent<string>;
     // A challenge or "Check my SQL" wants this script checked.
-    "fencelab-sql-check": CustomEvent<{ script: string; hear: (verdict: Verdict) => void }>;
+    "fencelab-sql-check": CustomEvent<{ script: string; hear: (reply: unknown) => void }>;
     // It has a verdict, or shows another screen or script.
     "fencelab-sql-news": CustomEvent<null>;
     // A challenge wants a link to this script copied.

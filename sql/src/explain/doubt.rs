@@ -114,7 +114,7 @@ impl DoubtKind {
             Self::Deadlock(_) | Self::DeadlockUntried => "deadlock",
             Self::RealClock(_) => "real-clock",
             Self::HiddenRows(..) => "hidden-rows",
-            Self::NeverExpired { .. } => "never-expired",
+            Self::NeverExpired { .. } => fencelab_sql_json::Doubt::NEVER_EXPIRED,
             Self::ZeroRows => "zero-rows",
             Self::Misfit { .. } | Self::IgnoredError | Self::Overflow => "misfit",
             Self::Collation(..) | Self::TextOrder => "collation",

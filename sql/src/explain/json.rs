@@ -1,213 +1,210 @@
-//! The answer as JSON, for the command and for pages. As in all our JSON, lines count from 0, and tokens are decimal strings.
+//! Writes the answer as JSON, for the command and for pages. The checker counts lines from 1, and the JSON from 0.
 
 use super::{
     example::Example,
     report::{Deadlock, Report, ServerRun},
-    wording::{self, Point, Summary},
+    wording::{self, Summary},
 };
 use crate::{
     rule::{
         rows::{Rows, Table},
         trace::{Event, EventKind},
     },
-    script::{file::Lock, mistake::Mistake, value::Value},
+    script::{file::Lock, mistake::Mistake},
 };
 use fencelab::{JSON_VERSION, explore::Answer, wording::Lang};
+use fencelab_sql_json as json;
 use serde::Serialize;
-use serde_json::{Value as Json, json};
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, time::Duration};
 
 /// The answer, with its example.
 #[must_use]
 pub fn report(report: &Report, lang: Lang) -> String {
-    let doubt = report
-        .doubt
-        .as_ref()
-        .map(|doubt| json!({ "code": doubt.kind.code(), "line": doubt.line - 1 }));
-    let limit = report
-        .limit
-        .map(|(limit, line)| json!({ "code": limit.as_text(), "line": line.map(|line| line - 1) }));
-    let mut json = json!({
-        "version": JSON_VERSION,
-        "answer": report.answer,
-        "says": wording::answer(report, lang),
-        "states": report.states,
-        "needsLongPause": report.needs_long_pause,
-        "example": report.example.as_ref().map(|found| example(found, report.lock, lang)),
-        "doubt": doubt,
-        "limit": limit,
-        "rules": wording::rules_of(report, lang),
-        "stopsAt": (report.answer == Answer::Safe).then(|| json!({
-            "zeroRows": from_zero(&report.rejecting_lines.no_row),
-            "violation": from_zero(&report.rejecting_lines.violation),
-        })),
-    });
-    if let Some(run) = &report.server {
-        json["server"] = server(report, run);
-    }
     let Summary { verdict, points } = wording::summary(report, lang);
     let run = report.server.as_ref();
-    let deadlock = run.and_then(|run| run.deadlock.as_ref()).map(|Deadlock { victim, events }| {
-        let events: Json = events.iter().map(|one| event(one, lang)).collect();
-        json!({ "worker": victim.worker, "line": victim.line - 1, "events": events })
-    });
     let races = run.and_then(|run| run.races.as_ref());
-    let whole = WholeReport {
-        released: json,
+
+    pretty(&json::Report {
+        answer: report.answer,
+        doubt: report
+            .doubt
+            .as_ref()
+            .map(|doubt| json::Doubt { code: doubt.kind.code().to_owned(), line: doubt.line - 1 }),
+        example: report.example.as_ref().map(|found| example(found, report.lock, lang)),
+        limit: report.limit.map(|(limit, line)| json::Limit {
+            code: limit.as_text().to_owned(),
+            line: line.map(|line| line - 1),
+        }),
+        needs_long_pause: report.needs_long_pause,
+        rules: wording::rules_of(report, lang),
+        says: wording::answer(report, lang),
+        server: run.map(|run| server(report, run)),
+        states: report.states,
+        stops_at: (report.answer == Answer::Safe).then(|| json::StopsAt {
+            violation: from_zero(&report.rejecting_lines.violation),
+            zero_rows: from_zero(&report.rejecting_lines.no_row),
+        }),
+        version: JSON_VERSION,
         verdict,
         points,
         guards: from_zero(&report.rejecting_lines.guards),
-        long_pause_ms: report.time.as_ref().map(|time| time.longest_pause.as_millis()),
-        deadlock,
-        races: races.map(|races| json!({ "lines": from_zero(&races.lines), "count": races.count })),
-    };
-    // Strings and numbers always serialise.
-    serde_json::to_string_pretty(&whole).unwrap_or_default() + "\n"
-}
-
-/// `json!` sorts its fields. Here the released ones keep their places, and new ones go last.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct WholeReport {
-    #[serde(flatten)]
-    released: Json,
-    verdict: String,
-    points: Vec<Point>,
-    guards: Json,
-    long_pause_ms: Option<u128>,
-    deadlock: Option<Json>,
-    races: Option<Json>,
-}
-
-fn server(report: &Report, run: &ServerRun) -> Json {
-    let varying = report.varying_columns.iter();
-    json!({
-        "name": run.name,
-        "isolation": run.isolation_levels,
-        "pauses": run.pauses,
-        "varying": varying.map(|own| json!({ "table": own.table, "column": own.column })).collect::<Json>(),
-        "clockLine": run.clock_line.map(|line| line - 1),
-        "severalRowsLine": run.several_rows_line.map(|line| line - 1),
+        long_pause_ms: report.time.as_ref().map(|time| milliseconds(time.longest_pause)),
+        deadlock: run.and_then(|run| run.deadlock.as_ref()).map(|found| deadlock(found, lang)),
+        races: races
+            .map(|races| json::Races { count: races.count, lines: from_zero(&races.lines) }),
     })
-}
-
-fn from_zero(lines: &BTreeSet<u32>) -> Json {
-    lines.iter().map(|line| line - 1).collect()
-}
-
-#[derive(Serialize)]
-struct Unreadable {
-    diagnostics: Vec<Diagnostic>,
-    version: u32,
-}
-
-/// New fields go last, as in [`WholeReport`].
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Diagnostic {
-    code: &'static str,
-    help: String,
-    in_exercise: bool,
-    line: u32,
-    message: String,
-    severity: &'static str,
-    dialect: bool,
 }
 
 /// Why there's no answer.
 #[must_use]
 pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
     let diagnostics = mistake.all().map(|mistake| diagnostic(mistake, lang)).collect();
-    let unreadable = Unreadable { diagnostics, version: JSON_VERSION };
-    // Strings and numbers always serialise.
-    serde_json::to_string_pretty(&unreadable).unwrap_or_default() + "\n"
+    pretty(&json::Unreadable { diagnostics, version: JSON_VERSION })
 }
 
-fn diagnostic(mistake: &Mistake, lang: Lang) -> Diagnostic {
-    Diagnostic {
-        code: mistake.code(),
+fn pretty(value: &impl Serialize) -> String {
+    serde_json::to_string_pretty(value).expect("strings and numbers always serialise") + "\n"
+}
+
+fn from_zero(lines: &BTreeSet<u32>) -> Vec<u32> {
+    lines.iter().map(|line| line - 1).collect()
+}
+
+fn milliseconds(length: Duration) -> u64 {
+    u64::try_from(length.as_millis()).unwrap_or(u64::MAX)
+}
+
+fn server(report: &Report, run: &ServerRun) -> json::Server {
+    let varying = report
+        .varying_columns
+        .iter()
+        .map(|name| json::Column { column: name.column.clone(), table: name.table.clone() });
+    json::Server {
+        clock_line: run.clock_line.map(|line| line - 1),
+        isolation: run.isolation_levels.clone(),
+        name: run.name.clone(),
+        pauses: run.pauses,
+        several_rows_line: run.several_rows_line.map(|line| line - 1),
+        varying: varying.collect(),
+    }
+}
+
+fn deadlock(Deadlock { victim, events }: &Deadlock, lang: Lang) -> json::Deadlock {
+    json::Deadlock {
+        events: events.iter().map(|step| event(step, lang)).collect(),
+        line: victim.line - 1,
+        worker: victim.worker.clone(),
+    }
+}
+
+fn diagnostic(mistake: &Mistake, lang: Lang) -> json::Diagnostic {
+    json::Diagnostic {
+        code: mistake.code().to_owned(),
         help: mistake.help(lang),
         in_exercise: mistake.is_in_exercise,
         line: mistake.line - 1,
         message: mistake.message(lang),
-        severity: "error",
+        severity: "error".to_owned(),
         dialect: mistake.is_dialect(),
     }
 }
 
-fn example(example: &Example, lock: Lock, lang: Lang) -> Json {
-    let workers = example.workers.iter();
-    let requests =
-        workers.map(|worker| json!({ "worker": worker.name, "values": wording::request(worker) }));
+fn example(example: &Example, lock: Lock, lang: Lang) -> json::Example {
     let mut before = &example.tables;
     let mut events = Vec::new();
-    for one in &example.events {
-        let mut json = event(one, lang);
-        if let Some(after) = &one.tables {
-            json["tables"] = tables(after, before);
+    for step in &example.events {
+        let mut event = event(step, lang);
+        if let Some(after) = &step.tables {
+            event.tables = Some(tables(after, before));
             before = after;
         }
-        events.push(json);
+        events.push(event);
     }
-    json!({
-        "tables": tables(&example.tables, &example.tables),
-        "events": events,
-        "result": example.result.iter().zip(&example.right).map(table).collect::<Json>(),
-        "right": example.right.iter().zip(&example.result).map(table).collect::<Json>(),
-        "rightOrder": example.right_order,
-        "note": wording::note(example, lang),
-        "titles": wording::result_titles(example, lock, lang),
-        "violates": example.rule.as_text(),
-        "furtherData": example.further_data,
-        "requests": requests.collect::<Json>(),
-    })
+
+    let requests = example.workers.iter().map(|worker| json::Request {
+        values: wording::request(worker),
+        worker: worker.name.clone(),
+    });
+    json::Example {
+        events,
+        further_data: example.further_data,
+        note: wording::note(example, lang),
+        requests: requests.collect(),
+        result: results(&example.result, &example.right),
+        right: results(&example.right, &example.result),
+        right_order: example.right_order.clone(),
+        tables: tables(&example.tables, &example.tables),
+        titles: wording::result_titles(example, lock, lang),
+        violates: example.rule.as_text().to_owned(),
+    }
 }
 
-fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> Json {
-    let mut json = match kind {
+fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> json::Event {
+    let plain = |name: &str| json::Event {
+        kind: name.to_owned(),
+        says: wording::event(kind, lang),
+        worker: worker.clone(),
+        ..json::Event::default()
+    };
+    let statement = |name: &str, line: u32, text: &str| json::Event {
+        line: Some(line - 1),
+        statement: Some(text.to_owned()),
+        ..plain(name)
+    };
+
+    match kind {
         EventKind::Started { token: None, is_again } => {
-            json!({ "kind": "started", "again": is_again })
+            json::Event { again: Some(*is_again), ..plain("started") }
         }
-        EventKind::Started { token: Some(token), is_again } => {
-            json!({ "kind": "granted", "token": token.to_string(), "again": is_again })
+        EventKind::Started { token: Some(token), is_again } => json::Event {
+            again: Some(*is_again),
+            token: Some(token.to_string()),
+            ..plain("granted")
+        },
+        EventKind::Expired => plain("expired"),
+        EventKind::Paused(length) => {
+            json::Event { more_than_ms: Some(milliseconds(*length)), ..plain("paused") }
         }
-        EventKind::Expired => json!({ "kind": "expired" }),
-        EventKind::Paused(length) => json!({ "kind": "paused", "moreThanMs": length.as_millis() }),
         EventKind::Delayed(length) => {
-            json!({ "kind": "delayed", "moreThanMs": length.as_millis() })
+            json::Event { more_than_ms: Some(milliseconds(*length)), ..plain("delayed") }
         }
-        EventKind::Ran { line, last_line, text, writes, rows, .. } => {
-            json!({ "kind": "ran", "line": line - 1, "lastLine": last_line - 1, "statement": text, "writes": writes, "rows": rows })
-        }
-        EventKind::Rejected { .. } => json!({ "kind": "rejected" }),
-        EventKind::Succeeded => json!({ "kind": "succeeded" }),
-        EventKind::AnswerLost => json!({ "kind": "answer-lost" }),
-        EventKind::Crashed => json!({ "kind": "crashed" }),
-        EventKind::Sent { line, text, .. } => {
-            json!({ "kind": "sent", "line": line - 1, "statement": text })
-        }
+        EventKind::Ran { line, last_line, text, writes, rows, .. } => json::Event {
+            last_line: Some(last_line - 1),
+            rows: Some(*rows),
+            writes: Some(*writes),
+            ..statement("ran", *line, text)
+        },
+        EventKind::Rejected { .. } => plain("rejected"),
+        EventKind::Succeeded => plain("succeeded"),
+        EventKind::AnswerLost => plain("answer-lost"),
+        EventKind::Crashed => plain("crashed"),
+        EventKind::Sent { line, text, .. } => statement("sent", *line, text),
         EventKind::Waits { line, text, holders } => {
-            json!({ "kind": "waits", "line": line - 1, "statement": text, "for": holders })
+            json::Event { waits_for: Some(holders.clone()), ..statement("waits", *line, text) }
         }
-        EventKind::Uncommitted => json!({ "kind": "uncommitted" }),
-        EventKind::Committed => json!({ "kind": "committed" }),
-    };
-    json["worker"] = json!(worker);
-    json["says"] = json!(wording::event(kind, lang));
-    json
+        EventKind::Uncommitted => plain("uncommitted"),
+        EventKind::Committed => plain("committed"),
+    }
 }
 
-fn tables(after: &[Table], before: &[Table]) -> Json {
-    let named = |(after, before): (&Table, &Table)| {
-        let mut json = table((&after.rows, &before.rows));
-        json["name"] = json!(after.name);
-        json
-    };
-    after.iter().zip(before).map(named).collect()
+fn tables(after: &[Table], before: &[Table]) -> Vec<json::Table> {
+    after
+        .iter()
+        .zip(before)
+        .map(|(after, before)| table(&after.name, &after.rows, &before.rows))
+        .collect()
 }
 
-/// Each cell is an SQL literal, since JSON has no 64-bit numbers.
-fn table((table, other): (&Rows, &Rows)) -> Json {
-    let cells = |row: &Vec<Value>| -> Json { row.iter().map(ToString::to_string).collect() };
-    json!({ "columns": table.columns, "rows": table.rows.iter().map(cells).collect::<Json>(), "differs": table.new_cells(other) })
+fn results(shown: &[Rows], others: &[Rows]) -> Vec<json::Table> {
+    shown.iter().zip(others).map(|(shown, other)| table("", shown, other)).collect()
+}
+
+/// Marks the cells of `shown` that `other` doesn't have.
+fn table(name: &str, shown: &Rows, other: &Rows) -> json::Table {
+    json::Table {
+        columns: shown.columns.clone(),
+        differs: shown.new_cells(other),
+        name: name.to_owned(),
+        rows: shown.rows.iter().map(|row| row.iter().map(ToString::to_string).collect()).collect(),
+    }
 }

@@ -58,6 +58,8 @@ export interface Explored {
   /** Why the answer is `"nothing-to-break"`. */
   reason: ExploreReason | undefined;
   sentence: Words;
+  /** The sentence for a learner: a safe one without faults has no count of states. */
+  shortSentence: Words;
   /** The number of orders that were tried. `Number.MAX_SAFE_INTEGER` stands for itself and all above. */
   orders: number;
   /** The number of different states. */

@@ -1,5 +1,7 @@
 //! Challenges: levels in which the reader writes the fix, in SQL. This is what a page gets of one, in one language.
 
+pub use fencelab_sql_json::{Request, Table};
+
 /// A challenge whose script is broken, and whose fixes are safe.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[cfg_attr(
@@ -46,31 +48,6 @@ pub struct ChallengeView {
     pub keywords: Vec<String>,
     /// There's at least one.
     pub fixes: Vec<Fix>,
-}
-
-/// Rows to show.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Table {
-    /// Empty for a query's result.
-    #[cfg_attr(feature = "serde", serde(default))]
-    pub name: String,
-    /// Their names.
-    pub columns: Vec<String>,
-    /// Each cell is an SQL literal.
-    pub rows: Vec<Vec<String>>,
-    /// For each cell, whether it's marked. Empty if none is.
-    pub differs: Vec<Vec<bool>>,
-}
-
-/// What one worker is asked to do.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Request {
-    /// The worker's name.
-    pub worker: String,
-    /// `:id = 7, :price = 90`
-    pub values: String,
 }
 
 /// A script that is safe.

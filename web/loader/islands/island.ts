@@ -7,7 +7,7 @@ import { styled } from "../page/styled";
 import { focusOn, keepQuestion, scrollTo } from "../page/view";
 import { readSteps } from "./case-steps";
 import type { FigureState } from "./figure-edit";
-import { load, settled, type Part, type Parts } from "./modules";
+import { isProgram, load, settled, type Part, type Parts } from "./modules";
 import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
 
 interface Props {
@@ -34,9 +34,6 @@ const LEVEL_NEAR = "150px";
 
 // How long to wait for the first paint, if the browser doesn't report it.
 const UNPAINTED_MS = 2_000;
-
-// A figure's module can't read programs. This guess only chooses the lab, which reads every text.
-const looksLikeProgram = (text = ""): boolean => /^[^\S\n]*workers?\s[^#"\n]*[:：]/im.test(text);
 
 // The data that the page was built with for this element, or that a quiz gave it.
 function read(element: HTMLElement): Props | undefined {
@@ -172,13 +169,15 @@ export class Island extends HTMLElement {
   }
 
   // Opens the reader's own version: in the figure's editor where the page offers that, and otherwise in the lab.
-  openOwn(): Promise<void> {
+  async openOwn(): Promise<void> {
     const text = this.#stored(this.key);
     // Only the lab's Undo brings back a text that this version has replaced.
     if (this.#stored(`${this.key}:before`) !== null) return this.openLab();
 
     const offersEditor = Boolean(this.querySelector<HTMLElement>(".fl-edit")?.offsetParent);
-    return text !== null && offersEditor && !looksLikeProgram(text) ? this.edit({ text, isRetold: true }) : this.openLab();
+    // `isProgram` needs a module.
+    if (offersEditor) await this.wake();
+    return text !== null && offersEditor && !isProgram(text) ? this.edit({ text, isRetold: true }) : this.openLab();
   }
 
   // Replaces the text in the lab or the figure. Returns whether it was there to take it.
@@ -205,7 +204,7 @@ export class Island extends HTMLElement {
   }
 
   get #leftTimeline(): string | undefined {
-    return looksLikeProgram(this.left) ? undefined : this.left;
+    return isProgram(this.left) ? undefined : this.left;
   }
 
   // Whether the page shows it as a figure.
@@ -248,7 +247,7 @@ export class Island extends HTMLElement {
   }
 
   get #home(): Part {
-    const needsLab = "lab" in this.dataset || looksLikeProgram(this.text);
+    const needsLab = "lab" in this.dataset || isProgram(this.text);
     const { figure, level, sql } = (this.constructor as typeof Island).mounts;
     if (sql) return "sql";
     return level ? "level" : figure && !needsLab ? "figure" : "lab";
@@ -321,7 +320,7 @@ export class Island extends HTMLElement {
   // The figure can't take a program along, so it becomes the reader's own version, as it does from a link.
   #keepProgram(): void {
     try {
-      if (this.#opened && this.left && looksLikeProgram(this.left) && !this.hasOwn) localStorage.setItem(this.key, this.left);
+      if (this.#opened && this.left && isProgram(this.left) && !this.hasOwn) localStorage.setItem(this.key, this.left);
     } catch {
       // This browser stores nothing.
     }
@@ -343,6 +342,11 @@ export class Island extends HTMLElement {
       const [mount, fetched] = await Promise.all([this.#load(at), props]);
       this.#props ??= fetched;
       if (!this.isConnected || hasStopped()) return;
+      // A figure can't show a program, and only now is there a module that can tell.
+      if (at === "figure" && isProgram(this.text)) {
+        this.#part = "lab";
+        return this.#mount();
+      }
       living.add(this);
       const part = document.createElement("div");
       // What the author chose for the timeline of a prediction comes with the question.

@@ -3,6 +3,7 @@
 
 import start, {
   explore,
+  is_program,
   mount_challenge,
   mount_check_sql,
   mount_connections,
@@ -20,6 +21,7 @@ import address from "fencelab-lab/lab_bg.wasm";
 
 const lab = {
   explore,
+  is_program,
   mount_challenge,
   mount_check_sql,
   mount_connections,

@@ -2,7 +2,7 @@
 
 // The figure's script is small and comes with this one, so its module is compiled while it arrives. Importing all of
 // a script (`* as`) would take a helper in a file of its own: one more round trip before anything can be dragged.
-import startFigure, { mount_figure, warm_up } from "fencelab-figure/figure.js";
+import startFigure, { is_program, mount_figure, warm_up } from "fencelab-figure/figure.js";
 import figureAddress from "fencelab-figure/figure_bg.wasm";
 import type { Lab } from "./lab-module";
 import type { Mount } from "./level";
@@ -19,9 +19,17 @@ export type Part = keyof Parts;
 const SAMPLE_FIGURES = ["", "store S\n0s A pause 1s\n2s A write \"a\""];
 const SAMPLE = { lang: "en", lesson: "" };
 
+let programRule: typeof is_program | undefined;
+
+// Asks the core, in whichever module has started. Until one has, every text counts as a timeline.
+export function isProgram(text: string | undefined): boolean {
+  return text !== undefined && programRule !== undefined && programRule(text);
+}
+
 const STARTS: { [P in Part]: () => Promise<Parts[P]> } = {
   async figure() {
     await startFigure({ module_or_path: fetch(new URL(figureAddress, import.meta.url)) });
+    programRule = is_program;
     await warmUp(warm_up, SAMPLE_FIGURES.map((text) => (place) => mount_figure(place, { ...SAMPLE, name: "", text })));
     return { mount_figure };
   },
@@ -30,6 +38,7 @@ const STARTS: { [P in Part]: () => Promise<Parts[P]> } = {
     // What can be dragged at once comes first.
     await loading.get("figure")?.catch(() => {});
     const lab = await startLab();
+    programRule = lab.is_program;
     await warmUp(lab.warm_up, [(place) => lab.mount_quiz(place, { ...SAMPLE, quiz: { items: [] } })]);
     return lab;
   },

@@ -1,15 +1,13 @@
 // Runs the checks that a challenge or "Check my SQL" asks for (web/playground/src/sql/).
 
 import { Client } from "./client";
-import type { Question } from "./sql-worker";
-import { verdictOf } from "./verdict";
+import type { Question, Reply } from "./sql-worker";
 
 // The island has to end the client when it's destroyed.
 export function offerChecks(root: HTMLElement, questionAbout: (script: string) => Question): Client {
   const client = new Client();
   root.addEventListener("fencelab-sql-check", ({ detail: { script, hear } }) => {
-    const question = questionAbout(script);
-    client.ask(question, (reply) => hear(verdictOf(reply, question.lang)));
+    client.ask(questionAbout(script), (reply) => hear(tagged(reply)));
   });
   // "Stop" and "Restart" are news, too.
   root.addEventListener("fencelab-sql-news", () => client.stop());
@@ -18,4 +16,14 @@ export function offerChecks(root: HTMLElement, questionAbout: (script: string) =
     if (key === "Enter" && (ctrlKey || metaKey)) root.querySelector<HTMLElement>("[name=check]")?.click();
   });
   return client;
+}
+
+// Names the variant of `Reply` in web/playground/src/sql/reply.rs.
+function tagged(reply: Reply): unknown {
+  if ("error" in reply) {
+    console.error(reply.error);
+    return "failed";
+  }
+  if ("diagnostics" in reply) return { unreadable: reply };
+  return { checked: { report: reply, runnable: reply.runnable ?? "" } };
 }

@@ -16,47 +16,9 @@ export interface Question {
   lang: Lang;
 }
 
-// These are the JSON of `fencelab explore --json` (docs/sql.md), as far as pages use it.
-export interface Table {
-  columns: string[];
-  rows: string[][];
-  differs: boolean[][];
-}
-export interface Example {
-  events: { worker: string; kind: string; says: string; line?: number }[];
-  result: Table[];
-  right: Table[];
-  // Of those two. Without titles, they aren't worth showing.
-  titles: [string, string] | null;
-  note: string | null;
-}
-export interface Point {
-  topic: "cause" | "warning" | "guard" | "your-code" | "tried" | "not-tried";
-  says: string;
-}
-export interface Report {
-  answer: "safe" | "broken" | "stopped" | "nothing-to-break";
-  verdict: string;
-  points: Point[];
-  // The lines whose row count a later write depends on, from 0.
-  guards: number[];
-  rules: string;
-  // The answer, with plain signs in place of a Chinese keyboard's.
-  runnable?: string;
-  example: Example | null;
-  doubt: { code: string; line: number } | null;
-  limit: { line: number | null } | null;
-}
-export interface Mistake {
-  line: number;
-  message: string;
-  help: string;
-  // The line is one of the exercise, not of the answer.
-  inExercise: boolean;
-  // A server may run what SQLite doesn't.
-  dialect: boolean;
-}
-export type Checked = Report | { diagnostics: [Mistake, ...Mistake[]] };
+// The JSON of `fencelab explore --json`, as far as scripts look into it. sql/json declares all of it.
+// `runnable` is the answer, with plain signs in place of a Chinese keyboard's.
+export type Checked = { answer: string; runnable?: string } | { diagnostics: unknown[] };
 export type Reply = Checked | { error: string };
 
 export const start = (): Worker => new Worker(import.meta.url, { type: "module" });

@@ -8,7 +8,8 @@ mod server;
 mod summary;
 mod time;
 
-pub use summary::{Point, Summary, Topic, summary};
+pub use fencelab_sql_json::{Point, Topic};
+pub use summary::{Summary, summary};
 
 use super::{cause::Cause, example::Example, report::Report};
 use crate::{

@@ -14,7 +14,7 @@ use crate::{
     script::file::Lock,
 };
 use fencelab::{explore::Answer, printable::visible, say, wording::Lang};
-use serde::Serialize;
+use fencelab_sql_json::{Point, Topic};
 
 /// A report in words.
 pub struct Summary {
@@ -22,33 +22,6 @@ pub struct Summary {
     pub verdict: String,
     /// The most important one comes first.
     pub points: Vec<Point>,
-}
-
-/// An item of the list below a verdict.
-#[derive(Serialize)]
-pub struct Point {
-    /// What it's about.
-    pub topic: Topic,
-    /// A sentence or two.
-    pub says: String,
-}
-
-/// What an item of that list is about.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Topic {
-    /// Why it goes wrong or isn't proved, and the way out.
-    Cause,
-    /// What makes good news say less than it seems to.
-    Warning,
-    /// The row counts that the user's own code has to check, lest a later write still runs.
-    Guard,
-    /// What else that code has to do.
-    YourCode,
-    /// The workers, pauses and faults of the orders.
-    Tried,
-    /// What lies beyond those.
-    NotTried,
 }
 
 impl Summary {

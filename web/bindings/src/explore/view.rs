@@ -34,6 +34,7 @@ pub(super) struct ExploredView<'a> {
     needs_long_pause: bool,
     policies: Vec<PolicyView<'a>>,
     worst: Option<ExampleView>,
+    short_sentence: Words,
 }
 
 #[derive(Serialize)]
@@ -123,6 +124,7 @@ impl<'a> ExploredView<'a> {
             needs_long_pause: report.needs_long_pause,
             policies: table.iter().map(row).collect(),
             worst: report.worst.as_ref().map(example),
+            short_sentence: Words::of(|lang| words::short_answer(report, lang)),
         }
     }
 }

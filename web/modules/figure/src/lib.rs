@@ -17,3 +17,9 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
 pub fn warm_up(step: u32) -> bool {
     fencelab_playground::warm_up(step)
 }
+
+/// See [`fencelab::program::is_program`].
+#[wasm_bindgen]
+pub fn is_program(text: &str) -> bool {
+    fencelab::program::is_program(text)
+}

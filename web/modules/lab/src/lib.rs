@@ -78,3 +78,9 @@ pub fn question_svg(text: &str, lang: &str) -> String {
 pub fn stand_alone(drawing: &str, title: &str) -> Result<String, JsError> {
     Ok(fencelab_picture::stand_alone(drawing, title, Theme::Light)?)
 }
+
+/// See [`fencelab::program::is_program`].
+#[wasm_bindgen]
+pub fn is_program(text: &str) -> bool {
+    fencelab::program::is_program(text)
+}

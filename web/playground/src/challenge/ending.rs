@@ -2,10 +2,7 @@
 
 use super::{ChallengeData, Parts, state::Stage, words};
 use crate::{
-    sql::{
-        highlight,
-        verdict::{self, Topic, Verdict},
-    },
+    sql::{highlight, reply::Reply, verdict},
     ui::{
         list::each,
         spans::with_code,
@@ -13,6 +10,7 @@ use crate::{
         win::Win,
     },
 };
+use fencelab_sql_json::Topic;
 use yew::prelude::*;
 
 /// An earlier win says nothing about the script on the screen: the draft may have changed since, and so may the checker.
@@ -46,7 +44,7 @@ pub fn win(parts: &Parts, stars: &Stars) -> Html {
 pub fn buttons(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
     let verdict = state.check.verdict.as_ref();
-    let text = verdict.map(|verdict| copied(data, verdict));
+    let text = verdict.and_then(|verdict| copied(data, verdict));
     let label = words::copy_script(lang);
     parts.sql.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default())
 }
@@ -79,9 +77,14 @@ fn is_same(one: &str, other: &str) -> bool {
 
 /// The script, below a comment on what was checked and what it assumes. A row count that a later
 /// write depends on also gets a comment of its own, which stays with its statement.
-pub fn copied(ChallengeData { lang, challenge, .. }: &ChallengeData, verdict: &Verdict) -> String {
+pub fn copied(
+    ChallengeData { lang, challenge, .. }: &ChallengeData,
+    verdict: &Reply,
+) -> Option<String> {
+    let Reply::Checked { report, runnable } = verdict else { return None };
+
     let mut comment = vec![words::from_level(&challenge.title, *lang)];
-    comment.extend(verdict.remarks.first().map(|remark| remark.says.clone()));
+    comment.push(report.verdict.clone());
     comment.extend(verdict.sentences(Topic::Warning).map(str::to_owned));
     comment.extend([words::row_counts(*lang), words::assumes_defaults(*lang)]);
     let mut text = String::new();
@@ -90,11 +93,11 @@ pub fn copied(ChallengeData { lang, challenge, .. }: &ChallengeData, verdict: &V
         text += &format!("-- {line}\n");
     }
     text.push('\n');
-    for (number, line) in verdict.runnable.split('\n').enumerate() {
-        if verdict.guards.contains(&number) {
+    for (number, line) in (0..).zip(runnable.split('\n')) {
+        if report.guards.contains(&number) {
             text += &format!("-- {}\n", words::guard(*lang));
         }
         text += &format!("{line}\n");
     }
-    text
+    Some(text)
 }

@@ -10,7 +10,7 @@ mod tests;
 mod words;
 
 use crate::{
-    sql::{self, SqlParts, highlight, use_check, verdict::Topic},
+    sql::{self, SqlParts, highlight, use_check},
     ui::{
         note::note,
         onward::Onward,
@@ -27,6 +27,7 @@ use fencelab_lesson::{
     challenge::ChallengeView,
     level::{progress_key, question_id},
 };
+use fencelab_sql_json::Topic;
 use serde::Deserialize;
 use state::{Act, Stage, State};
 use yew::prelude::*;

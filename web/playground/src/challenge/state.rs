@@ -4,7 +4,7 @@ use super::ChallengeData;
 use crate::{
     sql::{
         check::{Check, CheckAct},
-        verdict::Verdict,
+        reply::Reply,
     },
     ui::stars::Move,
 };
@@ -108,10 +108,10 @@ impl State {
         self.needs_saving = self.own_script.is_none();
     }
 
-    fn hear(&mut self, verdict: &Verdict) {
+    fn hear(&mut self, verdict: &Reply) {
         self.stage = if verdict.is_safe() {
             Stage::Done
-        } else if verdict.example.is_some() {
+        } else if verdict.example().is_some() {
             Stage::Replay
         } else {
             Stage::Edit

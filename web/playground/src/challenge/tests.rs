@@ -6,10 +6,11 @@ use super::{
 };
 use crate::sql::{
     check::CheckAct,
-    verdict::{Example, Remark, Verdict},
+    reply::{Reply, tests::checked},
 };
-use fencelab::wording::Lang;
+use fencelab::{explore::Answer, wording::Lang};
 use fencelab_lesson::challenge::ChallengeView;
+use fencelab_sql_json::Unreadable;
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -34,8 +35,13 @@ fn edit(script: &str) -> Act {
 }
 
 fn hear(answer: &str) -> Act {
-    let example = (answer == "broken").then(Example::default);
-    let verdict = Verdict { answer: answer.to_owned(), example, ..Verdict::default() };
+    let verdict = match answer {
+        "safe" => checked(Answer::Safe, "", &[]),
+        "broken" => checked(Answer::Broken, "", &[]),
+        "unproved" => checked(Answer::NothingToBreak, "", &[]),
+        "stopped" => checked(Answer::Stopped, "", &[]),
+        _ => Reply::Unreadable(Unreadable { diagnostics: Vec::new(), version: 1 }),
+    };
     Act::Check(CheckAct::Hear(Rc::new(verdict)))
 }
 
@@ -99,10 +105,10 @@ fn a_link_changes_no_progress() {
 
 #[test]
 fn the_copy_has_its_assumptions_as_comments() {
-    let copied = ending::copied(&data(), &safe("UPDATE t SET a = 1;", &[]));
+    let copied = copied("UPDATE t SET a = 1;", &[]);
     let (comment, script) = copied.split_once("\n\n").expect("it has both");
     assert!(comment.lines().all(|line| line.starts_with("-- ")), "{comment}");
-    assert!(comment.contains("-- Safe.") && comment.contains("row count"), "{comment}");
+    assert!(comment.contains("-- VERDICT") && comment.contains("row count"), "{comment}");
     assert_eq!(script, "UPDATE t SET a = 1;\n");
 }
 
@@ -110,20 +116,14 @@ fn the_copy_has_its_assumptions_as_comments() {
 fn the_copy_marks_a_row_count_that_a_later_write_depends_on() {
     let script =
         "BEGIN;\nINSERT INTO paid VALUES (1) ON CONFLICT DO NOTHING;\nUPDATE t SET a = 1;\nCOMMIT;";
-    let copied = ending::copied(&data(), &safe(script, &[1]));
+    let copied = copied(script, &[1]);
     let lines: Vec<_> = copied.lines().skip_while(|line| *line != "BEGIN;").collect();
     assert!(lines[1].starts_with("-- If the next statement matches no row"), "{copied}");
     assert!(lines[2].starts_with("INSERT") && lines.len() == 5, "{copied}");
 }
 
-fn safe(script: &str, guards: &[usize]) -> Verdict {
-    let remark = Remark { says: "Safe.".to_owned(), help: String::new(), line: None };
-    Verdict {
-        remarks: vec![remark],
-        runnable: script.to_owned(),
-        guards: guards.to_vec(),
-        ..Verdict::default()
-    }
+fn copied(script: &str, guards: &[u32]) -> String {
+    ending::copied(&data(), &checked(Answer::Safe, script, guards)).expect("it was checked")
 }
 
 #[test]

@@ -89,7 +89,8 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
     use_check(&sql);
     let parts = Parts { state: &state, lang, act, sql };
     let verdict = verdict::view(&parts.sql, &[]);
-    let rules = state.check.current_verdict().map_or("", |verdict| &verdict.rules);
+    let rules =
+        state.check.current_verdict().and_then(|verdict| verdict.rules()).unwrap_or_default();
     translatable(html! {
         <section class="fl fl-lab fl-level fl-sql fl-check-sql" ref={root} lang={lang.as_tag()} aria-label={words::title(lang)}>
             <div class="fl-lab-grid">

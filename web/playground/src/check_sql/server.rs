@@ -15,7 +15,7 @@ const SERVERS: [(&str, &str); 2] = [
 
 pub fn offer(Parts { state, lang, sql, .. }: &Parts) -> Option<Html> {
     let lang = *lang;
-    state.check.current_verdict().filter(|verdict| verdict.needs_server)?;
+    state.check.current_verdict().filter(|verdict| verdict.needs_server())?;
     let download = words::download(FILE, lang);
     let download = sql.asking("download", download, "fencelab-sql-download", FILE.to_owned());
     let commands = SERVERS.into_iter().map(|(server, address)| {

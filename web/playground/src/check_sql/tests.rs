@@ -6,9 +6,9 @@ use super::{
 };
 use crate::sql::{
     check::{CheckAct, Progress},
-    verdict::Verdict,
+    reply::tests::checked,
 };
-use fencelab::wording::Lang;
+use fencelab::{explore::Answer, wording::Lang};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -29,7 +29,7 @@ fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {
 }
 
 fn hear_safe() -> Act {
-    Act::Check(CheckAct::Hear(Rc::new(Verdict { answer: "safe".into(), ..Verdict::default() })))
+    Act::Check(CheckAct::Hear(Rc::new(checked(Answer::Safe, "", &[]))))
 }
 
 #[test]

@@ -25,6 +25,7 @@ pub struct Explored {
     pub answer: String,
     reason: Option<String>,
     pub sentence: Sentence,
+    pub short_sentence: Sentence,
     pub broken: Vec<Finding>,
     pub harm: Vec<Finding>,
     pub possible: Vec<Finding>,

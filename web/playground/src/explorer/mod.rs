@@ -144,13 +144,9 @@ fn sentence(props: &ExplorerProps, search: &Search) -> (Option<String>, Html) {
     let count = |states: u32| (props.host == Host::Lab).then_some(states);
     let (look, said) = match (&search.progress, &search.explored) {
         (Progress::Answered, Some(explored)) => {
-            let sentence = explored.sentence.in_lang(lang);
-            let sentence = if props.host == Host::Lab {
-                sentence.to_owned()
-            } else {
-                words::without_count(sentence)
-            };
-            (explored.look(), with_code(&sentence))
+            let sentence =
+                if props.host == Host::Lab { &explored.sentence } else { &explored.short_sentence };
+            (explored.look(), with_code(sentence.in_lang(lang)))
         }
         (Progress::Asked | Progress::Answered, _) => return (None, html! { <span /> }),
         (Progress::Slow(states), _) => {

@@ -205,38 +205,3 @@ pub fn rules(rules: &[&str], faults: &str, lang: Lang) -> String {
     let rules = rules.join(&say!(lang, zh: "；", en: " "));
     say!(lang, zh: "规则：{rules}。{faults}", en: "Rules: {rules} {faults}")
 }
-
-/// A safe answer without its "(45 states checked)".
-pub fn without_count(sentence: &str) -> String {
-    for (opening, closing) in [(" (", " checked)"), ("（检查了", "个状态）")] {
-        if let Some((before, after)) = sentence.split_once(closing)
-            && let Some((before, _)) = before.rsplit_once(opening)
-        {
-            return format!("{before}{after}");
-        }
-    }
-    sentence.to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use fencelab::{
-        explore::{Options, report},
-        timeline::parse,
-        wording,
-    };
-    use std::ops::ControlFlow;
-
-    #[test]
-    fn a_learner_gets_the_cores_safe_answer_without_its_number() {
-        let text = "lock L\nstore S accepts token >= seen\n0s A acquire\n1s A write \"a\"\n11s B acquire\n12s B write \"b\"";
-        let found = report(&parse(text), Options::default(), &mut |_| ControlFlow::Continue(()));
-        let found = found.expect("it has no errors");
-        for lang in Lang::ALL {
-            let whole = wording::report::answer(&found, lang);
-            let count = found.states.to_string();
-            assert!(whole.contains(&count) && !without_count(&whole).contains(&count), "{whole}");
-        }
-    }
-}

@@ -1,6 +1,7 @@
 //! A script, and what the checker has said about it.
 
-use super::verdict::{Example, Verdict};
+use super::reply::Reply;
+use fencelab_sql_json::Example;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -17,7 +18,7 @@ pub enum CheckAct {
     Edit(String),
     Start,
     Stop,
-    Hear(Rc<Verdict>),
+    Hear(Rc<Reply>),
     /// Shows this many events of the order that breaks it.
     Replay(usize),
 }
@@ -28,7 +29,7 @@ pub struct Check {
     pub progress: Progress,
     /// Counts the checks that were started.
     pub starts: u32,
-    pub verdict: Option<Rc<Verdict>>,
+    pub verdict: Option<Rc<Reply>>,
     /// The script or its assumptions have changed since the verdict.
     pub is_outdated: bool,
     pub replayed: usize,
@@ -84,11 +85,11 @@ impl Check {
     }
 
     /// The verdict, if it's about the script as it is now.
-    pub fn current_verdict(&self) -> Option<&Verdict> {
+    pub fn current_verdict(&self) -> Option<&Reply> {
         self.verdict.as_deref().filter(|_| !self.is_outdated)
     }
 
     pub fn example(&self) -> Option<&Example> {
-        self.verdict.as_ref()?.example.as_ref()
+        self.verdict.as_ref()?.example()
     }
 }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The editor of the check's script. It also completes the names of `setup`.
 #[hook]
 pub fn use_script(check: &Check, setup: &str, lang: Lang) -> Editor {
-    let remarks = check.current_verdict().into_iter().flat_map(|verdict| &verdict.remarks);
+    let remarks = check.current_verdict().into_iter().flat_map(|verdict| verdict.remarks(lang));
     let replay = Replay::of(check).filter(|_| !check.is_outdated);
     let lines = 0..check.script.split('\n').count();
     let known = SqlLanguage {

@@ -7,19 +7,22 @@ pub mod highlight;
 mod language;
 pub mod log;
 pub mod replay;
+pub mod reply;
 pub mod tables;
 pub mod verdict;
 pub mod words;
 
 use crate::{
     editor::Editor,
-    ui::share::{set, tell},
+    ui::{
+        props::read,
+        share::{set, tell},
+    },
 };
 use check::{Check, CheckAct, Progress};
 use fencelab::wording::Lang;
 use js_sys::Object;
 use std::rc::Rc;
-use verdict::Verdict;
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::prelude::*;
 
@@ -76,9 +79,8 @@ pub fn use_check(parts: &SqlParts<'_>) {
 }
 
 fn ask(root: &NodeRef, script: &str, act: Callback<CheckAct>) {
-    let hear = Closure::once_into_js(move |verdict: JsValue| {
-        let verdict = Verdict::read(&verdict);
-        act.emit(verdict.map_or(CheckAct::Stop, |verdict| CheckAct::Hear(Rc::new(verdict))));
+    let hear = Closure::once_into_js(move |reply: JsValue| {
+        act.emit(read(&reply).map_or(CheckAct::Stop, |reply| CheckAct::Hear(Rc::new(reply))));
     });
     let detail = Object::new();
     set(&detail, "script", script.into());

@@ -6,11 +6,12 @@ use super::{
     highlight,
     log::{self, Card},
     tables::{self, marker},
-    verdict::{Event, Example},
     words,
 };
 use crate::ui::{list::each, listing::line, spans::with_code};
 use fencelab::wording::Lang;
+use fencelab_lesson::connections::LogEntry;
+use fencelab_sql_json::{Event, Example};
 use yew::prelude::*;
 
 /// An order that goes wrong, and how far it's shown.
@@ -34,9 +35,9 @@ impl<'a> Replay<'a> {
 
     /// The requests, and the tables after the events so far. What the last one has changed is marked.
     pub fn at_hand(self) -> Html {
-        let last_change = self.so_far.iter().rfind(|event| event.changes_rows());
-        let tables = last_change.map_or(&self.example.tables, |event| &event.tables);
-        let are_new = self.so_far.last().is_some_and(Event::changes_rows);
+        let last_change = self.so_far.iter().rev().find_map(|event| event.tables.as_ref());
+        let tables = last_change.unwrap_or(&self.example.tables);
+        let are_new = self.so_far.last().is_some_and(|event| event.tables.is_some());
         tables::at_hand(tables, are_new, &self.example.requests)
     }
 
@@ -104,7 +105,7 @@ impl<'a> Replay<'a> {
             let line = event.lines().map(|(first, _)| words::on_line(first + 1, lang));
             let card = Card {
                 worker: worker.map(|place| (place, event.worker.as_str())),
-                entry: &event.log_entry(),
+                entry: &log_entry(event),
                 kind: &event.kind,
                 is_current: place + 1 == self.so_far.len(),
                 corner: line.unwrap_or_default().into(),
@@ -137,4 +138,13 @@ impl<'a> Replay<'a> {
     pub fn note(self) -> Html {
         html! { <p class="fl-sql-note">{ with_code(self.example.note.as_deref().unwrap_or_default()) }</p> }
     }
+}
+
+/// The released JSON has a statement's result only in `says`, after the statement and an arrow.
+fn log_entry(event: &Event) -> LogEntry {
+    let statement =
+        event.statement.as_deref().filter(|statement| event.says.starts_with(statement));
+    let code = statement.unwrap_or_default().to_owned();
+    let result = event.says[code.len()..].trim_start_matches([' ', '→']).to_owned();
+    LogEntry { code, is_in_application: false, result }
 }

@@ -36,6 +36,30 @@ pub fn stopped(lang: Lang) -> String {
     say!(lang, zh: "已停止，没有结论。", en: "Stopped, so there's no verdict.")
 }
 
+pub fn failed(lang: Lang) -> String {
+    say!(lang,
+        zh: "检查没能运行。第一次使用要联网下载SQLite，请再试一次。",
+        en: "The check couldn't run. The first time, it needs the network to load SQLite. Try again.")
+}
+
+pub fn mistake(line: usize, message: &str, lang: Lang) -> String {
+    say!(lang, zh: "第{line}行：{message}", en: "Line {line}: {message}")
+}
+
+pub fn mistake_count(count: usize, lang: Lang) -> String {
+    say!(lang, zh: "有{count}处错误。", en: "There are {count} mistakes. ")
+}
+
+pub fn no_result(message: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "改了表之后，结果查不出来了：{message}",
+        en: "After your changes to the tables, the result can't be read: {message}")
+}
+
+pub fn keep_tables(lang: Lang) -> String {
+    say!(lang, zh: "保留原有的表和列", en: "keep the tables and columns that are there")
+}
+
 pub fn go_to_line(line: usize, lang: Lang) -> String {
     say!(lang, zh: "跳到第{line}行", en: "Go to line {line}")
 }

@@ -21,8 +21,7 @@ pub fn is_other_code(document: &Document) -> bool {
     };
     let has_call = |line: &&String| line.contains('(') && line.ends_with([')', ';', '{', ':']);
     // In a program, a call is more likely to be a slip.
-    let has_workers = parsed.text().lines().any(|line| line.starts_with("worker "));
-    lines.iter().any(is_sql) || !has_workers && lines.iter().filter(has_call).count() > 1
+    lines.iter().any(is_sql) || !document.is_program && lines.iter().filter(has_call).count() > 1
 }
 
 /// The one item of the list of problems.
