@@ -26,7 +26,7 @@ pub struct Class {
     /// In the order of the table's rows.
     pub submissions: Vec<Submission>,
     pub roster: Option<Roster>,
-    /// What the roster has left out.
+    /// What isn't graded.
     pub set_aside: SetAside,
 }
 
@@ -54,7 +54,15 @@ pub fn class(
 ) -> Result<Class, String> {
     let (submissions, set_aside) = match &roster {
         Some(roster) => roster.assign(downloads, detector, lang)?,
-        None => (no_roster::assign(downloads, detector, lang)?, SetAside::default()),
+        None => {
+            let submissions = no_roster::assign(downloads, detector, lang)?;
+            let unread = submissions
+                .iter()
+                .flat_map(|student| &student.items)
+                .filter_map(bundle::refused_workbook)
+                .collect();
+            (submissions, SetAside { unread, ..SetAside::default() })
+        }
     };
     Ok(Class { submissions, roster, set_aside })
 }

@@ -25,7 +25,7 @@ use assign::roster::Roster;
 use extract::{Extractor, answer_flag::AnswerFlag};
 use fencelab::wording::Lang;
 use fencelab_files as files;
-use report::{grade_table, gradebook::Gradebook};
+use report::{grade_table, gradebook::Gradebook, summary};
 use std::path::{Path, PathBuf};
 
 /// What to grade, and where the grades go.
@@ -69,10 +69,14 @@ pub fn grade(exercise: &Exercise, options: &Options, lang: Lang) -> Result<Repor
     let downloads =
         read::downloads(options.submissions, &|file| is_instructors(file, &own_files), lang)?;
     let class = assign::class(downloads, roster, &extractor, lang)?;
-    let answers = extractor.answers(&class)?;
+
+    // A file that wasn't read may be why `--answer` or the gradebook matches nothing.
+    let with_cause = |why: String| why + &summary::unread_files(&class, lang);
+    let answers = extractor.answers(&class).map_err(with_cause)?;
     // The wrong sheet is refused before the slowest stage.
-    let gradebook =
-        gradebook.map(|sheet| sheet.for_class(&class, options.output, lang)).transpose()?;
+    let gradebook = gradebook.map(|sheet| sheet.for_class(&class, options.output, lang));
+    let gradebook = gradebook.transpose().map_err(with_cause)?;
+
     let grades = judge::grades(&answers, exercise, lang);
     report::write(&grades, options.output, gradebook, lang)
 }

@@ -24,7 +24,6 @@ use std::{
     path::{Path, PathBuf},
 };
 use upload::Upload;
-use workbook::Worksheet;
 
 /// One of the paths or links that the instructor has named as submissions.
 pub struct Download {
@@ -38,11 +37,6 @@ pub enum Payload {
         label: String,
     },
     File(Content),
-    /// A list of answers, unless the `file` turns out to be one student's.
-    Workbook {
-        file: Content,
-        sheets: Result<Vec<Worksheet>, String>,
-    },
     Folder(Vec<Upload>),
     Zip(Vec<Upload>),
     /// Why a folder or a zip can't be opened.
@@ -93,11 +87,7 @@ fn open(path: &Path, is_skipped: &dyn Fn(&Path) -> bool, lang: Lang) -> Result<P
         return Ok(open_zip(path, lang).map_or_else(Payload::Unopened, Payload::Zip));
     }
     let content = open_file(path, lang).map_err(|error| content::io_error_message(&error, lang));
-    let file = content.unwrap_or_else(Content::unreadable);
-    if workbook::EXTENSIONS.contains(&&*files::extension(path)) {
-        return Ok(Payload::Workbook { file, sheets: workbook::read(path, lang) });
-    }
-    Ok(Payload::File(file))
+    Ok(Payload::File(content.unwrap_or_else(Content::unreadable)))
 }
 
 fn open_zip(path: &Path, lang: Lang) -> Result<Vec<Upload>, String> {

@@ -6,7 +6,7 @@ pub mod grade_table;
 pub mod gradebook;
 pub mod save;
 mod stamp;
-mod summary;
+pub mod summary;
 mod ungraded_files;
 mod unstamped;
 
@@ -40,7 +40,7 @@ pub fn write(
     let mut rows: Vec<GradeRow> =
         graded.map(|(submission, choice)| GradeRow::new(submission, choice)).collect();
     let old_table = match output {
-        Some(path) => save::with_corrections(path, &mut rows, &class.submissions, lang)?,
+        Some(path) => save::with_corrections(path, &mut rows, class, lang)?,
         None => OldTable::default(),
     };
 
@@ -50,7 +50,10 @@ pub fn write(
     summary +=
         &answer_advice::sentences(&class.submissions, choices, &answers.extractor.flag, lang);
     summary += &ungraded_files::sentence(&class.submissions, choices, answers.extractor);
+    summary += &summary::unread_files(class, lang);
+    summary += &summary::rounded_ids(class, lang);
     summary += &summary::set_aside(&class.set_aside, lang);
+    summary += &summary::other_names(&class.set_aside.other_names, lang);
     if class.roster.is_none() {
         summary += &summary::unclear_owners(&students, &rows, lang);
     }

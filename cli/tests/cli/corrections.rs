@@ -164,3 +164,100 @@ fn stamped_tables_of_earlier_releases_keep_every_correction() {
         assert_eq!(table.scores(), wanted, "{lang}: {said}");
     }
 }
+
+/// Release 334499e7 wrote each case's table, and its first row was then corrected to 0.5.
+fn released_case(name: &str, test: &str) -> Table {
+    let table = Table(folder(test));
+    for file in ["grades.csv", "answers.csv", "roster.csv"] {
+        fs::copy(format!("{TESTS}/cases/regraded/{name}/{file}"), table.path(file)).expect(file);
+    }
+    table
+}
+
+#[test]
+fn a_correction_stays_where_our_own_fix_counts_other_work() {
+    for (case, wanted) in [
+        ("afternoon", "Ana=0.5 Bo="),
+        ("unknown-time", "Ana=0.5 Bo="),
+        ("start-time", "Ana=0.5 Bo="),
+        ("other-id", "Ana=0.5 Bo="),
+        ("two-blocks", "Ana=0.5 Bo=0"),
+    ] {
+        let table = released_case(case, "corrected-fixed");
+        for is_first_run in [true, false] {
+            let said =
+                table.grade(&table.path("answers.csv"), &["--roster", &table.path("roster.csv")]);
+            assert_eq!(table.scores(), wanted, "{case}: {said}");
+            assert_eq!(said.contains("worth a look"), is_first_run, "{case}: {said}");
+        }
+    }
+}
+
+#[test]
+fn a_new_attempt_still_ends_a_correction_of_the_released_command() {
+    let table = released_case("afternoon", "corrected-newer");
+    let old = fs::read_to_string(table.path("answers.csv")).expect("it's there");
+    let list =
+        put(&table.0, "answers.csv", format!("{old}2026/10/06 9:00 a.m.,11,Ana,\"{RIGHT}\"\n"));
+    let said = table.grade(&list, &["--roster", &table.path("roster.csv")]);
+    assert_eq!(table.scores(), "Ana=1 Bo=");
+    assert!(said.contains("weren't kept"), "{said}");
+}
+
+#[test]
+fn a_score_entered_for_a_workbook_that_the_release_could_not_read_stays() {
+    let table = Table(folder("corrected-workbook"));
+    let case = format!("{TESTS}/cases/rosters/workbook");
+    let old = "who,result,why,id,name,score,stamp\nMara Quill (2026001),fail,,2026001,Mara Quill,0.5,unreadable-00000000\n";
+    put(&table.0, "grades.csv", old);
+    let said = table.grade(&format!("{case}/a.xlsx"), &["--roster", &format!("{case}/r.csv")]);
+    assert!(
+        table.scores().starts_with("Mara Quill=0.5") && said.contains("worth a look"),
+        "{said}"
+    );
+}
+
+#[test]
+fn further_downloads_of_the_same_work_keep_a_correction() {
+    let table = released_case("copies", "corrected-copies");
+    let list = table.path("answers.csv");
+    let roster = table.path("roster.csv");
+    for more in [&[][..], &[&*list], &[&list, &list], &[]] {
+        let said = table.grade(&list, &[more, &["--roster", &roster]].concat());
+        assert_eq!(table.scores(), "Ana=0.5 Bo=", "{said}");
+        assert!(!said.contains("worth a look"), "{said}");
+    }
+
+    table.grade(&list, &[&list]);
+    assert_eq!(table.scores(), "Ana=0.5 Ana=0", "without a roster, each download has a row");
+}
+
+#[test]
+fn a_correction_outlasts_a_run_with_a_damaged_workbook() {
+    let roster = format!("{TESTS}/cases/regraded/copies/roster.csv");
+    for flags in [&[][..], &["--roster", &roster]] {
+        let table = released_case("copies", "corrected-damaged");
+        let damaged = put(&table.0, "answers.xlsx", "PK\x03\x04");
+        for list in [&damaged, &damaged, &table.path("answers.csv")] {
+            let said = table.grade(list, flags);
+            assert!(table.scores().contains("Ana=0.5"), "{flags:?}: {said}");
+        }
+    }
+}
+
+#[test]
+fn an_emptied_or_impossible_score_is_named() {
+    let table = Table(folder("corrected-emptied"));
+    for name in ["Ana", "Bo", "Cy"] {
+        put(&table.0, &format!("class/{name}.sql"), RIGHT);
+    }
+    table.grade(&table.path("class"), &[]);
+    table.correct(",Ana,1,", ",Ana,,");
+    table.correct(",Bo,1,", ",Bo,8,");
+    table.correct(",Cy,1,", ",Cy,,");
+    table.correct("Cy.sql,pass", "Cy.sql,hold");
+
+    let said = table.grade(&table.path("class"), &[]);
+    assert_eq!(table.scores(), "Ana=1 Bo=8 Cy=");
+    assert!(said.contains("graded again: Ana.sql.") && said.contains("0 to 1: Bo.sql."), "{said}");
+}

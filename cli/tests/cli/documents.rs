@@ -15,6 +15,11 @@ const HANGING: Indent =
     |depth| (format!("<w:ind w:left='{}' w:hanging='360'/>", 720 * depth + 360), String::new());
 const LIST: Indent =
     |depth| (format!("<w:numPr><w:ilvl w:val='{depth}'/></w:numPr>"), String::new());
+const STYLE: Indent = |depth| (format!("<w:pStyle w:val='Code{depth}'/>"), String::new());
+
+const STYLES: &str = "<w:styles><w:style w:styleId='Code0'/>\
+    <w:style w:styleId='Code1'><w:pPr><w:ind w:left='420'/></w:pPr></w:style>\
+    <w:style w:styleId='Code2'><w:basedOn w:val='Code1'/><w:pPr><w:ind w:firstLine='420'/></w:pPr></w:style></w:styles>";
 
 /// The lines take turns with the two ways to indent.
 fn word(code: &str, indents: [Indent; 2]) -> Vec<u8> {
@@ -25,12 +30,18 @@ fn word(code: &str, indents: [Indent; 2]) -> Vec<u8> {
         xml +=
             &format!("<w:p><w:pPr>{properties}</w:pPr><w:r>{blanks}<w:t>{text}</w:t></w:r></w:p>");
     }
-    zip(&[("word/document.xml", &format!("<w:document>{xml}</w:document>"))])
+    zip(&[
+        ("word/document.xml", &format!("<w:document>{xml}</w:document>")),
+        ("word/_rels/document.xml.rels", &"<Relationship Type='/styles' Target='styles.xml'/>"),
+        ("word/styles.xml", &STYLES),
+    ])
 }
 
 #[test]
 fn lines_that_word_aligns_are_aligned() {
-    for indents in [[TABS, BUTTON], [BUTTON, TABS], [HANGING, TABS], [SPACES, SPACES]] {
+    for indents in
+        [[TABS, BUTTON], [BUTTON, TABS], [HANGING, TABS], [SPACES, SPACES], [STYLE, STYLE]]
+    {
         let download =
             zip(&[("Ana.docx", &word(&right(), indents)), ("Bo.docx", &word(&wrong(), indents))]);
         assert_eq!(scores(STOCK, "aligned.zip", download).0, [",Ana,1", ",Bo,0"]);

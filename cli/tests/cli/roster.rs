@@ -231,3 +231,49 @@ fn a_correction_stays_where_the_same_work_is_now_read_better() {
         assert!(fs::read_to_string(table).expect(case).contains(",0.5,pass-"), "{case}: {out}");
     }
 }
+
+#[test]
+fn an_id_beside_an_unknown_name_is_reported_and_replaces_no_score() {
+    let list = format!(
+        "Timestamp,Student ID,Name,Answer\n\
+         2026/10/05 9:00,2026001,Ana,\"{RIGHT}\"\n\
+         2026/10/05 9:10,2026001,Bob Chen,\"{WRONG}\"\n\
+         2026/10/05 9:20,2026003,Cyrus,\"{RIGHT}\"\n"
+    );
+    let (of_rows, summary) = scores(ROSTER, "mistyped.csv", list);
+    assert_eq!(of_rows, "1-1");
+    assert!(summary.contains("Bob Chen: not graded, because Ana Ruiz"), "{summary}");
+    assert!(summary.contains("Cyrus: taken as the work of Cy Diaz"), "{summary}");
+
+    let files =
+        zip(&[("Ana Ruiz.sql", &RIGHT), ("Bo Chen.sql", &RIGHT), ("2026003 Zed.sql", &RIGHT)]);
+    let (_, summary) = scores(ROSTER, "mistyped.zip", files);
+    assert!(summary.contains("Zed.sql: taken as the work of Cy Diaz"), "{summary}");
+}
+
+#[test]
+fn the_time_of_handing_in_counts_and_other_times_have_to_agree() {
+    let folder = folder("roster-times");
+    let roster = put(&folder, "roster.csv", ROSTER);
+    for (headings, wanted) in [
+        ("Start time,Completion time,Email", ",Ana Ruiz,1,"),
+        ("开始时间,完成时间,电子邮件", ",Ana Ruiz,1,"),
+        ("提交时间,批阅时间,邮箱", ",Ana Ruiz,0,"),
+        ("Alku,Loppu,Sähköposti", "their times don't say which is the latest"),
+    ] {
+        let list = format!(
+            "ID,{headings},Answer\n\
+             1,2026/10/05 10:00,2026/10/05 11:00,aruiz@example.edu,\"{WRONG}\"\n\
+             2,2026/10/05 9:00,2026/10/05 14:00,aruiz@example.edu,\"{RIGHT}\"\n"
+        );
+        let list = put(&folder, "form.csv", list);
+        let (_, out, _) = fencelab(&["grade", "sql-price", &list, "--roster", &roster], "");
+        assert!(out.contains(wanted), "{headings}: {out}");
+    }
+}
+
+#[test]
+fn rounded_ids_are_named_as_the_cause() {
+    let (_, summary) = scores("学号,姓名\n2.02601E+11,林晓\n", "202601020304.sql", RIGHT);
+    assert!(summary.contains("ids stored as text"), "{summary}");
+}

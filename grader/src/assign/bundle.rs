@@ -4,10 +4,12 @@ use super::{
     detector::AnswerDetector,
     item::Item,
     responses::{self, Response},
+    student::IdSource,
 };
 use crate::read::{
     Download, Payload,
     content::{Body, Content},
+    layout::Layout,
     table::Table,
     upload::Upload,
     workbook::{self, Worksheet},
@@ -59,29 +61,26 @@ impl Bundle {
     ) -> Result<Self, String> {
         let is_student = scope == Scope::Student;
         let name = path.to_string_lossy().into_owned();
-        let content = match payload {
+        let mut content = match payload {
             Payload::Link { label } => return Ok(Self::Single(Item::of_link(&label, &name))),
             Payload::Folder(uploads) => return Ok(Self::Files { uploads, is_zip: false }),
-            Payload::Zip(uploads) => {
-                return Ok(match zipped_list(&uploads).filter(|_| !is_student) {
-                    Some(text) => Self::List(responses::read(Table::parse(text), detector, lang)),
-                    None => Self::Files { uploads, is_zip: true },
-                });
+            Payload::Zip(mut uploads) => {
+                if !is_student && let Some(list) = zipped_list(&mut uploads, detector, lang) {
+                    return Ok(Self::List(list));
+                }
+                return Ok(Self::Files { uploads, is_zip: true });
             }
             Payload::Unopened(why) if is_student => Content::unreadable(why),
             Payload::Unopened(why) => return Err(files::about(&path, &why, lang)),
             Payload::File(content) => content,
-            Payload::Workbook { file, .. } if is_student => file,
-            Payload::Workbook { file, sheets } => match sheets
-                .and_then(|sheets| answer_sheet(sheets, detector, lang))
-            {
-                Ok(Some(table)) => return Ok(Self::List(responses::read(table, detector, lang))),
-                Ok(None) => Content { body: Body::Document(no_answers(lang)), ..file },
-                Err(why) if scope == Scope::Class => return Err(files::about(&path, &why, lang)),
-                Err(why) => Content { body: Body::Document(why), ..file },
-            },
         };
 
+        // The name of a class's export may have a number that looks like a student's.
+        if let Some(list) = workbook_list(&mut content, detector, lang)
+            && (!is_student || list.iter().any(names_student))
+        {
+            return Ok(Self::List(list));
+        }
         if let Some(text) = content.as_text()
             && (responses::is_csv_or_tsv(&path) || !is_student && responses::is_list(&path, text))
         {
@@ -91,16 +90,53 @@ impl Bundle {
     }
 }
 
-/// The sheet that has links or code. A sheet that only quotes the exercise gives way to one with attempts.
-fn answer_sheet(
-    mut sheets: Vec<Worksheet>,
+fn names_student(response: &Response) -> bool {
+    matches!(response.submission.student.source, IdSource::Columns | IdSource::Counter)
+}
+
+/// The rows of a workbook of answers. If it can't be used, its `content` gets the reason.
+fn workbook_list(
+    content: &mut Content,
     detector: &dyn AnswerDetector,
     lang: Lang,
-) -> Result<Option<Table>, String> {
+) -> Option<Vec<Response>> {
+    let sheet = match answer_sheet(&content.workbook.take()?, detector, lang) {
+        Ok(sheet) => sheet,
+        Err(why) => {
+            content.body = Body::Document(why);
+            return None;
+        }
+    };
+
+    let mut list = responses::read(sheet.table, detector, lang);
+    if sheet.is_html {
+        for item in list.iter_mut().flat_map(|response| &mut response.submission.items) {
+            item.content.layout = Layout::reflowed(item.content.as_text().unwrap_or_default());
+        }
+    }
+    Some(list)
+}
+
+/// The place of a workbook that couldn't be used as a list, and the reason.
+pub fn refused_workbook(item: &Item) -> Option<(String, String)> {
+    let Body::Document(why) = &item.content.body else { return None };
+    let is_workbook = workbook::EXTENSIONS.contains(&&*files::extension(Path::new(item.name())));
+    // `workbook_list` takes the bytes of each workbook that it tries.
+    (is_workbook && item.content.workbook.is_none()).then(|| (item.place.clone(), why.clone()))
+}
+
+/// The sheet that has links or code. A sheet that only quotes the exercise gives way to one with attempts.
+fn answer_sheet(
+    bytes: &[u8],
+    detector: &dyn AnswerDetector,
+    lang: Lang,
+) -> Result<Worksheet, String> {
+    let mut sheets = workbook::read(bytes, lang)?;
     sheets.retain(|sheet| has_cell(sheet, |cell| detector.has_link_or_code(cell)));
     let (with_attempts, others): (Vec<_>, Vec<_>) =
         sheets.into_iter().partition(|sheet| has_cell(sheet, |cell| detector.has_attempt(cell)));
-    workbook::only_sheet(if with_attempts.is_empty() { others } else { with_attempts }, lang)
+    let candidates = if with_attempts.is_empty() { others } else { with_attempts };
+    workbook::only_sheet(candidates, lang)?.ok_or_else(|| no_answers(lang))
 }
 
 fn has_cell(sheet: &Worksheet, test: impl Fn(&str) -> bool) -> bool {
@@ -112,11 +148,16 @@ fn no_answers(lang: Lang) -> String {
 }
 
 /// Google Forms zips its export.
-fn zipped_list(uploads: &[Upload]) -> Option<&str> {
-    match uploads {
-        [only] if responses::is_csv_or_tsv(Path::new(only.name())) => only.content.as_text(),
-        _ => None,
+fn zipped_list(
+    uploads: &mut [Upload],
+    detector: &dyn AnswerDetector,
+    lang: Lang,
+) -> Option<Vec<Response>> {
+    let [only] = uploads else { return None };
+    if responses::is_csv_or_tsv(Path::new(only.name())) {
+        return Some(responses::read(Table::parse(only.content.as_text()?), detector, lang));
     }
+    workbook_list(&mut only.content, detector, lang)
 }
 
 pub fn no_submissions(path: &Path, lang: Lang) -> String {

@@ -98,8 +98,20 @@ impl Item {
     }
 }
 
-/// A number that changes when a student hands in something else. Names and order don't count.
+/// A number that changes when a student hands in something else. Names and order don't count, and
+/// neither do copies: a second download has the same work again.
 pub fn checksum<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
+    let mut checksums = sorted_checksums(items);
+    checksums.dedup();
+    encoding::checksum(checksums.as_flattened())
+}
+
+/// The checksum in the stamps of release 334499e7.
+pub fn checksum_with_copies<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
+    encoding::checksum(sorted_checksums(items).as_flattened())
+}
+
+fn sorted_checksums<'i>(items: impl IntoIterator<Item = &'i Item>) -> Vec<[u8; 4]> {
     let mut checksums = Vec::new();
     for item in items {
         let is_own = !item.has_role(CellRole::Other) && !item.has_role(CellRole::Handout);
@@ -108,5 +120,5 @@ pub fn checksum<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
         }
     }
     checksums.sort_unstable();
-    encoding::checksum(checksums.as_flattened())
+    checksums
 }

@@ -6,6 +6,7 @@ use super::{
     detector::AnswerDetector,
     file_names,
     item::Item,
+    roster::cells::is_address,
     student::{IdSource, Student},
     submission::Submission,
 };
@@ -26,6 +27,8 @@ pub struct Response {
     pub labels: Vec<String>,
     /// The cell with the student's id. Empty if the list has none, or only counts its responses.
     pub stated_id: String,
+    /// Empty if the list has no column of names.
+    pub stated_name: String,
 }
 
 pub fn is_csv_or_tsv(file: &Path) -> bool {
@@ -68,8 +71,12 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
     let mut all = Vec::new();
     for (((record, who), items), guessed) in records.iter().zip(whos).zip(items).zip(guessed) {
         let named = student(&headings, id_column, &record.cells);
+        let stated_name = named
+            .as_ref()
+            .map(|student| whole_name(&headings, &record.cells, student))
+            .unwrap_or_default();
         let labels = match &named {
-            Some(student) => labels(&headings, &record.cells, student, counter),
+            Some(_) => labels(&headings, &record.cells, &stated_name, counter),
             None => vec![who.clone()],
         };
         let stated_id = match &named {
@@ -78,7 +85,12 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
         };
         let student = named.map_or(guessed, |student| Student { source, ..student });
         let who = if who.is_empty() { line_name(record, lang) } else { who };
-        all.push(Response { submission: Submission::new(who, student, items), labels, stated_id });
+        all.push(Response {
+            submission: Submission::new(who, student, items),
+            labels,
+            stated_id,
+            stated_name,
+        });
     }
     all
 }
@@ -88,23 +100,34 @@ fn line_name(record: &Record, lang: Lang) -> String {
     say!(lang, zh: "第{number}行", en: "line {number}")
 }
 
+fn whole_name(headings: &[String], cells: &[String], student: &Student) -> String {
+    let parts = headings.iter().zip(cells).filter(|(heading, _)| headings::is_name_part(heading));
+    let parts: Vec<&str> = parts.map(|(_, cell)| cell.trim()).collect();
+    // `Vorname` and `Nachname`, or `姓` and `名`.
+    if student.name.is_empty() && parts.len() > 1 { parts.join(" ") } else { student.name.clone() }
+}
+
 /// The student's name, ids and addresses. A `counter` of responses is none of those.
 fn labels(
     headings: &[String],
     cells: &[String],
-    student: &Student,
+    name: &str,
     counter: Option<usize>,
 ) -> Vec<String> {
-    let parts = headings.iter().zip(cells).filter(|(heading, _)| headings::is_name_part(heading));
-    let name_parts: Vec<&str> = parts.map(|(_, cell)| cell.trim()).collect();
-    let mut labels = vec![student.name.clone()];
-    // `Vorname` and `Nachname`, or `姓` and `名`.
-    if student.name.is_empty() && name_parts.len() > 1 {
-        labels.push(name_parts.join(" "));
-    }
+    let mut labels = vec![name.to_owned()];
     for (column, (heading, cell)) in headings.iter().zip(cells).enumerate() {
         if headings::is_id(heading) && counter != Some(column) {
             labels.push(cell.trim().to_owned());
+        }
+    }
+
+    // Microsoft Forms translates every heading but its own `ID`. An address needs no heading.
+    let mut id_headings = headings.iter().filter(|heading| headings::is_id(heading));
+    if name.is_empty() && id_headings.all(|heading| heading.eq_ignore_ascii_case("id")) {
+        for (heading, cell) in headings.iter().zip(cells) {
+            if is_address(cell) && !headings::is_about_others(heading) {
+                labels.push(cell.trim().to_owned());
+            }
         }
     }
     labels

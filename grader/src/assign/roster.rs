@@ -3,10 +3,11 @@
 
 mod attempt;
 mod blocks;
-mod cells;
+pub mod cells;
 mod class_list;
 mod clock;
 mod directory;
+mod former;
 mod header;
 mod manifest;
 mod ownership;
@@ -39,6 +40,15 @@ pub struct SetAside {
     pub of_several: Vec<(String, Vec<String>)>,
     /// The students who have an earlier attempt.
     pub repeaters: Vec<String>,
+    /// The files and rows with a student's id and an unknown name.
+    pub other_names: Vec<OtherName>,
+}
+
+pub struct OtherName {
+    pub place: String,
+    /// Whose id it has.
+    pub student: String,
+    pub is_left_out: bool,
 }
 
 pub struct Roster {
@@ -52,6 +62,10 @@ impl Roster {
     pub fn read(path: &Path, lang: Lang) -> Result<Self, String> {
         let members = class_list::read(path, lang)?;
         Ok(Self { directory: Directory::new(&members), members })
+    }
+
+    pub fn has_rounded_ids(&self) -> bool {
+        self.members.iter().any(|member| member.has_rounded_id)
     }
 
     /// The student whom these file names or cells name.
@@ -69,10 +83,13 @@ impl Roster {
         detector: &dyn AnswerDetector,
         lang: Lang,
     ) -> Result<(Vec<Submission>, SetAside), String> {
+        let all = ownership::collect(downloads, &self.directory, detector, lang)?;
+        let mut former_checksums = former::checksums(&self.members, &all);
+
         let mut by_member: Vec<Vec<Delivery>> = self.members.iter().map(|_| Vec::new()).collect();
         let mut refusals = BTreeMap::new();
         let mut set_aside = SetAside::default();
-        for delivery in ownership::collect(downloads, &self.directory, detector, lang)? {
+        for delivery in all {
             match &delivery.owner {
                 Owner::One(member) => by_member[*member].push(delivery),
                 _ if !delivery.has_content() => {}
@@ -94,14 +111,13 @@ impl Roster {
         let why_absent = why_unread(&set_aside, lang);
         let mut class = Vec::new();
         for (place, (member, mut deliveries)) in self.members.iter().zip(by_member).enumerate() {
-            let checksum = item::checksum(deliveries.iter().flat_map(|delivery| &delivery.items));
-            let has_repeated = drop_earlier_attempts(&mut deliveries);
-            if has_repeated {
+            set_aside.other_names.extend(drop_other_names(member, &mut deliveries));
+            if drop_earlier_attempts(&mut deliveries) {
                 set_aside.repeaters.push(member.title());
             }
             let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
             let mut submission = submission(member, deliveries, refusal);
-            submission.checksum_of_all = has_repeated.then_some(checksum);
+            submission.former_checksums = std::mem::take(&mut former_checksums[place]);
             if submission.student.source == IdSource::Absent {
                 submission.refusal.clone_from(&why_absent);
             }
@@ -111,8 +127,28 @@ impl Roster {
     }
 }
 
-/// Returns whether there were any.
+/// A row under another name replaces no work that's surely the student's. By itself it counts, since
+/// students type nicknames and pinyin.
+fn drop_other_names(member: &Member, deliveries: &mut Vec<Delivery>) -> Vec<OtherName> {
+    let has_sure_work = deliveries.iter().any(|own| !own.has_other_name && own.has_content());
+    let is_left_out =
+        |delivery: &Delivery| has_sure_work && delivery.has_other_name && delivery.is_row();
+
+    let mut found = Vec::new();
+    for delivery in deliveries.iter().filter(|delivery| delivery.has_other_name) {
+        found.push(OtherName {
+            place: delivery.place.clone(),
+            student: member.title(),
+            is_left_out: is_left_out(delivery),
+        });
+    }
+    deliveries.retain(|delivery| !is_left_out(delivery));
+    found
+}
+
+/// Returns whether any of them had other work than the latest.
 fn drop_earlier_attempts(deliveries: &mut Vec<Delivery>) -> bool {
+    let of_all = checksum(deliveries);
     let attempts: Vec<_> = deliveries.iter().map(|delivery| delivery.attempt.clone()).collect();
     let is_latest =
         |delivery: &Delivery| !attempts.iter().any(|other| other.is_after(&delivery.attempt));
@@ -120,7 +156,11 @@ fn drop_earlier_attempts(deliveries: &mut Vec<Delivery>) -> bool {
     if deliveries.iter().any(is_latest) {
         deliveries.retain(is_latest);
     }
-    deliveries.len() < attempts.len()
+    checksum(deliveries) != of_all
+}
+
+fn checksum(deliveries: &[Delivery]) -> u32 {
+    item::checksum(deliveries.iter().flat_map(|delivery| &delivery.items))
 }
 
 /// A file that wasn't read may have the work of each student who seems absent.

@@ -1,7 +1,7 @@
 //! All that one student has handed in, which becomes one row of the table.
 
 use super::{item::Item, student::Student};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What a student has handed in, in one place or several.
 pub struct Submission {
@@ -10,13 +10,13 @@ pub struct Submission {
     pub items: Vec<Item>,
     /// Why none of it is graded, if so.
     pub refusal: Option<String>,
-    /// The checksum of all attempts together, if an earlier one was left out.
-    pub checksum_of_all: Option<u32>,
+    /// The checksums that an earlier release may have given this student for the same download.
+    pub former_checksums: BTreeSet<u32>,
 }
 
 impl Submission {
     pub fn new(who: String, student: Student, items: Vec<Item>) -> Self {
-        Self { who, student, items, refusal: None, checksum_of_all: None }
+        Self { who, student, items, refusal: None, former_checksums: BTreeSet::new() }
     }
 }
 

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     assign::item::Item,
     read::{
-        content::{self, Body},
+        content::{self, Body, Content},
         encoding::unix,
         headings, html,
         layout::{DEFAULT_TAB_TWIPS, Layout},
@@ -103,7 +103,20 @@ impl Reading {
 
 /// Reads a file or a cell.
 pub fn read(item: &Item, starter: StarterCode, lang: Lang) -> Reading {
-    let text = match &item.content.body {
+    let reading = of_content(&item.content, starter, lang);
+
+    // A style often only sets code apart from prose, so its indent counts only where the code needs it.
+    if let (Reading::CodeWithErrors(_), Some(styled)) = (&reading, &item.content.styled)
+        && let readable @ (Reading::Code(_) | Reading::Exercise(_)) =
+            of_content(styled, starter, lang)
+    {
+        return readable;
+    }
+    reading
+}
+
+fn of_content(content: &Content, starter: StarterCode, lang: Lang) -> Reading {
+    let text = match &content.body {
         Body::Text(text) => text,
         Body::Document(why) => return Reading::Document(why.clone()),
         Body::Attachment(why) => return Reading::Attachment(why.clone()),
@@ -118,7 +131,7 @@ pub fn read(item: &Item, starter: StarterCode, lang: Lang) -> Reading {
             en: "This HTML can't be read: its tags are nested too deeply."));
     };
     let plain = if html.is_some() { &page.text(DEFAULT_TAB_TWIPS) } else { text };
-    let layout = if html.is_some() { &page } else { &item.content.layout };
+    let layout = if html.is_some() { &page } else { &content.layout };
 
     let mut reading = above_key(plain, starter, lang)
         .unwrap_or_else(|| only_answer(readings(plain, html, starter, lang), starter, lang));
@@ -127,7 +140,7 @@ pub fn read(item: &Item, starter: StarterCode, lang: Lang) -> Reading {
     {
         reading.doubt(Certainty::ConvertedIndent);
     }
-    if item.content.has_pictures && !reading.is_attempt() {
+    if content.has_pictures && !reading.is_attempt() {
         return Reading::Document(say!(lang,
             zh: "文档的文字里没有答案，里面的图片我们读不了。",
             en: "The document's text has no answer, and we can't read its pictures."));

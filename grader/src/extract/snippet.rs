@@ -7,10 +7,10 @@ pub enum Certainty {
     Whole,
     /// What we cut off is plain prose.
     AmongProse,
-    /// We turned a document's formatting into spaces, and may have spoiled it. Only a pass has a score.
-    ConvertedIndent,
     /// We cut, joined or chose, and may have spoiled it. Only a pass has a score.
     Guess,
+    /// We turned a document's formatting into spaces, and may have spoiled it. Only a pass has a score.
+    ConvertedIndent,
     /// Our reading may also have mended it, so it has no score.
     Ambiguous,
     /// The same, because a comment may have run over the next lines.

@@ -67,6 +67,10 @@ impl<'c> Chooser<'c> {
         if codes.iter().any(|other| self.grade(other).score() != grade.score()) {
             let count = codes.len();
             let names = first_few(&places(&codes), lang);
+            let are_attempts = codes.iter().all(|code| is_same_column(code.item, first.item));
+            if are_attempts && submission.student.source == IdSource::Roster {
+                return Choice::unread(unordered_message(&names, lang), Vec::new());
+            }
             let why = say!(lang,
                 zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份，或者删掉不算的。",
                 en: "There are {count} different answers here, which could get different scores: {names}. \
@@ -172,6 +176,20 @@ impl<'c> Choice<'c> {
     fn unread(why: String, rivals: Vec<&'c Candidate<'c>>) -> Self {
         Self { grade: Grade::Unread(why), graded: String::new(), column: None, rivals }
     }
+}
+
+fn is_same_column(one: &Item, other: &Item) -> bool {
+    match (&one.origin, &other.origin) {
+        (Origin::Cell { letter: own, .. }, Origin::Cell { letter: its, .. }) => own == its,
+        _ => false,
+    }
+}
+
+fn unordered_message(cells: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "这几次提交的得分不一样，从时间看不出哪一次最晚：{cells}。请删掉不算的行，或者只留一列时间，写成2026-10-05 14:00这样。",
+        en: "These attempts get different scores, and their times don't say which is the latest: {cells}. \
+             Delete the rows that don't count, or keep one column of times, written like 2026-10-05 14:00.")
 }
 
 fn only_handout<'c>(handout: &'c Candidate, own: &'c [Candidate], lang: Lang) -> Choice<'c> {

@@ -1,7 +1,8 @@
 //! What a student's file holds: a text, or the reason why we can't read it.
 
 use super::{
-    blackboard, docx,
+    blackboard,
+    docx::{self, WordDocument},
     encoding::{self, checksum, unix},
     html,
     layout::Layout,
@@ -45,6 +46,10 @@ pub struct Content {
     pub has_pictures: bool,
     /// How a Word document's lines were indented.
     pub layout: Layout,
+    /// A Word document with the indents of its paragraph styles, if it has any.
+    pub styled: Option<Box<Self>>,
+    /// The bytes of a workbook. They're parsed only where a table is expected.
+    pub workbook: Option<Vec<u8>>,
     /// The student's name and id, if a platform has written them above the text.
     pub sender: Option<String>,
 }
@@ -65,6 +70,8 @@ impl Content {
             checksum: checksum(bytes),
             has_pictures: false,
             layout: Layout::default(),
+            styled: None,
+            workbook: None,
             sender: None,
         }
     }
@@ -75,6 +82,10 @@ impl Content {
     /// The reader's.
     pub fn read(name: &str, reader: impl Read, lang: Lang) -> io::Result<Self> {
         let extension = files::extension(Path::new(name));
+        if workbook::EXTENSIONS.contains(&&*extension) {
+            return Ok(Self::of_workbook(&extension, workbook::load(reader)?, lang));
+        }
+
         let is_large = LARGE_FORMATS.contains(&&*extension);
         let size_max = if is_large { LARGE_BYTES_MAX } else { TEXT_BYTES_MAX };
         let mut bytes = Vec::new();
@@ -94,6 +105,15 @@ impl Content {
         })
     }
 
+    fn of_workbook(extension: &str, bytes: Vec<u8>, lang: Lang) -> Self {
+        let why = say!(lang,
+            zh: ".{extension}文件不能当作一名学生的答案。如果它是全班的答案表，请在命令里单独写它的路径。",
+            en: "A .{extension} file isn't read as one student's answer. If it's a list of the class's answers, name it by itself in the command.");
+        // The stamps in existing tables cover only this much of the file.
+        let content = Self::new(Body::Document(why), &bytes[..bytes.len().min(TEXT_BYTES_MAX + 1)]);
+        Self { workbook: Some(bytes), ..content }
+    }
+
     fn of_docx(bytes: &[u8], lang: Lang) -> Self {
         let Some(document) = docx::read(bytes) else {
             let why = say!(lang,
@@ -101,7 +121,12 @@ impl Content {
                 en: "This .docx file can't be read: it's damaged, has a password, or is too large.");
             return Self::new(Body::Document(why), bytes);
         };
+        Self::of_word_document(document, bytes)
+    }
+
+    fn of_word_document(document: WordDocument, bytes: &[u8]) -> Self {
         Self {
+            styled: document.styled.map(|styled| Box::new(Self::of_word_document(*styled, bytes))),
             has_pictures: document.has_pictures,
             layout: document.layout,
             ..Self::new(Body::Text(document.text), bytes)
@@ -137,11 +162,6 @@ fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> 
         return Some(Body::Document(say!(lang,
             zh: "只能读zip压缩包，.{extension}请先解压。",
             en: "Only zip archives are read. Unpack this .{extension} file first.")));
-    }
-    if workbook::EXTENSIONS.contains(&extension) {
-        return Some(Body::Document(say!(lang,
-            zh: "只有全班的答案表可以是.{extension}文件，而且要在命令里单独写它的路径。",
-            en: "A .{extension} file is only read as a list of the class's answers, and only if the command names it by itself.")));
     }
     // Platforms export typed answers as HTML under this extension.
     if extension == "doc" && html::is_html(&unix(&String::from_utf8_lossy(bytes))) {

@@ -1,11 +1,14 @@
 //! Reads the text of a Word document: a zip of XML parts, whose relationships say which has the paragraphs.
 
+mod styles;
+
 use super::layout::{DEFAULT_TAB_TWIPS, FormattedLine, Layout, LineFormat, TWIPS_PER_SPACE};
 use quick_xml::{
     Reader,
     events::{BytesStart, Event},
 };
 use std::io::{Cursor, Read};
+use styles::{Indent, Styles};
 use zip::ZipArchive;
 
 const XML_BYTES_MAX: u64 = 16 << 20;
@@ -20,6 +23,8 @@ pub struct WordDocument {
     pub text: String,
     pub has_pictures: bool,
     pub layout: Layout,
+    /// The same document with the indents of its paragraph styles, if those change its text.
+    pub styled: Option<Box<Self>>,
 }
 
 /// `None` if it's damaged, has a password or is too large.
@@ -28,7 +33,23 @@ pub fn read(bytes: &[u8]) -> Option<WordDocument> {
     let main = related_part(&mut archive, "", "/officeDocument");
     let main = main.as_deref().unwrap_or("word/document.xml");
     let tab_twips = tab_twips(&mut archive, main).unwrap_or(DEFAULT_TAB_TWIPS);
-    parse(&part(&mut archive, main)?, tab_twips)
+    let xml = part(&mut archive, main)?;
+    let mut document = parse(&xml, tab_twips, Styles::default())?;
+
+    if xml.contains("pStyle")
+        && let Some(styles) = read_styles(&mut archive, main)
+    {
+        let styled = parse(&xml, tab_twips, styles)?;
+        if styled.text != document.text {
+            document.styled = Some(Box::new(styled));
+        }
+    }
+    Some(document)
+}
+
+fn read_styles(archive: &mut Package, main: &str) -> Option<Styles> {
+    let name = related_part(archive, main, "/styles")?;
+    Styles::parse(&part(archive, &name)?)
 }
 
 type Package<'b> = ZipArchive<Cursor<&'b [u8]>>;
@@ -78,10 +99,10 @@ fn find_element(xml: &str, is_wanted: impl Fn(&BytesStart) -> bool) -> Option<By
     }
 }
 
-fn parse(xml: &str, tab_twips: usize) -> Option<WordDocument> {
+fn parse(xml: &str, tab_twips: usize, styles: Styles) -> Option<WordDocument> {
     let mut reader = Reader::from_str(xml);
     reader.config_mut().expand_empty_elements = true;
-    let mut parser = Parser::default();
+    let mut parser = Parser { styles, ..Parser::default() };
     loop {
         match reader.read_event().ok()? {
             Event::Start(element) if HIDDEN.contains(&element.local_name().as_ref()) => {
@@ -105,8 +126,8 @@ fn parse(xml: &str, tab_twips: usize) -> Option<WordDocument> {
 struct Parser {
     document: WordDocument,
     line: FormattedLine,
-    /// The indent of the paragraph's lines after its first.
-    left_twips: usize,
+    styles: Styles,
+    paragraph_indent: Indent,
     is_in_shown_run: bool,
     is_in_text: bool,
 }
@@ -120,24 +141,31 @@ impl Parser {
             "tab" => self.add_to_run("\t"),
             "br" | "cr" if self.is_in_shown_run => {
                 let style = self.line.format.style.clone();
-                self.begin_line(LineFormat { twips: self.left_twips, style });
+                self.begin_line(LineFormat {
+                    twips: self.paragraph_indent.of_other_lines(),
+                    style,
+                });
             }
             "noBreakHyphen" => self.add_to_run("-"),
-            "ind" => {
-                self.left_twips = indent(element, "left").max(indent(element, "start"));
-                let first_line = self.left_twips + indent(element, "firstLine");
-                self.line.format.twips = first_line.saturating_sub(indent(element, "hanging"));
-            }
-            "pStyle" | "ilvl" | "tabs" => {
-                self.line.format.style = format!(
-                    "{} {}",
-                    element.local_name().as_ref(),
-                    attribute(element, "val").unwrap_or_default()
-                );
-            }
+            "ind" => self.set_indent(Indent::of(element)),
+            "pStyle" => match attribute(element, "val").and_then(|id| self.styles.indent(&id)) {
+                Some(indent) => self.set_indent(indent),
+                None => self.set_unmeasured(element),
+            },
+            "ilvl" | "tabs" => self.set_unmeasured(element),
             "blip" | "imagedata" => self.document.has_pictures = true,
             _ => {}
         }
+    }
+
+    fn set_indent(&mut self, indent: Indent) {
+        self.paragraph_indent = indent.or(self.paragraph_indent);
+        self.line.format.twips = self.paragraph_indent.of_first_line();
+    }
+
+    fn set_unmeasured(&mut self, element: &BytesStart) {
+        let value = attribute(element, "val").unwrap_or_default();
+        self.line.format.style = format!("{} {value}", element.local_name().as_ref());
     }
 
     fn close(&mut self, name: &str) {
@@ -145,7 +173,7 @@ impl Parser {
             "r" => self.is_in_shown_run = false,
             "t" => self.is_in_text = false,
             "p" => {
-                self.left_twips = 0;
+                self.paragraph_indent = Indent::default();
                 self.begin_line(LineFormat::default());
             }
             _ => {}
@@ -189,12 +217,6 @@ fn length(element: &BytesStart, name: &str) -> Option<usize> {
     attribute(element, name)?.parse::<u16>().ok().map(usize::from)
 }
 
-/// In twips. Chinese Word may give an indent only in hundredths of a character.
-fn indent(element: &BytesStart, name: &str) -> usize {
-    let hundredths = length(element, &format!("{name}Chars")).unwrap_or(0);
-    length(element, name).unwrap_or(hundredths * TWIPS_PER_SPACE / 100)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -210,9 +232,9 @@ mod tests {
             <w:p/>
             <w:p><w:pPr><w:ind w:left="420"/></w:pPr><w:r><w:t>read</w:t><a:blip/></w:r></w:p>
             </w:body></w:document>"#;
-        let document = parse(xml, 420).expect("it's XML");
+        let document = parse(xml, 420, Styles::default()).expect("it's XML");
         assert_eq!(document.text, "a < b\n  新\n\n  read\n");
         assert!(document.has_pictures);
-        assert!(parse("<w:p></w:r>", 420).is_none());
+        assert!(parse("<w:p></w:r>", 420, Styles::default()).is_none());
     }
 }

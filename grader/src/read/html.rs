@@ -101,14 +101,20 @@ impl TokenSink for Tokens {
     }
 }
 
-fn tokens(html: &str) -> Vec<Token> {
+/// Reads tag by tag, so that a caller can stop at a limit.
+pub fn tokens(html: &str) -> impl Iterator<Item = Token> {
     let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
     let input = BufferQueue::default();
-    input.push_back(html.into());
-    // The tokenizer only pauses for a sink that runs scripts.
-    let _ = tokenizer.feed(&input);
-    tokenizer.end();
-    tokenizer.sink.0.take()
+    html.split_inclusive('>').map(Some).chain([None]).flat_map(move |piece| {
+        if let Some(piece) = piece {
+            input.push_back(piece.into());
+            // The tokenizer only pauses for a sink that runs scripts.
+            let _ = tokenizer.feed(&input);
+        } else {
+            tokenizer.end();
+        }
+        tokenizer.sink.0.take()
+    })
 }
 
 /// What an element passes on to the text in it.
@@ -220,7 +226,7 @@ impl Page {
     }
 }
 
-fn attribute<'t>(tag: &'t Tag, name: &str) -> Option<&'t str> {
+pub fn attribute<'t>(tag: &'t Tag, name: &str) -> Option<&'t str> {
     let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name)?;
     Some(&found.value)
 }

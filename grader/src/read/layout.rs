@@ -44,6 +44,16 @@ pub enum Indentation {
 }
 
 impl Layout {
+    /// For a text whose spaces may not be those that the student typed.
+    pub fn reflowed(text: &str) -> Self {
+        let lines = text.lines().map(|line| FormattedLine {
+            text: line.to_owned(),
+            format: LineFormat::default(),
+            is_reflowed: true,
+        });
+        Self { lines: lines.collect() }
+    }
+
     /// Beside indented paragraphs, leading tabs become spaces too, so that lines which look aligned are aligned.
     pub fn text(&self, tab_twips: usize) -> String {
         let has_indents = self.lines.iter().any(|line| line.format.twips > 0);

@@ -1,4 +1,7 @@
-//! Reads the tables in a spreadsheet's file, within limits: `.xlsx`, `.xls`, or text such as CSV.
+//! Reads the tables in a spreadsheet's file, within limits: `.xlsx`, `.xls`, HTML, or text such as CSV.
+
+mod web_page;
+mod xls_formats;
 
 use super::{
     encoding::{self, unix},
@@ -10,12 +13,8 @@ use calamine::{
     Data, ExcelDateTime, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx,
 };
 use fencelab::{printable::visible, say, wording::Lang};
-use fencelab_files as files;
-use std::{
-    fs::File,
-    io::{Cursor, Read, Seek},
-    path::Path,
-};
+use std::io::{self, Cursor, Read, Seek};
+use xls_formats::XlsFormats;
 use zip::ZipArchive;
 
 pub const EXTENSIONS: [&str; 2] = ["xls", "xlsx"];
@@ -28,6 +27,8 @@ const BYTES_MAX: u64 = MEBIBYTES_MAX << 20;
 /// quick to find out where the values really end.
 const SMALL_BYTES_MAX: u64 = 2 << 20;
 
+const SHEETS_MAX: usize = 100;
+
 /// Excel keeps 15 digits of a number, and turns the others into zeros.
 const EXACT_DIGITS: usize = 15;
 
@@ -35,49 +36,57 @@ pub struct Worksheet {
     /// Empty for a text file.
     pub name: String,
     pub table: Table,
+    pub is_html: bool,
+}
+
+/// Reads no more than [`read`] needs to see that a file is too large.
+///
+/// # Errors
+/// The reader's.
+pub fn load(reader: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
 
 /// The sheets that aren't hidden. Blackboard exports plain text as `.xls`, so the file's first bytes decide its format.
 ///
 /// # Errors
 /// Says why the file can't be read, or which limit it's beyond.
-pub fn read(path: &Path, lang: Lang) -> Result<Vec<Worksheet>, String> {
-    let mut bytes = Vec::new();
-    let size = File::open(path).and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes));
-    check_size(size.map_err(|error| files::reason(&error, lang))? as u64, lang)?;
+pub fn read(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
+    check_size(bytes.len() as u64, lang)?;
 
     if bytes.starts_with(b"PK\x03\x04") {
-        return read_xlsx(&bytes, lang);
+        return read_xlsx(bytes, lang);
     }
     if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-        return read_xls(&bytes, lang);
+        return read_xls(bytes, lang);
     }
     if bytes.starts_with(b"%PDF") {
         return Err(no_workbook(lang));
     }
-    let text = unix(&encoding::decode(&bytes, lang)?);
+    let text = unix(&encoding::decode(bytes, lang)?);
     if html::is_html(&text) && text.contains("</") {
-        return Err(say!(lang,
-            zh: "这个文件其实是网页或XML。请用Excel打开，另存为.xlsx或CSV。",
-            en: "This file is really a web page or XML. Open it in Excel, and save it as .xlsx or CSV."));
+        return web_page::read(&text, lang);
     }
-    Ok(vec![Worksheet { name: String::new(), table: Table::parse_within_limits(&text, lang)? }])
+    let table = Table::parse_within_limits(&text, lang)?;
+    Ok(vec![Worksheet { name: String::new(), table, is_html: false }])
 }
 
 /// The one sheet that could be meant, or `None` if there's none.
 ///
 /// # Errors
 /// Names the sheets, if there are several.
-pub fn only_sheet(mut sheets: Vec<Worksheet>, lang: Lang) -> Result<Option<Table>, String> {
+pub fn only_sheet(mut sheets: Vec<Worksheet>, lang: Lang) -> Result<Option<Worksheet>, String> {
     if sheets.len() < 2 {
-        return Ok(sheets.pop().map(|sheet| sheet.table));
+        return Ok(sheets.pop());
     }
     let names: Vec<String> =
         sheets.iter().map(|sheet| format!("“{}”", visible(&sheet.name))).collect();
     let names = first_few(&names, lang);
     Err(say!(lang,
-        zh: "看不出该用哪个工作表：{names}。请隐藏或删除其余的，或者把要用的另存为CSV。",
-        en: "Several sheets could be meant: {names}. Hide or delete the others, or save the right one as CSV."))
+        zh: "看不出该用哪个工作表：{names}。请隐藏或删除其余的。如果都要用，请合并成一个工作表。",
+        en: "Several sheets could be meant: {names}. Hide or delete the others. If you need them all, copy their rows into one sheet."))
 }
 
 fn read_xlsx(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
@@ -85,7 +94,8 @@ fn read_xlsx(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
 
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| no_workbook(lang))?;
     let mut grid = Grid::default();
-    for name in shown_sheets(&workbook) {
+    let mut parsed_count = 0;
+    for (_, name) in shown_sheets(&workbook, lang)? {
         let mut reader = workbook.worksheet_cells_reader(&name).map_err(|_| no_workbook(lang))?;
         if size > SMALL_BYTES_MAX {
             let (last_row, last_column) = reader.dimensions().end;
@@ -94,13 +104,19 @@ fn read_xlsx(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
         while let Some((cell, style)) =
             reader.next_cell_with_style_id().map_err(|_| no_workbook(lang))?
         {
+            // Empty cells take time too, and the grid never sees them.
+            parsed_count += 1;
+            if parsed_count > CELLS_MAX {
+                return Err(table::too_many_cells(lang));
+            }
+
             let format = reader.styles().get(style).and_then(|style| style.number_format.as_ref());
-            let format = format.map_or("", |format| &format.format_code);
+            let width = format.map_or(0, |format| padded_width(&format.format_code));
             let (row, column) = cell.get_position();
             grid.set(
                 row as usize,
                 column as usize,
-                cell_text(&cell.get_value().clone().into(), format),
+                cell_text(&cell.get_value().clone().into(), width),
                 lang,
             )?;
         }
@@ -119,11 +135,16 @@ fn read_xls(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
     };
 
     let mut grid = Grid::default();
-    for name in shown_sheets(&workbook) {
+    let formats = XlsFormats::read(bytes).unwrap_or_default();
+    for (place, name) in shown_sheets(&workbook, lang)? {
+        let widths = formats.widths(place);
         let range = workbook.worksheet_range(&name).map_err(|_| no_workbook(lang))?;
         let (top, left) = range.start().unwrap_or_default();
         for (row, column, value) in range.used_cells() {
-            grid.set(top as usize + row, left as usize + column, cell_text(value, ""), lang)?;
+            let row = top as usize + row;
+            let column = left as usize + column;
+            let width = widths.get(&(row, column)).copied().unwrap_or(0);
+            grid.set(row, column, cell_text(value, width), lang)?;
         }
         grid.end_sheet(name, lang)?;
     }
@@ -144,18 +165,67 @@ fn unpacked_size(bytes: &[u8], lang: Lang) -> Result<u64, String> {
         if size > SMALL_BYTES_MAX
             && let Ok(xml) = str::from_utf8(&part)
         {
-            table::check_range(xml.matches("</row>").count(), 1, lang)?;
+            check_counts(xml, lang)?;
+            check_addresses(xml, lang)?;
         }
     }
     Ok(size)
 }
 
-fn shown_sheets<Bytes: Read + Seek>(workbook: &impl Reader<Bytes>) -> Vec<String> {
-    let sheets = workbook.sheets_metadata().iter();
-    let shown = sheets.filter(|sheet| {
-        sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet
-    });
-    shown.map(|sheet| sheet.name.clone()).collect()
+fn check_counts(xml: &str, lang: Lang) -> Result<(), String> {
+    table::check_range(xml.matches("</row>").count(), 1, lang)?;
+
+    let mut cells =
+        xml.split("<c").filter(|rest| matches!(rest.as_bytes(), [b' ' | b'>' | b'/', ..]));
+    if cells.nth(CELLS_MAX).is_some() {
+        return Err(table::too_many_cells(lang));
+    }
+    Ok(())
+}
+
+/// Finds a value beyond the limits many times faster than parsing the sheet would. [`Grid`] catches
+/// the cells that are written in another way.
+fn check_addresses(xml: &str, lang: Lang) -> Result<(), String> {
+    let mut width = 0;
+    for cell in xml.split("<c r=\"").skip(1) {
+        let mut row: u16 = 0;
+        let mut column: u16 = 0;
+        for sign in cell.bytes() {
+            match sign {
+                b'A'..=b'Z' => {
+                    column = column.saturating_mul(26).saturating_add((sign - b'A' + 1).into())
+                }
+                b'0'..=b'9' => row = row.saturating_mul(10).saturating_add((sign - b'0').into()),
+                _ => break,
+            }
+        }
+
+        let range = table::check_range(row.into(), width.max(column).into(), lang);
+        if (column > width || range.is_err()) && (cell.contains("</v>") || cell.contains("</is>")) {
+            range?;
+            width = column;
+        }
+    }
+    Ok(())
+}
+
+/// Each one's place among all sheets, and its name.
+fn shown_sheets<Bytes: Read + Seek>(
+    workbook: &impl Reader<Bytes>,
+    lang: Lang,
+) -> Result<Vec<(usize, String)>, String> {
+    let mut shown = Vec::new();
+    for (place, sheet) in workbook.sheets_metadata().iter().enumerate() {
+        if sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet {
+            shown.push((place, sheet.name.clone()));
+        }
+    }
+    if shown.len() > SHEETS_MAX {
+        return Err(say!(lang,
+            zh: "工作表太多，最多{SHEETS_MAX}个。请把要用的另存为CSV。",
+            en: "The workbook has more than {SHEETS_MAX} sheets. Save the right one as CSV."));
+    }
+    Ok(shown)
 }
 
 /// Collects cells, and keeps all sheets together within the limits.
@@ -192,24 +262,31 @@ impl Grid {
             return Err(table::too_many_cells(lang));
         }
         let table = Table::of_rows(std::mem::take(&mut self.rows));
-        self.sheets.push(Worksheet { name, table });
+        self.sheets.push(Worksheet { name, table, is_html: false });
         self.width = 0;
         Ok(())
     }
 }
 
-fn cell_text(value: &Data, format: &str) -> String {
+fn cell_text(value: &Data, width: usize) -> String {
     match value {
         Data::String(text) => unix(text),
-        Data::Int(_) | Data::Float(_) => number_text(value.to_string(), format),
+        Data::Int(_) | Data::Float(_) => number_text(value.to_string(), width),
         Data::DateTime(time) if time.is_datetime() => time_text(time),
         Data::Error(_) => String::new(),
         _ => value.to_string(),
     }
 }
 
-/// An id keeps all its digits, and the zeros that a format such as `0000000` puts in front.
-fn number_text(digits: String, format: &str) -> String {
+/// How many digits a number format such as `0000000` shows at least. `_` and `;` begin a gap and
+/// the format of negative numbers.
+fn padded_width(format: &str) -> usize {
+    let zeros = format.split(['_', ';']).next().unwrap_or_default();
+    if zeros.bytes().all(|sign| sign == b'0') { zeros.len() } else { 0 }
+}
+
+/// An id keeps all its digits, and the zeros that its format puts in front.
+fn number_text(digits: String, width: usize) -> String {
     if !is_number(&digits) {
         return digits;
     }
@@ -217,7 +294,6 @@ fn number_text(digits: String, format: &str) -> String {
     if digits.len() > EXACT_DIGITS && digits.ends_with('0') {
         return format!("{}.{}E+{}", &digits[..1], &digits[1..EXACT_DIGITS], digits.len() - 1);
     }
-    let width = if format.bytes().all(|sign| sign == b'0') { format.len() } else { 0 };
     "0".repeat(width.saturating_sub(digits.len())) + &digits
 }
 

@@ -4,12 +4,15 @@
 use super::{grade_table::GradeRow, stamp::Stamp, unstamped};
 use crate::{
     assign::{
+        Class,
+        item::{self, Origin},
         matching::{StudentIndex, Students},
         submission::Submission,
     },
     judge::grade::GradeKind,
     read::table::parse_number,
 };
+use std::collections::BTreeMap;
 
 /// Whose corrections were kept, and whose weren't. Each is a `who`.
 #[derive(Default)]
@@ -18,8 +21,14 @@ pub struct Corrections {
     /// Those of `kept` that may be about earlier work: the old table has no stamp, and our own
     /// grade has changed.
     pub unsure: Vec<String>,
+    /// Those of `kept` for which we now count other work of the same download, or give another grade.
+    pub regraded: Vec<String>,
     /// Their work has changed, or is gone.
     pub lost: Vec<String>,
+    /// The instructor had emptied their score, which brings ours back.
+    pub emptied: Vec<String>,
+    /// Corrected rows that have no new row, perhaps because a file wasn't read. They stay in the saved table.
+    pub waiting: Vec<GradeRow>,
 }
 
 /// Says whether an old row and a new one are about the same work.
@@ -40,31 +49,59 @@ const WITHOUT_STAMP: &[IsSameWork] = &[
 ];
 
 /// Writes the old rows' corrections into the new ones.
-pub fn carry_over(
-    old_rows: &[GradeRow],
-    rows: &mut [GradeRow],
-    class: &[Submission],
-) -> Corrections {
-    let mut corrections = Corrections::default();
+pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class) -> Corrections {
+    let old_rows = &with_todays_checksums(saved_rows, &class.submissions);
     let old_index = RowIndex::new(old_rows);
     let new_index = RowIndex::new(rows);
-    for old in old_rows {
+    let found_no_work = old_rows.iter().all(has_no_work);
+
+    let mut corrections = Corrections::default();
+    for (old, saved) in old_rows.iter().zip(saved_rows) {
         let stamp = Stamp::parse(&old.stamp);
         let given = stamp.map_or_else(|| unstamped::grade(old), |stamp| stamp.kind);
-        let Some(correction) = Correction::of(old, given) else { continue };
-        let place = place_of(old, (old_rows, &old_index), (rows, &new_index)).or_else(|| {
-            let mut related = new_index.related_to(old).into_iter();
-            related.find(|place| is_for_all_attempts(old, &rows[*place], &class[*place]))
-        });
-        let Some(place) = place else {
-            corrections.lost.push(old.who.clone());
+        let Some(correction) = Correction::of(old, given) else {
+            if stamp.is_some() && old.score.is_empty() && !given.score().is_empty() {
+                corrections.emptied.push(old.who.clone());
+            }
             continue;
         };
+
+        // The student comes first: the work in their old row may have been a classmate's.
+        let student = place_of_student(old, rows, &new_index);
+        let reassigned = student.filter(|place| {
+            checksum(&rows[*place]) != checksum(old)
+                && is_reassigned(saved, &rows[*place], &class.submissions[*place], found_no_work)
+        });
+        let place =
+            reassigned.or_else(|| place_of(old, (old_rows, &old_index), (rows, &new_index)));
+        let Some(place) = place else {
+            // Work in a file that wasn't read isn't gone. With its old stamp, the next run finds it again.
+            let may_be_unread = stamp.is_some() && !class.set_aside.unread.is_empty();
+            match student {
+                Some(place) if may_be_unread && class.submissions[place].items.is_empty() => {
+                    rows[place].result.clone_from(&old.result);
+                    rows[place].stamp.clone_from(&old.stamp);
+                    correction.score.clone_into(&mut rows[place].score);
+                    corrections.kept.push(rows[place].who.clone());
+                }
+                None if may_be_unread && class.roster.is_none() => {
+                    corrections.waiting.push(old.clone());
+                    corrections.kept.push(old.who.clone());
+                }
+                _ => corrections.lost.push(old.who.clone()),
+            }
+            continue;
+        };
+
         let row = &mut rows[place];
         let has_other_score = row.score != given.score() && row.score != correction.score;
         if stamp.is_none() && has_other_score && !row.score.is_empty() {
             corrections.unsure.push(row.who.clone());
         }
+        if reassigned.is_some() || stamp.is_some() && has_other_score {
+            corrections.regraded.push(row.who.clone());
+        }
+
         if let Some(result) = correction.result {
             result.clone_into(&mut row.result);
         }
@@ -72,6 +109,24 @@ pub fn carry_over(
         corrections.kept.push(row.who.clone());
     }
     corrections
+}
+
+/// The rows with the stamps that we'd write today for the same work.
+fn with_todays_checksums(rows: &[GradeRow], class: &[Submission]) -> Vec<GradeRow> {
+    let mut todays = BTreeMap::new();
+    for student in class {
+        todays.insert(item::checksum_with_copies(&student.items), item::checksum(&student.items));
+    }
+
+    let mut rows = rows.to_vec();
+    for row in &mut rows {
+        if let Some(stamp) = Stamp::parse(&row.stamp)
+            && let Some(&checksum) = todays.get(&stamp.checksum)
+        {
+            row.stamp = Stamp { checksum, ..stamp }.to_string();
+        }
+    }
+    rows
 }
 
 /// A table's rows by file name, id and name. Rows about the same work share at least one of those.
@@ -144,17 +199,46 @@ fn place_of(
             related.filter(|other| has_same_work(other) && is_same(other, first)).collect();
         // Namesakes with the same work and no id differ only in their order.
         let are_alike = wanted.is_some() && places.iter().all(|place| rows[*place].id == old.id);
-        if twins.len() == places.len() && (places.len() == 1 || are_alike) {
+        // Without a roster, a second download gives the student a second row.
+        let is_repeated = are_alike && !old.id.is_empty() && twins.len() < places.len();
+        if is_repeated || twins.len() == places.len() && (places.len() == 1 || are_alike) {
             return twins.iter().position(|twin| std::ptr::eq(*twin, old)).map(|rank| places[rank]);
         }
     }
     None
 }
 
-/// Whether the old row is about the same work, from a release that couldn't put its attempts in order.
-fn is_for_all_attempts(old: &GradeRow, new: &GradeRow, submission: &Submission) -> bool {
-    let has_same_work = checksum(old).is_some() && checksum(old) == submission.checksum_of_all;
-    has_same_work && old.id == new.id && old.name == new.name
+/// The only new row with the old row's id, or else with its name. A spreadsheet may have reformatted the id.
+fn place_of_student(old: &GradeRow, rows: &[GradeRow], index: &RowIndex) -> Option<usize> {
+    let mut places = Vec::from_iter(index.related_to(old));
+    if !old.id.is_empty() && places.iter().any(|place| rows[*place].id == old.id) {
+        places.retain(|place| rows[*place].id == old.id);
+    } else {
+        places.retain(|place| !old.name.is_empty() && rows[*place].name == old.name);
+    }
+    if let [place] = places[..] { Some(place) } else { None }
+}
+
+/// Whether a student has other work than in their old row only because we now read the same files better.
+/// `found_no_work` says that the old table has nobody's work.
+fn is_reassigned(
+    old: &GradeRow,
+    new: &GradeRow,
+    submission: &Submission,
+    found_no_work: bool,
+) -> bool {
+    let Some(old_checksum) = checksum(old) else { return false };
+
+    // Release 334499e7 read no workbooks, and no names below a padded heading.
+    let is_from_list =
+        submission.items.iter().any(|item| matches!(item.origin, Origin::Cell { .. }));
+    let was_overlooked =
+        found_no_work && is_from_list || old.name.is_empty() && !new.name.is_empty();
+    has_no_work(old) && was_overlooked || submission.former_checksums.contains(&old_checksum)
+}
+
+fn has_no_work(row: &GradeRow) -> bool {
+    checksum(row) == Some(item::checksum([]))
 }
 
 fn checksum(row: &GradeRow) -> Option<u32> {

@@ -120,7 +120,6 @@ impl Gradebook {
     /// Names the file that can't be written.
     pub fn fill(
         mut self,
-
         rows: &[GradeRow],
         corrections: &Corrections,
         lang: Lang,

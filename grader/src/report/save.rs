@@ -4,7 +4,7 @@ use super::{
     corrections::{self, Corrections},
     grade_table::{self, GradeRow, SavedTable},
 };
-use crate::{assign::submission::Submission, listing::first_few};
+use crate::{assign::Class, listing::first_few, read::table::parse_number};
 use fencelab::{say, wording::Lang};
 use fencelab_files as files;
 use std::{collections::BTreeSet, fs, path::Path};
@@ -44,21 +44,27 @@ pub struct OldTable {
 pub fn with_corrections(
     path: &Path,
     rows: &mut [GradeRow],
-    class: &[Submission],
+    class: &Class,
     lang: Lang,
 ) -> Result<OldTable, String> {
     let mut about_old = OldTable::default();
+    let mut saved_rows = rows.to_vec();
     if let Some(old) = path.is_file().then(|| grade_table::read(path)).flatten() {
         about_old.corrections = corrections::carry_over(&old.rows, rows, class);
+        saved_rows = [rows, &about_old.corrections.waiting[..]].concat();
         about_old.said = about_corrections(&about_old.corrections, lang);
-        about_old.said += &back_up(path, &old, rows, lang)?;
+        about_old.said += &about_bad_scores(rows, lang);
+        about_old.said += &back_up(path, &old, &saved_rows, lang)?;
     }
     // Without the byte order mark, Excel assumes the system's legacy encoding.
-    files::write(path, &["\u{feff}", &grade_table::csv(rows)].concat(), lang)?;
+    files::write(path, &["\u{feff}", &grade_table::csv(&saved_rows)].concat(), lang)?;
     Ok(about_old)
 }
 
-fn about_corrections(Corrections { kept, unsure, lost }: &Corrections, lang: Lang) -> String {
+fn about_corrections(
+    Corrections { kept, unsure, regraded, lost, emptied, .. }: &Corrections,
+    lang: Lang,
+) -> String {
     let mut said = String::new();
     if !kept.is_empty() {
         let names = first_few(kept, lang);
@@ -72,13 +78,40 @@ fn about_corrections(Corrections { kept, unsure, lost }: &Corrections, lang: Lan
             zh: "其中这几份，我们这次给的分和上次不同。如果学生后来重交过，请再看一下：{names}。\n",
             en: "For some of those, our own score has changed. If they've handed in new work, look at it: {names}.\n");
     }
+    if !regraded.is_empty() {
+        let names = regraded.join(&say!(lang, zh: "、", en: ", "));
+        said += &say!(lang,
+            zh: "其中这几份，这次评的是另一次提交，或者我们给的分变了，建议再看一下：{names}。\n",
+            en: "Some of those are worth a look, because another attempt counts now, or our own score has changed: {names}.\n");
+    }
     if !lost.is_empty() {
         let names = lost.join(&say!(lang, zh: "、", en: ", "));
         said += &say!(lang,
             zh: "这些作业已经变了或者不在了，所以你改过的分数没有保留：{names}。\n",
             en: "Your corrections weren't kept where the work has changed or is gone: {names}.\n");
     }
+    if !emptied.is_empty() {
+        let names = emptied.join(&say!(lang, zh: "、", en: ", "));
+        said += &say!(lang,
+            zh: "你清空的score已重新评分：{names}。想暂不给分，请清空score，同时把result改成hold。\n",
+            en: "The scores that you emptied were graded again: {names}. To withhold a score, empty it and change its result to “hold”.\n");
+    }
     said
+}
+
+/// An instructor may have entered points in place of a score.
+fn about_bad_scores(rows: &[GradeRow], lang: Lang) -> String {
+    let mut whose = Vec::new();
+    for row in rows.iter().filter(|row| !row.score.is_empty()) {
+        if !parse_number(&row.score).is_some_and(|score| (0.0..=1.0).contains(&score)) {
+            whose.push(row.who.clone());
+        }
+    }
+    if whose.is_empty() {
+        return String::new();
+    }
+    let names = first_few(&whose, lang);
+    say!(lang, zh: "这些score不是0到1之间的数：{names}。\n", en: "These scores aren't numbers from 0 to 1: {names}.\n")
 }
 
 /// Copies the old table if it has anything that the new one hasn't, and says so.

@@ -3,8 +3,8 @@
 use super::grade_table::GradeRow;
 use crate::{
     assign::{
-        file_names,
-        roster::SetAside,
+        Class, file_names,
+        roster::{OtherName, Roster, SetAside},
         student::{IdSource, Student},
     },
     judge::grade::GradeKind,
@@ -80,6 +80,53 @@ pub fn unclear_owners(students: &[&Student], rows: &[GradeRow], lang: Lang) -> S
     said
 }
 
+/// Names each file that can't be read and may have anybody's work, with the reason.
+pub fn unread_files(class: &Class, lang: Lang) -> String {
+    let mut said = String::new();
+    for (place, why) in &class.set_aside.unread {
+        let place = on_one_line(place);
+        said += &if class.roster.is_some() {
+            say!(lang,
+                zh: "{place}没能读取，文件名也对不上名单里的学生。{why}\n",
+                en: "{place} wasn't read, and its name matches nobody in the roster. {why}\n")
+        } else {
+            say!(lang, zh: "{place}没能读取。{why}\n", en: "{place} wasn't read. {why}\n")
+        };
+    }
+    said
+}
+
+pub fn rounded_ids(class: &Class, lang: Lang) -> String {
+    if !class.roster.as_ref().is_some_and(Roster::has_rounded_ids) {
+        return String::new();
+    }
+    say!(lang,
+        zh: "名单里有学号被表格软件舍入了（如2.02601E+17），没法用来对应作业。请重新导出名单，把学号存成文本。\n",
+        en: "A spreadsheet has rounded ids in the roster, as in 2.02601E+17, so they match no work. \
+             Export the roster again, with its ids stored as text.\n")
+}
+
+/// Lists every file and row whose id may be mistyped.
+pub fn other_names(all: &[OtherName], lang: Lang) -> String {
+    let mut lines = String::new();
+    for OtherName { place, student, is_left_out } in all {
+        let place = on_one_line(place);
+        lines += &if *is_left_out {
+            say!(lang,
+                zh: "  {place}：没有评，因为{student}另有作业\n",
+                en: "  {place}: not graded, because {student} has other work\n")
+        } else {
+            say!(lang, zh: "  {place}：算作{student}的作业\n", en: "  {place}: taken as the work of {student}\n")
+        };
+    }
+    if lines.is_empty() {
+        return lines;
+    }
+    say!(lang,
+        zh: "这些作业的学号在名单里，姓名却对不上。请核对，改正写错的学号或姓名：\n{lines}",
+        en: "These have a student's id, but not that student's name. Check them, and correct whichever is wrong:\n{lines}")
+}
+
 /// Lists every file and row without an owner, since each may be the work of a student who seems absent.
 pub fn set_aside(work: &SetAside, lang: Lang) -> String {
     let mut of_nobody = String::new();
@@ -94,12 +141,6 @@ pub fn set_aside(work: &SetAside, lang: Lang) -> String {
     }
 
     let mut said = String::new();
-    for (place, why) in &work.unread {
-        let place = on_one_line(place);
-        said += &say!(lang,
-            zh: "{place}没能读取，文件名也对不上名单里的学生。{why}\n",
-            en: "{place} wasn't read, and its name matches nobody in the roster. {why}\n");
-    }
     if !of_nobody.is_empty() {
         said += &say!(lang,
             zh: "这些作业对不上名单里的任何学号、邮箱或姓名，没有评分。其中如果有学生的作业，请把名单里的学号写进文件名或那一行：\n{of_nobody}",

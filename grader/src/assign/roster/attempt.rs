@@ -2,6 +2,22 @@
 //! belong to one attempt.
 
 use super::{spelling::atoms, timestamp::Timestamp};
+use crate::read::headings::has_any;
+use std::collections::BTreeMap;
+
+/// Words in the heading of the time at which a response was handed in.
+const HANDED_IN: &[&str] = &[
+    "completed",
+    "completion",
+    "end",
+    "finished",
+    "submission",
+    "submitted",
+    "提交",
+    "完成",
+    "结束",
+    "交卷",
+];
 
 /// A number after one of these words counts attempts.
 const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
@@ -13,6 +29,8 @@ pub struct Attempt {
     pub path: Vec<String>,
     /// From a list's cell, or from a manifest.
     pub time: Option<Timestamp>,
+    /// All times in a list's row, by their headings: a quiz also records when it was opened and marked.
+    pub column_times: BTreeMap<String, Timestamp>,
     pub canvas: Option<CanvasAttempt>,
 }
 
@@ -43,8 +61,33 @@ impl Attempt {
             return own.is_after(its);
         }
 
+        let later = self.later_columns(other);
+        let earlier = other.later_columns(self);
+        let is_handed_in_later = later.iter().any(|heading| has_any(heading, HANDED_IN));
+        let is_handed_in_earlier = earlier.iter().any(|heading| has_any(heading, HANDED_IN));
+        if is_handed_in_later || is_handed_in_earlier {
+            return !is_handed_in_earlier;
+        }
+        earlier.is_empty() && self.has_later_time_or_number(other, std::convert::identity)
+    }
+
+    /// The headings under which this row has the later time.
+    fn later_columns(&self, other: &Self) -> Vec<&str> {
+        let later = self.column_times.iter().filter(|(heading, own)| {
+            other.column_times.get(*heading).is_some_and(|its| own.is_after(its))
+        });
+        later.map(|(heading, _)| heading.as_str()).collect()
+    }
+
+    /// The same by the [former](super::former) rules.
+    pub fn was_after(&self, other: &Self) -> bool {
+        self.has_later_time_or_number(other, Timestamp::into_former)
+    }
+
+    fn has_later_time_or_number(&self, other: &Self, read: fn(Timestamp) -> Timestamp) -> bool {
         let shared = self.path.iter().zip(&other.path).take_while(|(own, its)| own == its).count();
-        if let Some((own, its)) = self.time_below(shared).zip(other.time_below(shared))
+        if let Some(own) = self.time_below(shared).map(read)
+            && let Some(its) = other.time_below(shared).map(read)
             && !own.is_same(&its)
         {
             return own.is_after(&its);

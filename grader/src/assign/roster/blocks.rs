@@ -5,7 +5,10 @@ use super::{
     header::is_known,
 };
 use crate::read::headings;
-use std::{collections::BTreeSet, ops::Range};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 /// The columns of each block. A new block begins where a heading of ids or names comes again.
 /// `None` for a list of one block.
@@ -65,6 +68,16 @@ pub fn stacked(
         all.sort_by_key(|row| row[0].parse().unwrap_or(usize::MAX));
     }
     all
+}
+
+/// The row of each id and name.
+pub fn rows_by_cell(rows: &[Vec<String>], headings: &[String]) -> BTreeMap<String, usize> {
+    let mut places = BTreeMap::new();
+    for column in (0..headings.len()).filter(|column| is_known(&headings[*column])) {
+        places.extend(rows.iter().map(|row| row[column].clone()).zip(0..));
+    }
+    places.remove("");
+    places
 }
 
 fn has_id_and_name(block: &BTreeSet<&String>) -> bool {

@@ -23,6 +23,7 @@ use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_files as files;
 use std::{
     collections::{BTreeMap, BTreeSet},
+    fs::File,
     path::Path,
 };
 
@@ -39,6 +40,10 @@ pub struct Member {
     pub ids: Vec<String>,
     /// Each is a whole name. A list may have it twice, as in Chinese and in pinyin.
     pub names: Vec<String>,
+    /// In a list that's printed in blocks, the row that the student shares with others.
+    pub printed_row: Option<usize>,
+    /// Whether a spreadsheet has rounded one of the ids, which is then not among `ids`.
+    pub has_rounded_id: bool,
 }
 
 impl Member {
@@ -59,13 +64,16 @@ impl Member {
 /// Names the file, and says why it's no class list.
 pub fn read(path: &Path, lang: Lang) -> Result<Vec<Member>, String> {
     let refuse = |why: String| files::about(path, &why, lang);
-    let mut sheets = workbook::read(path, lang).map_err(refuse)?;
+    let bytes = File::open(path).and_then(workbook::load);
+    let bytes = bytes.map_err(|error| refuse(files::reason(&error, lang)))?;
+
+    let mut sheets = workbook::read(&bytes, lang).map_err(refuse)?;
     sheets.retain(|sheet| !sheet.table.records.is_empty());
     if sheets.len() > 1 && sheets.iter().any(has_students) {
         sheets.retain(has_students);
     }
-    let table = workbook::only_sheet(sheets, lang).map_err(refuse)?;
-    members(&table.map(|table| table.records).unwrap_or_default(), lang).map_err(refuse)
+    let sheet = workbook::only_sheet(sheets, lang).map_err(refuse)?;
+    members(&sheet.map(|sheet| sheet.table.records).unwrap_or_default(), lang).map_err(refuse)
 }
 
 /// Whether a sheet has ids, or names below a heading. A sheet of notes has neither.
@@ -100,13 +108,17 @@ fn members(records: &[Record], lang: Lang) -> Result<Vec<Member>, String> {
     for row in &table.rows {
         let cells = id_columns.iter().map(|column| &*row[*column]);
         let mut ids: Vec<String> = cells.clone().map(plain_id).collect();
+        let has_rounded_id = ids.iter().any(|id| id.contains("E+"));
         // Some schools' numbers really have dots, and then files may have them too.
         ids.extend(cells.filter(|cell| unformatted_number(cell).is_some()).map(str::to_owned));
         ids.retain(|id| is_usable_id(id));
         let mut names: Vec<String> =
             name_columns.iter().map(|parts| whole_name(row, parts)).collect();
         names.retain(|name| !name.is_empty());
-        let member = Member { ids, names };
+        let mut own_columns = id_columns.iter().chain(name_columns.iter().flatten());
+        let printed_row =
+            own_columns.find_map(|column| table.printed_rows.get(&row[*column]).copied());
+        let member = Member { ids, names, printed_row, has_rounded_id };
         // A student in two sections is listed twice. Without an id, it may be a namesake.
         let is_repeated = !member.ids.is_empty() && !seen.insert(member.clone());
         let is_blank = member.ids.is_empty() && member.names.is_empty();
@@ -124,6 +136,8 @@ fn members(records: &[Record], lang: Lang) -> Result<Vec<Member>, String> {
 struct ClassList {
     headings: Vec<String>,
     rows: Vec<Vec<String>>,
+    /// In a list that's printed in blocks, the row that each id or name comes from.
+    printed_rows: BTreeMap<String, usize>,
     /// For a message.
     first_row: String,
 }
@@ -141,8 +155,10 @@ impl ClassList {
             }
         }
         remarks::drop_signature_lines(&mut rows, &headings);
+        let mut printed_rows = BTreeMap::new();
         if let Some(blocks) = blocks::side_by_side(&headings) {
             table::pad(&mut rows, headings.len());
+            printed_rows = blocks::rows_by_cell(&rows, &headings);
             rows = blocks::stacked(&rows, &headings, &blocks);
             headings.truncate(blocks[0].end);
             // The last block may have room for these below its students.
@@ -154,7 +170,7 @@ impl ClassList {
         let width = table::pad(&mut rows, headings.len());
         headings.resize(width, String::new());
         let first_row = records.first().map(|record| record.text.clone()).unwrap_or_default();
-        Self { headings, rows, first_row }
+        Self { headings, rows, printed_rows, first_row }
     }
 
     /// Finds blocks that their headings don't tell apart. The first row has a student in each block.
@@ -363,6 +379,7 @@ mod tests {
             "学号,姓名,学号,姓名,姓名,学号\n26001,林晓,26002,周敏,王五,26003",
             "学　号,姓 名,备注,学号,姓名\n26001,林晓,,26003,王五\n26002,周敏,,教师签字：,李四",
             "学号,姓名\n26001,林晓\n26002,周敏\n26003,王五\nSignature ____,Date ____\n制表人：李四,2026-10-05",
+            "学号,姓名\n26001,林晓\n26002,周敏\n26003,王五\n教师签字：,____\n教研室主任,陈明",
             "组,学号,姓名\n甲：,26001,林晓\n,26002,周敏\n,26003,王五\n李四,,日期：",
             "学号,姓名,Email 1,Email 2\n26001,林晓,a@x.edu,b@x.edu\n26002,周敏,,\n26003,王五,,",
         ] {

@@ -154,6 +154,18 @@ impl Directory {
         }
     }
 
+    /// Whether a label has the student's whole name, or only words of it. True if the roster has no name for them.
+    pub fn fits_name(&self, label: &str, student: usize) -> bool {
+        let label = folded(label);
+        let own = &self.name_words[student];
+        let is_part = words::split(&label).iter().all(|word| own.iter().any(|own| own == word));
+        own.is_empty()
+            || is_part
+            || self.mentions(&label).iter().any(|mention| {
+                mention.students.contains(&student) && self.id_at(&label, &mention.bytes).is_none()
+            })
+    }
+
     /// Whether the labels have a number that is like the student's own, but isn't it. It may be a
     /// namesake's from another class.
     fn has_lookalike_number(&self, labels: &[String], student: usize) -> bool {
@@ -306,6 +318,8 @@ mod tests {
         let members = CLASS.map(|(ids, name)| Member {
             ids: ids.split('|').map(str::to_owned).collect(),
             names: vec![name.to_owned()],
+            printed_row: None,
+            has_rounded_id: false,
         });
         Directory::new(&members).owner(&path.split('/').map(str::to_owned).collect::<Vec<_>>())
     }

@@ -1,11 +1,13 @@
 //! Some downloads give their folders only numbers, such as `submission_4711`, and have a file beside
-//! them that says whose each one is. We call that file a manifest. It may be YAML, CSV or plain text.
+//! them that says whose each one is. We call that file a manifest. It may be YAML, CSV, a workbook
+//! or plain text.
 
 use crate::{
     assign::file_names::NUMBER_DIGITS_MIN,
-    read::upload::Upload,
+    read::{upload::Upload, workbook},
     words::{self, is_number},
 };
+use fencelab::wording::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The lines that a manifest has about each file or folder beside it, by that one's name. Those are
@@ -17,7 +19,7 @@ pub fn entries<'u>(
     let mut entries: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     // The name that the lines are about, and how far its own line is indented.
     let mut open: Option<(&str, usize)> = None;
-    for line in manifest.content.as_text().unwrap_or_default().lines() {
+    for line in text(manifest).lines() {
         let indent = line.len() - line.trim_start().len();
         open = open.filter(|(_, outer)| indent > *outer);
         let mut words = line.split(|sign: char| !sign.is_alphanumeric() && !"_-.".contains(sign));
@@ -28,6 +30,19 @@ pub fn entries<'u>(
         }
     }
     entries
+}
+
+/// A workbook's rows are read as CSV. One that can't be read stays among the files that the summary names.
+fn text(manifest: &Upload) -> String {
+    let Some(bytes) = &manifest.content.workbook else {
+        return manifest.content.as_text().unwrap_or_default().to_owned();
+    };
+    let sheets = workbook::read(bytes, Lang::En).unwrap_or_default();
+    sheets
+        .into_iter()
+        .flat_map(|sheet| sheet.table.records)
+        .map(|record| record.text + "\n")
+        .collect()
 }
 
 /// The names of files and folders, by themselves and by the long numbers in them.

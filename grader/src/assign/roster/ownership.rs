@@ -2,6 +2,7 @@
 
 use super::{
     attempt::{Attempt, CanvasAttempt},
+    cells::is_address,
     directory::Directory,
     manifest,
     timestamp::Timestamp,
@@ -10,7 +11,7 @@ use crate::{
     assign::{
         bundle::{self, Bundle, Scope},
         detector::AnswerDetector,
-        item::{CellRole, Item},
+        item::{CellRole, Item, Origin},
         matching::Owner,
         platform,
         responses::Response,
@@ -20,6 +21,7 @@ use crate::{
         content::Body,
         upload::{Upload, stem},
     },
+    words,
 };
 use fencelab::wording::Lang;
 use fencelab_files as files;
@@ -29,7 +31,7 @@ use std::{
 };
 
 /// Extensions that a manifest may have.
-const MANIFEST_FORMATS: [&str; 6] = ["csv", "json", "tsv", "txt", "yaml", "yml"];
+const MANIFEST_FORMATS: [&str; 8] = ["csv", "json", "tsv", "txt", "xls", "xlsx", "yaml", "yml"];
 
 /// A file, or a list's row.
 pub struct Delivery {
@@ -40,6 +42,8 @@ pub struct Delivery {
     pub place: String,
     pub attempt: Attempt,
     pub items: Vec<Item>,
+    /// Whether it has its owner's id, but a name that's not in the roster. The id may be mistyped.
+    pub has_other_name: bool,
 }
 
 impl Delivery {
@@ -48,6 +52,10 @@ impl Delivery {
             Body::Document(why) => Some(why),
             Body::Text(_) | Body::Attachment(_) => None,
         }
+    }
+
+    pub fn is_row(&self) -> bool {
+        self.items.iter().any(|item| matches!(item.origin, Origin::Cell { .. }))
     }
 
     pub fn has_content(&self) -> bool {
@@ -79,7 +87,14 @@ pub fn collect(
                 let who = item.place.clone();
                 let place = who.clone();
                 let attempt = Attempt { path: vec![name], ..Attempt::default() };
-                all.push(Delivery { owner, who, place, attempt, items: vec![item] });
+                all.push(Delivery {
+                    owner,
+                    who,
+                    place,
+                    attempt,
+                    items: vec![item],
+                    has_other_name: false,
+                });
             }
             Bundle::List(responses) => {
                 all.extend(responses.into_iter().map(|response| of_response(response, directory)));
@@ -98,7 +113,32 @@ pub fn collect(
             return Err(bundle::no_submissions(&path, lang));
         }
     }
+    mark_files_with_other_names(&mut all, directory);
     Ok(all)
+}
+
+/// The words beside a file's id are a name only in a class where most files have their student's name.
+fn mark_files_with_other_names(deliveries: &mut [Delivery], directory: &Directory) {
+    let mut named_count = 0;
+    let mut others = Vec::new();
+    for delivery in
+        deliveries.iter_mut().filter(|delivery| !delivery.is_row() && delivery.has_content())
+    {
+        let Owner::One(student) = delivery.owner else { continue };
+        let name = delivery.who.rsplit(['/', '\\']).next().unwrap_or_default();
+        let own_words = words::personal(stem(name));
+        if directory.fits_name(&delivery.place, student) {
+            named_count += 1;
+        } else if own_words.len() > 1 && own_words.iter().any(|word| words::digits(word) > 0) {
+            others.push(delivery);
+        }
+    }
+
+    if named_count > others.len() {
+        for delivery in others {
+            delivery.has_other_name = true;
+        }
+    }
 }
 
 /// Whether a folder's name has an `owner`, and nothing in it names anybody else.
@@ -108,18 +148,37 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
 }
 
 fn of_response(
-    Response { submission, labels, stated_id }: Response,
+    Response { submission, labels, stated_id, stated_name }: Response,
     directory: &Directory,
 ) -> Delivery {
-    let others = submission.items.iter().filter(|item| item.has_role(CellRole::Other));
-    let mut cells: Vec<&str> = others.filter_map(|item| item.content.as_text()).collect();
-    cells.retain(|cell| !labels.iter().any(|label| label == cell));
+    let mut cells = Vec::new();
+    let mut column_times = BTreeMap::new();
+    for item in submission.items.iter().filter(|item| item.has_role(CellRole::Other)) {
+        let cell = item.content.as_text().unwrap_or_default();
+        if labels.iter().any(|label| label == cell) {
+            continue;
+        }
+        cells.push(cell);
+        if let Some(time) = Timestamp::of_cells(&[cell]) {
+            column_times.insert(item.name().to_owned(), time);
+        }
+    }
     let time = Timestamp::of_cells(&cells);
+
+    let owner = directory.owner_of_row(&labels, &stated_id);
+    // Nobody mistypes their address into a classmate's.
+    let is_by_address = labels
+        .iter()
+        .any(|label| is_address(label) && directory.owner(std::slice::from_ref(label)) == owner);
+    let has_other_name = !is_by_address
+        && !stated_id.is_empty()
+        && matches!(owner, Owner::One(student) if !directory.fits_name(&stated_name, student));
     Delivery {
-        owner: directory.owner_of_row(&labels, &stated_id),
+        owner,
+        has_other_name,
         place: submission.who.clone(),
         who: submission.who,
-        attempt: Attempt { time, ..Attempt::default() },
+        attempt: Attempt { time, column_times, ..Attempt::default() },
         items: submission.items,
     }
 }
@@ -177,11 +236,21 @@ fn mark_canvas_attempts(deliveries: &mut [Delivery]) {
 fn of_upload(upload: Upload, Claim { owner, depth, time }: Claim) -> Delivery {
     let has_prefix = depth + 1 == upload.path.len();
     let folder_count = upload.path.len() - 1;
-    let attempt =
-        Attempt { path: upload.path[..folder_count.max(depth + 1)].to_vec(), time, canvas: None };
+    let attempt = Attempt {
+        path: upload.path[..folder_count.max(depth + 1)].to_vec(),
+        time,
+        ..Attempt::default()
+    };
     let who = upload.path[depth].clone();
     let item = Item::of_file(upload, has_prefix);
-    Delivery { owner, who, place: item.place.clone(), attempt, items: vec![item] }
+    Delivery {
+        owner,
+        who,
+        place: item.place.clone(),
+        attempt,
+        items: vec![item],
+        has_other_name: false,
+    }
 }
 
 fn by_path(upload: &Upload, directory: &Directory) -> Claim {

@@ -1,12 +1,12 @@
 //! Drops the rows of a class list that are no students: titles, footers and lines to sign on.
 
-use super::cells::{is_address, look_alike, looks_like_number, looks_like_username};
+use super::cells::{is_address, is_usable_id, look_alike, looks_like_number, looks_like_username};
 use crate::{
     read::{
         headings::{self, has_any},
         table::filled_count,
     },
-    words::{is_date, is_number},
+    words::{digits, is_date, is_number},
 };
 
 const SIGNATURES: &[&str] =
@@ -18,8 +18,28 @@ pub fn drop_signature_lines(rows: &mut Vec<Vec<String>>, headings: &[String]) {
         (0..headings.len()).filter(|column| headings::is_id(&headings[*column])).collect();
     // If every row has such a label, it's a column like any other.
     if !rows.iter().all(|row| is_signature_line(row, &id_columns)) {
+        drop_footer(rows, &id_columns);
         rows.retain(|row| !is_signature_line(row, &id_columns));
     }
+}
+
+/// Below the last student number and a line to sign on, a word in place of the number is a signer's title.
+fn drop_footer(rows: &mut Vec<Vec<String>>, id_columns: &[usize]) {
+    let Some(&column) = id_columns.first() else { return };
+    let has_number = |row: &Vec<String>| row.get(column).is_some_and(|id| looks_like_number(id));
+    let Some(last) = rows.iter().rposition(has_number) else { return };
+    let Some(start) = (last..rows.len()).find(|row| is_signature_line(&rows[*row], id_columns))
+    else {
+        return;
+    };
+
+    let mut footer = rows.split_off(start);
+    footer.retain(|row| !row.get(column).is_some_and(|id| is_title(id)));
+    rows.append(&mut footer);
+}
+
+fn is_title(id: &str) -> bool {
+    is_usable_id(id) && digits(id) == 0 && !is_address(id) && !looks_like_username(id)
 }
 
 fn is_signature_line(row: &[String], id_columns: &[usize]) -> bool {

@@ -2,6 +2,7 @@
 
 use super::{
     clock::{Clock, FILLERS, Zone},
+    former,
     spelling::atoms,
 };
 use crate::words::{is_date, is_number};
@@ -36,9 +37,27 @@ pub struct Timestamp {
     /// `10/5/2026` with the month first, and with the day first. `None` where that's no date.
     readings: [Option<Date>; 2],
     clock: Clock,
+    /// Whether it has a part that we don't understand.
+    is_unclear: bool,
+    former_seconds: Option<i64>,
 }
 
 impl Timestamp {
+    fn new(readings: [Option<Date>; 2], after_date: &str) -> Self {
+        Self {
+            readings,
+            clock: Clock::read(after_date),
+            is_unclear: false,
+            former_seconds: former::seconds(after_date),
+        }
+    }
+
+    /// The same time by the [`former`] rules.
+    pub fn into_former(self) -> Self {
+        let clock = Clock { seconds: self.former_seconds, ..Clock::default() };
+        Self { clock, is_unclear: false, ..self }
+    }
+
     /// The first time in these names or lines. `20261005` may be an id, so it counts only if there's no other.
     pub fn find(texts: &[&str]) -> Option<Self> {
         let texts: Vec<String> =
@@ -54,11 +73,16 @@ impl Timestamp {
     /// The first time in these cells. All that follows its date belongs to it, so with a part that
     /// we don't understand, it decides nothing.
     pub fn of_cells(cells: &[&str]) -> Option<Self> {
-        Self::find(cells).filter(|time| time.clock.unknown.is_empty())
+        let time = Self::find(cells)?;
+        Some(Self { is_unclear: !time.clock.unknown.is_empty(), ..time })
     }
 
     /// Whether it's later, however the two dates are read.
     pub fn is_after(&self, other: &Self) -> bool {
+        if self.is_unclear || other.is_unclear {
+            return false;
+        }
+
         let pairs = self.readings.into_iter().zip(other.readings);
         let days_later: Vec<i64> = pairs.filter_map(|(own, its)| Some(own? - its?)).collect();
         !days_later.is_empty()
@@ -120,20 +144,20 @@ fn separated(words: &[Word]) -> Option<Timestamp> {
     } else {
         [date(third, first, second).or(date(third, second, first)); 2]
     };
-    readings.iter().any(Option::is_some).then(|| Timestamp { readings, clock: Clock::read(rest) })
+    readings.iter().any(Option::is_some).then(|| Timestamp::new(readings, rest))
 }
 
 /// `20261005` or `20261005211402`.
 fn compact(words: &[Word]) -> Option<Timestamp> {
     let (word, rest) = words.first().filter(|(word, _)| is_number(word) && is_date(word))?;
     let date = date(&word[..4], &word[4..6], &word[6..8]);
-    Some(Timestamp { readings: [date; 2], clock: Clock::read(&format!("{}{rest}", &word[8..])) })
+    Some(Timestamp::new([date; 2], &format!("{}{rest}", &word[8..])))
 }
 
 /// WeChat saves files in a folder for each month: `2026-10`.
 fn month(words: &[Word]) -> Option<Timestamp> {
     let [(year, _), (month, _)] = words else { return None };
-    Some(Timestamp { readings: [Some(date(year, month, "1")?); 2], clock: Clock::default() })
+    Some(Timestamp::new([Some(date(year, month, "1")?); 2], ""))
 }
 
 fn date(year: &str, month: &str, day: &str) -> Option<Date> {
