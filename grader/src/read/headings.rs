@@ -87,6 +87,7 @@ const TOTALS: &[&str] = &[
     "总人数",
     "总平均",
     "共人",
+    "以下空白",
 ];
 
 /// Words in the headings of first names and of last names.

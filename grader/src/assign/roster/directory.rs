@@ -38,6 +38,8 @@ pub struct Directory {
     names: StudentIndex,
     /// The words of each student's names.
     name_words: Vec<Vec<String>>,
+    /// The same for the whole class.
+    class_name_words: BTreeSet<String>,
     /// Each student's ids that are long numbers.
     numbers: Vec<Vec<String>>,
 }
@@ -79,6 +81,7 @@ impl Directory {
                 }
             }
         }
+        directory.class_name_words = name_words;
         directory
     }
 
@@ -152,6 +155,27 @@ impl Directory {
             }
             owner => owner,
         }
+    }
+
+    /// Whether a label has the student's whole name, or only words of it. True if the roster has no name for them.
+    pub fn fits_name(&self, label: &str, student: usize) -> bool {
+        let label = folded(label);
+        let own = &self.name_words[student];
+        let is_part = words::split(&label).iter().all(|word| own.iter().any(|own| own == word));
+        own.is_empty()
+            || is_part
+            || self.mentions(&label).iter().any(|mention| {
+                mention.students.contains(&student) && self.id_at(&label, &mention.bytes).is_none()
+            })
+    }
+
+    /// Whether a name has a word of a classmate's name, and none of this student's.
+    pub fn resembles_classmate(&self, name: &str, student: usize) -> bool {
+        let name = folded(name);
+        let words = words::split(&name);
+        let has_own_word = self.name_words[student].iter().any(|own| words.contains(&own.as_str()));
+        !has_own_word
+            && words.iter().any(|word| word.len() > 1 && self.class_name_words.contains(*word))
     }
 
     /// Whether the labels have a number that is like the student's own, but isn't it. It may be a
@@ -306,6 +330,8 @@ mod tests {
         let members = CLASS.map(|(ids, name)| Member {
             ids: ids.split('|').map(str::to_owned).collect(),
             names: vec![name.to_owned()],
+            printed_row: None,
+            has_rounded_id: false,
         });
         Directory::new(&members).owner(&path.split('/').map(str::to_owned).collect::<Vec<_>>())
     }
