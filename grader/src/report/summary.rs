@@ -149,9 +149,9 @@ pub fn set_aside(work: &SetAside, lang: Lang) -> String {
     }
     if !of_several.is_empty() {
         said += &say!(lang,
-            zh: "这些作业能对上不止一名学生，没有评分。请在文件名或那一行里只写一个人的学号，名单里也要有学号；合作的作业，给每人复制一份：\n{of_several}",
+            zh: "这些作业能对上不止一名学生，没有评分。请在文件名或那一行里只写一个人的学号和姓名，名单里也要有学号；合作的作业，给每人复制一份：\n{of_several}",
             en: "These weren't graded, because they match more than one student. \
-                 Have each file's name or row give one student's id and name, as the roster has it. For a pair, make a copy for each student:\n{of_several}");
+                 Have each file's name or row give one student's id and name, as the roster has them. For a pair, make a copy for each student:\n{of_several}");
     }
     if !work.repeaters.is_empty() {
         let names = first_few(&work.repeaters, lang);
