@@ -5,32 +5,21 @@
 #![allow(missing_docs, reason = "each note names the documented item")]
 #![allow(deprecated, reason = "old functions take old types")]
 
+mod forward;
+pub mod sim;
+pub mod timeline;
+
 use crate::{
     Run, edit,
     ids::{Cast, ClientId, LockId, RowId, StoreId},
     sim::{Event, Moment, Place},
     store::Policy,
     time::{Ms, MsError},
-    timeline::{Diagnostic, Edit, Parsed, ast},
+    timeline::{Diagnostic, Parsed, ast},
     verdict::{Checked, Impact, Outcome, Property, Verdict},
     wording::{self, Lang},
 };
-
-macro_rules! types {
-    ($($old:ident = $new:ty;)*) => {
-        $(#[deprecated = concat!("use `", stringify!($new), "`")]
-        pub type $old = $new;)*
-    };
-}
-
-macro_rules! functions {
-    ($($old:ident($($argument:ident: $type:ty),*) -> $result:ty = $new:path;)*) => {
-        $(#[deprecated = concat!("use `", stringify!($new), "`")]
-        pub fn $old($($argument: $type),*) -> $result {
-            $new($($argument),*)
-        })*
-    };
-}
+use forward::{functions, types};
 
 /// Deprecated: use [`edit::compare`].
 pub mod differ {
@@ -109,50 +98,12 @@ pub mod say {
     }
 
     pub mod diagnostic {
-        use super::{Diagnostic, Lang};
+        use super::{Diagnostic, Lang, functions};
         functions! {
             fix_label(diagnostic: &Diagnostic, lang: Lang) -> Option<String> = Diagnostic::fix_label;
             help(diagnostic: &Diagnostic, lang: Lang) -> String = Diagnostic::help;
             message(diagnostic: &Diagnostic, lang: Lang) -> String = Diagnostic::message;
         }
-    }
-}
-
-// Each `in_…` module is re-exported by the module that it's named after.
-
-pub mod in_sim {
-    use crate::{self as fencelab, sim, timeline::ast::Timeline, verdict};
-    types! {
-        Expected = verdict::Expected;
-        Instead = verdict::Actual;
-        Met = verdict::Checked;
-        Run = fencelab::Run;
-        What = sim::EventKind;
-    }
-    functions! { run(timeline: &Timeline) -> Run = fencelab::run; }
-}
-
-pub mod in_store {
-    use crate::store;
-    types! { Offer = store::WriteRequest; }
-}
-
-pub mod in_timeline {
-    use super::*;
-    #[deprecated(note = "use `timeline::QUOTE_CHARS_MAX`")]
-    pub const ARG_CHARS_MAX: usize = crate::timeline::QUOTE_CHARS_MAX;
-    functions! {
-        delete(parsed: &Parsed, line: u32) -> Option<Edit> = edit::delete;
-        duplicate(parsed: &Parsed, run: &Run, line: u32, after: Ms) -> Option<Edit> = edit::duplicate;
-        insert(parsed: &Parsed, run: &Run, statement: &str, at: Ms) -> Edit = edit::insert;
-    }
-}
-
-pub mod in_ast {
-    use super::ast;
-    types! {
-        LockEvent = ast::LockFault;
-        StoreEvent = ast::StoreFault;
     }
 }
 
@@ -180,9 +131,6 @@ impl Lang {
         tag.parse().ok()
     }
 }
-
-/// A reason that timelines may still name, and what it's read as: a second owner of a token repeats an operation's number.
-pub const OTHER_OWNER: (&str, ast::ReasonKind) = ("other-owner", ast::ReasonKind::OldOperation);
 
 /// Also writes `passed` as `met`, and `actual` as `instead`.
 #[cfg(feature = "serde")]

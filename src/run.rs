@@ -4,8 +4,8 @@ use crate::{
     sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans, Trace},
     time::Ms,
     timeline::{
-        Parsed,
         ast::{Goal, Timeline},
+        grammar::Parsed,
     },
     verdict::{self, Checked, Headline, Outcome, Verdict},
 };

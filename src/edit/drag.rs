@@ -11,7 +11,7 @@ pub use followers::Followers;
 use crate::{
     sim::{EventId, Place},
     time::Ms,
-    timeline::{Edit, ast::Span, set_time},
+    timeline::{ast::Span, editor::set_time, words::Edit},
     word::words,
 };
 

@@ -5,7 +5,7 @@ use crate::{
     edit::drag::{Followers, Handle},
     run::without_expectations,
     time::Ms,
-    timeline::{Parsed, parse_as_typed},
+    timeline::grammar::{Parsed, parse_as_typed},
     verdict::{Headline, Outcome},
 };
 use std::cell::{Cell, RefCell};

@@ -4,10 +4,9 @@ use crate::{
     Run,
     time::Ms,
     timeline::{
-        Edit, Parsed, PieceKind,
         ast::{Line, Span, When},
-        is_newline,
-        parts::keyword,
+        grammar::Parsed,
+        words::{Edit, PieceKind, find_keyword, is_newline},
     },
 };
 
@@ -100,7 +99,7 @@ fn last_line_with(parsed: &Parsed, words: &[&str]) -> Option<u32> {
     let mut last = None;
     let mut opens = true;
     for piece in parsed.pieces.iter().filter(|piece| piece.kind != PieceKind::Space) {
-        if opens && keyword(piece.span.of(parsed.text()), words).is_some() {
+        if opens && find_keyword(piece.span.of(parsed.text()), words).is_some() {
             last = Some(parsed.line_of(piece.span.start));
         }
         opens = piece.kind == PieceKind::Newline;

@@ -7,9 +7,10 @@ use crate::{
     store::{Policy, Scope, Start},
     time::Ms,
     timeline::{
-        Edit, Parsed, append,
         ast::{Claim, LockSpec, Span, StoreSpec, Timeline},
-        has_error,
+        editor::append_to_line,
+        grammar::Parsed,
+        words::Edit,
     },
     token::{Token, TokenSource},
 };
@@ -147,14 +148,14 @@ pub fn options(parsed: &Parsed) -> Vec<OptionGroup> {
     let timeline = &parsed.timeline;
     for (lock, spec) in (0..).map(LockId).zip(&timeline.locks) {
         let line = SceneLine { parsed, place: Place::Lock(lock), number: spec.line };
-        if spec.half_of.is_none() && spec.nodes == 0 && !has_error(parsed, spec.line) {
+        if spec.half_of.is_none() && spec.nodes == 0 && !parsed.has_error(spec.line) {
             all.push(tokens(&line, spec, timeline));
             all.extend(grants(&line, spec));
         }
     }
     for (store, spec) in (0..).map(StoreId).zip(&timeline.stores) {
         let line = SceneLine { parsed, place: Place::Store(store), number: spec.line };
-        if !has_error(parsed, spec.line) {
+        if !parsed.has_error(spec.line) {
             all.push(policy(&line, spec));
             if spec.policy.value.keeps_token() {
                 all.extend(watermark(&line, spec));
@@ -192,7 +193,7 @@ impl SceneLine<'_> {
     /// Puts these words at `span`, or at the end of the line if the setting isn't written yet.
     fn say(&self, span: Span, words: &str) -> Edit {
         match (span == Span::default(), words.is_empty()) {
-            (true, false) => append(self.parsed, self.number, words),
+            (true, false) => append_to_line(self.parsed, self.number, words),
             (false, true) => {
                 let before = Span { start: 0, end: span.start }.of(self.parsed.text());
                 let span = Span { start: Span::new(0, before.trim_end().len()).end, ..span };

@@ -19,9 +19,9 @@ use crate::{
     sim::{Spans, Trace, simulate},
     time::Ms,
     timeline::{
-        Edit, Parsed,
-        ast::{Span, Spanned, Timeline, When},
-        parse_as_typed, settle_crashes,
+        ast::{Span, Spanned, Timeline, When, settle_crashes},
+        grammar::{Parsed, parse_as_typed},
+        words::Edit,
     },
 };
 use denials::{add_checks, denied_write_lines};

@@ -10,9 +10,9 @@ use crate::{
     store::Row,
     time::Ms,
     timeline::{
-        Parsed,
         ast::{LockFault, StoreFault, Timeline},
-        spell_name,
+        grammar::Parsed,
+        words::spell_name,
     },
 };
 

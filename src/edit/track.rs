@@ -9,9 +9,8 @@ use crate::{
     sim::EventKind,
     time::Ms,
     timeline::{
-        Parsed,
         ast::{Action, Ask, AskKind, ClientFault, Statement, Timeline},
-        parse_as_typed,
+        grammar::{Parsed, parse_as_typed},
     },
     verdict::{Headline, Impact, Outcome},
 };

@@ -12,7 +12,8 @@ use crate::{
     timeline::{
         Edit, Parsed, PieceKind,
         ast::{Action, ReadHow, Span, Statement},
-        parse, pieces, set_policy,
+        parse, set_policy,
+        words::lex,
     },
 };
 use std::ops::ControlFlow;
@@ -109,7 +110,7 @@ pub(super) fn raise(parsed: &Parsed) -> (String, Vec<ClientId>) {
 /// A line above this read that raises instead: at the same time or depth, and about the same row.
 fn line_above(parsed: &Parsed, line: u32, plain: &str) -> Option<Edit> {
     let start = parsed.whole_line(line).start;
-    let own = pieces(plain)
+    let own = lex(plain)
         .into_iter()
         .take_while(|it| !matches!(it.kind, PieceKind::Arrow | PieceKind::Comment));
     let mut words: Vec<_> = own.map(|it| it.span.of(plain)).collect();

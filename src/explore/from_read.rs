@@ -8,8 +8,9 @@ use super::{
     subject::Subject,
 };
 use crate::timeline::{
-    Parsed, append,
+    Parsed,
     ast::{Action, Line},
+    editor::append_to_line,
     parse,
 };
 use std::ops::ControlFlow;
@@ -39,7 +40,7 @@ impl Explorer {
 fn with_from_read(parsed: &Parsed) -> Option<String> {
     let (scenario, mut ends) = (Subject::new(parsed)?.scenario, Vec::new());
     let end = |line: u32| match scenario.is_program {
-        true => Some(append(parsed, line, "").span.end),
+        true => Some(append_to_line(parsed, line, "").span.end),
         false => {
             // A write that `-> storage accepts` implies has no options.
             let writes = |it: &&Line| Step::new(it.statement.clone(), line).write().is_some();

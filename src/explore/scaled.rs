@@ -3,7 +3,10 @@
 
 use crate::{
     time::Ms,
-    timeline::{Parsed, PieceKind, parts::unquoted, pieces},
+    timeline::{
+        Parsed, PieceKind,
+        words::{lex, unquoted},
+    },
 };
 
 /// A text whose times are all between these has room enough.
@@ -38,7 +41,7 @@ fn multiplied(text: &str, (times, divisor): (u32, u32)) -> Option<String> {
 
 /// Each piece of the text, with its value if it's a time.
 fn words(text: &str) -> impl Iterator<Item = (&str, Option<Ms>)> {
-    pieces(text).into_iter().map(|piece| {
+    lex(text).into_iter().map(|piece| {
         let word = piece.span.of(text);
         (word, unsigned(word).parse().ok().filter(|_| piece.kind == PieceKind::Word))
     })
@@ -52,7 +55,7 @@ fn unsigned(word: &str) -> &str {
 fn with_defaults(text: &str, own: &Parsed) -> String {
     let (mut all, mut needs_step) = (String::new(), own.text() == text);
     for line in text.split('\n') {
-        let code = pieces(line).into_iter().filter(|it| it.kind != PieceKind::Comment);
+        let code = lex(line).into_iter().filter(|it| it.kind != PieceKind::Comment);
         let words = code.clone().filter(|it| it.kind != PieceKind::Space);
         let words: Vec<_> = words.map(|it| it.span.of(line)).collect();
         all.extend(code.map(|it| it.span.of(line)));

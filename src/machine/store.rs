@@ -8,7 +8,6 @@ mod number;
 mod policy;
 mod reason;
 
-pub use crate::compat::in_store::*;
 pub use keep::StoreImage;
 pub use policy::Policy;
 pub use reason::Reason;
@@ -19,6 +18,10 @@ use crate::{
 };
 use litemap::LiteMap;
 use std::cmp::Ordering;
+
+/// An earlier name of [`WriteRequest`].
+#[deprecated(note = "use `store::WriteRequest`")]
+pub type Offer = WriteRequest;
 
 /// What a watermark covers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]

@@ -14,9 +14,8 @@ use crate::{
     ids::ClientId,
     timeline::{
         PieceKind, Problem, Severity,
-        parts::{
-            ACTIONS, Cursor, Names, WORK_OPTIONS, WRITE_OPTIONS, Word, keyword, spells, unquoted,
-        },
+        grammar::{ACTIONS, Cursor, NameKind, SymbolTable, WORK_OPTIONS, WRITE_OPTIONS},
+        words::{Word, find_keyword, spells, unquoted},
     },
 };
 use std::cmp::Ordering;
@@ -50,7 +49,7 @@ struct Around {
 
 /// Reads one section after the other.
 pub(super) struct Blocks<'r, 't> {
-    pub(super) names: &'r mut Names,
+    pub(super) names: &'r mut SymbolTable,
     pub(super) findings: &'r mut Findings,
     /// By line: how many blocks are around it.
     pub(super) depths: &'r mut [usize],
@@ -62,14 +61,14 @@ impl<'t> Blocks<'_, 't> {
     pub(super) fn team(&mut self, Section { head, body }: &Section<'t>) -> Team<'t> {
         let before = self.workers.len();
         let (_, block) = self.compound(head.cursor, body, Around::default(), Self::read_names);
-        Team { keyword: head.cursor.here(), workers: self.workers[before..].to_vec(), block }
+        Team { keyword: head.cursor.peek(), workers: self.workers[before..].to_vec(), block }
     }
 
     /// `A, B`
     fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Failure> {
         let first = self.workers.len();
         loop {
-            let name = cursor.new_name("client")?;
+            let name = cursor.new_name(NameKind::Client)?;
             if self.workers.iter().any(|(known, _)| *known == unquoted(name.text)) {
                 let twice = Problem::DeclaredTwice { name: name.text.into() };
                 return Err(Diagnostic::shared(twice, name).into());
@@ -81,7 +80,7 @@ impl<'t> Blocks<'_, 't> {
             self.workers.push((unquoted(name.text), client));
             // As in the other lists of names, the comma is optional.
             let is_name =
-                cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&cursor.here().text);
+                cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&cursor.peek().text);
             let is_last = !cursor.eat_kind(PieceKind::Comma) && !is_name;
             let is_alone = is_last && self.workers.len() == first + 1;
             let repeats_worker = is_name && spells(name.text, "worker");
@@ -102,7 +101,7 @@ impl<'t> Blocks<'_, 't> {
         around: Around,
         head: fn(&mut Self, &mut Cursor<'t>) -> Result<T, Failure>,
     ) -> (Option<T>, Vec<Node<'t>>) {
-        let keyword = cursor.accept(cursor.among(&["worker", "if", "else", "repeat"]));
+        let keyword = cursor.accept(cursor.peek_keyword(&["worker", "if", "else", "repeat"]));
         if around.blocks > NESTING_MAX {
             self.findings.add(Diagnostic::new(Mistake::TooDeep, keyword));
             return (None, Vec::new());
@@ -111,7 +110,7 @@ impl<'t> Blocks<'_, 't> {
         let around = Around { blocks: around.blocks + 1, has_loop };
         let head = head(self, &mut cursor).and_then(|head| colon(&mut cursor).map(|()| head));
         let head = self.findings.note(head);
-        if head.is_some() && !cursor.is_done() {
+        if head.is_some() && !cursor.at_end() {
             return (head, self.simple(cursor, below, around).into_iter().collect());
         }
         if head.is_some() && below.is_empty() {
@@ -131,7 +130,7 @@ impl<'t> Blocks<'_, 't> {
             let is_deeper = |it: &&Line| it.indent > line.indent && it.indent > indent;
             let below;
             (below, lines) = rest.split_at(rest.iter().take_while(is_deeper).count());
-            let (cursor, first) = (line.cursor, line.cursor.among(&STATEMENTS));
+            let (cursor, first) = (line.cursor, line.cursor.peek_keyword(&STATEMENTS));
             self.depths[first.line as usize] = around.blocks;
             match line.indent.partial_cmp(&indent) {
                 Some(Ordering::Equal) => {}
@@ -142,7 +141,7 @@ impl<'t> Blocks<'_, 't> {
                 "" => offer(&cursor, around, if follows_if { &[] } else { &["else"] }),
                 "if" => {
                     let (head, then) = self.compound(cursor, below, around, |_, it| {
-                        Ok((it.among(&CONDITIONS), condition(it)?))
+                        Ok((it.peek_keyword(&CONDITIONS), condition(it)?))
                     });
                     nodes.extend(head.map(|(at, condition)| Node {
                         at,
@@ -177,10 +176,10 @@ impl<'t> Blocks<'_, 't> {
         below: &[Line],
         around: Around,
     ) -> Option<Node<'t>> {
-        let at = cursor.among(&STATEMENTS);
+        let at = cursor.peek_keyword(&STATEMENTS);
         // With a lock declared, `lock` is more likely meant as `acquire`.
-        let is_outer =
-            keyword(at.text, &OUTER).is_some_and(|it| it != "lock" || self.names.locks.is_empty());
+        let is_outer = find_keyword(at.text, &OUTER)
+            .is_some_and(|it| it != "lock" || self.names.locks.is_empty());
         let read = if is_outer {
             Err(Diagnostic::new(Mistake::InsideWorker, at).into())
         } else if at.text == "break" && !around.has_loop {
@@ -190,7 +189,7 @@ impl<'t> Blocks<'_, 't> {
         };
         let simple = self.findings.note(read)?;
         if let Some(line) = below.first() {
-            self.findings.add(Diagnostic::new(Mistake::BadIndent, line.cursor.here()));
+            self.findings.add(Diagnostic::new(Mistake::BadIndent, line.cursor.peek()));
         }
         Some(Node { at, kind: Kind::Simple(simple) })
     }
@@ -204,7 +203,7 @@ fn is_keyword(word: &str) -> bool {
     let lists =
         [&STATEMENTS[..], &CONDITIONS, &OUTER, &ACTIONS, &WRITE_OPTIONS, &WORK_OPTIONS, &FILLERS];
     !word.starts_with(char::is_uppercase)
-        && lists.iter().any(|keywords| keyword(word, keywords).is_some())
+        && lists.iter().any(|keywords| find_keyword(word, keywords).is_some())
 }
 
 /// Only a warning, because programs with such a worker have to keep their meaning.
@@ -222,12 +221,12 @@ fn offer(cursor: &Cursor, around: Around, except: &[&str]) {
 
 fn rounds(cursor: &mut Cursor) -> Result<u32, Failure> {
     cursor.complete_with(&["3"]);
-    Ok(cursor.one_to(REPEAT_MAX)?)
+    Ok(cursor.count_up_to(REPEAT_MAX)?)
 }
 
 fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
     cursor.complete_with(&[":"]);
-    let (next, end) = (cursor.among(&STATEMENTS), cursor.end_of_last());
+    let (next, end) = (cursor.peek_keyword(&STATEMENTS), cursor.end_of_last());
     let missing = Diagnostic::new(Mistake::MissingColon, next);
     Err(match next.text {
         // A parenthesis that's still here stands for a colon.
@@ -237,7 +236,7 @@ fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
         }
         "if" => Diagnostic::new(Mistake::InlineBlock, next).into(),
         word if word.is_empty() || STATEMENTS.contains(&word) => missing.with_fix(end, ":").into(),
-        _ if is_colon(cursor.second()) => cursor.stray().into(),
+        _ if is_colon(cursor.peek_second()) => cursor.stray_piece().into(),
         _ => missing.into(),
     })
 }

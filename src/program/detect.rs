@@ -2,8 +2,8 @@
 
 use crate::timeline::{
     self,
-    parts::{ACTIONS, Cursor, initial, is_subject, keyword, lines, nearest, spells},
-    pieces,
+    grammar::{ACTIONS, Cursor, is_subject},
+    words::{closest_match, find_keyword, first_char, lex, source_lines, spells},
 };
 
 /// Whether the text has a `worker …:` block, even a mistyped one. No timeline without errors has one.
@@ -13,11 +13,12 @@ pub fn is_program(text: &str) -> bool {
         return false;
     }
     let mut without_colon = None;
-    let lines = lines(&pieces(text));
+    let lines = source_lines(&lex(text));
     for line in &lines {
         let mut cursor = Cursor::new(text, line, 0, None);
         // In `worker: acquire`, it's a client's name.
-        if !spells(cursor.here().text, "worker") || is_colon(cursor.second()) && is_subject(&cursor)
+        if !spells(cursor.peek().text, "worker")
+            || is_colon(cursor.peek_second()) && is_subject(&cursor)
         {
             continue;
         }
@@ -26,11 +27,11 @@ pub fn is_program(text: &str) -> bool {
             return true;
         }
         // `Worker 1 acquire` is a timeline's line, whose name lacks its quotes.
-        let is_numbered = initial(cursor.here().text).is_ascii_digit() && is_subject(&cursor);
-        if !cursor.is_done()
+        let is_numbered = first_char(cursor.peek().text).is_ascii_digit() && is_subject(&cursor);
+        if !cursor.at_end()
             && !is_numbered
-            && nearest(cursor.here().text, &ACTIONS).is_none()
-            && keyword(cursor.here().text, &ACTIONS).is_none()
+            && closest_match(cursor.peek().text, &ACTIONS).is_none()
+            && find_keyword(cursor.peek().text, &ACTIONS).is_none()
         {
             without_colon = Some(first);
         }

@@ -6,8 +6,10 @@ use crate::{
     timeline::{
         self, Edit, Problem, Quote, Severity,
         ast::Span,
+        diagnostics::{fix_label, message_and_help},
+        grammar::ParseError,
         limits::DIAGNOSTICS_MAX,
-        parts::{Unreadable, Word, fix_label, told},
+        words::Word,
     },
 };
 
@@ -149,7 +151,7 @@ impl Diagnostic {
             return habit.told(lang);
         }
         match &self.what {
-            What::Shared(problem) => told(problem, self.severity, lang),
+            What::Shared(problem) => message_and_help(problem, self.severity, lang),
             What::Own { code, word } => code.told(word, lang),
         }
     }
@@ -164,11 +166,11 @@ impl From<Diagnostic> for Failure {
     }
 }
 
-impl From<Unreadable> for Failure {
-    fn from(unreadable: Unreadable) -> Self {
+impl From<ParseError> for Failure {
+    fn from(unreadable: ParseError) -> Self {
         match unreadable {
-            Unreadable::Because(diagnostic) => Diagnostic::from(*diagnostic).into(),
-            Unreadable::AlreadyTold => Self(None),
+            ParseError::Diagnostic(diagnostic) => Diagnostic::from(*diagnostic).into(),
+            ParseError::AlreadyReported => Self(None),
         }
     }
 }

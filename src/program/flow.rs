@@ -11,7 +11,7 @@ use super::{
 };
 use crate::timeline::{
     ast::{Action, AskKind, ReadHow, Span},
-    parts::Word,
+    words::Word,
 };
 
 /// What is true on at least one path to a statement.

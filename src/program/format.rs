@@ -1,7 +1,7 @@
 //! Formats a program: two spaces for each block, and within a line the spelling and spacing of timelines.
 
 use super::{outline::Indent, parse::parse};
-use crate::timeline::parts::format_line;
+use crate::timeline::words::format_line;
 
 /// Formats the text, and keeps its meaning and its comments. Formatting twice changes nothing more. A program with an
 /// error stays as it is, since moving its other lines could change which block that line is in.

@@ -4,7 +4,8 @@ use crate::{
     lang::{Lang, say},
     timeline::{
         PieceKind,
-        parts::{Cursor, Names, initial, keyword},
+        grammar::{Cursor, SymbolTable},
+        words::{find_keyword, first_char},
     },
 };
 
@@ -24,14 +25,14 @@ pub(super) enum Habit {
 impl Habit {
     /// The habit in a line that begins with no statement.
     pub(super) fn of_line(mut cursor: Cursor) -> Option<Self> {
-        let first = cursor.here().text;
-        if keyword(first, &["while", "for", "loop", "continue"]).is_some() {
+        let first = cursor.peek().text;
+        if find_keyword(first, &["while", "for", "loop", "continue"]).is_some() {
             return Some(Self::Loop);
         }
-        if keyword(first, &["elif", "elseif"]).is_some() {
+        if find_keyword(first, &["elif", "elseif"]).is_some() {
             return Some(Self::ElseIf);
         }
-        while !cursor.is_done() {
+        while !cursor.at_end() {
             let word = cursor.take().text;
             if word == "=" || word.ends_with("--") || word.ends_with("++") {
                 return Some(Self::Variable);
@@ -41,13 +42,13 @@ impl Habit {
     }
 
     /// The habit in a `write` with a word in place of its value: a store's name, or any word with a value behind it.
-    pub(super) fn of_write(mut cursor: Cursor, names: &Names) -> Option<Self> {
+    pub(super) fn of_write(mut cursor: Cursor, names: &SymbolTable) -> Option<Self> {
         cursor.take();
-        let is_name = initial(cursor.here().text).is_alphabetic();
+        let is_name = first_char(cursor.peek().text).is_alphabetic();
         let name = cursor.take().text;
         cursor.eat_kind(PieceKind::Comma);
         let habit = if name == "value" { Self::Variable } else { Self::StoreFirst };
-        (is_name && (cursor.is_value() || names.is_store(name))).then_some(habit)
+        (is_name && (cursor.at_value() || names.is_store(name))).then_some(habit)
     }
 
     /// What is wrong, and what to write instead.

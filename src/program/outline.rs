@@ -6,8 +6,9 @@ use super::{
     statement::{STATEMENTS, of_timelines},
 };
 use crate::timeline::{
+    grammar::{CompletionRecorder, Cursor, SymbolTable},
     is_newline,
-    parts::{Cursor, GOALS, Names, SourceLine, Wanted, is_invisible, keyword, nearest},
+    words::{GOALS, SourceLine, closest_match, find_keyword, is_invisible},
 };
 use std::cmp::Ordering;
 
@@ -64,34 +65,34 @@ pub(super) struct Section<'t> {
 pub(super) fn outline<'t>(
     text: &'t str,
     lines: &'t [SourceLine],
-    asked: Option<(u32, &'t Wanted)>,
-    names: &mut Names,
+    completing: Option<&'t CompletionRecorder>,
+    names: &mut SymbolTable,
     findings: &mut Findings,
 ) -> (Vec<Section<'t>>, Vec<Cursor<'t>>) {
     let mut sections: Vec<Section> = Vec::new();
     let mut scene = Vec::new();
     let mut is_open = false;
     for (number, source) in (0..).zip(lines) {
-        let cursor = Cursor::new(text, source, number, asked);
-        if cursor.is_done() && !cursor.is_asked() || findings.is_enough() {
+        let cursor = Cursor::new(text, source, number, completing);
+        if cursor.at_end() && !cursor.is_completing() || findings.is_enough() {
             continue;
         }
         let line = Line { cursor, indent: Indent::of(&text[source.start as usize..]) };
-        let first = cursor.among(&OUTER);
+        let first = cursor.peek_keyword(&OUTER);
         if let Some(section) = sections.last_mut().filter(|_| is_open) {
             let order = line.indent.partial_cmp(&section.head.indent);
             if order.is_none() {
                 findings.add(Diagnostic::new(Mistake::MixedIndent, first));
             }
             if order.is_none_or(Ordering::is_gt) {
-                names.announce(first.text);
+                names.mark_declared(first.text);
                 section.body.push(line);
                 continue;
             }
         }
         cursor.complete_with(&OUTER);
-        let meant =
-            nearest(first.text, &OUTER).filter(|_| keyword(first.text, &STATEMENTS).is_none());
+        let meant = closest_match(first.text, &OUTER)
+            .filter(|_| find_keyword(first.text, &STATEMENTS).is_none());
         if meant != Some(first.text) {
             let mistake = of_timelines(first.text).unwrap_or(Mistake::OutsideWorker);
             findings.add(Diagnostic::new(mistake, first).meaning(meant));
@@ -105,7 +106,7 @@ pub(super) fn outline<'t>(
                 scene.push(cursor);
                 is_open = false;
             }
-            Some(word) => names.announce(word),
+            Some(word) => names.mark_declared(word),
             None => {}
         }
     }

@@ -14,12 +14,11 @@ use super::{
 use crate::timeline::{
     self, Completion, Piece, Problem, Severity,
     ast::{Action, Span, Write},
+    diagnostics::repairs_in_program,
+    editor::complete_with_parser,
+    grammar::{CompletionRecorder, Cursor, Parser, size_error},
     limits::{LINES_MAX, TEXT_BYTES_MAX},
-    parts::{
-        Cursor, Reader, SourceLine, Wanted, Word, complete_by, lines, meant_in_program, spells,
-        too_much,
-    },
-    pieces,
+    words::{SourceLine, Word, lex, source_lines, spells},
 };
 
 /// A parsed program text.
@@ -64,16 +63,16 @@ impl Parsed {
 /// Parses a program. Like [`timeline::parse`], it never fails.
 #[must_use]
 pub fn parse(text: &str) -> Parsed {
-    let pieces = pieces(text);
-    let mut lines = lines(&pieces);
+    let pieces = lex(text);
+    let mut lines = source_lines(&pieces);
     // After a brace, each further line would have an error of its own.
-    let refusal = too_much(text, &lines).map(Diagnostic::from);
+    let refusal = size_error(text, &lines).map(Diagnostic::from);
     if let Some(refusal) = refusal.or_else(|| punctuation::read_over(text, &mut lines)) {
-        let scene = Reader::new(text).finish(pieces, &lines);
+        let scene = Parser::new(text).finish(pieces, &lines);
         return Parsed { diagnostics: vec![refusal], scene, program: None, depths: Vec::new() };
     }
-    let Read { reader, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
-    let scene = reader.finish(pieces, &lines);
+    let Read { parser, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
+    let scene = parser.finish(pieces, &lines);
     scene.diagnostics.iter().for_each(|it| findings.add(it.clone().into()));
     if teams.is_empty() && findings.errors == 0 {
         findings.add(Diagnostic::new(Mistake::NoWorker, START));
@@ -85,7 +84,7 @@ pub fn parse(text: &str) -> Parsed {
     };
     let mut diagnostics = findings.all;
     if program.is_none() {
-        replace_with_meant(&scene, &mut diagnostics);
+        replace_with_repairs(&scene, &mut diagnostics);
     }
     diagnostics.extend(program.as_ref().and_then(pitfalls::of_program));
     diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
@@ -93,9 +92,9 @@ pub fn parse(text: &str) -> Parsed {
 }
 
 /// Replaces each error whose meaning is clear, such as `renew every 10s`, with one that says what to write.
-fn replace_with_meant(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) {
+fn replace_with_repairs(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) {
     let spans: Vec<Span> = diagnostics.iter().map(|found| found.span).collect();
-    for (found, better) in diagnostics.iter_mut().zip(meant_in_program(scene, &spans)) {
+    for (found, better) in diagnostics.iter_mut().zip(repairs_in_program(scene, &spans)) {
         if found.severity == Severity::Error
             && let Some(better) = better
         {
@@ -107,8 +106,9 @@ fn replace_with_meant(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]) 
 /// Completes the word at this byte offset, as [`timeline::complete`] does.
 #[must_use]
 pub fn complete(text: &str, caret: u32) -> Option<Completion> {
-    let mut completion =
-        complete_by(text, caret, |lines, asked| read(text, lines, Some(asked)).reader.names.cast)?;
+    let mut completion = complete_with_parser(text, caret, |lines, completing| {
+        read(text, lines, Some(completing)).parser.names.cast
+    })?;
     // The parser of `renew` offers `then write`, which only timelines have.
     let before = text[..completion.span.start as usize].trim_end();
     if before.rsplit(|c: char| !c.is_alphabetic()).next().is_some_and(|it| spells(it, "renew")) {
@@ -121,30 +121,35 @@ pub fn complete(text: &str, caret: u32) -> Option<Completion> {
 const START: Word = Word { text: "", span: Span { start: 0, end: 0 }, line: 0 };
 
 struct Read<'t> {
-    reader: Reader<'t>,
+    parser: Parser<'t>,
     scene_lines: Vec<Cursor<'t>>,
     teams: Vec<Team<'t>>,
     depths: Vec<usize>,
     findings: Findings,
 }
 
-fn read<'t>(text: &'t str, lines: &'t [SourceLine], asked: Option<(u32, &'t Wanted)>) -> Read<'t> {
-    let (mut reader, mut findings) = (Reader::new(text), Findings::default());
-    let (sections, scene_lines) = outline(text, lines, asked, &mut reader.names, &mut findings);
-    reader.read_scene(scene_lines.clone());
+fn read<'t>(
+    text: &'t str,
+    lines: &'t [SourceLine],
+    completing: Option<&'t CompletionRecorder>,
+) -> Read<'t> {
+    let (mut parser, mut findings) = (Parser::new(text), Findings::default());
+    let (sections, scene_lines) =
+        outline(text, lines, completing, &mut parser.names, &mut findings);
+    parser.parse_scene(scene_lines.clone());
     let mut depths = vec![0; lines.len()];
     let mut blocks = Blocks {
-        names: &mut reader.names,
+        names: &mut parser.names,
         findings: &mut findings,
         depths: &mut depths,
         workers: Vec::new(),
     };
     let teams = sections.iter().map(|section| blocks.team(section)).collect();
-    Read { reader, scene_lines, teams, depths, findings }
+    Read { parser, scene_lines, teams, depths, findings }
 }
 
 fn scene_text(lines: &[Cursor]) -> String {
-    lines.iter().map(|line| line.plain() + "\n").collect()
+    lines.iter().map(|line| line.formatted_rest() + "\n").collect()
 }
 
 fn compile(

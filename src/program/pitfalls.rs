@@ -15,7 +15,7 @@ use crate::{
     timeline::{
         Drag, Parsed,
         ast::{Action, Line, LockFault, Span, Statement, Timeline, Write},
-        parts::Word,
+        words::Word,
     },
     verdict::Impact,
 };

@@ -7,7 +7,7 @@ use super::{
 use crate::timeline::{
     Piece, PieceKind, Problem,
     ast::Span,
-    parts::{SourceLine, Word, keyword, spells},
+    words::{SourceLine, Word, find_keyword, spells},
 };
 
 /// Takes that punctuation out of the lines. Returns the first sign that can't be read over.
@@ -17,7 +17,7 @@ pub(super) fn read_over(text: &str, lines: &mut [SourceLine]) -> Option<Diagnost
         let first = line.pieces.first().map_or("", |piece| &text[piece.span.start as usize..]);
         if first.starts_with("```") || first.starts_with("~~~") {
             while !line.pieces.is_empty() {
-                line.read_over(line.pieces.len() - 1, "");
+                line.hide_piece(line.pieces.len() - 1, "");
             }
         }
         parentheses(text, line);
@@ -50,9 +50,9 @@ fn parentheses(text: &str, line: &mut SourceLine) {
         {
             line.respell(line.pieces[close].span, ": ");
         } else {
-            line.read_over(close, if is_colon(word(text, line, close + 1)) { "" } else { " " });
+            line.hide_piece(close, if is_colon(word(text, line, close + 1)) { "" } else { " " });
         }
-        line.read_over(open, " ");
+        line.hide_piece(open, " ");
     }
 }
 
@@ -61,11 +61,13 @@ fn signs(text: &str, line: &mut SourceLine) -> Option<(Span, Habit)> {
     let mut found = None;
     for place in (0..line.pieces.len()).rev() {
         let (span, next) = (line.pieces[place].span, word(text, line, place + 1));
-        match keyword(span.of(text), &["{", "}", ";"]) {
-            Some(";") if keyword(next, &STATEMENTS).or(keyword(next, &OUTER)).is_some() => {
+        match find_keyword(span.of(text), &["{", "}", ";"]) {
+            Some(";")
+                if find_keyword(next, &STATEMENTS).or(find_keyword(next, &OUTER)).is_some() =>
+            {
                 found = Some((span, Habit::TwoStatements));
             }
-            Some(";") if place > 0 => line.read_over(place, " "),
+            Some(";") if place > 0 => line.hide_piece(place, " "),
             Some("{" | "}") => found = Some((span, Habit::Braces)),
             _ => {}
         }
@@ -81,9 +83,10 @@ fn names(text: &str, line: &mut SourceLine) -> Option<(Span, Habit)> {
         let is_between = place > 1
             && line.pieces.get(place + 1).is_some_and(|next| next.kind == PieceKind::Word);
         let is_plain = |part: &str| !part.is_empty() && part.is_ascii();
-        match keyword(name, &["or", "或", "and", "&", "&&", "和", "与"]).filter(|_| is_between) {
+        match find_keyword(name, &["or", "或", "and", "&", "&&", "和", "与"]).filter(|_| is_between)
+        {
             Some("or" | "或") => return Some((span, Habit::EitherWorker)),
-            Some(_) => line.read_over(
+            Some(_) => line.hide_piece(
                 place,
                 if line.pieces[place - 1].kind == PieceKind::Comma { "" } else { "," },
             ),

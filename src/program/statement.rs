@@ -14,9 +14,9 @@ use crate::{
     timeline::{
         PieceKind, Problem,
         ast::{Action, Job, Span, Statement},
-        parts::{
-            ACTIONS, Cursor, Names, Word, action_reader, comparison, folded, initial, is_claim,
-            is_ordinal, keyword, lock, nearest, spells,
+        grammar::{ACTIONS, Cursor, SymbolTable, action_parser, parse_comparison, parse_lock_name},
+        words::{
+            Word, closest_match, find_keyword, first_char, fold, is_claim, is_ordinal, spells,
         },
     },
 };
@@ -48,16 +48,17 @@ pub(super) enum Simple {
 }
 
 /// Parses the rest of the line.
-pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
-    let first = cursor.among(&STATEMENTS);
+pub(super) fn simple(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failure> {
+    let first = cursor.peek_keyword(&STATEMENTS);
     if !STATEMENTS.contains(&first.text) {
         return Err(no_statement(*cursor, names));
     }
-    if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.second(), &["then"]) {
+    if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.peek_second(), &["then"])
+    {
         return Err(Diagnostic::new(Mistake::ThenWrite, first).into());
     }
     if let Some(habit) = Habit::of_write(*cursor, names).filter(|_| first.text == "write") {
-        let name = cursor.behind_name().here();
+        let name = cursor.after_name().peek();
         return Err(Diagnostic::shared(Problem::WrongQuotes, name).because(Some(habit)).into());
     }
     let simple = if cursor.eat("stop") {
@@ -65,34 +66,34 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, F
     } else if cursor.eat("break") {
         Simple::Break
     } else if cursor.eat("check") {
-        Simple::Check(lock(cursor, names, first)?)
+        Simple::Check(parse_lock_name(cursor, names, first)?)
     } else {
         request(cursor, names)?
     };
-    let rest = cursor.here();
+    let rest = cursor.peek();
     if cursor.kind() == Some(PieceKind::Arrow) || is_claim(rest.text) {
         let end = cursor.end_of_last();
-        while !cursor.is_done() {
+        while !cursor.at_end() {
             cursor.take();
         }
         let expectation = Diagnostic::new(Mistake::ExpectationInProgram, rest);
         return Err(expectation.with_fix(end.to(cursor.end_of_last()), "").into());
     }
-    cursor.done()?;
+    cursor.expect_end()?;
     Ok(simple)
 }
 
 /// A request or a job, as timelines have it.
-fn request(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
-    let first = cursor.here().span;
+fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failure> {
+    let first = cursor.peek().span;
     let tries = cursor.eat("try");
-    if tries && !spells(cursor.here().text, "acquire") {
+    if tries && !spells(cursor.peek().text, "acquire") {
         return Err(cursor.unknown_setting(&["acquire"]).into());
     }
     let start = *cursor;
-    let word = cursor.accept(cursor.among(&STATEMENTS));
+    let word = cursor.accept(cursor.peek_keyword(&STATEMENTS));
     let verb = if word.text == "wait" { "pause" } else { word.text };
-    let read = action_reader(verb).map(|read| read(cursor, names, word, ClientId(0)));
+    let read = action_parser(verb).map(|read| read(cursor, names, word, ClientId(0)));
     // The other statements are those with a block.
     let Some(Statement::Do(_, action)) = read.transpose()? else {
         return Err(Diagnostic::new(Mistake::InlineBlock, word).into());
@@ -106,43 +107,49 @@ fn request(cursor: &mut Cursor, names: &mut Names) -> Result<Simple, Failure> {
         return Err(Diagnostic::new(Mistake::TooManyRenewals, at).into());
     }
     // Formatted, so that equal statements have equal texts.
-    Ok(Simple::Do { action, text: start.plain(), span: first.to(cursor.end_of_last()), tries })
+    Ok(Simple::Do {
+        action,
+        text: start.formatted_rest(),
+        span: first.to(cursor.end_of_last()),
+        tries,
+    })
 }
 
 /// The mistake, if only a timeline's line can start with this word.
 pub(super) fn of_timelines(word: &str) -> Option<Mistake> {
-    let is_time = matches!(initial(word), '0'..='9' | '+') || is_ordinal(&folded(word));
+    let is_time = matches!(first_char(word), '0'..='9' | '+') || is_ordinal(&fold(word));
     if is_time || spells(word, "step") {
         Some(Mistake::TimeInProgram)
     } else if spells(word, "expect") {
         Some(Mistake::ExpectationInProgram)
     } else {
-        let is_fault = keyword(word, &ACTIONS).is_some_and(|it| !STATEMENTS.contains(&it));
-        (is_fault || keyword(word, &["lease", "sleep"]).is_some())
+        let is_fault = find_keyword(word, &ACTIONS).is_some_and(|it| !STATEMENTS.contains(&it));
+        (is_fault || find_keyword(word, &["lease", "sleep"]).is_some())
             .then_some(Mistake::FaultInProgram)
     }
 }
 
-fn no_statement(cursor: Cursor, names: &Names) -> Failure {
-    if cursor.is_punctuation() {
-        return cursor.stray().into();
+fn no_statement(cursor: Cursor, names: &SymbolTable) -> Failure {
+    if cursor.at_punctuation() {
+        return cursor.stray_piece().into();
     }
-    let (first, second) = (cursor.here(), cursor.behind_name().here());
-    let goes_on = keyword(second.text, &STATEMENTS).or(keyword(second.text, &ACTIONS)).is_some();
+    let (first, second) = (cursor.peek(), cursor.after_name().peek());
+    let goes_on =
+        find_keyword(second.text, &STATEMENTS).or(find_keyword(second.text, &ACTIONS)).is_some();
     let known = STATEMENTS.join(", ");
     let unknown = Problem::UnknownAction { word: first.text.into(), known: known.as_str().into() };
     let unknown = Diagnostic::shared(unknown, first);
     let habit = Habit::of_line(cursor);
     let mistake = match of_timelines(first.text) {
         Some(mistake) => mistake,
-        None if keyword(first.text, &TRIES).is_some() => {
+        None if find_keyword(first.text, &TRIES).is_some() => {
             return unknown.meaning(Some("try acquire")).into();
         }
         None if !goes_on && habit.is_some() => return unknown.because(habit).into(),
         None if goes_on
             && (names.is_client(first.text)
                 || first.text == "await"
-                || nearest(first.text, &STATEMENTS).is_none()) =>
+                || closest_match(first.text, &STATEMENTS).is_none()) =>
         {
             Mistake::NameInFront
         }
@@ -158,7 +165,7 @@ fn no_statement(cursor: Cursor, names: &Names) -> Failure {
 /// Parses what follows `if`.
 pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
     cursor.complete_with(&CONDITIONS);
-    let word = cursor.accept(cursor.among(&CONDITIONS));
+    let word = cursor.accept(cursor.peek_keyword(&CONDITIONS));
     let condition = match word.text {
         "granted" => Condition::Reply(Reply::Granted),
         "denied" => Condition::Reply(Reply::Denied),
@@ -166,14 +173,14 @@ pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
         "rejected" => Condition::Reply(Reply::Rejected),
         "unanswered" => Condition::Reply(Reply::Unanswered),
         "empty" => Condition::Empty,
-        "value" => Condition::Value(comparison(cursor)?),
+        "value" => Condition::Value(parse_comparison(cursor)?),
         text => {
             let word = Word { text: if is_colon(text) { "" } else { text }, ..word };
             let unknown = Diagnostic::new(Mistake::UnknownCondition, word);
-            return Err(unknown.meaning(nearest(text, &CONDITIONS)).into());
+            return Err(unknown.meaning(closest_match(text, &CONDITIONS)).into());
         }
     };
-    let next = cursor.among(&STATEMENTS);
+    let next = cursor.peek_keyword(&STATEMENTS);
     if cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&next.text) {
         return Err(Diagnostic::new(Mistake::UnknownCondition, next).into());
     }

@@ -11,10 +11,7 @@ use crate::{
     ids::{ClientId, LockId, RowId, StoreId},
     lease::LockImage,
     time::Ms,
-    timeline::{
-        ast::{ClientFault, LockFault, Peer, Spanned, StoreFault},
-        lasts_until_the_end,
-    },
+    timeline::ast::{ClientFault, LockFault, Peer, Spanned, StoreFault, lasts_until_the_end},
 };
 
 impl<R: Recorder> Simulation<'_, R> {

@@ -26,7 +26,7 @@ mod step;
 mod trace;
 mod write;
 
-pub use crate::compat::in_sim::*;
+pub use crate::compat::sim::*;
 pub use ask::LockRequest;
 pub(crate) use line_runner::LineRunner;
 pub use moment::Moment;

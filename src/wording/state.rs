@@ -137,7 +137,6 @@ pub fn row_state(
     lang: Lang,
 ) -> String {
     let name = target(store, row, cast, lang);
-    let name = name.trim_end_matches(',');
     let state = moment.row(store, row);
     let holds = match state.value {
         Some(value) => {

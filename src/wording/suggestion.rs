@@ -10,6 +10,7 @@ use crate::{
     ids::Cast,
     printable::Printable,
     sim::Place,
+    timeline::words::FROM_READ,
 };
 
 /// The label of a suggestion. It names the client unless the lane is the client's own, and the lock
@@ -35,7 +36,7 @@ pub fn suggestion(suggestion: &Suggestion, cast: &Cast, lang: Lang) -> String {
         SuggestionKind::NewClientAcquires => {
             say!(lang, zh: "新客户端{client}申请锁", en: "new client {client} acquires the lock")
         }
-        SuggestionKind::Write if suggestion.statement.ends_with(" from read") => {
+        SuggestionKind::Write if suggestion.statement.ends_with(FROM_READ) => {
             say!(lang, zh: "根据读到的值写入", en: "write, based on what it has read")
         }
         SuggestionKind::Write if several => say!(lang, zh: "写入{about}", en: "write to {about}"),

@@ -6,9 +6,10 @@ use crate::{
     sim::EventKind,
     time::Ms,
     timeline::{
-        Edit, Parsed,
-        ast::{Line, Span, Spanned, Statement, Timeline, When},
-        set_time, settle_crashes,
+        ast::{Line, Span, Spanned, Statement, Timeline, When, settle_crashes},
+        editor::set_time,
+        grammar::Parsed,
+        words::Edit,
     },
 };
 

@@ -3,9 +3,8 @@
 use super::{Handle, HandleKind};
 use crate::{
     time::Ms,
-    timeline::{
-        ast::{Action, ClientFault, Line, Spanned, Statement, Timeline, Travel, When},
-        settle_crashes,
+    timeline::ast::{
+        Action, ClientFault, Line, Spanned, Statement, Timeline, Travel, When, settle_crashes,
     },
 };
 

@@ -3,8 +3,9 @@
 use crate::{
     sim::{Event, EventKind},
     timeline::{
-        Edit, Parsed, PieceKind,
         ast::{Action, Guarded, Span, Statement, Timeline},
+        grammar::Parsed,
+        words::{Edit, PieceKind},
     },
 };
 

@@ -6,9 +6,10 @@ use crate::{
     sim::{Event, Trace},
     time::Ms,
     timeline::{
-        Edit, Parsed,
         ast::{Line, Span, Timeline, When},
-        set_time, spell_time,
+        editor::set_time,
+        grammar::Parsed,
+        words::{Edit, spell_time},
     },
 };
 

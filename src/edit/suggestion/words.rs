@@ -7,7 +7,7 @@ use crate::{
     store::Policy,
     timeline::{
         ast::{Action, Line, LockFault, Statement, StoreFault, Write},
-        spell_name,
+        words::{FROM_READ, spell_name},
     },
 };
 
@@ -72,9 +72,20 @@ impl Scene<'_> {
     /// `write "a1" to S row R under L`, plus whatever the store's policy needs. No other line
     /// writes this value. From a number, it takes one if one is left.
     pub(super) fn write(&self, client: ClientId, store: StoreId, lock: LockId) -> String {
+        self.write_or_subtract(client, store, lock, "write -1 min 0")
+    }
+
+    /// A write of a new value, or `subtraction` if the row holds a number.
+    fn write_or_subtract(
+        &self,
+        client: ClientId,
+        store: StoreId,
+        lock: LockId,
+        subtraction: &str,
+    ) -> String {
         let cast = &self.timeline.cast;
         let write = match self.first_row(store).value {
-            Some(Value::Number(_)) => "write -1 min 0".to_owned(),
+            Some(Value::Number(_)) => subtraction.to_owned(),
             _ => ["write \"", &fresh(&self.value_prefix(client), &cast.values), "\""].concat(),
         };
         let words = self.with_store(&write, " to ", store);
@@ -99,7 +110,7 @@ impl Scene<'_> {
 
     /// The same write, worked out from what the client has read. The client's own sum has no lower limit.
     pub(super) fn write_from_read(&self, client: ClientId, store: StoreId, lock: LockId) -> String {
-        self.write(client, store, lock).replacen("write -1 min 0", "write -1", 1) + " from read"
+        self.write_or_subtract(client, store, lock, "write -1") + FROM_READ
     }
 
     /// `raise S row R under L`

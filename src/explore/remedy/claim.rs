@@ -12,8 +12,8 @@ use crate::{
     timeline::{
         Edit,
         ast::{Action, Span},
-        parts::keyword,
         spell_name,
+        words::find_keyword,
     },
 };
 
@@ -63,7 +63,7 @@ fn with_claims(program: &Draft) -> Option<Draft> {
             step.job()?.lock.map(|lock| Printer(scenario).lock(" under", lock)).unwrap_or_default();
         let (indent, verb) = opening(program, step.line)?;
         // Behind an `if …:`, the job would be claimed even when it isn't done.
-        keyword(verb, &["work"])?;
+        find_keyword(verb, &["work"])?;
         let claim = format!(
             "{indent}write \"claimed\" to {STORE} row {row}{under}\n{indent}if accepted:\n  "
         );
@@ -73,7 +73,7 @@ fn with_claims(program: &Draft) -> Option<Draft> {
         for line in step.line + 1.. {
             let Some((depth, verb)) = opening(program, line) else { break };
             if depth.len() < indent.len()
-                || keyword(verb, &["release", "acquire", "try", "work"]).is_some()
+                || find_keyword(verb, &["release", "acquire", "try", "work"]).is_some()
             {
                 break;
             }
@@ -104,7 +104,7 @@ fn with_store_named(program: &Draft, step: &Step) -> Option<Edit> {
         Action::Read { .. } | Action::Raise { .. } => {
             let verb = words
                 .iter()
-                .find(|word| keyword(word.of(program.text()), &["read", "raise"]).is_some())?;
+                .find(|word| find_keyword(word.of(program.text()), &["read", "raise"]).is_some())?;
             Some(insertion(verb.end, format!(" {store}")))
         }
         _ => None,

@@ -13,9 +13,8 @@ use crate::{
     timeline::{
         Edit, Parsed, PieceKind,
         ast::{Property, Span, Timeline, Write},
-        parse_as_typed,
-        parts::spells,
-        set_policy, spell_name,
+        parse_as_typed, set_policy, spell_name,
+        words::spells,
     },
 };
 

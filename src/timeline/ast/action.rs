@@ -1,9 +1,9 @@
 //! The actions of a client.
 
-use super::Spanned;
 use crate::{
     ids::{KeyId, LockId, RowId, StoreId, TaskId, Value},
     time::Ms,
+    timeline::words::Spanned,
     token::Token,
 };
 

@@ -1,11 +1,12 @@
 //! Expectations behind an arrow and in `expect` lines.
 
-use super::{Property, Span};
+use super::property::Property;
 use crate::{
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::Denied,
     store::Reason,
     time::Ms,
+    timeline::words::Span,
     token::Token,
 };
 

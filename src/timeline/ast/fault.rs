@@ -1,11 +1,10 @@
 //! Faults of clients, locks and stores. The same types are used in a timeline, in the trace of its
 //! run and in the editor's menu.
 
-use super::Spanned;
 use crate::{
     ids::{Cast, LockId, RowId, StoreId},
     time::Ms,
-    timeline::spell_name,
+    timeline::words::{Spanned, spell_name},
 };
 
 /// A fault of a client.

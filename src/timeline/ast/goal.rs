@@ -1,7 +1,9 @@
 //! Goals (`always Stock >= 0`), and the comparisons that they share with a program's conditions.
 
-use super::Span;
-use crate::ids::{Cast, RowId, StoreId, Value};
+use crate::{
+    ids::{Cast, RowId, StoreId, Value},
+    timeline::words::Span,
+};
 use std::cmp::Ordering;
 
 /// `always Stock >= 0`, `finally Count = 2`

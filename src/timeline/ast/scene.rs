@@ -1,12 +1,12 @@
 //! The settings of locks and stores, as given in the header lines.
 
-use super::{Span, Spanned};
 use crate::{
     clock::Clock,
     ids::{LockId, RowId, StoreId, Value},
     lease::{LockSettings, Minting, Queue, Reentry},
     store::{Policy, Scope, Start, StoreSettings},
     time::Ms,
+    timeline::words::{Span, Spanned},
     token::{TokenSource, Width},
 };
 

@@ -1,0 +1,116 @@
+//! A timeline, its lines and their statements.
+
+use super::{
+    action::Action,
+    claims::{Expect, Expected},
+    fault::{ClientFault, LockFault, StoreFault},
+    scene::{ClientSpec, LockSpec, StoreSpec},
+};
+use crate::{
+    ids::{Cast, ClientId, LockId, StoreId},
+    store::Scope,
+    time::Ms,
+    timeline::words::{Span, Spanned},
+};
+
+/// A timeline, as far as it could be parsed. Lines with an error are left out.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Timeline {
+    /// The names it uses.
+    pub cast: Cast,
+    /// Settings of the clients, by [`ClientId`].
+    pub clients: Vec<ClientSpec>,
+    /// Settings of the locks, by [`LockId`].
+    pub locks: Vec<LockSpec>,
+    /// Settings of the stores, by [`StoreId`].
+    pub stores: Vec<StoreSpec>,
+    /// How long after the previous line a line with an ordinal label (`t3`) or no label starts. 1 s
+    /// unless the text has a `step` line.
+    pub step: Ms,
+    /// The statements, in text order.
+    pub lines: Vec<Line>,
+    /// The `expect …` lines, checked at the end of the run.
+    pub expects: Vec<Expect>,
+}
+
+/// When a statement starts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum When {
+    /// `11s`: at this time, whatever the lines before it do.
+    At(Spanned<Ms>),
+    /// `+500ms`: this long after the previous line. The span covers the number and its unit,
+    /// without the `+`.
+    After(Spanned<Ms>),
+    /// `t3`, or no label: one step after the previous line. The span covers the label; without one,
+    /// it's empty and marks where a label would go.
+    Next(Span),
+}
+
+/// One statement of the schedule.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Line {
+    /// Line number, from 0.
+    pub number: u32,
+    /// The whole statement, without its label, expectations and comment.
+    pub span: Span,
+    /// When it starts.
+    pub when: When,
+    /// What happens.
+    pub statement: Statement,
+    /// The expectations behind the arrows, in order.
+    pub expected: Vec<Expected>,
+}
+
+/// What a statement does or waits for.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Statement {
+    /// A client's action.
+    Do(ClientId, Action),
+    /// A fault of a client.
+    ClientFault(ClientId, ClientFault),
+    /// A fault of a lock. The span is that of the length of a node's crash, and empty for other faults.
+    LockFault(LockId, LockFault, Span),
+    /// A fault of a store.
+    StoreFault(StoreId, StoreFault),
+    /// `lease expires`, `lease of A expires`: waits until a lease expires.
+    LeaseExpires(Option<ClientId>),
+    /// `A resumes`: waits until that client's pause is over.
+    Resumes(ClientId),
+    /// `A restarts`: waits until that client restarts after a crash.
+    Restarts(ClientId),
+}
+
+impl Timeline {
+    /// Whether all rows of the store share one watermark.
+    #[must_use]
+    pub fn shares_watermark(&self, store: StoreId) -> bool {
+        self.stores.get(store.index()).is_some_and(|spec| spec.scope == Scope::Shared)
+    }
+
+    /// The lock itself or, for one half of a split lock, the whole lock.
+    #[must_use]
+    pub fn whole(&self, lock: LockId) -> LockId {
+        self.locks.get(lock.index()).and_then(|spec| spec.half_of).unwrap_or(lock)
+    }
+}
+
+impl Statement {
+    /// The client it's about.
+    #[must_use]
+    pub fn subject(&self) -> Option<ClientId> {
+        match *self {
+            Self::Do(client, _)
+            | Self::ClientFault(client, _)
+            | Self::Resumes(client)
+            | Self::Restarts(client) => Some(client),
+            Self::LeaseExpires(client) => client,
+            Self::LockFault(..) | Self::StoreFault(..) => None,
+        }
+    }
+
+    /// Whether it waits for something to happen.
+    #[must_use]
+    pub fn waits(&self) -> bool {
+        matches!(self, Self::LeaseExpires(_) | Self::Resumes(_) | Self::Restarts(_))
+    }
+}

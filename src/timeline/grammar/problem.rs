@@ -1,0 +1,137 @@
+//! Every problem that a text can have. Their messages are in `diagnostics/general.rs`.
+
+use super::quote::Quote;
+use crate::time::Ms;
+
+macro_rules! problems {
+    ($($(#[$doc:meta])* $name:ident $({ $($field:ident: $type:ty),* })? = $code:literal,)*) => {
+        crate::word::words! {
+            /// The code of a [`Problem`], for display and search.
+            #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+            pub enum Code;
+
+            $($(#[$doc])* $name = $code,)*
+        }
+
+        /// What is wrong in a text.
+        #[derive(Clone, PartialEq, Eq, Debug)]
+        #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+        #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "code"))]
+        #[expect(missing_docs, reason = "the fields are what the messages name")]
+        pub enum Problem {
+            $($(#[$doc])* $name $({ $($field: $type),* })?,)*
+        }
+
+        impl Problem {
+            /// Its code.
+            #[must_use]
+            pub fn code(&self) -> Code {
+                match self {
+                    $(Self::$name { .. } => Code::$name,)*
+                }
+            }
+        }
+    };
+}
+
+problems! {
+    /// The line doesn't start with a client, but with a typo of a keyword.
+    UnknownStatement { word: Quote } = "unknown-statement",
+    /// The statement has a subject and nothing else. For a client, `known` is empty.
+    MissingAction { name: Quote, known: Quote } = "missing-action",
+    /// No such action.
+    UnknownAction { word: Quote, known: Quote } = "unknown-action",
+    /// A name is missing.
+    MissingName { kind: &'static str } = "missing-name",
+    /// Not a valid name.
+    BadName { word: Quote } = "bad-name",
+    /// The name belongs to something of another kind. As a warning: the name at the span differs from `name` only in
+    /// case, width or Unicode form.
+    NameTaken { name: Quote, kind: &'static str } = "name-taken",
+    /// Declared twice.
+    DeclaredTwice { name: Quote } = "declared-twice",
+    /// A setting or option is given twice.
+    GivenTwice { word: Quote } = "given-twice",
+    /// Not a setting for this kind of line.
+    UnknownSetting { word: Quote, known: Quote } = "unknown-setting",
+    /// Not a store policy.
+    UnknownPolicy { text: Quote } = "unknown-policy",
+    /// Not a token source.
+    UnknownTokenSource { word: Quote } = "unknown-token-source",
+    /// A duration is missing.
+    MissingDuration { example: &'static str } = "missing-duration",
+    /// A time without a unit.
+    NoUnit { number: Quote } = "no-unit",
+    /// Not a valid time.
+    BadDuration { word: Quote } = "bad-duration",
+    /// Longer than a day.
+    DurationTooLong { word: Quote } = "duration-too-long",
+    /// Not a whole number.
+    BadNumber { word: Quote } = "bad-number",
+    /// A number that is too large.
+    NumberTooLarge { number: Quote, most: String } = "number-too-large",
+    /// Not a valid clock rate.
+    BadRate { word: Quote } = "bad-rate",
+    /// A lease of zero length.
+    ZeroLease { word: Quote } = "zero-lease",
+    /// A client that would renew all the time.
+    ZeroInterval { word: Quote } = "zero-interval",
+    /// Not a valid number of bits for a counter.
+    BadWidth { word: Quote } = "bad-width",
+    /// A half of a half, or a store that forwards to a store that forwards.
+    Chained { name: Quote } = "chained",
+    /// A setting or fault of one server, for a lock on several nodes.
+    NotOnNodes { word: Quote } = "not-on-nodes",
+    /// An expectation implies a write, but the line has no client to send it.
+    WhichClient = "which-client",
+    /// No such lock.
+    UnknownLock { name: Quote, known: Quote } = "unknown-lock",
+    /// No such store.
+    UnknownStore { name: Quote, known: Quote } = "unknown-store",
+    /// The text declares no lock. `line` is the line to add.
+    NoLock { line: String } = "no-lock",
+    /// The text declares no store. `line` is the line to add.
+    NoStore { line: String } = "no-store",
+    /// There are several locks, and the line names none.
+    WhichLock { known: Quote } = "which-lock",
+    /// There are several stores, and the line names none.
+    WhichStore { known: Quote } = "which-store",
+    /// A value in quotes is missing.
+    MissingValue = "missing-value",
+    /// A value without quotes, or with a `"` in it.
+    WrongQuotes = "wrong-quotes",
+    /// The closing quote is missing.
+    UnclosedQuote = "unclosed-quote",
+    /// `check` and `renew` before a write need `then write`.
+    MissingThenWrite { word: Quote } = "missing-then-write",
+    /// Text that doesn't belong here.
+    Leftover { text: Quote } = "leftover",
+    /// No such expectation. `known` is empty if any of them can follow.
+    UnknownClaim { word: Quote, known: Quote } = "unknown-claim",
+    /// An `=` is missing.
+    MissingEquals { example: Quote } = "missing-equals",
+    /// An expectation without an arrow or a comma before it.
+    MissingArrow { word: Quote } = "missing-arrow",
+    /// An arrow that this language doesn't have.
+    WrongArrow { arrow: Quote } = "wrong-arrow",
+    /// Nothing follows the arrow or comma.
+    MissingClaim = "missing-claim",
+    /// No such reason for a denial by the lock service or a rejection by a store.
+    UnknownReason { word: Quote, known: Quote, by_store: bool } = "unknown-reason",
+    /// `expect` isn't followed by a property, store, client or lock.
+    UnknownExpectation { word: Quote } = "unknown-expectation",
+    /// `expect` doesn't say what to expect.
+    IncompleteExpectation { about: Quote, known: Quote } = "incomplete-expectation",
+    /// A store keeps a lock, but its policy doesn't ask who holds it.
+    UnusedLock = "unused-lock",
+    /// A time earlier than the line above.
+    OutOfOrder { time: Ms, above: Ms } = "out-of-order",
+    /// The text is too long; `most` is in bytes.
+    TextTooLong { most: usize } = "text-too-long",
+    /// The text has too many lines.
+    TooManyLines { most: usize } = "too-many-lines",
+    /// A name is too long; `most` is in characters.
+    NameTooLong { most: usize } = "name-too-long",
+    /// Too many names of one kind.
+    TooManyNames { most: usize } = "too-many-names",
+}

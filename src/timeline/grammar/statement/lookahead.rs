@@ -1,0 +1,41 @@
+//! Decides what kind of line comes next, without taking a word. Most keywords are valid names, too.
+
+use super::{action::ACTIONS, fault::is_fault};
+use crate::timeline::{
+    grammar::{cursor::Cursor, symbols::SymbolTable},
+    words::{FIRST_WORDS, GOALS, PieceKind, closest_match, find_keyword},
+};
+
+/// The keyword that a line starts with. `Lock` and `clients` are valid names, too, and stay names before an action.
+pub(crate) fn opening_keyword(cursor: &Cursor, names: &SymbolTable) -> Option<&'static str> {
+    let first = cursor.peek().text;
+    let opening = find_keyword(first, &FIRST_WORDS)?;
+    // Otherwise `Client aquire` would silently declare a client.
+    let is_typo = || {
+        let mut rest = cursor.after_name();
+        closest_match(rest.take().text, &ACTIONS).is_some() && rest.at_end()
+    };
+    let is_name =
+        || names.lookup(first).is_some() || is_subject(cursor) || opening == "client" && is_typo();
+    (opening == first || !is_name()).then_some(opening)
+}
+
+/// Whether an action or a fault follows the next word.
+pub(crate) fn is_subject(cursor: &Cursor) -> bool {
+    let second = cursor.after_name().peek().text;
+    find_keyword(second, &ACTIONS).is_some() || is_fault(second)
+}
+
+/// Whether the line is a goal, and no statement about something named `always` or `finally`.
+pub(crate) fn is_goal(cursor: &Cursor, names: &SymbolTable) -> bool {
+    let first = cursor.peek().text;
+    if find_keyword(first, &GOALS).is_none() {
+        return false;
+    }
+    // A statement has no operator before its arrow.
+    let mut rest = *cursor;
+    while !matches!(rest.kind(), None | Some(PieceKind::Operator | PieceKind::Arrow)) {
+        rest.take();
+    }
+    rest.kind() == Some(PieceKind::Operator) || names.lookup(first).is_none() && !is_subject(cursor)
+}

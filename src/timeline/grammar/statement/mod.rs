@@ -1,0 +1,14 @@
+//! The statements, such as `3s A write "x" -> accepted`. Start at [`parse_statement_line`].
+
+mod action;
+mod fault;
+mod line;
+mod lookahead;
+mod options;
+mod write;
+
+pub(crate) use action::{ACTIONS, action_parser, parse_lock_name};
+pub(crate) use fault::{LOCK_FAULTS, STORE_FAULTS, fault_list, is_fault};
+pub(crate) use line::parse_statement_line;
+pub(crate) use lookahead::{is_goal, is_subject, opening_keyword};
+pub(crate) use options::{WORK_OPTIONS, WRITE_OPTIONS};
