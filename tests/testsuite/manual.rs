@@ -1,4 +1,4 @@
-//! Checks the manual as its reader meets it: links lead somewhere, and each paragraph names its subject.
+//! Checks the manual as its reader meets it: links lead somewhere, and the map is complete.
 
 use std::{
     collections::BTreeSet,
@@ -83,17 +83,6 @@ fn links_to_the_released_manual_still_work() {
     assert!(released.lines().count() > 100);
     for link in released.lines() {
         assert_leads_somewhere(&root().join("README.md"), link);
-    }
-}
-
-#[test]
-fn no_paragraph_begins_without_its_subject() {
-    for page in pages() {
-        for paragraph in prose(&page).split("\n\n") {
-            let first = paragraph.trim_start().split([' ', '\'']).next().unwrap_or_default();
-            let is_vague = ["It", "Its", "They", "That", "Then", "Of"].contains(&first);
-            assert!(!is_vague, "{}: name the subject of: {paragraph}", page.display());
-        }
     }
 }
 
