@@ -66,12 +66,15 @@ macro_rules! say {
 }
 pub(crate) use say;
 
-/// Picks a fixed text in one of the two languages.
+/// Picks a fixed text in one of the two languages: `pick!(lang, zh: "…", en: "…")`. Exported for
+/// Fencelab's other crates.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! pick {
     ($lang:expr, zh: $zh:literal, en: $en:literal $(,)?) => {
         match $lang.spoken() {
-            $crate::lang::Lang::Zh => $zh,
-            $crate::lang::Lang::En => $en,
+            $crate::wording::Lang::Zh => $zh,
+            $crate::wording::Lang::En => $en,
         }
     };
 }

@@ -1,6 +1,7 @@
 //! Reads input files, and writes output files atomically.
 
 use fencelab::{
+    pick,
     printable::visible,
     timeline::{decode, limits::TEXT_BYTES_MAX},
     wording::Lang,
@@ -121,13 +122,16 @@ fn behind_links(path: &Path) -> PathBuf {
 /// them.
 pub fn reason(error: &io::Error, lang: Lang) -> String {
     let known = match error.kind() {
-        ErrorKind::NotFound => ["没有这个文件", "there is no such file"],
-        ErrorKind::PermissionDenied => ["没有权限", "permission denied"],
-        ErrorKind::IsADirectory => ["这是目录，不是文件", "this is a folder, not a file"],
-        ErrorKind::StorageFull => ["磁盘已满", "the disk is full"],
+        ErrorKind::NotFound => pick!(lang, zh: "没有这个文件", en: "there is no such file"),
+        ErrorKind::PermissionDenied => pick!(lang, zh: "没有权限", en: "permission denied"),
+        ErrorKind::IsADirectory => pick!(lang,
+            zh: "这是目录，不是文件",
+            en: "this is a folder, not a file",
+        ),
+        ErrorKind::StorageFull => pick!(lang, zh: "磁盘已满", en: "the disk is full"),
         _ => return error.to_string(),
     };
-    known[usize::from(lang == Lang::En)].to_owned()
+    known.to_owned()
 }
 
 /// A file's name on one line, with control characters made visible.

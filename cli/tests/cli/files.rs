@@ -1,6 +1,7 @@
 //! The command reads texts whole or not at all, and leaves no file worse than it was.
 
 use crate::support::{fencelab, folder};
+use fencelab_lesson::{Words, words};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -94,14 +95,20 @@ fn what_cannot_be_read_or_written_is_said_in_both_languages() {
     let folder = folder("trouble");
     let file = file(&folder, "a.tl", TEXT);
     let (missing, lost) = (folder.join("no.tl"), folder.join("no/a.svg"));
-    let table: [(&[&str], &str, &str); 4] = [
-        (&["run", path(&missing)], "没有这个文件", "there is no such file"),
-        (&["run", path(&folder)], "这是目录，不是文件", "this is a folder, not a file"),
-        (&["draw", path(&file), "-o", path(&lost)], "请先创建", "create it first"),
-        (&["draw", path(&file), "-o", path(&file)], "另一个文件", "choose another file"),
+    let table: [(&[&str], Words); 4] = [
+        (&["run", path(&missing)], words!(zh: "没有这个文件", en: "there is no such file")),
+        (
+            &["run", path(&folder)],
+            words!(zh: "这是目录，不是文件", en: "this is a folder, not a file"),
+        ),
+        (&["draw", path(&file), "-o", path(&lost)], words!(zh: "请先创建", en: "create it first")),
+        (
+            &["draw", path(&file), "-o", path(&file)],
+            words!(zh: "另一个文件", en: "choose another file"),
+        ),
     ];
-    for (arguments, zh, en) in table {
-        for (lang, expected) in [("zh", zh), ("en", en)] {
+    for (arguments, reason) in table {
+        for (lang, expected) in [("zh", &reason.zh), ("en", &reason.en)] {
             let (code, out, err) = fencelab(&[arguments, &["--lang", lang]].concat(), "");
             assert_eq!((code, out.as_str()), (Some(2), ""), "{arguments:?}");
             assert!(err.contains(path(&folder)) && err.contains(expected), "{err}");

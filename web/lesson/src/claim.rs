@@ -1,6 +1,6 @@
 //! Checks a claim about a timeline, one or more `expect` lines, by running it.
 
-use crate::words::Words;
+use crate::{words, words::Words};
 use fencelab::{
     say,
     timeline::{Parsed, ast::FinalClaim, parse},
@@ -57,8 +57,8 @@ pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checke
     let mut claims = fencelab::run(&parsed.timeline).expectations;
     claims.retain(|it| it.line >= first_line_of_claim);
     if claims.is_empty() {
-        let (zh, en) = ("没有expect行".to_owned(), "there is no expect line".to_owned());
-        return Err(ClaimError { message: Words { zh, en } });
+        let message = words!(zh: "没有expect行", en: "there is no expect line");
+        return Err(ClaimError { message });
     }
     Ok((parsed, claims))
 }

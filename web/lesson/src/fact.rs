@@ -11,6 +11,7 @@
 //! | `outcome` | the outcome as a sentence |
 
 use super::{lines::lines, words::Words};
+use crate::words;
 use fencelab::{
     Run,
     edit::drag::{Handle, HandleKind, handles},
@@ -45,9 +46,9 @@ pub fn fact(timeline: &str, query: &str, lang: Lang) -> Result<String, Words> {
             &parsed.timeline.cast,
             lang,
         )),
-        _ => Err(both(
-            "没有这种数，可用的有time、length、lease、token、value、watermark、flip和outcome",
-            "there is no such fact; there are time, length, lease, token, value, watermark, flip and outcome",
+        _ => Err(words!(
+            zh: "没有这种数，可用的有time、length、lease、token、value、watermark、flip和outcome",
+            en: "there is no such fact; there are time, length, lease, token, value, watermark, flip and outcome",
         )),
     }
 }
@@ -64,14 +65,10 @@ pub fn handle(timeline: &str, statement: &str) -> Result<Handle, Words> {
 fn read(timeline: &str) -> Result<(Parsed, Run), Words> {
     let parsed = parse(timeline);
     if !parsed.is_readable() {
-        return Err(both("时间线读不懂", "the timeline cannot be read"));
+        return Err(words!(zh: "时间线读不懂", en: "the timeline cannot be read"));
     }
     let run = fencelab::run(&parsed.timeline);
     Ok((parsed, run))
-}
-
-fn both(zh: &str, en: &str) -> Words {
-    Words { zh: zh.to_owned(), en: en.to_owned() }
 }
 
 fn missing(what: &str) -> Words {
@@ -99,14 +96,14 @@ impl Asked<'_> {
         let [number] = *found else {
             return Err(match found.is_empty() {
                 true => missing(begin),
-                false => both(
-                    "不止一行这样开头，多写几个词",
-                    "more than one line begins so: write more of it",
+                false => words!(
+                    zh: "不止一行这样开头，多写几个词",
+                    en: "more than one line begins so: write more of it",
                 ),
             });
         };
         let place = self.parsed.timeline.lines.iter().position(|line| line.number == number);
-        place.ok_or_else(|| both("这一行不是一个动作", "this line is not a statement"))
+        place.ok_or_else(|| words!(zh: "这一行不是一个动作", en: "this line is not a statement"))
     }
 
     fn in_words(&self, time: Ms) -> String {
@@ -137,7 +134,7 @@ impl Asked<'_> {
         let length = words.find_map(|word| word.trim_start_matches('+').parse().ok());
         length
             .map(|it| self.in_words(it))
-            .ok_or_else(|| both("这一行里没有时长", "no length is written in this line"))
+            .ok_or_else(|| words!(zh: "这一行里没有时长", en: "no length is written in this line"))
     }
 
     fn lease(&self, lock: &str) -> Result<String, Words> {
@@ -176,14 +173,15 @@ impl Asked<'_> {
     }
 
     fn value(&self, place: &str) -> Result<String, Words> {
-        let value = self.row(place)?.value.ok_or_else(|| both("它是空的", "it is empty"))?;
+        let value =
+            self.row(place)?.value.ok_or_else(|| words!(zh: "它是空的", en: "it is empty"))?;
         Ok(self.parsed.timeline.cast.value(value).to_string())
     }
 
     fn watermark(&self, place: &str) -> Result<String, Words> {
         let seen = self.row(place)?.watermark;
         seen.map(|token| token.to_string())
-            .ok_or_else(|| both("它还没见过令牌", "it has seen no token"))
+            .ok_or_else(|| words!(zh: "它还没见过令牌", en: "it has seen no token"))
     }
 
     /// The number that dragging a statement changes.
@@ -198,16 +196,18 @@ impl Asked<'_> {
             .find(|handle| handle.is_written() && handle.kind != HandleKind::Start)
             .or_else(|| of_line().find(|handle| handle.kind == HandleKind::Start))
             .or_else(|| of_line().next())
-            .ok_or_else(|| both("这一行没有可以拖动的数", "nothing in this line can be dragged"))
+            .ok_or_else(
+                || words!(zh: "这一行没有可以拖动的数", en: "nothing in this line can be dragged"),
+            )
     }
 
     fn flip(&self, of: &str) -> Result<String, Words> {
         let (line, which) = and_number(of)?;
         let handle = self.handle(line)?;
         let found = flips(self.parsed, self.run, &handle);
-        let flip = found
-            .get(which - 1)
-            .ok_or_else(|| both("没有这么多结论翻转处", "there are not so many flip points"))?;
+        let flip = found.get(which - 1).ok_or_else(
+            || words!(zh: "没有这么多结论翻转处", en: "there are not so many flip points"),
+        )?;
         Ok(self.in_words(flip.value))
     }
 }
@@ -215,7 +215,7 @@ impl Asked<'_> {
 /// Splits `A pause 2` into `A pause` and 2. Without a number, it's 1.
 fn and_number(of: &str) -> Result<(&str, usize), Words> {
     match of.rsplit_once(' ').map(|(name, number)| (name.trim(), number.parse::<usize>())) {
-        Some((_, Ok(0))) => Err(both("从1数起", "count from 1")),
+        Some((_, Ok(0))) => Err(words!(zh: "从1数起", en: "count from 1")),
         Some((name, Ok(number))) => Ok((name, number)),
         _ => Ok((of, 1)),
     }

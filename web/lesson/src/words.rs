@@ -12,6 +12,14 @@ pub struct Words {
     pub en: String,
 }
 
+/// Formats a sentence in both languages, as [`Words`]: `words!(zh: "…{x}…", en: "…{x}…")`.
+#[macro_export]
+macro_rules! words {
+    (zh: $zh:literal, en: $en:literal $(,)?) => {
+        $crate::Words { zh: format!($zh), en: format!($en) }
+    };
+}
+
 impl Words {
     /// What a function says in each language.
     pub fn of(say: impl Fn(Lang) -> String) -> Self {

@@ -33,7 +33,7 @@ use crate::{
 };
 use explored::executed;
 use fencelab::timeline;
-use fencelab_lesson::{Item, Quiz, Task, Words, check};
+use fencelab_lesson::{Item, Quiz, Task, Words, check, words};
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
@@ -129,8 +129,10 @@ fn answers(book: &Book, report: &mut Report) {
                 let place = spot::of(&question.file, name);
                 report.warning(
                     place,
-                    "this timeline expects nothing, so its answer isn't checked: add `expect …`",
-                    "这条时间线没有写预期，答案就没有执行过：加上expect……",
+                    words!(
+                        zh: "这条时间线没有写预期，答案就没有执行过：加上expect……",
+                        en: "this timeline expects nothing, so its answer isn't checked: add `expect …`",
+                    ),
                 );
             }
         }
@@ -157,8 +159,10 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
             let place = spot::of(&lesson.file, &item.id);
             report.problem(
                 place,
-                "this project's keys are executed: add a timeline",
-                "本项目的答案都要执行：请加上时间线",
+                words!(
+                    zh: "本项目的答案都要执行：请加上时间线",
+                    en: "this project's keys are executed: add a timeline",
+                ),
             );
         }
         let (keys, refutations, solutions) = match &item.task {
@@ -186,11 +190,16 @@ fn ids(book: &Book, report: &mut Report) {
         for id in items.chain(cards) {
             if let Some(other) = seen.insert(id, &lesson.id) {
                 let place = spot::of(&lesson.file, id.1);
-                let en = format!(
-                    "this {} has the id of another in {other}: choose one of its own",
-                    id.0
+                report.problem(
+                    place,
+                    Words {
+                        zh: format!("{other}里已有同样的id，换一个"),
+                        en: format!(
+                            "this {} has the id of another in {other}: choose one of its own",
+                            id.0
+                        ),
+                    },
                 );
-                report.problem(place, &en, &format!("{other}里已有同样的id，换一个"));
             }
         }
     }
@@ -215,10 +224,10 @@ fn beliefs(book: &Book, report: &mut Report) {
             let id = &item.misconception;
             report.warning(
                 place,
-                &format!(
-                    "there is no belief `{id}` in misconceptions.toml: name one that is there"
+                words!(
+                    zh: "misconceptions.toml里没有“{id}”：写一个那里有的",
+                    en: "there is no belief `{id}` in misconceptions.toml: name one that is there",
                 ),
-                &format!("misconceptions.toml里没有“{id}”：写一个那里有的"),
             );
         }
     }
@@ -229,12 +238,14 @@ fn beliefs(book: &Book, report: &mut Report) {
         if asked < QUESTIONS_OF_A_BELIEF {
             report.warning(
                 &place,
-                &format!("{asked} questions are after this belief, and {QUESTIONS_OF_A_BELIEF} are needed"),
-                &format!("针对这个误区的题有{asked}道，至少要{QUESTIONS_OF_A_BELIEF}道"),
+                words!(
+                    zh: "针对这个误区的题有{asked}道，至少要{QUESTIONS_OF_A_BELIEF}道",
+                    en: "{asked} questions are after this belief, and {QUESTIONS_OF_A_BELIEF} are needed",
+                ),
             );
         }
         if !book.lessons.iter().any(|lesson| lesson.id == belief.lesson) {
-            report.problem(&place, "its lesson does not exist", "它所在的课不存在");
+            report.problem(&place, words!(zh: "它所在的课不存在", en: "its lesson does not exist"));
         }
         match book.root.text(&book.root.join(&belief.timeline)) {
             Ok(text) => {
@@ -251,11 +262,10 @@ fn notes(book: &Book, report: &mut Report) {
         report.counts.add("field notes", 1);
         let place = format!("field/{}.toml", note.id);
         for key in note.unknown_rows() {
-            let (en, zh) = (
-                format!("`{key}` of unverified is no row"),
-                format!("unverified里的{key}不是一行"),
+            report.problem(
+                &place,
+                words!(zh: "unverified里的{key}不是一行", en: "`{key}` of unverified is no row"),
             );
-            report.problem(&place, &en, &zh);
         }
         if let Some(text) = &note.timeline_text {
             executed(&place, text, report);

@@ -15,13 +15,13 @@ pub struct Problem {
 
 impl Problem {
     /// A problem whose place is added by [`Self::at`].
-    pub fn new(en: impl Into<String>, zh: impl Into<String>) -> Self {
-        Words { zh: zh.into(), en: en.into() }.into()
+    pub fn new(message: Words) -> Self {
+        message.into()
     }
 
     /// Something that may not be meant, or that breaks a rule of style. It stops only this project's own lessons.
-    pub(crate) fn warning(en: impl Into<String>, zh: impl Into<String>) -> Self {
-        Self::new(en, zh).warning_if(true)
+    pub(crate) fn warning(message: Words) -> Self {
+        Self::new(message).warning_if(true)
     }
 
     pub(crate) fn warning_if(self, is_warning: bool) -> Self {
@@ -37,7 +37,7 @@ impl Problem {
     /// Names a file in the message, so that the place can be where that file is asked for.
     pub(crate) fn about(self, name: &str) -> Self {
         let told = |lang| format!("{name}: {}", self.message.in_lang(lang));
-        Self::new(told(Lang::En), told(Lang::Zh))
+        Self::new(Words::of(told))
     }
 
     /// Adds the place, unless it's already known better.
@@ -97,12 +97,13 @@ impl From<Problem> for String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use fencelab_lesson::words;
 
     #[test]
     fn the_first_place_is_the_best_one() {
-        let problem = Problem::new("a", "b").at("x:1").at("y");
-        assert_eq!(problem.to_string(), "x:1: a / b");
-        assert_eq!(Lang::ALL.map(|lang| problem.in_lang(lang)), ["x:1: b", "x:1: a"]);
+        let problem = Problem::new(words!(zh: "甲", en: "a")).at("x:1").at("y");
+        assert_eq!(problem.to_string(), "x:1: a / 甲");
+        assert_eq!(Lang::ALL.map(|lang| problem.in_lang(lang)), ["x:1: 甲", "x:1: a"]);
         assert_eq!(Problem::from("a".to_owned()).to_string(), "a");
     }
 }

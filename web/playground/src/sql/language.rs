@@ -2,7 +2,7 @@
 
 use super::highlight::{self, KEYWORDS, Piece};
 use crate::editor::{Completion, Completions, Language, Line, offsets::units_before};
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_lesson::Colours;
 use fencelab_sql_lexer::Kind;
 use std::ops::Range;
@@ -90,13 +90,12 @@ impl SqlLanguage {
 
 impl Role {
     fn word(self, lang: Lang) -> &'static str {
-        let [zh, en] = match self {
-            Self::Table => ["表", "table"],
-            Self::Column => ["列", "column"],
-            Self::Value => ["值", "value"],
-            Self::Keyword => ["", ""],
-        };
-        if lang == Lang::Zh { zh } else { en }
+        match self {
+            Self::Table => pick!(lang, zh: "表", en: "table"),
+            Self::Column => pick!(lang, zh: "列", en: "column"),
+            Self::Value => pick!(lang, zh: "值", en: "value"),
+            Self::Keyword => "",
+        }
     }
 }
 

@@ -12,6 +12,7 @@ use fencelab::{
     timeline,
     wording::Lang,
 };
+use fencelab_lesson::{Words, words};
 use fencelab_sql::{Exercise, Settings, Sqlite, wording};
 use std::collections::BTreeSet;
 
@@ -29,14 +30,19 @@ fn designs(case: &Case, report: &mut Report) {
         let texts = case.designs.iter().map(|it| case.text(it, &Numbers::new()));
         let diagnostics = texts.flat_map(|it| timeline::parse(&it).diagnostics);
         for error in diagnostics.filter(|it| it.severity == timeline::Severity::Error) {
-            report.problem(&place, &error.message(Lang::En), &error.message(Lang::Zh));
+            report.problem(&place, Words::of(|lang| error.message(lang)));
         }
         return;
     }
     if !matches!(&*case.designs, [first, .., last] if first.answer == "broken" && last.answer == "safe")
     {
-        let en = "a case begins with a broken design, and ends with a safe one";
-        report.problem(&place, en, "第一个design应当是broken，最后一个应当是safe");
+        report.problem(
+            &place,
+            words!(
+                zh: "第一个design应当是broken，最后一个应当是safe",
+                en: "a case begins with a broken design, and ends with a safe one",
+            ),
+        );
     }
     for design in &case.designs {
         let place = format!("{place} “{}”", design.label.en);
@@ -52,8 +58,8 @@ fn sql_is_safe(place: &str, case: &Case, (sql, options): (&str, Options), report
     let all_numbers = [Numbers::new()].into_iter().chain(ends_of_ranges(case));
     let scripts: BTreeSet<_> = all_numbers.map(|numbers| case.filled(sql, &numbers)).collect();
     for script in scripts {
-        if let Some([en, zh]) = why_not_safe(&script, options) {
-            report.problem(place, &format!("`sql`: {en}\n{script}"), &format!("sql：{zh}"));
+        if let Some(Words { zh, en }) = why_not_safe(&script, options) {
+            report.problem(place, words!(zh: "sql：{zh}", en: "`sql`: {en}\n{script}"));
         }
     }
 }
@@ -88,21 +94,24 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
         report,
     );
     if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {
-        let en = format!("its counterexample has no `{words}`:\n{example}");
-        report.problem(place, &en, &format!("反例里没有“{words}”"));
+        report.problem(
+            place,
+            words!(
+                zh: "反例里没有“{words}”",
+                en: "its counterexample has no `{words}`:\n{example}",
+            ),
+        );
     }
 }
 
-/// In English and in Chinese.
-fn why_not_safe(sql: &str, Options { short_pauses, faults, .. }: Options) -> Option<[String; 2]> {
+fn why_not_safe(sql: &str, Options { short_pauses, faults, .. }: Options) -> Option<Words> {
     let settings = Settings { short_pauses, faults, ..Settings::default() };
     let checked = Exercise::parse(sql)
         .and_then(|script| fencelab_sql::check(&mut Sqlite::new()?, &script, None, settings));
-    let langs = [Lang::En, Lang::Zh];
     match checked {
         Ok(report) if report.answer == Answer::Safe => None,
-        Ok(report) => Some(langs.map(|lang| wording::answer(&report, lang))),
-        Err(mistake) => Some(langs.map(|lang| mistake.message(lang))),
+        Ok(report) => Some(Words::of(|lang| wording::answer(&report, lang))),
+        Err(mistake) => Some(Words::of(|lang| mistake.message(lang))),
     }
 }
 

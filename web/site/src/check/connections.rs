@@ -5,6 +5,7 @@ use crate::{
     content::{connections::unreadable, lesson::Lesson},
 };
 use fencelab::{explore::Answer, wording::Lang};
+use fencelab_lesson::words;
 use fencelab_sql::{ScheduleEnd, Settings, Sqlite, wording};
 
 pub fn check(lesson: &Lesson, report: &mut Report) {
@@ -23,8 +24,10 @@ pub fn check(lesson: &Lesson, report: &mut Report) {
                 let [zh, en] = [Lang::Zh, Lang::En].map(|lang| wording::answer(&checked, lang));
                 report.warning(
                     script.file.display(),
-                    &format!("the full check has another verdict than the figure: {en}"),
-                    &format!("完整检查的结论和这张图不同：{zh}"),
+                    words!(
+                        zh: "完整检查的结论和这张图不同：{zh}",
+                        en: "the full check has another verdict than the figure: {en}",
+                    ),
                 );
             }
             Err(mistake) => report.problems.push(unreadable(&mistake, &script.file)),

@@ -6,7 +6,7 @@ use crate::{
     content::{book::Book, lesson::Lesson},
 };
 use fencelab::{Run, timeline::parse, wording::Lang};
-use fencelab_lesson::{Task, denied_writes};
+use fencelab_lesson::{Task, denied_writes, words};
 use fencelab_playground::{Setup, sweep};
 
 /// Sweeps every figure of the site.
@@ -72,13 +72,11 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
     let Some((client, dragged)) = sweep(text, setup, unmeant) else { return };
     report.problem(
         place,
-        &format!(
-            "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \
-             `writes_when_denied = [\"{client}\"]` in [figures.NAME]. A reader can get here:\n{dragged}"
-        ),
-        &format!(
-            "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
-             writes_when_denied = [\"{client}\"]"
+        words!(
+            zh: "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
+             writes_when_denied = [\"{client}\"]",
+            en: "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \
+             `writes_when_denied = [\"{client}\"]` in [figures.NAME]. A reader can get here:\n{dragged}",
         ),
     );
 }

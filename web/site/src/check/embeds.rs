@@ -4,6 +4,7 @@ use crate::{
     check::report::Report,
     content::{book::Book, spot},
 };
+use fencelab_lesson::words;
 use fencelab_playground::{NOTHING, slider_matters};
 
 /// The statement and the store have to be in the timeline, and the slider has to change the outcome.
@@ -23,8 +24,10 @@ pub fn check(book: &Book, report: &mut Report) {
             if setup.handle != Some(NOTHING) && !slider_matters(text, setup) {
                 report.warning(
                     spot::of(&lesson.file, &format!("figures.{name}.embed")),
-                    "dragging this slider never changes the outcome: name another statement in `handle`",
-                    "怎么拖这个滑块，结果都不变：在handle里换一条语句",
+                    words!(
+                        zh: "怎么拖这个滑块，结果都不变：在handle里换一条语句",
+                        en: "dragging this slider never changes the outcome: name another statement in `handle`",
+                    ),
                 );
             }
         }

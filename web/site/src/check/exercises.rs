@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, spot},
 };
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_lesson::{ItemView, Task, Version, denied_writes};
+use fencelab_lesson::{ItemView, Task, Version, denied_writes, words};
 
 /// Tries every exercise of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -32,25 +32,33 @@ fn exercise(place: &str, item: &ItemView, report: &mut Report) {
     if !states.iter().any(is_right) || item.controls.find(&item.solution).is_none() {
         report.problem(
             place,
-            "the solution has to be typed: offer it with `drag` or `options`",
-            "解法只能手写：用drag或options提供出来",
+            words!(
+                zh: "解法只能手写：用drag或options提供出来",
+                en: "the solution has to be typed: offer it with `drag` or `options`",
+            ),
         );
     }
     let wrong = || versions.iter().skip(1).filter(|it| !it.timelines().iter().any(is_right));
     if versions.len() > 1 && wrong().filter(|it| !it.feedback.is_empty()).count() < 2 {
         report.problem(
             place,
-            "offer at least two wrong options, each with `feedback`",
-            "至少要有两个错误选项，各写feedback",
+            words!(
+                zh: "至少要有两个错误选项，各写feedback",
+                en: "offer at least two wrong options, each with `feedback`",
+            ),
         );
     }
     denials(place, &states, report);
     let shortcuts = shortcuts(&item.timeline);
     report.counts.add("shortcuts", shortcuts.len());
     if let Some(text) = shortcuts.into_iter().find(is_right) {
-        let en =
-            format!("removing lines solves it: let the solution keep them. This passes:\n{text}");
-        report.problem(place, &en, "删掉几行就能通过：让解法保留这些行");
+        report.problem(
+            place,
+            words!(
+                zh: "删掉几行就能通过：让解法保留这些行",
+                en: "removing lines solves it: let the solution keep them. This passes:\n{text}",
+            ),
+        );
     }
 }
 
@@ -59,10 +67,13 @@ fn denials(place: &str, states: &[String], report: &mut Report) {
     let is_denied =
         |text: &&String| denied_writes(&fencelab::run(&parse(text).timeline)).count() > 0;
     if let Some(text) = states.iter().find(is_denied) {
-        let en = format!(
-            "a client is denied the lock and writes anyway. A reader can get here:\n{text}"
+        report.problem(
+            place,
+            words!(
+                zh: "有客户端没拿到锁却照样写入",
+                en: "a client is denied the lock and writes anyway. A reader can get here:\n{text}",
+            ),
         );
-        report.problem(place, &en, "有客户端没拿到锁却照样写入");
     }
 }
 

@@ -4,9 +4,9 @@ use crate::{check::report::Report, content::folder::mistake};
 use fencelab::{
     explore::{self, Answer, Options},
     program::Document,
-    timeline,
-    wording::{self, Lang},
+    timeline, wording,
 };
+use fencelab_lesson::{Words, words};
 use std::ops::ControlFlow;
 
 /// Runs a timeline and returns its number of expectations.
@@ -19,7 +19,7 @@ pub fn executed(place: &str, text: &str, report: &mut Report) -> usize {
     let run = fencelab::run(&parsed.timeline);
     for unmet in run.expectations.iter().filter(|expectation| !expectation.passed) {
         let message = |lang| wording::expectation(unmet, &parsed.timeline.cast, lang);
-        report.problem(at(unmet.line), &message(Lang::En), &message(Lang::Zh));
+        report.problem(at(unmet.line), Words::of(message));
     }
     run.expectations.len()
 }
@@ -28,7 +28,7 @@ pub fn executed(place: &str, text: &str, report: &mut Report) -> usize {
 pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
     let document = Document::parse(text);
     for diagnostic in document.diagnostics.iter().filter(|found| !found.is_pitfall()) {
-        report.problem(place, &diagnostic.message(Lang::En), &diagnostic.message(Lang::Zh));
+        report.problem(place, Words::of(|lang| diagnostic.message(lang)));
     }
     document.is_readable().then_some(document)
 }
@@ -51,8 +51,10 @@ pub fn expect(
     };
     if found == "unproved" || wanted.is_some_and(|wanted| wanted != found) {
         let wanted = wanted.unwrap_or("broken/safe");
-        let en = format!("the answer is {found}, not {wanted}");
-        report.problem(place, &en, &format!("结论是{found}，不是{wanted}"));
+        report.problem(
+            place,
+            words!(zh: "结论是{found}，不是{wanted}", en: "the answer is {found}, not {wanted}"),
+        );
     }
     explored?.broken.into_iter().next().map(|it| it.text)
 }

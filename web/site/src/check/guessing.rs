@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, lesson::Lesson},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{ChoiceView, Item, ItemView};
+use fencelab_lesson::{ChoiceView, Item, ItemView, Words, words};
 use std::{collections::BTreeMap, path::Path};
 
 /// By how many points of 100 a strategy may beat chance.
@@ -26,12 +26,20 @@ struct Offer {
 /// It chooses the option that it rates highest, or any of them.
 type Strategy = fn(&Offer) -> usize;
 
-const STRATEGIES: [(&str, &str, Strategy); 4] = [
-    ("the longest option", "最长的选项", |it| it.length),
-    ("the shortest option", "最短的选项", |it| usize::MAX - it.length),
-    ("the gloomiest option", "最坏的选项", |it| it.is_gloomiest.into()),
-    ("anything but the gloomiest option", "最坏之外的选项", |it| (!it.is_gloomiest).into()),
-];
+fn strategies() -> [(Words, Strategy); 4] {
+    [
+        (words!(zh: "最长的选项", en: "the longest option"), |offer| offer.length),
+        (words!(zh: "最短的选项", en: "the shortest option"), |offer| {
+            usize::MAX - offer.length
+        }),
+        (words!(zh: "最坏的选项", en: "the gloomiest option"), |offer| {
+            offer.is_gloomiest.into()
+        }),
+        (words!(zh: "最坏之外的选项", en: "anything but the gloomiest option"), |offer| {
+            (!offer.is_gloomiest).into()
+        }),
+    ]
+}
 
 /// Checks the predictions, and the quizzes of each name, across all lessons.
 pub fn check(book: &Book, folder: &Path, report: &mut Report) {
@@ -41,14 +49,16 @@ pub fn check(book: &Book, folder: &Path, report: &mut Report) {
     };
     for lang in book.langs.iter().copied() {
         for (group, questions) in groups(book, &labels, lang, report) {
-            for (en, zh, strategy) in STRATEGIES {
+            for (Words { zh, en }, strategy) in strategies() {
                 report.counts.add("blind strategies", 1);
                 let (got, chance) = (score(&questions, strategy), score(&questions, |_| 0));
                 if got > chance + LEAD_MAX {
                     report.problem(
                         format!("{group} ({})", lang.as_tag()),
-                        &format!("choosing {en} scores {got:.0}, and chance {chance:.0}: reword options, or add questions"),
-                        &format!("总选{zh}能得{got:.0}分，乱猜是{chance:.0}分：改写选项，或者加题"),
+                        words!(
+                            zh: "总选{zh}能得{got:.0}分，乱猜是{chance:.0}分：改写选项，或者加题",
+                            en: "choosing {en} scores {got:.0}, and chance {chance:.0}: reword options, or add questions",
+                        ),
                     );
                 }
             }
@@ -71,8 +81,7 @@ fn groups<'b>(
             if !offers.iter().any(|it| it.is_gloomiest) {
                 report.problem(
                     format!("{LABELS}: {}: {}", lesson.id, item.id),
-                    "name the option that sounds worst",
-                    "写上听起来最坏的选项",
+                    words!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
                 );
             }
             groups.entry(group).or_default().push(offers);
@@ -135,7 +144,7 @@ mod tests {
         let offer = |length, is_right| Offer { length, is_gloomiest: is_right, is_right };
         let questions =
             [vec![offer(9, true), offer(5, false)], vec![offer(7, true), offer(7, false)]];
-        let scores = STRATEGIES.map(|it| score(&questions, it.2).to_string());
+        let scores = strategies().map(|(_, strategy)| score(&questions, strategy).to_string());
         assert_eq!(scores, ["75", "25", "100", "0"]);
     }
 }

@@ -5,6 +5,7 @@ use crate::{
     content::{lesson::Lesson, prose::Prose},
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::words;
 use std::collections::BTreeSet;
 
 /// Where there are two languages, checks for the same headings and directives in the same order, and for the same numbers.
@@ -21,16 +22,20 @@ pub fn agree(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
         let (zh, en) = (show(&zh), show(&en));
         return report.warning(
             file,
-            &format!("headings or directives differ: zh.md has {zh} where en.md has {en}"),
-            &format!("标题或指令不一致：zh.md是{zh}，en.md是{en}"),
+            words!(
+                zh: "标题或指令不一致：zh.md是{zh}，en.md是{en}",
+                en: "headings or directives differ: zh.md has {zh} where en.md has {en}",
+            ),
         );
     }
     let [zh, en] = both.map(|prose| prose.facts().map(|it| &it.asked).collect::<BTreeSet<_>>());
     for alone in zh.symmetric_difference(&en) {
         report.warning(
             &file,
-            &format!("`{{{{{alone}}}}}` stands in one language only"),
-            &format!("只有一种语言里有{{{{{alone}}}}}"),
+            words!(
+                zh: "只有一种语言里有{{{{{alone}}}}}",
+                en: "`{{{{{alone}}}}}` stands in one language only",
+            ),
         );
     }
 }

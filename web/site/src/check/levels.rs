@@ -8,7 +8,7 @@ use crate::{
         spot,
     },
 };
-use fencelab_lesson::{Words, level::Level};
+use fencelab_lesson::{Words, level::Level, words};
 use std::path::Path;
 
 pub fn check(book: &Book, report: &mut Report) {
@@ -37,8 +37,10 @@ pub fn check(book: &Book, report: &mut Report) {
         for lesson in book.lessons.iter().filter(|it| it.items().any(|it| it.id == id)) {
             report.problem(
                 spot::of(&lesson.file, &id),
-                "a level's score has this id: choose another for the question",
-                "关卡的成绩用了这个id：给题目换一个",
+                words!(
+                    zh: "关卡的成绩用了这个id：给题目换一个",
+                    en: "a level's score has this id: choose another for the question",
+                ),
             );
         }
     }
@@ -48,8 +50,10 @@ fn check_text(words: &Words, (file, path): (&Path, &str), book: &Book, report: &
     if let Some(tag) = words.missing(&book.langs).map(|lang| lang.as_tag()) {
         report.problem(
             spot::of(file, path),
-            &format!("this text is missing in `{tag}`: write it"),
-            &format!("这段文字缺少{tag}：请补上"),
+            words!(
+                zh: "这段文字缺少{tag}：请补上",
+                en: "this text is missing in `{tag}`: write it",
+            ),
         );
     }
 }
@@ -78,16 +82,20 @@ fn check_review(level: &Level, file: &Path, book: &Book, report: &mut Report) {
     for id in level.questions.iter().filter(|id| book.questions.iter().all(|it| it.id != **id)) {
         report.warning(
             spot::of(file, "questions"),
-            &format!("there is no page questions/{id}/: correct the name, or remove it"),
-            &format!("没有questions/{id}/这一页：改名字，或者删掉"),
+            words!(
+                zh: "没有questions/{id}/这一页：改名字，或者删掉",
+                en: "there is no page questions/{id}/: correct the name, or remove it",
+            ),
         );
     }
     let mut sources = level.versions[0].listings.iter().map(|it| &it.source);
     if let Some(url) = sources.find(|it| !it.is_empty() && !it.starts_with("https://")) {
         report.problem(
             spot::of(file, "source"),
-            &format!("`{url}` is no https address: write https://…"),
-            &format!("“{url}”不是https地址：写成https://…"),
+            words!(
+                zh: "“{url}”不是https地址：写成https://…",
+                en: "`{url}` is no https address: write https://…",
+            ),
         );
     }
 }

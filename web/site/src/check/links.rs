@@ -12,6 +12,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::words;
 use pulldown_cmark::{Event, Tag};
 
 /// Checks every link in the prose, the incidents' sources and the field notes.
@@ -27,10 +28,10 @@ pub fn check(book: &Book, report: &mut Report) {
                     _ if lesson.attachments.contains_key(to) => None,
                     Target::Mail => None,
                     Target::Web => on_the_web(to),
-                    Target::Relative if to.starts_with("www.") => Some(Problem::new(
-                        format!("an address on the web needs its beginning: write https://{to}"),
-                        format!("网址要写全：https://{to}"),
-                    )),
+                    Target::Relative if to.starts_with("www.") => Some(Problem::new(words!(
+                        zh: "网址要写全：https://{to}",
+                        en: "an address on the web needs its beginning: write https://{to}",
+                    ))),
                     Target::Relative => in_the_site(to, &path, &paths, book, lang),
                     Target::Computer | Target::Other => Some(nowhere(to)),
                 };
@@ -57,7 +58,8 @@ pub fn check(book: &Book, report: &mut Report) {
         let place = || format!("field/{}.toml", note.id);
         sources(&note.links, &place, report);
         if note.links.is_empty() {
-            report.problem(place(), "no link says where it comes from", "没有写出处");
+            report
+                .problem(place(), words!(zh: "没有写出处", en: "no link says where it comes from"));
         }
     }
 }
@@ -71,8 +73,10 @@ fn titles(prose: &Prose, report: &mut Report) {
         {
             report.problem(
                 prose.place(*line),
-                &format!("this source needs a title: write ({dest_url} \"what it is\")"),
-                &format!("这个出处缺少标题：写成({dest_url} \"标题\")"),
+                words!(
+                    zh: "这个出处缺少标题：写成({dest_url} \"标题\")",
+                    en: "this source needs a title: write ({dest_url} \"what it is\")",
+                ),
             );
         }
     }
@@ -96,10 +100,10 @@ fn on_the_web(url: &str) -> Option<Problem> {
         return Some(no_address(url));
     }
     if !scheme.eq_ignore_ascii_case("https") {
-        return Some(Problem::warning(
-            format!("this link isn't encrypted: write https://{rest}, if that's there"),
-            format!("这个链接没有加密：如果能打开，就写成https://{rest}"),
-        ));
+        return Some(Problem::warning(words!(
+            zh: "这个链接没有加密：如果能打开，就写成https://{rest}",
+            en: "this link isn't encrypted: write https://{rest}, if that's there",
+        )));
     }
     // A university's own network may have such hosts.
     (!host.contains('.')).then(|| no_address(url).warning_if(true))
@@ -126,26 +130,22 @@ fn in_the_site(to: &str, from: &str, paths: &[String], book: &Book, lang: Lang) 
     }
     let all: Vec<_> = headings.iter().map(|heading| format!("#{}", heading.slug)).collect();
     let all = all.join(" ");
-    Some(Problem::warning(
-        format!("that page has no heading `#{anchor}`; it has: {all}"),
-        format!("那一页没有“#{anchor}”这个标题，有的是：{all}"),
-    ))
+    Some(Problem::warning(words!(
+        zh: "那一页没有“#{anchor}”这个标题，有的是：{all}",
+        en: "that page has no heading `#{anchor}`; it has: {all}",
+    )))
 }
 
 fn nowhere(to: &str) -> Problem {
-    Problem::new(
-        format!(
-            "`{to}` leads nowhere: write https://…, the path of a page, such as ../01-name/, or the name of a file in this lesson's folder"
-        ),
-        format!(
-            "链接“{to}”无效：写成https://…、页面的路径（例如../01-name/），或者这一课文件夹里的文件名"
-        ),
-    )
+    Problem::new(words!(
+        zh: "链接“{to}”无效：写成https://…、页面的路径（例如../01-name/），或者这一课文件夹里的文件名",
+        en: "`{to}` leads nowhere: write https://…, the path of a page, such as ../01-name/, or the name of a file in this lesson's folder",
+    ))
 }
 
 fn no_address(url: &str) -> Problem {
-    Problem::new(
-        format!("`{url}` is no https address: write https://…"),
-        format!("“{url}”不是https地址：写成https://…"),
-    )
+    Problem::new(words!(
+        zh: "“{url}”不是https地址：写成https://…",
+        en: "`{url}` is no https address: write https://…",
+    ))
 }

@@ -11,6 +11,7 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::words;
 
 const WORDS_A_MINUTE: usize = 200;
 const CHINESE_CHARACTERS_A_MINUTE: usize = 350;
@@ -33,10 +34,10 @@ pub fn check(book: &Book, report: &mut Report) {
         if usize::try_from(lesson.minutes) != Ok(minutes) {
             report.problem(
                 spot::of(&lesson.file, "minutes"),
-                &format!(
-                    "its prose, figures, questions and level come to {minutes} minutes: say so"
+                words!(
+                    zh: "正文、图、题目和关卡加起来是{minutes}分钟：请照此填写",
+                    en: "its prose, figures, questions and level come to {minutes} minutes: say so",
                 ),
-                &format!("正文、图、题目和关卡加起来是{minutes}分钟：请照此填写"),
             );
         }
     }

@@ -8,6 +8,7 @@ use crate::{
         facts, groups, layout, spot, toml_file,
     },
 };
+use fencelab_lesson::words;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 pub fn check(book: &Book, report: &mut Report) {
@@ -49,8 +50,10 @@ pub fn check(book: &Book, report: &mut Report) {
                 {
                     report.warning(
                         prose.place(*line),
-                        "say what this picture shows, for readers who can't see it: ![what it shows](…)",
-                        "给看不到图的读者写一句说明：![图片说明](…)",
+                        words!(
+                            zh: "给看不到图的读者写一句说明：![图片说明](…)",
+                            en: "say what this picture shows, for readers who can't see it: ![what it shows](…)",
+                        ),
                     );
                 }
             }

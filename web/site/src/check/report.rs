@@ -1,6 +1,7 @@
 //! What the checks have counted and found.
 
 use crate::problem::Problem;
+use fencelab_lesson::{Words, words};
 use std::fmt::{self, Display, Formatter};
 
 /// Number of things that were executed or compared, by kind.
@@ -32,13 +33,13 @@ pub struct Report {
 
 impl Report {
     /// Adds a problem: where it is, what's wrong, and what to do, in both languages.
-    pub fn problem(&mut self, place: impl Display, en: &str, zh: &str) {
-        self.problems.push(Problem::new(en, zh).at(place));
+    pub fn problem(&mut self, place: impl Display, message: Words) {
+        self.problems.push(Problem::new(message).at(place));
     }
 
     /// Adds a problem that stops only this project's lessons.
-    pub fn warning(&mut self, place: impl Display, en: &str, zh: &str) {
-        self.problems.push(Problem::warning(en, zh).at(place));
+    pub fn warning(&mut self, place: impl Display, message: Words) {
+        self.problems.push(Problem::warning(message).at(place));
     }
 
     /// Adds a problem of a question.
@@ -52,8 +53,10 @@ impl Report {
     pub fn be_strict(&mut self) {
         self.problems = self.problems.drain(..).map(|it| it.warning_if(false)).collect();
         for (what, _) in self.counts.0.iter().filter(|(_, number)| *number == 0) {
-            let en = format!("0 {what}: nothing was checked there");
-            self.problems.push(Problem::new(en, format!("没有检查到任何{what}")));
+            self.problems.push(Problem::new(words!(
+                zh: "没有检查到任何{what}",
+                en: "0 {what}: nothing was checked there",
+            )));
         }
     }
 }

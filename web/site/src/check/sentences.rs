@@ -10,7 +10,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{Headline, Run, timeline::parse};
-use fencelab_lesson::holds;
+use fencelab_lesson::{holds, words};
 use fencelab_playground::{Setup, has_restored_control, sweep};
 use std::collections::BTreeMap;
 
@@ -68,10 +68,10 @@ fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
     let names = Vec::from_iter(reached.keys().copied()).join(", ");
     let unused = figure.outcomes.keys().filter(|word| !reached.contains_key(word.as_str()));
     let unused = Vec::from_iter(unused.map(|unused| {
-        Problem::new(
-            format!("the figure never has the outcome `{unused}`. It can have: {names}"),
-            format!("这张图不会出现结果“{unused}”。可能出现的是：{names}"),
-        )
+        Problem::new(words!(
+            zh: "这张图不会出现结果“{unused}”。可能出现的是：{names}",
+            en: "the figure never has the outcome `{unused}`. It can have: {names}",
+        ))
     }));
     reached.into_values().flatten().chain(unused).collect()
 }
@@ -79,18 +79,16 @@ fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
 /// What's wrong with the figure's sentence for this state of its text.
 fn untrue(figure: &Figure, outcome: &str, text: &str) -> Option<Problem> {
     let Some(sentence) = figure.outcomes.get(outcome) else {
-        return Some(Problem::new(
-            format!("add a sentence for the outcome `{outcome}`. A reader can get here:\n{text}"),
-            format!("给结果“{outcome}”也写一句话。读者可以把图改成这样：\n{text}"),
-        ));
+        return Some(Problem::new(words!(
+            zh: "给结果“{outcome}”也写一句话。读者可以把图改成这样：\n{text}",
+            en: "add a sentence for the outcome `{outcome}`. A reader can get here:\n{text}",
+        )));
     };
     let is_true = !sentence.claim.trim().is_empty() && holds(text, &sentence.claim) == Ok(true);
     (!is_true).then(|| {
-        Problem::new(
-            format!(
-                "`{outcome}` needs a `claim` of `expect` lines that is true here, too:\n{text}"
-            ),
-            format!("“{outcome}”的claim要写成expect行，而且在这里也要成立：\n{text}"),
-        )
+        Problem::new(words!(
+            zh: "“{outcome}”的claim要写成expect行，而且在这里也要成立：\n{text}",
+            en: "`{outcome}` needs a `claim` of `expect` lines that is true here, too:\n{text}",
+        ))
     })
 }

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, class, lesson::Lesson, variants::Variants},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Quiz, check as problems};
+use fencelab_lesson::{Quiz, check as problems, words};
 
 /// Checks both.
 pub fn check(book: &Book, report: &mut Report) {
@@ -26,8 +26,10 @@ fn minutes(class: &Lesson, langs: &[Lang], report: &mut Report) {
             let title = part.title;
             report.warning(
                 &file,
-                &format!("“{title}” doesn't say how long it takes: add (5 min)"),
-                &format!("“{title}”没有写时间：在标题后面加上（5分钟）"),
+                words!(
+                    zh: "“{title}”没有写时间：在标题后面加上（5分钟）",
+                    en: "“{title}” doesn't say how long it takes: add (5 min)",
+                ),
             );
         }
         let (sum, all) = (
@@ -37,8 +39,10 @@ fn minutes(class: &Lesson, langs: &[Lang], report: &mut Report) {
         if sum != all {
             report.warning(
                 &file,
-                &format!("the parts take {sum} minutes, and the class {all}: change one of them"),
-                &format!("各部分加起来是{sum}分钟，整节课是{all}分钟：改成一致"),
+                words!(
+                    zh: "各部分加起来是{sum}分钟，整节课是{all}分钟：改成一致",
+                    en: "the parts take {sum} minutes, and the class {all}: change one of them",
+                ),
             );
         }
     }
@@ -49,7 +53,10 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
     for idea in &variants.ideas {
         let place = format!("teach/variants.toml: {}", idea.id);
         if idea.words().any(|words| words.missing(langs).is_some()) {
-            report.problem(&place, "a text is missing in one language", "有一处缺少一种语言");
+            report.problem(
+                &place,
+                words!(zh: "有一处缺少一种语言", en: "a text is missing in one language"),
+            );
         }
         // Every combination in one scene, and one combination in every scene.
         let first = variants.scenes.first().into_iter();
@@ -61,8 +68,10 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
             let before = report.problems.len();
             match idea.question(scene, combination) {
                 Err(unknown) => {
-                    let en = format!("`{unknown}` names no value");
-                    report.problem(&place, &en, &format!("`{unknown}`不是这里的值"));
+                    report.problem(
+                        &place,
+                        words!(zh: "`{unknown}`不是这里的值", en: "`{unknown}` names no value"),
+                    );
                 }
                 Ok(item) => {
                     executed(&place, &item.timeline, report);

@@ -7,6 +7,7 @@ use crate::{
         prose::Prose,
     },
 };
+use fencelab_lesson::{Words, words};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use std::collections::BTreeMap;
 
@@ -27,14 +28,16 @@ pub fn check(book: &Book, report: &mut Report) {
                     if !introduced.contains(&term.id.as_str()) && uses(&said, word) {
                         report.warning(
                             prose.place(line),
-                            &format!(
-                                "“{word}” is used before it is introduced: link it to {}",
-                                link(term)
-                            ),
-                            &format!(
-                                "“{word}”还没有介绍过就用了：第一次出现时链接到{}",
-                                link(term)
-                            ),
+                            Words {
+                                zh: format!(
+                                    "“{word}”还没有介绍过就用了：第一次出现时链接到{}",
+                                    link(term)
+                                ),
+                                en: format!(
+                                    "“{word}” is used before it is introduced: link it to {}",
+                                    link(term)
+                                ),
+                            },
                         );
                         // Report each term only once.
                         introduced.push(&term.id);
@@ -46,8 +49,10 @@ pub fn check(book: &Book, report: &mut Report) {
             let tag = lang.as_tag();
             report.warning(
                 format!("glossary.toml: {}", term.id),
-                &format!("no lesson introduces it in {tag}.md: link it, or take it out"),
-                &format!("没有一课的{tag}.md介绍过它：加上链接，或者删掉"),
+                words!(
+                    zh: "没有一课的{tag}.md介绍过它：加上链接，或者删掉",
+                    en: "no lesson introduces it in {tag}.md: link it, or take it out",
+                ),
             );
         }
     }

@@ -8,6 +8,7 @@ use crate::{
         spot, topic,
     },
 };
+use fencelab_lesson::words;
 
 pub fn check(book: &Book, report: &mut Report) {
     for belief in &book.beliefs {
@@ -16,12 +17,17 @@ pub fn check(book: &Book, report: &mut Report) {
         for option in belief.stated_by.iter().filter(|option| !wrong.contains(option)) {
             report.problem(
                 &place,
-                &format!("`{option}` of stated_by is no wrong option of a question with this misconception: write question/option"),
-                &format!("stated_by里的“{option}”不是针对这个误区的题的错误选项：写成题目id/选项id"),
+                words!(
+                    zh: "stated_by里的“{option}”不是针对这个误区的题的错误选项：写成题目id/选项id",
+                    en: "`{option}` of stated_by is no wrong option of a question with this misconception: write question/option",
+                ),
             );
         }
         if book.author == Author::Project && belief.topic.is_none() {
-            report.problem(&place, "add a `topic`, for the review", "加上topic，复习页要用");
+            report.problem(
+                &place,
+                words!(zh: "加上topic，复习页要用", en: "add a `topic`, for the review"),
+            );
         }
     }
     if book.author == Author::Project {
@@ -56,8 +62,10 @@ fn lessons(book: &Book, report: &mut Report) {
             if !taught.contains(&id) {
                 report.problem(
                     spot::of(&lesson.file, &item.id),
-                    &format!("a reader who misses this is sent to another lesson, that of `{id}`: name a misconception of this one"),
-                    &format!("答错这道题，会被带到“{id}”所在的另一课：写一个本课的误区"),
+                    words!(
+                        zh: "答错这道题，会被带到“{id}”所在的另一课：写一个本课的误区",
+                        en: "a reader who misses this is sent to another lesson, that of `{id}`: name a misconception of this one",
+                    ),
                 );
             }
         }

@@ -12,7 +12,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, words};
 use pulldown_cmark::{Event, Tag};
 use std::path::Path;
 
@@ -108,10 +108,10 @@ fn unlink(book: &mut Book) {
                 }
             }
             for (line, to) in missing {
-                prose.report(line, Problem::warning(
-                    format!("`{to}` is a page of Fencelab's course that your site doesn't have, so only the link's text is shown"),
-                    format!("“{to}”是Fencelab课程里的页面，你的网站里没有，所以只显示链接的文字"),
-                ));
+                prose.report(line, Problem::warning(words!(
+                    zh: "“{to}”是Fencelab课程里的页面，你的网站里没有，所以只显示链接的文字",
+                    en: "`{to}` is a page of Fencelab's course that your site doesn't have, so only the link's text is shown",
+                )));
             }
         }
     }

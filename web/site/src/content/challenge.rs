@@ -7,6 +7,7 @@ use fencelab::{explore::Answer, say, wording::Lang};
 use fencelab_lesson::{
     Words,
     challenge::{ChallengeView, Fix, Request, Table},
+    words,
 };
 use fencelab_sql::{
     Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, starting_tables,
@@ -98,10 +99,10 @@ impl ChallengeFile {
             reports.push(report);
         }
         if self.fixes.is_empty() {
-            return Err(at("fixes")(Problem::new(
-                "nothing shows that it can be won: add [[fixes]] with a title and a script",
-                "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
-            )));
+            return Err(at("fixes")(Problem::new(words!(
+                zh: "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
+                en: "nothing shows that it can be won: add [[fixes]] with a title and a script",
+            ))));
         }
         let scripts = fixes.iter().chain([&exercise.script]);
         let words = scripts.flat_map(Script::words).flatten().collect();
@@ -120,19 +121,19 @@ impl ChallengeFile {
 
     fn settings(&self) -> Result<Settings, Problem> {
         Settings::default().with_one_fault(&self.faults).ok_or_else(|| {
-            Problem::new(
-                "a challenge's faults are \"crash\" and \"reply-lost\"",
-                "SQL关卡的faults只能是\"crash\"和\"reply-lost\"",
-            )
+            Problem::new(words!(
+                zh: "SQL关卡的faults只能是\"crash\"和\"reply-lost\"",
+                en: "a challenge's faults are \"crash\" and \"reply-lost\"",
+            ))
         })
     }
 
     fn setup_and_script(&self) -> Result<[String; 2], Problem> {
         setup_and_script(&self.sql).ok_or_else(|| {
-            Problem::new(
-                "a reader edits one script, so all workers have to run the same statements, and those can't share a line with a worker or with `-- result`: give the script lines of its own",
-                "读者编辑的是一段脚本，所以所有worker要执行同样的语句，而且脚本不能和worker或`-- result`写在同一行：请分行写",
-            )
+            Problem::new(words!(
+                zh: "读者编辑的是一段脚本，所以所有worker要执行同样的语句，而且脚本不能和worker或`-- result`写在同一行：请分行写",
+                en: "a reader edits one script, so all workers have to run the same statements, and those can't share a line with a worker or with `-- result`: give the script lines of its own",
+            ))
         })
     }
 

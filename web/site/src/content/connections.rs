@@ -4,8 +4,7 @@ use crate::{
     content::{folder::Folder, spot},
     problem::Problem,
 };
-use fencelab::wording::Lang;
-use fencelab_lesson::{Words, WrongStep};
+use fencelab_lesson::{Words, WrongStep, words};
 use fencelab_sql::{
     Exercise, Mistake, NoSchedules, SCHEDULE_STATES_MAX, ScheduleState, Sqlite, Transition,
     schedules,
@@ -65,10 +64,10 @@ pub fn read(
     if scripts.is_empty()
         || scripts.len() > 1 && scripts.iter().any(|script| script.label.is_none())
     {
-        let problem = Problem::new(
-            "`scripts` needs one `file`, or several that each have a `label`",
-            "scripts里要有一个file；如果有几个，每个都要写label",
-        );
+        let problem = Problem::new(words!(
+            zh: "scripts里要有一个file；如果有几个，每个都要写label",
+            en: "`scripts` needs one `file`, or several that each have a `label`",
+        ));
         return Err(problem.at(spot::of(&folder.file(), &format!("connections.{name}"))));
     }
     let scripts = scripts.into_iter().map(|script| read_script(folder, script));
@@ -90,21 +89,21 @@ pub fn unreadable(mistake: &Mistake, file: &Path) -> Problem {
         let all = mistake.all().map(|own| format!("{}: {}", own.message(lang), own.help(lang)));
         all.collect::<Vec<_>>().join("\n")
     };
-    Problem::new(told(Lang::En), told(Lang::Zh)).at(format!("{}:{}", file.display(), mistake.line))
+    Problem::new(Words::of(told)).at(format!("{}:{}", file.display(), mistake.line))
 }
 
 fn no_figure(why: NoSchedules, file: &Path) -> Problem {
     match why {
         NoSchedules::Mistake(mistake) => unreadable(&mistake, file),
-        NoSchedules::TooLarge => Problem::new(
-            format!("this script is too large for a figure, which can have {SCHEDULE_STATES_MAX} states: use fewer workers, statements or rows"),
-            format!("这个脚本太大了，一张图最多{SCHEDULE_STATES_MAX}个状态：请减少worker、语句或数据"),
-        )
+        NoSchedules::TooLarge => Problem::new(words!(
+            zh: "这个脚本太大了，一张图最多{SCHEDULE_STATES_MAX}个状态：请减少worker、语句或数据",
+            en: "this script is too large for a figure, which can have {SCHEDULE_STATES_MAX} states: use fewer workers, statements or rows",
+        ))
         .at(file.display()),
-        NoSchedules::NowOutsideScript(line) => Problem::new(
-            "in a figure, only workers can use `:now`. Its time starts at 0, so write a number here",
-            "图里只有worker的语句能用`:now`。时间从0开始，这里请直接写数字",
-        )
+        NoSchedules::NowOutsideScript(line) => Problem::new(words!(
+            zh: "图里只有worker的语句能用`:now`。时间从0开始，这里请直接写数字",
+            en: "in a figure, only workers can use `:now`. Its time starts at 0, so write a number here",
+        ))
         .at(format!("{}:{line}", file.display())),
     }
 }

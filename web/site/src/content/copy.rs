@@ -11,7 +11,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, level::LevelFile};
+use fencelab_lesson::{Words, level::LevelFile, words};
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,
@@ -102,10 +102,10 @@ fn no_other_class(to: &Path) -> Result<(), Problem> {
     let Some(class) = layout::folders(&teach, &Root::new(to.to_owned())?)?.pop() else {
         return Ok(());
     };
-    let problem = Problem::new(
-        "there is a class here already; choose another folder",
-        "这里已经有一节课了，请换一个文件夹",
-    );
+    let problem = Problem::new(words!(
+        zh: "这里已经有一节课了，请换一个文件夹",
+        en: "there is a class here already; choose another folder",
+    ));
     Err(problem.at(class.display()))
 }
 
@@ -187,10 +187,10 @@ fn find(name: &str) -> Result<&'static str, Problem> {
     };
     course::lessons().into_iter().find(is_it).ok_or_else(|| {
         let all = course::lessons().join(", ");
-        Problem::new(
-            format!("there is no lesson `{name}`; there are {all}, and teach for the class"),
-            format!("没有“{name}”这一课，可用的是{all}，还有teach（一节带幻灯片的课）"),
-        )
+        Problem::new(words!(
+            zh: "没有“{name}”这一课，可用的是{all}，还有teach（一节带幻灯片的课）",
+            en: "there is no lesson `{name}`; there are {all}, and teach for the class",
+        ))
     })
 }
 

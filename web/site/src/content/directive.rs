@@ -14,7 +14,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Quiz, Words, interview::Interview};
+use fencelab_lesson::{Item, Quiz, Words, interview::Interview, words};
 
 /// What a directive stands for.
 pub enum Shown<'a> {
@@ -51,10 +51,10 @@ pub fn resolve<'a>(
     book: &'a Book,
 ) -> Result<Shown<'a>, Problem> {
     let missing = || {
-        Problem::new(
-            format!("there is no {name} `{argument}` in lesson.toml: add it, or correct the name"),
-            format!("lesson.toml里没有叫{argument}的{name}：加上，或者改名字"),
-        )
+        Problem::new(words!(
+            zh: "lesson.toml里没有叫{argument}的{name}：加上，或者改名字",
+            en: "there is no {name} `{argument}` in lesson.toml: add it, or correct the name",
+        ))
     };
     Ok(match (name.as_str(), argument.as_str()) {
         ("timeline", name) => {
@@ -64,10 +64,10 @@ pub fn resolve<'a>(
         ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
         ("level", id) => Shown::Level(level(id, book)?),
         ("interview", "") => Shown::Interview(lesson.interview.as_ref().ok_or_else(|| {
-            Problem::new(
-                "there is no [interview] in lesson.toml: add it",
-                "lesson.toml里没有[interview]：请加上",
-            )
+            Problem::new(words!(
+                zh: "lesson.toml里没有[interview]：请加上",
+                en: "there is no [interview] in lesson.toml: add it",
+            ))
         })?),
         ("sql", name) => match lesson.connections.get(name) {
             Some(connections) => Shown::Connections(connections),
@@ -83,14 +83,10 @@ pub fn resolve<'a>(
         ("field", "") => Shown::Field,
         ("incidents", "") => Shown::Incidents,
         _ => {
-            return Err(Problem::new(
-                format!(
-                    "there is no directive `{name} {argument}`; there are {DIRECTIVES}. To show it as typed, put it between backticks"
-                ),
-                format!(
-                    "没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}。要原样显示，就用反引号括起来"
-                ),
-            ));
+            return Err(Problem::new(words!(
+                zh: "没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}。要原样显示，就用反引号括起来",
+                en: "there is no directive `{name} {argument}`; there are {DIRECTIVES}. To show it as typed, put it between backticks",
+            )));
         }
     })
 }
@@ -106,9 +102,9 @@ fn recipes(book: &Book) -> Root {
 /// When there's none.
 pub fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
     book.levels.iter().find(|filed| filed.id() == id).ok_or_else(|| {
-        Problem::new(
-            format!("there is no level `{id}`: add levels/{id}.toml, or correct the name"),
-            format!("没有叫{id}的关卡：加上levels/{id}.toml，或者改名字"),
-        )
+        Problem::new(words!(
+            zh: "没有叫{id}的关卡：加上levels/{id}.toml，或者改名字",
+            en: "there is no level `{id}`: add levels/{id}.toml, or correct the name",
+        ))
     })
 }

@@ -5,7 +5,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, words};
 use fencelab_playground::Setup;
 use serde::Deserialize;
 use std::{
@@ -42,7 +42,7 @@ pub struct Note {
 }
 
 /// The rows of a note: key, heading in both languages, text.
-type Row<'a> = (&'static str, [&'static str; 2], &'a Words);
+type Row<'a> = (&'static str, Words, &'a Words);
 
 impl Note {
     /// The path of its page, below the root of a language.
@@ -52,23 +52,26 @@ impl Note {
 
     pub fn rows(&self) -> [Row<'_>; 6] {
         [
-            ("token", ["什么能当令牌", "What can be the token"], &self.token),
+            ("token", words!(zh: "什么能当令牌", en: "What can be the token"), &self.token),
             (
                 "checked",
-                [
-                    "在哪里校验，和写入是不是同一步",
-                    "Where it's checked, and whether in the same step",
-                ],
+                words!(
+                    zh: "在哪里校验，和写入是不是同一步",
+                    en: "Where it's checked, and whether in the same step",
+                ),
                 &self.checked,
             ),
-            ("scope", ["范围", "Scope"], &self.scope),
+            ("scope", words!(zh: "范围", en: "Scope"), &self.scope),
             (
                 "restore",
-                ["恢复或主从切换后，会不会倒退", "Can it go backward after a restore or failover?"],
+                words!(
+                    zh: "恢复或主从切换后，会不会倒退",
+                    en: "Can it go backward after a restore or failover?",
+                ),
                 &self.restore,
             ),
-            ("equal", ["令牌相等时", "What an equal token means"], &self.equal),
-            ("mistake", ["常见错误", "Common mistakes"], &self.mistake),
+            ("equal", words!(zh: "令牌相等时", en: "What an equal token means"), &self.equal),
+            ("mistake", words!(zh: "常见错误", en: "Common mistakes"), &self.mistake),
         ]
     }
 
@@ -101,10 +104,10 @@ pub fn read_all(folder: &Path, root: &Root) -> Result<Vec<Note>, Problem> {
 fn read(file: &Path, root: &Root) -> Result<Note, Problem> {
     let mut note: Note = root.data(file)?;
     if file.file_stem().is_none_or(|name| name.to_string_lossy() != note.id) {
-        return Err(Problem::new(
-            format!("id is `{}`, not the file's name: make them the same", note.id),
-            "id要和文件同名",
-        )
+        return Err(Problem::new(Words {
+            zh: "id要和文件同名".to_owned(),
+            en: format!("id is `{}`, not the file's name: make them the same", note.id),
+        })
         .at(file.display()));
     }
     let timeline = note.timeline.as_ref().map(|it| root.text(&root.join(it)));

@@ -2,7 +2,7 @@
 
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_lesson::{Words, has_name};
+use fencelab_lesson::{Words, has_name, words};
 use fencelab_playground::{FigureOptions, Setup, missing_name, planned};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -99,18 +99,18 @@ impl Figure {
             (None, None) => None,
             (Some(name), Some(label)) => {
                 let text = timelines.get(name).ok_or_else(|| {
-                    Problem::new(
-                        format!("fixed: there is no timeline `{name}`: add it to [timelines]"),
-                        format!("fixed：没有时间线{name}，写到[timelines]里"),
-                    )
+                    Problem::new(words!(
+                        zh: "fixed：没有时间线{name}，写到[timelines]里",
+                        en: "fixed: there is no timeline `{name}`: add it to [timelines]",
+                    ))
                 })?;
                 Some((label.in_lang(lang).to_owned(), text.clone()))
             }
             _ => {
-                return Err(Problem::new(
-                    "`fixed` names a timeline and `fix` the switch to it: write both",
-                    "fixed写时间线的名字，fix写开关的名字：两个都要有",
-                ));
+                return Err(Problem::new(words!(
+                    zh: "fixed写时间线的名字，fix写开关的名字：两个都要有",
+                    en: "`fixed` names a timeline and `fix` the switch to it: write both",
+                )));
             }
         };
         let in_lang = |words: &Words| words.in_lang(lang).to_owned();

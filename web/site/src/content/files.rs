@@ -4,10 +4,8 @@ use crate::{
     content::{course, toml_file},
     problem::Problem,
 };
-use fencelab::{
-    timeline::{DecodeError, decode, limits::TEXT_BYTES_MAX},
-    wording::Lang,
-};
+use fencelab::timeline::{DecodeError, decode, limits::TEXT_BYTES_MAX};
+use fencelab_lesson::{Words, words};
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
 use std::{
@@ -87,7 +85,7 @@ impl Root {
             return Ok(text.to_owned());
         }
         decoded(&self.bytes(file, TEXT_BYTES_MAX)?).map_err(|error| {
-            Problem::new(error.message(Lang::En), error.message(Lang::Zh)).at(format!(
+            Problem::new(Words::of(|lang| error.message(lang))).at(format!(
                 "{}:{}",
                 file.display(),
                 error.line() + 1
@@ -103,22 +101,24 @@ impl Root {
             .map_err(|error| misspelled(file).unwrap_or_else(|| about(error)))?;
         if !self.real.as_ref().is_some_and(|own| real.starts_with(own)) {
             let folder = self.path.display();
-            return Err(Problem::new(
-                format!("this leads out of {folder}: copy the file into that folder"),
-                format!("这个文件在{folder}外面：请复制到里面来"),
-            )
+            return Err(Problem::new(words!(
+                zh: "这个文件在{folder}外面：请复制到里面来",
+                en: "this leads out of {folder}: copy the file into that folder",
+            ))
             .at(file.display()));
         }
         let data = real.metadata().map_err(about)?;
         if !data.is_file() {
-            return Err(Problem::new("this is not a file", "这不是文件").at(file.display()));
+            return Err(
+                Problem::new(words!(zh: "这不是文件", en: "this is not a file")).at(file.display())
+            );
         }
         if data.len() > most as u64 {
             let most = most >> 20;
-            return Err(Problem::new(
-                format!("too long: {most} MB at most"),
-                format!("太大了，最多{most}MB"),
-            )
+            return Err(Problem::new(words!(
+                zh: "太大了，最多{most}MB",
+                en: "too long: {most} MB at most",
+            ))
             .at(file.display()));
         }
         std::fs::read(&real).map_err(about)
@@ -162,10 +162,10 @@ pub fn misspelled(missing: &Path) -> Option<Problem> {
         let (name, is_other) = (name.to_lowercase(), *name != wanted);
         is_other && (name == small || name.rsplit_once('.').is_some_and(|it| it.0 == small))
     })?;
-    let problem = Problem::new(
-        format!("there is no such file, but there's `{found}`: rename that to `{wanted}`"),
-        format!("没有这个文件，倒是有“{found}”：把它改名为“{wanted}”"),
-    );
+    let problem = Problem::new(words!(
+        zh: "没有这个文件，倒是有“{found}”：把它改名为“{wanted}”",
+        en: "there is no such file, but there's `{found}`: rename that to `{wanted}`",
+    ));
     Some(problem.at(missing.display()))
 }
 
@@ -208,11 +208,13 @@ fn collect(
 /// Why a file can't be read: what happens often in words, anything else as the system says it.
 pub fn unreadable(file: &Path, error: &Error) -> Problem {
     let problem = match error.kind() {
-        ErrorKind::NotFound => Problem::new(
-            "there is no such file or folder: correct the name, or make it",
-            "没有这个文件或文件夹：改名字，或者新建一个",
-        ),
-        ErrorKind::PermissionDenied => Problem::new("permission denied", "没有权限"),
+        ErrorKind::NotFound => Problem::new(words!(
+            zh: "没有这个文件或文件夹：改名字，或者新建一个",
+            en: "there is no such file or folder: correct the name, or make it",
+        )),
+        ErrorKind::PermissionDenied => {
+            Problem::new(words!(zh: "没有权限", en: "permission denied"))
+        }
         _ => error.to_string().into(),
     };
     problem.at(file.display())

@@ -8,6 +8,7 @@ use fencelab::{
     timeline::{self, Diagnostic, Severity},
     wording::Lang,
 };
+use fencelab_lesson::{Words, words};
 use std::path::{Path, PathBuf};
 
 /// A lesson's folder. File names in `lesson.toml` are relative to it.
@@ -41,10 +42,10 @@ impl Folder<'_> {
     /// The text of a timeline. If its name starts with `/`, it's read without its comments.
     pub fn timeline(&self, name: &str) -> Result<String, Problem> {
         if name.contains(char::is_control) {
-            return Err(Problem::new(
-                format!("TOML has read a backslash in {name:?} as a control character: write `/` instead"),
-                format!("{name:?}里的反斜杠被TOML当成了控制字符：改写成/"),
-            )
+            return Err(Problem::new(words!(
+                zh: "{name:?}里的反斜杠被TOML当成了控制字符：改写成/",
+                en: "TOML has read a backslash in {name:?} as a control character: write `/` instead",
+            ))
             .at(self.file().display()));
         }
         let text = timeline(self.root, &self.path(name))?;
@@ -65,5 +66,5 @@ pub fn timeline(root: &Root, path: &Path) -> Result<String, Problem> {
 /// A mistake in a timeline, and what to do about it.
 pub fn mistake(found: &Diagnostic) -> Problem {
     let told = |lang| format!("{}: {}", found.message(lang), found.help(lang));
-    Problem::new(told(Lang::En), told(Lang::Zh)).warning_if(found.severity == Severity::Warning)
+    Problem::new(Words::of(told)).warning_if(found.severity == Severity::Warning)
 }

@@ -7,7 +7,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, words};
 use serde::Deserialize;
 use std::path::Path;
 
@@ -119,10 +119,10 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Option<Guide>, Problem> {
     for run in &mut guide.runs {
         let file = root.join("recipes/runs").join(&run.file);
         run.servers = servers(&root.text(&file)?).ok_or_else(|| {
-            Problem::new(
-                "there is no line `# Lock: …. Store: ….`",
-                "缺少“# Lock: …. Store: ….”这一行",
-            )
+            Problem::new(words!(
+                zh: "缺少“# Lock: …. Store: ….”这一行",
+                en: "there is no line `# Lock: …. Store: ….`",
+            ))
             .at(file.display())
         })?;
     }

@@ -5,6 +5,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::words;
 use std::path::{Path, PathBuf};
 
 /// The file with the prose in a language.
@@ -23,10 +24,10 @@ pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
             return Err(problem);
         }
         if has_prose(&path) {
-            return Err(Problem::new(
-                "there's prose here, but no lesson.toml: add it",
-                "有正文，却没有lesson.toml：请加上",
-            )
+            return Err(Problem::new(words!(
+                zh: "有正文，却没有lesson.toml：请加上",
+                en: "there's prose here, but no lesson.toml: add it",
+            ))
             .at(path.display()));
         }
     }
@@ -37,14 +38,14 @@ pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
 /// Why a folder has no lessons.
 pub fn no_lessons(folder: &Path) -> Problem {
     let problem = match folder.join("lesson.toml").is_file() {
-        true => Problem::new(
-            "this is one lesson: name the folder that it is in",
-            "这是一课，请写它所在的文件夹",
-        ),
-        false => Problem::new(
-            "no folder with a lesson.toml here: `fencelab new` makes one",
-            "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
-        ),
+        true => Problem::new(words!(
+            zh: "这是一课，请写它所在的文件夹",
+            en: "this is one lesson: name the folder that it is in",
+        )),
+        false => Problem::new(words!(
+            zh: "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
+            en: "no folder with a lesson.toml here: `fencelab new` makes one",
+        )),
     };
     problem.at(folder.display())
 }
@@ -59,15 +60,15 @@ pub fn langs(folders: &[PathBuf]) -> Vec<Lang> {
 pub fn no_prose(folder: &Path, lang: Option<Lang>, root: &Root) -> Problem {
     let stray = strays(folder, root).into_iter().next().map(|it| it.warning_if(false));
     stray.unwrap_or_else(|| match lang {
-        Some(lang) => Problem::new(
-            "this file is missing: each lesson needs the languages that others have",
-            "缺少这个文件：别的课有的语言，每一课都要有",
-        )
+        Some(lang) => Problem::new(words!(
+            zh: "缺少这个文件：别的课有的语言，每一课都要有",
+            en: "this file is missing: each lesson needs the languages that others have",
+        ))
         .at(prose(folder, lang).display()),
-        None => Problem::new(
-            "there is no prose: write it in en.md, or in zh.md",
-            "没有正文：写在zh.md里，英文的写在en.md里",
-        )
+        None => Problem::new(words!(
+            zh: "没有正文：写在zh.md里，英文的写在en.md里",
+            en: "there is no prose: write it in en.md, or in zh.md",
+        ))
         .at(folder.display()),
     })
 }
@@ -87,18 +88,16 @@ pub fn strays(folder: &Path, root: &Root) -> Vec<Problem> {
             _ if !is_prose || !is_language || ["en.md", "zh.md"].contains(&&*name) => return None,
             "en" | "zh" | "cn" => {
                 let right = if tag == "en" { "en.md" } else { "zh.md" };
-                Problem::warning(
-                    format!(
-                        "the prose has to be in a file called exactly `{right}`: rename this one"
-                    ),
-                    format!("正文的文件名必须正好是{right}：请改名"),
-                )
+                Problem::warning(words!(
+                    zh: "正文的文件名必须正好是{right}：请改名",
+                    en: "the prose has to be in a file called exactly `{right}`: rename this one",
+                ))
             }
-            _ => Problem::warning(
-                "this file isn't read: the interface is in English and Chinese, so the prose is in en.md or zh.md. \
+            _ => Problem::warning(words!(
+                zh: "不会读取这个文件：界面只有中文和英文，正文要写在zh.md或en.md里，里面用什么语言都可以",
+                en: "this file isn't read: the interface is in English and Chinese, so the prose is in en.md or zh.md. \
                  You can write in any language there",
-                "不会读取这个文件：界面只有中文和英文，正文要写在zh.md或en.md里，里面用什么语言都可以",
-            ),
+            )),
         };
         Some(problem.at(file.display()))
     };

@@ -16,7 +16,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Item, Quiz, Words, interview::Interview};
+use fencelab_lesson::{Item, Quiz, Words, interview::Interview, words};
 use fencelab_playground::Setup;
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
@@ -189,10 +189,10 @@ impl Lesson {
         let questions = self.items().map(|item| (item.id.clone(), item));
         for (name, item) in predictions.chain(questions) {
             if all.insert(name.clone(), Embed::Question(item)).is_some() {
-                return Err(Problem::new(
-                    format!("`{name}` is a timeline and a question: give one of them another name"),
-                    format!("时间线和题目都叫“{name}”：给其中一个改名"),
-                )
+                return Err(Problem::new(words!(
+                    zh: "时间线和题目都叫“{name}”：给其中一个改名",
+                    en: "`{name}` is a timeline and a question: give one of them another name",
+                ))
                 .at(spot::of(&self.file, &name)));
             }
         }
@@ -205,10 +205,10 @@ impl Lesson {
             if let Some(Embed::Figure(_) | Embed::Question(_)) =
                 all.insert(name.clone(), Embed::Case(figure))
             {
-                return Err(Problem::new(
-                    format!("`{name}` is the address of the case `{figure}`: choose another name"),
-                    format!("“{name}”是案例“{figure}”的网址：请换一个名字"),
-                )
+                return Err(Problem::new(words!(
+                    zh: "“{name}”是案例“{figure}”的网址：请换一个名字",
+                    en: "`{name}` is the address of the case `{figure}`: choose another name",
+                ))
                 .at(spot::of(&self.file, &name)));
             }
         }
@@ -298,14 +298,14 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
         return Ok(());
     }
     let problem = match id.as_str() {
-        "teach" => Problem::new(
-            "a class needs a folder of its own: move its files from teach into teach/class",
-            "带幻灯片的课要放在teach/class里：请把这些文件从teach移过去",
-        ),
-        _ => Problem::new(
-            format!("the folder's name has to begin with a number: 01-{id}"),
-            format!("文件夹的名字要以数字开头：01-{id}"),
-        ),
+        "teach" => Problem::new(words!(
+            zh: "带幻灯片的课要放在teach/class里：请把这些文件从teach移过去",
+            en: "a class needs a folder of its own: move its files from teach into teach/class",
+        )),
+        _ => Problem::new(words!(
+            zh: "文件夹的名字要以数字开头：01-{id}",
+            en: "the folder's name has to begin with a number: 01-{id}",
+        )),
     };
     Err(problem.at(lesson.file.display()))
 }
@@ -317,10 +317,10 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     let file: File = root.data(&path)?;
     let id = name_of(&folder.path);
     if let Some(own) = file.id.filter(|own| *own != id) {
-        return Err(Problem::new(
-            format!("id is `{own}`, but the folder is {id}: give both the same name, or leave out the id"),
-            format!("id是{own}，文件夹却叫{id}：改成一样，或者删掉id"),
-        )
+        return Err(Problem::new(words!(
+            zh: "id是{own}，文件夹却叫{id}：改成一样，或者删掉id",
+            en: "id is `{own}`, but the folder is {id}: give both the same name, or leave out the id",
+        ))
         .at(spot::of(&path, "id")));
     }
     is_name(&path, &id)?;
@@ -331,10 +331,10 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         timeline_files.insert(name, folder.path(&file));
     }
     if let Some(name) = file.figures.keys().find(|name| !timelines.contains_key(*name)) {
-        return Err(Problem::new(
-            format!("there is no timeline `{name}`: add it to [timelines]"),
-            format!("没有时间线{name}：写到[timelines]里"),
-        )
+        return Err(Problem::new(words!(
+            zh: "没有时间线{name}：写到[timelines]里",
+            en: "there is no timeline `{name}`: add it to [timelines]",
+        ))
         .at(spot::of(&path, &format!("figures.{name}"))));
     }
     let mut figures = file.figures;
@@ -446,19 +446,17 @@ pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
     if (1..=NAME_MAX).contains(&name.len()) && name.chars().all(is_good) {
         return Ok(());
     }
-    Err(Problem::new(
-        format!(
-            "`{name}` becomes part of an address: use small letters, digits and hyphens, {NAME_MAX} at most"
-        ),
-        format!("“{name}”会出现在网址里：只能用小写字母、数字和连字符，最多{NAME_MAX}个"),
-    )
+    Err(Problem::new(words!(
+        zh: "“{name}”会出现在网址里：只能用小写字母、数字和连字符，最多{NAME_MAX}个",
+        en: "`{name}` becomes part of an address: use small letters, digits and hyphens, {NAME_MAX} at most",
+    ))
     .at(spot::of(file, name)))
 }
 
 pub fn twice(file: &Path, name: &str) -> Problem {
-    Problem::new(
-        format!("`{name}` is there twice: choose another id for one of them"),
-        format!("“{name}”出现了两次：给其中一个换个id"),
-    )
+    Problem::new(words!(
+        zh: "“{name}”出现了两次：给其中一个换个id",
+        en: "`{name}` is there twice: choose another id for one of them",
+    ))
     .at(spot::of(file, name))
 }

@@ -9,7 +9,7 @@ use crate::{
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Change, ChangeKind, Choice, ChooseKind, Controls, Dragged, Item, Kind, MARKED_RIGHT, Offer,
-    Order, Quiz, Step, Task, Words, has_name, plan,
+    Order, Quiz, Step, Task, Words, has_name, plan, words,
 };
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -121,10 +121,10 @@ pub fn predict(
     let PredictFile { id, timeline, question, facts, choices, explain, .. } = predict;
     let place = || spot::of(&folder.file(), &id);
     let text = timelines.get(&timeline).ok_or_else(|| {
-        Problem::new(
-            format!("there is no timeline `{timeline}`: add it to [timelines]"),
-            format!("没有叫“{timeline}”的时间线：写到[timelines]里"),
-        )
+        Problem::new(words!(
+            zh: "没有叫“{timeline}”的时间线：写到[timelines]里",
+            en: "there is no timeline `{timeline}`: add it to [timelines]",
+        ))
         .at(place())
     })?;
     let choices = choices.into_iter().enumerate().map(|(place, choice)| Choice {
@@ -198,7 +198,7 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
     let kind = file.kind.parse().ok().filter(|kind| *kind != Kind::Predict);
     let kind = kind.ok_or_else(|| {
         const KINDS: &str = "choice, happened, schedule, break, fix, place, order";
-        Problem::new(format!("kind is one of {KINDS}"), format!("kind只能是{KINDS}")).at(place())
+        Problem::new(words!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}")).at(place())
     })?;
     let has = [
         ("timeline", file.timeline.is_some()),
@@ -219,14 +219,14 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         if is_there != needs(kind, name) && !is_optional {
             let kind = kind.as_text();
             let problem = match is_there {
-                true => Problem::new(
-                    format!("`{name}` does not belong to a question of kind {kind}: take it out"),
-                    format!("{kind}题不该有{name}：删掉"),
-                ),
-                false => Problem::new(
-                    format!("a question of kind {kind} needs `{name}`"),
-                    format!("{kind}题缺少{name}"),
-                ),
+                true => Problem::new(words!(
+                    zh: "{kind}题不该有{name}：删掉",
+                    en: "`{name}` does not belong to a question of kind {kind}: take it out",
+                )),
+                false => Problem::new(words!(
+                    zh: "{kind}题缺少{name}",
+                    en: "a question of kind {kind} needs `{name}`",
+                )),
             };
             return Err(problem.at(place()));
         }
@@ -257,7 +257,7 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
         let inputs = (kind, &timeline, &change, &file.drag, &options);
         let controls = PLANNED
             .get(&inputs, || plan(kind, &timeline, &change, file.drag.clone(), options.clone()))
-            .map_err(|Words { zh, en }| Problem::new(en, zh).at(place()))?;
+            .map_err(|message| Problem::new(message).at(place()))?;
         Ok(Task::Change(kind, Change { controls, ..change }))
     };
     let task = match kind {
@@ -306,10 +306,10 @@ fn chosen(
     let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
     let place = || spot::of(&folder.file(), &format!("{item}/{id}"));
     if right.is_some() {
-        return Err(Problem::new(
-            "with a timeline, the run says which answer is right: write a `claim` instead of `right`",
-            "有时间线的题，答案由运行决定：不写right，改写claim",
-        )
+        return Err(Problem::new(words!(
+            zh: "有时间线的题，答案由运行决定：不写right，改写claim",
+            en: "with a timeline, the run says which answer is right: write a `claim` instead of `right`",
+        ))
         .at(place()));
     }
     let read = |name: Option<String>| name.map(|it| folder.timeline(&it)).transpose();
@@ -322,10 +322,10 @@ fn chosen(
         (None, Some(claim), true) => {
             Ok(Choice { id, text, timeline: None, claim, feedback, refute })
         }
-        _ => Err(Problem::new(
-            "a choice has a claim; in a question of kind schedule, a timeline instead",
-            "选项要有claim；schedule题的选项改为timeline",
-        )
+        _ => Err(Problem::new(words!(
+            zh: "选项要有claim；schedule题的选项改为timeline",
+            en: "a choice has a claim; in a question of kind schedule, a timeline instead",
+        ))
         .at(place())),
     }
 }
@@ -334,10 +334,10 @@ fn chosen(
 fn marked(folder: &Folder<'_>, item: &str, file: ChoiceFile) -> Result<Choice, Problem> {
     let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
     if timeline.is_some() || claim.is_some() || refute.is_some() {
-        return Err(Problem::new(
-            "this question has no `timeline`: add one, or leave out `claim` and `refute` and mark the answer with `right = true`",
-            "这道题没有timeline：要么加上，要么删掉claim和refute，给正确选项写right = true",
-        )
+        return Err(Problem::new(words!(
+            zh: "这道题没有timeline：要么加上，要么删掉claim和refute，给正确选项写right = true",
+            en: "this question has no `timeline`: add one, or leave out `claim` and `refute` and mark the answer with `right = true`",
+        ))
         .at(spot::of(&folder.file(), &format!("{item}/{id}"))));
     }
     let claim = if right == Some(true) { MARKED_RIGHT } else { "" }.to_owned();

@@ -11,7 +11,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, words};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::path::Path;
@@ -90,10 +90,10 @@ fn is_complete(root: &Root, section: &SectionFile) -> Result<(), Problem> {
     for name in root.list(&root.join(&section.folder))?.iter().map(|it| name_of(it)) {
         let file = format!("{}/{name}", section.folder);
         if name.ends_with(".tl") && !section.items.iter().any(|item| item.file == file) {
-            return Err(Problem::new(
-                format!("{file} is not on the shelf: add it"),
-                format!("没有列出{file}：请加上"),
-            ));
+            return Err(Problem::new(words!(
+                zh: "没有列出{file}：请加上",
+                en: "{file} is not on the shelf: add it",
+            )));
         }
     }
     Ok(())
@@ -113,7 +113,6 @@ fn item(root: &Root, item: ItemFile) -> Result<Item, Problem> {
 
 /// The timelines of the questions that people ask.
 pub fn of_questions(questions: &[Lesson]) -> Section {
-    let words = |zh: &str, en: &str| Words { zh: zh.to_owned(), en: en.to_owned() };
     let items = questions.iter().filter_map(|question| {
         let text = question.timelines.get("problem")?.clone();
         let (title, note) = (question.title.clone(), question.description.clone());
@@ -122,15 +121,14 @@ pub fn of_questions(questions: &[Lesson]) -> Section {
     });
     Section {
         id: "questions".to_owned(),
-        title: words("常见问题", "Questions people ask"),
-        note: words("每条时间线演示一个问题。", "Each timeline shows the problem."),
+        title: words!(zh: "常见问题", en: "Questions people ask"),
+        note: words!(zh: "每条时间线演示一个问题。", en: "Each timeline shows the problem."),
         items: items.collect(),
     }
 }
 
 /// The examples of the syntax reference.
 pub fn of_syntax(topics: &[Topic]) -> Section {
-    let words = |zh: &str, en: &str| Words { zh: zh.to_owned(), en: en.to_owned() };
     let items = topics.iter().filter_map(|topic| {
         let example = topic.example.as_ref()?;
         let (title, note, text) = (topic.title.clone(), example.note.clone(), example.text.clone());
@@ -138,10 +136,10 @@ pub fn of_syntax(topics: &[Topic]) -> Section {
     });
     Section {
         id: "syntax".to_owned(),
-        title: words("语法示例", "Syntax by example"),
-        note: words(
-            "语法参考里的时间线和程序。",
-            "The timelines and programs of the syntax reference.",
+        title: words!(zh: "语法示例", en: "Syntax by example"),
+        note: words!(
+            zh: "语法参考里的时间线和程序。",
+            en: "The timelines and programs of the syntax reference.",
         ),
         items: items.collect(),
     }

@@ -6,6 +6,7 @@ mod manifest;
 mod tests;
 
 use crate::{content::files::unreadable, problem::Problem};
+use fencelab_lesson::words;
 use manifest::{Manifest, hash_of};
 use std::{
     fs,
@@ -18,10 +19,10 @@ pub fn check_apart(lessons: &Path, out: &Path) -> Result<(), Problem> {
         return Ok(());
     }
     let lessons = lessons.display();
-    Err(Problem::new(
-        format!("the lessons ({lessons}) are inside this folder: choose another one for the site"),
-        format!("课程（{lessons}）就在这个文件夹里：给网站换一个文件夹"),
-    )
+    Err(Problem::new(words!(
+        zh: "课程（{lessons}）就在这个文件夹里：给网站换一个文件夹",
+        en: "the lessons ({lessons}) are inside this folder: choose another one for the site",
+    ))
     .at(out.display()))
 }
 
@@ -106,10 +107,10 @@ fn real(path: &Path) -> PathBuf {
 }
 
 fn in_the_way(path: &Path) -> Problem {
-    Problem::new(
-        "this isn't from an earlier build, and the site would overwrite it: move it, or choose another folder. \
+    Problem::new(words!(
+        zh: "网站要用这个名字，而现有的内容不是之前生成的：请把它移走，或者换一个文件夹。没有改动任何文件",
+        en: "this isn't from an earlier build, and the site would overwrite it: move it, or choose another folder. \
          Nothing was changed",
-        "网站要用这个名字，而现有的内容不是之前生成的：请把它移走，或者换一个文件夹。没有改动任何文件",
-    )
+    ))
     .at(path.display())
 }

@@ -3,14 +3,11 @@
 //! Each is a link to a folded list at the end of the page, so it works without scripts, in packages and on paper.
 //! web/loader/page/asides.ts shows the entry in place instead.
 
-use crate::{
-    content::{
-        book::Term,
-        link::{self, Target},
-    },
-    render::lang::pick,
+use crate::content::{
+    book::Term,
+    link::{self, Target},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 struct Source {
@@ -78,9 +75,9 @@ impl<'a> Asides<'a> {
     pub fn lists(&self, lang: Lang) -> Markup {
         let title = match (self.terms.is_empty(), self.sources.is_empty()) {
             (true, true) => return html! {},
-            (true, false) => pick(lang, "出处", "Sources"),
-            (false, true) => pick(lang, "术语", "Terms"),
-            (false, false) => pick(lang, "术语和出处", "Terms and sources"),
+            (true, false) => pick!(lang, zh: "出处", en: "Sources"),
+            (false, true) => pick!(lang, zh: "术语", en: "Terms"),
+            (false, false) => pick!(lang, zh: "术语和出处", en: "Terms and sources"),
         };
         let first_number = self.first_number.unwrap_or(1);
         html! {
@@ -88,7 +85,7 @@ impl<'a> Asides<'a> {
                 summary { (title) }
                 @for term in &self.terms {
                     p id={ "term:" (term.id) } {
-                        dfn { (term.word(lang)) } (pick(lang, "：", ": ")) (term.meaning.in_lang(lang))
+                        dfn { (term.word(lang)) } (pick!(lang, zh: "：", en: ": ")) (term.meaning.in_lang(lang))
                     }
                 }
                 @if !self.sources.is_empty() {

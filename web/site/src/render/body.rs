@@ -11,16 +11,14 @@ use crate::{
     problem::Problem,
     render::{
         asides::Asides,
-        code, comparison, connections, course, island,
-        lang::pick,
-        lesson_list, lists,
+        code, comparison, connections, course, island, lesson_list, lists,
         markdown::{Markdown, in_phrases},
         page::link,
         recipe, statement, steps,
         workers::Workers,
     },
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_playground::CaseStep;
 use maud::{Markup, html};
 
@@ -62,7 +60,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             }
             Block::Directive(it) => {
                 if is_opening_guess(it, prose) {
-                    let title = pick(lang, "先动手", "Try it first");
+                    let title = pick!(lang, zh: "先动手", en: "Try it first");
                     append(&mut sections, html! { h2.fl-said { (title) } });
                 }
                 let steps = steps::on_page(it, blocks.get(place + 1), lesson, &mut markdown, lang)?;
@@ -77,7 +75,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
     Ok(html! {
         h1 { (in_phrases(lesson.title.in_lang(lang))) }
         @if lesson.minutes > 0 {
-            p.minutes { (pick(lang, "约", "about ")) (lesson.minutes) (pick(lang, "分钟", " minutes")) }
+            p.minutes { (pick!(lang, zh: "约", en: "about ")) (lesson.minutes) (pick!(lang, zh: "分钟", en: " minutes")) }
         }
         (joined(&sections))
         (moved_levels(lesson, book, lang))
@@ -86,7 +84,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         (asides.lists(lang))
         @if !lesson.sources.is_empty() {
-            h2 { (pick(lang, "出处", "Sources")) }
+            h2 { (pick!(lang, zh: "出处", en: "Sources")) }
             ul { @for source in &lesson.sources { li { (link(&source.url, &source.name)) } } }
         }
     })
@@ -97,7 +95,7 @@ fn moved_levels(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     html! {
         @for filed in level::former_of(lesson, &book.levels, lang) {
             p.moved-level id={ "Level-" (filed.id()) } {
-                (pick(lang, "这一关已经移到了单独的页面：", "This level now has a page of its own: "))
+                (pick!(lang, zh: "这一关已经移到了单独的页面：", en: "This level now has a page of its own: "))
                 a href={ "../" (filed.path()) } { (filed.title().in_lang(lang)) }
             }
         }
@@ -118,7 +116,9 @@ fn moved_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
         @for (id, prefix) in moved {
             p.moved-question id={ "fl-" (lesson.id) "-" (id) "-stem" } {
                 a href={ (root) "embed/" (lesson.id) "/" (prefix) (id) "/" } {
-                    (pick(lang, "你要找的那道题已经移到了单独的页面 →", "The question that you're looking for now has a page of its own →"))
+                    (pick!(lang,
+                        zh: "你要找的那道题已经移到了单独的页面 →",
+                        en: "The question that you're looking for now has a page of its own →"))
                 }
             }
         }
@@ -211,10 +211,9 @@ fn lead_text(
         Some(block) if as_guess(block).is_some() => {
             let mut sections = vec![Section::default()];
             append_prose(&mut sections, events, prose, markdown);
-            let label = pick(
-                lang,
-                "猜过或跳过之后，这里会显示解释",
-                "Guess or skip to see the explanation",
+            let label = pick!(lang,
+                zh: "猜过或跳过之后，这里会显示解释",
+                en: "Guess or skip to see the explanation",
             );
             html! { div.after-guess data-cover=(label) { (joined(&sections)) } }
         }

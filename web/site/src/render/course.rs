@@ -2,16 +2,13 @@
 //!
 //! web/loader/course/course-marks.ts marks how far the reader has come.
 
-use crate::{
-    content::{
-        book::Book,
-        lesson::Lesson,
-        level::{self, Filed},
-        takeaway,
-    },
-    render::lang::pick,
+use crate::content::{
+    book::Book,
+    lesson::Lesson,
+    level::{self, Filed},
+    takeaway,
 };
-use fencelab::{say, wording::Lang};
+use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
 
 /// The id of the list of lessons. No heading gets one with a capital letter.
@@ -36,7 +33,9 @@ pub fn position(lesson: &Lesson, book: &Book) -> Option<Position> {
 pub fn start(book: &Book, lang: Lang) -> Markup {
     html! {
         @if let Some(first) = book.course().next() {
-            p { a.go data-continue href={ (first.id) "/" } { (pick(lang, "从第1课开始 →", "Start with lesson 1 →")) } }
+            p { a.go data-continue href={ (first.id) "/" } { (pick!(lang,
+                zh: "从第1课开始 →",
+                en: "Start with lesson 1 →")) } }
         }
     }
 }
@@ -71,8 +70,8 @@ pub struct NextLink {
 /// What comes after the last lesson.
 pub fn end(book: &Book, lang: Lang) -> NextLink {
     let (path, label) = match book.takeaway {
-        Some(_) => (takeaway::PATH, pick(lang, "领取你的卡片 →", "Get your card →")),
-        None => ("review/", pick(lang, "看看学得怎样 →", "See how you did →")),
+        Some(_) => (takeaway::PATH, pick!(lang, zh: "领取你的卡片 →", en: "Get your card →")),
+        None => ("review/", pick!(lang, zh: "看看学得怎样 →", en: "See how you did →")),
     };
     NextLink { path: path.to_owned(), label: label.to_owned() }
 }
@@ -95,11 +94,11 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     // Otherwise the solved level has the big button.
     let has_level = level::shown_in(lesson, &book.levels, lang).next().is_some();
     html! {
-        nav.steps aria-label=(pick(lang, "前后各课", "Before and after")) {
+        nav.steps aria-label=(pick!(lang, zh: "前后各课", en: "Before and after")) {
             @if let Some(before) = before {
                 a rel="prev" href={ "../" (before.id) "/" } { "← " (before.title.in_lang(lang)) }
             } @else {
-                a href="../" { (pick(lang, "← 返回", "← Back")) }
+                a href="../" { (pick!(lang, zh: "← 返回", en: "← Back")) }
             }
             @if let Some(NextLink { path, label }) = in_course {
                 a.go.quiet[has_level] rel="next" href={ "../" (path) } { (label) }

@@ -7,9 +7,9 @@ use crate::{
         level::Filed,
     },
     problem::Problem,
-    render::{connections, island, lang::pick, steps},
+    render::{connections, island, steps},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_playground::Setup;
 use maud::{Markup, html};
 
@@ -64,15 +64,15 @@ pub fn own(lang: Lang, has_lab: bool) -> Markup {
     html! {
         div data-own="" {
             p {
-                (pick(lang,
-                    "这里显示链接里的时间线，可是这个网址里没有，或者不完整。请在演练场里重新复制链接，把#和它后面的部分接在这个网址后面。",
-                    "This page shows the timeline from a link, but this address has none, or it's incomplete. Copy the link in the lab again, and add everything from the # on to this address."))
+                (pick!(lang,
+                    zh: "这里显示链接里的时间线，可是这个网址里没有，或者不完整。请在演练场里重新复制链接，把#和它后面的部分接在这个网址后面。",
+                    en: "This page shows the timeline from a link, but this address has none, or it's incomplete. Copy the link in the lab again, and add everything from the # on to this address."))
             }
         }
         @if has_lab {
-            (back("../lab/", pick(lang, "演练场", "Lab")))
+            (back("../lab/", pick!(lang, zh: "演练场", en: "Lab")))
         } @else {
-            (back("../", pick(lang, "课程", "Lessons")))
+            (back("../", pick!(lang, zh: "课程", en: "Lessons")))
         }
     }
 }

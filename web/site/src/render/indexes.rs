@@ -2,9 +2,9 @@
 
 use crate::{
     content::book::Book,
-    render::{comparison, glossary, guide, lang::pick, lesson_list, lists, syntax},
+    render::{comparison, glossary, guide, lesson_list, lists, syntax},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// One of these pages.
@@ -20,35 +20,31 @@ pub struct Index<'a> {
 /// Those that have something to list.
 pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
     let field = (
-        pick(lang, "各系统对照", "Field notes"),
-        pick(
-            lang,
-            "什么能当令牌，在哪里校验，恢复后会不会倒退。",
-            "What can be the token in each system, where it's checked, and whether it can go backward after a restore.",
+        pick!(lang, zh: "各系统对照", en: "Field notes"),
+        pick!(lang,
+            zh: "什么能当令牌，在哪里校验，恢复后会不会倒退。",
+            en: "What can be the token in each system, where it's checked, and whether it can go backward after a restore.",
         ),
     );
     let questions = (
-        pick(lang, "常见问题", "Questions"),
-        pick(
-            lang,
-            "按你看到的现象找。每一页先给答案，再讲经过和解决办法。",
-            "Look for what you see. Each page has the answer, how it happens, and the fix.",
+        pick!(lang, zh: "常见问题", en: "Questions"),
+        pick!(lang,
+            zh: "按你看到的现象找。每一页先给答案，再讲经过和解决办法。",
+            en: "Look for what you see. Each page has the answer, how it happens, and the fix.",
         ),
     );
     let incidents = (
-        pick(lang, "真实事故", "Incidents"),
-        pick(
-            lang,
-            "真实项目的缺陷报告：一步步看哪里出了错，怎样才能避免。",
-            "Bug reports from real projects: what went wrong, step by step, and what would have stopped it.",
+        pick!(lang, zh: "真实事故", en: "Incidents"),
+        pick!(lang,
+            zh: "真实项目的缺陷报告：一步步看哪里出了错，怎样才能避免。",
+            en: "Bug reports from real projects: what went wrong, step by step, and what would have stopped it.",
         ),
     );
     let words = (
-        pick(lang, "词汇表", "Glossary"),
-        pick(
-            lang,
-            "租约、令牌、水位等术语，中英对照。",
-            "Lease, token, watermark and other terms, in English and Chinese.",
+        pick!(lang, zh: "词汇表", en: "Glossary"),
+        pick!(lang,
+            zh: "租约、令牌、水位等术语，中英对照。",
+            en: "Lease, token, watermark and other terms, in English and Chinese.",
         ),
     );
     let mut all = Vec::new();

@@ -8,14 +8,10 @@ use crate::{
         level::{self, Filed, LevelKind},
     },
     problem::Problem,
-    render::{
-        highlight,
-        lang::{html_lang, pick},
-        onward,
-        steps::plain_list,
-    },
+    render::{highlight, lang::html_lang, onward, steps::plain_list},
 };
 use fencelab::{
+    pick,
     sim::EventId,
     timeline::parse,
     wording::{self, Lang},
@@ -425,7 +421,9 @@ fn island(still: &str, data: &Value, lang: Lang) -> Markup {
 fn without_script(lang: Lang) -> Markup {
     html! {
         p.fl-note.fl-note-scripts hidden {
-            (pick(lang, "页面的脚本没有运行，这里只能看，不能动手。", "The page's scripts didn't run, so you can read this but not use it."))
+            (pick!(lang,
+                zh: "页面的脚本没有运行，这里只能看，不能动手。",
+                en: "The page's scripts didn't run, so you can read this but not use it."))
         }
     }
 }

@@ -6,12 +6,9 @@ use crate::{
         cases::{Case, Design, Number, Numbers, Unit},
         shelf::{self, Section, Shelf},
     },
-    render::{
-        check_sql, island,
-        lang::{other, pick},
-    },
+    render::{check_sql, island, lang::other},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_playground::{LabPage, ShelfEntry, ShelfSection, Start, cases};
 use maud::{Markup, html};
 
@@ -71,8 +68,8 @@ pub fn examples(book: &Book, shelf: &Shelf, lang: Lang) -> Vec<ShelfSection> {
     };
     let cases = book.cases.iter().filter_map(|case| case_entry(case, lang)).collect();
     let mut sections = vec![
-        section("new", pick(lang, "从头开始", "Start anew"), first_entries(shelf, lang)),
-        section("cases", pick(lang, "你遇到了什么情况？", "What happened to you?"), cases),
+        section("new", pick!(lang, zh: "从头开始", en: "Start anew"), first_entries(shelf, lang)),
+        section("cases", pick!(lang, zh: "你遇到了什么情况？", en: "What happened to you?"), cases),
         section("sql", check_sql::about(lang).0, check_sql::samples::all(lang).into()),
     ];
     sections.extend(shelf.sections.iter().map(|section| folded(section, lang)));
@@ -92,21 +89,19 @@ fn first_entries(shelf: &Shelf, lang: Lang) -> Vec<ShelfEntry> {
     vec![
         entry(
             "blank",
-            pick(lang, "空白时间线", "A blank timeline"),
-            pick(
-                lang,
-                "一把锁、一个存储、两个客户端。步骤由你来加。",
-                "A lock, a store and two clients. You add the steps.",
+            pick!(lang, zh: "空白时间线", en: "A blank timeline"),
+            pick!(lang,
+                zh: "一把锁、一个存储、两个客户端。步骤由你来加。",
+                en: "A lock, a store and two clients. You add the steps.",
             ),
             &shelf::blank(lang),
         ),
         entry(
             "first",
-            pick(lang, "默认示例", "The lab's first story"),
-            pick(
-                lang,
-                "第一次打开演练场时看到的那条时间线。",
-                "The timeline that the lab shows on your first visit.",
+            pick!(lang, zh: "默认示例", en: "The lab's first story"),
+            pick!(lang,
+                zh: "第一次打开演练场时看到的那条时间线。",
+                en: "The timeline that the lab shows on your first visit.",
             ),
             shelf.start.in_lang(lang),
         ),
@@ -168,8 +163,8 @@ fn design(case: &Case, design: &Design, lang: Lang) -> cases::Design {
 
 fn number(number: &Number, lang: Lang) -> cases::CaseNumber {
     let unit = match number.unit {
-        Some(Unit::S) => pick(lang, "秒", "s"),
-        Some(Unit::Items) => pick(lang, "件", "items"),
+        Some(Unit::S) => pick!(lang, zh: "秒", en: "s"),
+        Some(Unit::Items) => pick!(lang, zh: "件", en: "items"),
         None => "",
     };
     cases::CaseNumber {

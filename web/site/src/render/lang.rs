@@ -25,11 +25,3 @@ pub fn other(lang: Lang) -> Lang {
         Lang::En => Lang::Zh,
     }
 }
-
-/// One of two short texts.
-pub fn pick<'a>(lang: Lang, zh: &'a str, en: &'a str) -> &'a str {
-    match lang {
-        Lang::Zh => zh,
-        Lang::En => en,
-    }
-}

@@ -5,11 +5,10 @@ use crate::{
     render::{
         check_sql,
         course::{LESSONS_ID, end, item_ids, level_ids},
-        lang::pick,
         level_pages,
     },
 };
-use fencelab::{say, wording::Lang};
+use fencelab::{pick, say, wording::Lang};
 use fencelab_lesson::DAYS_MAX;
 use maud::{Markup, html};
 
@@ -28,7 +27,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
             }
         }
         p.due data-due=(DAYS_MAX) {
-            a href="review/" { (pick(lang, "复习", "Review")) }
+            a href="review/" { (pick!(lang, zh: "复习", en: "Review")) }
         }
         ul.places {
             @if !book.levels.is_empty() {
@@ -36,7 +35,10 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
             }
             @if book.shelf.is_some() {
                 (place(check_sql::PATH, check_sql::about(lang)))
-                (place("lab/", (pick(lang, "演练场", "Lab"), pick(lang, "写自己的时间线，或者改一条示例。", "Write your own timeline, or change an example."))))
+                (place("lab/", (pick!(lang, zh: "演练场", en: "Lab"), pick!(lang,
+                    zh: "写自己的时间线，或者改一条示例。",
+                    en: "Write your own timeline, or change an example.",
+                ))))
             }
         }
     }
@@ -51,9 +53,13 @@ fn effort(lesson: &Lesson, book: &Book, lang: Lang) -> String {
     let minutes = lesson.minutes;
     let time = (minutes > 0).then(|| say!(lang, zh: "{minutes}分钟", en: "{minutes} min"));
     let task = match level::shown_in(lesson, &book.levels, lang).next() {
-        Some(filed) if filed.is_challenge() => Some(pick(lang, "自己写SQL", "write the SQL")),
-        Some(_) => Some(pick(lang, "评审一个PR", "review a pull request")),
-        None => lesson.interview.as_ref().map(|_| pick(lang, "模拟面试", "mock interview")),
+        Some(filed) if filed.is_challenge() => {
+            Some(pick!(lang, zh: "自己写SQL", en: "write the SQL"))
+        }
+        Some(_) => Some(pick!(lang, zh: "评审一个PR", en: "review a pull request")),
+        None => {
+            lesson.interview.as_ref().map(|_| pick!(lang, zh: "模拟面试", en: "mock interview"))
+        }
     };
     time.into_iter().chain(task.map(str::to_owned)).collect::<Vec<_>>().join(" · ")
 }

@@ -5,9 +5,9 @@ use crate::{
         book::Book,
         level::{self, Filed},
     },
-    render::{code, island, lang::pick, markdown::in_phrases},
+    render::{code, island, markdown::in_phrases},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
 
 /// The title and description of the list.
@@ -26,7 +26,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 
 /// What a level is called among others.
 pub fn name(filed: &Filed, lang: Lang) -> String {
-    let kind = if filed.is_challenge() { pick(lang, "SQL：", "SQL: ") } else { "" };
+    let kind = if filed.is_challenge() { pick!(lang, zh: "SQL：", en: "SQL: ") } else { "" };
     format!("{kind}{}", filed.title().in_lang(lang))
 }
 
@@ -40,14 +40,16 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
         div.levels {
             @if let Some(first) = book.levels.first() {
                 div.levels-top {
-                    a.go href={ (first.id()) "/" } { (pick(lang, "从第1关开始 →", "Start with level 1 →")) }
+                    a.go href={ (first.id()) "/" } { (pick!(lang, zh: "从第1关开始 →", en: "Start with level 1 →")) }
                     (count(numbered.len(), lang))
                 }
             }
             @for levels in numbered.chunk_by(|(_, one), (_, next)| one.chapter == next.chapter) {
                 (chapter(levels, lang))
             }
-            p.levels-key { (pick(lang, "一次答对、不看提示，可得一颗星★；重玩时做到，可得一颗重玩星☆。", "Solve a level at the first try, without hints, to earn a star ★. Do it when you play again to earn a replay star ☆.")) }
+            p.levels-key { (pick!(lang,
+                zh: "一次答对、不看提示，可得一颗星★；重玩时做到，可得一颗重玩星☆。",
+                en: "Solve a level at the first try, without hints, to earn a star ★. Do it when you play again to earn a replay star ☆.")) }
         }
     }
 }
@@ -55,7 +57,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
 /// Without scripts, nobody knows how many are solved.
 fn count(levels: usize, lang: Lang) -> Markup {
     let unit = if levels == 1 { " level" } else { " levels" };
-    html! { span.levels-count { (levels) (pick(lang, "关", unit)) } }
+    html! { span.levels-count { (levels) (say!(lang, zh: "关", en: "{unit}")) } }
 }
 
 /// Levels in a row that name the same chapter, or none, each with its number.
@@ -87,10 +89,10 @@ pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
     html! {
         h1 { (filed.title().in_lang(lang)) }
         (island::level(None, filed, book, lang))
-        nav.steps aria-label=(pick(lang, "其他页面", "Other pages")) {
-            a href="../" { (pick(lang, "← 全部关卡", "← All levels")) }
+        nav.steps aria-label=(pick!(lang, zh: "其他页面", en: "Other pages")) {
+            a href="../" { (pick!(lang, zh: "← 全部关卡", en: "← All levels")) }
             @if let Some(lesson) = book.lessons.iter().find(|it| !it.is_front() && shows(it)) {
-                a href={ "../../" (lesson.id) "/" } { (pick(lang, "对应的课程", "The lesson on this")) }
+                a href={ "../../" (lesson.id) "/" } { (pick!(lang, zh: "对应的课程", en: "The lesson on this")) }
             }
         }
     }
@@ -102,7 +104,7 @@ pub fn of_question(path: &str, book: &Book, lang: Lang) -> Markup {
     html! {
         @for filed in book.levels.iter().filter(is_its) {
             p.to-level {
-                (pick(lang, "这样的PR，你会批准吗？", "Would you approve this pull request? "))
+                (pick!(lang, zh: "这样的PR，你会批准吗？", en: "Would you approve this pull request? "))
                 a href={ "../../" (filed.path()) } { (filed.title().in_lang(lang)) }
             }
         }

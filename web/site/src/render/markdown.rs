@@ -6,9 +6,9 @@ use crate::{
         link::is_link,
         prose::{Heading, Placed, Prose, html::LINK_TYPE},
     },
-    render::{asides::Asides, code, lang::pick, sanitize::sanitized, workers::Workers},
+    render::{asides::Asides, code, sanitize::sanitized, workers::Workers},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_lesson::phrases;
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Tag, TagEnd, html::push_html};
@@ -120,11 +120,11 @@ impl<'a> Markdown<'a> {
     /// The footnotes of the page, in the order of their numbers.
     pub fn footnotes(&mut self, texts: &[&[Placed]]) -> Markup {
         html! {
-            ol.footnotes aria-label=(pick(self.lang, "脚注", "Footnotes")) {
+            ol.footnotes aria-label=(pick!(self.lang, zh: "脚注", en: "Footnotes")) {
                 @for (number, text) in (1..).zip(texts) {
                     li id={ "fn:" (number) } {
                         (self.html(text))
-                        a href={ "#fnref:" (number) } { (pick(self.lang, "返回正文", "Back to the text")) }
+                        a href={ "#fnref:" (number) } { (pick!(self.lang, zh: "返回正文", en: "Back to the text")) }
                     }
                 }
             }

@@ -1,7 +1,6 @@
 //! The licences of the code that pages load. Each site and each SCORM package has a copy.
 
-use crate::render::lang::pick;
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// Its name at the root of a site or a package. Authors' own files share that folder.
@@ -11,7 +10,7 @@ pub const FILE: &str = "fencelab-notices.txt";
 pub const TEXT: &str = concat!("\u{feff}", include_str!("../../../../notices/site.txt"));
 
 pub fn label(lang: Lang) -> &'static str {
-    pick(lang, "第三方软件的许可证", "Third-party licences")
+    pick!(lang, zh: "第三方软件的许可证", en: "Third-party licences")
 }
 
 /// The link in a package, which has no footer. Leaving the page would end the student's attempt,
@@ -20,7 +19,7 @@ pub fn in_package(lang: Lang) -> Markup {
     html! {
         footer.site {
             p {
-                (pick(lang, "用Fencelab制作。", "Made with Fencelab. "))
+                (pick!(lang, zh: "用Fencelab制作。", en: "Made with Fencelab. "))
                 a href=(FILE) target="_blank" { (label(lang)) }
             }
         }

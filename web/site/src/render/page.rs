@@ -4,15 +4,10 @@ mod header;
 
 use crate::{
     content::{book::Author, link::is_link},
-    render::{
-        course::Position,
-        lab,
-        lang::{html_lang, pick},
-        notices,
-        place::Place,
-    },
+    render::{course::Position, lab, lang::html_lang, notices, place::Place},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
+use fencelab_lesson::{Words, words};
 use header::header;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Deserialize;
@@ -147,7 +142,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                 meta property="og:site_name" content=(NAME);
                 meta property="og:title" content=(page.title);
                 meta property="og:description" content=(page.description);
-                meta property="og:locale" content=(pick(page.lang, "zh_CN", "en_GB"));
+                meta property="og:locale" content=(pick!(page.lang, zh: "zh_CN", en: "en_GB"));
                 @if page.address.is_none() { meta name="robots" content="noindex"; } @else if site.langs.len() > 1 {
                     @for lang in &site.langs {
                         link rel="alternate" hreflang=(html_lang(*lang)) href=(alternate(page, *lang, place));
@@ -165,13 +160,13 @@ pub fn document(page: &Page, site: &Site) -> String {
             body class=(page.class) data-alone[page.is_alone] data-link-page=[link_page(page, site)]
                 data-syntax-page=[way_to("syntax", page, site).filter(|_| site.has_syntax)] {
                 @if !page.is_alone {
-                    a.skip href="#content" { (pick(page.lang, "跳到正文", "Skip to the text")) }
+                    a.skip href="#content" { (pick!(page.lang, zh: "跳到正文", en: "Skip to the text")) }
                     (header(page, site))
                 }
                 p.unstyled {
-                    (pick(page.lang,
-                        "页面的样式文件没有加载，图暂时不显示。请重新加载页面。",
-                        "This page's style sheet didn't load, so its pictures are hidden. Try reloading the page."))
+                    (pick!(page.lang,
+                        zh: "页面的样式文件没有加载，图暂时不显示。请重新加载页面。",
+                        en: "This page's style sheet didn't load, so its pictures are hidden. Try reloading the page."))
                 }
                 // In a page that has a main part, too.
                 main.prose #content aria-label=[page.is_alone.then_some(title.as_str())] { (without_scripts(page.lang)) (page.body) }
@@ -199,10 +194,9 @@ fn way_to(folder: &str, page: &Page, site: &Site) -> Option<String> {
 /// The preview picture of a shared link: the page's own, or the one of the whole site. Its text is for readers who
 /// can't see it.
 fn card(place: &Place, page: &Page) -> Markup {
-    let of_site = pick(
-        page.lang,
-        "时间线：A暂停到租约过期之后，B拿到锁和令牌42并写入；A醒来，用令牌41写入，覆盖了B。",
-        "A timeline: A is paused until after its lease has expired. B gets the lock with token 42 and writes. A wakes up and overwrites it with token 41.",
+    let of_site = pick!(page.lang,
+        zh: "时间线：A暂停到租约过期之后，B拿到锁和令牌42并写入；A醒来，用令牌41写入，覆盖了B。",
+        en: "A timeline: A is paused until after its lease has expired. B gets the lock with token 42 and writes. A wakes up and overwrites it with token 41.",
     );
     let folder = page.address.as_ref().filter(|_| page.has_card);
     let alt = if folder.is_some() { page.description } else { of_site };
@@ -229,9 +223,9 @@ fn alternate(page: &Page, lang: Lang, place: &Place) -> String {
 fn without_scripts(lang: Lang) -> Markup {
     html! {
         p.fl-note.fl-note-scripts hidden {
-            (pick(lang,
-                "这一页的脚本没有运行，内容都能看，但时间线不能改，题目不能答。请打开JavaScript，或者重新加载页面。如果页面嵌在别的网站里，请那个网站在iframe的sandbox里加上allow-scripts和allow-same-origin。如果这个网站归你管，请检查内容安全策略（CSP）是否允许脚本。",
-                "This page's scripts didn't run, so you can read everything but change nothing. Turn on JavaScript or reload the page. If the page is in a frame, the site around it has to add allow-scripts and allow-same-origin to the frame's sandbox attribute. If you run this site, check that its Content-Security-Policy allows scripts."))
+            (pick!(lang,
+                zh: "这一页的脚本没有运行，内容都能看，但时间线不能改，题目不能答。请打开JavaScript，或者重新加载页面。如果页面嵌在别的网站里，请那个网站在iframe的sandbox里加上allow-scripts和allow-same-origin。如果这个网站归你管，请检查内容安全策略（CSP）是否允许脚本。",
+                en: "This page's scripts didn't run, so you can read everything but change nothing. Turn on JavaScript or reload the page. If the page is in a frame, the site around it has to add allow-scripts and allow-same-origin to the frame's sandbox attribute. If you run this site, check that its Content-Security-Policy allows scripts."))
         }
     }
 }
@@ -244,27 +238,33 @@ fn small_print(page: &Page, site: &Site) -> Markup {
             // What others write has the licence that they choose.
             @match site.author {
                 Author::Project => {
-                    (pick(lang, "文字与时间线：", "Text and timelines: "))
+                    (pick!(lang, zh: "文字与时间线：", en: "Text and timelines: "))
                     a href="https://creativecommons.org/licenses/by/4.0/" { "CC BY 4.0" }
-                    (pick(lang, "。代码：MIT或Apache-2.0。", ". Code: MIT or Apache-2.0. "))
+                    (pick!(lang, zh: "。代码：MIT或Apache-2.0。", en: ". Code: MIT or Apache-2.0. "))
                 }
                 Author::Anybody => {
-                    (pick(lang, "用Fencelab制作，其代码：MIT或Apache-2.0。", "Made with Fencelab, whose code is under MIT or Apache-2.0. "))
+                    (pick!(lang,
+                        zh: "用Fencelab制作，其代码：MIT或Apache-2.0。",
+                        en: "Made with Fencelab, whose code is under MIT or Apache-2.0. "))
                     @if site.borrowed.iter().any(|it| it == page.path) {
-                        (pick(lang, "本页有Fencelab课程的内容：", "This page has parts of Fencelab's course: "))
+                        (pick!(lang,
+                            zh: "本页有Fencelab课程的内容：",
+                            en: "This page has parts of Fencelab's course: "))
                         a href="https://creativecommons.org/licenses/by/4.0/" { "CC BY 4.0" }
-                        (pick(lang, "。", ". "))
+                        (pick!(lang, zh: "。", en: ". "))
                     }
                 }
             }
             a href={ (page.root) (notices::FILE) } { (notices::label(lang)) }
-            (pick(lang, "。", ". "))
-            @if let Some(source) = &site.source { a href=(source) { (pick(lang, "源码", "Source")) } }
+            (pick!(lang, zh: "。", en: ". "))
+            @if let Some(source) = &site.source { a href=(source) { (pick!(lang, zh: "源码", en: "Source")) } }
         }
         p {
-            (pick(lang, "没有第三方请求。你的改动只保存在这个浏览器里。", "No third-party requests. Your changes stay in this browser. "))
+            (pick!(lang,
+                zh: "没有第三方请求。你的改动只保存在这个浏览器里。",
+                en: "No third-party requests. Your changes stay in this browser. "))
             @if site.has_teach {
-                a href={ (page.root) (lang.as_tag()) "/teach/" } { (pick(lang, "用它来讲课", "Teach with it")) }
+                a href={ (page.root) (lang.as_tag()) "/teach/" } { (pick!(lang, zh: "用它来讲课", en: "Teach with it")) }
             }
         }
     }
@@ -291,7 +291,7 @@ pub fn languages<'a>(about: impl Fn(Lang) -> (&'a str, &'a str), site: &Site) ->
             section lang=(html_lang(lang)) {
                 h1 { (about(lang).0) }
                 p { (about(lang).1) }
-                p { a.go data-choose=(lang.as_tag()) href={ (lang.as_tag()) "/" } { (pick(lang, "用中文开始", "Start in English")) } }
+                p { a.go data-choose=(lang.as_tag()) href={ (lang.as_tag()) "/" } { (pick!(lang, zh: "用中文开始", en: "Start in English")) } }
             }
         }
     };
@@ -330,36 +330,39 @@ fn only_language(title: &str, lang: Lang) -> String {
 /// The page for addresses that don't exist. It can be shown at any depth, so its links start at the
 /// site's folder on the host.
 pub fn not_found(site: &Site) -> String {
-    let what = ["这里没有页面", "There is no page here"];
-    let why = [
-        "网址写错了，或者这一课、这种语言还没有。",
-        "The address is wrong, or this lesson doesn't exist in this language yet.",
-    ];
-    nowhere(site, "404", &site.place.folder, what, why)
+    let what = words!(zh: "这里没有页面", en: "There is no page here");
+    let why = words!(
+        zh: "网址写错了，或者这一课、这种语言还没有。",
+        en: "The address is wrong, or this lesson doesn't exist in this language yet.",
+    );
+    nowhere(site, "404", &site.place.folder, &what, &why)
 }
 
 /// The page that a browser shows if there's no network and it hasn't stored the requested page. It
 /// is always at `offline/`, so its links can be relative.
 pub fn no_network(site: &Site) -> String {
-    let what = ["没有网络，这一页也没有保存", "You're offline, and this page isn't saved"];
-    let why = [
-        "浏览器只保存了你所用语言的页面。联网后返回上一页，再点一次。",
-        "Only pages in the language you read are saved. Go back, and try again when you're online.",
-    ];
-    nowhere(site, "没有网络 · No network", "../", what, why)
+    let what = words!(
+        zh: "没有网络，这一页也没有保存",
+        en: "You're offline, and this page isn't saved",
+    );
+    let why = words!(
+        zh: "浏览器只保存了你所用语言的页面。联网后返回上一页，再点一次。",
+        en: "Only pages in the language you read are saved. Go back, and try again when you're online.",
+    );
+    nowhere(site, "没有网络 · No network", "../", &what, &why)
 }
 
 /// A page shown in place of another, in both languages: what's wrong, why, and links back, which
 /// start at `root`.
-fn nowhere(site: &Site, title: &str, root: &str, what: [&str; 2], why: [&str; 2]) -> String {
+fn nowhere(site: &Site, title: &str, root: &str, what: &Words, why: &Words) -> String {
     let body = html! {
         @for lang in site.langs.iter().copied() {
             section lang=(html_lang(lang)) {
-                h1 { (pick(lang, what[0], what[1])) }
-                p { (pick(lang, why[0], why[1])) }
+                h1 { (what.in_lang(lang)) }
+                p { (why.in_lang(lang)) }
                 p {
                     a.go href={ (root) (lang.as_tag()) "/" } {
-                        (pick(lang, "回到中文首页", "To the English front page"))
+                        (pick!(lang, zh: "回到中文首页", en: "To the English front page"))
                     }
                 }
             }

@@ -2,6 +2,7 @@
 
 use crate::{problem::Problem, render::lang::html_lang};
 use fencelab::wording::Lang;
+use fencelab_lesson::words;
 use html_escape::encode_double_quoted_attribute as escape;
 use std::fmt::Write;
 
@@ -31,10 +32,10 @@ impl Place {
             (has_host || *slash == 0) && text.ends_with('/') && !text.contains(['?', '#', ' '])
         });
         let slash = good.ok_or_else(|| {
-            Problem::new(
-                format!("--base is /folder/ or https://host/folder/, not `{text}`"),
-                "--base写成/folder/或https://host/folder/",
-            )
+            Problem::new(words!(
+                zh: "--base写成/folder/或https://host/folder/",
+                en: "--base is /folder/ or https://host/folder/, not `{text}`",
+            ))
         })?;
         Ok(Self { host: text[..slash].to_owned(), folder: text[slash..].to_owned() })
     }

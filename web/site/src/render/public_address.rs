@@ -1,7 +1,6 @@
 //! The instructor page's warning that it's open at an address that students can't reach. The page's script shows it.
 
-use crate::render::lang::pick;
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// The warning, with a field for the site's public address.
@@ -10,17 +9,19 @@ pub fn form(lang: Lang) -> Markup {
         section #address data-address hidden {
             div.address-note {
                 p.where role="status" {}
-                label for="public-address" { (pick(lang, "学生访问本站的网址", "The address where students find this site")) }
+                label for="public-address" { (pick!(lang,
+                    zh: "学生访问本站的网址",
+                    en: "The address where students find this site")) }
                 p.fields {
                     input #public-address type="text" inputmode="url" placeholder="https://example.org/fencelab/"
                         autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby="address-problem";
-                    button type="button" { (pick(lang, "使用这个网址", "Use this address")) }
+                    button type="button" { (pick!(lang, zh: "使用这个网址", en: "Use this address")) }
                 }
                 p #address-problem role="alert" {}
                 p.hint {
-                    (pick(lang,
-                        "还没有这样的网址？随命令附带的docs/install.md讲了怎样部署。SCORM课件包、幻灯片和打印的试卷不需要网址。",
-                        "No such address yet? docs/install.md, which comes with the command, says how to host the site. SCORM packages, slides and printed sheets need none."))
+                    (pick!(lang,
+                        zh: "还没有这样的网址？随命令附带的docs/install.md讲了怎样部署。SCORM课件包、幻灯片和打印的试卷不需要网址。",
+                        en: "No such address yet? docs/install.md, which comes with the command, says how to host the site. SCORM packages, slides and printed sheets need none."))
                 }
             }
         }
@@ -31,8 +32,10 @@ pub fn form(lang: Lang) -> Markup {
 pub fn reminder(lang: Lang) -> Markup {
     html! {
         p.address-note data-address-reminder hidden {
-            (pick(lang, "每道题都带一个本站的链接，学生可能打不开。", "Each question links to this site, which students may not be able to open. "))
-            a href="#address" { (pick(lang, "先填写公开网址", "Enter its public address first")) }
+            (pick!(lang,
+                zh: "每道题都带一个本站的链接，学生可能打不开。",
+                en: "Each question links to this site, which students may not be able to open. "))
+            a href="#address" { (pick!(lang, zh: "先填写公开网址", en: "Enter its public address first")) }
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use crate::{
     content::recipe::{Recipe, Results},
-    render::{code, lang::pick, markdown::short_text},
+    render::{code, markdown::short_text},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// A recipe with the servers that it ran on, its call, and its note. Its comments are in one language
@@ -17,10 +17,10 @@ pub fn text(Recipe { name, text, note, servers }: &Recipe, lang: Lang) -> Markup
         text.lines().partition(|line| line.starts_with("--") || line.starts_with('#'));
     let call = comments.iter().find_map(|line| Some(line.split_once(" Call: ")?.1));
     let (_, file_name) = name.split_once('/').unwrap_or_default();
-    let servers = servers.join(pick(lang, "、", " and "));
+    let servers = servers.join(pick!(lang, zh: "、", en: " and "));
     html! {
         p.recipe-name {
-            span translate="no" { (file_name) } " · " (pick(lang, "实测：", "run on ")) (servers)
+            span translate="no" { (file_name) } " · " (pick!(lang, zh: "实测：", en: "run on ")) (servers)
         }
         (code(&lines.join("\n")))
         @if let Some(call) = call { (code::block(call.trim(), "sh")) }
@@ -33,11 +33,11 @@ pub fn results(Results { server, rows }: &Results, lang: Lang) -> Markup {
     html! {
         div.wide.table tabindex="0" {
             table {
-                caption { (pick(lang, "实测：", "As answered by ")) (server) }
+                caption { (pick!(lang, zh: "实测：", en: "As answered by ")) (server) }
                 thead { tr {
-                    th scope="col" { (pick(lang, "写过的令牌", "Last token")) }
-                    th scope="col" { (pick(lang, "这次的令牌", "Your token")) }
-                    th scope="col" { (pick(lang, "结果", "Your write")) }
+                    th scope="col" { (pick!(lang, zh: "写过的令牌", en: "Last token")) }
+                    th scope="col" { (pick!(lang, zh: "这次的令牌", en: "Your token")) }
+                    th scope="col" { (pick!(lang, zh: "结果", en: "Your write")) }
                 } }
                 tbody {
                     @for (last, own, answer) in rows {
@@ -51,9 +51,9 @@ pub fn results(Results { server, rows }: &Results, lang: Lang) -> Markup {
 
 fn told(answer: &str, lang: Lang) -> &str {
     match answer {
-        "accepted" => pick(lang, "接受", "accepted"),
-        "stale" => pick(lang, "拒绝：令牌过时", "rejected: stale"),
-        "duplicate" => pick(lang, "拒绝：这个令牌用过了", "rejected: this token was used"),
+        "accepted" => pick!(lang, zh: "接受", en: "accepted"),
+        "stale" => pick!(lang, zh: "拒绝：令牌过时", en: "rejected: stale"),
+        "duplicate" => pick!(lang, zh: "拒绝：这个令牌用过了", en: "rejected: this token was used"),
         other => other,
     }
 }

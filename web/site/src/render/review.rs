@@ -7,12 +7,9 @@ use crate::{
         practice,
         topic::{self, Topic},
     },
-    render::{
-        code,
-        lang::{html_lang, pick},
-    },
+    render::{code, lang::html_lang},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{DAYS_MAX, ItemView, interview::missed_point};
 use maud::{Markup, html};
 use serde_json::{Value, json};
@@ -35,39 +32,43 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         div data-review {
             p.practice {}
             section data-ideas="held" {
-                h2 { (pick(lang, "再练一练", "Worth another try")) }
-                p { (pick(lang, "这些你答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。", "You got these wrong, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
+                h2 { (pick!(lang, zh: "再练一练", en: "Worth another try")) }
+                p { (pick!(lang,
+                    zh: "这些你答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。",
+                    en: "You got these wrong, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
                 ul {}
             }
             section data-ideas="known" {
-                h2 { (pick(lang, "你答对的", "What you got right")) }
+                h2 { (pick!(lang, zh: "你答对的", en: "What you got right")) }
                 ul {}
             }
             details data-ideas="new" {
-                summary { (pick(lang, "还没做过的", "Not tried yet")) }
+                summary { (pick!(lang, zh: "还没做过的", en: "Not tried yet")) }
                 ul { @for topic in &topic::all(book) { (idea(topic, book, lang)) } }
             }
         }
-        h2 { (pick(lang, "多久复习一次", "When questions come back")) }
-        p.nothing-due { (pick(lang, "答过的题到期后，会自动出现在本页开头。", "Questions come back at the top of this page when they're due.")) }
+        h2 { (pick!(lang, zh: "多久复习一次", en: "When questions come back")) }
+        p.nothing-due { (pick!(lang,
+            zh: "答过的题到期后，会自动出现在本页开头。",
+            en: "Questions come back at the top of this page when they're due.")) }
         p {
             @if !book.beliefs.is_empty() {
-                (pick(lang, "每次都换一道题。", "You get a different question each time. "))
+                (pick!(lang, zh: "每次都换一道题。", en: "You get a different question each time. "))
             }
-            (pick(lang,
-                "答对了，就隔更久再问：1、3、8、21、60天。猜对的，间隔不变。答错了，1天后再问。",
-                "Each time you're right, the gap grows: 1, 3, 8, 21, then 60 days. After a lucky guess, it stays the same. After a wrong answer, it's back to 1 day."))
+            (pick!(lang,
+                zh: "答对了，就隔更久再问：1、3、8、21、60天。猜对的，间隔不变。答错了，1天后再问。",
+                en: "Each time you're right, the gap grows: 1, 3, 8, 21, then 60 days. After a lucky guess, it stays the same. After a wrong answer, it's back to 1 day."))
         }
-        h2 { (pick(lang, "你的进度", "Your progress")) }
+        h2 { (pick!(lang, zh: "你的进度", en: "Your progress")) }
         p {
-            (pick(lang,
-                "进度只保存在这个浏览器里。换设备时，可以存成文件再导入。",
-                "Your progress is only in this browser. To move it to another one, save it to a file."))
+            (pick!(lang,
+                zh: "进度只保存在这个浏览器里。换设备时，可以存成文件再导入。",
+                en: "Your progress is only in this browser. To move it to another one, save it to a file."))
         }
         div data-progress=(DAYS_MAX) {}
         p {
             a href="cards.tsv" download=(format!("fencelab-{}.tsv", lang.as_tag())) {
-                (pick(lang, "下载记忆卡片（可导入Anki）", "Download the cards for Anki"))
+                (pick!(lang, zh: "下载记忆卡片（可导入Anki）", en: "Download the cards for Anki"))
             }
         }
     }
@@ -81,7 +82,7 @@ fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, book: &Book, lang: Lang)
             (code::inline(name.in_lang(lang)))
             @if let Some(belief) = stated {
                 small hidden data-stated-by=(belief.stated_by.join(" ")) {
-                    (pick(lang, "你选的答案是个常见的误区：", "Your answer was a common myth: "))
+                    (pick!(lang, zh: "你选的答案是个常见的误区：", en: "Your answer was a common myth: "))
                     "“" (belief.belief.in_lang(lang)) "”"
                 }
             }
@@ -97,7 +98,7 @@ fn points(topic: &str, lesson: &Lesson, lang: Lang) -> Markup {
     html! {
         @for point in points.filter(|point| point.misconception == topic) {
             small hidden data-missed=(missed_point(&lesson.id, &point.id)) {
-                (pick(lang, "面试题里，你漏了这一点：", "Your interview answer left this out: "))
+                (pick!(lang, zh: "面试题里，你漏了这一点：", en: "Your interview answer left this out: "))
                 "“" (code::inline(point.text.in_lang(lang))) "”"
             }
         }

@@ -6,9 +6,9 @@ use crate::{
         lesson::Lesson,
         prose::{outermost, plain},
     },
-    render::{check_sql, guide, lab, lang::pick, level_pages, syntax},
+    render::{check_sql, guide, lab, level_pages, syntax},
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 use pulldown_cmark::{Event, Tag};
 use serde::Serialize;
@@ -44,7 +44,9 @@ pub fn body(lang: Lang) -> Markup {
         h1 { (title) }
         div.short { p { (about) } }
         div data-search="search.json" {
-            noscript { p { (pick(lang, "搜索需要JavaScript。也可以从首页进入每个页面。", "Search needs JavaScript. You can also get to every page from the front page.")) } }
+            noscript { p { (pick!(lang,
+                zh: "搜索需要JavaScript。也可以从首页进入每个页面。",
+                en: "Search needs JavaScript. You can also get to every page from the front page.")) } }
         }
     }
 }

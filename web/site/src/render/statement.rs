@@ -3,9 +3,9 @@
 
 use crate::{
     content::sql::{Case, Statement, Table},
-    render::{code, lang::pick},
+    render::code,
 };
-use fencelab::{say, wording::Lang};
+use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
 
 /// `line` is where it stands in the prose, which keeps its ids apart from those of another.
@@ -17,7 +17,9 @@ pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
     html! {
         div.try-sql {
             (text)
-            div.try-cases role="radiogroup" aria-label=(pick(lang, "用哪个令牌执行", "The token to run it with")) {
+            div.try-cases role="radiogroup" aria-label=(pick!(lang,
+                zh: "用哪个令牌执行",
+                en: "The token to run it with")) {
                 @for (place, case) in statement.cases.iter().enumerate() {
                     @let id = format!("{group}-{place}");
                     label {
@@ -35,7 +37,7 @@ pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
 /// The token and, if it differs from the first case's, the row.
 fn label(case: &Case, first: &Case, lang: Lang) -> Markup {
     html! {
-        span { (pick(lang, "令牌", "token ")) b { (case.token) } }
+        span { (pick!(lang, zh: "令牌", en: "token ")) b { (case.token) } }
         @if case.before != first.before {
             " "
             small {
@@ -51,7 +53,7 @@ fn label(case: &Case, first: &Case, lang: Lang) -> Markup {
 fn question(case: &Case, table: Table, lang: Lang) -> Markup {
     let (column, value) = (table.column(), table.new_value());
     html! {
-        p.try-count { (pick(lang, "会更新几行？", "How many rows change?")) }
+        p.try-count { (pick!(lang, zh: "会更新几行？", en: "How many rows change?")) }
         (row(case, table, &cells("?", "?"), lang))
         p {
             (say!(lang,
@@ -83,8 +85,8 @@ fn row(case: &Case, table: Table, after: &Markup, lang: Lang) -> Markup {
     html! {
         table {
             tr { td {} th scope="col" translate="no" { (table.column()) } th scope="col" translate="no" { "fence" } }
-            tr { th scope="row" { (pick(lang, "执行前", "before")) } (before) }
-            tr { th scope="row" { (pick(lang, "执行后", "after")) } (after) }
+            tr { th scope="row" { (pick!(lang, zh: "执行前", en: "before")) } (before) }
+            tr { th scope="row" { (pick!(lang, zh: "执行后", en: "after")) } (after) }
         }
     }
 }
@@ -98,5 +100,5 @@ fn no_cells(lang: Lang) -> Markup {
 }
 
 fn no_row(lang: Lang) -> &'static str {
-    pick(lang, "没有这一行", "no such row")
+    pick!(lang, zh: "没有这一行", en: "no such row")
 }

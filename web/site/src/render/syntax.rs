@@ -1,10 +1,7 @@
 //! The page of the syntax reference.
 
-use crate::{
-    content::syntax::Topic,
-    render::{code, lang::pick},
-};
-use fencelab::wording::Lang;
+use crate::{content::syntax::Topic, render::code};
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// The title and description of the page.
@@ -37,8 +34,8 @@ fn section(topic: &Topic, lang: Lang) -> Markup {
         @if let Some(example) = &topic.example {
             (code::block(&example.text, "tl"))
             p {
-                (example.note.in_lang(lang)) (pick(lang, "", " "))
-                a href={ "../lab/#start=" (topic.on_shelf()) } { (pick(lang, "在演练场中打开", "Open it in the lab")) }
+                (example.note.in_lang(lang)) (pick!(lang, zh: "", en: " "))
+                a href={ "../lab/#start=" (topic.on_shelf()) } { (pick!(lang, zh: "在演练场中打开", en: "Open it in the lab")) }
             }
         }
         dl {

@@ -6,9 +6,9 @@ use crate::{
         level::{self, Filed, LevelKind},
         takeaway::Takeaway,
     },
-    render::{course, lang::pick},
+    render::course,
 };
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -38,14 +38,16 @@ pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Markup {
             }
             div.ways {
                 @if !book.notes.is_empty() {
-                    a.go.quiet href="../field/" { (pick(lang, "用到自己的系统里", "Use it in your system")) }
+                    a.go.quiet href="../field/" { (pick!(lang,
+                        zh: "用到自己的系统里",
+                        en: "Use it in your system")) }
                 }
                 @if !book.incidents.is_empty() {
-                    a.go.quiet href="../incidents/" { (pick(lang, "看真实事故", "Read real incidents")) }
+                    a.go.quiet href="../incidents/" { (pick!(lang, zh: "看真实事故", en: "Read real incidents")) }
                 }
-                a.go.quiet href="../review/" { (pick(lang, "看看学得怎样", "See how you did")) }
+                a.go.quiet href="../review/" { (pick!(lang, zh: "看看学得怎样", en: "See how you did")) }
                 @if !book.levels.is_empty() {
-                    a.go.quiet href="../levels/" { (pick(lang, "去闯关", "Play the levels")) }
+                    a.go.quiet href="../levels/" { (pick!(lang, zh: "去闯关", en: "Play the levels")) }
                 }
             }
         }

@@ -8,7 +8,7 @@ use crate::{
     },
     ui::markup,
 };
-use fencelab::{edit::drag::HandleKind, time::Ms, wording::Lang};
+use fencelab::{edit::drag::HandleKind, pick, time::Ms, wording::Lang};
 use proptest::{collection::vec, prelude::*, sample::select, test_runner::RngSeed};
 
 /// The width of a figure on a phone of 390 pixels.
@@ -183,18 +183,20 @@ fn a_write_at_the_end_of_a_partition_moves_with_that_end() {
     assert_eq!(choice.handle().map(|id| id.line), Some(6));
 }
 
-/// Each fault, with a part of its name in Chinese and in English.
-const FAULTS: &[(&str, [&str; 2])] = &[
-    ("\"the lock\" failover losing 5s", ["主从切换", "failover"]),
-    ("\"the lock\" clock +10s", ["时钟+10s", "clock +10s"]),
-    ("\"the lock\" reset", ["重置", "reset"]),
-    ("Redlock node 4 crash 1s", ["节点4崩溃", "node 4 down"]),
-    ("Redlock node 5 crash 1s", ["节点5崩溃", "node 5 down"]),
-    ("Redlock node 3 clock +20s", ["时钟+20s", "clock +20s"]),
-    ("FileServer restore", ["恢复备份", "restored"]),
-    ("FileServer restart", ["重启", "restart"]),
-    ("pod-a partition from \"the lock\"", ["断网", "cut off"]),
-    ("pod-a clock +30s", ["时钟+30s", "clock +30s"]),
+type Name = fn(Lang) -> &'static str;
+
+/// Each fault, with a part of its name.
+const FAULTS: &[(&str, Name)] = &[
+    ("\"the lock\" failover losing 5s", |lang| pick!(lang, zh: "主从切换", en: "failover")),
+    ("\"the lock\" clock +10s", |lang| pick!(lang, zh: "时钟+10s", en: "clock +10s")),
+    ("\"the lock\" reset", |lang| pick!(lang, zh: "重置", en: "reset")),
+    ("Redlock node 4 crash 1s", |lang| pick!(lang, zh: "节点4崩溃", en: "node 4 down")),
+    ("Redlock node 5 crash 1s", |lang| pick!(lang, zh: "节点5崩溃", en: "node 5 down")),
+    ("Redlock node 3 clock +20s", |lang| pick!(lang, zh: "时钟+20s", en: "clock +20s")),
+    ("FileServer restore", |lang| pick!(lang, zh: "恢复备份", en: "restored")),
+    ("FileServer restart", |lang| pick!(lang, zh: "重启", en: "restart")),
+    ("pod-a partition from \"the lock\"", |lang| pick!(lang, zh: "断网", en: "cut off")),
+    ("pod-a clock +30s", |lang| pick!(lang, zh: "时钟+30s", en: "clock +30s")),
 ];
 
 const STEPS: &[&str] = &[
@@ -224,9 +226,9 @@ proptest! {
             wanted.extend(has_note.then(|| format!("line{place}")));
         }
         text.extend(faults.iter().map(|(at, (fault, _))| format!("{at}s {fault}\n")));
-        for (place, lang) in [Lang::Zh, Lang::En].into_iter().enumerate() {
+        for lang in Lang::ALL {
             let svg = figure(&text, width, lang);
-            let causes = faults.iter().map(|(_, (_, names))| names[place]);
+            let causes = faults.iter().map(|(_, (_, name))| name(lang));
             for part in wanted.iter().map(String::as_str).chain(causes) {
                 prop_assert!(words(&svg).iter().any(|said| said.contains(part)), "no “{}” in\n{}", part, text);
             }

@@ -4,7 +4,7 @@ use super::words::{clock, lock_fault, store_fault};
 use crate::draw::picture::Band;
 use fencelab::{
     edit::drag::{Handle, HandleKind},
-    say,
+    pick, say,
     timeline::ast::{Action, AskKind, ClientFault, Line, LockFault, Statement, Timeline},
     verdict::{Impact, Outcome},
     wording::{self, Lang},
@@ -56,7 +56,7 @@ fn renews(line: &Line) -> bool {
 pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
     let line = timeline.lines.iter().find(|line| line.number == handle.line);
     let at = |fault: String| say!(lang, zh: "假如这时\n{fault}", en: "{fault} at");
-    let (client, (zh, en)) = match (handle.kind, line.map(|line| &line.statement)) {
+    let (client, does) = match (handle.kind, line.map(|line| &line.statement)) {
         (HandleKind::LeaseEnd, _) if timeline.lines.iter().any(renews) => {
             return say!(lang, zh: "不续期则\n这时到期", en: "first lease ends at");
         }
@@ -84,14 +84,18 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         (
             HandleKind::PauseEnd,
             Some(Statement::Do(client, _) | Statement::ClientFault(client, _)),
-        ) => (client, ("恢复", "is back")),
-        (HandleKind::JobEnd, Some(Statement::Do(client, _))) => (client, ("做完", "is done")),
-        (HandleKind::Gap, Some(Statement::Do(client, _))) => (client, ("写入", "writes")),
-        (HandleKind::Start, Some(Statement::Do(client, action))) => (client, verb(action)),
+        ) => (client, pick!(lang, zh: "恢复", en: "is back")),
+        (HandleKind::JobEnd, Some(Statement::Do(client, _))) => {
+            (client, pick!(lang, zh: "做完", en: "is done"))
+        }
+        (HandleKind::Gap, Some(Statement::Do(client, _))) => {
+            (client, pick!(lang, zh: "写入", en: "writes"))
+        }
+        (HandleKind::Start, Some(Statement::Do(client, action))) => (client, verb(action, lang)),
         (HandleKind::Start, Some(Statement::ClientFault(client, fault))) => match fault {
-            ClientFault::Crash { .. } => (client, ("崩溃", "crashes")),
-            ClientFault::Partition { .. } => (client, ("断网", "is cut off")),
-            ClientFault::Heal => (client, ("连上", "is back")),
+            ClientFault::Crash { .. } => (client, pick!(lang, zh: "崩溃", en: "crashes")),
+            ClientFault::Partition { .. } => (client, pick!(lang, zh: "断网", en: "is cut off")),
+            ClientFault::Heal => (client, pick!(lang, zh: "连上", en: "is back")),
             ClientFault::Clock { by_ms } => return at(clock(*by_ms, lang)),
         },
         (HandleKind::ReplyDelay, _) => {
@@ -112,25 +116,25 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         Some((start, end)) if end.len() < 3 => format!("{start}\u{a0}{end}"),
         _ => who,
     };
-    say!(lang, zh: "假如{who}\n这时{zh}", en: "if {who}\n{en}")
+    say!(lang, zh: "假如{who}\n这时{does}", en: "if {who}\n{does}")
 }
 
-/// What a client does, in Chinese and in English.
-fn verb(action: &Action) -> (&'static str, &'static str) {
+/// What a client does.
+fn verb(action: &Action, lang: Lang) -> &'static str {
     match action {
-        Action::Write(_) => ("写入", "writes"),
-        Action::Read { .. } => ("读取", "reads"),
-        Action::Raise { .. } => ("抬高", "raises"),
-        Action::Pause(_) => ("暂停", "pauses"),
-        Action::Retry(_) => ("重试", "retries"),
-        Action::Mint(_) => ("取号", "mints"),
-        Action::Work(_) => ("开工", "starts"),
-        Action::CheckThenWrite(_) => ("查锁", "checks"),
-        Action::RenewThenWrite(_) => ("续期", "renews"),
+        Action::Write(_) => pick!(lang, zh: "写入", en: "writes"),
+        Action::Read { .. } => pick!(lang, zh: "读取", en: "reads"),
+        Action::Raise { .. } => pick!(lang, zh: "抬高", en: "raises"),
+        Action::Pause(_) => pick!(lang, zh: "暂停", en: "pauses"),
+        Action::Retry(_) => pick!(lang, zh: "重试", en: "retries"),
+        Action::Mint(_) => pick!(lang, zh: "取号", en: "mints"),
+        Action::Work(_) => pick!(lang, zh: "开工", en: "starts"),
+        Action::CheckThenWrite(_) => pick!(lang, zh: "查锁", en: "checks"),
+        Action::RenewThenWrite(_) => pick!(lang, zh: "续期", en: "renews"),
         Action::Ask(ask) => match ask.kind {
-            AskKind::Acquire => ("加锁", "asks"),
-            AskKind::Renew => ("续期", "renews"),
-            AskKind::Release | AskKind::ReleaseUnchecked => ("释放", "unlocks"),
+            AskKind::Acquire => pick!(lang, zh: "加锁", en: "asks"),
+            AskKind::Renew => pick!(lang, zh: "续期", en: "renews"),
+            AskKind::Release | AskKind::ReleaseUnchecked => pick!(lang, zh: "释放", en: "unlocks"),
         },
     }
 }

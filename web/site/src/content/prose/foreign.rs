@@ -7,6 +7,7 @@ use crate::{
     },
     problem::Problem,
 };
+use fencelab_lesson::words;
 
 /// How far the end of a formula or a template may be from its start, in characters.
 const CHARS_MAX: usize = 2000;
@@ -25,12 +26,10 @@ pub fn span(before: &str, rest: &str) -> Option<(usize, Problem)> {
     }
     let length = template_length(before, rest)?;
     let typed = rest[..length].lines().next().unwrap_or_default();
-    let warning = Problem::warning(
-        format!(
-            "`{typed}` looks like another tool's template, and is shown as typed: write what it stands for, or put it between backticks"
-        ),
-        format!("“{typed}”像是其他工具的模板，会原样显示：请直接写出内容，或者用反引号括起来"),
-    );
+    let warning = Problem::warning(words!(
+        zh: "“{typed}”像是其他工具的模板，会原样显示：请直接写出内容，或者用反引号括起来",
+        en: "`{typed}` looks like another tool's template, and is shown as typed: write what it stands for, or put it between backticks",
+    ));
     Some((length, warning))
 }
 
@@ -132,10 +131,10 @@ fn is_typo_of(typed: &str, ours: &str) -> bool {
 }
 
 fn formula() -> Problem {
-    Problem::warning(
-        "formulas aren't typeset: write this as code or in words, or make a picture of it",
-        "公式不会排版：请写成代码或文字，或者做成图片",
-    )
+    Problem::warning(words!(
+        zh: "公式不会排版：请写成代码或文字，或者做成图片",
+        en: "formulas aren't typeset: write this as code or in words, or make a picture of it",
+    ))
 }
 
 /// A block of code that another tool would draw or run. `info` is what follows its fence.
@@ -151,10 +150,10 @@ pub fn in_fence(info: &str) -> Option<Problem> {
         .strip_prefix('{')
         .is_some_and(|rest| rest.starts_with(char::is_alphabetic));
     is_foreign.then(|| {
-        Problem::warning(
-            format!("`{name}` isn't drawn, so readers see its code: export a picture, and write ![what it shows](file.svg)"),
-            format!("{name}不会画成图，读者看到的是代码：请导出图片，再写![图片说明](文件.svg)"),
-        )
+        Problem::warning(words!(
+            zh: "{name}不会画成图，读者看到的是代码：请导出图片，再写![图片说明](文件.svg)",
+            en: "`{name}` isn't drawn, so readers see its code: export a picture, and write ![what it shows](file.svg)",
+        ))
     })
 }
 
@@ -164,12 +163,10 @@ pub fn in_text(text: &str) -> Option<Problem> {
         return Some(formula());
     }
     let typed = line_of_markup(text.trim()).or_else(|| markup_in_sentence(text))?;
-    Some(Problem::warning(
-        format!(
-            "`{typed}` is another tool's markup, and is shown as typed: rewrite it in Markdown, or put it between backticks"
-        ),
-        format!("“{typed}”是其他工具的写法，会原样显示：请改用Markdown，或者用反引号括起来"),
-    ))
+    Some(Problem::warning(words!(
+        zh: "“{typed}”是其他工具的写法，会原样显示：请改用Markdown，或者用反引号括起来",
+        en: "`{typed}` is another tool's markup, and is shown as typed: rewrite it in Markdown, or put it between backticks",
+    )))
 }
 
 /// Tables of contents, tabs, includes, MDX, and callouts where there can't be one.

@@ -2,6 +2,7 @@
 
 use super::{Block, Placed, Prose, StepMark, marks, outermost, plain};
 use crate::problem::Problem;
+use fencelab_lesson::Words;
 use pulldown_cmark::{Event, Tag};
 
 /// Moves each such list into a block of its own, and gives the directive its marks.
@@ -49,22 +50,24 @@ fn step_marks(events: &[Placed], prose: &Prose) -> Vec<StepMark> {
 fn only_mark(item: &[Placed], prose: &mut Prose) -> Option<StepMark> {
     let problem = match &step_marks(item, prose)[..] {
         [mark] if !mark.event.is_empty() => return Some(mark.clone()),
-        [] | [_] => Problem::new(
-            "this step names no event: end it with a mark such as `{{step A write}}`",
-            "这一步没有写对应的事件：在末尾加上`{{step A write}}`这样的标记",
-        ),
-        _ => Problem::new(
-            "this step names several events: keep the last `{{step …}}`, or split the step",
-            "这一步写了不止一个事件：只留最后一个`{{step …}}`，或者拆成几步",
-        ),
+        [] | [_] => Problem::new(Words {
+            zh: "这一步没有写对应的事件：在末尾加上`{{step A write}}`这样的标记".to_owned(),
+            en: "this step names no event: end it with a mark such as `{{step A write}}`"
+                .to_owned(),
+        }),
+        _ => Problem::new(Words {
+            zh: "这一步写了不止一个事件：只留最后一个`{{step …}}`，或者拆成几步".to_owned(),
+            en: "this step names several events: keep the last `{{step …}}`, or split the step"
+                .to_owned(),
+        }),
     };
     prose.report(item[0].0, problem);
     None
 }
 
 fn outside_of_case() -> Problem {
-    Problem::new(
-        "`{{step …}}` belongs in a list right below `{{timeline …}}`, `{{predict …}}` or `{{sql …}}`, with nothing in between",
-        "`{{step …}}`要写在列表里，列表要紧跟在`{{timeline …}}`、`{{predict …}}`或`{{sql …}}`下面",
-    )
+    Problem::new(Words {
+        zh: "`{{step …}}`要写在列表里，列表要紧跟在`{{timeline …}}`、`{{predict …}}`或`{{sql …}}`下面".to_owned(),
+        en: "`{{step …}}` belongs in a list right below `{{timeline …}}`, `{{predict …}}` or `{{sql …}}`, with nothing in between".to_owned(),
+    })
 }

@@ -1,7 +1,6 @@
 //! The scripts that "Check my SQL" offers to start from.
 
-use crate::render::lang::pick;
-use fencelab::wording::Lang;
+use fencelab::{pick, wording::Lang};
 use fencelab_playground::{LabPage, ShelfEntry};
 
 const WITHDRAWAL: &str = "\
@@ -137,44 +136,44 @@ pub fn all(lang: Lang) -> [ShelfEntry; 7] {
     let samples = [
         (
             "withdrawal",
-            pick(lang, "扣款", "Withdrawal"),
-            pick(lang, "持锁时先读余额，再写回去。", "Read, then write it back."),
+            pick!(lang, zh: "扣款", en: "Withdrawal"),
+            pick!(lang, zh: "持锁时先读余额，再写回去。", en: "Read, then write it back."),
             WITHDRAWAL,
         ),
         (
             "fenced-write",
-            pick(lang, "带令牌的写入", "Fenced write"),
-            pick(lang, "这一行记着见过的最大令牌。", "Reject stale tokens."),
+            pick!(lang, zh: "带令牌的写入", en: "Fenced write"),
+            pick!(lang, zh: "这一行记着见过的最大令牌。", en: "Reject stale tokens."),
             FENCED_WRITE,
         ),
         (
             "lock-in-table",
-            pick(lang, "用表当锁", "Lock in a table"),
-            pick(lang, "抢到第1行的客户端写报表。", "Take row 1, then report."),
+            pick!(lang, zh: "用表当锁", en: "Lock in a table"),
+            pick!(lang, zh: "抢到第1行的客户端写报表。", en: "Take row 1, then report."),
             LOCK_IN_TABLE,
         ),
         (
             "lease-in-table",
-            pick(lang, "表里的租约", "A lease in a table"),
-            pick(lang, "租约30秒，拿到的客户端改价格。", "Take a 30 s lease, then write."),
+            pick!(lang, zh: "表里的租约", en: "A lease in a table"),
+            pick!(lang, zh: "租约30秒，拿到的客户端改价格。", en: "Take a 30 s lease, then write."),
             LEASE_IN_TABLE,
         ),
         (
             "fenced-lease",
-            pick(lang, "租约加令牌", "Lease with a fence"),
-            pick(lang, "同样的租约，写入时比较令牌。", "The write checks its token."),
+            pick!(lang, zh: "租约加令牌", en: "Lease with a fence"),
+            pick!(lang, zh: "同样的租约，写入时比较令牌。", en: "The write checks its token."),
             &fenced_lease,
         ),
         (
             "job-queue",
-            pick(lang, "任务队列", "Job queue"),
-            pick(lang, "各领一封邮件，再发出去。", "Claim a mail, and send it."),
+            pick!(lang, zh: "任务队列", en: "Job queue"),
+            pick!(lang, zh: "各领一封邮件，再发出去。", en: "Claim a mail, and send it."),
             JOB_QUEUE,
         ),
         (
             "skip-locked",
             "SKIP LOCKED",
-            pick(lang, "领取时跳过被锁住的行。", "Claims skip locked rows."),
+            pick!(lang, zh: "领取时跳过被锁住的行。", en: "Claims skip locked rows."),
             SKIP_LOCKED,
         ),
     ];

@@ -5,9 +5,9 @@ use crate::render::{
     check_sql,
     course::{LESSONS_ID, Position},
     lab,
-    lang::{html_lang, own_name, pick},
+    lang::{html_lang, own_name},
 };
-use fencelab::{say, wording::Lang};
+use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
 
 /// A path below the root of a language, and what its link says.
@@ -34,7 +34,7 @@ pub fn header(page: &Page, site: &Site) -> Markup {
             } @else {
                 a.home href=(home) { (NAME) }
             }
-            nav aria-label=(pick(lang, "站内", "Site")) {
+            nav aria-label=(pick!(lang, zh: "站内", en: "Site")) {
                 @for (path, label) in &shown { a href={ (home) (path) } { (label) } }
                 (language_link(page, site))
                 (menu(links(&home, &folded), lang))
@@ -46,7 +46,7 @@ pub fn header(page: &Page, site: &Site) -> Markup {
 /// Shares its row with the lab's own buttons.
 fn lab_header(page: &Page, site: &Site, home: &str, folded: &[Link]) -> Markup {
     let lang = page.lang;
-    let tabs = [(lab::PATH, pick(lang, "时间线", "Timeline")), (check_sql::PATH, "SQL")];
+    let tabs = [(lab::PATH, pick!(lang, zh: "时间线", en: "Timeline")), (check_sql::PATH, "SQL")];
     let more = html! {
         (links(home, folded))
         (language_link(page, site))
@@ -55,7 +55,7 @@ fn lab_header(page: &Page, site: &Site, home: &str, folded: &[Link]) -> Markup {
     html! {
         header.site {
             a.home href=(home) { span { (NAME) } }
-            nav aria-label=(pick(lang, "站内", "Site")) {
+            nav aria-label=(pick!(lang, zh: "站内", en: "Site")) {
                 div.tabs {
                     @for (path, label) in tabs {
                         a href={ (home) (path) } aria-current=[(path == page.path).then_some("page")] { (label) }
@@ -80,7 +80,7 @@ fn language_link(page: &Page, site: &Site) -> Markup {
 fn menu(content: Markup, lang: Lang) -> Markup {
     html! {
         details.menu data-menu {
-            summary aria-label=(pick(lang, "菜单", "Menu")) {}
+            summary aria-label=(pick!(lang, zh: "菜单", en: "Menu")) {}
             div { (content) }
         }
     }
@@ -92,21 +92,21 @@ fn links(home: &str, links: &[Link]) -> Markup {
 
 fn main_links(site: &Site, lang: Lang) -> Vec<Link> {
     present([
-        (site.has_long_front, &format!("#{LESSONS_ID}"), pick(lang, "课程", "Lessons")),
-        (site.has_levels, "levels/", pick(lang, "闯关", "Levels")),
-        (site.has_lab, lab::PATH, pick(lang, "演练场", "Lab")),
+        (site.has_long_front, &format!("#{LESSONS_ID}"), pick!(lang, zh: "课程", en: "Lessons")),
+        (site.has_levels, "levels/", pick!(lang, zh: "闯关", en: "Levels")),
+        (site.has_lab, lab::PATH, pick!(lang, zh: "演练场", en: "Lab")),
     ])
 }
 
 fn other_links(site: &Site, lang: Lang) -> Vec<Link> {
     present([
         (site.has_lab, check_sql::PATH, check_sql::about(lang).0),
-        (site.has_questions, "questions/", pick(lang, "常见问题", "Questions")),
-        (site.has_systems, "field/", pick(lang, "我的系统怎么做", "In your system")),
-        (site.has_incidents, "incidents/", pick(lang, "真实事故", "Incidents")),
-        (true, "review/", pick(lang, "复习", "Review")),
-        (site.has_glossary, "glossary/", pick(lang, "词汇表", "Glossary")),
-        (true, "search/", pick(lang, "搜索", "Search")),
+        (site.has_questions, "questions/", pick!(lang, zh: "常见问题", en: "Questions")),
+        (site.has_systems, "field/", pick!(lang, zh: "我的系统怎么做", en: "In your system")),
+        (site.has_incidents, "incidents/", pick!(lang, zh: "真实事故", en: "Incidents")),
+        (true, "review/", pick!(lang, zh: "复习", en: "Review")),
+        (site.has_glossary, "glossary/", pick!(lang, zh: "词汇表", en: "Glossary")),
+        (true, "search/", pick!(lang, zh: "搜索", en: "Search")),
     ])
 }
 
