@@ -16,7 +16,7 @@ use crate::{
         embed, guide,
         indexes::{self, Index},
         island, lab, level_pages, lists, note, notices,
-        package::{Attempts, without_neighbours, without_review},
+        package::{Attempts, Medium},
         page::{self, Page, Site},
         place::{self, Place},
         review, search,
@@ -25,7 +25,7 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, html};
 use std::path::PathBuf;
 
 /// What a site is built from, besides its lessons.
@@ -265,7 +265,7 @@ impl<'a> Lister<'a> {
         self.framed(frame, move || {
             Ok(html! {
                 @if position.is_some() { (course::bar(Some(lesson), book, lang)) }
-                (body(lesson, book, lang)?)
+                (body(lesson, book, Medium::Site, lang)?)
                 @if book.guide.is_some() { (guide::invitation(&own_path, lang)) }
                 (level_pages::of_question(&own_path, book, lang))
                 @if !lesson.is_front() { (course::way_on(lesson, book, lang)) }
@@ -334,13 +334,9 @@ impl<'a> Lister<'a> {
                     Frame { is_alone: true, ..self.frame("", "lesson", self.about(lesson)) };
                 self.file(&attempts.path(lesson), move || {
                     let address = site.place.address(&format!("{}/", lang.as_tag()));
-                    let mut body = body(lesson, book, lang)?.into_string();
-                    // An author's paragraph may say more than that, so it stays.
-                    if book.author == Author::Project {
-                        body = without_review(&body);
-                    }
+                    let medium = Medium::Package { home: address.as_deref() };
                     let body = html! {
-                        (PreEscaped(without_neighbours(&body, address.as_deref())))
+                        (body(lesson, book, medium, lang)?)
                         div hidden data-attempts=(attempts.as_text()) {}
                     };
                     scorm::package(lesson, book, &frame.document(body, site), bundle, lang)

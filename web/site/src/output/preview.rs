@@ -9,7 +9,7 @@ use crate::{
         worker,
     },
     problem::Problem,
-    render::{body::body, page::VERSION},
+    render::{body::body, package::Medium, page::VERSION},
 };
 use std::{
     path::{Path, PathBuf},
@@ -48,7 +48,7 @@ impl Preview {
         for (_, lesson) in self.book.prose() {
             if changed.iter().any(|file| file.parent() == lesson.file.parent()) {
                 for lang in &self.book.langs {
-                    body(lesson, &self.book, *lang)?;
+                    body(lesson, &self.book, Medium::Site, *lang)?;
                 }
             }
         }

@@ -13,6 +13,7 @@ use crate::{
         asides::Asides,
         code, comparison, connections, course, island, lesson_list, lists,
         markdown::{Markdown, in_phrases},
+        package::{self, Medium},
         page::link,
         recipe, statement, steps,
         workers::Workers,
@@ -23,14 +24,25 @@ use fencelab_playground::CaseStep;
 use maud::{Markup, html};
 
 /// Title, short version, prose and islands, sources.
-pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn body(
+    lesson: &Lesson,
+    book: &Book,
+    medium: Medium<'_>,
+    lang: Lang,
+) -> Result<Markup, Problem> {
     let prose = lesson.prose(lang);
-    let blocks = prose.filled(&lesson.timelines, lang)?;
+    let mut blocks = prose.filled(&lesson.timelines, lang)?;
+    // An author's paragraph may say more than where the review page is, so it stays.
+    if medium != Medium::Site && book.author == Author::Project {
+        package::remove_review(&mut blocks);
+    }
+
     // Only the course cites so much that its links would lead the reader away.
     let cites =
         book.author == Author::Project && book.course().any(|own| std::ptr::eq(own, lesson));
     let own_footnotes = blocks.iter().filter(|block| matches!(block, Block::Footnote(_))).count();
     let mut markdown = Markdown::new(&lesson.attachments, &prose.headings, lang);
+    markdown.medium = medium;
     markdown.asides = Asides::new(&book.terms, cites.then_some(own_footnotes + 1));
     // Without a case, an author's "A" and "B" may be anything.
     if cites
@@ -64,7 +76,7 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
                     append(&mut sections, html! { h2.fl-said { (title) } });
                 }
                 let steps = steps::on_page(it, blocks.get(place + 1), lesson, &mut markdown, lang)?;
-                append(&mut sections, directive(it, steps, lesson, book, lang)?);
+                append(&mut sections, directive(it, steps, lesson, book, medium, lang)?);
             }
             Block::Steps(_) => {}
             Block::Footnote(events) => footnotes.push(events.as_slice()),
@@ -78,32 +90,32 @@ pub fn body(lesson: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem>
             p.minutes { (pick!(lang, zh: "约", en: "about ")) (lesson.minutes) (pick!(lang, zh: "分钟", en: " minutes")) }
         }
         (joined(&sections))
-        (moved_levels(lesson, book, lang))
-        (moved_questions(lesson, book, lang))
+        (moved_levels(lesson, book, medium, lang))
+        (moved_questions(lesson, book, medium, lang))
         (island::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         (asides.lists(lang))
         @if !lesson.sources.is_empty() {
             h2 { (pick!(lang, zh: "出处", en: "Sources")) }
-            ul { @for source in &lesson.sources { li { (link(&source.url, &source.name)) } } }
+            ul { @for source in &lesson.sources { li { (link(&source.url, &source.name, medium)) } } }
         }
     })
 }
 
 /// A link to a level that has left the lesson finds the way to that level's own page. Other readers don't see this.
-fn moved_levels(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+fn moved_levels(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Markup {
     html! {
         @for filed in level::former_of(lesson, &book.levels, lang) {
             p.moved-level id={ "Level-" (filed.id()) } {
                 (pick!(lang, zh: "这一关已经移到了单独的页面：", en: "This level now has a page of its own: "))
-                a href={ "../" (filed.path()) } { (filed.title().in_lang(lang)) }
+                (medium.link(&format!("../{}", filed.path()), filed.title().in_lang(lang)))
             }
         }
     }
 }
 
 /// The same for questions and predictions. Each has a page for frames, which also works by itself.
-fn moved_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+fn moved_questions(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Markup {
     let own_page = book.prose().find(|(_, page)| std::ptr::eq(*page, lesson));
     let root = "../".repeat(own_page.map_or(0, |(path, _)| path.matches('/').count()));
 
@@ -112,14 +124,14 @@ fn moved_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     let questions = lesson.items().map(|item| (&item.id, ""));
     let predictions = lesson.former_predictions.iter().map(|id| (id, "predict-"));
     let moved = questions.chain(predictions).filter(|(id, _)| !shown.contains(&id.as_str()));
+    let text = pick!(lang,
+        zh: "你要找的那道题已经移到了单独的页面 →",
+        en: "The question that you're looking for now has a page of its own →",
+    );
     html! {
         @for (id, prefix) in moved {
             p.moved-question id={ "fl-" (lesson.id) "-" (id) "-stem" } {
-                a href={ (root) "embed/" (lesson.id) "/" (prefix) (id) "/" } {
-                    (pick!(lang,
-                        zh: "你要找的那道题已经移到了单独的页面 →",
-                        en: "The question that you're looking for now has a page of its own →"))
-                }
+                (medium.link(&format!("{root}embed/{}/{prefix}{id}/", lesson.id), text))
             }
         }
     }
@@ -227,6 +239,7 @@ pub fn directive(
     steps: Vec<CaseStep>,
     lesson: &Lesson,
     book: &Book,
+    medium: Medium<'_>,
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let shown = resolve(directive, lesson, book)
@@ -253,7 +266,7 @@ pub fn directive(
             );
             island::connections(&directive.argument, data, lang)
         }
-        Shown::Recipe(recipe) => recipe::text(&recipe, lang),
+        Shown::Recipe(recipe) => recipe::text(&recipe, medium, lang),
         Shown::Results(results) => recipe::results(&results, lang),
         Shown::Cards => cards(&lesson.cards, lang),
         Shown::AllCards => all_cards(book, lang),

@@ -3,7 +3,7 @@
 
 use crate::{
     content::guide::{ELSEWHERE, Guide, Pair},
-    render::{markdown::short_text, recipe},
+    render::{markdown::short_text, package::Medium, recipe},
 };
 use fencelab::{say, wording::Lang};
 use maud::{Markup, html};
@@ -36,7 +36,7 @@ pub fn invitation(path: &str, lang: Lang) -> Markup {
 pub fn body(guide: &Guide, lang: Lang) -> Markup {
     html! {
         div data-guide {
-            (short_text(guide.opening.in_lang(lang), lang))
+            (short_text(guide.opening.in_lang(lang), Medium::Site, lang))
             fieldset.fl-switch {
                 legend { (say!(lang, zh: "锁在哪里？", en: "Where is your lock?")) }
                 @for system in &guide.systems { (choice("lock", &system.id, &system.name)) }
@@ -55,8 +55,8 @@ pub fn body(guide: &Guide, lang: Lang) -> Markup {
                     h2 { (step.title.in_lang(lang)) }
                     @for part in &step.parts {
                         div data-pairs=(pairs(guide, |pair| part.is_for(pair))) {
-                            @if let Some(text) = &part.text { (short_text(text.in_lang(lang), lang)) }
-                            @if let Some(shown) = &part.recipe { (recipe::text(shown, lang)) }
+                            @if let Some(text) = &part.text { (short_text(text.in_lang(lang), Medium::Site, lang)) }
+                            @if let Some(shown) = &part.recipe { (recipe::text(shown, Medium::Site, lang)) }
                         }
                     }
                 }

@@ -6,7 +6,7 @@ use crate::{
         link::is_link,
         prose::{Heading, Placed, Prose, html::LINK_TYPE},
     },
-    render::{asides::Asides, code, sanitize::sanitized, workers::Workers},
+    render::{asides::Asides, code, package::Medium, sanitize::sanitized, workers::Workers},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::phrases;
@@ -20,6 +20,7 @@ pub struct Markdown<'a> {
     headings: &'a [Heading],
     pub asides: Asides<'a>,
     pub workers: Workers,
+    pub medium: Medium<'a>,
     /// The footnotes that have been referred to.
     referred: Vec<String>,
     lang: Lang,
@@ -32,6 +33,7 @@ impl<'a> Markdown<'a> {
             headings,
             asides: Asides::default(),
             workers: Workers::default(),
+            medium: Medium::Site,
             referred: Vec::new(),
             lang,
         }
@@ -155,11 +157,19 @@ impl<'a> Markdown<'a> {
 
     /// The start of a link. What isn't the address of a page or a download stays text.
     fn link(&self, to: &str, start: &Event<'static>) -> Option<Event<'static>> {
-        let Some(file) = self.attachments.get(to) else {
-            return (!to.is_empty() && is_link(to)).then(|| start.clone());
-        };
-        let whole = html! { a href=(to) download=(file.name) {} }.into_string();
-        Some(Event::InlineHtml(whole.trim_end_matches("</a>").to_owned().into()))
+        if let Some(file) = self.attachments.get(to) {
+            let whole = html! { a href=(to) download=(file.name) {} }.into_string();
+            return Some(Event::InlineHtml(whole.trim_end_matches("</a>").to_owned().into()));
+        }
+        if to.is_empty() || !is_link(to) {
+            return None;
+        }
+
+        let mut start = start.clone();
+        if let Event::Start(Tag::Link { dest_url, .. }) = &mut start {
+            *dest_url = self.medium.address(to)?.into();
+        }
+        Some(start)
     }
 
     /// Pages load nothing from elsewhere. Of any other picture, its description is left.
@@ -179,9 +189,12 @@ impl<'a> Markdown<'a> {
 }
 
 /// Markdown from a data file, which has no directives, headings or attachments.
-pub fn short_text(text: &str, lang: Lang) -> Markup {
+pub fn short_text(text: &str, medium: Medium<'_>, lang: Lang) -> Markup {
     let prose = Prose::parse(std::path::PathBuf::new(), text, "", lang);
-    html! { @for block in &prose.blocks { (Markdown::new(&Attachments::new(), &[], lang).html(block.events())) } }
+    let attachments = Attachments::new();
+    let mut markdown = Markdown::new(&attachments, &[], lang);
+    markdown.medium = medium;
+    html! { @for block in &prose.blocks { (markdown.html(block.events())) } }
 }
 
 /// A heading that wraps only between its phrases, where the style sheet says `word-break: keep-all`.

@@ -2,7 +2,7 @@
 
 use crate::{
     content::{field::Note, figure::complete},
-    render::{island, page},
+    render::{island, package::Medium, page},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
@@ -28,7 +28,7 @@ pub fn body(note: &Note, lang: Lang) -> Markup {
             (island::figure(&format!("field-{}", note.id), "mistake", text, setup, lang))
         }
         h2 { (pick!(lang, zh: "资料", en: "Sources")) }
-        ul { @for link in &note.links { li { (page::link(&link.url, &link.name)) } } }
+        ul { @for link in &note.links { li { (page::link(&link.url, &link.name, Medium::Site)) } } }
         nav.steps aria-label=(pick!(lang, zh: "返回", en: "Back")) {
             a href="../" { (pick!(lang, zh: "← 全部系统", en: "← All systems")) }
         }

@@ -1,9 +1,15 @@
 //! What a lesson is like in a SCORM package: which answers count, its links, and its manifest.
 
-use crate::{content::lesson::Lesson, render::lang::html_lang};
+use crate::{
+    content::{
+        lesson::Lesson,
+        prose::{Block, Placed, is_section, outermost},
+    },
+    render::lang::html_lang,
+};
 use fencelab::wording::Lang;
 use maud::{Markup, PreEscaped, html};
-use std::ops::Range;
+use pulldown_cmark::{Event, Tag};
 
 /// Which answer to a question with choices counts. A package has no settings, so there's one for each.
 #[derive(Clone, Copy)]
@@ -56,66 +62,95 @@ pub fn manifest<'a>(lesson: &Lesson, names: impl Iterator<Item = &'a str>, lang:
     }
 }
 
-/// The page's links to other pages, which aren't in the package: with the address of this language's pages they lead
-/// there, otherwise their text is left.
-pub fn without_neighbours(body: &str, address: Option<&str>) -> String {
-    const LINK: &str = "<a href=\"../";
-    let mut parts = body.split(LINK);
-    let mut out = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match (address, part.split_once('>')) {
-            (Some(address), _) => out += &format!("<a href=\"{address}{part}"),
-            (None, Some((_, text))) => out += &text.replacen("</a>", "", 1),
-            (None, None) => out += part,
-        }
-    }
-    out
+/// Where a page is read, which decides where its links to other pages lead.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Medium<'a> {
+    Site,
+    /// A package has only one page. `home` is the full address of the site's pages in its language.
+    Package {
+        home: Option<&'a str>,
+    },
 }
 
-/// The page without the paragraphs that link to the review page, which never sees the answers given in a package. A
-/// heading goes with its only paragraph.
-pub fn without_review(body: &str) -> String {
-    let mut body = body.to_owned();
-    while let Some(Range { mut start, end }) = paragraph_with(&body, "<a href=\"../review/") {
-        let is_first = body[..start].trim_end().ends_with("</h2>");
-        let rest = body[end..].trim_start();
-        let is_last = rest.is_empty()
-            || ["<h2", "<details class=\"covered\""].iter().any(|tag| rest.starts_with(tag));
-        if is_first && is_last {
-            start = body[..start].rfind("<h2").unwrap_or(start);
+impl Medium<'_> {
+    /// The address of a link in a lesson. `None` if its page can't be reached from here.
+    pub fn address(self, link: &str) -> Option<String> {
+        match (self, link.strip_prefix("../")) {
+            (Self::Package { home }, Some(path)) => home.map(|home| format!("{home}{path}")),
+            _ => Some(link.to_owned()),
         }
-        body.replace_range(start..end, "");
     }
-    body
+
+    /// A link, or only its text if its page can't be reached from here.
+    pub fn link(self, to: &str, text: &str) -> Markup {
+        match self.address(to) {
+            Some(address) => html! { a href=(address) { (text) } },
+            None => html! { (text) },
+        }
+    }
 }
 
-/// The first paragraph that contains a piece of HTML.
-fn paragraph_with(body: &str, piece: &str) -> Option<Range<usize>> {
-    body.match_indices("<p>").find_map(|(start, _)| {
-        let end = start + body[start..].find("</p>")? + "</p>".len();
-        body[start..end].contains(piece).then_some(start..end)
-    })
+/// Removes the paragraphs that link to the review page, which never sees the answers given in a
+/// package. A heading goes with its only paragraph.
+pub fn remove_review(blocks: &mut [Block]) {
+    let count = blocks.len();
+    for (index, block) in blocks.iter_mut().enumerate() {
+        let Block::Markdown(events) = block else { continue };
+        let ends_page = index + 1 == count;
+
+        let parts: Vec<_> = outermost(events).collect();
+        let mut kept = Vec::new();
+        for (place, &part) in parts.iter().enumerate() {
+            let ends_section = parts.get(place + 1).map_or(ends_page, |next| is_section(next));
+            if !is_review_paragraph(part) {
+                kept.push(part);
+            } else if ends_section {
+                kept.pop_if(|previous| is_section(previous));
+            }
+        }
+        *events = kept.concat();
+    }
+}
+
+fn is_review_paragraph(events: &[Placed]) -> bool {
+    let is_paragraph = matches!(events.first(), Some((_, Event::Start(Tag::Paragraph))));
+    let has_link = events.iter().any(|(_, event)| match event {
+        Event::Start(Tag::Link { dest_url, .. }) => dest_url.starts_with("../review/"),
+        _ => false,
+    });
+    is_paragraph && has_link
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{
+        content::prose::{Prose, plain},
+        render::markdown::short_text,
+    };
+    use std::path::PathBuf;
 
     #[test]
     fn a_promise_of_the_review_page_goes_and_takes_an_empty_section_along() {
-        let promise = "<p>See <a href=\"../review/\">this</a>.</p>";
-        let body = format!("<p>a</p><h2 id=\"b\">b</h2>\n{promise}<h2>c</h2>{promise}<p>d</p>");
-        assert_eq!(without_review(&body), "<p>a</p><h2>c</h2><p>d</p>");
+        let promise = "See [this](../review/).";
+        let text = ["a", "## b", promise, "## c", promise, "d", "## e", promise].join("\n\n");
+        let mut blocks = Prose::parse(PathBuf::new(), &text, "", Lang::En).blocks;
+
+        remove_review(&mut blocks);
+
+        let parts = blocks.iter().flat_map(|block| outermost(block.events()));
+        let left: Vec<_> = parts.map(|part| plain(part).trim().to_owned()).collect();
+        assert_eq!(left, ["a", "c", "d"]);
     }
 
     #[test]
     fn links_to_other_pages_lead_to_the_site_or_are_text() {
-        let body =
-            "a <a href=\"../b/\">c <b>d</b></a> <a href=\"#e\">f</a> <a href=\"../g/\">h</a>.";
+        let text = "a [c *d*](../b/) [f](#e) [h](../g/).";
+        let html = |home| short_text(text, Medium::Package { home }, Lang::En).into_string();
         assert_eq!(
-            without_neighbours(body, Some("https://host/en/")),
-            "a <a href=\"https://host/en/b/\">c <b>d</b></a> <a href=\"#e\">f</a> <a href=\"https://host/en/g/\">h</a>."
+            html(Some("https://host/en/")),
+            "<p>a <a href=\"https://host/en/b/\">c <em>d</em></a> <a href=\"#e\">f</a> <a href=\"https://host/en/g/\">h</a>.</p>\n"
         );
-        assert_eq!(without_neighbours(body, None), "a c <b>d</b> <a href=\"#e\">f</a> h.");
+        assert_eq!(html(None), "<p>a c <em>d</em> <a href=\"#e\">f</a> h.</p>\n");
     }
 }

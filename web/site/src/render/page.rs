@@ -4,7 +4,7 @@ mod header;
 
 use crate::{
     content::{book::Author, link::is_link},
-    render::{course::Position, lab, lang::html_lang, notices, place::Place},
+    render::{course::Position, lab, lang::html_lang, notices, package::Medium, place::Place},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{Words, words};
@@ -276,8 +276,8 @@ fn to_lang(page: &Page, lang: Lang) -> String {
 }
 
 /// A link from a lesson's data. What isn't the address of a page stays text.
-pub fn link(url: &str, name: &str) -> Markup {
-    html! { @if is_link(url) { a href=(url) { (name) } } @else { (name) } }
+pub fn link(url: &str, name: &str, medium: Medium<'_>) -> Markup {
+    html! { @if is_link(url) { (medium.link(url, name)) } @else { (name) } }
 }
 
 /// The page at the root: choose a language. If there's only one, it leads on to that. `about` gives its title

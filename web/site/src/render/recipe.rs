@@ -2,14 +2,18 @@
 
 use crate::{
     content::recipe::{Recipe, Results},
-    render::{code, markdown::short_text},
+    render::{code, markdown::short_text, package::Medium},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// A recipe with the servers that it ran on, its call, and its note. Its comments are in one language
 /// only, but they hold its conditions, so they're left out only where a note replaces them.
-pub fn text(Recipe { name, text, note, servers }: &Recipe, lang: Lang) -> Markup {
+pub fn text(
+    Recipe { name, text, note, servers }: &Recipe,
+    medium: Medium<'_>,
+    lang: Lang,
+) -> Markup {
     let language = name.rsplit('.').next().unwrap_or_default();
     let code = |text: &str| code::block(text.trim(), language);
     let Some(note) = note else { return code(text) };
@@ -24,7 +28,7 @@ pub fn text(Recipe { name, text, note, servers }: &Recipe, lang: Lang) -> Markup
         }
         (code(&lines.join("\n")))
         @if let Some(call) = call { (code::block(call.trim(), "sh")) }
-        (short_text(note.in_lang(lang), lang))
+        (short_text(note.in_lang(lang), medium, lang))
     }
 }
 

@@ -8,7 +8,10 @@ use crate::{
         prose::{Block, Directive, Placed, is_section, outermost, plain},
     },
     problem::Problem,
-    render::{body, code, connections, island, markdown::Markdown, steps, workers::Workers},
+    render::{
+        body, code, connections, island, markdown::Markdown, package::Medium, steps,
+        workers::Workers,
+    },
 };
 use fencelab::{say, wording::Lang};
 use fencelab_playground::CaseStep;
@@ -84,7 +87,9 @@ fn split(class: &Lesson, book: &Book, lang: Lang) -> Result<Vec<Slide>, Problem>
                     finished.push(std::mem::replace(&mut slide, next));
                 }
                 let steps = steps::elsewhere(shown, class, lang)?;
-                slide.content.push(body::directive(shown, steps.clone(), class, book, lang)?);
+                let content =
+                    body::directive(shown, steps.clone(), class, book, Medium::Site, lang)?;
+                slide.content.push(content);
                 if let Some(result) = printed(shown, steps, class, lang)? {
                     slide.content.push(html! { div.printed { (result) } });
                     slide.has_figure = true;

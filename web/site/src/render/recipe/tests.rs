@@ -14,7 +14,8 @@ fn book() -> Book {
 }
 
 fn shown(name: &str, book: &Book, lang: Lang) -> String {
-    text(&recipe::read(name, &book.root).expect("the recipe exists"), lang).into_string()
+    text(&recipe::read(name, &book.root).expect("the recipe exists"), Medium::Site, lang)
+        .into_string()
 }
 
 #[test]
