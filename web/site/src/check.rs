@@ -126,7 +126,7 @@ fn answers(book: &Book, report: &mut Report) {
     for question in &book.questions {
         for (name, text) in &question.timelines {
             if fencelab::run(&timeline::parse(text).timeline).expectations.is_empty() {
-                let place = spot::of(&question.file, name);
+                let place = spot::of_timeline(&question.file, name);
                 report.warning(
                     place,
                     words!(

@@ -41,7 +41,9 @@ impl Author {
         let folder = folder.canonicalize().unwrap_or_default();
         let manifest =
             std::fs::read_to_string(folder.with_file_name("Cargo.toml")).unwrap_or_default();
-        let is_repository = manifest.lines().take(2).eq(["[package]", "name = \"fencelab\""]);
+        let manifest: toml::Table = manifest.parse().unwrap_or_default();
+        let name = manifest.get("package").and_then(|package| package.get("name")?.as_str());
+        let is_repository = name == Some("fencelab");
         if is_repository && folder.ends_with("lessons") { Self::Project } else { Self::Anybody }
     }
 }

@@ -7,6 +7,7 @@ use crate::{
         layout, level,
         link::{self, Target},
         prose::Prose,
+        toml_file,
     },
     problem::Problem,
 };
@@ -136,21 +137,25 @@ fn copy_data(
     }
     let mut data = adapted(&course.text(&from.join("lesson.toml"))?, langs);
     // Files from elsewhere in the repository come along.
-    while let Some(path) =
-        data.split("= \"/").nth(1).and_then(|it| it.split('"').next()).map(str::to_owned)
-    {
+    while let Some((span, path)) = path_in_repository(&data) {
         let name = name_of(Path::new(&path));
         files.insert(Path::new(id).join(&name), course.text(Path::new(&path))?);
-        data = data.replace(&format!("\"/{path}\""), &format!("\"{name}\""));
+        data.replace_range(span, &format!("\"{name}\""));
     }
     // Without its id, the folder can be renamed. No old link leads to a copy, so its former sections and levels can go.
-    let data = data.replacen(&format!("id = \"{}\"\n", name_of(&from)), "", 1);
-    let is_former = |line: &str| {
-        ["former_sections", "former_levels", "former_stars"].iter().any(|key| line.starts_with(key))
-    };
-    let lines = data.split_inclusive('\n').filter(|line| !is_former(line));
-    files.insert(Path::new(id).join("lesson.toml"), lines.collect());
+    let ours = ["id", "former_sections", "former_levels", "former_stars"];
+    files.insert(Path::new(id).join("lesson.toml"), toml_file::without_keys(&data, &ours));
     Ok(())
+}
+
+/// A string of a TOML file that is a path from the repository's root: its span, and the path
+/// without its first slash.
+fn path_in_repository(text: &str) -> Option<(Range<usize>, String)> {
+    let document = DeValue::Table(DeTable::parse(text).ok()?.into_inner());
+    toml_file::descendants(&document).into_iter().find_map(|value| {
+        let path = value.get_ref().as_str()?.strip_prefix('/')?;
+        Some((value.span(), path.to_owned()))
+    })
 }
 
 /// Copies a lesson's prose, and the levels that it shows.
@@ -206,12 +211,10 @@ fn copy_level(
             files.insert(to.join(helper), course.text(&file.with_file_name(helper))?);
         }
     }
-    // They name pages and chapters of the course.
     let text = adapted(&course.text(&file)?, langs);
-    let is_ours =
-        |line: &str| ["questions = ", "chapter = "].iter().any(|key| line.starts_with(key));
-    let lines = text.split_inclusive('\n').filter(|line| !is_ours(line));
-    files.insert(to.join(name_of(&file)), lines.collect());
+    // They name pages and chapters of the course.
+    let ours = ["questions", "chapter"];
+    files.insert(to.join(name_of(&file)), toml_file::without_keys(&text, &ours));
     Ok(())
 }
 

@@ -16,8 +16,8 @@ const SHOWN_MAX: usize = 60;
 pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem> {
     toml::from_str(text).map_err(|error| {
         let start = error.span().map_or(0, |span| span.start);
-        let number = text.get(..start).unwrap_or_default().matches('\n').count();
-        let line = text.lines().nth(number).unwrap_or_default();
+        let number = line_at(text, start);
+        let line = text.lines().nth(number - 1).unwrap_or_default();
         let is_toml = DeTable::parse(text).is_ok();
         let Words { zh, en } = mistyped(line).filter(|_| !is_toml).unwrap_or_else(|| {
             // Authors don't know Rust's types.
@@ -37,9 +37,46 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
             None if shown.is_empty() => String::new(),
             None => format!(": {shown}"),
         };
-        let place = format!("{}:{}", file.display(), number + 1);
+        let place = format!("{}:{number}", file.display());
         Problem::new(words!(zh: "{zh}{shown}", en: "{en}{shown}")).at(place)
     })
+}
+
+/// The number of the line that has this offset, from 1.
+pub fn line_at(text: &str, offset: usize) -> usize {
+    text.get(..offset).unwrap_or_default().matches('\n').count() + 1
+}
+
+/// All values inside a table or an array: the outer ones first, and then in the order of the text.
+pub fn descendants<'a>(value: &'a DeValue<'a>) -> Vec<&'a Spanned<DeValue<'a>>> {
+    let mut all = Vec::new();
+    let mut level = children(value);
+    while !level.is_empty() {
+        level.sort_by_key(|value| value.span().start);
+        all.extend(&level);
+        level = level.iter().flat_map(|value| children(value.get_ref())).collect();
+    }
+    all
+}
+
+fn children<'a>(value: &'a DeValue<'a>) -> Vec<&'a Spanned<DeValue<'a>>> {
+    match value {
+        DeValue::Table(table) => table.values().collect(),
+        DeValue::Array(values) => values.iter().collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// The text without the lines of these top-level keys and their values.
+pub fn without_keys(text: &str, keys: &[&str]) -> String {
+    let Ok(table) = DeTable::parse(text) else { return text.to_owned() };
+    let values = keys.iter().filter_map(|&key| table.get_ref().get(key));
+    let removed: Vec<_> = values
+        .flat_map(|value| line_at(text, value.span().start)..=line_at(text, value.span().end))
+        .collect();
+
+    let lines = (1..).zip(text.split_inclusive('\n'));
+    lines.filter(|(number, _)| !removed.contains(number)).map(|(_, line)| line).collect()
 }
 
 /// Warns where TOML reads a backslash and the start of a word as a control character: `"$\tau$"`, `"week\two.tl"`.
@@ -60,13 +97,13 @@ pub fn escapes(file: &Path, text: &str) -> Vec<Problem> {
         .flat_map(|it| it.get_ref().values())
         .for_each(|it| collect(it, &mut found));
     let warning = |start: usize| {
-        let (before, line) = (&text[..start], text[start..].lines().next()?);
+        let line = text[start..].lines().next()?;
         let problem = Problem::warning(words!(
             zh: "在\"…\"里面，\\t等是控制字符：反斜杠要写成\\\\",
             en: "between \"…\", `\\t` and the like are control characters: for a backslash, write `\\\\`",
         ));
         line.contains('\\')
-            .then(|| problem.at(format!("{}:{}", file.display(), before.matches('\n').count() + 1)))
+            .then(|| problem.at(format!("{}:{}", file.display(), line_at(text, start))))
     };
     found.into_iter().filter_map(warning).collect()
 }
@@ -161,5 +198,12 @@ mod tests {
                 assert!(problem.starts_with("x:2: ") && problem.contains(told), "{problem}");
             }
         }
+    }
+
+    #[test]
+    fn a_key_goes_with_its_whole_value_and_lines_that_look_like_it_stay() {
+        let kept = "code = '''\nquestions = load()\n'''\n[python]\nquestions = 1\n";
+        let text = format!("questions = [\n  'cron',\n] # ours\n{kept}");
+        assert_eq!(without_keys(&text, &["questions", "chapter"]), kept);
     }
 }
