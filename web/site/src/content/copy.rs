@@ -7,11 +7,12 @@ use crate::{
         layout, level,
         link::{self, Target},
         prose::Prose,
+        toml_file,
     },
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, level::LevelFile};
+use fencelab_lesson::{Words, level::LevelFile, words};
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,
@@ -102,10 +103,10 @@ fn no_other_class(to: &Path) -> Result<(), Problem> {
     let Some(class) = layout::folders(&teach, &Root::new(to.to_owned())?)?.pop() else {
         return Ok(());
     };
-    let problem = Problem::new(
-        "there is a class here already; choose another folder",
-        "这里已经有一节课了，请换一个文件夹",
-    );
+    let problem = Problem::new(words!(
+        zh: "这里已经有一节课了，请换一个文件夹",
+        en: "there is a class here already; choose another folder",
+    ));
     Err(problem.at(class.display()))
 }
 
@@ -136,21 +137,25 @@ fn copy_data(
     }
     let mut data = adapted(&course.text(&from.join("lesson.toml"))?, langs);
     // Files from elsewhere in the repository come along.
-    while let Some(path) =
-        data.split("= \"/").nth(1).and_then(|it| it.split('"').next()).map(str::to_owned)
-    {
+    while let Some((span, path)) = path_in_repository(&data) {
         let name = name_of(Path::new(&path));
         files.insert(Path::new(id).join(&name), course.text(Path::new(&path))?);
-        data = data.replace(&format!("\"/{path}\""), &format!("\"{name}\""));
+        data.replace_range(span, &format!("\"{name}\""));
     }
     // Without its id, the folder can be renamed. No old link leads to a copy, so its former sections and levels can go.
-    let data = data.replacen(&format!("id = \"{}\"\n", name_of(&from)), "", 1);
-    let is_former = |line: &str| {
-        ["former_sections", "former_levels", "former_stars"].iter().any(|key| line.starts_with(key))
-    };
-    let lines = data.split_inclusive('\n').filter(|line| !is_former(line));
-    files.insert(Path::new(id).join("lesson.toml"), lines.collect());
+    let ours = ["id", "former_sections", "former_levels", "former_stars"];
+    files.insert(Path::new(id).join("lesson.toml"), toml_file::without_keys(&data, &ours));
     Ok(())
+}
+
+/// A string of a TOML file that is a path from the repository's root: its span, and the path
+/// without its first slash.
+fn path_in_repository(text: &str) -> Option<(Range<usize>, String)> {
+    let document = DeValue::Table(DeTable::parse(text).ok()?.into_inner());
+    toml_file::descendants(&document).into_iter().find_map(|value| {
+        let path = value.get_ref().as_str()?.strip_prefix('/')?;
+        Some((value.span(), path.to_owned()))
+    })
 }
 
 /// Copies a lesson's prose, and the levels that it shows.
@@ -187,10 +192,10 @@ fn find(name: &str) -> Result<&'static str, Problem> {
     };
     course::lessons().into_iter().find(is_it).ok_or_else(|| {
         let all = course::lessons().join(", ");
-        Problem::new(
-            format!("there is no lesson `{name}`; there are {all}, and teach for the class"),
-            format!("没有“{name}”这一课，可用的是{all}，还有teach（一节带幻灯片的课）"),
-        )
+        Problem::new(words!(
+            zh: "没有“{name}”这一课，可用的是{all}，还有teach（一节带幻灯片的课）",
+            en: "there is no lesson `{name}`; there are {all}, and teach for the class",
+        ))
     })
 }
 
@@ -206,12 +211,10 @@ fn copy_level(
             files.insert(to.join(helper), course.text(&file.with_file_name(helper))?);
         }
     }
-    // They name pages and chapters of the course.
     let text = adapted(&course.text(&file)?, langs);
-    let is_ours =
-        |line: &str| ["questions = ", "chapter = "].iter().any(|key| line.starts_with(key));
-    let lines = text.split_inclusive('\n').filter(|line| !is_ours(line));
-    files.insert(to.join(name_of(&file)), lines.collect());
+    // They name pages and chapters of the course.
+    let ours = ["questions", "chapter"];
+    files.insert(to.join(name_of(&file)), toml_file::without_keys(&text, &ours));
     Ok(())
 }
 
