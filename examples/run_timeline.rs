@@ -15,6 +15,7 @@ t2  lease expires
 t3  B acquire -> token=42 -> storage accepts
 t4  A resumes -> token=41 -> storage rejects
 
+# "holds" means that this harm never happens.
 expect acknowledged-write-lost holds
 "#;
 

@@ -24,7 +24,7 @@
 //!
 //! Most of this crate's items serve its editors and pictures. These are enough to use it:
 //!
-//! | to | take |
+//! | to | use |
 //! |---|---|
 //! | check a timeline or a program | [`check`], which gives a [`Check`] or [`Unreadable`] |
 //! | choose what it assumes | [`explore::Options`], and [`explore::Explorer`] with [`explore::FaultKind`] |
@@ -36,7 +36,7 @@
 //!
 //! # Trying every order
 //!
-//! Take [`check`]. It reads any text, and tries every order of a program:
+//! Use [`check`]. It reads any text, and tries every order of a program:
 //!
 //! ```
 //! let program = "
@@ -60,7 +60,7 @@
 //! | [`Explorer::check`](explore::Explorer::check) | the same, with only some kinds of fault |
 //! | [`explore::report`], [`Explorer::report`](explore::Explorer::report) | every order of a *timeline*, which `check` runs once; progress, and stopping early |
 //! | [`explore::policy_reports`] | a report for each policy that a store could have |
-//! | [`explore::explore`], [`explore::policies`] | programs that were written for earlier releases. They say less |
+//! | [`explore::explore`], [`explore::policies`] | programs that were written for earlier releases. They return no [`explore::Report`] |
 //!
 //! # A lock and a store without a timeline
 //!
@@ -97,6 +97,8 @@
 //! drives them through a [`timeline`], [`verdict`] judges the run, and [`wording`] puts it into
 //! words. [`run()`] runs whatever [`timeline::parse`] has understood, even of a text with errors, as
 //! an editor needs it.
+//!
+//! The deprecated modules only forward the names of the first release, so that its programs still compile.
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 

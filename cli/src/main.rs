@@ -278,7 +278,7 @@ impl Answer {
 /// The exit status for an expectation that is not met.
 const UNMET: u8 = 1;
 
-/// The exit status for a timeline that cannot be read.
+/// The exit status for a wrong command line, or a file that can't be read or written.
 const UNREADABLE: u8 = 2;
 
 /// Written by `cargo xtask notices`.

@@ -44,10 +44,11 @@ pub fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// Every hand-written file with one of these extensions, and its text.
+/// The files of [`FOLDERS`] and the root's pages that have one of these extensions, each with its text.
 fn sources(endings: &[&str]) -> Vec<(PathBuf, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut files = vec![root.join("README.md"), root.join("CHANGELOG.md")];
+    let pages = ["README.md", "README.zh.md", "CHANGELOG.md", "CONTRIBUTING.md"];
+    let mut files = pages.map(|name| root.join(name)).to_vec();
     for folder in FOLDERS {
         collect(&root.join(folder), &mut files);
     }
@@ -73,7 +74,11 @@ fn every_rust_file_says_what_it_is_for() {
 fn a_file_is_one_idea() {
     for (path, text) in sources(&["rs", "ts"]) {
         let lines = text.lines().count();
-        assert!(lines <= 560, "{} has {lines} lines: cut it by ideas", path.display());
+        assert!(
+            lines <= 560,
+            "{} has {lines} lines: the limit is 560, so split it",
+            path.display()
+        );
     }
 }
 

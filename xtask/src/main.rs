@@ -109,6 +109,10 @@ fn command(arguments: &[String]) -> Outcome {
         ["deny"] => deny::check(),
         ["semver"] => semver::check(),
         ["setup"] => setup::for_tests(),
+        ["help" | "--help" | "-h"] => {
+            print!("{HELP}");
+            Ok(())
+        }
         _ => Err(Failure(HELP.to_owned())),
     }
 }
