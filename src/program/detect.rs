@@ -9,6 +9,7 @@ use crate::timeline::{
 /// Whether the text has a `worker …:` block, even a mistyped one. No timeline without errors has one.
 #[must_use]
 pub fn is_program(text: &str) -> bool {
+    // Most timelines have neither a colon nor `worker` or `Worker`, and needn't be split into words.
     if !text.contains("orker") && !text.contains([':', '：']) {
         return false;
     }

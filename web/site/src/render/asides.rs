@@ -55,8 +55,9 @@ impl<'a> Asides<'a> {
         if self.terms.iter().all(|known| known.id != id) {
             self.terms.push(term);
         }
-        let empty = html! { a.term href={ "#term:" (id) } {} }.into_string();
-        Some(Around { before: empty.replace("</a>", ""), after: "</a>".to_owned() })
+        let id = html_escape::encode_double_quoted_attribute(id);
+        let before = format!(r##"<a class="term" href="#term:{id}">"##);
+        Some(Around { before, after: "</a>".to_owned() })
     }
 
     fn add_source(&mut self, url: &str, title: &str) -> Option<Around> {
