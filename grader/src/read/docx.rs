@@ -1,8 +1,10 @@
 //! Reads the text of a Word document: a zip of XML parts, whose relationships say which has the paragraphs.
 
+mod attributes;
 mod styles;
 
 use super::layout::{DEFAULT_TAB_TWIPS, FormattedLine, Layout, LineFormat, TWIPS_PER_SPACE};
+use attributes::{attribute, is_on, length};
 use quick_xml::{
     Reader,
     events::{BytesStart, Event},
@@ -201,20 +203,6 @@ impl Parser {
             self.line.text += text;
         }
     }
-}
-
-fn attribute(element: &BytesStart, name: &str) -> Option<String> {
-    let mut attributes = element.attributes().flatten();
-    let found = attributes.find(|attribute| attribute.key.local_name().as_ref() == name)?;
-    Some(found.value.into_owned())
-}
-
-fn is_on(format: &BytesStart) -> bool {
-    attribute(format, "val").is_none_or(|value| !["0", "false", "off"].contains(&&*value))
-}
-
-fn length(element: &BytesStart, name: &str) -> Option<usize> {
-    attribute(element, name)?.parse::<u16>().ok().map(usize::from)
 }
 
 #[cfg(test)]

@@ -1,43 +1,33 @@
 //! Reads the tables in a spreadsheet's file, within limits: `.xlsx`, `.xls`, HTML, or text such as CSV.
 
+mod cell;
+mod grid;
 mod web_page;
 mod xls_formats;
+
+pub use grid::Worksheet;
 
 use super::{
     encoding::{self, unix},
     html,
     table::{self, CELLS_MAX, Table},
 };
-use crate::{listing::first_few, words::is_number};
-use calamine::{
-    Data, ExcelDateTime, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx,
-};
+use crate::listing::first_few;
+use calamine::{Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx};
+use cell::{cell_text, padded_width};
 use fencelab::{printable::visible, say, wording::Lang};
+use grid::{BYTES_MAX, Grid, check_size};
 use std::io::{self, Cursor, Read, Seek};
 use xls_formats::XlsFormats;
 use zip::ZipArchive;
 
 pub const EXTENSIONS: [&str; 2] = ["xls", "xlsx"];
 
-/// For the file, and for what it unpacks to.
-const MEBIBYTES_MAX: u64 = 16;
-const BYTES_MAX: u64 = MEBIBYTES_MAX << 20;
-
 /// A sheet's declared range includes cells that are only formatted. Up to this unpacked size, it's
 /// quick to find out where the values really end.
 const SMALL_BYTES_MAX: u64 = 2 << 20;
 
 const SHEETS_MAX: usize = 100;
-
-/// Excel keeps 15 digits of a number, and turns the others into zeros.
-const EXACT_DIGITS: usize = 15;
-
-pub struct Worksheet {
-    /// Empty for a text file.
-    pub name: String,
-    pub table: Table,
-    pub is_html: bool,
-}
 
 /// Reads no more than [`read`] needs to see that a file is too large.
 ///
@@ -226,99 +216,6 @@ fn shown_sheets<Bytes: Read + Seek>(
             en: "The workbook has more than {SHEETS_MAX} sheets. Save the right one as CSV."));
     }
     Ok(shown)
-}
-
-/// Collects cells, and keeps all sheets together within the limits.
-#[derive(Default)]
-struct Grid {
-    sheets: Vec<Worksheet>,
-    rows: Vec<Vec<String>>,
-    width: usize,
-    cell_count: usize,
-    /// A workbook stores a text once, however many cells have it.
-    text_bytes: u64,
-}
-
-impl Grid {
-    fn set(&mut self, row: usize, column: usize, text: String, lang: Lang) -> Result<(), String> {
-        if text.is_empty() {
-            return Ok(());
-        }
-        let height = self.rows.len().max(row + 1);
-        self.width = self.width.max(column + 1);
-        self.text_bytes += text.len() as u64;
-        table::check_range(height, self.width, lang)?;
-        check_size(self.text_bytes, lang)?;
-
-        self.rows.resize_with(height, Vec::new);
-        self.rows[row].resize_with(self.width, String::new);
-        self.rows[row][column] = text;
-        Ok(())
-    }
-
-    fn end_sheet(&mut self, name: String, lang: Lang) -> Result<(), String> {
-        self.cell_count += self.rows.len() * self.width;
-        if self.cell_count > CELLS_MAX {
-            return Err(table::too_many_cells(lang));
-        }
-        let table = Table::of_rows(std::mem::take(&mut self.rows));
-        self.sheets.push(Worksheet { name, table, is_html: false });
-        self.width = 0;
-        Ok(())
-    }
-}
-
-fn cell_text(value: &Data, width: usize) -> String {
-    match value {
-        Data::String(text) => unix(text),
-        Data::Int(_) | Data::Float(_) => number_text(value.to_string(), width),
-        Data::DateTime(time) if time.is_datetime() => time_text(time),
-        Data::Error(_) => String::new(),
-        _ => value.to_string(),
-    }
-}
-
-/// How many digits a number format such as `0000000` shows at least. `_` and `;` begin a gap and
-/// the format of negative numbers.
-fn padded_width(format: &str) -> usize {
-    let zeros = format.split(['_', ';']).next().unwrap_or_default();
-    if zeros.bytes().all(|sign| sign == b'0') { zeros.len() } else { 0 }
-}
-
-/// An id keeps all its digits, and the zeros that its format puts in front.
-fn number_text(digits: String, width: usize) -> String {
-    if !is_number(&digits) {
-        return digits;
-    }
-    // Students may share a rounded id. In Excel's own spelling, it matches nobody.
-    if digits.len() > EXACT_DIGITS && digits.ends_with('0') {
-        return format!("{}.{}E+{}", &digits[..1], &digits[1..EXACT_DIGITS], digits.len() - 1);
-    }
-    "0".repeat(width.saturating_sub(digits.len())) + &digits
-}
-
-/// With the year first, a date has only one reading, however the workbook shows it.
-fn time_text(time: &ExcelDateTime) -> String {
-    let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
-    let date = format!("{year}-{month:02}-{day:02}");
-    let clock = format!("{hour:02}:{minute:02}:{second:02}");
-    if time.as_f64() < 1.0 {
-        clock
-    } else if time.as_f64().fract() == 0.0 {
-        date
-    } else {
-        format!("{date} {clock}")
-    }
-}
-
-fn check_size(bytes: u64, lang: Lang) -> Result<(), String> {
-    if bytes <= BYTES_MAX {
-        return Ok(());
-    }
-    Err(say!(lang,
-        zh: "文件太大，最多{MEBIBYTES_MAX} MiB，工作簿按解压后的大小算。请删掉用不到的工作表、行和列。",
-        en: "The file is too large: at most {MEBIBYTES_MAX} MiB, also when a workbook is unpacked. \
-             Delete the sheets, rows and columns that you don't need."))
 }
 
 fn no_workbook(lang: Lang) -> String {

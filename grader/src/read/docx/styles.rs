@@ -1,6 +1,7 @@
 //! How far a Word document's paragraph styles indent their lines.
 
-use super::{TWIPS_PER_SPACE, attribute, length};
+use super::attributes::{attribute, length};
+use crate::read::layout::TWIPS_PER_SPACE;
 use quick_xml::{
     Reader,
     events::{BytesStart, Event},

@@ -1,6 +1,6 @@
 //! Reads the HTML that registrars export as `.xls`. As in Excel, all its tables make one sheet.
 
-use super::{Grid, Worksheet};
+use super::grid::{Grid, Worksheet};
 use crate::read::{
     html,
     table::{self, COLUMNS_MAX, ROWS_MAX},

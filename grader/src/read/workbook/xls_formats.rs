@@ -1,7 +1,7 @@
 //! Finds the cells of an `.xls` file whose format puts zeros in front of a number. calamine reads only
 //! their values, so the id `0088121` would become `88121`. The records are those of Excel 97 and later.
 
-use super::padded_width;
+use super::cell::padded_width;
 use std::{
     collections::BTreeMap,
     io::{Cursor, Read},

@@ -122,7 +122,7 @@ fn remarks_on(mistakes: &[Diagnostic], lang: Lang) -> Vec<Remark> {
     remarks
 }
 
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 pub mod tests {
     use super::*;
 
