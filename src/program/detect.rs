@@ -42,7 +42,7 @@ pub fn is_program(text: &str) -> bool {
 
 /// Whether, read as a timeline, the text has a statement about something with this name.
 fn is_a_name_in(text: &str, word: &str) -> bool {
-    let lines = timeline::parse(text).timeline.lines;
+    let lines = timeline::parse_as_typed(text).timeline.lines;
     lines.iter().any(|line| line.span.of(text).starts_with(word))
 }
 
