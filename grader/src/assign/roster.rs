@@ -8,6 +8,7 @@ mod class_list;
 mod clock;
 mod directory;
 mod former;
+mod former_clock;
 mod header;
 mod manifest;
 mod ownership;

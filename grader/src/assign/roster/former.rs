@@ -3,14 +3,9 @@
 //!
 //! These are that release's rules, with its mistakes. They never decide a grade, so don't improve them.
 
-use super::{class_list::Member, ownership::Delivery, spelling::atoms};
-use crate::{
-    assign::{item, matching::Owner},
-    words::is_number,
-};
+use super::{class_list::Member, ownership::Delivery};
+use crate::assign::{item, matching::Owner};
 use std::collections::{BTreeMap, BTreeSet};
-
-const FILLERS: &str = "年 月 日 t at de um à st nd rd th";
 
 /// Keeps the time linear, however many rows match several students.
 const DISPUTED_MAX: usize = 10;
@@ -62,34 +57,4 @@ fn of_attempts(all: &[&Delivery]) -> BTreeSet<u32> {
     groups
         .map(|group| item::checksum_with_copies(group.iter().flat_map(|delivery| &delivery.items)))
         .collect()
-}
-
-/// The seconds since midnight that the release read in the text after a date.
-pub fn seconds(text: &str) -> Option<i64> {
-    let mut words: Vec<&str> = atoms(text).into_iter().map(|atom| &text[atom]).collect();
-    words.retain(|word| !FILLERS.split(' ').any(|filler| filler == *word));
-    let (in_chinese, words) = match &words[..] {
-        ["上", "午", rest @ ..] => (Some("am"), rest),
-        ["下", "午", rest @ ..] => (Some("pm"), rest),
-        all => (None, all),
-    };
-
-    let count = words.iter().take(3).take_while(|word| is_number(word)).count();
-    let half = in_chinese.or(words.get(count).copied().filter(|word| ["am", "pm"].contains(word)));
-    let digits = match words[..count] {
-        [all, ..] if all.len() == 6 => all.to_owned(),
-        [all, ..] if all.len() == 4 || all.len() == 3 && half.is_some() => format!("{all:0>4}00"),
-        [hour, minute, second] if second.len() == 2 => format!("{hour:0>2}{minute:0>2}{second}"),
-        [hour, minute, ..] => format!("{hour:0>2}{minute:0>2}00"),
-        _ => return None,
-    };
-
-    let number: i64 = digits.parse().ok().filter(|_| digits.len() == 6)?;
-    let hour = match half {
-        Some("am") => number / 10_000 % 12,
-        Some(_) => number / 10_000 % 12 + 12,
-        None => number / 10_000,
-    };
-    let minute = number / 100 % 100;
-    (hour < 24 && minute < 60).then_some(hour * 3600 + minute * 60 + number % 100)
 }

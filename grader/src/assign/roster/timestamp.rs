@@ -2,7 +2,7 @@
 
 use super::{
     clock::{Clock, FILLERS, Zone},
-    former,
+    former_clock,
     spelling::atoms,
 };
 use crate::words::{is_date, is_number};
@@ -48,11 +48,11 @@ impl Timestamp {
             readings,
             clock: Clock::read(after_date),
             is_unclear: false,
-            former_seconds: former::seconds(after_date),
+            former_seconds: former_clock::seconds(after_date),
         }
     }
 
-    /// The same time by the [`former`] rules.
+    /// The same time as the [`former_clock`] reads it.
     pub fn into_former(self) -> Self {
         let clock = Clock { seconds: self.former_seconds, ..Clock::default() };
         Self { clock, is_unclear: false, ..self }
