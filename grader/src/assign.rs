@@ -1,6 +1,7 @@
 //! Stage 2: whose work is it, and which attempt counts.
 
 mod bundle;
+mod cells;
 pub mod detector;
 pub mod file_names;
 pub mod gradebook_rows;

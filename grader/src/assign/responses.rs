@@ -3,10 +3,10 @@
 mod columns;
 
 use super::{
+    cells::is_address,
     detector::AnswerDetector,
     file_names,
     item::Item,
-    roster::cells::is_address,
     student::{IdSource, Student},
     submission::Submission,
 };

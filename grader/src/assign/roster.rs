@@ -3,7 +3,6 @@
 
 mod attempt;
 mod blocks;
-pub mod cells;
 mod class_list;
 mod clock;
 mod directory;

@@ -1,10 +1,10 @@
 //! To save paper, a class list may be printed in blocks, side by side: `学号,姓名,学号,姓名`.
 
-use super::{
-    cells::{looks_like_name, looks_like_number, plain_id},
-    header::is_known,
+use super::header::is_known;
+use crate::{
+    assign::cells::{looks_like_name, looks_like_number, plain_id},
+    read::headings,
 };
-use crate::read::headings;
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Range,

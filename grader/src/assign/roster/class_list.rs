@@ -3,14 +3,14 @@
 
 use super::{
     blocks,
-    cells::{
-        has_id, is_address, is_participant, is_usable_id, looks_like_name, looks_like_number,
-        looks_like_username, plain_id, unformatted_number,
-    },
     header::{header, is_known, is_plain_heading},
     remarks,
 };
 use crate::{
+    assign::cells::{
+        has_id, is_address, is_participant, is_usable_id, looks_like_name, looks_like_number,
+        looks_like_username, plain_id, unformatted_number,
+    },
     assign::student::{IdSource, Student},
     read::{
         headings::{self, IDS, has_any, is_first_name, is_name_part},

@@ -2,12 +2,12 @@
 //! name. A part of a name is never enough.
 
 use super::{
-    cells::plain_id,
     class_list::Member,
     spelling::{atoms, folded, is_in_word, spellings},
 };
 use crate::{
     assign::{
+        cells::plain_id,
         file_names::NUMBER_DIGITS_MIN,
         matching::{Owner, StudentIndex, Students},
     },

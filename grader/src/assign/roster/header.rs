@@ -1,9 +1,11 @@
 //! Finds the header of the class list, below any titles. It may be in any language, or missing.
 
-use super::cells::{has_id, looks_like_username};
-use crate::read::{
-    headings::{self, is_name_part},
-    table::{Record, filled_count},
+use crate::{
+    assign::cells::{has_id, looks_like_username},
+    read::{
+        headings::{self, is_name_part},
+        table::{Record, filled_count},
+    },
 };
 
 /// The header is among the first rows, below any titles.

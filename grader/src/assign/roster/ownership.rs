@@ -2,7 +2,6 @@
 
 use super::{
     attempt::{Attempt, CanvasAttempt},
-    cells::is_address,
     directory::Directory,
     manifest,
     timestamp::Timestamp,
@@ -10,6 +9,7 @@ use super::{
 use crate::{
     assign::{
         bundle::{self, Bundle, Scope},
+        cells::is_address,
         detector::AnswerDetector,
         item::{CellRole, Item, Origin},
         matching::Owner,

@@ -1,7 +1,7 @@
 //! Drops the rows of a class list that are no students: titles, footers and lines to sign on.
 
-use super::cells::{is_address, is_usable_id, look_alike, looks_like_number, looks_like_username};
 use crate::{
+    assign::cells::{is_address, is_usable_id, look_alike, looks_like_number, looks_like_username},
     read::{
         headings::{self, has_any},
         table::filled_count,
