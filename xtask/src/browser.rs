@@ -16,8 +16,8 @@ const DEBIAN_BROWSER: &str = "chromium-headless-shell";
 const FONT: &str = "fonts-noto-cjk";
 
 const HOW_TO_INSTALL: &str = "On Ubuntu, run:
-  curl -fLo /tmp/chrome.deb https://dl.google.com/linux/direct/google-chrome-stable_current_amd64.deb
-  sudo apt-get update && sudo apt-get install /tmp/chrome.deb fonts-noto-cjk
+  curl -fLo chrome.deb https://dl.google.com/linux/direct/google-chrome-stable_current_amd64.deb
+  sudo apt-get update && sudo apt-get install ./chrome.deb fonts-noto-cjk
 On Ubuntu for Arm, run: sudo snap install chromium
 On macOS, run: brew install --cask google-chrome";
 
