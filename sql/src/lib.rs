@@ -30,12 +30,13 @@ pub use explain::{
     clue::{Clue, Fence},
     damage::{Damage, DamageKind, NamedCells},
     doubt::{Doubt, DoubtKind, TableFeature},
+    early_commit::EarlyCommit,
     example::Example,
     hint::Hint,
     json,
     place::Place,
     report::{Deadlock, Races, RejectingLines, Report, ServerRun, TimeTried},
-    stale::StaleRead,
+    stale::{OldSnapshot, StaleRead},
     wording,
 };
 pub use rule::{

@@ -66,7 +66,13 @@ impl Flags {
         ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed))
             .map_err(|error| format!("fencelab: {error}\n"))?;
         let pauses = self.pauses.unwrap_or(ServerSettings::PAUSES);
-        Ok(Some(Server { connector, pauses, is_interrupted, warning: Once::new() }))
+        Ok(Some(Server {
+            connector,
+            pauses,
+            is_interrupted,
+            warning: Once::new(),
+            has_partial_revokes: AtomicBool::new(false),
+        }))
     }
 }
 
@@ -76,6 +82,7 @@ pub struct Server {
     is_interrupted: Arc<AtomicBool>,
     /// One warning about the user's rights is enough for all files.
     warning: Once,
+    has_partial_revokes: AtomicBool,
 }
 
 impl Server {
@@ -92,6 +99,7 @@ impl Server {
         let mut bar = None;
         let outcome =
             server::check(&self.connector, &exercise, &settings, &mut |notice| match notice {
+                Notice::PartialRevokes => self.has_partial_revokes.store(true, Ordering::Relaxed),
                 Notice::Exposure(exposure) => {
                     self.warning
                         .call_once(|| eprintln!("fencelab: {}", self.exposure(&exposure, lang)));
@@ -109,28 +117,37 @@ impl Server {
         outcome
     }
 
-    fn needed_rights(&self) -> &'static str {
-        match self.connector.dialect() {
+    /// How to get a user who can run a check, and can change nothing else.
+    fn advice_on_rights(&self, lang: Lang) -> String {
+        if self.has_partial_revokes.load(Ordering::Relaxed) {
+            return say!(lang,
+                zh: "这台服务器开启了partial_revokes，授权时的%不是通配符，没法只授予检查用的数据库。请用能创建账号的管理员连接，脚本会以临时账号运行；或者换一台没开这个选项的测试服务器",
+                en: "This server has partial_revokes on, so % is no wildcard in a grant, and no grant covers just the checks' databases. Connect as an administrator who can create the script's temporary account, or use a test server without that option");
+        }
+        let rights = match self.connector.dialect() {
             Dialect::Postgresql => "ALTER ROLE … CREATEDB",
             Dialect::Mysql => "GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …",
-        }
+        };
+        say!(lang,
+            zh: "请用一个只有这些权限的用户连接：{rights}",
+            en: "Connect as a user with just these rights: {rights}")
     }
 
     /// What a script could reach, and how to prevent that.
     fn exposure(&self, exposure: &Exposure, lang: Lang) -> String {
-        let rights = self.needed_rights();
+        let advice = self.advice_on_rights(lang);
         visible(&match exposure {
             Exposure::OwnDatabases(names) => {
                 let names = first_names(names, lang);
                 say!(lang,
-                    zh: "警告：脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本以这个用户的身份运行。更安全的做法是另建一个用户，只给这些权限：{rights}",
-                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. It's safer to connect as a new user who has nothing but this: {rights}")
+                    zh: "警告：脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本以这个用户的身份运行。{advice}",
+                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. {advice}")
             }
             Exposure::OpenDatabases(names) => {
                 let names = first_names(names, lang);
                 say!(lang,
-                    zh: "警告：脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，包括脚本的临时账号",
-                    en: "warning: the script has the right to change other databases: {names}. The server gives that right to every account, including the script's temporary one")
+                    zh: "警告：脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，或者登录时的init_connect要用到它，所以脚本的临时账号也有",
+                    en: "warning: the script has the right to change other databases: {names}. The server gives that right to every account, or its init_connect needs it for a login. So the script's temporary account has it too")
             }
             Exposure::SwitchedRole(why) => say!(lang,
                 zh: "警告：脚本的临时账号无法登录：{why}。所以改由你的连接切换到这个账号。这能防住误操作，但恶意脚本可以切换回来",
@@ -141,7 +158,7 @@ impl Server {
     /// Why a check couldn't begin, and the way out.
     pub fn refusal(&self, error: &ServerError, lang: Lang) -> String {
         let address = self.connector.address();
-        let rights = self.needed_rights();
+        let advice = self.advice_on_rights(lang);
         let variable = match self.connector.dialect() {
             Dialect::Postgresql => "PGPASSWORD",
             Dialect::Mysql => "MYSQL_PWD",
@@ -164,8 +181,8 @@ impl Server {
                 zh: "{address}的pg_hba.conf不允许这个连接：{why}。请给这个用户加一行host规则（不是hostssl；套接字用local）。检查要自己建数据库，所以数据库一栏写all",
                 en: "pg_hba.conf on {address} doesn't allow this connection: {why}. Add a `host` line for this user (not `hostssl`; `local` for a socket). A check makes a database of its own, so write `all` for the database"),
             ServerError::NoAccount(why) => say!(lang,
-                zh: "{address}不接受脚本的临时账号：{why}。脚本没有运行。请改用一个只有这些权限的用户：{rights}",
-                en: "{address} refuses the script's temporary account: {why}. The script hasn't run. Connect as a user with only these rights instead: {rights}"),
+                zh: "{address}不接受脚本的临时账号：{why}。脚本没有运行。{advice}",
+                en: "{address} refuses the script's temporary account: {why}. The script hasn't run. {advice}"),
             ServerError::Login(why) => say!(lang,
                 zh: "{address}拒绝登录：{why}。用户名写在地址里（://user@host），密码可以放进{variable}",
                 en: "{address} refuses the login: {why}. Name the user in the address (://user@host); the password can be in {variable}"),
@@ -190,8 +207,8 @@ impl Server {
                     en: "{address} is a pooler such as PgBouncer: {why}. A pooler doesn't know the database that a check makes, and transaction pooling would make the verdict wrong. Use PostgreSQL's own port, usually 5432")
             }
             ServerError::NoRight(why) => say!(lang,
-                zh: "在{address}上权限不够：{why}。检查要自己建一个数据库，还要查看谁在等锁：{rights}",
-                en: "a right is missing on {address}: {why}. A check makes a database of its own, and asks who waits for a lock: {rights}"),
+                zh: "在{address}上权限不够：{why}。检查要自己建一个数据库，还要查看谁在等锁。{advice}",
+                en: "a right is missing on {address}: {why}. A check makes a database of its own, and asks who waits for a lock. {advice}"),
             ServerError::Rejected(why)
             | ServerError::Deadlock(why)
             | ServerError::Statement { message: why, .. } => say!(lang,

@@ -13,6 +13,8 @@ use fencelab_test_servers::{
 const DELIMITER: &str = include_str!("../../../tests/cases/guard/delimiter.sql");
 const PREPARED: &str = include_str!("../../../tests/cases/guard/prepared.sql");
 const DO_BLOCK: &str = include_str!("../../../tests/cases/guard/do-block.postgresql.sql");
+const ISOLATION: &str =
+    include_str!("../../../tests/cases/claims/database-isolation.postgresql.says.sql");
 
 const TABLE: &str = "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0);";
 const WORKERS: &str = "-- no lock\n-- worker A, B\nUPDATE t SET n = n + 1 WHERE id = 1;";
@@ -88,16 +90,27 @@ const OPEN_POSTGRESQL: Setup = Setup {
 /// Both of these setups have the binary log on.
 #[test]
 fn mysql_confines_a_script() {
-    confines_a_script(&mysql::SETUP);
+    let server = Server::start(&mysql::SETUP);
+    let shop = confines_a_script(&server);
+    logs_in_under_an_audit(&shop);
+
+    shop.ask(
+        None,
+        &["DROP USER ''@localhost", "SET GLOBAL partial_revokes = ON", "FLUSH PRIVILEGES"],
+    );
+    let (status, told) = end(shop.start(&shop.url("tester"), HOLDS, None));
+    assert!(status == 2 && told.contains("partial_revokes") && !told.contains("GRANT"), "{told}");
+    assert_warning(&shop, &shop.url("root"), None);
 }
 
 #[test]
 fn mariadb_confines_a_script() {
-    confines_a_script(&mariadb::SETUP);
+    let server = Server::start(&mariadb::SETUP);
+    let shop = confines_a_script(&server);
+    logs_in_under_an_audit(&shop);
 }
 
-fn confines_a_script(setup: &Setup) {
-    let server = Server::start(setup);
+fn confines_a_script(server: &Server) -> Shop {
     let users = [
         "CREATE USER ''@localhost, owner@localhost, manager@localhost, tester@localhost",
         "GRANT ALL ON `fencelab\\_%`.* TO owner@localhost, tester@localhost",
@@ -107,7 +120,7 @@ fn confines_a_script(setup: &Setup) {
         "GRANT PROCESS ON *.* TO owner@localhost, manager@localhost, tester@localhost",
         "GRANT CREATE USER ON *.* TO manager@localhost",
     ];
-    let shop = open_shop(&server, &MYSQL, &users);
+    let shop = open_shop(server, &MYSQL, &users);
     let before = state(&shop, &MYSQL_STATE);
     let root = shop.url("root");
     let socket = format!("{root}?socket={}/socket", data(&shop.port).display());
@@ -139,6 +152,32 @@ fn confines_a_script(setup: &Setup) {
     assert_warning(&shop, &shop.url("tester"), None);
     assert_warning(&shop, &root, None);
     assert_eq!(state(&shop, &MYSQL_STATE), before);
+    shop
+}
+
+fn logs_in_under_an_audit(shop: &Shop) {
+    let audit = [
+        "CREATE DATABASE audit",
+        "CREATE TABLE audit.login (who text)",
+        "CREATE PROCEDURE audit.note() INSERT INTO audit.login VALUES (USER())",
+        "GRANT INSERT, EXECUTE ON audit.* TO manager@localhost",
+    ];
+    shop.ask(None, &audit);
+    let root = shop.url("root");
+    for code in ["insert into `audit`.login(who) values (user());", "CALL audit.note()"] {
+        shop.ask(
+            None,
+            &["DELETE FROM audit.login", &format!("SET GLOBAL init_connect = '{code}'")],
+        );
+        assert_eq!(end(shop.start(&root, HOLDS, None)).0, 0, "{code}");
+        assert!(
+            !shop.ask(None, &["SELECT 1 FROM audit.login WHERE who LIKE 'fencelab%'"]).is_empty()
+        );
+        assert_eq!(end(start(&root, PREPARED, &[])).0, 2);
+        assert_warning(shop, &shop.url("manager"), Some("It runs as this user"));
+        shop.assert_nothing_is_left();
+    }
+    shop.ask(None, &["SET GLOBAL init_connect = ''"]);
 }
 
 #[test]
@@ -182,6 +221,26 @@ fn postgresql_confines_a_script() {
     let own_setting = script("DO $$ BEGIN ALTER ROLE li SET work_mem = 9000; END $$;");
     assert_refused(&shop.url_of_li(), &own_setting, BY_THE_TEXT);
     assert_eq!(state(&shop, &POSTGRESQL_STATE), before);
+
+    keeps_the_settings_of_the_user_and_the_database(&shop);
+}
+
+fn keeps_the_settings_of_the_user_and_the_database(shop: &Shop) {
+    let manager = shop.url(&format!("manager:{PASSWORD}"));
+    shop.ask(None, &[r"ALTER ROLE manager SET app.tenant = 'a b\c'"]);
+    assert_dump_holds(
+        &manager,
+        r"CREATE VIEW wrong AS SELECT id FROM t WHERE current_setting('app.tenant') <> 'a b\c';",
+    );
+
+    assert_eq!(end(start(&manager, ISOLATION, &[])).0, 0);
+    shop.ask(None, &["ALTER DATABASE shop SET default_transaction_isolation = 'repeatable read'"]);
+    for url in [&shop.url("postgres"), &manager, &shop.url_of_li()] {
+        let (status, told) = end(start(url, ISOLATION, &[]));
+        assert!(status == 1 && told.contains("the snapshot that was taken on line 6"), "{told}");
+    }
+    shop.ask(None, &["ALTER ROLE manager IN DATABASE shop SET default_transaction_isolation = 'read committed'"]);
+    assert_eq!(end(start(&manager, ISOLATION, &[])).0, 0);
 }
 
 fn open_shop(server: &Server, system: &'static System, users: &[&str]) -> Shop {

@@ -36,6 +36,8 @@ fn postgresql_is_found_as_psql_finds_it() {
             without_server,
             vec![("PGHOST", &socket), ("PGPORT", &second), ("PGHOSTADDR", "127.0.0.1")],
         ),
+        (format!("{url}?hostaddr=&target_session_attrs=primary"), vec![("PGHOSTADDR", "::1")]),
+        (url.clone(), vec![("PGTARGETSESSIONATTRS", "prefer-standby")]),
         (url.clone(), vec![("PGOPTIONS", SERIALIZABLE)]),
         (format!("{url}?options=-cwork_mem%3D5MB"), vec![("PGOPTIONS", SERIALIZABLE)]),
     ] {

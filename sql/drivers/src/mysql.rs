@@ -9,7 +9,7 @@ use crate::{
 };
 use fencelab_sql::{
     Dialect, Rows, Value,
-    server::{Connection, Connector, ServerError},
+    server::{Connection, Connector, ServerError, Setting},
 };
 use mysql::{
     Column, Conn, Error, Opts, OptsBuilder,
@@ -84,6 +84,10 @@ impl Connector for Server {
         let options = OptsBuilder::from_opts(self.options.clone());
         let options = options.user(Some(user)).pass(Some(password)).into();
         Arc::new(Self { options, password_doubt: None })
+    }
+
+    fn with_settings(&self, _: &[Setting]) -> Arc<dyn Connector> {
+        Arc::new(Self { options: self.options.clone(), password_doubt: None })
     }
 
     fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError> {

@@ -10,10 +10,10 @@ use crate::{
 };
 use fencelab_sql::{
     Dialect, Rows, Value,
-    server::{Connection, Connector, ServerError},
+    server::{Connection, Connector, ServerError, Setting},
 };
 use postgres::{
-    Client, NoTls, SimpleQueryMessage,
+    Client, Config, NoTls, SimpleQueryMessage,
     error::{DbError, ErrorPosition, SqlState},
     types::Type,
 };
@@ -58,6 +58,16 @@ impl Server {
         let settings = postgresql_config::settings(address, variable)?;
         Ok(Self { settings, is_pooled: OnceLock::new() })
     }
+
+    fn with_config(&self, config: Config) -> Arc<dyn Connector> {
+        let settings = Settings {
+            config,
+            address: self.address(),
+            database: self.database(),
+            password_doubt: None,
+        };
+        Arc::new(Self { settings, is_pooled: self.is_pooled.clone() })
+    }
 }
 
 impl Connector for Server {
@@ -76,13 +86,23 @@ impl Connector for Server {
     fn with_login(&self, user: &str, password: &str) -> Arc<dyn Connector> {
         let mut config = self.settings.config.clone();
         config.user(user).password(password);
-        let settings = Settings {
-            config,
-            address: self.address(),
-            database: self.database(),
-            password_doubt: None,
-        };
-        Arc::new(Self { settings, is_pooled: self.is_pooled.clone() })
+        self.with_config(config)
+    }
+
+    fn with_settings(&self, settings: &[Setting]) -> Arc<dyn Connector> {
+        let mut config = self.settings.config.clone();
+        let mut options = config.get_options().unwrap_or_default().to_owned();
+        for Setting { name, value } in settings {
+            options += " -c ";
+            for character in format!("{name}={value}").chars() {
+                if character.is_whitespace() || character == '\\' {
+                    options.push('\\');
+                }
+                options.push(character);
+            }
+        }
+        config.options(&options);
+        self.with_config(config)
     }
 
     fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError> {

@@ -97,6 +97,13 @@ fn driver_config(address: &Address, variable: Environment) -> Result<Config, Url
         } else {
             continue;
         };
+        let value = match (name, value.as_str()) {
+            ("hostaddr", list) if list.split(',').all(str::is_empty) => continue,
+            // The driver only asks whether a server can write, which a check has to.
+            ("target_session_attrs", "primary" | "prefer-standby") => "read-write",
+            ("target_session_attrs", "standby") => "read-only",
+            (_, value) => value,
+        };
         let value = value.replace('\\', r"\\").replace('\'', r"\'");
         keywords += &format!("{name}='{value}' ");
         // We parse after each parameter, since the driver's error doesn't have a name for us.

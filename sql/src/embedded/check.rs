@@ -111,6 +111,11 @@ fn check_all_data(
         if answer.is_none() && place == 0 {
             model.runner.contents.allow_runs(runs_max);
             report.note_own_script(&mut model.runner, &model.judge, &probe)?;
+            if let Some(example) = report.example.as_mut().filter(|example| example.has_right_rows)
+            {
+                example.only_reports_differ =
+                    always_has_right_rows(&mut model, &probe, report.settings);
+            }
         }
         if report.example.is_some() {
             report.answer = Answer::Broken;
@@ -217,6 +222,14 @@ fn what_is_right(
         Runner::new(exercise, &plan, Contents::new(database, &schema, runs_max)?, watch);
     let serials = run_serially(&mut runner, fences)?;
     Ok((serials, runner.result.reset()))
+}
+
+/// Searches again, for wrong rows alone. False also if that search reaches a limit.
+fn always_has_right_rows(model: &mut Workers, probe: &Probe, settings: Settings) -> bool {
+    model.judge.ignores_reports = true;
+    model.violated = None;
+    let mut report = Report::new(model.runner.exercise, settings);
+    matches!(find_violation(&mut report, model, probe, false), Ok(None))
 }
 
 /// Looks for the gentlest way to violate the rule.

@@ -129,7 +129,11 @@ impl<'w> Workers<'w> {
                     .put(state, worker);
             }
             Action::RunAgain(worker) => self.run_again(state, worker)?,
-            Action::Step(_) | Action::StaleStep(..) | Action::LoseAnswer(_) | Action::Crash(_) => {
+            Action::Step(_)
+            | Action::StaleStep(..)
+            | Action::PauseInside(_)
+            | Action::LoseAnswer(_)
+            | Action::Crash(_) => {
                 self.step(state, action)?;
             }
         }

@@ -77,6 +77,7 @@ impl Replay {
             }
             Action::Step(worker)
             | Action::StaleStep(worker, _)
+            | Action::PauseInside(worker)
             | Action::LoseAnswer(worker)
             | Action::Crash(worker) => {
                 let own = WorkerState::of(&self.state, worker);
@@ -138,9 +139,11 @@ impl Replay {
         let fault = match action {
             Action::LoseAnswer(_) => Some(EventKind::AnswerLost),
             Action::Crash(_) => Some(EventKind::Crashed),
-            Action::Acquire(_) | Action::Step(_) | Action::StaleStep(..) | Action::RunAgain(_) => {
-                None
-            }
+            Action::Acquire(_)
+            | Action::Step(_)
+            | Action::StaleStep(..)
+            | Action::PauseInside(_)
+            | Action::RunAgain(_) => None,
         };
         let is_committed = stepped.values.is_some();
         let mut has_written = false;

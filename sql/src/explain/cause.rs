@@ -2,8 +2,9 @@
 
 use super::{
     damage::{Damage, DamageKind},
+    early_commit::{EarlyCommit, early_commit},
     place::{Place, place, query},
-    stale::{StaleRead, changed_names, stale_read},
+    stale::{OldSnapshot, StaleRead, changed_names, old_snapshot, stale_read},
 };
 use crate::{
     rule::{
@@ -27,6 +28,12 @@ pub enum Cause {
     Crash(Fault),
     /// It writes after another worker has changed what it had read.
     StaleRead(StaleRead),
+    /// On a server, its read misses a write that was committed before.
+    OldSnapshot(OldSnapshot),
+    /// On a server, another worker commits between that statement's snapshot and its lock.
+    SnapshotBeforeLock(Place),
+    /// It gives up its locks before it has recorded that the work is done.
+    EarlyCommit(EarlyCommit),
     /// It's rejected there and starts over, so that this earlier line takes effect twice.
     RepeatedWrite(Place, u32),
     /// On a server, that write waits for a lock and then matches so many rows, where it would
@@ -101,6 +108,14 @@ pub(crate) fn cause(
     if let Some(line) = evidence.trace.race_line {
         return Ok((Cause::Race(line), None));
     }
+    for event in &evidence.trace.events {
+        if let EventKind::PausedInside(line) = event.kind {
+            return Ok((
+                Cause::SnapshotBeforeLock(Place { worker: event.worker.clone(), line }),
+                None,
+            ));
+        }
+    }
     if let Some([end, write]) = overwritten_job_end(engine, executed) {
         let cause =
             Cause::WriteAfterJobEnd(place(engine, &executed[write]), place(engine, &executed[end]));
@@ -114,6 +129,11 @@ pub(crate) fn cause(
     if damaging.is_some_and(|write| !executed[write].is_certain) {
         return Ok((Cause::Unknown, None));
     }
+    if let Some(write) = damaging
+        && let Some(early) = early_commit(engine, executed, write)?
+    {
+        return Ok((Cause::EarlyCommit(early), None));
+    }
     let skipped = skipped_write(engine, evidence)
         .filter(|own| may_share_blame(engine, evidence, *own, damaging));
     // A late write that relies on no read needs no other explanation.
@@ -125,6 +145,9 @@ pub(crate) fn cause(
             || is_after_pause(engine, evidence.trace, *other)
     });
     for write in damaging.into_iter().chain(others) {
+        if let Some(old) = old_snapshot(engine, executed, write)? {
+            return Ok((Cause::OldSnapshot(old), None));
+        }
         if let Some((read, stale)) = stale_read(engine, executed, write)? {
             return Ok((Cause::StaleRead(stale), Some(read)));
         }

@@ -143,6 +143,9 @@ pub(crate) fn clue(
         }
         Cause::RepeatedWrite(..) => missed_release(engine, trace, executed.worker),
         Cause::MissedRows(..)
+        | Cause::OldSnapshot(_)
+        | Cause::SnapshotBeforeLock(_)
+        | Cause::EarlyCommit(_)
         | Cause::NoStatement
         | Cause::TooManySucceed
         | Cause::Race(_)

@@ -42,6 +42,10 @@ pub struct Example {
     pub other_order: Option<Vec<String>>,
     /// Only generated ids make the result wrong.
     pub differs_only_in_ids: bool,
+    /// This order ends with the right rows, and has lost no write on the way.
+    pub(crate) has_right_rows: bool,
+    /// A second search has found no order with wrong rows. What's wrong is which workers succeed.
+    pub only_reports_differ: bool,
     /// A worker starts while another one is running.
     pub has_overlap: bool,
     /// The script has no `-- result`, and a lease's own columns may be all that is wrong.
@@ -97,6 +101,7 @@ pub(crate) fn example(
     let evidence =
         Evidence { trace: &trace, rule, damage: damage.as_ref(), succeeded: right.succeeded };
     let (cause, blamed) = cause(engine, &evidence)?;
+    let is_lost_update = matches!(&cause, Cause::StaleRead(stale) if stale.value.is_some());
     Ok(Example {
         further_data: None,
         tables: engine.tables(START),
@@ -106,6 +111,10 @@ pub(crate) fn example(
         other_order: other_order(engine, judge, &trace, rule, &result),
         differs_only_in_ids: damage.is_some()
             && differs_only_in_ids(engine, &result, &right.result),
+        has_right_rows: damage.is_none()
+            && !is_lost_update
+            && keeps_first_result(engine, judge, &trace)?,
+        only_reports_differ: false,
         has_overlap: trace.has_overlap,
         may_count_too_much: ![Rule::Never, Rule::EndedJob].contains(&rule)
             && engine.exercise().result.is_empty()
@@ -117,6 +126,18 @@ pub(crate) fn example(
         right: right.result.to_vec(),
         events: trace.events,
     })
+}
+
+/// Whether an order ends with the first right result that it reaches. If B overwrites A's booking,
+/// the rows only look right, as if B had come first.
+fn keeps_first_result(engine: &mut dyn Engine, judge: &Judge, trace: &Trace) -> Result<bool, Halt> {
+    for write in trace.executed.iter().filter(|executed| executed.is_change()) {
+        let result = engine.result(write.run.effect.content)?;
+        if judge.serials.iter().any(|serial| is_same(serial.result(), &result)) {
+            return Ok(is_same(&result, &engine.result(trace.content)?));
+        }
+    }
+    Ok(true)
 }
 
 fn nothing_found(found: &[Rows]) -> Reference {

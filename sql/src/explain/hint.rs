@@ -3,6 +3,9 @@
 
 mod old_holder;
 mod timeout;
+mod unused;
+
+pub(super) use unused::unused_result;
 
 use super::{example::Example, place::Place};
 use crate::{
@@ -17,6 +20,15 @@ use crate::{
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Hint {
+    /// No statement uses what a query returns, and the query can't stop its worker.
+    UnusedResult {
+        /// The query's.
+        line: u32,
+        /// Its last column, if that has a name.
+        column: Option<String>,
+    },
+    /// The lock that this line takes has no deadline, although it compares a column by size.
+    NeverExpires(u32),
     /// This line seems to take a lease, and lacks `-- takes the lock`.
     UnmarkedGrant(u32),
     /// With `-- no lock` and a clock, a lease that we don't recognise would go unchecked.

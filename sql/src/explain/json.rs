@@ -182,6 +182,9 @@ fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> json::Event {
         EventKind::Waits { line, text, holders } => {
             json::Event { waits_for: Some(holders.clone()), ..statement("waits", *line, text) }
         }
+        EventKind::PausedInside(line) => {
+            json::Event { line: Some(line - 1), ..plain("paused-inside") }
+        }
         EventKind::Uncommitted => plain("uncommitted"),
         EventKind::Committed => plain("committed"),
     }

@@ -5,6 +5,7 @@ pub(crate) mod clue;
 mod commits;
 pub(crate) mod damage;
 pub(crate) mod doubt;
+pub(crate) mod early_commit;
 pub(crate) mod example;
 pub(crate) mod hint;
 pub mod json;

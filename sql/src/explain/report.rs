@@ -4,7 +4,7 @@ use super::{
     damage::DamageKind,
     doubt::{Doubt, DoubtKind},
     example::Example,
-    hint::{Hint, hints},
+    hint::{Hint, hints, unused_result},
     place::Place,
 };
 use crate::{
@@ -106,7 +106,7 @@ pub struct Deadlock {
 /// The runs in which workers have sent their statements at the same moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Races {
-    /// Each reads and writes, and no pause can come between the two.
+    /// Each reads and then writes or locks, and no pause can come between the two.
     pub lines: BTreeSet<u32>,
     /// How many have run.
     pub count: u32,
@@ -190,6 +190,9 @@ impl Report {
         probe: &Probe,
     ) -> Result<(), Halt> {
         self.has_polled = judge.has_polled;
+        if let Some(hint) = unused_result(engine.plan(), &self.rejecting_lines.no_row) {
+            self.hints.insert(0, hint);
+        }
         if let Some(example) = &mut self.example {
             if let Some(damage) = &mut example.damage
                 && damage.kind == DamageKind::Forbidden
@@ -198,11 +201,16 @@ impl Report {
             }
         } else if self.doubt.is_none()
             && self.answer != Answer::Broken
-            && let Some(Lease { line, column }) = unexpired_lease(engine, probe, self.settings)?
+            && let Some(Lease { line, column, should_expire }) =
+                unexpired_lease(engine, probe, self.settings)?
         {
-            let reads_clock = engine.clock().is_some();
-            self.answer = Answer::NothingToBreak;
-            self.doubt = Some(DoubtKind::NeverExpired { column, reads_clock }.at(line));
+            if should_expire {
+                let reads_clock = engine.clock().is_some();
+                self.answer = Answer::NothingToBreak;
+                self.doubt = Some(DoubtKind::NeverExpired { column, reads_clock }.at(line));
+            } else {
+                self.hints.push(Hint::NeverExpires(line));
+            }
         }
         self.hints.extend(hints(engine, judge, probe, self.settings, self.example.as_ref()));
         Ok(())

@@ -5,7 +5,7 @@ use crate::{
     rule::{
         engine::{Effect, Engine},
         limit::Halt,
-        plan::Query,
+        plan::{Query, is_same_transaction},
         trace::Executed,
     },
     script::{lex::Token, value::Value},
@@ -24,6 +24,17 @@ pub struct StaleRead {
     pub change: Place,
     /// The line on which the first worker writes after that.
     pub write_line: u32,
+}
+
+/// A read that answers from its transaction's snapshot.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OldSnapshot {
+    /// The worker that reads, and its read.
+    pub read: Place,
+    /// The line on which that worker has taken the snapshot.
+    pub snapshot_line: u32,
+    /// The other worker's write, which was committed between the two.
+    pub change: Place,
 }
 
 /// What a change has done to a read's answer.
@@ -86,6 +97,57 @@ pub(super) fn stale_read(
         }
     }
     Ok(None)
+}
+
+/// The last read before this write that has missed what another worker had committed by then.
+pub(super) fn old_snapshot(
+    engine: &mut dyn Engine,
+    all: &[Executed],
+    write: usize,
+) -> Result<Option<OldSnapshot>, Halt> {
+    let writer = &all[write];
+    if !writer.is_committed || writer.is_retry || !query(engine, writer).may_write {
+        return Ok(None);
+    }
+    for read in (0..write).rev().filter(|read| all[*read].worker == writer.worker) {
+        let reader = &all[read];
+        let read_query = query(engine, reader);
+        let Some(snapshot_line) = read_query.snapshot_line else { continue };
+        if read_query.may_write || may_read_own_write(engine, all, reader) {
+            continue;
+        }
+        let used: Vec<_> = read_query.used_columns.iter().collect();
+        let anew = engine.effect(reader.run.query, reader.run.before, &reader.run.values)?;
+        if reader.after_wait.is_some()
+            || is_same_answer(read_query, &used, [&reader.run.effect, &anew])
+        {
+            continue;
+        }
+
+        let others = all[..read].iter().rev().filter(|other| other.worker != reader.worker);
+        for change in others.filter(|other| other.is_change() && other.is_certain) {
+            if what_went_stale(engine, reader, &used, change)?.is_some() {
+                let read = place(engine, reader);
+                return Ok(Some(OldSnapshot {
+                    read,
+                    snapshot_line,
+                    change: place(engine, change),
+                }));
+            }
+        }
+    }
+    Ok(None)
+}
+
+/// Whether a read names a table that its own transaction has written, and not yet committed.
+fn may_read_own_write(engine: &dyn Engine, all: &[Executed], reader: &Executed) -> bool {
+    let read = query(engine, reader);
+    all.iter().any(|write| {
+        write.worker == reader.worker
+            && write.run.query < reader.run.query
+            && is_same_transaction(query(engine, write), read)
+            && changed_names(engine, write).last().is_some_and(|table| read.names(table))
+    })
 }
 
 /// Asks the read again, just before and just after the change. `used` are the columns of it that
@@ -152,7 +214,7 @@ fn is_column(engine: &dyn Engine, change: &Executed, name: &str) -> bool {
     engine.tables(change.run.before).iter().any(|table| table.rows.place_of(name).is_some())
 }
 
-fn is_same_answer(read: &Query, used: &[&String], [one, other]: [&Effect; 2]) -> bool {
+pub(super) fn is_same_answer(read: &Query, used: &[&String], [one, other]: [&Effect; 2]) -> bool {
     read.finds_row(&one.outcome) == read.finds_row(&other.outcome)
         && used.iter().all(|name| first_cell(one, name) == first_cell(other, name))
 }

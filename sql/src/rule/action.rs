@@ -11,6 +11,9 @@ pub(crate) enum Action {
     /// The worker had read its clock before the last long pause, so the first so many statements
     /// of its step that use `:now` get that earlier time.
     StaleStep(usize, usize),
+    /// On a server, the worker's statement takes its snapshot. The worker's next action runs the rest.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+    PauseInside(usize),
     /// The step has its effect, and the worker will send it again.
     LoseAnswer(usize),
     /// The step has its effect, and the worker ends without having succeeded.
@@ -24,6 +27,7 @@ impl Action {
         let (Self::Acquire(worker)
         | Self::Step(worker)
         | Self::StaleStep(worker, _)
+        | Self::PauseInside(worker)
         | Self::LoseAnswer(worker)
         | Self::Crash(worker)
         | Self::RunAgain(worker)) = self;

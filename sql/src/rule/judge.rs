@@ -92,6 +92,8 @@ pub(crate) struct Judge {
     /// Work that an order leaves may be done by a later poll. For that, [`Self::serials`] have to be
     /// this engine's own, which they aren't for an answer to an exercise.
     pub(crate) allows_polling: bool,
+    /// Only the rows count, and not which workers succeed.
+    pub(crate) ignores_reports: bool,
     /// Some order was right only after polling.
     pub(crate) has_polled: bool,
     allowed: HashMap<Vec<FirstTry>, Rc<[Allowed]>>,
@@ -114,8 +116,8 @@ impl Judge {
 
     /// Starts over with these serial runs, after the engine's clock or its results have changed.
     pub(crate) fn reset(&mut self, engine: &dyn Engine, serials: Vec<Serial>) {
-        let Self { allows_polling, has_polled, .. } = *self;
-        *self = Self { allows_polling, has_polled, ..Self::new(engine, serials) };
+        let Self { allows_polling, ignores_reports, has_polled, .. } = *self;
+        *self = Self { allows_polling, ignores_reports, has_polled, ..Self::new(engine, serials) };
     }
 
     /// Whether this worker only acts on the jobs of others, so that its success shows nothing.
@@ -152,7 +154,10 @@ impl Judge {
 
     /// Whether all of these workers that have to succeed in that run do.
     pub(crate) fn lets_succeed(&self, serial: &Serial, workers: &[usize]) -> bool {
-        workers.iter().all(|own| serial.succeeded.contains(own) || self.reapers.contains(own))
+        self.ignores_reports
+            || workers
+                .iter()
+                .all(|own| serial.succeeded.contains(own) || self.reapers.contains(own))
     }
 
     pub(crate) fn is_right_before_retries(
@@ -165,7 +170,7 @@ impl Judge {
         if !has_result(engine, &allowed, content)? {
             return self.first_tries_only_leave_work(engine, content, tries, &allowed);
         }
-        if allowed.iter().any(|allowed| !allowed.rejects_a_success) {
+        if self.ignores_reports || allowed.iter().any(|allowed| !allowed.rejects_a_success) {
             return Ok(true);
         }
         // Two holders have succeeded at a job that one would have done. That's harmless if either

@@ -9,8 +9,8 @@ use super::{
     takeover::find_takeover,
 };
 use crate::script::{
-    columns::{aliases, assignments, compares_by_size, inserted_table},
-    lex::Token,
+    columns::{aliases, assignments, comparisons_by_size, inserted_table, required_conditions},
+    lex::{Token, orderings},
 };
 use std::time::Duration;
 
@@ -18,6 +18,8 @@ use std::time::Duration;
 pub(crate) struct Lease {
     pub(crate) line: u32,
     pub(crate) column: String,
+    /// False for a lock that only looks like a lease, and that no clock could make expire.
+    pub(crate) should_expire: bool,
 }
 
 /// The lease of the query at this place: the query sets a column from a value or a function, and
@@ -30,17 +32,56 @@ pub(crate) fn lease_of(engine: &dyn Engine, place: usize) -> Option<Lease> {
     let deciding = plan.queries[..=place].iter().chain(&plan.queries[after_role..]);
     let conditions: Vec<_> = deciding.flat_map(|query| &query.code).collect();
 
-    let column = varying_targets(engine, grant)
-        .into_iter()
-        .find(|column| is_compared(&conditions, column))?;
-    writes_after_commit(plan, place, &column).then(|| Lease { line: grant.line(), column })
+    let mut columns = varying_targets(engine, grant);
+    columns.retain(|column| !comparisons(&conditions, column).is_empty());
+    let deadline = columns.iter().find(|column| !only_rises(grant, column, &conditions));
+    let column = deadline.or(columns.first())?.clone();
+
+    let should_expire = deadline.is_some() && !is_held_by_flag(plan, place);
+    writes_after_commit(plan, place, &column).then(|| Lease {
+        line: grant.line(),
+        column,
+        should_expire,
+    })
 }
 
-/// Whether a statement compares this column by size, directly or under an alias.
-fn is_compared(statements: &[&Vec<Token>], column: &str) -> bool {
+/// The conditions that compare this column by size, directly or under an alias.
+fn comparisons<'t>(statements: &[&'t Vec<Token>], column: &str) -> Vec<&'t [Token]> {
     let mut names = vec![column.to_owned()];
     names.extend(statements.iter().flat_map(|tokens| aliases(tokens, column)));
-    names.iter().any(|name| statements.iter().any(|tokens| compares_by_size(tokens, name)))
+
+    let mut all = Vec::new();
+    for name in &names {
+        all.extend(statements.iter().flat_map(|tokens| comparisons_by_size(tokens, name)));
+    }
+    all
+}
+
+/// Whether the column holds something like a day or a term, each of which is granted once.
+fn only_rises(grant: &Query, column: &str, statements: &[&Vec<Token>]) -> bool {
+    let comparisons = comparisons(statements, column);
+    let mut all = grant.code.iter().flat_map(|tokens| assignments(tokens));
+    all.any(|assignment| comparisons.iter().all(|condition| assignment.only_rises_under(condition)))
+}
+
+/// Whether the grant at this place needs a flag that it flips, and that only its holder resets.
+fn is_held_by_flag(plan: &Plan, place: usize) -> bool {
+    let grant = &plan.queries[place];
+    let required = required_conditions(&grant.statement.tokens);
+    let mut flags = assignments(&grant.statement.tokens);
+    flags.retain(|flag| required.iter().any(|condition| flag.flips(condition)));
+
+    for (other, query) in plan.queries.iter().enumerate() {
+        // A holder that compares a time may be reaping the locks of others.
+        let is_holders_own =
+            query.role == grant.role && other > place && orderings(&query.statement.tokens) == 0;
+        if other == place || is_holders_own {
+            continue;
+        }
+        let deletes = query.names("delete");
+        flags.retain(|flag| !deletes && !query.sets(&flag.column));
+    }
+    !flags.is_empty()
 }
 
 /// The columns that a query inserts, or sets to something other than a constant or a count.
@@ -100,8 +141,9 @@ pub(crate) fn unexpired_lease(
         return Ok(None);
     }
 
-    let mut grants = (0..plan.queries.len()).filter(|place| plan.queries[*place].takes_lock);
-    let Some(lease) = grants.find_map(|place| lease_of(engine, granting_write(plan, place))) else {
+    let grants = (0..plan.queries.len()).filter(|place| plan.queries[*place].takes_lock);
+    let leases = grants.filter_map(|place| lease_of(engine, granting_write(plan, place)));
+    let Some(lease) = leases.min_by_key(|lease| !lease.should_expire) else {
         return Ok(None);
     };
     // Without a clock, nothing has been probed. One worker's own time may still be past another's lease.

@@ -87,6 +87,8 @@ pub(crate) struct Query<'s> {
     pub(crate) role: usize,
     /// Its transaction, by the place of the `BEGIN` in the script.
     pub(crate) transaction: Option<usize>,
+    /// The `COMMIT` of that transaction.
+    pub(crate) commit: Option<&'s Statement>,
     /// It inserts, updates or deletes, and its row count is about that.
     pub(crate) writes: bool,
     /// It does that, or it calls a routine that does.
@@ -108,7 +110,9 @@ pub(crate) struct Query<'s> {
     /// The columns that a later statement uses as values.
     pub(crate) used_columns: BTreeSet<String>,
     /// The names of the values that each of its workers starts with.
-    requested: BTreeSet<String>,
+    pub(crate) requested: BTreeSet<String>,
+    /// On a server: the earlier line whose snapshot this query reads under `REPEATABLE READ`.
+    pub(crate) snapshot_line: Option<u32>,
 }
 
 impl<'s> Query<'s> {
@@ -126,6 +130,7 @@ impl<'s> Query<'s> {
             statement,
             role,
             transaction,
+            commit: transaction.and(later.iter().find(|later| later.purpose == Purpose::Commit)),
             writes: description.writes(),
             may_write: description.writes(),
             counts_rows: statement.purpose != Purpose::Command,
@@ -137,6 +142,7 @@ impl<'s> Query<'s> {
             time_comparisons: if uses_now { orderings(&statement.tokens) } else { 0 },
             used_columns: used.collect(),
             requested: requested.clone(),
+            snapshot_line: None,
             description,
         }
     }

@@ -83,6 +83,8 @@ pub enum EventKind {
         /// The workers that are in its way. If the server doesn't say, all that may be.
         holders: Vec<String>,
     },
+    /// On a server, its statement on this line has taken a snapshot, and has yet to take its lock.
+    PausedInside(u32),
     /// On a server, another worker goes on while its writes aren't committed.
     Uncommitted,
     /// It commits those writes.
@@ -117,9 +119,10 @@ impl EventKind {
     #[must_use]
     pub fn line(&self) -> Option<u32> {
         match self {
-            Self::Ran { line, .. } | Self::Sent { line, .. } | Self::Waits { line, .. } => {
-                Some(*line)
-            }
+            Self::Ran { line, .. }
+            | Self::Sent { line, .. }
+            | Self::Waits { line, .. }
+            | Self::PausedInside(line) => Some(*line),
             _ => None,
         }
     }

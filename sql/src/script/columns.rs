@@ -6,13 +6,14 @@ use super::lex::{Kind, Token, after, find, length_of_parentheses, orderings};
 const ASSIGNMENT_ENDS: [&str; 6] = [",", "FROM", "LIMIT", "ORDER", "RETURNING", "WHERE"];
 
 /// Outside of parentheses, each of these stands between two conditions, or beside one.
-const CONDITION_ENDS: [&str; 14] = [
+const CONDITION_ENDS: [&str; 15] = [
     ",",
     "AND",
     "ELSE",
     "END",
     "HAVING",
     "IF",
+    "LIMIT",
     "ON",
     "OR",
     "ORDER",
@@ -33,17 +34,75 @@ pub(crate) struct Assignment<'t> {
 impl Assignment<'_> {
     /// `used = used + 1`
     pub(crate) fn is_counter(&self) -> bool {
-        let operand = match self.expression {
-            [_table, dot, rest @ ..] if dot.is(".") => rest,
-            whole => whole,
-        };
-        let [name, sign, ..] = operand else { return false };
+        let [name, sign, ..] = without_table(self.expression) else { return false };
         name.name().as_ref() == Some(&self.column) && sign.is_any(&["+", "-"])
     }
 
     /// `state = 'running'`
     pub(crate) fn is_constant(&self) -> bool {
         self.expression.iter().all(is_constant)
+    }
+
+    /// Whether this is `day = :day`, and the condition is exactly `day < :day`.
+    pub(crate) fn only_rises_under(&self, condition: &[Token]) -> bool {
+        let Some(sign) = condition.iter().position(|token| token.is_any(&["<", ">"])) else {
+            return false;
+        };
+        let mut sides = [&condition[..sign], &condition[sign + 1..]];
+        if condition[sign].is(">") {
+            sides.reverse();
+        }
+        let [lower, higher] = sides;
+
+        let has_arithmetic = higher.iter().any(|token| token.is_any(&["+", "-", "*", "/"]));
+        self.is_own_column(lower)
+            && higher.iter().map(spelling).eq(self.expression.iter().map(spelling))
+            && !has_arithmetic
+    }
+
+    /// Whether this assignment makes a test of its column false, as `running = 1` does for
+    /// `running = 0`, `NOT running`, `running <> 1` and `running IS NULL`.
+    pub(crate) fn flips(&self, condition: &[Token]) -> bool {
+        let [value] = self.expression else { return false };
+        let mut operands = condition.to_vec();
+        operands
+            .retain(|token| !token.is_any(&["(", ")", ",", "=", "!", "<", ">", "IS", "IN", "NOT"]));
+        let (literals, column): (Vec<_>, Vec<_>) =
+            operands.into_iter().partition(|token| is_constant(token) && token.kind != Kind::Sign);
+        let is_plain_value = is_constant(value) || value.kind == Kind::Value;
+        if !is_plain_value || !self.is_own_column(&column) || orderings(condition) > 0 {
+            return false;
+        }
+
+        let is_listed = if literals.is_empty() {
+            spelling(value) != "0"
+        } else {
+            literals.iter().any(|literal| spelling(literal) == spelling(value))
+        };
+        let negations = condition.iter().filter(|token| token.is_any(&["NOT", "!", "<"])).count();
+        let is_negated = negations % 2 == 1;
+        is_listed == is_negated
+    }
+
+    fn is_own_column(&self, tokens: &[Token]) -> bool {
+        matches!(without_table(tokens), [name] if name.name().as_ref() == Some(&self.column))
+    }
+}
+
+/// The `used + 1` of `slot.used + 1`.
+fn without_table(tokens: &[Token]) -> &[Token] {
+    match tokens {
+        [_table, dot, rest @ ..] if dot.is(".") => rest,
+        whole => whole,
+    }
+}
+
+/// The same text for tokens that may mean the same, such as `TRUE`, `1` and `'1'`.
+fn spelling(token: &Token) -> String {
+    match token.written().to_lowercase().trim_matches('\'') {
+        "true" => "1".to_owned(),
+        "false" => "0".to_owned(),
+        other => other.to_owned(),
     }
 }
 
@@ -75,7 +134,7 @@ fn assignment(tokens: &[Token]) -> Option<Assignment<'_>> {
 
 /// How many tokens come before the first of `ends` outside of parentheses, or before the end of
 /// the surrounding parentheses or statement.
-fn length_until(tokens: &[Token], ends: &[&str]) -> usize {
+pub(crate) fn length_until(tokens: &[Token], ends: &[&str]) -> usize {
     let mut length = 0;
     while let Some(token) = tokens.get(length) {
         if token.is_any(ends) || token.is_any(&[")", ";"]) || token.is_inner_semicolon() {
@@ -103,12 +162,37 @@ pub(crate) fn aliases(tokens: &[Token], column: &str) -> Vec<String> {
     renamings.filter_map(|words| words[2].name()).collect()
 }
 
-/// Whether a condition asks if this column or value is greater or less than something that can vary.
+/// The conditions that a statement's own `WHERE` joins with `AND`, so that each has to be true.
+pub(crate) fn required_conditions(tokens: &[Token]) -> Vec<&[Token]> {
+    let clause = after(&tokens[length_until(tokens, &["WHERE"])..], "WHERE").unwrap_or_default();
+    conjuncts(&clause[..length_until(clause, &["LIMIT", "ORDER", "RETURNING"])])
+}
+
+fn conjuncts(mut rest: &[Token]) -> Vec<&[Token]> {
+    let mut all = Vec::new();
+    if length_until(rest, &["OR", "XOR", "|", "CASE", "SELECT"]) < rest.len() {
+        return all;
+    }
+    while !rest.is_empty() {
+        let (condition, later) = rest.split_at(length_until(rest, &["AND"]));
+        match condition {
+            [_, inner @ .., _] if length_of_parentheses(condition) == condition.len() => {
+                all.extend(conjuncts(inner));
+            }
+            _ => all.push(condition),
+        }
+        rest = after(later, "AND").unwrap_or_default();
+    }
+    all
+}
+
+/// The conditions that ask if this column or value is greater or less than something that can vary.
 /// `attempts < 3` doesn't, and neither does a count of rows.
-pub(crate) fn compares_by_size(tokens: &[Token], column: &str) -> bool {
-    (0..tokens.len()).any(|place| {
+pub(crate) fn comparisons_by_size<'t>(tokens: &'t [Token], column: &str) -> Vec<&'t [Token]> {
+    let mut all = Vec::new();
+    for place in 0..tokens.len() {
         if !tokens[place].is_any(&CONDITION_ENDS) && !tokens[place].is("(") {
-            return false;
+            continue;
         }
         let rest = &tokens[place + 1..];
         let condition = &rest[..length_until(rest, &CONDITION_ENDS)];
@@ -117,14 +201,18 @@ pub(crate) fn compares_by_size(tokens: &[Token], column: &str) -> bool {
                 || token.kind == Kind::Value && token.text == column
         };
 
-        orderings(&outside_parentheses(condition)) > 0
+        if orderings(&outside_parentheses(condition)) > 0
             && condition.iter().any(is_column)
             && condition.iter().filter(|token| !is_constant(token)).count() > 1
             && find(condition, "COUNT (").is_none()
-    })
+        {
+            all.push(condition);
+        }
+    }
+    all
 }
 
-fn outside_parentheses(mut tokens: &[Token]) -> Vec<Token> {
+pub(crate) fn outside_parentheses(mut tokens: &[Token]) -> Vec<Token> {
     let mut outside = Vec::new();
     while let Some(token) = tokens.first() {
         let length = length_of_parentheses(tokens);

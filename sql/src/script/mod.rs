@@ -8,6 +8,7 @@ mod definition;
 pub(crate) mod dump;
 pub(crate) mod file;
 pub(crate) mod lex;
+pub(crate) mod locks;
 pub(crate) mod mistake;
 pub(crate) mod parts;
 pub(crate) mod placeholder;

@@ -4,7 +4,11 @@
 mod mysql;
 mod postgresql;
 
-use super::{connection::ServerError, definitions::statements, session::Session};
+use super::{
+    connection::{ServerError, Setting},
+    definitions::statements,
+    session::Session,
+};
 use crate::script::{file::Exercise, lex::Dialect};
 
 pub(super) fn accounts(dialect: Dialect) -> &'static dyn Accounts {
@@ -36,6 +40,24 @@ pub(super) trait Accounts {
         account: &Account,
         exercise: &Exercise,
     ) -> Result<(), ServerError>;
+
+    /// The settings of `administrator`, in the address's database, that a script's sessions have to bring along.
+    fn session_settings(&self, _administrator: &Session) -> Result<Vec<Setting>, ServerError> {
+        Ok(Vec::new())
+    }
+
+    /// The grants for the statements that the server itself runs when the account logs in.
+    fn login_grants(
+        &self,
+        _administrator: &Session,
+        _: &Account,
+    ) -> Result<Vec<String>, ServerError> {
+        Ok(Vec::new())
+    }
+
+    fn has_partial_revokes(&self, _administrator: &Session) -> Result<bool, ServerError> {
+        Ok(false)
+    }
 
     /// The statement that turns a session of the user into one of the account, if the server has one.
     fn switch_statement(

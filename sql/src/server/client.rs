@@ -3,6 +3,7 @@
 use super::{
     connection::ServerError,
     context::Context,
+    gate::gated,
     script::{needs_separate_commits, uses_session_state},
     session::{Reply, Session},
     text::{Casts, NOW_TYPE, with_row_count},
@@ -80,6 +81,8 @@ pub(super) struct Client<'c> {
     pub(super) has_autocommitted: bool,
     /// In a race, each statement goes as the user's own code sends it.
     pub(super) is_racing: bool,
+    /// Its gate is closed, and its statement is paused there or about to be sent there.
+    pub(super) is_gated: bool,
     values: Values,
     casts: Casts,
     /// Of its message.
@@ -118,6 +121,7 @@ impl<'c> Client<'c> {
             uses_session_state: uses_session_state(exercise),
             has_autocommitted: false,
             is_racing: false,
+            is_gated: false,
             values: Values::new(),
             casts: Casts::new(),
             moment: Moment::default(),
@@ -239,16 +243,16 @@ impl<'c> Client<'c> {
     /// The statement that its message is, or that it commits if the script has no `COMMIT` there.
     pub(super) fn statement(&self) -> &'c Statement {
         let first = self.first_query();
-        match (self.message, first.transaction) {
-            (Message::Query(place), _) => self.plan.queries[place].statement,
-            (Message::Commit, None) => first.statement,
-            (Message::Commit, Some(begin)) => {
-                let mut later = self.exercise.script.statements[begin..].iter();
-                later
-                    .find(|statement| statement.purpose == Purpose::Commit)
-                    .unwrap_or(first.statement)
-            }
+        match self.message {
+            Message::Query(place) => self.plan.queries[place].statement,
+            Message::Commit => first.commit.unwrap_or(first.statement),
         }
+    }
+
+    /// The line of its step's `COMMIT`, if further statements follow that.
+    pub(super) fn inner_commit_line(&self) -> Option<u32> {
+        self.plan.step_after(self.step)?;
+        self.first_query().commit.map(Statement::line)
     }
 
     /// Saves a round trip where it can. Only for when no lock is held and its commit comes next.
@@ -271,7 +275,8 @@ impl<'c> Client<'c> {
                 statements.push(begin);
             }
             statements.extend(self.set_clock()?);
-            statements.push(self.text(self.statement())?);
+            let text = self.text(self.statement())?;
+            statements.push(if self.is_gated { gated(&text) } else { text });
         }
         if let Some(begin) = self.first_query().transaction.filter(|_| !self.is_in_transaction) {
             let begin = &self.exercise.script.statements[begin];

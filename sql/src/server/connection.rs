@@ -17,11 +17,22 @@ pub trait Connector: Send + Sync {
     /// The same server, for another user.
     fn with_login(&self, user: &str, password: &str) -> Arc<dyn Connector>;
 
+    /// The same login, whose sessions begin with these settings, and have them again after a reset.
+    fn with_settings(&self, settings: &[Setting]) -> Arc<dyn Connector>;
+
     /// Connects to this database or, without one, only so as to make and drop ours.
     ///
     /// # Errors
     /// If the server isn't there, or turns us away.
     fn connect(&self, database: Option<&str>) -> Result<Box<dyn Connection>, ServerError>;
+}
+
+/// One of PostgreSQL's settings. MySQL keeps none for a user or a database.
+pub struct Setting {
+    /// Such as `app.tenant`.
+    pub name: String,
+    /// Without quotes.
+    pub value: String,
 }
 
 /// One connection.

@@ -57,7 +57,7 @@ impl<'c> Context<'c> {
     ) -> Result<Self, Mistake> {
         let definitions = Definitions::of(exercise, dialect);
         let clocks = Clocks::of(exercise, &definitions, dialect);
-        let plan = script::plan(exercise, &definitions, &clocks);
+        let plan = script::plan(exercise, &definitions, &clocks, dialect);
         let mut judging = exercise.result.iter().chain(&exercise.never);
         let judges = judging.any(|query| query.uses_value(NOW) || clocks.matter_to(query));
         let reads_clock = judges || plan.queries.iter().any(|query| query.reads_clock);

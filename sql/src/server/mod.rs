@@ -11,6 +11,7 @@ mod context;
 mod definitions;
 mod ending;
 mod foreign;
+mod gate;
 mod guard;
 mod isolation;
 mod order;
@@ -26,7 +27,7 @@ mod tables;
 mod text;
 mod vendor;
 
-pub use connection::{Connection, Connector, ServerError};
+pub use connection::{Connection, Connector, ServerError, Setting};
 pub use settings::{Exposure, Notice, Progress, ServerSettings};
 
 use crate::{
@@ -44,6 +45,7 @@ use crate::{
         mistake::Mistake,
     },
 };
+use account::accounts;
 use client::Client;
 use context::Context;
 use fencelab::explore::Answer;
@@ -101,6 +103,9 @@ fn check_in(
     let vendor = vendor(connector.dialect());
     Mistake::any(script::mistakes(exercise, connector.dialect())).map_err(NoReport::Mistake)?;
     let administrator = database.administrator()?;
+    if accounts(connector.dialect()).has_partial_revokes(&administrator)? {
+        tell(Notice::PartialRevokes);
+    }
     let databases = vendor.reachable_databases(&administrator)?;
     Mistake::any(foreign::mistakes(exercise, &databases)).map_err(NoReport::Mistake)?;
     let second = administrator.ask_texts(vendor.current_second())?.concat();
@@ -177,7 +182,16 @@ fn try_orders(
         server.races = (search.races > 0)
             .then(|| Races { lines: context.lines_to_race.clone(), count: search.races });
     }
-    decide(report, search, &probe, found?)
+    decide(report, &mut search, &probe, found?)?;
+
+    if let Some(mut example) = report.example.take_if(|example| example.has_right_rows) {
+        search.judge.ignores_reports = true;
+        // The verdict stands, even if this second search reaches a limit.
+        example.only_reports_differ =
+            matches!(find_example(report, &mut search, &probe, show), Ok(None));
+        report.example = Some(example);
+    }
+    Ok(())
 }
 
 /// Tries the orders with each length of a long pause, and then the races.
@@ -206,13 +220,13 @@ fn find_example(
 /// `found` is the order or the race that has gone wrong.
 fn decide(
     report: &mut Report,
-    search: Search,
+    search: &mut Search,
     probe: &Probe,
     found: Option<Example>,
 ) -> Result<(), Halt> {
-    let Search { mut runner, judge, most_successes, deadlock, .. } = search;
+    let Search { runner, judge, most_successes, deadlock, .. } = search;
     let nobody_succeeds =
-        (most_successes == 0).then(|| DoubtKind::NobodySucceeds.at(runner.rejecting_lines.last()));
+        (*most_successes == 0).then(|| DoubtKind::NobodySucceeds.at(runner.rejecting_lines.last()));
     if let Some(example) = found {
         report.answer = Answer::Broken;
         report.needs_long_pause =
@@ -225,9 +239,9 @@ fn decide(
         report.doubt = Some(doubt);
     } else {
         let changing_lines = take(&mut runner.changing_lines);
-        report.note_unexercised(&mut runner, &judge, most_successes, &changing_lines, false)?;
+        report.note_unexercised(runner, judge, *most_successes, &changing_lines, false)?;
         report.rejecting_lines.add(&runner.rejecting_lines, runner.plan);
         report.answer = Answer::Safe;
     }
-    report.note_own_script(&mut runner, &judge, probe)
+    report.note_own_script(runner, judge, probe)
 }

@@ -2,6 +2,7 @@
 //! lock, as the server says. So no timer decides what comes next.
 
 mod choices;
+mod inside;
 mod job_ends;
 mod locks;
 mod race;
@@ -65,6 +66,7 @@ pub(super) struct Order<'o, 'r> {
     /// Since the clock was last read, some worker has given way to another.
     has_switched: bool,
     has_read_clock: bool,
+    has_paused_inside: bool,
     last: Option<Action>,
     is_retrying: bool,
     /// After the last write, if the script can end a job. `None` before the first one.
@@ -94,6 +96,7 @@ impl<'o, 'r> Order<'o, 'r> {
             last_wait: Duration::ZERO,
             has_switched: true,
             has_read_clock: false,
+            has_paused_inside: false,
             last: None,
             is_retrying: false,
             committed: None,
@@ -133,6 +136,7 @@ impl<'o, 'r> Order<'o, 'r> {
                 self.started.push(worker);
             }
             Action::Step(_) | Action::StaleStep(..) => self.exchange(action, goes_on)?,
+            Action::PauseInside(worker) => self.pause_inside(worker)?,
             Action::LoseAnswer(_) | Action::Crash(_) => self.exchange(action, false)?,
             Action::RunAgain(worker) => {
                 self.start_try(worker);
@@ -223,6 +227,9 @@ impl<'o, 'r> Order<'o, 'r> {
         self.ending.is_unfinished =
             self.stages.contains(&Stage::Failed) || self.timing.retries_at_once;
         self.recorder = None;
+        if let Some(worker) = self.runner.clients.iter().position(|client| client.is_gated) {
+            self.resume(Action::Step(worker))?;
+        }
         // Each one that ends may let a waiting one get its answer.
         while let Some(worker) = self.stages.iter().position(|stage| *stage == Stage::Ready) {
             self.end_try(worker, false)?;
@@ -246,6 +253,9 @@ impl<'o, 'r> Order<'o, 'r> {
     /// Sends a worker's message, and goes on until it has its answer or waits for a lock.
     fn exchange(&mut self, action: Action, goes_on: bool) -> Result<(), Halt> {
         let worker = action.worker();
+        if self.runner.clients[worker].is_gated {
+            return self.resume(action);
+        }
         if self.runner.clients[worker].has_autocommitted {
             self.stages[worker] = Stage::Sent(action);
             let response = self.runner.clients[worker].receive(Ok(Vec::new()))?;

@@ -21,6 +21,8 @@ struct WorkerNotes {
     open_writes: Vec<Executed>,
     /// The events say that those aren't committed.
     is_told_uncommitted: bool,
+    /// The line of the `COMMIT` that it has just sent, unless that ends its script.
+    commit_line: Option<u32>,
 }
 
 pub(super) struct Recorder<'r> {
@@ -43,7 +45,7 @@ impl<'r> Recorder<'r> {
     }
 
     /// Tells whose writes are still open when this worker acts.
-    fn switch_to(&mut self, worker: usize) {
+    pub(super) fn switch_to(&mut self, worker: usize) {
         for other in (0..self.workers.len()).filter(|other| *other != worker) {
             let notes = &self.workers[other];
             if !notes.is_told_uncommitted && !notes.is_waiting && self.has_written(other) {
@@ -95,6 +97,10 @@ impl<'r> Recorder<'r> {
         self.workers[worker].sent_after = self.trace.executed.len();
     }
 
+    pub(super) fn pause_inside(&mut self, worker: usize, client: &Client) {
+        self.add(worker, EventKind::PausedInside(client.statement().line()));
+    }
+
     pub(super) fn knows_wait(&self, worker: usize) -> bool {
         self.workers[worker].is_waiting
     }
@@ -114,7 +120,10 @@ impl<'r> Recorder<'r> {
         let has_waited = take(&mut self.workers[worker].is_waiting);
         let place = match (response.message, &response.outcome) {
             (Message::Query(place), _) => place,
-            (Message::Commit, Ok(_)) => return,
+            (Message::Commit, Ok(_)) => {
+                self.workers[worker].commit_line = client.inner_commit_line();
+                return;
+            }
             (Message::Commit, Err(why)) => {
                 let line = client.statement().line();
                 let violated = Some(why.clone());
@@ -166,11 +175,15 @@ impl<'r> Recorder<'r> {
         }
         if take(&mut self.workers[worker].is_told_uncommitted) && commits {
             self.add(worker, EventKind::Committed);
+            self.workers[worker].commit_line = None;
         }
         let tables = engine.tables(content);
         let changes_tables = tables != engine.tables(self.trace.content);
         if let Some(event) = self.trace.events.last_mut().filter(|_| changes_tables) {
             event.tables = Some(tables);
+        }
+        if let Some(line) = self.workers[worker].commit_line.take() {
+            self.add(worker, EventKind::Sent { line, text: "COMMIT".to_owned(), violated: None });
         }
         for mut write in take(&mut self.workers[worker].open_writes) {
             let before = self.trace.content;

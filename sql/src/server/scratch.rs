@@ -2,7 +2,7 @@
 
 use super::{
     account::{Account, Administrator, accounts, is_allowed},
-    connection::{Connector, ServerError},
+    connection::{Connector, ServerError, Setting},
     session::Session,
     settings::Exposure,
     vendor::vendor,
@@ -35,6 +35,8 @@ pub(super) struct ScratchDatabase<'s> {
     name: String,
     may_exist: bool,
     account: Option<Account>,
+    /// What the script's sessions begin with.
+    settings: Vec<Setting>,
 }
 
 impl<'s> ScratchDatabase<'s> {
@@ -44,7 +46,14 @@ impl<'s> ScratchDatabase<'s> {
         is_interrupted: &'s Arc<AtomicBool>,
     ) -> Self {
         let name = format!("fencelab_{:016x}", random());
-        Self { connector, is_interrupted, name, may_exist: false, account: None }
+        Self {
+            connector,
+            is_interrupted,
+            name,
+            may_exist: false,
+            account: None,
+            settings: Vec::new(),
+        }
     }
 
     /// The user's own connection. Ctrl+C doesn't interrupt it, since we have to know whether the
@@ -62,6 +71,7 @@ impl<'s> ScratchDatabase<'s> {
     /// Creates the database and, if the user may, the account.
     pub(super) fn create(&mut self, administrator: &Session) -> Result<(), ServerError> {
         let dialect = self.connector.dialect();
+        self.settings = accounts(dialect).session_settings(administrator)?;
         let like = self.connector.database();
         let statement =
             vendor(dialect).create_database(administrator, &self.name, like.as_deref())?;
@@ -107,8 +117,19 @@ impl<'s> ScratchDatabase<'s> {
         let dialect = self.connector.dialect();
         // After Ctrl+C, a `GRANT` that is still under way could come after our `DROP USER`.
         let session = self.uninterrupted_session(Some(&self.name))?;
-        let is_granted = is_allowed(accounts(dialect).grant(&session, &account, exercise))?;
+        let is_granted = is_allowed(accounts(dialect).grant(&session, &account, exercise))?
+            && is_allowed(self.grant_login(&session, &account))?;
         Ok(is_granted.then_some(Administrator { session, account, dialect }))
+    }
+
+    /// These rights reach outside the check's database, so the account only gets them if it has to.
+    fn grant_login(&self, administrator: &Session, account: &Account) -> Result<(), ServerError> {
+        let grants = accounts(self.connector.dialect()).login_grants(administrator, account)?;
+        let connector = self.connector.with_login(&account.name, &account.password);
+        if !grants.is_empty() && self.open(&connector, 1).is_err() {
+            administrator.run(grants)?;
+        }
+        Ok(())
     }
 
     fn open_as_account(
@@ -145,8 +166,9 @@ impl<'s> ScratchDatabase<'s> {
         connector: &Arc<dyn Connector>,
         count: usize,
     ) -> Result<Vec<Session>, ServerError> {
+        let connector = connector.with_settings(&self.settings);
         (0..count)
-            .map(|_| Session::open(connector, Some(&self.name), Arc::clone(self.is_interrupted)))
+            .map(|_| Session::open(&connector, Some(&self.name), Arc::clone(self.is_interrupted)))
             .collect()
     }
 

@@ -4,6 +4,7 @@
 use super::{
     clocks::Clocks,
     definitions::{Definition, DefinitionKind, Definitions, all_tokens, has_write, statements},
+    gate,
 };
 use crate::{
     rule::plan::{
@@ -12,7 +13,8 @@ use crate::{
     script::{
         comment::{NEVER, RESULT},
         file::Exercise,
-        lex::{Dialect, Token, orderings},
+        lex::{Dialect, orderings},
+        locks::{is_lock_function, locks_rows},
         mistake::{Mistake, Problem},
         statement::{Purpose, Statement},
         value::TOKEN,
@@ -24,6 +26,7 @@ pub(super) fn plan<'e>(
     exercise: &'e Exercise,
     definitions: &Definitions,
     clocks: &Clocks,
+    dialect: Dialect,
 ) -> Plan<'e> {
     let script = &exercise.script;
     let mut queries = Vec::new();
@@ -61,12 +64,27 @@ pub(super) fn plan<'e>(
     // PostgreSQL's `now()` is the time of a transaction's first statement.
     for transaction in queries.chunk_by_mut(is_same_transaction) {
         transaction[0].reads_clock = transaction.iter().any(|query| query.reads_clock);
+        note_snapshot(transaction, dialect);
     }
     Plan::by_commits(exercise, queries)
 }
 
+/// PostgreSQL takes a transaction's snapshot at its first query, and InnoDB at its first plain read.
+fn note_snapshot(transaction: &mut [Query], dialect: Dialect) {
+    let mut snapshot_line = None;
+    for query in transaction.iter_mut().filter(|query| query.counts_rows) {
+        let is_plain_read =
+            !query.writes && query.names("from") && !locks_rows(&query.statement.tokens);
+        if dialect == Dialect::Postgresql || is_plain_read {
+            query.snapshot_line = snapshot_line;
+            snapshot_line.get_or_insert(query.line());
+        }
+    }
+}
+
 /// The lines that read and write in one statement, between which we can't pause: a `WITH` that
 /// writes, a `DO`, or a statement that sets off a routine or a trigger with statements of its own.
+/// Also the lines that read and lock, where no gate can pause them.
 pub(super) fn lines_to_race(
     plan: &Plan,
     definitions: &Definitions,
@@ -83,7 +101,9 @@ pub(super) fn lines_to_race(
             .iter()
             .flat_map(|definition| definition.body())
             .any(|word| word.is_any(&["SELECT", "PERFORM"]));
-        if inner_writes || has_write(&own) && (inner_reads || own[0].is_any(&["WITH", "DO"])) {
+        let reads_and_writes =
+            inner_writes || has_write(&own) && (inner_reads || own[0].is_any(&["WITH", "DO"]));
+        if reads_and_writes || gate::needs_race(query, definitions, dialect) {
             lines.insert(query.line());
         }
     }
@@ -146,14 +166,6 @@ pub(super) fn has_own_commit(query: &Query, definitions: &Definitions, dialect: 
     let mut words = own.iter().chain(called.iter().flat_map(|routine| &routine.tokens));
     let commits = dialect == Dialect::Postgresql && words.any(|word| word.is("COMMIT"));
     (query.writes || !called.is_empty()) && !commits
-}
-
-/// Whether it takes or releases a lock that no row has: `GET_LOCK`, or `pg_try_advisory_lock`.
-fn is_lock_function(token: &Token) -> bool {
-    let name = token.name().unwrap_or_default();
-    ["get_lock", "release_lock", "release_all_locks"].contains(&&*name)
-        || name.starts_with("pg_advisory_")
-        || name.starts_with("pg_try_advisory_")
 }
 
 /// Whether a statement outside a transaction may wait for a lock of a session, or its commit may fail.

@@ -48,6 +48,8 @@ type Deviations = Option<Rc<Deviation>>;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 struct Cost {
+    /// Such orders come last, so that one of them is only shown if that pause is the cause.
+    has_pause_inside: bool,
     pauses: u8,
     faults: u8,
     long_pauses: u8,
@@ -123,8 +125,8 @@ impl<'s, 'r> Search<'s, 'r> {
         if let Some(clock) = clock {
             self.set_clock(clock)?;
         }
-        self.queues.entry(Cost::default()).or_default().push_back(None);
-        self.known_orders += 1;
+        self.queues = BTreeMap::from([(Cost::default(), VecDeque::from([None]))]);
+        self.known_orders = self.orders + 1;
         while let Some((cost, deviations)) = self.next_order() {
             let Run { ending, way, choices } =
                 self.run_order(&|place| move_at(&deviations, place), None, true)?;
@@ -199,8 +201,10 @@ impl<'s, 'r> Search<'s, 'r> {
         for (place, choices) in choices.iter().enumerate().skip(first_place) {
             for &Choice { next, is_pause, is_before_commit } in &choices[1..] {
                 let is_long = next.wait.is_some() && !matches!(next.action, Action::RunAgain(_));
+                let is_inside = matches!(next.action, Action::PauseInside(_));
                 let cost = Cost {
-                    pauses: cost.pauses + u8::from(is_pause),
+                    has_pause_inside: cost.has_pause_inside || is_inside,
+                    pauses: cost.pauses + u8::from(is_pause) + u8::from(is_inside),
                     faults: cost.faults + u8::from(next.action.is_fault()),
                     long_pauses: cost.long_pauses + u8::from(is_long),
                     pauses_before_commits: cost.pauses_before_commits + u8::from(is_before_commit),

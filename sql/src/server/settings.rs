@@ -28,6 +28,8 @@ impl ServerSettings {
 /// What a check tells while it runs.
 #[derive(Clone, Debug)]
 pub enum Notice {
+    /// Comes first, if MySQL has `partial_revokes` on. No grant can then name databases by a pattern.
+    PartialRevokes,
     /// Comes before any statement of the script has run.
     Exposure(Exposure),
     /// Comes with each order.
@@ -39,7 +41,7 @@ pub enum Notice {
 pub enum Exposure {
     /// The script runs as the user, who can't create accounts, and can change these databases.
     OwnDatabases(Vec<String>),
-    /// The server lets every account change these databases.
+    /// The server lets every account change these databases, or needs that for a login.
     OpenDatabases(Vec<String>),
     /// The check's account can't log in, for this reason. So the user's sessions switch to it, and
     /// could switch back.

@@ -1,7 +1,8 @@
 //! Runs the statements that are no worker's, at the time of the setup.
 
 use super::{
-    account::run_or_delegate, context::Context, guard::Guard, scratch::Sessions, session::Session,
+    account::run_or_delegate, context::Context, gate, guard::Guard, scratch::Sessions,
+    session::Session,
 };
 use crate::{rule::limit::Halt, script::statement::Statement};
 
@@ -19,6 +20,9 @@ pub(super) fn set_up(sessions: &Sessions, context: &Context) -> Result<(), Halt>
         for statement in context.vendor.install_clock() {
             session.ask(&statement)?;
         }
+    }
+    if context.plan.queries.iter().any(|query| gate::can_pause(query, context.translator.dialect)) {
+        session.run(gate::install())?;
     }
     start_clock(session, context)?;
 

@@ -6,6 +6,7 @@ use fencelab_sql::{Hint, Settings, wording};
 
 const FENCED: &str = include_str!("../../../tests/cases/leases/now-fenced.safe.sql");
 const BOOKING: &str = include_str!("../../../tests/cases/timeouts/no-lock-written.warns.sql");
+const COUNT: &str = include_str!("../../../tests/cases/claims/count-in-code.warns.sql");
 const OWN_CLOCK: &str = include_str!("../../../tests/cases/timeouts/own-clock.refused.sql");
 
 #[test]
@@ -68,4 +69,43 @@ fn a_pass_has_only_the_caveats_that_apply() {
     assert!(
         points(&unlocked.replace(":id;", ":id AND price = 100;")).contains("CLIENT_FOUND_ROWS")
     );
+}
+
+#[test]
+fn a_count_that_nothing_uses_comes_first_and_its_advice_shows_the_fault() {
+    let report = explored(COUNT);
+    assert_safe(&report);
+    assert!(first_point(&report).starts_with("`n` from line 6 is never used"), "{}", says(&report));
+    assert!(wording::summary(&report, Lang::En).verdict.ends_with("ignores the result of line 6."));
+
+    let advised = explored(&COUNT.replace("INSERT", "SELECT 1 WHERE :n = 0;\nINSERT"));
+    assert_broken(&advised);
+    assert_eq!(advised.hints, []);
+}
+
+#[test]
+fn a_result_is_unused_unless_it_is_passed_on_locks_or_can_stop_the_worker() {
+    for (query, is_unused) in [
+        ("SELECT count(id) FROM item WHERE id = :id AND stock > 0;", true),
+        ("SELECT COALESCE(MAX(stock), 0) most FROM item;", true),
+        ("SELECT EXISTS (SELECT 1 FROM item WHERE stock > 0) AS has_any;", true),
+        ("SELECT 1 FROM item WHERE stock = 0; -- 0 rows is fine", true),
+        ("SELECT id, stock FROM item WHERE id = :id;", true),
+        ("SELECT * FROM item WHERE id = :id;", true),
+        ("SELECT count(*) FROM item HAVING count(*) > 0;", false),
+        ("SELECT stock FROM item WHERE id = :id AND stock > 0;", false),
+        ("SELECT 1 FROM item WHERE id = :id;", false),
+        ("SELECT stock FROM item WHERE id = :id FOR UPDATE;", false),
+        ("SELECT stock FROM item WHERE id = :id; SELECT 1 WHERE :stock > 0;", false),
+    ] {
+        let report = explored(&format!(
+            "CREATE TABLE item (id int PRIMARY KEY, stock int); INSERT INTO item VALUES (7, 5);
+            -- no lock
+            -- worker A, B: id = 7
+            BEGIN; {query}
+            UPDATE item SET stock = stock - 1 WHERE id = :id; COMMIT;"
+        ));
+        let warns = matches!(report.hints[..], [Hint::UnusedResult { line: 4, .. }]);
+        assert_eq!(warns, is_unused, "{query}");
+    }
 }

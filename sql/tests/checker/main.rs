@@ -10,6 +10,7 @@ mod list;
 mod mistakes;
 mod polling;
 mod random;
+mod reports;
 mod roles;
 mod rows;
 mod rule;

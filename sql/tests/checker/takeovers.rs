@@ -2,12 +2,14 @@
 
 use crate::{assert_broken, assert_safe, checked, explored, graded, says};
 use fencelab::explore::Answer;
-use fencelab_sql::Settings;
+use fencelab_sql::{Hint, Settings};
 use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 
 const CRON: &str = include_str!("../../../tests/cases/timeouts/cron-14-of-15.broken.sql");
 const OWN_CLOCK: &str = include_str!("../../../tests/cases/timeouts/own-clock.refused.sql");
 const SLOT: &str = include_str!("../../../tests/cases/timeouts/never-expires.postgresql.holds.sql");
+const ONCE_A_DAY: &str = include_str!("../../../tests/cases/claims/once-a-day.holds.sql");
+const NEXT_RUN: &str = include_str!("../../../tests/cases/claims/next-run.holds.sql");
 
 /// Each with its ticks in a second. The last one comes from the workers' lines.
 const CLOCKS: [(&str, u64); 3] = [(":now", 1), (":now * 1000", 1000), (":now_ms", 1000)];
@@ -133,4 +135,63 @@ fn qualified_answers_and_grades_stay() {
     }
     let homework = format!("-- no lock\n{OWN_CLOCK}");
     assert_safe(&graded(&homework, &homework));
+}
+
+#[track_caller]
+fn assert_is_no_lease(text: &str) {
+    let report = explored(text);
+    assert_safe(&report);
+    assert_eq!(report.hints, [Hint::NeverExpires(4)], "{text}");
+}
+
+#[test]
+fn a_day_or_a_term_is_no_lease() {
+    for condition in
+        ["last_day < :day", ":day > job.last_day", "(last_day IS NULL OR last_day<:day)"]
+    {
+        assert_is_no_lease(&ONCE_A_DAY.replace("last_day < :day", condition));
+    }
+    for (plain, computed) in
+        [("= :day", "= :day + 1"), ("< :day", "+ 0 < :day"), (":day", ":day + 1")]
+    {
+        assert_never_expires(&ONCE_A_DAY.replace(plain, computed), "a day or a term");
+    }
+}
+
+#[test]
+fn a_flag_that_only_its_holder_resets_is_no_lease() {
+    for test in [
+        "running = 0",
+        "(0 = job.running)",
+        "running <> 1",
+        "running IN (0, 2)",
+        "NOT (running = 1)",
+    ] {
+        assert_is_no_lease(&NEXT_RUN.replace("AND running = 0", &format!("AND {test}")));
+    }
+
+    let own_clock = NEXT_RUN.replace(":now", ":time").replace("A, B", "A, B: time = 5");
+    assert_is_no_lease(&own_clock);
+    for test in
+        ["(running = 0 OR n = 0)", "running IN (0, 1)", "running <> 2", "running < 2", "n = 0"]
+    {
+        assert_never_expires(
+            &own_clock.replace("AND running = 0", &format!("AND {test}")),
+            "`run_at`",
+        );
+    }
+    let reap = "UPDATE job SET running = 0 WHERE id = 1 AND run_at < :time; -- 0 rows is fine";
+    assert_never_expires(&format!("{own_clock}-- worker Reaper: time = 5\n{reap}"), "`run_at`");
+    assert_never_expires(&own_clock.replace("time = 5", &format!("time = 5\n{reap}")), "`run_at`");
+}
+
+#[test]
+fn a_lease_with_half_a_clock_proves_nothing() {
+    for text in [
+        include_str!("../../../tests/cases/claims/half-clock.refused.sql"),
+        include_str!("../../../tests/cases/claims/locked-at.refused.sql"),
+        include_str!("../../../tests/cases/claims/reaper.refused.sql"),
+    ] {
+        assert_never_expires(text, "`:now`");
+    }
 }

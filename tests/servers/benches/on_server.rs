@@ -42,9 +42,13 @@ fn measure(setup: &Setup, login: &str) {
     let url = format!("{login}@127.0.0.1:{}", server.port());
     let connector = fencelab_sql_drivers::connector(&url, &|_| None).expect("it's an address");
     println!("{}", setup.name);
-    for (folder, answer) in
-        [("servers", None), ("leases", None), ("leases", Some(Answer::Broken)), ("timeouts", None)]
-    {
+    for (folder, answer) in [
+        ("servers", None),
+        ("leases", None),
+        ("leases", Some(Answer::Broken)),
+        ("timeouts", None),
+        ("claims", None),
+    ] {
         let mut times = time_cases(&connector, folder, setup.name);
         times.retain(|(_, own)| answer.is_none_or(|answer| *own == answer));
         if let Some(seconds) = times.into_iter().map(|(seconds, _)| seconds).reduce(f64::max) {
@@ -79,7 +83,7 @@ fn time_cases(connector: &Arc<dyn Connector>, folder: &str, server: &str) -> Vec
         if name.starts_with("unmarked-grant.") || name.starts_with("no-lock-written.") {
             continue;
         }
-        let names_no_server = name.matches('.').count() <= 2;
+        let names_no_server = name.ends_with(".sql") && name.matches('.').count() <= 2;
         if name.contains(&format!(".{server}.")) || names_no_server && server == "postgresql" {
             let (report, seconds) =
                 check(connector, &fs::read_to_string(file.path()).expect("it's text"));

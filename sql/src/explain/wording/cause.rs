@@ -6,9 +6,10 @@ use crate::{
         cause::{AfterFault, Cause, Fault},
         clue::{Clue, Fence},
         damage::{Damage, DamageKind, NamedCells},
+        early_commit::EarlyCommit,
         example::Example,
         place::Place,
-        stale::StaleRead,
+        stale::{OldSnapshot, StaleRead},
     },
     script::file::Lock,
 };
@@ -28,7 +29,9 @@ pub(super) fn verdict_and_reasons(
     let why = say!(lang, zh: "原因：{cause}", en: "Why: {cause}");
     let pauses = pauses_that_it_takes(example, lang);
     let is_fault = matches!(example.cause, Cause::Crash(_) | Cause::LostAnswer(_));
-    let (verdict, mut reasons) = if let Some(pauses) = pauses.as_ref().filter(|_| is_fault) {
+    let (verdict, mut reasons) = if example.only_reports_differ {
+        only_reports(why, pauses, lang)
+    } else if let Some(pauses) = pauses.as_ref().filter(|_| is_fault) {
         (
             goes_wrong(example, &cause, lang),
             vec![say!(lang, zh: "如果{pauses}，就会这样。", en: "That happens if {pauses}.")],
@@ -52,7 +55,41 @@ pub(super) fn verdict_and_reasons(
             say!(lang, zh: "这时{what}。", en: "At that point, {what}.")
         });
     }
+    reasons.extend(advice(&example.cause, lang));
     (verdict, reasons)
+}
+
+fn only_reports(why: String, pauses: Option<String>, lang: Lang) -> (String, Vec<String>) {
+    let verdict = match pauses {
+        Some(pauses) => say!(lang,
+            zh: "如果{pauses}，就可能出错，但错的只是谁报告成功：试过的每种顺序里，数据都是对的。",
+            en: "It can go wrong if {pauses}, but only in who reports success: the rows are right in every order that we tried."),
+        None => say!(lang,
+            zh: "可能出错，但错的只是谁报告成功：试过的每种顺序里，数据都是对的。",
+            en: "It can go wrong, but only in who reports success: the rows are right in every order that we tried."),
+    };
+    let consequence = say!(lang,
+        zh: "如果你的代码在成功之后还要做别的事，比如发邮件或发货，就会多做一次。",
+        en: "That matters if your code acts on a success, as by sending a mail or shipping an order.");
+    (verdict, vec![why, consequence])
+}
+
+/// For a cause that has the same fix in every script.
+fn advice(cause: &Cause, lang: Lang) -> Option<String> {
+    match cause {
+        Cause::SnapshotBeforeLock(_) => Some(say!(lang,
+            zh: "PostgreSQL加锁以后，只会重新检查被锁住的那条记录。请在`READ COMMITTED`事务里先加锁，再用单独的一条语句检查条件。如果是领取任务，也可以把“已领取”记在被锁住的记录上，并在WHERE里检查它。",
+            en: "After locking, PostgreSQL rechecks only a locked row. Take the lock first, and check the condition in a later statement of the same `READ COMMITTED` transaction. Or, to claim a job, mark the locked row itself, and test that mark in the WHERE.")),
+        Cause::OldSnapshot(_) => Some(say!(lang,
+            zh: "在这个隔离级别下，拿到锁也不会刷新快照。请改用`READ COMMITTED`，先拿到大家都要用的锁，再读。",
+            en: "At this isolation level, getting a lock doesn't renew the snapshot. Use `READ COMMITTED`, and read after taking a lock that all workers need.")),
+        Cause::EarlyCommit(EarlyCommit { commit: Place { line, .. }, mark_line, .. }) => {
+            Some(say!(lang,
+            zh: "把第{mark_line}行移到第{line}行的`COMMIT`之前，让两次写入一起提交，再检查一次。",
+            en: "Move line {mark_line} before the `COMMIT` on line {line}, so that both writes commit together, and check again."))
+        }
+        _ => None,
+    }
 }
 
 fn goes_wrong(example: &Example, what: &str, lang: Lang) -> String {
@@ -70,7 +107,12 @@ fn short_cause(cause: &Cause, lang: Lang) -> Option<String> {
             zh: "{worker}在第{write_line}行写入时，它在第{line}行读到的已经过时了。",
             en: "what {worker} has read on line {line} is stale when it writes on line {write_line}."))
         }
-        Cause::MissedRows(Place { worker, line }, _) => Some(say!(lang,
+        Cause::EarlyCommit(EarlyCommit { commit: Place { worker, line }, .. }) => Some(say!(lang,
+            zh: "{worker}在第{line}行提交得太早了。",
+            en: "{worker} commits too early, on line {line}.")),
+        Cause::MissedRows(Place { worker, line }, _)
+        | Cause::SnapshotBeforeLock(Place { worker, line })
+        | Cause::OldSnapshot(OldSnapshot { read: Place { worker, line }, .. }) => Some(say!(lang,
             zh: "{worker}在第{line}行没有看到别人刚写入的内容。",
             en: "{worker}'s line {line} doesn't see what another worker has just written.")),
         _ => None,
@@ -88,6 +130,9 @@ fn is_worth_adding(example: &Example, damage: &Damage) -> bool {
         Cause::RepeatedWrite(..)
         | Cause::MissedRows(..)
         | Cause::Race(_)
+        | Cause::OldSnapshot(_)
+        | Cause::SnapshotBeforeLock(_)
+        | Cause::EarlyCommit(_)
         | Cause::WriteAfterJobEnd(..)
         | Cause::WriteAfterPause(_) => true,
         Cause::LateWrite(_) | Cause::StaleRead(_) => damage.kind == DamageKind::Forbidden,
@@ -142,7 +187,32 @@ fn cause(example: &Example, lock: Lock, lang: Lang) -> String {
         ) => say!(lang,
             zh: "{ender}已经在第{end_line}行终止了任务，{worker}却在第{line}行把它覆盖了。",
             en: "{ender} has ended the job on line {end_line}, but {worker} overwrites that on line {line}."),
+        Cause::StaleRead(StaleRead {
+            read: Place { worker, line },
+            name,
+            change: Place { worker: other, .. },
+            ..
+        }) if example.only_reports_differ => say!(lang,
+            zh: "{worker}通过了第{line}行的检查，随后{other}才改了`{name}`。于是几个客户端都报告成功，而轮流执行时，其中一个会被拒绝。",
+            en: "{worker} passes the check on line {line} before {other} changes `{name}`. So several workers succeed, although one of them is rejected if they take turns."),
         Cause::StaleRead(stale) => stale_read(stale, lang),
+        Cause::OldSnapshot(OldSnapshot {
+            read: Place { worker, line },
+            snapshot_line,
+            change: Place { worker: other, line: other_line },
+        }) => say!(lang,
+            zh: "{other}在第{other_line}行的写入已经提交，{worker}的第{line}行读的却还是第{snapshot_line}行取的快照。",
+            en: "{other} has committed its write on line {other_line}, but {worker}'s line {line} still reads the snapshot that was taken on line {snapshot_line}."),
+        Cause::SnapshotBeforeLock(Place { worker, line }) => say!(lang,
+            zh: "第{line}行先取快照，后加锁。别的客户端恰好在这中间提交并释放了锁，{worker}就拿着旧快照加锁成功了。",
+            en: "line {line} takes its snapshot first, and its lock afterwards. Another worker commits in between, so {worker} finds the lock free, and goes on with the old snapshot."),
+        Cause::EarlyCommit(EarlyCommit {
+            commit: Place { worker, line },
+            mark_line,
+            repeat: Place { worker: other, line: repeat_line },
+        }) => say!(lang,
+            zh: "{worker}还没执行第{mark_line}行，第{line}行的`COMMIT`就释放了锁。{other}看不出这件事已经做过，又执行了一次第{repeat_line}行。",
+            en: "the `COMMIT` on line {line} frees {worker}'s locks before line {mark_line} has run. {other} can't tell that the work is done, and repeats the write on line {repeat_line}."),
         Cause::RepeatedWrite(Place { worker, line }, write_line) => say!(lang,
             zh: "{worker}在第{line}行被拒绝，从头再来，第{write_line}行就生效了两次。",
             en: "{worker} is rejected on line {line} and starts over, so line {write_line} takes effect twice."),
@@ -183,8 +253,8 @@ fn cause(example: &Example, lock: Lock, lang: Lang) -> String {
             zh: "{when}几个客户端都报告成功，而轮流执行时，其中一个会被拒绝。",
             en: "{when}several workers succeed, although one of them is rejected if they take turns."),
         Cause::Race(line) => say!(lang,
-            zh: "客户端同时发出语句，而第{line}行的读和写不是一个原子步骤。",
-            en: "the workers send their statements at the same moment, and line {line} doesn't read and write in one atomic step."),
+            zh: "客户端同时发出语句，而第{line}行的读取和随后的写入或加锁不是一个原子步骤。",
+            en: "the workers send their statements at the same moment, and line {line} doesn't read and then write or lock in one atomic step."),
         Cause::Unknown => format!("{when}{what}{}", say!(lang, zh: "。", en: ".")),
     }
 }

@@ -8,6 +8,15 @@ use fencelab::{say, wording::Lang};
 
 pub(super) fn sentences(hint: &Hint, lock: Lock, lang: Lang) -> String {
     match hint {
+        Hint::UnusedResult { line, column: Some(column) } => say!(lang,
+            zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。",
+            en: "`{column}` from line {line} is never used, so the worker goes on whatever its value. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL, as in `SELECT 1 WHERE :{column} = …;` after that query, and check again."),
+        Hint::UnusedResult { line, column: None } => say!(lang,
+            zh: "第{line}行的结果没有用到，不管查到什么，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL：用`AS n`给要判断的列起名，在后面加一句`SELECT 1 WHERE :n …;`，再检查一次。",
+            en: "The result of line {line} is never used, so the worker goes on whatever it is. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL: name the column with `AS n`, add `SELECT 1 WHERE :n …;` after that query, and check again."),
+        Hint::NeverExpires(line) => say!(lang,
+            zh: "第{line}行的锁永不过期。持有者如果崩溃，别的客户端等再久也接不了手。",
+            en: "The lock on line {line} never expires. If its holder crashes, no other worker takes over that work, however long it waits."),
         Hint::UnmarkedGrant(line) if lock == Lock::None => say!(lang,
             zh: "第{line}行像是在领取租约，请在它后面写`-- takes the lock`。只写`-- no lock`，任何先后顺序都算对，迟到的写入盖掉较新的也看不出来。",
             en: "Line {line} seems to take a lease: end it with `-- takes the lock`. With `-- no lock`, any order of the workers is right, even if a late write replaces a newer one."),

@@ -74,6 +74,9 @@ pub fn event(kind: &EventKind, lang: Lang) -> String {
             let outcome = say!(lang, zh: "等{holders}释放锁", en: "waits for {holders}");
             format!("{text}  → {outcome}").replace('\n', "␊")
         }
+        EventKind::PausedInside(_) => say!(lang,
+            zh: "开始执行这条语句：已经取了快照，还没有加锁",
+            en: "begins this statement: it has its snapshot, but not yet its lock"),
         EventKind::Uncommitted => say!(lang, zh: "还没有提交", en: "hasn't committed yet"),
         EventKind::Committed => say!(lang, zh: "提交", en: "commits"),
     })
@@ -124,7 +127,10 @@ pub fn result_titles(example: &Example, lock: Lock, lang: Lang) -> Option<[Strin
 /// What the tables of an example don't tell.
 #[must_use]
 pub fn note(example: &Example, lang: Lang) -> Option<String> {
-    if example.cause == Cause::TooManySucceed || example.rule == Rule::EndedJob {
+    if example.only_reports_differ
+        || example.cause == Cause::TooManySucceed
+        || example.rule == Rule::EndedJob
+    {
         return None;
     }
     if example.damage.is_none() && matches!(example.cause, Cause::LateWrite(_)) {

@@ -60,8 +60,8 @@ pub(super) fn warnings(server: &ServerRun, lang: Lang) -> Vec<String> {
         && let Some(inside) = lines(inside, lang)
     {
         all.push(say!(lang,
-            zh: "{inside}既读又写，我们没法在语句内部暂停。所以又让客户端同时执行了{count}次，没有出错，但这不是证明。",
-            en: "We couldn't pause inside {inside}, which both reads and writes. The workers raced {count} times instead. That found nothing, but it proves nothing."));
+            zh: "{inside}先读，再写入或加锁，我们没法在这中间暂停。所以又让客户端同时执行了{count}次，没有出错，但这不是证明。",
+            en: "We couldn't pause inside {inside}, between reading and then writing or locking. The workers raced {count} times instead. That found nothing, but it proves nothing."));
     }
     if let Some(line) = server.several_rows_line {
         all.push(say!(lang,
@@ -94,6 +94,6 @@ pub(super) fn where_to_roll_back(server: &ServerRun, lang: Lang) -> Vec<String> 
 
 pub(super) fn rules(retries: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "规则：语句没有找到或没有改动任何行，违反约束，遇到死锁或序列化失败，客户端就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}暂停发生在两条语句之间，或者提交之前；--pauses可以多试几次。",
-        en: "Rules: If a statement finds or changes no row, violates a constraint, or meets a deadlock or a serialisation failure, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). {retries} A pause comes between two statements, or before a commit; --pauses allows more of them.")
+        zh: "规则：语句没有找到或没有改动任何行，违反约束，遇到死锁或序列化失败，客户端就回滚并停止，所以你的代码要检查行数（MySQL要数匹配的行，而不是值变了的行）。{retries}暂停发生在两条语句之间，或者提交之前；在PostgreSQL上，也可以在不等待的加锁之前。--pauses可以多试几次。",
+        en: "Rules: If a statement finds or changes no row, violates a constraint, or meets a deadlock or a serialisation failure, its worker rolls back and stops, so your code has to check the row count (on MySQL, that of matched rows). {retries} A pause comes between two statements, before a commit or, on PostgreSQL, before a lock that doesn't wait; --pauses allows more of them.")
 }

@@ -88,7 +88,13 @@ fn bad_news(report: &Report, lang: Lang) -> Summary {
 }
 
 fn good_news(report: &Report, lang: Lang) -> Summary {
-    let mut summary = Summary::new(&good_verdict(report, lang), report, lang);
+    let mut verdict = good_verdict(report, lang);
+    if let Some(Hint::UnusedResult { line, .. }) = report.hints.first() {
+        verdict += &say!(lang,
+            zh: "前提是你的代码不看第{line}行的结果。",
+            en: " That's only if your code ignores the result of line {line}.");
+    }
+    let mut summary = Summary::new(&verdict, report, lang);
     summary.add(Topic::Warning, report.own_now_line.map(|line| time::stood_still(line, lang)));
     summary.add(
         Topic::Warning,

@@ -79,6 +79,22 @@ impl Accounts for Mysql {
         Ok(())
     }
 
+    /// An audit's `init_connect` writes a row for each login, with the rights of that login.
+    fn login_grants(
+        &self,
+        administrator: &Session,
+        account: &Account,
+    ) -> Result<Vec<String>, ServerError> {
+        let code = administrator.ask_texts("SELECT @@init_connect")?.concat();
+        let rights = rights_for(&code).into_iter();
+        Ok(rights.map(|right| format!("GRANT {right} TO {}", account.sql)).collect())
+    }
+
+    fn has_partial_revokes(&self, administrator: &Session) -> Result<bool, ServerError> {
+        let rows = administrator.ask("SHOW VARIABLES LIKE 'partial_revokes'")?;
+        Ok(rows.iter().any(|row| text(&row[1]) == "ON"))
+    }
+
     fn switch_statement(&self, _: &Session, _: &Account) -> Result<Option<String>, ServerError> {
         Ok(None)
     }
@@ -146,6 +162,29 @@ fn grant_on_database(
         administrator.ask(&format!("GRANT {privileges} ON `{escaped}`.* TO {sql}"))?;
     }
     Ok(())
+}
+
+/// Such as `INSERT ON audit.login`, for each table and routine that this code names with its database.
+fn rights_for(code: &str) -> Vec<String> {
+    let (tokens, _) = tokens_in(Some(Dialect::Mysql), code, 1);
+    let mut rights = Vec::new();
+    for place in 0..tokens.len() {
+        let [before, database, dot, name, rest @ ..] = &tokens[place..] else { break };
+        if !dot.is(".") || database.name().is_none() || name.name().is_none() {
+            continue;
+        }
+        let privileges = match &*before.text.to_uppercase() {
+            "INTO" if place > 0 && tokens[place - 1].is("REPLACE") => "INSERT, DELETE ON",
+            "INTO" if find(rest, "KEY UPDATE").is_some() => "SELECT, INSERT, UPDATE ON",
+            "INTO" | "INSERT" => "INSERT ON",
+            "UPDATE" => "SELECT, UPDATE ON",
+            "CALL" => "EXECUTE ON PROCEDURE",
+            _ if after(rest, "(").is_some() => "EXECUTE ON FUNCTION",
+            _ => continue,
+        };
+        rights.push(format!("{privileges} {}.{}", database.text, name.text));
+    }
+    rights
 }
 
 fn literal(text: &str) -> String {

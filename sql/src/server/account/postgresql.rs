@@ -6,13 +6,25 @@ use crate::{
         file::Exercise,
         lex::{Dialect, after, find, tokens_in},
     },
-    server::{connection::ServerError, session::Session},
+    server::{
+        connection::{ServerError, Setting},
+        session::Session,
+    },
 };
 
-/// The settings that `ALTER ROLE … SET` has given the user, such as an isolation level.
+/// The settings that `ALTER ROLE … SET` has given the user, such as a time zone.
 const OWN_SETTINGS: &str = "
     SELECT quote_ident(name) FROM pg_roles, unnest(rolconfig) setting, split_part(setting, '=', 1) name
     WHERE rolname = session_user AND name NOT IN ('role', 'session_authorization')";
+
+/// The isolation level, and an application's own settings such as `app.tenant`. Any session may set
+/// those for itself, but only a superuser may give the second kind to a role.
+const SESSION_SETTINGS: &str = "
+    SELECT 'default_transaction_isolation' UNION
+    SELECT name FROM pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name
+    WHERE setrole IN (0, (SELECT oid FROM pg_roles WHERE rolname = session_user))
+        AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+        AND name LIKE '%.%' AND name NOT IN (SELECT name FROM pg_settings)";
 
 /// A setup may keep its tables in a schema with the user's name.
 const KEEP_USER_IN_PATH: &str = r#"
@@ -70,6 +82,19 @@ impl Accounts for Postgresql {
             run_if_possible(administrator, &format!("GRANT SET ON PARAMETER {setting} TO {name}"))?;
         }
         Ok(())
+    }
+
+    fn session_settings(&self, administrator: &Session) -> Result<Vec<Setting>, ServerError> {
+        let mut settings = Vec::new();
+        for name in administrator.ask_texts(SESSION_SETTINGS)? {
+            match administrator.ask_texts(&format!("SHOW \"{}\"", name.replace('"', "\"\""))) {
+                Ok(value) => settings.push(Setting { name, value: value.concat() }),
+                // An extension hides this setting from the user, or has dropped it as unknown.
+                Err(ServerError::NoRight(_) | ServerError::Statement { .. }) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(settings)
     }
 
     fn switch_statement(

@@ -22,9 +22,16 @@ impl Order<'_, '_> {
         if self.ending.is_forbidden || self.ending.job_ends.is_overwritten {
             return Vec::new();
         }
-        let current = self.last.map(Action::worker).filter(|own| self.stages[*own] == Stage::Ready);
+        let mut current =
+            self.last.map(Action::worker).filter(|own| self.stages[*own] == Stage::Ready);
+        let mut actions = self.actions(current);
+        // A pause inside a statement has been counted, and another worker has to act in it.
+        if let Some(paused) = current.take_if(|worker| self.runner.clients[*worker].is_gated) {
+            actions.retain(|action| action.worker() != paused);
+        }
+
         let mut choices = Vec::new();
-        for action in self.actions(current) {
+        for action in actions {
             let is_pause = current.is_some_and(|current| current != action.worker());
             if !is_pause || !self.is_only_a_later_start(action) {
                 let is_before_commit = is_pause
@@ -56,14 +63,16 @@ impl Order<'_, '_> {
                 actions.extend(self.steps_of(worker));
             }
         }
-        let may_overlap =
-            !self.runner.exercise.has_lock_service() || !self.settings.assumptions.short_pauses;
-        if may_overlap || self.running().is_empty() {
+        if self.may_overlap() || self.running().is_empty() {
             let waiting =
                 self.workers_at(Stage::NotStarted).filter(|worker| self.may_start(*worker));
             actions.extend(waiting.map(Action::Acquire));
         }
         actions
+    }
+
+    pub(super) fn may_overlap(&self) -> bool {
+        !self.runner.exercise.has_lock_service() || !self.settings.assumptions.short_pauses
     }
 
     fn retries(&self, judge: &Judge) -> Vec<Choice> {
@@ -106,6 +115,9 @@ impl Order<'_, '_> {
         if self.timing.is_paused(worker) && self.may_have_read_clock(worker) {
             actions.push(Action::StaleStep(worker, 1));
         }
+        if self.may_pause_inside(worker) {
+            actions.push(Action::PauseInside(worker));
+        }
         if self.faults < assumptions.faults && self.runner.clients[worker].is_about_to_commit() {
             actions.extend(assumptions.lost_answers.then_some(Action::LoseAnswer(worker)));
             actions.extend(assumptions.crashes.then_some(Action::Crash(worker)));
@@ -127,16 +139,19 @@ impl Order<'_, '_> {
     /// switched since the last reading, that switch was the long pause, and no further one counts.
     fn after_long_pause(&self, choice: Choice) -> Option<Choice> {
         let clock = self.runner.clock?;
-        if !self.timing.allows_long_pause(self.runner.exercise, self.settings.pauses) {
+        // A pause inside a statement is the server's own, and so a short one.
+        let is_inside = self.runner.clients.iter().any(|client| client.is_gated);
+        if is_inside || !self.timing.allows_long_pause(self.runner.exercise, self.settings.pauses) {
             return None;
         }
         let (action, is_short) = (choice.next.action, self.settings.assumptions.short_pauses);
         let is_worth_trying = match action {
             Action::Acquire(_) => is_short && self.running().is_empty(),
             Action::StaleStep(..) | Action::RunAgain(_) => false,
-            Action::Step(worker) | Action::LoseAnswer(worker) | Action::Crash(worker) => {
-                !is_short && self.reads_clock(worker)
-            }
+            Action::Step(worker)
+            | Action::PauseInside(worker)
+            | Action::LoseAnswer(worker)
+            | Action::Crash(worker) => !is_short && self.reads_clock(worker),
         };
         let is_free = self.has_switched || self.is_switch(action);
         is_worth_trying.then(|| Choice {

@@ -20,7 +20,7 @@ const THOROUGH_PATIENCE: Duration = Duration::from_millis(2);
 
 /// A worker that waits for a lock, and those that may hold it.
 #[derive(PartialEq, Eq)]
-struct WorkerWait {
+pub(super) struct WorkerWait {
     worker: usize,
     holders: Vec<usize>,
 }
@@ -122,7 +122,7 @@ impl Order<'_, '_> {
     }
 
     /// Those of these workers that wait for another one.
-    fn waits(&self, workers: &[usize], lookup: Lookup) -> Result<Vec<WorkerWait>, Halt> {
+    pub(super) fn waits(&self, workers: &[usize], lookup: Lookup) -> Result<Vec<WorkerWait>, Halt> {
         if workers.is_empty() {
             return Ok(Vec::new());
         }

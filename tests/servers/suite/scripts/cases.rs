@@ -60,17 +60,23 @@ pub fn labelled() -> &'static [Case] {
 
 /// The names and texts of the scripts that need a server.
 pub fn for_servers() -> Vec<(String, String)> {
-    let mut timeouts = files(&format!("{CASES}/timeouts"));
+    let mut mixed =
+        [files(&format!("{CASES}/timeouts")), files(&format!("{CASES}/claims"))].concat();
     // The others are about their first point, and have a test of their own.
-    timeouts.retain(|(name, _)| {
+    mixed.retain(|(name, _)| {
         [".broken.", ".holds.", ".refused."].iter().any(|label| name.contains(label))
     });
-    [files(&format!("{CASES}/servers")), files(&format!("{CASES}/leases")), timeouts].concat()
+    [files(&format!("{CASES}/servers")), files(&format!("{CASES}/leases")), mixed].concat()
 }
 
 /// A script of the folder `timeouts`.
 pub fn timeout(name: &str) -> String {
     fs::read_to_string(format!("{CASES}/timeouts/{name}.sql")).expect(name)
+}
+
+/// A script of the folder `claims`.
+pub fn claim(name: &str) -> String {
+    fs::read_to_string(format!("{CASES}/claims/{name}.sql")).expect(name)
 }
 
 /// Sorted by their names.

@@ -1,6 +1,7 @@
 //! Puts the SQL checker's verdicts to the test, with the engine behind `--on`.
 
 mod cases;
+mod claims;
 mod dialects;
 mod figures;
 mod generator;

@@ -1,0 +1,59 @@
+//! Holds a worker's statement at its [`gate`], while other workers go on.
+
+use super::{Order, Stage};
+use crate::{
+    rule::{action::Action, limit::Halt},
+    server::{gate, vendor::Lookup},
+};
+
+impl Order<'_, '_> {
+    /// An order has at most one such pause, and only while another worker could act in it.
+    pub(super) fn may_pause_inside(&self, worker: usize) -> bool {
+        let dialect = self.runner.context.translator.dialect;
+        let mut others = self.workers_at(Stage::Ready).chain(self.workers_at(Stage::NotStarted));
+        !self.has_paused_inside
+            && self.may_overlap()
+            && others.any(|other| other != worker)
+            && self.runner.clients[worker]
+                .query()
+                .is_some_and(|query| gate::can_pause(query, dialect))
+    }
+
+    pub(super) fn pause_inside(&mut self, worker: usize) -> Result<(), Halt> {
+        let id = self.runner.clients[worker].id;
+        self.has_paused_inside = true;
+        self.runner.tables.monitor().ask(&gate::close(id))?;
+        self.runner.clients[worker].is_gated = true;
+        self.send(Action::Step(worker), false)?;
+        self.await_senders()?;
+
+        // Before its gate, the statement may fail, or wait for a table that another worker has locked.
+        if !self.has_sent(worker) || !self.waits(&[worker], Lookup::AllWaits)?.is_empty() {
+            self.open_gate(worker)?;
+            return self.settle(worker);
+        }
+        self.stages[worker] = Stage::Ready;
+        if let Some(recorder) = &mut self.recorder {
+            recorder.pause_inside(worker, &self.runner.clients[worker]);
+        }
+        Ok(())
+    }
+
+    /// Lets the paused statement run to its end, or until it waits for a lock.
+    pub(super) fn resume(&mut self, action: Action) -> Result<(), Halt> {
+        let worker = action.worker();
+        if let Some(recorder) = &mut self.recorder {
+            recorder.switch_to(worker);
+        }
+        self.stages[worker] = Stage::Sent(action);
+        self.open_gate(worker)?;
+        self.settle(worker)
+    }
+
+    fn open_gate(&mut self, worker: usize) -> Result<(), Halt> {
+        let client = &mut self.runner.clients[worker];
+        client.is_gated = false;
+        self.runner.tables.monitor().ask(&gate::open(client.id))?;
+        Ok(())
+    }
+}
