@@ -2,11 +2,13 @@
 
 pub mod answer_flag;
 pub mod candidate;
+mod feedback;
 mod program;
 mod prose;
 pub mod reading;
 pub mod snippet;
 mod sql;
+pub mod sql_extras;
 pub mod starter_code;
 
 use crate::{
@@ -23,6 +25,8 @@ pub struct Answers<'c> {
     pub class: &'c Class,
     /// For each of the class's submissions.
     pub candidates: Vec<Vec<Candidate<'c>>>,
+    /// For each replaced attempt, in the order of the submissions.
+    pub replaced: Vec<Vec<Candidate<'c>>>,
     pub extractor: &'c Extractor<'c>,
 }
 
@@ -40,7 +44,9 @@ impl Extractor<'_> {
         self.flag.check(&class.submissions, self.lang)?;
         let candidates =
             candidate::candidates(&class.submissions, &self.flag, self.starter, self.lang);
-        Ok(Answers { class, candidates, extractor: self })
+        let attempts = class.submissions.iter().flat_map(|submission| &submission.replaced);
+        let replaced = candidate::candidates(attempts, &self.flag, self.starter, self.lang);
+        Ok(Answers { class, candidates, replaced, extractor: self })
     }
 }
 

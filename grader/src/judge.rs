@@ -28,14 +28,21 @@ pub struct Grades<'c> {
 }
 
 pub fn grades<'c>(answers: &'c Answers, exercise: &Exercise, lang: Lang) -> Grades<'c> {
-    let snippets =
-        answers.candidates.iter().flatten().filter_map(|candidate| candidate.reading.snippet());
+    let candidates = answers.candidates.iter().chain(&answers.replaced).flatten();
+    let snippets = candidates.filter_map(|candidate| candidate.reading.snippet());
     let by_code =
         in_parallel(snippets.map(|snippet| &*snippet.code), |code| exercise.grade(code, lang));
 
     let chooser = Chooser::new(&answers.candidates, &answers.extractor.flag, by_code, lang);
-    let students = answers.class.submissions.iter().zip(&answers.candidates);
-    let choices = students.map(|(submission, own)| chooser.choose(submission, own)).collect();
+    let mut replaced = answers.replaced.iter();
+    let mut choices = Vec::new();
+    for (submission, own) in answers.class.submissions.iter().zip(&answers.candidates) {
+        let mut choice = chooser.choose(submission, own);
+        for (attempt, candidates) in submission.replaced.iter().zip(&mut replaced) {
+            choice.replaced.extend(chooser.choose(attempt, candidates).scores(attempt));
+        }
+        choices.push(choice);
+    }
     Grades { answers, choices }
 }
 

@@ -50,9 +50,11 @@ pub fn write(
     summary +=
         &answer_advice::sentences(&class.submissions, choices, &answers.extractor.flag, lang);
     summary += &ungraded_files::sentence(&class.submissions, choices, answers.extractor);
+    summary += &summary::quoted_exercise(answers, &rows, lang);
     summary += &summary::unread_files(class, lang);
     summary += &summary::rounded_ids(class, lang);
     summary += &summary::set_aside(&class.set_aside, lang);
+    summary += &summary::different_scores(class, choices, lang);
     summary += &summary::other_names(&class.set_aside.other_names, lang);
     if class.roster.is_none() {
         summary += &summary::unclear_owners(&students, &rows, lang);

@@ -14,6 +14,7 @@ mod gradebook;
 mod lessons;
 mod manual;
 mod roster;
+mod scores;
 mod sql;
 mod students;
 mod workbooks;

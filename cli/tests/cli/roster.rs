@@ -162,8 +162,10 @@ fn a_roster_that_cannot_be_read_stops_the_command() {
 
 #[test]
 fn each_case_gives_its_scores() {
-    let cases: Vec<_> = fs::read_dir(CASES).expect("it's there").flatten().collect();
-    assert!(cases.len() >= 10);
+    let mut cases: Vec<_> = fs::read_dir(CASES).expect("it's there").flatten().collect();
+    let more = fs::read_dir(format!("{CASES}/../scores")).expect("it's there").flatten();
+    cases.extend(more.filter(|case| case.path().join("scores").exists()));
+    assert!(cases.len() >= 18);
     for case in cases.iter().map(fs::DirEntry::path) {
         let [arguments, wanted] =
             ["arguments", "scores"].map(|name| fs::read_to_string(case.join(name)).expect(name));

@@ -106,6 +106,11 @@ pub fn checksum<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
     encoding::checksum(checksums.as_flattened())
 }
 
+/// Whether any of them is more than an empty file, a name or a time.
+pub fn has_work(items: &[Item]) -> bool {
+    !sorted_checksums(items).is_empty()
+}
+
 /// The checksum in the stamps of release 334499e7.
 pub fn checksum_with_copies<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
     encoding::checksum(sorted_checksums(items).as_flattened())

@@ -6,14 +6,15 @@ use super::{
     bundle::{self, Bundle, Scope},
     detector::AnswerDetector,
     file_names,
-    item::{Item, Origin},
+    item::{self, Item, Origin},
+    responses::Response,
     student::{IdSource, Student},
     submission::{Submission, merge_by_key},
 };
 use crate::read::Download;
 use fencelab::wording::Lang;
 use folders::Folder;
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 /// What each student has handed in.
 ///
@@ -87,9 +88,10 @@ fn whose(
     match bundle {
         Bundle::Single(item) if matches!(item.origin, Origin::Link) => Whose::Link(item),
         Bundle::Single(item) => Whose::Student(vec![item]),
-        Bundle::List(responses) => {
+        Bundle::List(mut responses) => {
+            add_former_checksums(&mut responses);
             let rows = responses.into_iter().map(|response| response.submission);
-            Whose::Class(merge_by_key(rows.map(|row| (row_key(&row), row))), ": ")
+            Whose::Class(merge_by_key(rows.map(|row| (row_key(&row.student, &row.who), row))), ": ")
         }
         Bundle::Files { uploads, is_zip } => {
             let folder = Folder { name, uploads: &uploads, depth: 0 };
@@ -101,9 +103,23 @@ fn whose(
     }
 }
 
+/// Earlier releases joined rows by their former identities, and a correction was for what they had joined.
+fn add_former_checksums(responses: &mut [Response]) {
+    let mut groups: BTreeMap<_, Vec<&mut Submission>> = BTreeMap::new();
+    for (place, response) in responses.iter_mut().enumerate() {
+        let key = row_key(&response.former_identity.student, &response.submission.who);
+        groups.entry(key.ok_or(place)).or_default().push(&mut response.submission);
+    }
+    for mut rows in groups.into_values() {
+        let items = rows.iter().flat_map(|row| &row.items);
+        let checksums = [item::checksum(items.clone()), item::checksum_with_copies(items)];
+        rows[0].former_checksums.extend(checksums);
+    }
+}
+
 /// A list's rows are one student's if they have the same id and name. Namesakes are common, and so
 /// is "none" or "-" in place of an id. Excel rounds long ids to `2.02601E+11`.
-fn row_key(Submission { student, who, .. }: &Submission) -> Option<(Student, String)> {
+fn row_key(student: &Student, who: &str) -> Option<(Student, String)> {
     let is_real_id = student.id.contains(|sign| ('1'..='9').contains(&sign) || sign == '@');
     if !is_real_id || student.id.contains("E+") {
         return None;

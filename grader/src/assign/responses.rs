@@ -1,6 +1,7 @@
 //! Reads a list: a form's export, or a text with a link on each line and perhaps a name in front of it.
 
 mod columns;
+mod own_cells;
 
 use super::{
     cells::is_address,
@@ -23,6 +24,14 @@ use std::{collections::BTreeSet, path::Path};
 /// One record of a list. A student may have several.
 pub struct Response {
     pub submission: Submission,
+    pub identity: Identity,
+    /// What releases up to 6db2e749 made of all its cells. It only serves to keep corrections.
+    pub former_identity: Identity,
+}
+
+/// Whose a record says that it is.
+pub struct Identity {
+    pub student: Student,
     /// The cells that say whose it is.
     pub labels: Vec<String>,
     /// The cell with the student's id. Empty if the list has none, or only counts its responses.
@@ -60,23 +69,50 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
             || record.cells.iter().any(|cell| detector.has_link_or_code(cell))
     });
     forget_counter(&mut headings, &records);
-    let id_column = id_column(&headings, &records);
-    let is_counted = id_column.is_some_and(|column| is_counter(column, &records));
-    let source = if is_counted { IdSource::Counter } else { IdSource::Columns };
-    let counter = id_column.filter(|column| is_counted && !has_any(&headings[*column], IDS[0]));
     let columns = Columns::new(&headings, &records, detector);
     let (whos, items): (Vec<_>, Vec<_>) =
         records.iter().map(|record| split(record, &columns, detector, lang)).unzip();
-    let guessed = file_names::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
+
+    let own_records = own_cells::only(&headings, &records);
+    let mut own_whos = whos.clone();
+    for ((own, record), who) in own_records.iter().zip(&records).zip(&mut own_whos) {
+        if own.cells != record.cells {
+            *who =
+                joined(own.cells.iter().filter(|cell| !columns::looks_like_answer(cell, detector)));
+        }
+    }
+    let todays = identities(&headings, &own_records, &own_whos);
+    let former = identities(&headings, &records, &whos);
+
     let mut all = Vec::new();
-    for (((record, who), items), guessed) in records.iter().zip(whos).zip(items).zip(guessed) {
-        let named = student(&headings, id_column, &record.cells);
+    let rows = records.iter().zip(whos).zip(items);
+    for (((record, who), items), (identity, former_identity)) in
+        rows.zip(todays.into_iter().zip(former))
+    {
+        let who = if who.is_empty() { line_name(record, lang) } else { who };
+        let submission = Submission::new(who, identity.student.clone(), items);
+        all.push(Response { submission, identity, former_identity });
+    }
+    all
+}
+
+/// Where the columns don't say whose a record is, its `who` has to.
+fn identities(headings: &[String], records: &[Record], whos: &[String]) -> Vec<Identity> {
+    let id_column = id_column(headings, records);
+    let is_counted = id_column.is_some_and(|column| is_counter(column, records));
+    let source = if is_counted { IdSource::Counter } else { IdSource::Columns };
+    let counter = id_column.filter(|column| is_counted && !has_any(&headings[*column], IDS[0]));
+    let guessed = file_names::of_class(&whos.iter().map(String::as_str).collect::<Vec<_>>());
+
+    let mut all = Vec::new();
+    for ((record, who), guessed) in records.iter().zip(whos).zip(guessed) {
+        let named = student(headings, id_column, &record.cells);
         let stated_name = named
             .as_ref()
-            .map(|student| whole_name(&headings, &record.cells, student))
+            .map(|student| whole_name(headings, &record.cells, student))
             .unwrap_or_default();
         let labels = match &named {
-            Some(_) => labels(&headings, &record.cells, &stated_name, counter),
+            Some(_) => labels(headings, &record.cells, &stated_name, counter),
             None => vec![who.clone()],
         };
         let stated_id = match &named {
@@ -84,13 +120,7 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
             _ => String::new(),
         };
         let student = named.map_or(guessed, |student| Student { source, ..student });
-        let who = if who.is_empty() { line_name(record, lang) } else { who };
-        all.push(Response {
-            submission: Submission::new(who, student, items),
-            labels,
-            stated_id,
-            stated_name,
-        });
+        all.push(Identity { student, labels, stated_id, stated_name });
     }
     all
 }

@@ -112,11 +112,16 @@ impl Roster {
         let mut class = Vec::new();
         for (place, (member, mut deliveries)) in self.members.iter().zip(by_member).enumerate() {
             set_aside.other_names.extend(drop_other_names(member, &mut deliveries));
-            if drop_earlier_attempts(&mut deliveries) {
+            let replaced = take_replaced_attempts(&mut deliveries);
+            let earlier = replaced.iter().flatten().filter(|own| !own.attempt.is_unfinished);
+            if checksum(earlier.chain(&deliveries)) != checksum(&deliveries) {
                 set_aside.repeaters.push(member.title());
             }
             let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
+            let replaced = replaced.into_iter().map(|attempt| submission(member, attempt, None));
             let mut submission = submission(member, deliveries, refusal);
+            submission.replaced =
+                replaced.filter(|attempt| item::has_work(&attempt.items)).collect();
             submission.former_checksums = std::mem::take(&mut former_checksums[place]);
             if submission.student.source == IdSource::Absent {
                 submission.refusal.clone_from(&why_absent);
@@ -147,21 +152,32 @@ fn drop_other_names(member: &Member, deliveries: &mut Vec<Delivery>) -> Vec<Othe
     found
 }
 
-/// Returns whether any of them had other work than the latest.
-fn drop_earlier_attempts(deliveries: &mut Vec<Delivery>) -> bool {
-    let of_all = checksum(deliveries);
-    let attempts: Vec<_> = deliveries.iter().map(|delivery| delivery.attempt.clone()).collect();
-    let is_latest =
-        |delivery: &Delivery| !attempts.iter().any(|other| other.is_after(&delivery.attempt));
-    // If times and numbers contradict each other, each attempt has a later one.
-    if deliveries.iter().any(is_latest) {
-        deliveries.retain(is_latest);
+/// Leaves the attempt that counts, and returns the deliveries of each other one.
+fn take_replaced_attempts(deliveries: &mut Vec<Delivery>) -> Vec<Vec<Delivery>> {
+    let attempts: Vec<_> = deliveries.iter().map(|delivery| &delivery.attempt).collect();
+    let are_latest = attempt::are_latest(&attempts);
+
+    let mut replaced: Vec<Vec<Delivery>> = Vec::new();
+    for (delivery, is_latest) in std::mem::take(deliveries).into_iter().zip(are_latest) {
+        if is_latest {
+            deliveries.push(delivery);
+        } else if let Some(files) =
+            replaced.iter_mut().find(|files| is_same_attempt(&files[0], &delivery))
+        {
+            files.push(delivery);
+        } else {
+            replaced.push(vec![delivery]);
+        }
     }
-    checksum(deliveries) != of_all
+    replaced
 }
 
-fn checksum(deliveries: &[Delivery]) -> u32 {
-    item::checksum(deliveries.iter().flat_map(|delivery| &delivery.items))
+fn is_same_attempt(one: &Delivery, other: &Delivery) -> bool {
+    !one.is_row() && !one.attempt.is_after(&other.attempt) && !other.attempt.is_after(&one.attempt)
+}
+
+fn checksum<'d>(deliveries: impl IntoIterator<Item = &'d Delivery>) -> u32 {
+    item::checksum(deliveries.into_iter().flat_map(|delivery| &delivery.items))
 }
 
 /// A file that wasn't read may have the work of each student who seems absent.

@@ -8,6 +8,8 @@ pub struct Submission {
     pub who: String,
     pub student: Student,
     pub items: Vec<Item>,
+    /// The student's attempts that don't count.
+    pub replaced: Vec<Self>,
     /// Why none of it is graded, if so.
     pub refusal: Option<String>,
     /// The checksums that an earlier release may have given this student for the same download.
@@ -16,7 +18,14 @@ pub struct Submission {
 
 impl Submission {
     pub fn new(who: String, student: Student, items: Vec<Item>) -> Self {
-        Self { who, student, items, refusal: None, former_checksums: BTreeSet::new() }
+        Self {
+            who,
+            student,
+            items,
+            replaced: Vec::new(),
+            refusal: None,
+            former_checksums: BTreeSet::new(),
+        }
     }
 }
 
@@ -33,6 +42,7 @@ pub fn merge_by_key<Key: Ord>(
         };
         if let Some(first) = all.get_mut(place) {
             first.items.extend(new.items);
+            first.former_checksums.extend(new.former_checksums);
             first.refusal = first.refusal.take().or(new.refusal);
         } else {
             all.push(new);

@@ -6,7 +6,8 @@ use crate::{
         submission::Submission,
     },
     listing::first_few,
-    read::headings::{FEEDBACK, has_any},
+    read::headings::{FEEDBACK, has_any, is_teachers_remark},
+    read::upload::stem,
     words::{self, is_number},
 };
 use fencelab::{say, wording::Lang};
@@ -52,7 +53,9 @@ impl AnswerFlag {
 
     /// Whether a value asks for a file or a column that is named like feedback or a key.
     pub fn asks_for_feedback(&self) -> bool {
-        self.values.iter().any(|value| has_any(&value.text, FEEDBACK))
+        self.values
+            .iter()
+            .any(|value| has_any(&value.text, FEEDBACK) || is_teachers_remark(stem(&value.text)))
     }
 
     /// Checks that the flag names something, so that a typo doesn't empty the whole table.

@@ -10,6 +10,7 @@ use crate::assign::{
     item::{CellRole, Item, Origin},
     submission::Submission,
 };
+use crate::read::{headings::is_teachers_remark, upload::stem};
 use fencelab::wording::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +37,7 @@ impl Candidate<'_> {
 
 /// The candidates of each student.
 pub fn candidates<'w>(
-    class: &'w [Submission],
+    class: impl IntoIterator<Item = &'w Submission>,
     flag: &AnswerFlag,
     starter: StarterCode,
     lang: Lang,
@@ -61,16 +62,20 @@ pub fn candidates<'w>(
     all
 }
 
-/// Downloads may have the instructor's feedback in them. If all code is named so, the word is only
-/// in the assignment's title.
+/// Downloads may have the instructor's feedback in them. If all code is named so, the word may only
+/// be in the assignment's title.
 fn mark_feedback(class: &mut [Vec<Candidate>], flag: &AnswerFlag) {
     let mut attempts = class.iter().flatten().filter(|candidate| candidate.reading.is_attempt());
-    if flag.asks_for_feedback() || attempts.all(|attempt| attempt.item.is_named_as_feedback()) {
+    let is_title = attempts.all(|attempt| attempt.item.is_named_as_feedback());
+    if flag.asks_for_feedback() {
         return;
     }
     for own in class {
         for candidate in own.iter_mut() {
-            candidate.is_handout |= candidate.item.is_named_as_feedback();
+            let item = candidate.item;
+            let is_chosen_column = flag.is_given() && !candidate.is_file();
+            candidate.is_handout |= !is_title && item.is_named_as_feedback()
+                || !is_chosen_column && is_teachers_remark(stem(item.name()));
         }
         // `--answer price.sql` means the student's own, if they have one.
         if flag.is_given() && own.iter().any(|candidate| !candidate.is_handout) {

@@ -53,7 +53,7 @@ pub fn snippets(text: &str, starter: StarterCode, count_max: usize) -> Vec<Snipp
     let mut snippets = Vec::new();
     for code in &blocks {
         let mut snippet = Snippet { code: code.clone(), certainty: cut };
-        if may_have_prose(code) {
+        if may_have_prose(code) || declares_twice(code) {
             snippet.doubt(Certainty::Guess);
         }
         if hides_lines(split_comment(code).1, text) {
@@ -62,6 +62,14 @@ pub fn snippets(text: &str, starter: StarterCode, count_max: usize) -> Vec<Snipp
         snippets.push(snippet);
     }
     snippets
+}
+
+/// Whether a lock, a store or a worker comes twice, as in an answer below the original.
+fn declares_twice(code: &str) -> bool {
+    let mut declared = BTreeSet::new();
+    let mut declarations = code.lines().filter(|line| SCENE_WORDS.contains(&first_word(line)));
+    declarations.any(|line| !declared.insert(Vec::from_iter(line.split_whitespace().take(2))))
+        && !Document::parse(code).is_readable()
 }
 
 /// What the lines that are in none of the blocks leave open.

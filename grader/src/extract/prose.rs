@@ -1,6 +1,6 @@
 //! What tells a line of prose from a line of code, in either of our languages.
 
-use crate::words::is_chinese;
+use crate::{read::link, words::is_chinese};
 
 /// Whether a line without its comment reads like a sentence, a caption or a signature.
 pub fn is_sentence(line: &str) -> bool {
@@ -29,4 +29,11 @@ pub fn first_word(line: &str) -> &str {
 /// worksheet has spaces in place of line breaks.
 pub fn hides_lines(comment: &str, text: &str) -> bool {
     !text.trim().contains('\n') && comment.trim().contains("  ")
+}
+
+/// A comment may cite the exercise's own link.
+pub fn is_comment(line: &str) -> bool {
+    let line = line.trim_start();
+    ["#", "＃", "//", "--"].iter().any(|sign| line.starts_with(sign))
+        && link::find(line).next().is_none_or(|link| link.start > 0)
 }

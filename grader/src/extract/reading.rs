@@ -1,7 +1,8 @@
 //! Takes the code out of one file or cell: it may be a link, or stand among other words or in HTML.
 
 use super::{
-    program,
+    feedback, program,
+    prose::is_comment,
     snippet::{Certainty, Snippet},
     sql,
     starter_code::StarterCode,
@@ -11,7 +12,7 @@ use crate::{
     read::{
         content::{self, Body, Content},
         encoding::unix,
-        headings, html,
+        html,
         layout::{DEFAULT_TAB_TWIPS, Layout},
         link::{self, LinkKind},
     },
@@ -148,33 +149,32 @@ fn of_content(content: &Content, starter: StarterCode, lang: Lang) -> Reading {
     reading
 }
 
-/// Reads what's above a line such as `正确答案：`, where a platform's export has the instructor's key.
-/// A student could have written that line, too, so what fails above it gets no score. `None` if no
-/// code follows such a line, or if there's neither code nor a place for the student's answer above it.
+/// Reads what's above a line such as `正确答案：`, where a platform's export has the instructor's key or comment.
+/// A student could have written that line, too, so what fails above it gets no score. `None` without such a line.
 fn above_key(plain: &str, starter: StarterCode, lang: Lang) -> Option<Reading> {
     let lines: Vec<&str> = plain.lines().collect();
-    let key = lines.iter().position(|line| is_key_label(line))?;
-    let above = lines[..key].join("\n");
-    let has_own_part =
-        headings::has_any(&above, headings::RESPONSES) || !snippets(&above, starter).is_empty();
-    if !has_own_part || snippets(&lines[key..].join("\n"), starter).is_empty() {
+    let key = feedback::first_line(&lines, |text| {
+        let mut uncommented = text.lines().filter(|line| !is_comment(line));
+        uncommented.any(|line| link::find(line).next().is_some())
+            || !snippets(text, starter).is_empty()
+    })?;
+    // The exercise itself may have a note from the instructor.
+    if starter.text().lines().any(|line| line.trim() == lines[key].trim()) {
         return None;
     }
+
+    let above = lines[..key].join("\n");
     let mut reading = only_answer(readings(&above, None, starter, lang), starter, lang);
-    reading.doubt(Certainty::Guess);
+    // Below a comment, the student's own code may go on.
+    reading.doubt(if is_comment(lines[key]) { Certainty::Ambiguous } else { Certainty::Guess });
     Some(if reading.is_attempt() {
         reading
     } else {
-        let label = lines[key].split([':', '：']).next().unwrap_or_default().trim();
+        let label = feedback::label(lines[key]);
         Reading::Unclear(say!(lang,
             zh: "只有“{label}”后面有新的代码，它可能是你的，不是学生的。",
             en: "The only new code is below “{label}”, so it may be yours and not the student's."))
     })
-}
-
-fn is_key_label(line: &str) -> bool {
-    let label = line.split_once([':', '：']).map(|(label, _)| headings::letters(label));
-    !is_comment(line) && label.is_some_and(|label| headings::FEEDBACK.contains(&&*label))
 }
 
 /// Picks the answer among the pieces of one text. Handing in every possible answer doesn't pass.
@@ -253,11 +253,4 @@ fn doubt_choice(found: &mut [Reading], starter: StarterCode) {
     for reading in found {
         reading.doubt(certainty);
     }
-}
-
-/// A comment may cite the exercise's own link.
-fn is_comment(line: &str) -> bool {
-    let line = line.trim_start();
-    ["#", "＃", "//", "--"].iter().any(|sign| line.starts_with(sign))
-        && link::find(line).next().is_none_or(|link| link.start > 0)
 }

@@ -13,14 +13,14 @@ use fencelab_sql::{Exercise, Scanner};
 use std::collections::BTreeSet;
 
 /// A text with more bytes, or more places where a statement could begin, isn't searched.
-const BYTES_MAX: usize = 65_536;
-const VERBS_MAX: usize = 500;
+pub const BYTES_MAX: usize = 65_536;
+pub const VERBS_MAX: usize = 500;
 
 /// Between captions with these words, the exercise's own script is no part of the answer. An
 /// underscore stands for a space.
-const OLD: &str =
+pub const OLD: &str =
     "before broken exercise fix_the fix_this given instead old original starter 之前 修改 原 题目";
-const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答 代码";
+pub const NEW: &str = "after answer fix fixed mine my new now solution 之后 改 新 答 代码";
 /// Below a caption with one of these, a block may be no step of the answer.
 const DISMISSED: &str = "alternative alternatively another didn don not option or rejected \
     tried wrong 不 没 错 放弃 备选 另一 或者 也可以";
@@ -44,7 +44,8 @@ pub fn snippet(text: &str, starter: StarterCode, exercise: &Exercise) -> Option<
         joined(&message.blocks, starter)?
     };
     if !message.prose.is_empty() {
-        snippet.doubt(if prose_has_sql { Certainty::Guess } else { Certainty::AmongProse });
+        let is_guess = prose_has_sql || starter.is_quoted_in(&snippet.code);
+        snippet.doubt(if is_guess { Certainty::Guess } else { Certainty::AmongProse });
     }
     if begins_write(&message.prose.join(" "), exercise) || message.blocks.iter().any(is_withdrawn) {
         snippet.doubt(Certainty::Ambiguous);
@@ -109,7 +110,10 @@ fn joined(blocks: &[Block], starter: StarterCode) -> Option<Snippet> {
     for (place, step) in steps.iter().enumerate() {
         for later in &steps[place + 1..] {
             let is_dismissed = caption_has(step, DISMISSED) || caption_has(later, DISMISSED);
-            if is_dismissed || step.is_mention != later.is_mention || clash(step, later, starter) {
+            if is_dismissed
+                || step.is_mention != later.is_mention
+                || clash(&step.code, &later.code, starter)
+            {
                 snippet.doubt(Certainty::Ambiguous);
             }
         }
@@ -123,11 +127,15 @@ fn replaces(new: &Block, old: &Block, starter: StarterCode) -> bool {
     has_captions
         && starter.is_same(&old.code)
         && !starter.is_same(&new.code)
-        && clash(old, new, starter)
+        && clash(&old.code, &new.code, starter)
 }
 
 fn caption_has(block: &Block, wanted: &str) -> bool {
-    let caption = block.caption.trim_end().lines().next_back().unwrap_or_default().to_lowercase();
+    has_word(block.caption.trim_end().lines().next_back().unwrap_or_default(), wanted)
+}
+
+pub fn has_word(caption: &str, wanted: &str) -> bool {
+    let caption = caption.to_lowercase();
     let words: Vec<&str> = caption.split(|sign: char| !sign.is_alphabetic()).collect();
     let joined = format!("_{}_", words.join("_"));
     wanted.split(' ').any(|word| {
@@ -146,8 +154,8 @@ fn is_migration(code: &str, starter: StarterCode) -> bool {
 }
 
 /// Whether both write something that the exercise's script writes.
-fn clash(one: &Block, other: &Block, starter: StarterCode) -> bool {
-    let both = &written(&one.code, starter) & &written(&other.code, starter);
+pub fn clash(one: &str, other: &str, starter: StarterCode) -> bool {
+    let both = &written(one, starter) & &written(other, starter);
     !both.is_disjoint(&written(starter.text(), starter))
 }
 

@@ -34,6 +34,12 @@ impl<'t> StarterCode<'t> {
             && (is_sql || indents(other) == indents(self.text()))
     }
 
+    /// Whether a script has all of this one's statements, unchanged, and then more.
+    pub fn is_quoted_in(self, other: &str) -> bool {
+        let [own, its] = [self.text(), other].map(|text| self.statements(text));
+        matches!(self, Self::Sql(..)) && its.len() > own.len() && its.starts_with(&own)
+    }
+
     /// Whether a text is in this language, and has no errors.
     pub fn can_read(self, other: &str) -> bool {
         match self {

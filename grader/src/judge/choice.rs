@@ -27,6 +27,16 @@ pub struct Choice<'c> {
     pub column: Option<&'c str>,
     /// Those between which `--answer` has to decide, if that's why there's no score.
     pub rivals: Vec<&'c Candidate<'c>>,
+    /// The attempts of which we can't tell the latest, if that's why there's no score.
+    pub unordered: Vec<AttemptScore>,
+    /// The attempts that don't count.
+    pub replaced: Vec<AttemptScore>,
+}
+
+#[derive(Clone)]
+pub struct AttemptScore {
+    pub place: String,
+    pub score: &'static str,
 }
 
 /// What it takes to choose for each student of one class.
@@ -68,14 +78,24 @@ impl<'c> Chooser<'c> {
             let count = codes.len();
             let names = first_few(&places(&codes), lang);
             let are_attempts = codes.iter().all(|code| is_same_column(code.item, first.item));
+            let mut unordered = Vec::new();
+            for code in codes.iter().filter(|code| !code.is_handout) {
+                let score = self.grade(code).score();
+                if are_attempts || code.is_file() && !score.is_empty() {
+                    unordered.push(AttemptScore { place: code.item.place.clone(), score });
+                }
+            }
             if are_attempts && submission.student.source == IdSource::Roster {
-                return Choice::unread(unordered_message(&names, lang), Vec::new());
+                return Choice {
+                    unordered,
+                    ..Choice::unread(unordered_message(&names, lang), Vec::new())
+                };
             }
             let why = say!(lang,
                 zh: "这里有{count}份不同的答案，得分可能不一样：{names}。请用--answer指定评哪一份，或者删掉不算的。",
                 en: "There are {count} different answers here, which could get different scores: {names}. \
                      Name the one that counts with --answer, or remove the others.");
-            return Choice::unread(why, codes);
+            return Choice { unordered, ..Choice::unread(why, codes) };
         }
         codes.retain(|code| !code.is_handout);
         if matches!(grade, Grade::Fail(_)) {
@@ -91,7 +111,7 @@ impl<'c> Chooser<'c> {
         }
         let is_cell = matches!(first.item.origin, Origin::Cell { .. });
         let column = is_cell.then(|| first.item.name());
-        Choice { grade, graded: places(&codes).join(", "), column, rivals: Vec::new() }
+        Choice { graded: places(&codes).join(", "), column, ..Choice::new(grade) }
     }
 
     /// Whether a candidate has code that could give the score.
@@ -173,8 +193,28 @@ impl<'c> Chooser<'c> {
 }
 
 impl<'c> Choice<'c> {
+    fn new(grade: Grade) -> Self {
+        Self {
+            grade,
+            graded: String::new(),
+            column: None,
+            rivals: Vec::new(),
+            unordered: Vec::new(),
+            replaced: Vec::new(),
+        }
+    }
+
     fn unread(why: String, rivals: Vec<&'c Candidate<'c>>) -> Self {
-        Self { grade: Grade::Unread(why), graded: String::new(), column: None, rivals }
+        Self { rivals, ..Self::new(Grade::Unread(why)) }
+    }
+
+    /// The score of the submission that this choice is about, or of each of its unordered attempts.
+    pub fn scores(&self, submission: &Submission) -> Vec<AttemptScore> {
+        if !self.unordered.is_empty() {
+            return self.unordered.clone();
+        }
+        let place = if self.graded.is_empty() { &submission.who } else { &self.graded };
+        vec![AttemptScore { place: place.clone(), score: self.grade.score() }]
     }
 }
 

@@ -1,6 +1,11 @@
 //! An exercise that is an SQL script: students hand in the statements that replace its own.
 
 use super::grade::Grade;
+use crate::extract::{
+    snippet::{Certainty, Snippet},
+    sql_extras,
+    starter_code::StarterCode,
+};
 use fencelab::{explore::Answer, say, wording::Lang};
 use fencelab_sql::{DoubtKind, Exercise, Mistake, Report, Script, Settings, Sqlite, wording};
 
@@ -28,8 +33,30 @@ impl SqlAssignment {
         Ok(Self { text, exercise, settings })
     }
 
-    /// What SQLite can't run may be right on another server, so it doesn't fail.
+    /// A copy of the exercise's tables does no harm. A script that may fail only for having two tries gets no score.
     pub(super) fn grade(&self, text: &str, lang: Lang) -> Grade {
+        let mut grade = self.grade_script(text, lang);
+        if matches!(grade, Grade::Pass(_)) {
+            return grade;
+        }
+
+        let starter = StarterCode::Sql(&self.text, &self.exercise);
+        let mut answer = Snippet::whole(text);
+        if let Some(script) = sql_extras::without_setup(text, starter, &self.exercise) {
+            grade = self.grade_script(&script.code, lang);
+            answer = script;
+        }
+        if matches!(grade, Grade::Fail(_)) {
+            let tries = sql_extras::tries(&answer.code, starter, &self.exercise);
+            if !tries.iter().all(|code| matches!(self.grade_script(code, lang), Grade::Fail(_))) {
+                answer.doubt(Certainty::Ambiguous);
+            }
+        }
+        grade.with_certainty(answer.certainty, lang)
+    }
+
+    /// What SQLite can't run may be right on another server, so it doesn't fail.
+    fn grade_script(&self, text: &str, lang: Lang) -> Grade {
         match check(&self.exercise, Some(&Script::read(text)), self.settings) {
             Ok(report) => {
                 let why = wording::answer(&report, lang) + &further_requests(&report, lang);

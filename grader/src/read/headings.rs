@@ -57,12 +57,54 @@ pub const FEEDBACK: &[&str] = &[
     "sample answer",
     "model solution",
     "评语",
+    "批语",
     "批改",
     "反馈",
     "参考答案",
     "标准答案",
     "正确答案",
 ];
+
+pub const TEACHERS: &[&str] = &[
+    "grader",
+    "instructor",
+    "lecturer",
+    "marker",
+    "professor",
+    "ta",
+    "teacher",
+    "tutor",
+    "教师",
+    "老师",
+    "助教",
+];
+
+/// What only an instructor writes about an answer.
+const ASSESSMENTS: &[&str] =
+    &["feedback", "评语", "批语", "批注", "批改", "批阅", "评阅", "点评", "反馈"];
+
+/// What anybody may write about an answer.
+const REMARKS: &[&str] = &[
+    "comment",
+    "comments",
+    "correction",
+    "note",
+    "notes",
+    "remark",
+    "remarks",
+    "reply",
+    "意见",
+    "建议",
+    "评论",
+    "评价",
+    "回复",
+    "留言",
+    "备注",
+    "订正",
+];
+
+/// With one of these words, it's the student who speaks: `Note to the teacher`.
+const ADDRESSING: &[&str] = &["after", "dear", "for", "my", "to", "给", "请", "谢", "按", "根据"];
 
 /// The first cell of a row that is about all students.
 const TOTALS: &[&str] = &[
@@ -132,6 +174,15 @@ pub fn is_name(heading: &str) -> bool {
 
 pub fn is_about_others(heading: &str) -> bool {
     has_any(heading, SHARED) || has_any(heading, OTHER_PEOPLE)
+}
+
+/// Whether a heading or a label announces an instructor's remark: `批语`, `Teacher's comment` or `Feedback from Dr. Lee`.
+pub fn is_teachers_remark(label: &str) -> bool {
+    let kinds = [TEACHERS, ASSESSMENTS, REMARKS].into_iter().filter(|words| has_any(label, words));
+    ASSESSMENTS.contains(&&*letters(label))
+        || !has_any(label, ADDRESSING)
+            && (kinds.count() > 1
+                || has_any(label, &["feedback from", "comment from", "comment by"]))
 }
 
 /// Whether a row is a total or an average, such as `Total: 30 students`.

@@ -14,6 +14,7 @@ pub const CELLS_MAX: usize = 1_000_000;
 const SPREADSHEET_COLUMNS: usize = 16_384;
 
 /// A line, or several if a quoted cell goes on.
+#[derive(Clone)]
 pub struct Record {
     /// The number of its first line, from 1.
     pub line: usize,

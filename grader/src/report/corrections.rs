@@ -5,19 +5,21 @@ use super::{grade_table::GradeRow, stamp::Stamp, unstamped};
 use crate::{
     assign::{
         Class,
-        item::{self, Origin},
+        item::{self, Item, Origin},
         matching::{StudentIndex, Students},
         submission::Submission,
     },
     judge::grade::GradeKind,
     read::table::parse_number,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Whose corrections were kept, and whose weren't. Each is a `who`.
 #[derive(Default)]
 pub struct Corrections {
     pub kept: Vec<String>,
+    /// Those of `kept` that have a score, although we've found no work. It may be last week's.
+    pub without_work: Vec<String>,
     /// Those of `kept` that may be about earlier work: the old table has no stamp, and our own
     /// grade has changed.
     pub unsure: Vec<String>,
@@ -29,6 +31,15 @@ pub struct Corrections {
     pub emptied: Vec<String>,
     /// Corrected rows that have no new row, perhaps because a file wasn't read. They stay in the saved table.
     pub waiting: Vec<GradeRow>,
+}
+
+impl Corrections {
+    fn keep(&mut self, row: &GradeRow, items: &[Item]) {
+        self.kept.push(row.who.clone());
+        if !row.score.is_empty() && !item::has_work(items) {
+            self.without_work.push(row.who.clone());
+        }
+    }
 }
 
 /// Says whether an old row and a new one are about the same work.
@@ -56,6 +67,7 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
     let found_no_work = old_rows.iter().all(has_no_work);
 
     let mut corrections = Corrections::default();
+    let mut corrected = BTreeSet::new();
     for (old, saved) in old_rows.iter().zip(saved_rows) {
         let stamp = Stamp::parse(&old.stamp);
         let given = stamp.map_or_else(|| unstamped::grade(old), |stamp| stamp.kind);
@@ -68,7 +80,10 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
 
         // The student comes first: the work in their old row may have been a classmate's.
         let student = place_of_student(old, rows, &new_index);
-        let reassigned = student.filter(|place| {
+        let same_who = new_index.related_to(old).into_iter().find(|place| {
+            class.roster.is_none() && rows[*place].who == old.who && rows[*place].id != old.id
+        });
+        let reassigned = student.into_iter().chain(same_who).find(|place| {
             checksum(&rows[*place]) != checksum(old)
                 && is_reassigned(saved, &rows[*place], &class.submissions[*place], found_no_work)
         });
@@ -82,11 +97,11 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
                     rows[place].result.clone_from(&old.result);
                     rows[place].stamp.clone_from(&old.stamp);
                     correction.score.clone_into(&mut rows[place].score);
-                    corrections.kept.push(rows[place].who.clone());
+                    corrections.keep(&rows[place], &[]);
                 }
                 None if may_be_unread && class.roster.is_none() => {
                     corrections.waiting.push(old.clone());
-                    corrections.kept.push(old.who.clone());
+                    corrections.keep(old, &[]);
                 }
                 _ => corrections.lost.push(old.who.clone()),
             }
@@ -94,6 +109,18 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
         };
 
         let row = &mut rows[place];
+        // Two corrected rows have become one. The second stays in the table, for the instructor to choose.
+        if !corrected.insert(place)
+            && class.roster.is_none()
+            && reassigned.is_some()
+            && row.score != correction.score
+        {
+            corrections.waiting.push(old.clone());
+            corrections.kept.push(old.who.clone());
+            corrections.regraded.push(old.who.clone());
+            continue;
+        }
+
         let has_other_score = row.score != given.score() && row.score != correction.score;
         if stamp.is_none() && has_other_score && !row.score.is_empty() {
             corrections.unsure.push(row.who.clone());
@@ -106,7 +133,7 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
             result.clone_into(&mut row.result);
         }
         correction.score.clone_into(&mut row.score);
-        corrections.kept.push(row.who.clone());
+        corrections.keep(row, &class.submissions[place].items);
     }
     corrections
 }

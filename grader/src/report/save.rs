@@ -62,7 +62,7 @@ pub fn with_corrections(
 }
 
 fn about_corrections(
-    Corrections { kept, unsure, regraded, lost, emptied, .. }: &Corrections,
+    Corrections { kept, without_work, unsure, regraded, lost, emptied, .. }: &Corrections,
     lang: Lang,
 ) -> String {
     let mut said = String::new();
@@ -83,6 +83,13 @@ fn about_corrections(
         said += &say!(lang,
             zh: "其中这几份，这次评的是另一次提交，或者我们给的分变了，建议再看一下：{names}。\n",
             en: "Some of those are worth a look, because another attempt counts now, or our own score has changed: {names}.\n");
+    }
+    if !without_work.is_empty() {
+        let names = without_work.join(&say!(lang, zh: "、", en: ", "));
+        said += &say!(lang,
+            zh: "这些学生没有找到作业，但保留了你填的分数：{names}。如果那是另一道题的分数，请删掉那一行，或者用-o另写一张表。\n",
+            en: "These students have a kept score without any work: {names}. \
+                 If it's from another exercise, delete the row, or name a new table with -o.\n");
     }
     if !lost.is_empty() {
         let names = lost.join(&say!(lang, zh: "、", en: ", "));

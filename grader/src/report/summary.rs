@@ -7,7 +7,11 @@ use crate::{
         roster::{OtherName, Roster, SetAside},
         student::{IdSource, Student},
     },
-    judge::grade::GradeKind,
+    extract::Answers,
+    judge::{
+        choice::{AttemptScore, Choice},
+        grade::GradeKind,
+    },
     listing::first_few,
 };
 use fencelab::{printable::visible, say, wording::Lang};
@@ -51,6 +55,24 @@ pub fn counts(students: &[&Student], kinds: &[GradeKind], rows: &[GradeRow], lan
             en: "No work was found for {count} of the roster's students: {names}.\n");
     }
     said
+}
+
+/// Names the zeros that may be for the exercise's own statements, where nothing sets those apart from the answer.
+pub fn quoted_exercise(answers: &Answers, rows: &[GradeRow], lang: Lang) -> String {
+    let mut whose = Vec::new();
+    for (own, row) in answers.candidates.iter().zip(rows).filter(|(_, row)| row.score == "0") {
+        let mut snippets = own.iter().filter_map(|candidate| candidate.reading.snippet());
+        if snippets.any(|snippet| answers.extractor.starter.is_quoted_in(&snippet.code)) {
+            whose.push(&*row.who);
+        }
+    }
+    if whose.is_empty() {
+        return String::new();
+    }
+    let names = whose.join(&say!(lang, zh: "、", en: ", "));
+    say!(lang,
+        zh: "这些0分的答案以题目的原脚本开头，请看看学生是不是只想引用原题：{names}。\n",
+        en: "These got 0, and begin with the exercise's own script. Check whether they only meant to quote it: {names}.\n")
 }
 
 /// Names the rows that may be several students', and those that may be one student's.
@@ -160,6 +182,40 @@ pub fn set_aside(work: &SetAside, lang: Lang) -> String {
             en: "These students handed in more than once, and only their latest attempt counts: {names}.\n");
     }
     said
+}
+
+/// Lists every student whose attempts get different scores. One of those may be a classmate's, with a mistyped id.
+pub fn different_scores(class: &Class, choices: &[Choice], lang: Lang) -> String {
+    let mut lines = String::new();
+    for (submission, choice) in class.submissions.iter().zip(choices) {
+        let attempts = [&choice.scores(submission)[..], &choice.replaced].concat();
+        if attempts.iter().all(|attempt| attempt.score == attempts[0].score) {
+            continue;
+        }
+
+        let mut scores: Vec<String> =
+            attempts.iter().map(|attempt| about_attempt(attempt, lang)).collect();
+        if choice.unordered.is_empty() {
+            scores[0] += &say!(lang, zh: "，以这次为准", en: ", which counts");
+        }
+        let scores = scores.join(&say!(lang, zh: "；", en: "; "));
+        let student = on_one_line(&submission.student.title());
+        lines += &say!(lang, zh: "  {student}：{scores}\n", en: "  {student}: {scores}\n");
+    }
+    if lines.is_empty() {
+        return lines;
+    }
+    say!(lang,
+        zh: "这些学生的几次提交得分不同，请核对该算哪一次：\n{lines}",
+        en: "These students' attempts get different scores. Check which one should count:\n{lines}")
+}
+
+fn about_attempt(AttemptScore { place, score }: &AttemptScore, lang: Lang) -> String {
+    let place = on_one_line(place);
+    if score.is_empty() {
+        return say!(lang, zh: "{place}没有给分", en: "no score for {place}");
+    }
+    say!(lang, zh: "{place}得{score}分", en: "{score} for {place}")
 }
 
 fn on_one_line(place: &str) -> String {

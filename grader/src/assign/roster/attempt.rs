@@ -19,6 +19,22 @@ const HANDED_IN: &[&str] = &[
     "交卷",
 ];
 
+/// What a quiz's column `State` says about an attempt that wasn't handed in.
+const UNFINISHED: &[&str] = &[
+    "abandoned",
+    "draft",
+    "in progress",
+    "incomplete",
+    "never submitted",
+    "not submitted",
+    "unfinished",
+    "未提交",
+    "未交",
+    "未完成",
+    "进行中",
+    "草稿",
+];
+
 /// A number after one of these words counts attempts.
 const COUNTING_WORDS: [&str; 5] = ["attempt", "revision", "try", "v", "version"];
 
@@ -32,6 +48,37 @@ pub struct Attempt {
     /// All times in a list's row, by their headings: a quiz also records when it was opened and marked.
     pub column_times: BTreeMap<String, Timestamp>,
     pub canvas: Option<CanvasAttempt>,
+    pub is_unfinished: bool,
+}
+
+pub fn says_unfinished(heading: &str, cell: &str) -> bool {
+    let is_about_marking = has_any(heading, &["grading", "marking", "批", "评"]);
+    has_any(heading, &["state", "status", "状态"]) && !is_about_marking && has_any(cell, UNFINISHED)
+}
+
+/// Adds what only the whole list shows: the format of its dates, and which rows lack the time of handing in.
+pub fn compare_rows(rows: Vec<&mut Attempt>) {
+    let records_handing_in = rows.iter().any(|row| row.has_time_of_handing_in());
+    let mut columns: BTreeMap<Option<&String>, Vec<&mut Timestamp>> = BTreeMap::new();
+    for row in rows {
+        let is_started =
+            row.column_times.keys().any(|heading| has_any(heading, &["start", "started", "开始"]));
+        row.is_unfinished |= records_handing_in && is_started && !row.has_time_of_handing_in();
+
+        columns.entry(None).or_default().extend(&mut row.time);
+        for (heading, time) in &mut row.column_times {
+            columns.entry(Some(heading)).or_default().push(time);
+        }
+    }
+    columns.into_values().for_each(Timestamp::read_alike);
+}
+
+/// For each attempt, whether no other one replaces it.
+pub fn are_latest(all: &[&Attempt]) -> Vec<bool> {
+    let latest: Vec<bool> =
+        all.iter().map(|own| !all.iter().any(|other| other.is_after(own))).collect();
+    // If times and numbers contradict each other, each attempt has a later one.
+    if latest.contains(&true) { latest } else { vec![true; all.len()] }
 }
 
 /// One student's files in one of Canvas' downloads, which has only their latest attempt.
@@ -54,7 +101,15 @@ impl CanvasAttempt {
 }
 
 impl Attempt {
+    fn has_time_of_handing_in(&self) -> bool {
+        self.column_times.keys().any(|heading| has_any(heading, HANDED_IN))
+    }
+
+    /// A finished attempt counts as later than any unfinished one.
     pub fn is_after(&self, other: &Self) -> bool {
+        if self.is_unfinished != other.is_unfinished {
+            return other.is_unfinished;
+        }
         if let (Some(own), Some(its)) = (&self.canvas, &other.canvas)
             && (own.is_after(its) || its.is_after(own))
         {

@@ -1,22 +1,26 @@
-//! Works out which work release 334499e7 counted for a student, so that a correction in its tables
+//! Works out which work earlier releases counted for a student, so that a correction in their tables
 //! survives our own fixes. A new submission changes these checksums too, and so still ends a correction.
 //!
-//! These are that release's rules, with its mistakes. They never decide a grade, so don't improve them.
+//! These are those releases' rules, with their mistakes. They never decide a grade, so don't improve them.
 
-use super::{class_list::Member, ownership::Delivery};
+use super::{
+    attempt::{self, Attempt},
+    class_list::Member,
+    ownership::{Delivery, Signature},
+};
 use crate::assign::{item, matching::Owner};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Keeps the time linear, however many rows match several students.
 const DISPUTED_MAX: usize = 10;
 
-/// For each member, the checksums that the release may have written for these deliveries.
+/// For each member, the checksums that a release may have written for these deliveries.
 pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u32>> {
     let mut own = vec![Vec::new(); members.len()];
     let mut disputed = vec![Vec::new(); members.len()];
     let mut by_printed_row: BTreeMap<usize, Vec<&Delivery>> = BTreeMap::new();
     for delivery in deliveries {
-        match &delivery.owner {
+        match delivery.former.as_ref().map_or(&delivery.owner, |former| &former.owner) {
             Owner::One(member) => {
                 own[*member].push(delivery);
                 if let Some(row) = members[*member].printed_row {
@@ -32,10 +36,14 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
         }
     }
 
+    let has_rows = deliveries.iter().any(|delivery| delivery.former.is_some());
     let mut all = Vec::new();
     for ((member, own), disputed) in members.iter().zip(own).zip(disputed) {
         let mut checksums = of_attempts(&own);
-        // The release took a whole row of a roster in blocks for one student.
+        if has_rows {
+            checksums.extend(of_release_6db2e749(&own));
+        }
+        // Release 334499e7 took a whole row of a roster in blocks for one student.
         if let Some(together) = member.printed_row.and_then(|row| by_printed_row.get(&row)) {
             checksums.extend(of_attempts(together));
         }
@@ -48,10 +56,41 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
     all
 }
 
-/// The latest attempt counted, or all of them where the release couldn't read their dates.
+fn former_attempt(delivery: &Delivery) -> &Attempt {
+    delivery.former.as_ref().map_or(&delivery.attempt, |former| &former.attempt)
+}
+
+fn former_signature(delivery: &Delivery) -> Signature {
+    delivery.former.as_ref().map_or(delivery.signature, |former| former.signature)
+}
+
+/// The checksum of the latest attempt, if the list was CSV, and if it was a workbook.
+fn of_release_6db2e749(all: &[&Delivery]) -> [u32; 2] {
+    let mut all = all.to_vec();
+    if all.iter().any(|own| former_signature(own) == Signature::Fits && own.has_content()) {
+        all.retain(|own| former_signature(own) != Signature::LikeClassmate);
+    }
+
+    let in_csv: Vec<Attempt> = all.iter().map(|own| former_attempt(own).clone()).collect();
+    let mut in_workbook = in_csv.clone();
+    for attempt in &mut in_workbook {
+        for time in attempt.column_times.values_mut().chain(&mut attempt.time) {
+            time.forget_midnight();
+        }
+    }
+    [in_csv, in_workbook].map(|attempts| {
+        let are_latest = attempt::are_latest(&Vec::from_iter(&attempts));
+        let latest = all.iter().zip(are_latest).filter(|(_, is_latest)| *is_latest);
+        item::checksum(latest.flat_map(|(delivery, _)| &delivery.items))
+    })
+}
+
+/// The latest attempt counted, or all of them where release 334499e7 couldn't read their dates.
 fn of_attempts(all: &[&Delivery]) -> BTreeSet<u32> {
     let mut latest = all.to_vec();
-    latest.retain(|own| !all.iter().any(|other| other.attempt.was_after(&own.attempt)));
+    latest.retain(|own| {
+        !all.iter().any(|other| former_attempt(other).was_after(former_attempt(own)))
+    });
 
     let groups = [all, &latest].into_iter().filter(|group| !group.is_empty());
     groups

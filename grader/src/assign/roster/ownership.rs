@@ -1,7 +1,7 @@
 //! Splits the command's submissions into files and rows, and finds the owner of each.
 
 use super::{
-    attempt::{Attempt, CanvasAttempt},
+    attempt::{self, Attempt, CanvasAttempt},
     directory::Directory,
     manifest,
     timestamp::Timestamp,
@@ -14,7 +14,7 @@ use crate::{
         item::{CellRole, Item, Origin},
         matching::Owner,
         platform,
-        responses::Response,
+        responses::{Identity, Response},
     },
     read::{
         Download,
@@ -43,6 +43,15 @@ pub struct Delivery {
     pub attempt: Attempt,
     pub items: Vec<Item>,
     pub signature: Signature,
+    /// `None` for a file, which is still read in the same way.
+    pub former: Option<FormerReading>,
+}
+
+/// What release 6db2e749 made of a delivery. It only serves to keep corrections.
+pub struct FormerReading {
+    pub owner: Owner,
+    pub signature: Signature,
+    pub attempt: Attempt,
 }
 
 /// How the name beside a student's id compares with the roster.
@@ -104,10 +113,15 @@ pub fn collect(
                     attempt,
                     items: vec![item],
                     signature: Signature::Fits,
+                    former: None,
                 });
             }
             Bundle::List(responses) => {
+                let first = all.len();
                 all.extend(responses.into_iter().map(|response| of_response(response, directory)));
+                attempt::compare_rows(
+                    all[first..].iter_mut().map(|row| &mut row.attempt).collect(),
+                );
             }
             Bundle::Files { mut uploads, .. } => {
                 // A folder may also have the name of the student who has collected everybody's work.
@@ -158,32 +172,52 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
 }
 
 fn of_response(
-    Response { submission, labels, stated_id, stated_name }: Response,
+    Response { submission, identity, former_identity }: Response,
     directory: &Directory,
 ) -> Delivery {
     let mut cells = Vec::new();
     let mut column_times = BTreeMap::new();
+    let mut is_unfinished = false;
     for item in submission.items.iter().filter(|item| item.has_role(CellRole::Other)) {
         let cell = item.content.as_text().unwrap_or_default();
-        if labels.iter().any(|label| label == cell) {
+        if former_identity.labels.iter().any(|label| label == cell) {
             continue;
         }
         cells.push(cell);
+        is_unfinished |= attempt::says_unfinished(item.name(), cell);
         if let Some(time) = Timestamp::of_cells(&[cell]) {
             column_times.insert(item.name().to_owned(), time);
         }
     }
-    let time = Timestamp::of_cells(&cells);
+    let attempt = Attempt { time: Timestamp::of_cells(&cells), column_times, ..Attempt::default() };
 
-    let owner = directory.owner_of_row(&labels, &stated_id);
+    let (owner, signature) = identify(&former_identity, directory);
+    let former = Some(FormerReading { owner, signature, attempt: attempt.clone() });
+    let (owner, signature) = identify(&identity, directory);
+    Delivery {
+        owner,
+        signature,
+        place: submission.who.clone(),
+        who: submission.who,
+        attempt: Attempt { is_unfinished, ..attempt },
+        items: submission.items,
+        former,
+    }
+}
+
+fn identify(
+    Identity { labels, stated_id, stated_name, .. }: &Identity,
+    directory: &Directory,
+) -> (Owner, Signature) {
+    let owner = directory.owner_of_row(labels, stated_id);
     // Nobody mistypes their address into a classmate's.
     let is_by_address = labels
         .iter()
         .any(|label| is_address(label) && directory.owner(std::slice::from_ref(label)) == owner);
     let signature = match owner {
         _ if is_by_address || stated_id.is_empty() => Signature::Fits,
-        Owner::One(student) if !directory.fits_name(&stated_name, student) => {
-            if directory.resembles_classmate(&stated_name, student) {
+        Owner::One(student) if !directory.fits_name(stated_name, student) => {
+            if directory.resembles_classmate(stated_name, student) {
                 Signature::LikeClassmate
             } else {
                 Signature::Unknown
@@ -191,14 +225,7 @@ fn of_response(
         }
         _ => Signature::Fits,
     };
-    Delivery {
-        owner,
-        signature,
-        place: submission.who.clone(),
-        who: submission.who,
-        attempt: Attempt { time, column_times, ..Attempt::default() },
-        items: submission.items,
-    }
+    (owner, signature)
 }
 
 /// Whose a file is, and what says so.
@@ -268,6 +295,7 @@ fn of_upload(upload: Upload, Claim { owner, depth, time }: Claim) -> Delivery {
         attempt,
         items: vec![item],
         signature: Signature::Fits,
+        former: None,
     }
 }
 

@@ -58,6 +58,24 @@ impl Timestamp {
         Self { clock, is_unclear: false, ..self }
     }
 
+    /// Release 6db2e749 took midnight in a workbook for a date without a time.
+    pub fn forget_midnight(&mut self) {
+        self.clock.seconds.take_if(|seconds| *seconds == 0);
+    }
+
+    /// A column has one format, so `13/10/2026` says how to read its `02/11/2026`.
+    pub fn read_alike(column: Vec<&mut Self>) {
+        let fits = [0, 1].map(|way| column.iter().all(|time| time.readings[way].is_some()));
+        let wrong_way = match fits {
+            [false, true] => 0,
+            [true, false] => 1,
+            _ => return,
+        };
+        for time in column.into_iter().filter(|time| time.readings[0] != time.readings[1]) {
+            time.readings[wrong_way] = None;
+        }
+    }
+
     /// The first time in these names or lines. `20261005` may be an id, so it counts only if there's no other.
     pub fn find(texts: &[&str]) -> Option<Self> {
         let texts: Vec<String> =

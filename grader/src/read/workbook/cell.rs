@@ -40,11 +40,5 @@ fn time_text(time: &ExcelDateTime) -> String {
     let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
     let date = format!("{year}-{month:02}-{day:02}");
     let clock = format!("{hour:02}:{minute:02}:{second:02}");
-    if time.as_f64() < 1.0 {
-        clock
-    } else if time.as_f64().fract() == 0.0 {
-        date
-    } else {
-        format!("{date} {clock}")
-    }
+    if time.as_f64() < 1.0 { clock } else { format!("{date} {clock}") }
 }
