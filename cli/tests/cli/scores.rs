@@ -169,6 +169,8 @@ fn a_teachers_comment_earns_no_score() {
             (format!("{WRONG}\n教师批语：再想想"), "0"),
             (format!("{RIGHT}\nTA comment: better than\n{WRONG}"), "1"),
             (format!("教师评语：\n学生答案：\n{RIGHT}"), "1"),
+            (format!("不会\n老师说：\n{RIGHT}"), ""),
+            (format!("Homework 3\nInstructor: Dr. Lee\n{RIGHT}"), "1"),
             (format!("老师：\n{RIGHT}"), "1"),
             (format!("Fixed after the teacher's feedback:\n{RIGHT}"), "1"),
         ],
@@ -253,7 +255,7 @@ fn different_corrections_of_rows_that_are_now_one_both_stay() {
     let old = old.expect("it's there").replacen(",0.5,", ",0.2,", 1);
     let table = put(&folder("scores-joined"), "grades.csv", old);
     for _ in 0..2 {
-        grade_prices(&[&format!("{CASES}/two-partners/a.csv"), "-o", &table]);
+        fencelab(&["grade", "sql-price", &format!("{CASES}/two-partners/a.csv"), "-o", &table], "");
         assert_eq!(scores(&fs::read_to_string(&table).expect("it's there")), "0.2,0.5");
     }
 }

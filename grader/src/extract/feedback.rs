@@ -1,25 +1,25 @@
 //! Finds the line of a student's text at which the instructor's comment or answer key begins.
 
 use super::prose::is_comment;
-use crate::read::headings::{FEEDBACK, RESPONSES, TEACHERS, has_any, is_teachers_remark, letters};
+use crate::read::headings::{ADDRESSING, FEEDBACK, TEACHERS, has_any, is_teachers_remark, letters};
 
 /// Below one of these labels, the text is the student's again.
 const OWN_LABELS: [&str; 4] = ["my answer", "student answer", "学生答案", "我的答案"];
 
+/// As a file's name or a heading, these could be the student's. Below the student's text, they're in doubt.
+const OTHER_LABELS: [&str; 7] =
+    ["comment", "comments", "评论", "解析", "答案解析", "参考解答", "参考代码"];
+
 /// The place of the first such line that has code below it.
 pub fn first_line(lines: &[&str], has_code: impl Fn(&str) -> bool) -> Option<usize> {
-    // Students write `Correct answer:` too, so that counts only below their own part.
-    let first_key = lines.iter().position(|line| is_key_label(line));
-    let has_own_part = first_key.is_some_and(|key| {
-        let above = lines[..key].join("\n");
-        has_any(&above, RESPONSES) || has_code(&above)
-    });
+    // Students write `Correct answer:` too, so that counts only below other text.
+    let top = lines.iter().position(|line| !line.trim().is_empty())?;
 
     let mut start = 0;
     for section in lines.chunk_by(|_, next| !OWN_LABELS.contains(&&*letters(label(next)))) {
-        let found = section.iter().position(|line| {
-            is_remark_label(line) || (has_own_part || start > 0) && is_key_label(line)
-        });
+        let found = (start..)
+            .zip(section)
+            .position(|(number, line)| is_remark_label(line) || number > top && is_key_label(line));
         if let Some(place) = found
             && has_code(&section[place..].join("\n"))
         {
@@ -43,12 +43,23 @@ fn is_remark_label(line: &str) -> bool {
 
 /// `正确答案：`, `The correct answer is:` or `Instructor's solution:`.
 fn is_key_label(line: &str) -> bool {
-    let label = letters(label(line));
-    let label = label.trim_start_matches("the ").trim_end_matches(" is").trim_end_matches('是');
-    let author = ["solution", "answer", "答案"].iter().find_map(|word| label.strip_suffix(word));
-    let author = author.unwrap_or(label).trim_end_matches([' ', '的']).trim_end_matches(" s");
-    let is_known = FEEDBACK.contains(&label)
-        || TEACHERS.contains(&author)
-        || ["comment", "comments", "评论", "解析", "答案解析"].contains(&label);
-    is_known && !is_comment(line)
+    let words = letters(label(line));
+    let Some((_, rest)) = line.split_once([':', '：', '】']) else {
+        return FEEDBACK.contains(&&*words) && !is_comment(line);
+    };
+    // A cover page has `Instructor: Dr. Lee`, or `指导教师：`.
+    let is_by_teacher = has_any(&words, TEACHERS)
+        && TEACHERS.iter().any(|teacher| words.starts_with(teacher))
+        && !is_name(rest.trim());
+    let is_key = FEEDBACK
+        .iter()
+        .any(|key| words.trim_end_matches(" is").trim_end_matches(['是', '为']).ends_with(key))
+        || OTHER_LABELS.contains(&&*words);
+    (is_key || is_by_teacher) && !has_any(&words, ADDRESSING) && !is_comment(line)
+}
+
+fn is_name(text: &str) -> bool {
+    (2..=3).contains(&text.chars().count())
+        || text.contains(char::is_lowercase)
+            && text.split_whitespace().all(|word| word.starts_with(char::is_uppercase))
 }

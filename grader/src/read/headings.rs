@@ -104,7 +104,22 @@ const REMARKS: &[&str] = &[
 ];
 
 /// With one of these words, it's the student who speaks: `Note to the teacher`.
-const ADDRESSING: &[&str] = &["after", "dear", "for", "my", "to", "给", "请", "谢", "按", "根据"];
+pub const ADDRESSING: &[&str] = &[
+    "after",
+    "dear",
+    "for the",
+    "hello",
+    "hi",
+    "my",
+    "to",
+    "老师好",
+    "您好",
+    "给",
+    "请",
+    "谢",
+    "按",
+    "根据",
+];
 
 /// The first cell of a row that is about all students.
 const TOTALS: &[&str] = &[

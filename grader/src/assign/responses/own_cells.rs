@@ -12,11 +12,11 @@ use std::collections::BTreeSet;
 /// A column with one of these words is about a classmate.
 const CLASSMATES: &str = "buddy,classmate,classmates,collaborator,collaborators,collaborate,collaborated,\
     friend,helped,partners,peer,reviewer,teammate,teammates,group member,team member,work with,worked with,\
-    合作,搭档,同伴,伙伴,队友,组员,同组,同桌,一起,互评";
+    the person,who did,who else,合作,搭档,同伴,伙伴,队友,组员,同组,同桌,一起,互评,和你,与你,和谁";
 
 /// A heading that asks for the student's own name or number has no other words than these.
 const OWN_WORDS: &str = "and are chinese complete english enter family first full given here id is last \
-    legal my name number official or own participant please preferred real required respondent sid \
+    legal my name number of official or own participant please preferred real required respondent sid \
     student submitter surname the type user what who write you your";
 const OWN_CHARACTERS: &str =
     "请输入填写你您我自己的本人学考生员提交答题者用户真实完整中英文拼音姓名字号是叫什么必";
@@ -29,7 +29,11 @@ pub fn only(headings: &[String], records: &[Record]) -> Vec<Record> {
 
     // Beside a plain `Name` or `学号`, a column that asks for another name or number is somebody else's.
     for is_kind in [headings::is_name, is_student_number] {
-        if own.iter().any(|(_, heading)| is_kind(heading) && is_plain(heading)) {
+        let mut plain = own.iter().filter(|(_, heading)| is_kind(heading) && is_plain(heading));
+        // An anonymous form leaves its own `Name` empty.
+        if plain.any(|(column, heading)| {
+            is_student_number(heading) || !values(*column, records).is_empty()
+        }) {
             own.retain(|(_, heading)| {
                 !is_kind(heading) || is_plain(heading) || headings::is_name_part(heading)
             });
@@ -37,7 +41,10 @@ pub fn only(headings: &[String], records: &[Record]) -> Vec<Record> {
     }
     if own.iter().any(|(column, heading)| has_ids(*column, heading, records)) {
         own.retain(|(_, heading)| {
-            has_any(heading, &IDS.concat()) || headings::is_name_part(heading) || is_plain(heading)
+            let is_id = headings::is_id(heading) || is_student_number(heading);
+            is_id && !has_any(heading, &["who", "谁"])
+                || headings::is_name_part(heading)
+                || is_plain(heading)
         });
     }
 
@@ -60,10 +67,18 @@ fn has_ids(column: usize, heading: &str, records: &[Record]) -> bool {
     if !headings::is_id(heading) || has_any(heading, &[RESPONSES, OTHERS].concat()) {
         return false;
     }
-    let cells: BTreeSet<_> = records.iter().filter_map(|record| record.cells.get(column)).collect();
-    is_student_number(heading)
-        || cells.iter().any(|cell| has_id(cell))
-        || cells.len() > 1 && !heading.eq_ignore_ascii_case("id")
+    let values = values(column, records);
+    let differs = values.len() >= records.len().min(2);
+    let has_long_id = values.iter().any(|value| has_id(value));
+    if heading.eq_ignore_ascii_case("id") {
+        return has_long_id && differs;
+    }
+    is_student_number(heading) || has_long_id || differs
+}
+
+fn values(column: usize, records: &[Record]) -> BTreeSet<&str> {
+    let cells = records.iter().filter_map(|record| record.cells.get(column));
+    cells.map(|cell| cell.trim()).filter(|cell| !cell.is_empty()).collect()
 }
 
 /// `What's your name?`, `Name as on your card` or `1、姓名（必填）`, but not `Who helped you?`.
