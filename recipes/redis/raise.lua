@@ -1,5 +1,6 @@
 -- Shows the row your token before you read or write it, so that older tokens are rejected from now on.
 -- Write with write-numbered.lua afterward: for write.lua, this token is used up.
+-- Raise, read and write with the same token. Never carry a read over to a new one.
 -- Call: redis-cli -c --eval raise.lua account:7 , 42
 local token = ARGV[1]
 if not token:find('^[1-9]%d*$') then return 'missing' end

@@ -225,7 +225,7 @@ test("after a fix, the picture shows the stalled worker being rejected", async (
   await answers(page, "safe");
   await expect(page.locator(".fl-proved")).toBeVisible();
   await expect(page.locator(".fl-shown-example")).toContainText("A stalls, is overtaken");
-  await expect(page.getByText("A rejected write changes nothing")).toBeVisible();
+  await expect(page.getByText("Your code has to check for a rejection")).toBeVisible();
   await expect(lab.headline).toHaveAttribute("data-impact", "blocked");
 });
 

@@ -20,6 +20,7 @@ for (const lang of LANGS) {
       "write.sql",
       "release.lua",
       "why.sql",
+      "write-once.sql",
       "raise.sql",
       "write-numbered.sql",
     ]);

@@ -23,6 +23,7 @@ mod redis_pages;
 mod redis_postgresql;
 mod redis_postgresql_levels;
 mod restore;
+mod retries;
 mod scripts;
 mod sql;
 mod sqlite;
