@@ -2,7 +2,7 @@
 
 use super::{fault_kind::FaultKind, options::Options};
 use crate::{
-    ids::{Cast, ClientId},
+    ids::{Cast, ClientId, LockId},
     timeline::ast::Property,
 };
 
@@ -103,6 +103,14 @@ pub struct OpenLine {
     pub program: String,
 }
 
+/// A client is denied a lock, and goes on as if it had got it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct IgnoredDenial {
+    pub(crate) client: ClientId,
+    /// The line of its request, from 0.
+    pub(crate) line: u32,
+}
+
 /// Where the explorer tries less than everything.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
@@ -171,4 +179,8 @@ pub struct Report {
     pub has_expects: bool,
     /// The names behind the ids here, and in a [`super::Fix`] of the same text.
     pub cast: Cast,
+    /// The denial that a client ignores in the first example.
+    pub(crate) ignored_denial: Option<IgnoredDenial>,
+    /// The locks that a crash leaves held for ever, if crashes were tried and no example decides the answer.
+    pub(crate) stuck_after_crash: Vec<LockId>,
 }

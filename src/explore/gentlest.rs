@@ -2,7 +2,8 @@
 //! about the reader's own bug.
 
 use super::{
-    answer::Near,
+    answer::{IgnoredDenial, Near},
+    denial,
     find::{Way, find},
     marks,
     model::{Rules, World},
@@ -22,6 +23,7 @@ pub(super) struct Gentlest {
     pub(super) way: Option<Way>,
     /// For a timeline: an order next to that way that works.
     pub(super) near: Option<Near>,
+    pub(super) ignored_denial: Option<IgnoredDenial>,
     /// With short pauses, every order was tried, and none has a decisive mark.
     pub(super) needs_long_pause: bool,
 }
@@ -75,7 +77,8 @@ fn best(
             simplest(world, way.mark, pace).or_else(|| keeps_pace.then(|| way.clone()))
         })
     });
+    let ignored_denial = way.as_ref().and_then(|way| denial::ignored_in(world, &way.choices));
     let of_timeline = way.as_ref().filter(|_| !world.rules.scenario.is_program);
-    let near = of_timeline.and_then(|way| near(world, &way.choices, asked));
-    Gentlest { way, near, needs_long_pause: false }
+    let near = of_timeline.and_then(|way| near(world, way, asked));
+    Gentlest { way, near, ignored_denial, needs_long_pause: false }
 }

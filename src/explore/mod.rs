@@ -16,6 +16,7 @@
 
 mod answer;
 mod as_program;
+mod denial;
 mod example;
 mod explored;
 mod fault_kind;

@@ -3,6 +3,7 @@
 use super::{
     answer::Near,
     example::{Example, example},
+    find::Way,
     marks,
     model::{Choice, Kind, Move, Rules, World},
     options::Options,
@@ -11,7 +12,11 @@ use super::{
     scenario::travel_of,
     search::{Marks, Model},
 };
-use crate::timeline::ast::{Action, Statement};
+use crate::{
+    time::Ms,
+    timeline::ast::{Action, Statement},
+};
+use std::cmp::Reverse;
 
 /// In a longer order, nobody would see the difference.
 const MOVES_MAX: usize = 40;
@@ -19,13 +24,15 @@ const MOVES_MAX: usize = 40;
 const WRONG: Marks = marks::HARM | marks::GOAL;
 
 /// `way` is an order in this world. `asked` may allow longer pauses, which an order that works can need.
-pub(super) fn near(world: &mut World, way: &[Choice], asked: Options) -> Option<Near> {
-    let moves: Vec<_> = way.iter().map(|it| (world.move_of(*it), it.variant)).collect();
-    closest(world, &moves, moved_alone).or_else(|| {
+pub(super) fn near(world: &mut World, way: &Way, asked: Options) -> Option<Near> {
+    let times = &way.example.as_ref()?.times;
+    let moves: Vec<_> = way.choices.iter().map(|it| (world.move_of(*it), it.variant)).collect();
+    closest(world, &moves, times, moved_alone).or_else(|| {
         // With faults, the same order would have other moves.
         let options = Options { faults: world.rules.options.faults, ..asked };
         let world = &mut World::new(Rules { options, ..world.rules });
-        closest(world, &moves, moved_alone).or_else(|| closest(world, &moves, moved_with_client))
+        closest(world, &moves, times, moved_alone)
+            .or_else(|| closest(world, &moves, times, moved_with_client))
     })
 }
 
@@ -49,14 +56,16 @@ fn moved_with_client(moves: &[Made], from: usize, to: usize) -> Vec<Made> {
     [&moves[..first], &between.concat(), &moves[last + 1..]].concat()
 }
 
+/// `times` are those of the moves in the example.
 fn closest(
     world: &mut World,
     moves: &[Made],
+    times: &[Ms],
     reorder: fn(&[Made], usize, usize) -> Vec<Made>,
 ) -> Option<Near> {
     let count = Some(moves.len()).filter(|it| *it <= MOVES_MAX)?;
     for (distance, from) in (1..count).flat_map(|it| (0..count).rev().map(move |from| (it, from))) {
-        let (Move { kind: Kind::Step | Kind::Pending(..), step: Some(step), .. }, _) = moves[from]
+        let (Move { kind: Kind::Step | Kind::Pending(..), step: Some(_), .. }, _) = moves[from]
         else {
             continue;
         };
@@ -65,19 +74,53 @@ fn closest(
             .flatten()
             .filter(|to| *to < count)
         {
-            let moves = reorder(moves, from, to);
-            if let Some(Example { text, .. }) = works(world, &moves)
-                .and_then(|way| example(world, &way, Pace::Any, |it| it & WRONG == 0))
-            {
+            let reordered = reorder(moves, from, to);
+            let Some(working) = works(world, &reordered)
+                .and_then(|way| example(world, &way, Pace::Any, |marks| marks & WRONG == 0))
+            else {
+                continue;
+            };
+
+            // Moving one step before another may leave it at its time, and delay the other one.
+            let shift_of =
+                |place: usize| shift(world, moves[place], times[place], &reordered, &working);
+            let own = shift_of(from).filter(|shift| shift.is_earlier == (to < from));
+            let passed = (from.min(to)..=from.max(to)).filter_map(shift_of);
+            let shift = own.or_else(|| passed.min_by_key(|shift| Reverse(shift.length)));
+            if let Some(Shift { step, is_earlier, .. }) = shift {
                 return Some(Near {
-                    text,
+                    text: working.text,
                     step: without_times(world, step),
-                    is_earlier: to < from,
+                    is_earlier,
                 });
             }
         }
     }
     None
+}
+
+/// How a step's time in the order that works differs from its time in the example.
+struct Shift {
+    step: usize,
+    is_earlier: bool,
+    length: Ms,
+}
+
+/// `None` if the move keeps its time, or if no line shows that time, as for the end of a job.
+fn shift(
+    world: &World,
+    made: Made,
+    before: Ms,
+    moves: &[Made],
+    working: &Example,
+) -> Option<Shift> {
+    let step = made.0.step?;
+    if made.0.kind != Kind::Step && world.rules.scenario.steps[step].job().is_some() {
+        return None;
+    }
+    let after = working.times[moves.iter().position(|other| *other == made)?];
+    let length = Ms(after.0.abs_diff(before.0));
+    (after != before).then_some(Shift { step, is_earlier: after < before, length })
 }
 
 /// The way with these moves, if they're possible in this order and nothing goes wrong.

@@ -4,9 +4,11 @@ use super::{
     answer::{Answer, Bound, Finding, OpenLine, Problem, Reason, Report},
     as_program::as_program,
     example::with_goal,
+    fault_kind::FaultKind,
     find::{Found, find},
     gentlest::{Gentlest, gentlest},
     marks::{self, each, when},
+    model::World,
     options::{Explorer, Options, Reductions},
     relax::harms_by_being_slow,
     scaled::scaled,
@@ -16,6 +18,7 @@ use super::{
     timed_coverage::narrow_coverage,
 };
 use crate::{
+    ids::LockId,
     run::{Run, run},
     sim::{Event, EventId, EventKind},
     store::Policy,
@@ -117,11 +120,12 @@ fn answer(
         marks.map(|mark| finding(mark, text(mark))).collect()
     };
     let needs_attention = marks::HARM | marks::WAITING;
-    let mut harm = findings(needs_attention & !decisive);
-    if all & (marks::NO_TOKEN | marks::STUCK) == 0
-        && starved(&own.timeline, &run.events).is_some()
-        && !scenario.is_program
-    {
+    // A timeline in which a client starves is its own best example. Another order may lack the fault that is to blame.
+    let starves = !scenario.is_program
+        && all & marks::NO_TOKEN == 0
+        && starved(&own.timeline, &run.events).is_some();
+    let mut harm = findings(needs_attention & !decisive & !when(starves, marks::STUCK));
+    if starves {
         harm.push(Finding { problem: Problem::Starved, text: own.text().to_owned() });
     }
     let open = way(marks::OPEN).and_then(|it| world.move_of(*it.choices.last()?).step);
@@ -151,6 +155,7 @@ fn answer(
     let unlisted = when(answer != Answer::Stopped, found.undecided & needs_attention & !all);
     let unconfirmed = found.unconfirmed & decisive & !first_mark | unlisted;
     let is_own_harm_slow = own_marks & decisive == 0 || harms_by_being_slow(run);
+    let shows_failure = answer == Answer::Broken || reason == Some(Reason::Starved);
     Report {
         answer,
         reason,
@@ -174,7 +179,20 @@ fn answer(
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
+        ignored_denial: first.ignored_denial,
+        stuck_after_crash: if shows_failure { Vec::new() } else { stuck_after_crash(&world) },
     }
+}
+
+/// If crashes are tried: the locks that somebody takes, and that never expire. Clients that give up when they're denied
+/// don't wait for such a lock, so the search finds no harm.
+fn stuck_after_crash(world: &World) -> Vec<LockId> {
+    if !world.rules.may_add(FaultKind::Crash) {
+        return Vec::new();
+    }
+    let scenario = world.rules.scenario;
+    let is_taken = |lock| scenario.steps.iter().any(|step| step.acquires() == Some(lock));
+    scenario.locks().filter(|lock| scenario.never_expires(*lock) && is_taken(*lock)).collect()
 }
 
 fn finding(mark: Marks, text: String) -> Finding {

@@ -37,6 +37,12 @@ pub fn remedy(remedy: &Remedy, cast: &Cast, lang: Lang) -> String {
 
 fn change(measure: Measure, lang: Lang) -> String {
     match measure {
+        Measure::StopIfDenied => say!(lang,
+            zh: "没拿到锁就停下（`if denied: stop`）",
+            en: "a worker stops when it's denied the lock (`if denied: stop`)"),
+        Measure::WaitForLock => say!(lang,
+            zh: "等拿到锁再往下执行（`acquire`前面去掉`try`）",
+            en: "a worker waits until it has the lock (`acquire` without `try`)"),
         Measure::CheckedRelease => say!(lang,
             zh: "只释放自己的锁（去掉`unchecked`）",
             en: "each client releases only its own lock (no `unchecked`)"),
@@ -91,8 +97,8 @@ fn caveat(measure: Measure, lang: Lang) -> Option<&'static str> {
             zh: "前提是暂停不会长过租约。",
             en: "This assumes that no pause outlasts a lease.")),
         Measure::Version => Some(pick!(lang,
-            zh: "被拒绝的客户端要重新读取，再试一次。",
-            en: "A rejected client has to read again and retry.")),
+            zh: "被拒绝的客户端要重新读取，再试一次。没收到响应的写入可能已经生效，要有幂等键才能重试。",
+            en: "A rejected client has to read again and retry. A write without an answer may have been applied, so retrying that takes an idempotency key.")),
         Measure::SharedKeys => Some(pick!(lang,
             zh: "前提是内容相同的写入属于同一个操作。",
             en: "This assumes that equal writes are the same operation.")),
@@ -102,7 +108,9 @@ fn caveat(measure: Measure, lang: Lang) -> Option<&'static str> {
         Measure::Claim => Some(pick!(lang,
             zh: "代价是执行者中途崩溃后，任务不会自动重做。",
             en: "If that worker crashes, no other finishes the job.")),
-        Measure::CheckedRelease
+        Measure::StopIfDenied
+        | Measure::WaitForLock
+        | Measure::CheckedRelease
         | Measure::AtomicSum
         | Measure::LowerLimit(_)
         | Measure::AtomicCheck

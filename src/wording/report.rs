@@ -46,7 +46,21 @@ fn faults_max(report: &Report) -> u8 {
 }
 
 fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
-    let mut sentences = vec![verdict_on(report, states, lang)];
+    let mut sentences = Vec::new();
+    for lock in &report.stuck_after_crash {
+        let lock = report.cast.lock(*lock);
+        sentences.push(say!(lang,
+            zh: "{lock}永不过期，持有者一旦崩溃，锁就永远被占着，只能手动释放。",
+            en: "A holder's crash leaves {lock} held for ever: it never expires, so somebody has to free it by hand."));
+    }
+    sentences.push(verdict_on(report, states, lang));
+    if let Some(denial) = report.ignored_denial {
+        let client = report.cast.client(denial.client);
+        let line = denial.line + 1;
+        sentences.push(say!(lang,
+            zh: "{client}在第{line}行没拿到锁，却继续往下执行了。",
+            en: "{client} goes on after it was denied the lock on line {line}."));
+    }
     if report.drops_short_pauses {
         sentences.push(say!(lang,
             zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",

@@ -7,6 +7,7 @@ mod short;
 mod support;
 
 mod answers;
+mod causes;
 mod compat;
 mod complete;
 mod docs;

@@ -37,6 +37,8 @@ const LONG_LEASE: Ms = Ms(3_600_000);
 #[derive(Clone)]
 pub(super) struct Example {
     pub(super) text: String,
+    /// The time of each move.
+    pub(super) times: Vec<Ms>,
     /// The time of its last move.
     pub(super) last: Ms,
     pub(super) pace: Pace,
@@ -112,6 +114,7 @@ fn confirmed(order: &Order, pace: Pace, is_right: &impl Fn(Marks) -> bool) -> Op
                     let last = writer.times[order.beats.len().saturating_sub(1)];
                     return Some(Example {
                         text: with_goal(&parsed, &run),
+                        times: writer.times[..order.beats.len()].to_vec(),
                         last,
                         pace,
                         skips_time: false,

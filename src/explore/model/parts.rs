@@ -28,7 +28,7 @@ pub(crate) struct Rules<'s> {
 
 impl Rules<'_> {
     /// Whether the explorer may add a fault of this kind.
-    pub(super) fn may_add(self, kind: FaultKind) -> bool {
+    pub(crate) fn may_add(self, kind: FaultKind) -> bool {
         self.options.faults > 0 && self.fault_kinds.contains(kind)
     }
 }

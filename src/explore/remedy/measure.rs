@@ -2,13 +2,14 @@
 
 use super::{claim, draft::Draft, keys};
 use crate::{
-    explore::{fix, options::Options},
+    explore::{denial::unguarded_lines, fix, options::Options},
     store::Policy,
     time::Ms,
     timeline::{
         Edit,
         ast::{Action, Comparison, Goal, LockSpec, Span, Write},
         spell_time,
+        words::spells,
     },
     token::TokenSource,
 };
@@ -17,6 +18,8 @@ use std::cmp::Ordering;
 /// One change to a design, made wherever it applies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Measure {
+    StopIfDenied,
+    WaitForLock,
     CheckedRelease,
     Watchdog,
     AtomicSum,
@@ -37,6 +40,9 @@ pub(crate) enum Measure {
 }
 
 impl Measure {
+    /// The first of [`Self::all`]. A worker has to wait if a `finally` goal needs its work.
+    pub(super) const FOR_DENIALS: [Self; 2] = [Self::StopIfDenied, Self::WaitForLock];
+
     /// The measures worth trying, in the order in which they're preferred and applied.
     pub(super) fn all(draft: &Draft, options: Options) -> Vec<Self> {
         let scenario = draft.scenario();
@@ -63,7 +69,8 @@ impl Measure {
             (Self::EndlessLease, has_unnamed_job),
             (Self::Claim, true),
         ];
-        all.into_iter().filter_map(|(measure, is_tried)| is_tried.then_some(measure)).collect()
+        let tried = all.into_iter().filter_map(|(measure, is_tried)| is_tried.then_some(measure));
+        Self::FOR_DENIALS.into_iter().chain(tried).collect()
     }
 
     /// `None` if there's nothing to change.
@@ -76,6 +83,8 @@ impl Measure {
         let has_fence = scene.stores.iter().any(|store| store.policy.value.is_fence());
 
         let edits = match self {
+            Self::StopIfDenied => return with_stops(draft),
+            Self::WaitForLock => return with_waiting(draft),
             Self::CheckedRelease => without(draft, steps, &["unchecked"]),
             Self::Watchdog => watchdogs(draft),
             Self::AtomicSum => atomic_sums(draft),
@@ -110,6 +119,30 @@ impl Measure {
         };
         draft.edited(edits)
     }
+}
+
+/// The program with an `if denied: stop` for each denial that it ignores.
+fn with_stops(draft: &Draft) -> Option<Draft> {
+    if !draft.scenario().is_program {
+        return None;
+    }
+    let edits = unguarded_lines(draft.scenario()).into_iter().filter_map(|lines| {
+        let start = draft.parsed.whole_line(lines.first).start;
+        let indent = Span { start, end: draft.words(lines.first).first()?.start }.of(draft.text());
+        Some(Edit { span: Span { start, end: start }, text: format!("{indent}if denied: stop\n") })
+    });
+    let changed = draft.edited(edits.collect())?;
+    unguarded_lines(changed.scenario()).is_empty().then_some(changed)
+}
+
+/// The program with `acquire` for each `try acquire` whose denial it ignores.
+fn with_waiting(draft: &Draft) -> Option<Draft> {
+    let edits = unguarded_lines(draft.scenario()).into_iter().filter_map(|lines| {
+        let words = draft.words(lines.request);
+        let pair = words.windows(2).find(|pair| spells(pair[0].of(draft.text()), "try"))?;
+        Some(Edit { span: Span { start: pair[0].start, end: pair[1].start }, text: String::new() })
+    });
+    draft.edited(edits.collect())
 }
 
 fn without(draft: &Draft, lines: impl Iterator<Item = u32>, keywords: &[&str]) -> Vec<Edit> {

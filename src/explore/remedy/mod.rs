@@ -50,10 +50,13 @@ impl Explorer {
     ) -> Option<Remedy> {
         let states_left = self.options.states_max.min(STATES_MAX);
         let mut trial = Trial { explorer: self, progress, states_left };
-        if let Some(fix) = self.fix(parsed, &mut |states| trial.tell(states)) {
+        let original = Draft::new(parsed.text())?;
+        if !has_denial_to_mend(&original)
+            && let Some(fix) = self.fix(parsed, &mut |states| trial.tell(states))
+        {
             return Some(Remedy { text: fix.text.clone(), change: RemedyChange::Fence(fix) });
         }
-        trial.fewest_measures(&Draft::new(parsed.text())?)
+        trial.fewest_measures(&original)
     }
 }
 
@@ -72,7 +75,12 @@ impl Trial<'_> {
         let mut tried = 0;
         while let Some((text, taken, next)) = queue.pop_front() {
             let base = Draft::new(&text)?;
-            for (place, measure) in all.iter().enumerate().skip(next) {
+            let allowed = if has_denial_to_mend(&base) {
+                &all[..Measure::FOR_DENIALS.len()]
+            } else {
+                &all[..]
+            };
+            for (place, measure) in allowed.iter().enumerate().skip(next) {
                 if tried == CANDIDATES_MAX || self.states_left == 0 {
                     return None;
                 }
@@ -136,6 +144,11 @@ impl Trial<'_> {
         }
         flow
     }
+}
+
+/// Any other measure would only hide that a worker goes on without the lock, so each remedy mends that first.
+fn has_denial_to_mend(draft: &Draft) -> bool {
+    Measure::FOR_DENIALS.iter().any(|measure| measure.apply(draft).is_some())
 }
 
 fn is_sound(report: &Report, draft: &Draft) -> bool {
