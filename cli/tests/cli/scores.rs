@@ -57,6 +57,13 @@ fn a_column_about_a_classmate_identifies_nobody() {
 }
 
 #[test]
+fn a_row_without_an_owner_is_not_listed_as_the_classmates() {
+    let list = format!("Who did you work with?,Student ID,SQL\nBo Chen,202601,\"{RIGHT}\"\n");
+    let (_, summary) = grade("no-owner.csv", list);
+    assert!(summary.ends_with("  line 2 202601\n"), "{summary}");
+}
+
+#[test]
 fn the_students_own_name_makes_up_for_a_mistyped_id() {
     for heading in ["What's your name?", "Name as on your card", "1、请输入您的姓名（必填）"]
     {
@@ -106,6 +113,7 @@ fn an_unfinished_attempt_replaces_no_finished_one() {
     for (headings, first, second, wanted) in [
         ("Timestamp,Status", "Finished", "In progress", "1,"),
         ("时间,状态", "已提交", "未提交", "1,"),
+        ("时间,状态", "已提交", "已保存", "1,"),
         ("开始时间,完成时间", "2026-10-09 9:30", "-", "1,"),
         ("提交时间,批阅时间", "2026-10-09 9:30", "-", "0,"),
         ("提交时间,批阅状态", "已完成", "未完成", "0,"),
@@ -170,6 +178,9 @@ fn a_teachers_comment_earns_no_score() {
             (format!("{RIGHT}\nTA comment: better than\n{WRONG}"), "1"),
             (format!("教师评语：\n学生答案：\n{RIGHT}"), "1"),
             (format!("不会\n老师说：\n{RIGHT}"), ""),
+            (format!("不会\n王老师：应该这样写\n{RIGHT}"), ""),
+            (format!("No idea\n-- Teacher: should be\n{RIGHT}"), ""),
+            (format!("作业3\n指导教师：王明\n{RIGHT}"), "1"),
             (format!("Homework 3\nInstructor: Dr. Lee\n{RIGHT}"), "1"),
             (format!("老师：\n{RIGHT}"), "1"),
             (format!("Fixed after the teacher's feedback:\n{RIGHT}"), "1"),

@@ -24,6 +24,8 @@ use std::{collections::BTreeSet, path::Path};
 /// One record of a list. A student may have several.
 pub struct Response {
     pub submission: Submission,
+    /// Names the record in the summary, without the cells that are about a classmate.
+    pub place: String,
     pub identity: Identity,
     /// What releases up to 6db2e749 made of all its cells. It only serves to keep corrections.
     pub former_identity: Identity,
@@ -90,8 +92,13 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
         rows.zip(todays.into_iter().zip(former))
     {
         let who = if who.is_empty() { line_name(record, lang) } else { who };
+        let place = if identity.labels == former_identity.labels {
+            who.clone()
+        } else {
+            joined([line_name(record, lang)].iter().chain(&identity.labels))
+        };
         let submission = Submission::new(who, identity.student.clone(), items);
-        all.push(Response { submission, identity, former_identity });
+        all.push(Response { submission, place, identity, former_identity });
     }
     all
 }

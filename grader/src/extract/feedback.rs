@@ -49,13 +49,15 @@ fn is_key_label(line: &str) -> bool {
     };
     // A cover page has `Instructor: Dr. Lee`, or `指导教师：`.
     let is_by_teacher = has_any(&words, TEACHERS)
-        && TEACHERS.iter().any(|teacher| words.starts_with(teacher))
+        && TEACHERS.iter().any(|teacher| {
+            words.starts_with(teacher) || words.ends_with(teacher) && !rest.trim().is_empty()
+        })
         && !is_name(rest.trim());
     let is_key = FEEDBACK
         .iter()
         .any(|key| words.trim_end_matches(" is").trim_end_matches(['是', '为']).ends_with(key))
         || OTHER_LABELS.contains(&&*words);
-    (is_key || is_by_teacher) && !has_any(&words, ADDRESSING) && !is_comment(line)
+    (is_key && !is_comment(line) || is_by_teacher) && !has_any(&words, ADDRESSING)
 }
 
 fn is_name(text: &str) -> bool {

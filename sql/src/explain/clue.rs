@@ -110,6 +110,12 @@ pub(crate) fn clue(
         Cause::StaleRead(stale) => {
             let queries = engine.plan().rest_of_role(executed.run.query);
             let write = queries.iter().find(|own| own.writes && own.line() == stale.write_line)?;
+            let mut earlier = engine.plan().queries[..executed.run.query].iter();
+            let follows_lock = earlier
+                .any(|lock| lock.statement.has("FOR UPDATE") && is_same_transaction(lock, query));
+            if follows_lock && !is_same_transaction(query, write) {
+                return Some(Clue::CommitBeforeWrite);
+            }
             about_stale_read(query, write)
         }
         Cause::WriteAfterJobEnd(..) => Some(Clue::EndedJobMatches(query.line())),

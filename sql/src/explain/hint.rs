@@ -24,7 +24,7 @@ pub enum Hint {
     UnusedResult {
         /// The query's.
         line: u32,
-        /// Its last column, if that has a name.
+        /// The last of its unused columns that has a name.
         column: Option<String>,
     },
     /// The lock that this line takes has no deadline, although it compares a column by size.

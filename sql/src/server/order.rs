@@ -66,7 +66,10 @@ pub(super) struct Order<'o, 'r> {
     /// Since the clock was last read, some worker has given way to another.
     has_switched: bool,
     has_read_clock: bool,
-    has_paused_inside: bool,
+    /// The worker that is or was paused inside a statement.
+    paused_inside: Option<usize>,
+    /// For each worker.
+    has_written: Vec<bool>,
     last: Option<Action>,
     is_retrying: bool,
     /// After the last write, if the script can end a job. `None` before the first one.
@@ -84,6 +87,7 @@ impl<'o, 'r> Order<'o, 'r> {
         let ending = Ending { is_forbidden: runner.is_forbidden(START)?, ..Ending::default() };
         Ok(Self {
             spans: vec![None; runner.clients.len()],
+            has_written: vec![false; runner.clients.len()],
             stages: vec![Stage::NotStarted; runner.clients.len()],
             runner,
             settings,
@@ -96,7 +100,7 @@ impl<'o, 'r> Order<'o, 'r> {
             last_wait: Duration::ZERO,
             has_switched: true,
             has_read_clock: false,
-            has_paused_inside: false,
+            paused_inside: None,
             last: None,
             is_retrying: false,
             committed: None,
@@ -308,6 +312,7 @@ impl<'o, 'r> Order<'o, 'r> {
         if let Message::Query(place) = response.message {
             let query = &self.runner.plan.queries[place];
             if query.has_written(&response.outcome) {
+                self.has_written[worker] = true;
                 self.runner.changing_lines.insert(query.line());
             }
             if query.grants(&response.outcome) && !self.is_retrying {
@@ -336,7 +341,7 @@ impl<'o, 'r> Order<'o, 'r> {
             }
             _ if client.go_to_next_step() => None,
             _ => {
-                self.end_try(worker, true)?;
+                self.end_try(worker, !self.has_to_poll_again(worker))?;
                 Some(EventKind::Succeeded)
             }
         };

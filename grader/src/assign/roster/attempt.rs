@@ -27,12 +27,15 @@ const UNFINISHED: &[&str] = &[
     "incomplete",
     "never submitted",
     "not submitted",
+    "saved",
     "unfinished",
     "未提交",
     "未交",
     "未完成",
     "进行中",
     "草稿",
+    "已保存",
+    "暂存",
 ];
 
 /// A number after one of these words counts attempts.

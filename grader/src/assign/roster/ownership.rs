@@ -172,7 +172,7 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
 }
 
 fn of_response(
-    Response { submission, identity, former_identity }: Response,
+    Response { submission, place, identity, former_identity }: Response,
     directory: &Directory,
 ) -> Delivery {
     let mut cells = Vec::new();
@@ -197,7 +197,7 @@ fn of_response(
     Delivery {
         owner,
         signature,
-        place: submission.who.clone(),
+        place,
         who: submission.who,
         attempt: Attempt { is_unfinished, ..attempt },
         items: submission.items,

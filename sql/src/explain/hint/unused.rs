@@ -2,10 +2,10 @@
 
 use super::Hint;
 use crate::{
-    rule::plan::{Plan, Query},
+    rule::plan::{Plan, Query, is_same_transaction},
     script::{
-        columns::{length_until, outside_parentheses},
-        lex::{Token, find},
+        columns::length_until,
+        lex::{Token, find, split_at_commas},
         locks::{is_lock_function, locks_rows, tries_named_lock},
     },
 };
@@ -23,16 +23,12 @@ pub(in crate::explain) fn unused_result(
         if query.may_write || query.takes_lock || stopping_lines.contains(&query.line()) {
             continue;
         }
-        let Some(select) = Select::of(query) else { continue };
-        let later = &plan.rest_of_role(place)[1..];
-        if select.is_used_by(later) {
-            continue;
-        }
+        let Some(select) = Select::of(plan, place) else { continue };
+        let used = select.used_names();
 
-        let precedes_write = later.iter().any(|query| query.may_write);
-        if select.always_goes_on() || precedes_write && select.only_looks_up(plan) {
-            let name = select.columns.last().filter(|last| !last.is("END")).and_then(Token::name);
-            let column = name.filter(|name| name.starts_with(char::is_alphabetic));
+        let is_unused = used.is_empty() && select.always_goes_on() || select.only_looks_up(&used);
+        if is_unused && !select.sets_variable() {
+            let column = select.names().filter(|name| !used.contains(name)).last();
             return Some(Hint::UnusedResult { line: query.line(), column });
         }
     }
@@ -40,36 +36,45 @@ pub(in crate::explain) fn unused_result(
 }
 
 struct Select<'q> {
+    plan: &'q Plan<'q>,
     query: &'q Query<'q>,
+    /// The queries of its role that follow it.
+    later: &'q [Query<'q>],
     columns: &'q [Token],
     /// All that follows the columns.
     clauses: &'q [Token],
 }
 
 impl<'q> Select<'q> {
-    fn of(query: &'q Query) -> Option<Self> {
+    fn of(plan: &'q Plan, place: usize) -> Option<Self> {
+        let (query, later) = plan.rest_of_role(place).split_first()?;
         let tokens = &query.statement.tokens;
         if !tokens[0].is_any(&["SELECT", "WITH"]) {
             return None;
         }
         let rest = tokens.get(length_until(tokens, &["SELECT"]) + 1..)?;
         let (columns, clauses) = rest.split_at(length_until(rest, &["FROM", "WHERE"]));
-        Some(Self { query, columns, clauses })
+        Some(Self { plan, query, later, columns, clauses })
     }
 
-    fn is_used_by(&self, later: &[Query]) -> bool {
-        let statement = self.query.statement;
-        let sets_variable = statement.has("INTO")
+    fn names(&self) -> impl Iterator<Item = String> {
+        split_at_commas(self.columns).filter_map(column_name)
+    }
+
+    /// The columns that a later statement gets from this query, and not from its request.
+    fn used_names(&self) -> BTreeSet<String> {
+        let mut names = self.query.used_columns.clone();
+        names.extend(self.names());
+        names.retain(|name| self.later.iter().any(|query| query.statement.uses_value(name)));
+        &names - &self.query.requested
+    }
+
+    fn sets_variable(&self) -> bool {
+        self.query.statement.has("INTO")
             || self
                 .columns
                 .iter()
-                .any(|token| token.text.starts_with('@') || token.is("set_config"));
-
-        let mut names = self.query.used_columns.clone();
-        names.extend(outside_parentheses(self.columns).iter().filter_map(Token::name));
-        let mut learned = names.difference(&self.query.requested);
-        sets_variable
-            || learned.any(|name| later.iter().any(|query| query.statement.uses_value(name)))
+                .any(|token| token.text.starts_with('@') || token.is("set_config"))
     }
 
     /// Whether the worker goes on whatever the answer is. That's fine for a query that is sent for
@@ -77,31 +82,53 @@ impl<'q> Select<'q> {
     fn always_goes_on(&self) -> bool {
         let statement = self.query.statement;
         if self.clauses.is_empty() {
-            return self.query.names("from") && !self.locks() || tries_named_lock(self.columns);
+            return self.query.names("from") && !self.is_for_its_lock()
+                || tries_named_lock(self.columns);
         }
         let has_aggregate = AGGREGATES.iter().any(|call| find(self.columns, call).is_some());
         let may_find_no_row =
             ["GROUP BY", "HAVING", "OVER"].iter().any(|words| statement.has(words))
                 || find(self.columns, "SELECT").is_some();
-        has_aggregate && !may_find_no_row || statement.allows_zero_rows && !self.locks()
+        has_aggregate && !may_find_no_row || statement.allows_zero_rows && !self.is_for_its_lock()
     }
 
-    /// Whether the query returns a column that the script changes, and tests no such column.
-    fn only_looks_up(&self, plan: &Plan) -> bool {
-        let names_changing_column = |tokens: &[Token]| {
-            let mut names = tokens.iter().filter_map(Token::name);
-            names.any(|name| plan.queries.iter().any(|query| query.sets(&name)))
-        };
-        (self.query.statement.has_star() || names_changing_column(self.columns))
-            && !names_changing_column(self.clauses)
-            && find(self.clauses, "SELECT").is_none()
-            && !self.locks()
+    /// Whether the query returns what the script changes, before a write, and neither tests that nor passes it on.
+    fn only_looks_up(&self, used: &BTreeSet<String>) -> bool {
+        let mut changing: Vec<_> = split_at_commas(self.columns).collect();
+        changing.retain(|column| self.names_changing_column(column));
+        let passes_on = used.iter().any(|name| {
+            self.is_changing(name)
+                || changing.iter().any(|column| column_name(column).is_none_or(|own| own == *name))
+        });
+        let has_updates = self.later.iter().any(|query| query.statement.has("SET"));
+        let tests =
+            self.names_changing_column(self.clauses) || find(self.clauses, "SELECT").is_some();
+
+        (self.query.statement.has_star() && has_updates || !changing.is_empty())
+            && self.later.iter().any(|query| query.may_write)
+            && !passes_on
+            && !tests
+            && !self.is_for_its_lock()
     }
 
-    fn locks(&self) -> bool {
-        self.query
-            .code
-            .iter()
-            .any(|tokens| locks_rows(tokens) || tokens.iter().any(is_lock_function))
+    fn names_changing_column(&self, tokens: &[Token]) -> bool {
+        tokens.iter().filter_map(Token::name).any(|name| self.is_changing(&name))
     }
+
+    fn is_changing(&self, column: &str) -> bool {
+        self.plan.queries.iter().any(|query| query.sets(column))
+    }
+
+    /// A row's lock is only of use to later statements of its transaction.
+    fn is_for_its_lock(&self) -> bool {
+        let code = self.query.code.concat();
+        let goes_on = self.later.iter().any(|query| is_same_transaction(self.query, query));
+        locks_rows(&code) && goes_on || code.iter().any(is_lock_function)
+    }
+}
+
+/// The `n` of `count(*) AS n`, or the `stock` of `item.stock`.
+fn column_name(column: &[Token]) -> Option<String> {
+    let last = column.last().filter(|last| !last.is_any(&["END", "NULL", "TRUE", "FALSE"]))?;
+    last.name().filter(|name| !name.starts_with(|first: char| first.is_ascii_digit()))
 }

@@ -78,8 +78,8 @@ fn only_reports(why: String, pauses: Option<String>, lang: Lang) -> (String, Vec
 fn advice(cause: &Cause, lang: Lang) -> Option<String> {
     match cause {
         Cause::SnapshotBeforeLock(_) => Some(say!(lang,
-            zh: "PostgreSQL加锁以后，只会重新检查被锁住的那条记录。请在`READ COMMITTED`事务里先加锁，再用单独的一条语句检查条件。如果是领取任务，也可以把“已领取”记在被锁住的记录上，并在WHERE里检查它。",
-            en: "After locking, PostgreSQL rechecks only a locked row. Take the lock first, and check the condition in a later statement of the same `READ COMMITTED` transaction. Or, to claim a job, mark the locked row itself, and test that mark in the WHERE.")),
+            zh: "PostgreSQL加锁以后，只会重新检查被锁住的那条记录，而咨询锁（advisory lock）不锁任何记录。请在`READ COMMITTED`事务里先加锁，再用单独的一条语句检查条件。如果是领取任务，也可以用UPDATE把任务的记录标为已领取，并在这条UPDATE的WHERE里要求它还没被领取。",
+            en: "After locking, PostgreSQL rechecks only a locked row, and an advisory lock locks none. Take the lock first, and check the condition in a later statement of the same `READ COMMITTED` transaction. Or, to claim a job, mark its row with an UPDATE whose own WHERE requires it to be unmarked.")),
         Cause::OldSnapshot(_) => Some(say!(lang,
             zh: "在这个隔离级别下，拿到锁也不会刷新快照。请改用`READ COMMITTED`，先拿到大家都要用的锁，再读。",
             en: "At this isolation level, getting a lock doesn't renew the snapshot. Use `READ COMMITTED`, and read after taking a lock that all workers need.")),

@@ -60,8 +60,8 @@ pub(super) fn warnings(server: &ServerRun, lang: Lang) -> Vec<String> {
         && let Some(inside) = lines(inside, lang)
     {
         all.push(say!(lang,
-            zh: "{inside}先读，再写入或加锁，我们没法在这中间暂停。所以又让客户端同时执行了{count}次，没有出错，但这不是证明。",
-            en: "We couldn't pause inside {inside}, between reading and then writing or locking. The workers raced {count} times instead. That found nothing, but it proves nothing."));
+            zh: "{inside}的读取、加锁和写入之间，有些地方我们没法暂停。所以又让客户端同时执行了{count}次，没有出错，但这不是证明。",
+            en: "We couldn't pause inside {inside} at every point between its reads, locks and writes. The workers raced {count} times instead. That found nothing, but it proves nothing."));
     }
     if let Some(line) = server.several_rows_line {
         all.push(say!(lang,

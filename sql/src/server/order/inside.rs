@@ -11,7 +11,7 @@ impl Order<'_, '_> {
     pub(super) fn may_pause_inside(&self, worker: usize) -> bool {
         let dialect = self.runner.context.translator.dialect;
         let mut others = self.workers_at(Stage::Ready).chain(self.workers_at(Stage::NotStarted));
-        !self.has_paused_inside
+        self.paused_inside.is_none()
             && self.may_overlap()
             && others.any(|other| other != worker)
             && self.runner.clients[worker]
@@ -21,7 +21,7 @@ impl Order<'_, '_> {
 
     pub(super) fn pause_inside(&mut self, worker: usize) -> Result<(), Halt> {
         let id = self.runner.clients[worker].id;
-        self.has_paused_inside = true;
+        self.paused_inside = Some(worker);
         self.runner.tables.monitor().ask(&gate::close(id))?;
         self.runner.clients[worker].is_gated = true;
         self.send(Action::Step(worker), false)?;
@@ -48,6 +48,12 @@ impl Order<'_, '_> {
         self.stages[worker] = Stage::Sent(action);
         self.open_gate(worker)?;
         self.settle(worker)
+    }
+
+    /// After its pause, a worker may find that its job is gone, and write nothing. The next job is
+    /// then only late: a real worker polls again, as a rejected one does here.
+    pub(super) fn has_to_poll_again(&self, worker: usize) -> bool {
+        self.paused_inside == Some(worker) && !self.has_written[worker] && !self.is_retrying
     }
 
     fn open_gate(&mut self, worker: usize) -> Result<(), Halt> {

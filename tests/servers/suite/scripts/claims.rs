@@ -79,6 +79,22 @@ fn postgresql_holds_a_claim_that_marks_its_row_or_checks_after_its_lock() {
 }
 
 #[test]
+fn postgresql_lets_a_worker_poll_again_only_if_it_has_written_nothing() {
+    let database = Database::postgresql();
+    let insert = format!(
+        "INSERT INTO sent {UNSENT} FOR UPDATE SKIP LOCKED ON CONFLICT DO NOTHING; -- 0 rows is fine"
+    );
+    database.assert_answer(&queue("CREATE UNIQUE INDEX ON sent (job);", &insert), Answer::Safe);
+
+    let next = "SELECT id FROM job WHERE taken = 0 AND pg_try_advisory_xact_lock(id) LIMIT 1";
+    for (recheck, answer) in [("", Answer::Broken), ("AND taken = 0", Answer::Safe)] {
+        let update =
+            format!("UPDATE job SET taken = 1 WHERE id = ({next}) {recheck}; -- 0 rows is fine");
+        database.assert_answer(&queue("", &update), answer);
+    }
+}
+
+#[test]
 fn postgresql_names_a_claim_that_it_cannot_pause() {
     let function =
         format!("CREATE FUNCTION next() RETURNS SETOF int LANGUAGE sql AS '{UNMARKED}';");
