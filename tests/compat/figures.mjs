@@ -2,16 +2,32 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** The figures below `embed/`, also those that follow a prediction, by the end of their address: `02-timeline/seed`. */
-export function figures(site, lang) {
+/** The data of each page below `embed/`, with the end of its address: `02-timeline/seed`. */
+export function embeds(site, lang) {
   const folder = join(site, lang, "embed");
   const pages = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith("/index.html"));
-  const found = {};
-  for (const page of pages.sort()) {
+  return pages.sort().map((page) => {
     const html = readFileSync(join(folder, page), "utf8");
     const data = JSON.parse(/<script type="application\/json">(.*?)<\/script>/s.exec(html)[1]);
+    return [page.replace("/index.html", ""), data];
+  });
+}
+
+/** The embedded figures, also those that follow a prediction. */
+export function figures(site, lang) {
+  const found = {};
+  for (const [name, data] of embeds(site, lang)) {
     const figure = data.figure ?? data;
-    if ("handle" in figure) found[page.replace("/index.html", "")] = describe(figure);
+    if ("handle" in figure) found[name] = describe(figure);
+  }
+  return found;
+}
+
+/** The embedded figures of connections: their scripts, and the order that they start with. */
+export function connections(site, lang) {
+  const found = {};
+  for (const [name, { scripts, story }] of embeds(site, lang)) {
+    if (scripts) found[name] = { scripts: scripts.map((script) => script.text), story };
   }
   return found;
 }
@@ -27,7 +43,7 @@ function describe({ text, handle, store, accepts, fix }) {
 }
 
 /** A timeline's statements. Comments, spacing and expectations aren't part of its story. */
-function story(text) {
+export function story(text) {
   return text.split("\n").map(statement).filter((line) => line !== "" && !line.startsWith("expect "));
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { read, target } from "../../web/bindings/tests/support.mjs";
-import { figures } from "./figures.mjs";
+import { connections, figures } from "./figures.mjs";
 
 const frozen = (release) => Object.entries(JSON.parse(read(`tests/compat/${release}/figures.json`)));
 
@@ -68,6 +68,23 @@ function earlierLosses(name, before, now) {
 
 for (const lang of ["zh", "en"]) {
   const today = figures(join(target, "site"), lang);
+
+  test(`6db2e749, ${lang}: each embedded figure has its story and its controls`, () => {
+    const published = frozen("6db2e749");
+    assert.ok(published.length > 100);
+    const lost = published.flatMap(([name, before]) => losses(before, today[name]).map((what) => `${name} has lost ${what}`));
+    assert.deepEqual(lost, [], "give a figure with another story or other controls a new name");
+  });
+
+  test(`6db2e749, ${lang}: each embedded figure of connections has its scripts and its order`, () => {
+    const published = Object.entries(JSON.parse(read("tests/compat/6db2e749/connections.json")));
+    assert.ok(published.length > 5);
+    const found = connections(join(target, "site"), lang);
+    for (const [name, { scripts, story }] of published) {
+      assert.deepEqual(found[name]?.scripts.slice(0, scripts.length), scripts, name);
+      assert.deepEqual(found[name].story, story, name);
+    }
+  });
 
   test(`334499e7, ${lang}: each embedded figure has its story and its controls`, () => {
     const published = frozen("334499e7");

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { output, project, tool } from "../../web/bindings/tests/project.mjs";
 import { folder, load, root, target } from "../../web/bindings/tests/support.mjs";
 import { brokenOrders, fields } from "./fields.mjs";
+import { questions } from "./questions.mjs";
 
 const api = await load(folder, "index.js");
 // Commands write files, so everything runs in a copy.
@@ -38,7 +39,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7"]) {
+for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -63,7 +64,7 @@ for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", 
   }
 }
 
-for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7"]) {
+for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749"]) {
   for (const { call, args, fields } of json(`${release}/calls.json`)) {
     test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
   }
@@ -104,14 +105,16 @@ test("64b823dc: the order of the fields of every kind of event, in the command a
   hasOrders(texts.map((text) => api.run(text)), order.runs.package);
 });
 
-const laterOrder = json("334499e7/field-order.json");
+for (const release of ["334499e7", "6db2e749"]) {
+  const laterOrder = json(`${release}/field-order.json`);
 
-for (const { line, input, orders } of laterOrder.commands) {
-  test(`334499e7: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab("334499e7", line, input).stdout), orders));
-}
+  for (const { line, input, orders } of laterOrder.commands) {
+    test(`${release}: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab(release, line, input).stdout), orders));
+  }
 
-for (const { call, args, orders } of laterOrder.calls) {
-  test(`334499e7: the order of the fields of ${call}()`, () => hasOrders(api[call](...args), orders));
+  for (const { call, args, orders } of laterOrder.calls) {
+    test(`${release}: the order of the fields of ${call}()`, () => hasOrders(api[call](...args), orders));
+  }
 }
 
 test("an order allows new fields, but none that are swapped or gone", () => {
@@ -155,12 +158,23 @@ for (const { line, status, header, rows, filled } of json("c7b2835c/grades.json"
 }
 
 // 334499e7 added `stamp` and `graded`.
-for (const { line, status, header, rows } of json("334499e7/grades.json")) {
-  test(`334499e7: the table of fencelab ${line}`, () => {
-    const result = fencelab("334499e7", line);
-    assert.equal(result.status, status, result.stdout + result.stderr);
-    const [columns, ...graded] = table(result.stdout);
-    assert.deepEqual(columns.slice(0, header.length), header);
-    assert.deepEqual(graded.map((cells) => cells.slice(0, header.length).toSpliced(header.indexOf("why"), 1)), rows);
+for (const release of ["334499e7", "6db2e749"]) {
+  for (const { line, status, header, rows } of json(`${release}/grades.json`)) {
+    test(`${release}: the table of fencelab ${line}`, () => {
+      const result = fencelab(release, line);
+      assert.equal(result.status, status, result.stdout + result.stderr);
+      const [columns, ...graded] = table(result.stdout);
+      assert.deepEqual(columns.slice(0, header.length), header);
+      assert.deepEqual(graded.map((cells) => cells.slice(0, header.length).toSpliced(header.indexOf("why"), 1)), rows);
+    });
+  }
+}
+
+for (const lang of ["zh", "en"]) {
+  test(`6db2e749, ${lang}: each question has its id, its story, its options and its key`, () => {
+    const published = Object.entries(json("6db2e749/keys.json"));
+    assert.ok(published.length > 100);
+    const today = questions(join(target, "site"), lang, api.run);
+    for (const [name, before] of published) assert.deepEqual({ [name]: today[name] }, { [name]: before });
   });
 }

@@ -4,6 +4,8 @@
 mod release_334499e7;
 #[path = "../compat/64b823dc/program.rs"]
 mod release_64b823dc;
+#[path = "../compat/6db2e749/program.rs"]
+mod release_6db2e749;
 #[path = "../compat/8885458/program.rs"]
 #[expect(deprecated, reason = "the old names have to work, and to warn")]
 mod release_8885458;

@@ -79,7 +79,8 @@ fn every_link_leads_to_a_file_and_a_section() {
 fn links_to_the_released_manual_still_work() {
     let released = concat!(
         include_str!("../compat/64b823dc/manual-anchors.txt"),
-        include_str!("../compat/334499e7/manual-anchors.txt")
+        include_str!("../compat/334499e7/manual-anchors.txt"),
+        include_str!("../compat/6db2e749/manual-anchors.txt")
     );
     assert!(released.lines().count() > 100);
     for link in released.lines() {

@@ -23,11 +23,18 @@ import draftLinks from "../../tests/compat/334499e7/links.json" with { type: "js
 import draftScorm from "../../tests/compat/334499e7/scorm.json" with { type: "json" };
 import draftSplice from "../../tests/compat/334499e7/splice.json" with { type: "json" };
 import draftStorage from "../../tests/compat/334499e7/storage.json" with { type: "json" };
+import embedStorage from "../../tests/compat/6db2e749/embed-storage.json" with { type: "json" };
+import mistakes from "../../tests/compat/6db2e749/mistakes.json" with { type: "json" };
+import finishedCourse from "../../tests/compat/6db2e749/progress.json" with { type: "json" };
+import startedScorm from "../../tests/compat/6db2e749/scorm.json" with { type: "json" };
+import startedSplice from "../../tests/compat/6db2e749/splice.json" with { type: "json" };
+import startedStorage from "../../tests/compat/6db2e749/storage.json" with { type: "json" };
+import tabStorage from "../../tests/compat/6db2e749/tab.json" with { type: "json" };
 import { check } from "./challenge";
 import { test } from "./course";
 import { LANGS, Timeline, otherRule } from "./lesson";
 import { openList } from "./lesson";
-import { play, press } from "./level";
+import { play, press, readLevel, solve } from "./level";
 
 type Lesson = keyof typeof answers;
 interface Answer {
@@ -518,5 +525,119 @@ test.describe("334499e7", () => {
 
   test("an answer that a SPLICE host kept", async ({ course, baseURL }) => {
     await expectAnswers(await course.open(spliceHost(`${baseURL}/en/02-timeline/`, draftSplice["02-timeline"].state)), ANSWERED);
+  });
+});
+
+test.describe("6db2e749", () => {
+  const EMBEDDED = [{ question: "slow-clock-fenced", right: true, choice: "rejected" }];
+  const STARRED = ["01-two-executors", "03-token", "04-checking", "06-limits", "07-misconceptions"];
+  // No option stated these beliefs, so their cards name only a topic.
+  const UNNAMED = ["application-check", "counter-deleted", "number-second", "watermark-restored"];
+  const IN_LMS: Record<string, Answer[]> = {
+    "02-timeline": [{ question: "asked-first", right: true, choice: "overwritten" }],
+    "04-checking": [{ question: "which-zero", right: true }],
+    "07-misconceptions.first-attempt": [{ question: "slow-clock-fenced", right: false }],
+  };
+
+  const beliefsOf = (entries: object): string[] => Object.keys(entries).flatMap((key) => key.split(":card:")[1] ?? []);
+
+  async function expectFinishedCourse(page: Page): Promise<void> {
+    await page.goto("/en/");
+    await expect(page.locator("li[data-lesson][data-finished]")).toHaveCount(8);
+    for (const lesson of STARRED) await expect(page.locator(`li[data-lesson="${lesson}"]`)).toContainText("★");
+
+    await page.goto("/en/review/");
+    for (const belief of beliefsOf(finishedCourse.kept)) {
+      await expect(page.locator(`[data-ideas=known] [data-belief=${belief}]`)).toBeAttached();
+    }
+
+    await page.goto("/en/08-remember/");
+    await wake(page.locator("fencelab-interview"));
+    await expect(page.locator(".fl-interview")).toContainText("You made every point");
+  }
+
+  test("a finished course stays finished, with its stars, its cards and its interview", async ({ page }) => {
+    await store(page, finishedCourse.kept);
+    await expectFinishedCourse(page);
+  });
+
+  test("a progress file brings a finished course to a browser that has already seen today's", async ({ page }) => {
+    await page.goto("/en/");
+    await expect(page.locator("li[data-next]")).toBeAttached();
+    await page.goto("/en/review/");
+    await page.locator("[data-progress] input").setInputFiles(frozen("6db2e749/progress.json"));
+    await expect.poll(() => stored(page)).toMatchObject(finishedCourse.kept);
+    await expectFinishedCourse(page);
+  });
+
+  test("each belief's card is due, and names its belief if the chosen option did", async ({ page }) => {
+    await page.clock.setFixedTime("2027-06-01");
+    await store(page, mistakes);
+    await page.goto("/en/review/");
+    expect(beliefsOf(mistakes)).toHaveLength(24);
+    for (const belief of beliefsOf(mistakes)) {
+      const card = page.locator(`[data-ideas=held] [data-belief=${belief}]`);
+      await expect(card).toBeAttached();
+      if (!UNNAMED.includes(belief)) await expect(card.locator("[data-stated-by]")).toBeVisible();
+    }
+    await expect(page.locator("[data-item]").first()).toBeAttached();
+
+    await page.goto("/en/");
+    await expect(page.locator(".mark-count")).toContainText("24");
+    expect(await stored(page)).toMatchObject(mistakes);
+  });
+
+  test("a started lesson has its answer and its half-written script, and a figure its edit", async ({ page }) => {
+    await store(page, startedStorage);
+    await page.goto("/en/embed/04-checking/which-zero/");
+    await expectAnswers(page, [{ question: "which-zero", right: false, choice: "request-lost" }]);
+    await page.goto("/en/04-checking/");
+    await wake(page.locator("#Level-sql-price"));
+    await expect(page.locator(".fl-challenge textarea")).toHaveValue("UPDATE product SET price = :price, fence =");
+
+    await page.goto("/en/02-timeline/");
+    const figure = new Timeline(page, "en", "seed");
+    await wake(figure.root);
+    await figure.button("Your last version").click();
+    await expect(figure.text).toHaveValue(startedStorage["fencelab:1:02-timeline:seed"]);
+  });
+
+  test("a tab has its own story and script, and another tab's are among the drafts", async ({ page }) => {
+    await store(page, startedStorage);
+    await page.evaluate((entries) => void Object.assign(sessionStorage, entries), tabStorage);
+    for (const [path, kind] of Object.entries({ "/en/lab/": "story", "/en/lab/sql/": "script" })) {
+      await page.goto(path);
+      const text = page.locator("[data-awake] fl-editor > textarea");
+      await expect(text).toHaveValue(new RegExp(`This tab's ${kind}`));
+      await (await openList(page)).locator("#edited a", { hasText: `Another tab's ${kind}` }).click();
+      await expect(text).toHaveValue(new RegExp(`Another tab's ${kind}`));
+    }
+  });
+
+  for (const [name, record] of Object.entries(startedScorm)) {
+    test(`${name}: an attempt keeps its answers and its score in an LMS`, async ({ page, course }) => {
+      await expectAnswers(await course.open(await lmsPage(page, name, record), "here"), IN_LMS[name]);
+      await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
+      expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
+    });
+  }
+
+  // The student had answered one of lesson 7's two tasks, so solving the other gives the full score.
+  async function finishEmbed(page: Page, frame: FrameLocator): Promise<void> {
+    await page.evaluate('addEventListener("message", ({ data }) => { window.score = data.score ?? window.score })');
+    await expectAnswers(frame, EMBEDDED);
+    await wake(frame.locator("fencelab-level"));
+    await solve(frame.locator(".fl-level"), await readLevel(page, "en", "tickets"));
+    await expect.poll(() => page.evaluate("window.score")).toBe(1);
+  }
+
+  test("an attempt that a SPLICE host kept is scored by its own questions", async ({ page, course, baseURL }) => {
+    await finishEmbed(page, await course.open(spliceHost(`${baseURL}/en/07-misconceptions/`, startedSplice["07-misconceptions"].state)));
+  });
+
+  test("an attempt that an embed kept in the browser is scored by its own questions", async ({ page, course, baseURL }) => {
+    // The keys name the embed's host.
+    await store(page, JSON.parse(JSON.stringify(embedStorage).replaceAll("https://example.org", new URL("/", baseURL).origin)));
+    await finishEmbed(page, await course.open('<iframe width="1000" height="850" src="/en/07-misconceptions/"></iframe>', "here"));
   });
 });

@@ -1,5 +1,6 @@
 // A started attempt shows the questions that it began with, and is scored by them, however its lesson has changed.
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
+import of6db2e749 from "../../tests/compat/6db2e749/questions.json" with { type: "json" };
 import of64b823dc from "../../tests/compat/64b823dc/questions.json" with { type: "json" };
 import of334499e7 from "../../tests/compat/334499e7/questions.json" with { type: "json" };
 import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
@@ -65,7 +66,12 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
 }
 
 // Some of these lessons have only one question, and most have two.
-for (const [release, lessons] of Object.entries({ c7b2835c, "64b823dc": of64b823dc, "334499e7": of334499e7 })) {
+for (const [release, lessons] of Object.entries({
+  c7b2835c,
+  "64b823dc": of64b823dc,
+  "334499e7": of334499e7,
+  "6db2e749": of6db2e749,
+})) {
   for (const [lesson, ids] of Object.entries(lessons)) {
     test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
       page,

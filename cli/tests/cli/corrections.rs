@@ -156,13 +156,26 @@ fn namesakes_without_ids_keep_their_corrections() {
 fn stamped_tables_of_earlier_releases_keep_every_correction() {
     let class = format!("{TESTS}/compat/64b823dc/corrected/class");
     let wanted = "Ana=1 Bo=0 Cy=1 Di=1 Ed=0 Fay=0.5 Gus=0.8 Hal=0 Ida= Jo=1 Kim=0 Lu= Mo=";
-    for lang in ["en", "zh"] {
+    for (release, lang) in
+        [("334499e7", "en"), ("334499e7", "zh"), ("6db2e749", "en"), ("6db2e749", "zh")]
+    {
         let table = Table(folder("corrected-stamped"));
-        let frozen = format!("{TESTS}/compat/334499e7/corrected/{lang}.csv");
+        let frozen = format!("{TESTS}/compat/{release}/corrected/{lang}.csv");
         fs::copy(frozen, table.path("grades.csv")).expect("it's there");
         let said = table.grade(&class, &[]);
-        assert_eq!(table.scores(), wanted, "{lang}: {said}");
+        assert_eq!(table.scores(), wanted, "{release}, {lang}: {said}");
     }
+}
+
+#[test]
+fn the_released_table_of_a_workbook_keeps_every_correction() {
+    let frozen = format!("{TESTS}/compat/6db2e749");
+    let table = Table(folder("corrected-released-workbook"));
+    fs::copy(format!("{frozen}/corrected/workbook.csv"), table.path("grades.csv"))
+        .expect("it's there");
+    let said = table
+        .grade(&format!("{frozen}/answers.xlsx"), &["--roster", &format!("{frozen}/roster.xlsx")]);
+    assert_eq!(table.scores(), "林晓=1 周敏=0.5 王五=0.2", "{said}");
 }
 
 /// Release 334499e7 wrote each case's table, and its first row was then corrected to 0.5.

@@ -6,7 +6,7 @@ use std::{fs, process::Command};
 const COMPAT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat");
 
 /// Each script's release, name and further flags.
-const SCRIPTS: [(&str, &str, &[&str]); 7] = [
+const SCRIPTS: [(&str, &str, &[&str]); 9] = [
     ("64b823dc", "0.held", &[]),
     ("64b823dc", "1.broken", &[]),
     ("64b823dc", "2.mistake", &[]),
@@ -14,6 +14,8 @@ const SCRIPTS: [(&str, &str, &[&str]); 7] = [
     ("334499e7", "0.deadlock", &[]),
     ("334499e7", "1.denied-deadlock", &["--deny", "deadlock"]),
     ("334499e7", "1.lease", &[]),
+    ("6db2e749", "0.ends-the-job", &[]),
+    ("6db2e749", "1.revived-job", &[]),
 ];
 
 /// Their values are sentences, counts or the server's version, which may change.
