@@ -1,6 +1,6 @@
 // Cases: steps beside a timeline, and beside two connections.
 import { expect, type Locator, type Page } from "@playwright/test";
-import { test } from "./fixtures";
+import { test } from "./course";
 import { question } from "./lesson";
 
 async function open(page: Page, path: string, name: string): Promise<Locator> {
@@ -109,8 +109,8 @@ test("a reader schedules two connections without SQLite, and the checker agrees"
   const sentence = figure.locator(".fl-result > p");
   await expect(sentence).toHaveAttribute("data-impact", "harm");
   await press(figure, "Show step 3");
-  await expect(figure.locator(".fl-rows strong")).toHaveText(["7", "95", "42"]);
-  await expect(figure.locator(".fl-rows s")).toHaveText(["100", "40"]);
+  await expect(figure.locator(".fl-rows:visible strong")).toHaveText(["7", "95", "42"]);
+  await expect(figure.locator(".fl-rows:visible s")).toHaveText(["100", "40"]);
 
   await press(figure, "Undo");
   await press(figure, "Run as A");
@@ -137,7 +137,27 @@ test("a lock in a row denies B until the lease has expired", async ({ page }) =>
   const figure = await open(page, "/en/embed/03-token/case-take-lock/", "take-lock");
   await press(figure, "Show step 1");
   await press(figure, "Run as B");
-  await expect(figure.locator(".fl-rows strong")).toHaveText(["7", "41", "10"]);
+  await expect(figure.locator(".fl-rows:visible strong")).toHaveText(["7", "41", "10"]);
   for (const name of ["Undo", "Let the lease expire", "Run as B"]) await press(figure, name);
-  await expect(figure.locator(".fl-rows strong")).toHaveText(["7", "42", "21"]);
+  await expect(figure.locator(".fl-rows:visible strong")).toHaveText(["7", "42", "21"]);
 });
+
+for (const place of ["a lesson", "a frame"]) {
+  test(`in ${place}, a shorter order stays in view, and nothing scrolls`, async ({ page, course, baseURL }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const address = `${baseURL}/en/embed/06-limits/case-raise-first/`;
+    const figure =
+      place === "a lesson"
+        ? await open(page, "/en/06-limits/", "raise-first")
+        : (await course.open(`<iframe width="370" height="2400" src="${address}"></iframe>`)).locator("[data-awake]");
+    await figure.locator(".fl-foot").evaluate((foot) => foot.scrollIntoView({ block: "end" }));
+    await expect(figure.locator(".fl-heads")).not.toBeInViewport();
+    const scrolled = await page.evaluate("scrollY");
+
+    await press(figure, "Start again");
+    await expect(figure.locator(".fl-rows:visible")).toBeInViewport({ ratio: 0.9 });
+    await expect(figure.getByRole("button", { name: "Run as A" })).toBeInViewport();
+    await expect(figure.getByRole("button", { name: "Start again" })).toBeInViewport();
+    expect(await page.evaluate("scrollY")).toBe(scrolled);
+  });
+}

@@ -1,6 +1,6 @@
 // Loaded by every page: starts the islands, and loads everything else only if it's needed.
 
-import { showPictureOfStep } from "./islands/case-steps";
+import { followHostScrolling, showPictureOfStep } from "./islands/case-steps";
 import { fitEditorAboveKeyboard } from "./islands/figure-edit";
 import { calm, define, Island, painted, waitFor } from "./islands/island";
 import { load } from "./islands/modules";
@@ -45,6 +45,7 @@ keepFocus(tools);
 printAll();
 showResults();
 showPictureOfStep();
+if (isGuest) followHostScrolling();
 fitEditorAboveKeyboard();
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.

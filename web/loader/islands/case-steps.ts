@@ -35,3 +35,26 @@ export function showPictureOfStep(): void {
     scrollBy(0, Math.min(picture.top - MARGIN, Math.max(0, hiddenBelow)));
   });
 }
+
+// Tells a figure of connections how much of this frame its host has scrolled out of view (connections.css). Only an
+// observer can learn that from another site.
+export function followHostScrolling(): void {
+  const STEPS = 100;
+  if (typeof IntersectionObserver !== "function") return;
+  const observer = new IntersectionObserver(
+    (entries) => {
+      for (const { target, intersectionRect, boundingClientRect } of entries) {
+        const aboveView = intersectionRect.top > boundingClientRect.top + 1 ? intersectionRect.top : 0;
+        (target as HTMLElement).style.setProperty("--above-view", `${aboveView}px`);
+      }
+    },
+    { threshold: Array.from({ length: STEPS + 1 }, (_, step) => step / STEPS) },
+  );
+  addEventListener("click", ({ target }) => {
+    const logs = target instanceof Element && target.closest(".fl-connections")?.querySelector(".fl-logs");
+    if (!logs) return;
+    // Observing anew gets a report, even if as much of the figure is in view as before.
+    observer.unobserve(logs);
+    observer.observe(logs);
+  });
+}

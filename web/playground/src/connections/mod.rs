@@ -94,11 +94,9 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
             if has_steps { { steps.view() } }
             { parts.switch() }
             <div class="fl-figure" data-touched={schedule.is_touched.then_some("")}>
-                { rows::view(parts.script(), &turns, state) }
-                { parts.heads() }
                 <div class="fl-logs">
-                    <div>{ parts.log() }</div>
-                    <div aria-hidden="true">{ schedule.is_touched.then(|| whole_story.log()) }</div>
+                    <div>{ parts.picture() }</div>
+                    <div aria-hidden="true">{ schedule.is_touched.then(|| whole_story.picture()) }</div>
                 </div>
                 { steps.caption(html! { <p class="fl-do">{ &data.ask }</p> }) }
             </div>
@@ -131,6 +129,11 @@ impl<'a> Parts<'a> {
         });
         let label = say!(self.data.lang, zh: "执行哪些语句", en: "Which statements run");
         html! { <div class="fl-switch" role="radiogroup" aria-label={label}>{ each(buttons) }</div> }
+    }
+
+    fn picture(self) -> Html {
+        let (turns, state) = self.schedule.played(self.script());
+        html! { <>{ rows::view(self.script(), &turns, state) }{ self.heads() }{ self.log() }</> }
     }
 
     /// Each connection's name, above its side of the log.
