@@ -27,6 +27,12 @@ for (const lang of LANGS) {
       await (id.startsWith("sql-") ? check(root, "safe", FENCED) : solve(root, await readLevel(page, lang, id)));
       await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "first");
       await root.locator(".fl-onward, .fl-aside").click();
+      // Lesson 4 goes on below its challenge.
+      if (id === "sql-price") {
+        await expect(page.locator("#one-update")).toBeFocused();
+        await expect(page.locator("#one-update")).toBeInViewport();
+        await page.locator("nav .go:not(.quiet)").click();
+      }
     }
     await page.waitForURL("**/08-remember/");
     await expect(page.locator(".fl-interview [name=answer]")).toBeInViewport();

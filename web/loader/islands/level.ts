@@ -13,7 +13,7 @@ export type Mount = (element: HTMLElement, props: object, tools: Tools) => { des
 
 // web/site/src/render/onward.rs writes it.
 interface Onward {
-  path: string;
+  path?: string;
   label: string;
   levels?: (Onward & { id: string })[];
 }
@@ -43,6 +43,7 @@ const WORDS: Record<Lang, CopyWords & { noLab: string }> = {
 
 // About how high the picture below the controls gets.
 const PICTURE_PX = 240;
+const MARGIN_PX = 16;
 
 const hasSchedule = (): boolean => location.hash.startsWith("#order=");
 
@@ -87,8 +88,24 @@ function listen(element: HTMLElement, hasShortPauses: boolean, lang: Lang, tools
     const end = element.querySelector(".fl-level-main")?.getBoundingClientRect().bottom ?? 0;
     if (element.getBoundingClientRect().top < 0 || end + PICTURE_PX > innerHeight) tools.scrollTo(element);
   });
-  // A frame keeps the level that its host has chosen.
   element.addEventListener("click", ({ target }) => {
-    if (isGuest && target instanceof Element) target.closest("a")?.setAttribute("target", "_blank");
+    if (!(target instanceof Element)) return;
+    if (target.closest("[name=read-on]")) readOn(element, tools);
+    // A frame keeps the level that its host has chosen.
+    if (isGuest) target.closest("a")?.setAttribute("target", "_blank");
   });
+}
+
+// Takes the reader to what follows a level in its lesson.
+function readOn(level: Element, tools: Tools): void {
+  const next = shownAfter(level);
+  if (!next) return;
+  if (next.tabIndex < 0) next.tabIndex = -1;
+  tools.focusOn(next);
+  tools.scrollTo(next, MARGIN_PX);
+}
+
+function shownAfter({ nextElementSibling: next, parentElement: parent }: Element): HTMLElement | null {
+  if (!next) return parent && shownAfter(parent);
+  return next instanceof HTMLElement && next.offsetHeight > 0 ? next : shownAfter(next);
 }

@@ -183,6 +183,17 @@ impl Prose {
         self.directives().filter(move |it| it.name == name).map(|it| it.argument.as_str())
     }
 
+    /// The id of the level that ends this prose, apart from footnotes.
+    pub fn closing_level(&self) -> Option<&str> {
+        let is_content = |block: &&Block| match block {
+            Block::Directive(_) => true,
+            Block::Markdown(events) | Block::Steps(events) => !events.is_empty(),
+            Block::Footnote(_) => false,
+        };
+        let Block::Directive(last) = self.blocks.iter().rfind(is_content)? else { return None };
+        (last.name == "level").then_some(last.argument.as_str())
+    }
+
     /// The `##` headings between this directive and the next.
     pub fn sections_after(&self, directive: &Directive) -> impl Iterator<Item = &Heading> {
         let next = self.directives().find(|other| other.line > directive.line);

@@ -91,8 +91,8 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     let place = row.iter().position(|other| other.id == lesson.id).unwrap_or(0);
     let before = place.checked_sub(1).and_then(|place| row.get(place));
     let in_course = after(|other| std::ptr::eq(other, lesson), book, lang);
-    // Otherwise the solved level has the big button.
-    let has_level = level::shown_in(lesson, &book.levels, lang).next().is_some();
+    // Such a level has the big button, once it's solved.
+    let ends_with_level = lesson.prose(lang).closing_level().is_some();
     html! {
         nav.steps aria-label=(pick!(lang, zh: "前后各课", en: "Before and after")) {
             @if let Some(before) = before {
@@ -101,7 +101,7 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
                 a href="../" { (pick!(lang, zh: "← 返回", en: "← Back")) }
             }
             @if let Some(NextLink { path, label }) = in_course {
-                a.go.quiet[has_level] rel="next" href={ "../" (path) } { (label) }
+                a.go.quiet[ends_with_level] rel="next" href={ "../" (path) } { (label) }
             } @else if let Some(next) = row.get(place + 1) {
                 a rel="next" href={ "../" (next.id) "/" } { (next.title.in_lang(lang)) " →" }
             }

@@ -288,7 +288,7 @@ fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
         LevelKind::Review(level) => {
             data["level"] = json!(level);
             data["colours"] = json!(highlight::of_level(level));
-            data["afterPause"] = onward::after_pause(filed, book, lang);
+            data["afterPause"] = onward::after_pause(filed, lesson, book, lang);
             data["isRun"] = json!(book.author == Author::Project);
         }
     }

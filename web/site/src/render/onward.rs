@@ -1,4 +1,5 @@
-//! Chooses where a solved level leads: from a lesson to the next lesson, and from its own page to the next unsolved level.
+//! Chooses where a solved level leads: on through its lesson, from the lesson's end to the next lesson, and from its own
+//! page to the next unsolved level.
 
 use crate::{
     content::{
@@ -17,16 +18,29 @@ fn link(path: &str, label: &str) -> Value {
 
 /// `shown_in` is the id of the page that shows it.
 pub fn after_win(filed: &Filed, shown_in: &str, book: &Book, lang: Lang) -> Value {
-    after_lesson(|lesson| lesson.id == shown_in, book, lang)
+    rest_of_lesson(filed, shown_in, book, lang)
+        .or_else(|| after_lesson(|lesson| lesson.id == shown_in, book, lang))
         .unwrap_or_else(|| next_level(filed, book, lang))
 }
 
-/// Once a long pause has broken a level's fix, the lesson after the level's own explains that.
-pub fn after_pause(filed: &Filed, book: &Book, lang: Lang) -> Value {
+/// Once a long pause has broken a level's fix, what follows the level in the course explains that.
+pub fn after_pause(filed: &Filed, shown_in: &str, book: &Book, lang: Lang) -> Value {
     let shows_it = |lesson: &Lesson| {
         level::shown_in(lesson, &book.levels, lang).any(|shown| shown.id() == filed.id())
     };
-    after_lesson(shows_it, book, lang).unwrap_or_else(|| next_level(filed, book, lang))
+    rest_of_lesson(filed, shown_in, book, lang)
+        .or_else(|| after_lesson(shows_it, book, lang))
+        .unwrap_or_else(|| next_level(filed, book, lang))
+}
+
+/// `None` unless a lesson goes on below the level.
+fn rest_of_lesson(filed: &Filed, shown_in: &str, book: &Book, lang: Lang) -> Option<Value> {
+    let prose = book.course().find(|lesson| lesson.id == shown_in)?.prose(lang);
+    let is_shown = prose.shown("level").any(|id| id == filed.id());
+    if !is_shown || prose.closing_level() == Some(filed.id()) {
+        return None;
+    }
+    Some(json!({ "label": say!(lang, zh: "继续本课 ↓", en: "Continue this lesson ↓") }))
 }
 
 fn after_lesson(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) -> Option<Value> {
