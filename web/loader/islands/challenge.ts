@@ -116,6 +116,7 @@ function showNews(root: HTMLElement, tools: Tools): void {
   const ends = [".sql-verdict", ".fl-level-side .fl-level-buttons", ".fl-level-said"].map(
     (part) => box(part)?.bottom ?? -Infinity,
   );
-  const toBottom = Math.max(...ends) + MARGIN_PX - innerHeight;
+  const covered = box(".fl-unsaved")?.height ?? 0;
+  const toBottom = Math.max(...ends) + covered + MARGIN_PX - innerHeight;
   scrollBy(0, Math.max(toBottom, Math.min(0, top - MARGIN_PX)));
 }

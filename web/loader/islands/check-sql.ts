@@ -12,13 +12,11 @@ import type { Mount } from "./level";
 const WORDS = {
   zh: {
     damaged: "链接不完整或被改过，没有打开。",
-    notKept: "这个浏览器存不了草稿。要保留它，请复制链接。",
     link: { copied: "链接已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "链接" },
     command: { copied: "命令已复制。", byHand: "这里不能自动复制，请从框里复制：", label: "命令" },
   },
   en: {
     damaged: "The link is incomplete or was changed, so it wasn't opened.",
-    notKept: "This browser can't store your draft. To keep it, copy the link.",
     link: {
       copied: "The link is copied.",
       byHand: "The link can't be copied automatically. Copy it from this field:",
@@ -63,7 +61,8 @@ function mount(
   root.addEventListener("fencelab-sql-draft", ({ detail: { change, isSaved, ...draft } }) => {
     shown = draft;
     client.stop();
-    said().replaceChildren(follow(change, draft, isSaved) ? "" : words.notKept);
+    said().replaceChildren();
+    follow(change, draft, isSaved);
   });
   root.addEventListener(
     "fencelab-sql-link",
@@ -93,18 +92,17 @@ function mount(
   };
 }
 
-// Brings the address up to date. Returns whether the script is kept, there or in storage.
-function follow(change: Change, draft: Draft, isSaved: boolean): boolean {
-  if (change === "loaded") return true;
+// Brings the address up to date.
+function follow(change: Change, draft: Draft, isSaved: boolean): void {
+  if (change === "loaded") return;
   if (change === "opened") {
     history.pushState(null, "", toHash(draft));
-    return true;
+    return;
   }
 
   if (change === "left") history.pushState(null, "", location.pathname + location.search);
-  if (fromHash(location.hash)) return keepInAddress(draft);
-  unstored = isSaved ? undefined : draft;
-  return isSaved;
+  if (fromHash(location.hash)) keepInAddress(draft);
+  else unstored = isSaved ? undefined : draft;
 }
 
 function showNews(root: HTMLElement): void {

@@ -272,10 +272,13 @@ export class Island extends HTMLElement {
     }
     // Meanwhile, something else was asked for.
     if (turn !== this.#turn) return;
+    const unsavedWarning = this.querySelector(".fl-unsaved")?.cloneNode(true);
     this.#sleep();
     [this.#part, this.#opened] = [part, opened];
     this.#editing = editing;
     await this.wake();
+    // A figure saves nothing, so its editor's warning still holds.
+    if (unsavedWarning && this.#part === "figure") this.append(unsavedWarning);
   }
 
   get #hasProps(): boolean {

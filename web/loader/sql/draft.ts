@@ -13,14 +13,12 @@ export type Change = "loaded" | "edited" | "replaced" | "opened" | "left";
 
 const LINK = "#sql1.";
 
-// Changes to a link's script go into the address, so that a reload shows them. Returns whether that worked.
-export function keepInAddress(draft: Draft): boolean {
+// Changes to a link's script go into the address, so that a reload shows them.
+export function keepInAddress(draft: Draft): void {
   try {
     history.replaceState(null, "", toHash(draft));
-    return true;
   } catch {
-    // Safari limits how often.
-    return false;
+    // Safari limits how often. The script is also a draft.
   }
 }
 

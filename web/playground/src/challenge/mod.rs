@@ -12,7 +12,7 @@ mod words;
 use crate::{
     sql::{self, SqlParts, highlight, use_check},
     ui::{
-        note::note,
+        note::unsaved_warning,
         onward::Onward,
         props::{IslandProps, language_tag},
         share::announce_answer,
@@ -141,7 +141,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
                 </div>
             </div>
             { foot(&parts) }
-            { note(if is_saved { "" } else { crate::ui::words::words(*lang).not_saved }) }
+            { unsaved_warning(is_saved, *lang) }
         </section>
     })
 }

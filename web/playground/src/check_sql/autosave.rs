@@ -19,16 +19,18 @@ pub fn save(state: &State, change: Change, writer: &mut DraftWriter) -> bool {
     };
     let source = if state.origin == Origin::Draft { TextSource::Tab } else { TextSource::Link };
 
-    let mut is_saved = true;
-    if source == TextSource::Tab && change != Change::Loaded {
-        is_saved &= TabText { text: Some(json.clone()), replaced: None }.save(LabPage::Sql);
-    }
-    if change == Change::Edited {
-        is_saved &= writer.save(&json);
-    } else {
+    let mut save_draft = || {
+        if change == Change::Edited {
+            return writer.save(&json);
+        }
         writer.open(&json, source);
+        true
+    };
+    if source == TextSource::Tab && change != Change::Loaded {
+        TabText { text: Some(json.clone()), replaced: None }.save(LabPage::Sql, save_draft)
+    } else {
+        save_draft()
     }
-    is_saved
 }
 
 pub fn from_json(json: &str) -> Option<Draft> {

@@ -9,11 +9,14 @@ mod tests;
 mod words;
 
 use crate::{
-    opener::{DraftWriter, LabPage, Opener, ShelfEntry, stored_draft, use_draft_writer},
+    opener::{
+        DraftWriter, LabPage, Opener, ShelfEntry, store_waiting, stored_draft, use_draft_writer,
+    },
     sql::{self, SqlParts, editor, replay::Replay, use_check, verdict},
     ui::{
         list::each,
         menu::drop_down,
+        note::unsaved_warning,
         props::{IslandProps, language_tag},
         share::{set, tell},
         spans::with_code,
@@ -75,7 +78,7 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
     });
     let root = use_node_ref();
     let editor = editor::use_script(&state.check, "", lang);
-    use_effects(&state, &root);
+    let is_saved = use_effects(&state, &root);
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |act| dispatcher.dispatch(act));
     let sql = SqlParts {
@@ -111,6 +114,7 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
                     { reference(&parts) }
                 </div>
             </div>
+            { unsaved_warning(is_saved, lang) }
         </section>
     })
 }
@@ -158,15 +162,18 @@ fn reference(Parts { state, lang, .. }: &Parts) -> Html {
     }
 }
 
-/// After each act: saves the script, and tells the page what to show.
+/// After each act: saves the script, and tells the page what to show. Returns whether the reader's scripts are safe.
 #[hook]
-fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) {
+fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
+    let is_safe = use_state_eq(|| true);
+    let set_safe = is_safe.setter();
     let writer = use_draft_writer(|| DraftWriter::new(LabPage::Sql, Vec::new()));
     let state = state.clone();
     let root = root.clone();
     use_effect_with(state.turn, move |_| {
         if let Some(change) = state.change {
             let is_saved = autosave::save(&state, change, &mut writer.borrow_mut());
+            set_safe.set(store_waiting() && is_saved);
             let detail = autosave::to_object(&state.draft());
             set(&detail, "change", change.as_text().into());
             set(&detail, "isSaved", is_saved.into());
@@ -176,6 +183,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) {
             sql::announce_news(&root);
         }
     });
+    *is_safe
 }
 
 /// Says that the script isn't the reader's draft, and leads back to that.

@@ -7,7 +7,7 @@ mod words;
 use crate::ui::{
     cards,
     list::each,
-    note::note,
+    note::unsaved_warning,
     props::{IslandProps, language_tag},
     share::tell,
     spans::with_code,
@@ -108,7 +108,7 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
         <div class="fl fl-interview" ref={root} lang={data.lang.as_tag()} data-stage={state.stage.as_text()}>
             <p class="fl-interview-question">{ with_code(&data.interview.question) }</p>
             <div>{ screen }</div>
-            { note(if *is_saved { "" } else { crate::ui::words::words(data.lang).not_saved }) }
+            { unsaved_warning(*is_saved, data.lang) }
         </div>
     })
 }

@@ -3,18 +3,21 @@
 use super::{LabProps, model::Model};
 use crate::{
     draw::action::Action,
-    opener::{DraftWriter, LabPage, TabText, TextSource, put_away, use_draft_writer},
+    opener::{DraftWriter, LabPage, TabText, TextSource, store_waiting, use_draft_writer},
     ui::{
         hooks::use_window_event,
         storage::{self, Area, replaced_key},
     },
 };
-use std::{cell::RefCell, rc::Rc};
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
 use wasm_bindgen::JsCast;
 use web_sys::StorageEvent;
 use yew::prelude::*;
 
-/// Where a reload finds the text.
+/// Where a reload finds the text. An edited text is also a draft, since its home has room for only one.
 #[derive(Clone, Copy, PartialEq)]
 enum Home {
     /// Static HTML.
@@ -25,7 +28,7 @@ enum Home {
     Tab,
     /// A lesson's figure has one version of the reader's, which all tabs share.
     Lesson,
-    /// "Edit" replaces that version with one that starts from the figure. So each version is also a draft.
+    /// "Edit" replaces that version with one that starts from the figure.
     Figure,
 }
 
@@ -49,6 +52,11 @@ fn key_of(props: &LabProps) -> String {
     format!("fencelab:1:{}:{}", props.lesson, props.name)
 }
 
+/// The reader's version of a lesson's figure.
+fn stored_version(key: &str) -> TabText {
+    TabText { text: storage::load(key), replaced: storage::load(&replaced_key(key)) }
+}
+
 pub fn first_model(props: &LabProps) -> Model {
     if let Some(figure) = &props.figure {
         return figure.model(&props.text);
@@ -57,13 +65,10 @@ pub fn first_model(props: &LabProps) -> Model {
         return opened.model(&props.text);
     }
 
-    let key = key_of(props);
     let TabText { text, replaced } = match Home::of(props) {
         Home::Nowhere | Home::Address | Home::Figure => TabText::default(),
         Home::Tab => TabText::load(LabPage::Timeline),
-        Home::Lesson => {
-            TabText { text: storage::load(&key), replaced: storage::load(&replaced_key(&key)) }
-        }
+        Home::Lesson => stored_version(&key_of(props)),
     };
     Model::new(&props.text, text.as_deref().unwrap_or(&props.text)).after(replaced)
 }
@@ -74,6 +79,8 @@ pub struct Autosave {
     original: Rc<str>,
     writer: Rc<RefCell<DraftWriter>>,
     last: RefCell<LastSave>,
+    /// Whether a button, such as a fix, has written the text, and the reader hasn't typed since.
+    is_from_button: Cell<bool>,
 }
 
 /// What the model had when it was last saved.
@@ -98,7 +105,15 @@ impl Autosave {
         match action {
             // If parsing or running the text fails, it's safe already.
             Action::Type(text) => {
+                self.is_from_button.set(false);
                 self.save(text, self.last.borrow().replaced.as_deref());
+            }
+            // The reader's own text keeps its draft, but trying one fix after another makes only one more.
+            Action::Open(text) | Action::Follow(text) => {
+                let mut writer = self.writer.borrow_mut();
+                if !writer.is_showing(text) && !self.is_from_button.replace(true) {
+                    writer.keep_draft();
+                }
             }
             Action::Reset => self.open(&self.original),
             Action::TakeExample => self.writer.borrow_mut().park(),
@@ -108,41 +123,40 @@ impl Autosave {
 
     /// The lab is about to show this text, which is no edit of the last one.
     pub fn open(&self, text: &str) {
-        match self.home {
-            Home::Tab => self.writer.borrow_mut().open(text, TextSource::Tab),
-            Home::Address | Home::Figure => self.writer.borrow_mut().open(text, TextSource::Link),
-            Home::Nowhere | Home::Lesson => {}
-        }
+        self.is_from_button.set(false);
+        let source = match self.home {
+            Home::Nowhere => return,
+            Home::Tab => TextSource::Tab,
+            Home::Address | Home::Lesson | Home::Figure => TextSource::Link,
+        };
+        self.writer.borrow_mut().open(text, source);
     }
 
-    /// Returns whether the text is safe.
+    /// Returns whether the text is safe, and the reader's earlier ones too.
     fn save(&self, text: &str, replaced: Option<&str>) -> bool {
         let changed = (*text != *self.original).then_some(text);
         let replaced = replaced.filter(|replaced| *replaced != text);
-        match self.home {
+        let save_draft = || self.writer.borrow_mut().save(text);
+        let is_saved = match self.home {
             Home::Nowhere => true,
-            Home::Address => {
-                // Without a draft, the address still has the text.
-                self.writer.borrow_mut().save(text);
-                true
-            }
+            Home::Address => save_draft(),
             Home::Tab => {
                 let tab = TabText {
                     text: changed.map(str::to_owned),
                     replaced: replaced.map(str::to_owned),
                 };
-                let is_in_tab = tab.save(LabPage::Timeline);
-                let is_draft = self.writer.borrow_mut().save(text);
-                is_in_tab && is_draft
+                tab.save(LabPage::Timeline, save_draft)
             }
-            Home::Lesson => Area::Browser.save_with_undo(&self.key, changed, replaced),
-            Home::Figure => {
-                let is_old_kept =
-                    storage::load(&self.key).is_none_or(|old| put_away(LabPage::Timeline, &old));
-                let is_draft = self.writer.borrow_mut().save(text);
-                is_old_kept && is_draft && Area::Browser.save_with_undo(&self.key, changed, None)
+            Home::Lesson | Home::Figure => {
+                let is_old_kept = stored_version(&self.key).put_away(LabPage::Timeline);
+                let is_draft = save_draft();
+                let replaced = replaced.filter(|_| self.home == Home::Lesson);
+                is_old_kept
+                    && is_draft
+                    && Area::Browser.save_with_undo(&self.key, changed, replaced)
             }
-        }
+        };
+        store_waiting() && (is_saved || changed.is_none())
     }
 }
 
@@ -162,7 +176,8 @@ pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Aut
             key: key_of(props),
             original: model.original.clone(),
             writer,
-            last: RefCell::new(LastSave::of(model, true)),
+            last: RefCell::new(LastSave::of(model, store_waiting())),
+            is_from_button: Cell::new(false),
         };
         autosave.open(&model.text);
         autosave
@@ -189,6 +204,7 @@ fn follow_other_tabs(
         }
 
         let text = event.new_value().unwrap_or_else(|| autosave.original.to_string());
+        autosave.open(&text);
         autosave.last.borrow_mut().text.clone_from(&text);
         model.dispatch(Action::Follow(text));
     })

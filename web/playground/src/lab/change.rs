@@ -13,7 +13,7 @@ use crate::{
 use fencelab::{sim::EventKind, verdict::Outcome};
 use yew::prelude::*;
 
-pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
+pub(super) fn view(parts: &Parts) -> Html {
     let Parts { model, context, .. } = *parts;
     // The note on a denial goes above an open answer, which it explains. Otherwise it goes below the number fields,
     // so that their buttons don't move between two taps.
@@ -21,7 +21,7 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     let (above, below) = if model.is_exploring { (denied, None) } else { (None, denied) };
     html! {
         <div class="fl-lab-change">
-            <div class="fl-lab-notes">{ notes(model, is_saved, context) }</div>
+            <div class="fl-lab-notes">{ notes(model, context) }</div>
             <div>{ above }</div>
             <div>{ model.is_exploring.then(|| answer(parts)) }</div>
             <div class="fl-difference">{ compare::difference(model, context) }</div>
@@ -33,15 +33,13 @@ pub(super) fn view(parts: &Parts, is_saved: bool) -> Html {
     }
 }
 
-/// Says if the run is incomplete, if it is only one run of a program, and if the text would be lost on a reload.
-pub(super) fn notes(model: &Model, is_saved: bool, context: &Context) -> Html {
+/// Says if the run is incomplete, and if it is only one run of a program.
+pub(super) fn notes(model: &Model, context: &Context) -> Html {
     let words = context.words();
-    let is_lost = !is_saved && *model.text != *model.original;
     html! {
         <>
             { note(if model.picture.run.cut { words.cut } else { "" }) }
             { note(if is_one_run(&model.text) { words.steps_are_fixed } else { "" }) }
-            { note(if is_lost { words.not_saved } else { "" }) }
         </>
     }
 }

@@ -14,6 +14,7 @@ use crate::{
     figure,
     ui::{
         list::each,
+        note::unsaved_warning,
         share::{set, tell},
         storage,
     },
@@ -47,13 +48,16 @@ pub(super) fn view(
         .filter(|_| Picture::with_names(&model.original, &[]).ignored_denial().is_none());
     html! {
         <div class="fl-figure-editor" data-denied={offer.is_some().then_some("")}>
-            <div class="fl-editor-head">{ offer.unwrap_or_else(|| verdict(parts, figure, outcome)) }</div>
+            <div class="fl-editor-head">
+                { unsaved_warning(parts.autosave.is_saved(), context.lang) }
+                { offer.unwrap_or_else(|| verdict(parts, figure, outcome)) }
+            </div>
             { picture }
             <div class="fl-fields" role="group" aria-label={words.numbers}>{ each(fields) }</div>
             { moved::view(parts) }
             { text::view(parts, None) }
             <div class="fl-editor-rest">
-                <div>{ change::notes(model, parts.autosave.is_saved(), context) }</div>
+                <div>{ change::notes(model, context) }</div>
                 <div class="fl-policies">{ policy::view(parts) }</div>
             </div>
             <div class="fl-lab-foot">

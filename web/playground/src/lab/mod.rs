@@ -51,6 +51,7 @@ use crate::{
     ui::{
         hooks::{use_said, use_still_page},
         list::each,
+        note::unsaved_warning,
         translatable::translatable,
         words,
     },
@@ -217,7 +218,12 @@ pub fn LabIsland(props: &LabProps) -> Html {
     };
     let content = match &props.figure {
         Some(edited) => figure_editor::view(&parts, edited, (outcome, impact), picture, &root),
-        None => whole_lab(&parts, head::view(&parts, &outcome, impact), picture),
+        None => html! {
+            <>
+                { whole_lab(&parts, head::view(&parts, &outcome, impact), picture) }
+                { unsaved_warning(autosave.is_saved(), props.lang) }
+            </>
+        },
     };
     let words = context.words();
     translatable(html! {
@@ -249,7 +255,7 @@ fn whole_lab(parts: &Parts, head: Html, picture: Html) -> Html {
                     { text::view(parts, offer) }
                 </div>
                 <div class="fl-lab-right">
-                    { change::view(parts, parts.autosave.is_saved()) }
+                    { change::view(parts) }
                     <Trace picture={model.settled_picture().clone()} at={model.stand.map(|stand| stand.at)}
                         blamed={model.settled_picture().blamed(model.lit)} context={context.clone()} />
                 </div>

@@ -34,6 +34,8 @@ pub struct DraftWriter {
     current: Current,
     /// The editor's text, as it was opened or last stored.
     text: String,
+    /// The editor's text, if the last save has failed.
+    unsaved: Option<String>,
     /// The text that the current draft began from. Undoing every change deletes the draft.
     start: Option<String>,
     /// Texts that the editor was given. They aren't the reader's work, even if "Undo" brings one back.
@@ -48,6 +50,7 @@ impl DraftWriter {
             source: TextSource::Tab,
             current: Current::None,
             text: String::new(),
+            unsaved: None,
             start: None,
             given,
         }
@@ -70,6 +73,7 @@ impl DraftWriter {
 
     /// The reader has changed the text. Returns `false` if it needs a draft, and can't be stored.
     pub fn save(&mut self, text: &str) -> bool {
+        self.unsaved = None;
         if text == self.text {
             return true;
         }
@@ -87,6 +91,7 @@ impl DraftWriter {
         } else {
             let key = own_key.unwrap_or_else(|| drafts::new_key(self.page));
             if !storage::save(&key, text) {
+                self.unsaved = Some(text.to_owned());
                 return false;
             }
             self.current = Current::Own(key);
@@ -95,8 +100,24 @@ impl DraftWriter {
         true
     }
 
+    pub fn is_showing(&self, text: &str) -> bool {
+        self.unsaved.as_ref().unwrap_or(&self.text) == text
+    }
+
+    /// Keeps the next change from writing over the reader's text.
+    pub fn keep_draft(&mut self) {
+        if self.unsaved.is_some() || matches!(self.current, Current::Own(_)) {
+            self.park();
+        }
+    }
+
     /// Stops writing to the current draft. The next change begins a new one.
     pub fn park(&mut self) {
+        drafts::store_waiting();
+        if let Some(text) = self.unsaved.take() {
+            drafts::put_away(self.page, &text);
+        }
+
         self.start = None;
         match std::mem::replace(&mut self.current, Current::None) {
             Current::None => {}

@@ -7,7 +7,10 @@ use super::{
 use crate::ui::storage;
 use fencelab::wording::Lang;
 use js_sys::{Date, JSON, Reflect};
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 use wasm_bindgen::JsValue;
 
 const PREFIX: &str = "fencelab:1:";
@@ -17,6 +20,11 @@ const DRAFT_ANCHOR: &str = "start=draft/";
 const NOT_LESSONS: [&str; 4] = ["card", "level", "lab", "sql"];
 
 const TITLE_CHARS_MAX: usize = 60;
+
+thread_local! {
+    /// The texts that [`put_away`] couldn't store. They outlast their editor, but not the page.
+    static WAITING: RefCell<Vec<(LabPage, String)>> = RefCell::default();
+}
 
 /// The newest draft first, and the edited figures last.
 pub fn all(lang: Lang) -> Vec<ShelfEntry> {
@@ -33,8 +41,31 @@ pub fn all(lang: Lang) -> Vec<ShelfEntry> {
     entries
 }
 
-/// Keeps a text among the drafts, unless it's blank or there already. Returns `false` if it can't be stored.
+/// Keeps a text among the drafts, unless it's blank or there already. Returns `false` if it can't be stored:
+/// the text then waits for [`store_waiting`].
 pub fn put_away(page: LabPage, stored: &str) -> bool {
+    if store(page, stored) {
+        return true;
+    }
+
+    let draft = (page, stored.to_owned());
+    WAITING.with_borrow_mut(|waiting| {
+        if !waiting.contains(&draft) {
+            waiting.push(draft);
+        }
+    });
+    false
+}
+
+/// Tries again to store the texts that found no room. Returns whether none is left.
+pub fn store_waiting() -> bool {
+    WAITING.with_borrow_mut(|waiting| {
+        waiting.retain(|(page, stored)| !store(*page, stored));
+        waiting.is_empty()
+    })
+}
+
+fn store(page: LabPage, stored: &str) -> bool {
     is_blank(page, stored)
         || !keys_with(page, stored).is_empty()
         || storage::save(&new_key(page), stored)

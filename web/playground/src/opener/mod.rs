@@ -10,7 +10,7 @@ mod tab_text;
 mod words;
 
 pub use draft_writer::{DraftWriter, TextSource, use_draft_writer};
-pub use drafts::{put_away, stored_draft};
+pub use drafts::{put_away, store_waiting, stored_draft};
 pub use shelf::{LabPage, ShelfEntry, ShelfSection};
 pub use tab_text::TabText;
 

@@ -5,6 +5,9 @@ use super::{drafts, shelf::LabPage};
 use crate::ui::storage::{self, Area, replaced_key};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+/// The value of [`visited_key`] while the tab has texts that aren't among the drafts.
+const LACKS_DRAFTS: &str = "lacks drafts";
+
 /// What the lab shows after a reload.
 #[derive(Default, Hash)]
 pub struct TabText {
@@ -17,8 +20,12 @@ pub struct TabText {
 impl TabText {
     /// This tab's text. A new tab gets a copy of the latest one.
     pub fn load(page: LabPage) -> Self {
-        if Area::Tab.load(&visited_key(page)).is_some() {
-            return Self::read(Area::Tab, page);
+        if let Some(visit) = Area::Tab.load(&visited_key(page)) {
+            let own = Self::read(Area::Tab, page);
+            if visit == LACKS_DRAFTS {
+                own.put_away(page);
+            }
+            return own;
         }
 
         let latest = Self::read(Area::Browser, page);
@@ -26,14 +33,29 @@ impl TabText {
         latest
     }
 
-    /// Returns whether a reload will show this text.
-    pub fn save(&self, page: LabPage) -> bool {
+    /// Returns whether a reload will show this text, and `save_draft` has worked too.
+    pub fn save(&self, page: LabPage, save_draft: impl FnOnce() -> bool) -> bool {
         let is_in_tab = self.save_in_tab(page);
         let is_latest = rescue_latest(page) && self.write(Area::Browser, page);
-        if is_latest {
+        let is_draft = save_draft();
+
+        let has_drafts = is_draft && drafts::store_waiting();
+        if is_latest && has_drafts {
             storage::save(checksum_key(page), &self.checksum());
         }
-        is_in_tab || is_latest
+        if is_in_tab && !has_drafts {
+            Area::Tab.save(&visited_key(page), LACKS_DRAFTS);
+        }
+        is_draft && (is_in_tab || is_latest)
+    }
+
+    /// Makes drafts of both texts. Returns whether that worked.
+    pub fn put_away(&self, page: LabPage) -> bool {
+        let mut has_worked = true;
+        for text in [&self.replaced, &self.text].into_iter().flatten() {
+            has_worked &= drafts::put_away(page, text);
+        }
+        has_worked
     }
 
     fn save_in_tab(&self, page: LabPage) -> bool {
@@ -59,14 +81,14 @@ impl TabText {
     }
 }
 
-/// Makes a draft of the latest text if an earlier release or a progress file has stored it, since that may be its only
-/// copy. Returns whether the latest text can be replaced now.
+/// Makes a draft of the latest text if an earlier release or a progress file has stored it, or its draft found no room,
+/// since that may be its only copy. Returns whether the latest text can be replaced now.
 fn rescue_latest(page: LabPage) -> bool {
     let latest = TabText::read(Area::Browser, page);
     if storage::load(checksum_key(page)) == Some(latest.checksum()) {
         return true;
     }
-    [latest.replaced, latest.text].iter().flatten().all(|text| drafts::put_away(page, text))
+    latest.put_away(page)
 }
 
 fn text_key(page: LabPage) -> &'static str {

@@ -16,8 +16,8 @@ use super::{
 use crate::{
     figure,
     ui::{
-        list::each, note::note, share::use_changes, spans::with_code, storage,
-        translatable::translatable, words::words,
+        list::each, note::unsaved_warning, share::use_changes, spans::with_code, storage,
+        translatable::translatable,
     },
 };
 use fencelab_lesson::Grade;
@@ -88,7 +88,7 @@ pub fn Change(props: &QuestionProps) -> Html {
             </div>
             <div>{ is_right.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> }) }</div>
             { text::view(props, &exercise, &act, needs_help) }
-            { note(if is_lost || !is_saved { words(lang).not_saved } else { "" }) }
+            { unsaved_warning(is_saved && !is_lost, lang) }
         </div>
     })
 }

@@ -44,10 +44,12 @@ impl Area {
             Some(text) => self.save(key, text),
             None => self.forget(key),
         };
-        let is_saved = set(key, text);
+        if !set(key, text) {
+            return false;
+        }
         // If this fails, undoing works until the page is closed.
         set(&replaced_key(key), replaced);
-        is_saved
+        true
     }
 }
 

@@ -1,7 +1,10 @@
 //! Saves the text of an exercise, under the same keys as a timeline of the lab.
 
 use super::state::{Act, Exercise};
-use crate::ui::storage::{self, replaced_key};
+use crate::{
+    opener::{LabPage, put_away},
+    ui::storage::{self, Area, replaced_key},
+};
 use fencelab_lesson::ItemView;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -33,15 +36,25 @@ pub fn use_kept(item: &Rc<ItemView>, key: Option<&str>) -> (UseReducerHandle<Exe
     let mut last = last.borrow_mut();
     // A drag is saved when it ends.
     if let Some(key) = key.filter(|_| state.grab.is_none() && last.0 != state.text()) {
-        let saved = keep(key, state.is_changed().then(|| state.text()))
-            && keep(&replaced_key(key), state.replaced.as_deref());
-        *last = (state.text().to_owned(), saved);
+        *last = (state.text().to_owned(), save(key, &state));
     }
     (state, last.1)
 }
 
-fn keep(key: &str, text: Option<&str>) -> bool {
-    text.map_or_else(|| storage::forget(key), |text| storage::save(key, text))
+/// Returns whether that worked. A stored text is overwritten only once it has another place.
+fn save(key: &str, exercise: &Exercise) -> bool {
+    let undo_key = replaced_key(key);
+    let replaced = exercise.replaced.as_deref();
+    let displaced = storage::load(&undo_key)
+        .filter(|old| old != exercise.text() && Some(old.as_str()) != replaced);
+
+    displaced.is_none_or(|old| put_away(LabPage::Timeline, &old))
+        && replaced.is_none_or(|text| storage::save(&undo_key, text))
+        && Area::Browser.save_with_undo(
+            key,
+            exercise.is_changed().then(|| exercise.text()),
+            replaced,
+        )
 }
 
 /// Listens to what other tabs save, until the result is called.
