@@ -533,7 +533,7 @@ test.describe("6db2e749", () => {
   const STARRED = ["01-two-executors", "03-token", "04-checking", "06-limits", "07-misconceptions"];
   // No option stated these beliefs, so their cards name only a topic.
   const UNNAMED = ["application-check", "counter-deleted", "number-second", "watermark-restored"];
-  const IN_LMS: Record<string, Answer[]> = {
+  const IN_LMS = {
     "02-timeline": [{ question: "asked-first", right: true, choice: "overwritten" }],
     "04-checking": [{ question: "which-zero", right: true }],
     "07-misconceptions.first-attempt": [{ question: "slow-clock-fenced", right: false }],
@@ -616,7 +616,7 @@ test.describe("6db2e749", () => {
 
   for (const [name, record] of Object.entries(startedScorm)) {
     test(`${name}: an attempt keeps its answers and its score in an LMS`, async ({ page, course }) => {
-      await expectAnswers(await course.open(await lmsPage(page, name, record), "here"), IN_LMS[name]);
+      await expectAnswers(await course.open(await lmsPage(page, name, record), "here"), IN_LMS[name as keyof typeof IN_LMS]);
       await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
       expect(await page.evaluate('cmi["cmi.core.lesson_status"]')).toBe(record["cmi.core.lesson_status"]);
     });
