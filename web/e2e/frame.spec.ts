@@ -58,7 +58,8 @@ for (const where of ["elsewhere", "here"] as const) {
 
 test("a reader's own click in a frame moves the focus in there, and scrolls only there", async ({ page, course, baseURL }) => {
   const frame = await course.open(`<iframe width="1000" height="700" src="${baseURL}/en/lab/"></iframe><div style="height: 3000px"></div>`, "here");
-  // For an entry further down, Playwright itself may scroll the page.
+  // For a button that is still disabled, or an entry further down, Playwright itself may scroll the page.
+  await expect(frame.locator("[data-awake] .cm-content")).toBeAttached();
   await openEntry(frame, "start=blank");
   await expect(frame.locator("[data-outcome=no-writes]")).toBeInViewport();
   await expect(frame.locator("[name=open]")).toBeFocused();

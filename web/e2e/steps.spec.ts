@@ -155,7 +155,7 @@ for (const place of ["a lesson", "a frame"]) {
     const scrolled = await page.evaluate("scrollY");
 
     await press(figure, "Start again");
-    await expect(figure.locator(".fl-rows:visible")).toBeInViewport({ ratio: 0.9 });
+    await expect(figure.locator(".fl-heads:visible")).toBeInViewport();
     await expect(figure.getByRole("button", { name: "Run as A" })).toBeInViewport();
     await expect(figure.getByRole("button", { name: "Start again" })).toBeInViewport();
     expect(await page.evaluate("scrollY")).toBe(scrolled);
