@@ -156,8 +156,10 @@ fn a_right_answer_beside_another_try_is_no_zero() {
         ],
     );
 
-    let (scores, summary) = grade("2026001.sql", format!("{START}\n{RIGHT}"));
-    assert!(scores == "0," && summary.contains("only meant to quote it"), "{summary}");
+    for text in [format!("{START}\n{RIGHT}"), format!("{RIGHT}\n{START}")] {
+        let (scores, summary) = grade("2026001.sql", text);
+        assert!(scores == "0," && summary.contains("only meant to quote it"), "{summary}");
+    }
 
     let program = format!("# Before\n{STOCK}\n# After\n{}", right());
     assert_eq!(downloads::scores(STOCK, "Tries.tl", program).0, [",Tries,"]);

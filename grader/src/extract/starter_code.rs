@@ -40,6 +40,17 @@ impl<'t> StarterCode<'t> {
         matches!(self, Self::Sql(..)) && its.len() > own.len() && its.starts_with(&own)
     }
 
+    /// Whether a script ends with all of this one's statements, unchanged, below another statement of the same kind.
+    pub fn is_left_below(self, other: &str) -> bool {
+        let [own, its] = [self.text(), other].map(|text| self.statements(text));
+        let (Some(above), Some(last)) = (its.strip_suffix(own.as_slice()), own.last()) else {
+            return false;
+        };
+        let verb = last.split(' ').next();
+        matches!(self, Self::Sql(..))
+            && above.iter().any(|statement| statement.split(' ').next() == verb)
+    }
+
     /// Whether a text is in this language, and has no errors.
     pub fn can_read(self, other: &str) -> bool {
         match self {

@@ -59,10 +59,13 @@ pub fn counts(students: &[&Student], kinds: &[GradeKind], rows: &[GradeRow], lan
 
 /// Names the zeros that may be for the exercise's own statements, where nothing sets those apart from the answer.
 pub fn quoted_exercise(answers: &Answers, rows: &[GradeRow], lang: Lang) -> String {
+    let starter = answers.extractor.starter;
     let mut whose = Vec::new();
     for (own, row) in answers.candidates.iter().zip(rows).filter(|(_, row)| row.score == "0") {
         let mut snippets = own.iter().filter_map(|candidate| candidate.reading.snippet());
-        if snippets.any(|snippet| answers.extractor.starter.is_quoted_in(&snippet.code)) {
+        if snippets.any(|snippet| {
+            starter.is_quoted_in(&snippet.code) || starter.is_left_below(&snippet.code)
+        }) {
             whose.push(&*row.who);
         }
     }
@@ -71,8 +74,8 @@ pub fn quoted_exercise(answers: &Answers, rows: &[GradeRow], lang: Lang) -> Stri
     }
     let names = whose.join(&say!(lang, zh: "、", en: ", "));
     say!(lang,
-        zh: "这些0分的答案以题目的原脚本开头，请看看学生是不是只想引用原题：{names}。\n",
-        en: "These got 0, and begin with the exercise's own script. Check whether they only meant to quote it: {names}.\n")
+        zh: "这些0分的答案以题目的原脚本开头或结尾，请看看学生是不是只想引用原题：{names}。\n",
+        en: "These got 0, and begin or end with the exercise's own script. Check whether they only meant to quote it: {names}.\n")
 }
 
 /// Names the rows that may be several students', and those that may be one student's.

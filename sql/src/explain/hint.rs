@@ -24,7 +24,7 @@ pub enum Hint {
     UnusedResult {
         /// The query's.
         line: u32,
-        /// The last of its unused columns that has a name.
+        /// One of its unused columns, if any has a name.
         column: Option<String>,
     },
     /// The lock that this line takes has no deadline, although it compares a column by size.

@@ -94,6 +94,7 @@ fn a_result_is_unused_unless_it_is_passed_on_locks_or_can_stop_the_worker() {
         ("SELECT * FROM item WHERE id = :id;", true),
         ("SELECT stock FROM item WHERE id = :id FOR UPDATE; COMMIT; BEGIN;", true),
         ("SELECT stock, id AS own FROM item; SELECT 1 WHERE :own = 7;", true),
+        ("SELECT stock FROM item; SELECT stock FROM item; SELECT 1 WHERE :stock > 0;", true),
         ("SELECT stock AS seen FROM item; SELECT 1 WHERE :seen > 0;", false),
         ("SELECT count(*) FROM item HAVING count(*) > 0;", false),
         ("SELECT stock FROM item WHERE id = :id AND stock > 0;", false),

@@ -4,8 +4,8 @@ use super::Hint;
 use crate::{
     rule::plan::{Plan, Query, is_same_transaction},
     script::{
-        columns::length_until,
-        lex::{Token, find, split_at_commas},
+        columns::{assignments, length_until},
+        lex::{Token, after, find, split_at_commas},
         locks::{is_lock_function, locks_rows, tries_named_lock},
     },
 };
@@ -28,7 +28,11 @@ pub(in crate::explain) fn unused_result(
 
         let is_unused = used.is_empty() && select.always_goes_on() || select.only_looks_up(&used);
         if is_unused && !select.sets_variable() {
-            let column = select.names().filter(|name| !used.contains(name)).last();
+            let column = select
+                .names()
+                .filter(|name| !used.contains(name))
+                .last()
+                .or_else(|| select.changing_column_of_star());
             return Some(Hint::UnusedResult { line: query.line(), column });
         }
     }
@@ -65,7 +69,14 @@ impl<'q> Select<'q> {
     fn used_names(&self) -> BTreeSet<String> {
         let mut names = self.query.used_columns.clone();
         names.extend(self.names());
-        names.retain(|name| self.later.iter().any(|query| query.statement.uses_value(name)));
+        names.retain(|name| {
+            // A later query may return the same name, and so replace this value.
+            let mut later = self.later.iter();
+            let next = later.find(|query| {
+                query.statement.uses_value(name) || query.used_columns.contains(name)
+            });
+            next.is_some_and(|query| query.statement.uses_value(name))
+        });
         &names - &self.query.requested
     }
 
@@ -100,15 +111,25 @@ impl<'q> Select<'q> {
             self.is_changing(name)
                 || changing.iter().any(|column| column_name(column).is_none_or(|own| own == *name))
         });
-        let has_updates = self.later.iter().any(|query| query.statement.has("SET"));
         let tests =
             self.names_changing_column(self.clauses) || find(self.clauses, "SELECT").is_some();
 
-        (self.query.statement.has_star() && has_updates || !changing.is_empty())
+        (self.changing_column_of_star().is_some() || !changing.is_empty())
             && self.later.iter().any(|query| query.may_write)
             && !passes_on
             && !tests
             && !self.is_for_its_lock()
+    }
+
+    /// For a `SELECT *`: a column of its table that a later statement sets.
+    fn changing_column_of_star(&self) -> Option<String> {
+        let table = after(self.clauses, "FROM")?.first()?.name()?;
+        if !self.query.statement.has_star() {
+            return None;
+        }
+        let on_table = self.later.iter().filter(|query| query.statement.names(&table));
+        let first = on_table.flat_map(|query| assignments(&query.statement.tokens)).next()?;
+        Some(first.column)
     }
 
     fn names_changing_column(&self, tokens: &[Token]) -> bool {
