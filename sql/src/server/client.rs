@@ -1,13 +1,12 @@
 //! One worker on its connection: sends the script message by message, and says what came of each.
 
 use super::{
-    connection::ServerError,
+    connection::{ConnectionId, ServerError},
     context::Context,
     gate::gated,
     script::{needs_separate_commits, uses_session_state},
     session::{Reply, Session},
     text::{Casts, NOW_TYPE, with_row_count},
-    vendor::ConnectionId,
 };
 use crate::{
     rule::{

@@ -35,6 +35,9 @@ pub struct Setting {
     pub value: String,
 }
 
+/// The number by which the server knows a connection.
+pub(super) type ConnectionId = i64;
+
 /// One connection.
 pub trait Connection {
     /// Sends statements in one message, and returns what each one has returned or changed.

@@ -5,8 +5,8 @@
 //! waits has to pass a *gate* instead: an advisory lock that we hold for as long as the pause lasts.
 
 use super::{
+    connection::ConnectionId,
     definitions::{DefinitionKind, Definitions},
-    vendor::ConnectionId,
 };
 use crate::{
     rule::plan::Query,

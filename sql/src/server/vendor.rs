@@ -4,7 +4,7 @@ mod mysql;
 mod postgresql;
 
 use super::{
-    connection::ServerError,
+    connection::{ConnectionId, ServerError},
     session::{Session, text},
 };
 use crate::{
@@ -20,9 +20,6 @@ pub(super) fn vendor(dialect: Dialect) -> &'static dyn Vendor {
         Dialect::Mysql => &mysql::Mysql,
     }
 }
-
-/// The number by which the server knows a connection.
-pub(super) type ConnectionId = i64;
 
 /// A connection that waits for a lock.
 #[derive(PartialEq, Eq)]
