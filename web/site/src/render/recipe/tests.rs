@@ -55,7 +55,7 @@ fn conditions_are_shown_in_both_languages() {
 
 #[test]
 fn a_recipe_without_a_note_keeps_its_comments() {
-    assert!(shown("sqlite/write-once.sql", &book(), Lang::En).contains("-- Writes once per"));
+    assert!(shown("redis/write-numbered.lua", &book(), Lang::En).contains("-- Writes several"));
 }
 
 #[test]
