@@ -3,6 +3,7 @@
 use super::{
     clocks::Clocks,
     definitions::Definitions,
+    gate,
     script::{self, has_own_commit, lines_to_race},
     text::{Casts, NOW_TYPE, Translator},
     vendor::{Vendor, vendor},
@@ -42,6 +43,8 @@ pub(super) struct Context<'c> {
     pub(super) real_clock: Option<Doubt>,
     /// For each step: it's one statement that we begin and commit, so that a pause can come between.
     pub(super) splits_autocommit: Vec<bool>,
+    /// For each query: whether a pause can come between its snapshot and its lock.
+    pub(super) can_pause_inside: Vec<bool>,
     pub(super) lines_to_race: BTreeSet<u32>,
     /// Some statement fails or skips a row where it finds a lock, so a lock of ours would change its result.
     pub(super) avoids_waits: bool,
@@ -85,6 +88,11 @@ impl<'c> Context<'c> {
             has_timed_setup,
             real_clock,
             splits_autocommit: splits.collect(),
+            can_pause_inside: plan
+                .queries
+                .iter()
+                .map(|query| gate::can_pause(query, dialect))
+                .collect(),
             lines_to_race: lines_to_race(&plan, &definitions, dialect),
             avoids_waits: script::avoids_waits(exercise, dialect),
             plan,

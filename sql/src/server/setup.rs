@@ -21,7 +21,7 @@ pub(super) fn set_up(sessions: &Sessions, context: &Context) -> Result<(), Halt>
             session.ask(&statement)?;
         }
     }
-    if context.plan.queries.iter().any(|query| gate::can_pause(query, context.translator.dialect)) {
+    if context.can_pause_inside.contains(&true) {
         session.run(gate::install())?;
     }
     start_clock(session, context)?;

@@ -3,20 +3,18 @@
 use super::{Order, Stage};
 use crate::{
     rule::{action::Action, limit::Halt},
-    server::{gate, vendor::Lookup},
+    server::{client::Message, gate, vendor::Lookup},
 };
 
 impl Order<'_, '_> {
     /// An order has at most one such pause, and only while another worker could act in it.
     pub(super) fn may_pause_inside(&self, worker: usize) -> bool {
-        let dialect = self.runner.context.translator.dialect;
+        let Message::Query(place) = self.runner.clients[worker].message else { return false };
         let mut others = self.workers_at(Stage::Ready).chain(self.workers_at(Stage::NotStarted));
         self.paused_inside.is_none()
             && self.may_overlap()
             && others.any(|other| other != worker)
-            && self.runner.clients[worker]
-                .query()
-                .is_some_and(|query| gate::can_pause(query, dialect))
+            && self.runner.context.can_pause_inside[place]
     }
 
     pub(super) fn pause_inside(&mut self, worker: usize) -> Result<(), Halt> {
