@@ -4,6 +4,7 @@ import { followHostScrolling, showPictureOfStep } from "./islands/case-steps";
 import { fitEditorAboveKeyboard } from "./islands/figure-edit";
 import { calm, define, Island, painted, waitFor } from "./islands/island";
 import { load } from "./islands/modules";
+import { followQuizzes, siteHome } from "./islands/quiz";
 import { shuffled, shuffleStatic } from "./islands/shuffle";
 import type { ExportRequest } from "./lab/export";
 import { openInPlace } from "./page/asides";
@@ -13,7 +14,7 @@ import { closeMenus, keepPlace, leadToLanguage } from "./page/header";
 import { openBeside } from "./page/links";
 import { langOf, note, tools } from "./page/notes";
 import { styled } from "./page/styled";
-import { markReturn, printAll, showResults, uncoverTargets } from "./page/view";
+import { markReturn, printAll, uncoverTargets } from "./page/view";
 
 leadToLanguage();
 markReturn();
@@ -30,7 +31,7 @@ define("fencelab-timeline", {
   figure: (playground, element, props) => playground.mount_figure(element, props),
   lab: (playground, element, props) => playground.mount_lab(element, props),
 });
-define("fencelab-quiz", { lab: (playground, element, props) => playground.mount_quiz(element, shuffled(props)) });
+define("fencelab-quiz", { lab: (playground, element, props) => playground.mount_quiz(element, { ...shuffled(props), home: siteHome() }) });
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
 define("fencelab-sql", { sql: (mount, element, props) => mount(element, props, tools) });
 define("fencelab-connections", { lab: (playground, element, props) => playground.mount_connections(element, props) });
@@ -43,7 +44,7 @@ openBeside();
 offerCopies();
 keepFocus(tools);
 printAll();
-showResults();
+followQuizzes(isGuest, calm);
 showPictureOfStep();
 if (isGuest) followHostScrolling();
 fitEditorAboveKeyboard();
@@ -100,9 +101,9 @@ addEventListener("fencelab-open", (event) => {
 
 addEventListener("fencelab-change", (event) => timelineOf(event)?.noteChange(event.detail));
 
-// A guess is answered by a figure, which should be there when the reader runs it. A failure is reported then.
+// A figure follows an answer, and should be there when the reader checks that. A failure is reported then.
 addEventListener("change", ({ target }) => {
-  if (target instanceof Element && target.closest("[data-kind=predict]")) load("figure").catch(() => {});
+  if (target instanceof Element && target.closest(".fl-choices")) load("figure").catch(() => {});
 });
 
 addEventListener("fencelab-interview-screen", ({ target }) => {

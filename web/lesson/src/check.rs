@@ -137,16 +137,26 @@ impl Problems<'_> {
 
     fn words(&mut self, path: &str, item: &Item) {
         let mut all = vec![&item.stem];
+        all.extend(item.claim.as_ref().map(|claim| &claim.says));
         let (mut answers, mut reasons) = (Vec::new(), Vec::new());
         match &item.task {
             // A prediction is answered by the run.
             Task::Choose(ChooseKind::Predict, choices) => {
                 answers.extend(choices.iter().map(|choice| &choice.text));
+                let feedback = choices.iter().map(|choice| &choice.feedback);
+                all.extend(feedback.filter(|words| **words != Words::default()));
             }
             Task::Choose(_, choices) => {
                 reasons.push(&item.explain);
                 answers.extend(choices.iter().map(|choice| &choice.text));
-                reasons.extend(choices.iter().map(|choice| &choice.feedback));
+                // After a claim's right answer, its `explain` is enough.
+                let is_explained = |choice: &&Choice| {
+                    item.claim.is_some()
+                        && choice.claim == MARKED_RIGHT
+                        && choice.feedback == Words::default()
+                };
+                let others = choices.iter().filter(|choice| !is_explained(choice));
+                reasons.extend(others.map(|choice| &choice.feedback));
             }
             Task::Change(_, change) => {
                 reasons.extend([&item.explain, &change.smallest]);

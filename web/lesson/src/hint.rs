@@ -56,6 +56,9 @@ mod tests {
                 steps: Vec::new(),
                 hint: String::new(),
                 explain: String::new(),
+                hides_picture: false,
+                is_retired: false,
+                claim: None,
             };
             let Hint { line, part } = item.hint();
             [line, part]

@@ -11,6 +11,7 @@ pub mod connections;
 mod controls;
 mod denied;
 mod fact;
+pub mod feedback;
 pub mod grader;
 mod hint;
 pub mod interview;
@@ -38,9 +39,10 @@ pub use lines::{lines_changed, meanings};
 pub use names::{has_name, rename};
 pub use phrases::phrases;
 pub use quiz::{
-    Change, ChangeKind, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Step, Task,
+    Change, ChangeKind, Choice, ChooseKind, Claim, Item, MARKED_RIGHT, Order, Proof, Quiz, Step,
+    Task,
 };
 pub use review::{Card, DAYS_MAX, in_turn, review};
 pub use setting::has_tokens;
-pub use view::{ChoiceView, ItemView, Kind, QuizView, StepView};
+pub use view::{ChoiceView, ClaimView, ItemView, Kind, QuizView, StepView};
 pub use words::{Words, code_spans};

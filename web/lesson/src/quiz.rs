@@ -1,6 +1,6 @@
 //! Quiz data: questions about timelines, with answers that can be checked by running them.
 
-use super::{controls::Controls, words::Words};
+use super::{colours::Colours, controls::Controls, words::Words};
 
 /// A group of questions.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,10 +27,91 @@ pub struct Item {
     pub names: Vec<(String, Words)>,
     /// Whether the facts that decide the answer are listed below the question. Otherwise it has to tell them itself.
     pub lists_facts: bool,
+    /// Whether its picture waits for the answer, because it would tell.
+    pub hides_picture: bool,
+    /// Whether the review has stopped asking it. Embeds and started attempts still do.
+    pub is_retired: bool,
+    /// The colleague's claim that the answers judge, if it's that kind of question.
+    pub claim: Option<Claim>,
     /// What the learner does.
     pub task: Task,
     /// Why the right answer is right.
     pub explain: Words,
+}
+
+impl Item {
+    /// A question without texts or a timeline, and with the usual settings.
+    #[must_use]
+    pub fn new(id: String, task: Task) -> Self {
+        Self {
+            id,
+            misconception: String::new(),
+            stem: Words::default(),
+            timeline: String::new(),
+            names: Vec::new(),
+            lists_facts: true,
+            hides_picture: false,
+            is_retired: false,
+            claim: None,
+            task,
+            explain: Words::default(),
+        }
+    }
+
+    /// The answers to choose from. An exercise has none.
+    #[must_use]
+    pub fn choices(&self) -> &[Choice] {
+        match &self.task {
+            Task::Choose(_, choices) => choices,
+            Task::Change(..) | Task::Order(_) => &[],
+        }
+    }
+
+    /// The figures that it and its answers name.
+    pub fn figures(&self) -> impl Iterator<Item = &String> {
+        let of_claim = self.claim.iter().flat_map(|claim| &claim.figure);
+        self.choices().iter().flat_map(|choice| &choice.figure).chain(of_claim)
+    }
+
+    /// Whether one of its answers states this belief.
+    #[must_use]
+    pub fn offers(&self, belief: &str) -> bool {
+        self.choices().iter().any(|choice| choice.belief.as_deref() == Some(belief))
+    }
+}
+
+/// What a colleague says about some code: that a harm never happens.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Claim {
+    /// The colleague's words.
+    pub says: Words,
+    /// The listing. It may be empty.
+    pub code: Words,
+    /// The colours of the listing, in both languages.
+    pub colours: Colours,
+    /// Whether the listing is anything but the SQL that ran.
+    pub is_pseudocode: bool,
+    /// The figure that follows the right answer, as `PAGE/NAME`.
+    pub figure: Option<String>,
+    /// What decides whether the colleague is right.
+    pub proof: Proof,
+}
+
+/// A text that the build tries in every order.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Proof {
+    /// The file, as the author named it.
+    pub file: String,
+    /// A timeline, a program or an SQL script.
+    pub text: String,
+    /// Whether it's an SQL script.
+    pub is_sql: bool,
+    /// The harm that the claim denies. Without one, the text's goals or the script's verdict decide.
+    pub property: Option<String>,
+    /// Whether no pause outlasts a lease.
+    pub short_pauses: bool,
+    /// One of these may happen, once.
+    pub faults: Vec<String>,
 }
 
 /// What a learner does with a question.
@@ -72,7 +153,7 @@ pub enum ChangeKind {
 pub const MARKED_RIGHT: &str = "right";
 
 /// One answer.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Choice {
     /// Its id within the question.
     pub id: String,
@@ -87,6 +168,12 @@ pub struct Choice {
     pub feedback: Words,
     /// For a wrong answer, a timeline on which its claim fails.
     pub refute: Option<String>,
+    /// For a wrong answer, the id of the belief that it states.
+    pub belief: Option<String>,
+    /// The figure that follows it, as `PAGE/NAME`.
+    pub figure: Option<String>,
+    /// In a colleague's claim, whether it says that the colleague is right.
+    pub agrees: Option<bool>,
 }
 
 /// A timeline to change until it meets a goal.

@@ -2,8 +2,9 @@
 //! checks answers by running them.
 
 use super::{
+    colours::Colours,
     controls::{Controls, Version},
-    quiz::{ChangeKind, Choice, ChooseKind, Item, Quiz, Step, Task},
+    quiz::{ChangeKind, Choice, ChooseKind, Claim, Item, Quiz, Step, Task},
     words::Words,
 };
 use fencelab::{wording::Lang, words};
@@ -58,6 +59,30 @@ pub struct ItemView {
     pub hint: String,
     /// Why the right answer is right.
     pub explain: String,
+    /// Whether its picture waits for the answer.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub hides_picture: bool,
+    /// Whether the review has stopped asking it.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub is_retired: bool,
+    /// The colleague's claim that the answers judge.
+    pub claim: Option<ClaimView>,
+}
+
+/// A colleague's claim in one language.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct ClaimView {
+    /// The colleague's words.
+    pub says: String,
+    /// The listing. It may be empty.
+    pub code: String,
+    /// The colours of the listing.
+    pub colours: Colours,
+    /// Whether the listing is anything but the SQL that ran.
+    pub is_pseudocode: bool,
+    /// The figure that follows the right answer.
+    pub figure: Option<String>,
 }
 
 /// A page's script passes missing controls on as `undefined`.
@@ -86,7 +111,7 @@ words! {
 }
 
 /// An answer in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ChoiceView {
     /// Its id.
@@ -104,6 +129,12 @@ pub struct ChoiceView {
     pub feedback: String,
     /// For a wrong answer, a timeline on which its claim fails.
     pub refute: Option<String>,
+    /// For a wrong answer, the id of the belief that it states.
+    pub belief: Option<String>,
+    /// The figure that follows it.
+    pub figure: Option<String>,
+    /// In a colleague's claim, whether it says that the colleague is right.
+    pub agrees: Option<bool>,
 }
 
 /// A step in one language.
@@ -158,6 +189,9 @@ impl Item {
                 .map(|(old, new)| (old.clone(), new.in_lang(lang).to_owned()))
                 .collect(),
             setting: String::new(),
+            hides_picture: self.hides_picture,
+            is_retired: self.is_retired,
+            claim: self.claim.as_ref().map(|claim| claim.in_lang(lang)),
             choices: Vec::new(),
             goal: String::new(),
             keep: Vec::new(),
@@ -205,6 +239,24 @@ impl ItemView {
     pub fn is_concept(&self) -> bool {
         self.kind == Kind::Choice && self.timeline.is_empty()
     }
+
+    /// Whether one of its answers states this belief.
+    #[must_use]
+    pub fn offers(&self, belief: &str) -> bool {
+        self.choices.iter().any(|choice| choice.belief.as_deref() == Some(belief))
+    }
+}
+
+impl Claim {
+    fn in_lang(&self, lang: Lang) -> ClaimView {
+        ClaimView {
+            says: self.says.in_lang(lang).to_owned(),
+            code: self.code.in_lang(lang).trim_end().to_owned(),
+            colours: self.colours.clone(),
+            is_pseudocode: self.is_pseudocode,
+            figure: self.figure.clone(),
+        }
+    }
 }
 
 impl Choice {
@@ -217,6 +269,9 @@ impl Choice {
             claim: self.claim.clone(),
             feedback: self.feedback.in_lang(lang).to_owned(),
             refute: self.refute.clone(),
+            belief: self.belief.clone(),
+            figure: self.figure.clone(),
+            agrees: self.agrees,
         }
     }
 }

@@ -57,25 +57,3 @@ export function printAll(): void {
   addEventListener("beforeprint", () => showAll(document, true));
   addEventListener("afterprint", () => showAll(document, false));
 }
-
-// Brings the result of a question into view, and scrolls no further than that takes.
-export function showResults(): void {
-  const MARGIN = 8;
-  // A slow device may draw the result several frames after the click.
-  const results = new MutationObserver(([change]) => {
-    const place = change?.target as Element | undefined;
-    // A guess is answered by its picture.
-    const result = place?.closest("[data-guessed]")?.querySelector(".fl-facts") ?? place?.querySelector(".fl-feedback");
-    const box = result?.getBoundingClientRect();
-    const covered = document.querySelector(".fl-note-grade")?.clientHeight ?? 0;
-    if (box) scrollBy(0, Math.min(box.top - MARGIN, Math.max(0, box.bottom + MARGIN + covered - innerHeight)));
-    results.disconnect();
-  });
-  const hear = ({ target }: Event): void => {
-    const question = target instanceof Element ? target.closest(".fl-buttons button")?.closest(".fl-question") : null;
-    const place = question?.querySelector(".fl-feedback-part");
-    if (place) results.observe(place, { childList: true });
-  };
-  // Before the quiz hears of it, and replaces the button.
-  addEventListener("click", hear, { capture: true });
-}

@@ -326,13 +326,12 @@ async fn a_translated_page_says_what_is_true_now() {
 #[wasm_bindgen_test]
 async fn a_wrong_answer_is_handed_its_refutation() {
     let choice = |id: &str, claim: &str, refute: Option<&str>| ChoiceView {
-        setting: String::new(),
         id: id.to_owned(),
         text: id.to_owned(),
-        timeline: None,
         claim: claim.to_owned(),
         feedback: "why".to_owned(),
         refute: refute.map(str::to_owned),
+        ..ChoiceView::default()
     };
     let item = ItemView {
         names: Vec::new(),
@@ -354,12 +353,18 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         steps: Vec::new(),
         hint: String::new(),
         explain: "because".to_owned(),
+        hides_picture: false,
+        is_retired: false,
+        claim: None,
     };
     let root = place();
     let data = QuizData {
         lang: Lang::En,
         lesson: "test-quiz".to_owned(),
         items: vec![Rc::new(item)],
+        beliefs: [].into(),
+        figures: [].into(),
+        home: None,
         axis: fencelab_playground::FigureAxis::default(),
         review: false,
         shows_text: false,

@@ -1,6 +1,8 @@
 //! Checks the content: executes everything in it that can be executed, and counts it.
 
+mod beliefs;
 mod cases;
+mod claims;
 mod connections;
 mod denied;
 mod embeds;
@@ -19,7 +21,6 @@ mod steps;
 mod syntax;
 mod teach;
 mod terms;
-mod topics;
 mod words;
 
 use crate::{
@@ -62,6 +63,7 @@ fn report(folder: &Path, author: Author) -> Report {
         own(&book, folder, &mut report);
         // What is borrowed is checked by this project's tests.
         borrow::complete(&mut book)?;
+        beliefs::check(&book, folder, &mut report);
         pages::check(&book, &mut report);
         embeds::check(&book, &mut report);
         links::check(&book, &mut report);
@@ -80,6 +82,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
         report.counts.add("pages with prose", 1);
         timelines(lesson, report);
         questions(lesson, book, report);
+        claims::check(lesson, book, report);
         languages::agree(lesson, &book.langs, report);
         connections::check(lesson, report);
         steps::check(lesson, &book.langs, report);
@@ -98,8 +101,6 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     }
     levels::check(book, report);
     ids(book, report);
-    beliefs(book, report);
-    topics::check(book, report);
     notes(book, report);
     terms::check(book, report);
     statements(book, report);
@@ -155,7 +156,8 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
         }
     }
     for item in lesson.items() {
-        if book.author == Author::Project && item.in_lang(book.langs[0]).is_concept() {
+        let is_executed = item.claim.is_some() || !item.in_lang(book.langs[0]).is_concept();
+        if book.author == Author::Project && !is_executed {
             let place = spot::of(&lesson.file, &item.id);
             report.problem(
                 place,
@@ -201,58 +203,6 @@ fn ids(book: &Book, report: &mut Report) {
                     },
                 );
             }
-        }
-    }
-}
-
-/// Minimum number of questions per misconception, so that a missed one comes back as a new
-/// question.
-const QUESTIONS_OF_A_BELIEF: usize = 2;
-
-/// Checks that every misconception is refuted by the run of its timeline and tested by questions,
-/// and that every question tests a misconception. Lessons may do without a list of them.
-fn beliefs(book: &Book, report: &mut Report) {
-    report.counts.add("beliefs", book.beliefs.len());
-    if book.beliefs.is_empty() {
-        return;
-    }
-    let all =
-        || book.lessons.iter().flat_map(|lesson| lesson.items().map(move |item| (lesson, item)));
-    for (lesson, item) in all() {
-        if !book.beliefs.iter().any(|belief| belief.id == item.misconception) {
-            let place = spot::of(&lesson.file, &item.id);
-            let id = &item.misconception;
-            report.warning(
-                place,
-                words!(
-                    zh: "misconceptions.toml里没有“{id}”：写一个那里有的",
-                    en: "there is no belief `{id}` in misconceptions.toml: name one that is there",
-                ),
-            );
-        }
-    }
-    for belief in &book.beliefs {
-        let Words { zh, en } = &belief.belief;
-        let place = format!("misconceptions.toml: {} (“{en}” / “{zh}”)", belief.id);
-        let asked = all().filter(|(_, item)| item.misconception == belief.id).count();
-        if asked < QUESTIONS_OF_A_BELIEF {
-            report.warning(
-                &place,
-                words!(
-                    zh: "针对这个误区的题有{asked}道，至少要{QUESTIONS_OF_A_BELIEF}道",
-                    en: "{asked} questions are after this belief, and {QUESTIONS_OF_A_BELIEF} are needed",
-                ),
-            );
-        }
-        if !book.lessons.iter().any(|lesson| lesson.id == belief.lesson) {
-            report.problem(&place, words!(zh: "它所在的课不存在", en: "its lesson does not exist"));
-        }
-        match book.root.text(&book.root.join(&belief.timeline)) {
-            Ok(text) => {
-                let expected = executed(&belief.timeline.display().to_string(), &text, report);
-                report.counts.add("refuting expectations", expected);
-            }
-            Err(problem) => report.problems.push(problem),
         }
     }
 }

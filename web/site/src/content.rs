@@ -2,10 +2,12 @@
 
 pub mod attachment;
 pub mod balance;
+pub mod belief;
 pub mod book;
 pub mod borrow;
 pub mod cases;
 pub mod challenge;
+mod choice;
 pub mod class;
 pub mod comments;
 pub mod connections;
@@ -21,6 +23,7 @@ pub mod folder;
 pub mod groups;
 pub mod guide;
 pub mod hidden;
+pub mod highlight;
 pub mod layout;
 pub mod lesson;
 pub mod level;
@@ -28,6 +31,7 @@ pub mod link;
 pub mod memo;
 pub mod practice;
 pub mod prose;
+mod pseudocode;
 pub mod questions;
 pub mod recipe;
 pub mod shelf;

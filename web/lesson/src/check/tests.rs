@@ -14,23 +14,20 @@ fn choice(id: &str, claim: &str, refute: Option<&str>) -> Choice {
     Choice {
         id: id.to_owned(),
         text: words("an answer"),
-        timeline: None,
         claim: claim.to_owned(),
         feedback: words("why"),
         refute: refute.map(str::to_owned),
+        ..Choice::default()
     }
 }
 
 fn item(timeline: &str, task: Task) -> Item {
     Item {
-        names: Vec::new(),
-        lists_facts: true,
-        id: "late".to_owned(),
         misconception: "late-writes".to_owned(),
         stem: words("What becomes of A's write?"),
         timeline: timeline.to_owned(),
-        task,
         explain: words("because"),
+        ..Item::new("late".to_owned(), task)
     }
 }
 

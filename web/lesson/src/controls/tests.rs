@@ -32,17 +32,7 @@ fn exercise(
     change.controls = plan(kind, LATE, &change, drag, options.iter().map(offer).collect())?;
     let (id, misconception, stem, explain) = Default::default();
     let (timeline, task) = (LATE.to_owned(), Task::Change(kind, change));
-    Ok(Item {
-        id,
-        misconception,
-        stem,
-        timeline,
-        names: Vec::new(),
-        lists_facts: true,
-        task,
-        explain,
-    }
-    .in_lang(Lang::En))
+    Ok(Item { misconception, stem, timeline, explain, ..Item::new(id, task) }.in_lang(Lang::En))
 }
 
 #[test]

@@ -266,17 +266,8 @@ mod tests {
         let (id, misconception) = ("late".to_owned(), "expiry".to_owned());
         let words = Words::default();
         let timeline = timeline.to_owned();
-        Item {
-            id,
-            misconception,
-            stem: words.clone(),
-            timeline,
-            names: Vec::new(),
-            lists_facts: true,
-            task,
-            explain: words,
-        }
-        .in_lang(Lang::En)
+        Item { misconception, stem: words.clone(), timeline, explain: words, ..Item::new(id, task) }
+            .in_lang(Lang::En)
     }
 
     fn to_break() -> ItemView {

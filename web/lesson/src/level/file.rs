@@ -126,7 +126,7 @@ impl LevelFile {
                 en: "write the result as `expect` lines: expect stock = \"0\"")
             }));
         }
-        let terms = self.terms()?;
+        let terms = terms(self.property.as_deref(), self.short_pauses, &self.faults)?;
         let mut versions = vec![self.version(&PatchFile::default(), &terms, helpers)?];
         for patch in &self.patches {
             if versions.iter().any(|it| it.id == patch.id) {
@@ -169,30 +169,6 @@ impl LevelFile {
             versions,
             questions,
         })
-    }
-
-    fn terms(&self) -> Result<Terms, Mistake> {
-        let unknown = |path, name: &str, known: String| {
-            Mistake::new(path, |lang| {
-                say!(lang,
-                zh: "没有“{name}”，可用的是{known}",
-                en: "there is no `{name}`; there are {known}")
-            })
-        };
-        let stake = self.property.as_deref().map_or(Ok(Stake::Goals), |name| {
-            let verdicts = Property::ALL.map(Property::as_text).join(", ");
-            Stake::named(name)
-                .ok_or_else(|| unknown("property", name, format!("foreign-release, {verdicts}")))
-        })?;
-        let fault = |name: &String| {
-            name.parse()
-                .map_err(|_| unknown("faults", name, Fault::ALL.map(Fault::as_text).join(", ")))
-        };
-        Ok(Terms::new(
-            stake,
-            self.short_pauses,
-            self.faults.iter().map(fault).collect::<Result<_, _>>()?,
-        ))
     }
 
     fn version(
@@ -323,4 +299,31 @@ fn readable(text: &str, stake: Stake) -> Result<Program, Mistake> {
         }));
     }
     Ok(program.clone())
+}
+
+/// Reads the `property`, `short_pauses` and `faults` of a level or a claim.
+///
+/// # Errors
+/// When one of the names is unknown.
+pub fn terms(
+    property: Option<&str>,
+    short_pauses: bool,
+    faults: &[String],
+) -> Result<Terms, Mistake> {
+    let unknown = |path, name: &str, known: String| {
+        Mistake::new(path, |lang| {
+            say!(lang,
+                zh: "没有“{name}”，可用的是{known}",
+                en: "there is no `{name}`; there are {known}")
+        })
+    };
+    let stake = property.map_or(Ok(Stake::Goals), |name| {
+        let verdicts = Property::ALL.map(Property::as_text).join(", ");
+        Stake::named(name)
+            .ok_or_else(|| unknown("property", name, format!("foreign-release, {verdicts}")))
+    })?;
+    let fault = |name: &String| {
+        name.parse().map_err(|_| unknown("faults", name, Fault::ALL.map(Fault::as_text).join(", ")))
+    };
+    Ok(Terms::new(stake, short_pauses, faults.iter().map(fault).collect::<Result<_, _>>()?))
 }

@@ -11,7 +11,7 @@ mod listing;
 mod tests;
 
 #[cfg(feature = "level-files")]
-pub use file::{LevelFile, Mistake};
+pub use file::{LevelFile, Mistake, terms};
 
 use crate::Words;
 use fencelab::{

@@ -2,13 +2,13 @@
 
 use super::question::QuestionProps;
 use crate::ui::{share::announce_answer, storage};
-use fencelab_lesson::{ItemView, Kind};
+use fencelab_lesson::{ChoiceView, ItemView, Kind};
 
 /// An answer, and whether it was checked.
 #[derive(Clone, PartialEq, Default)]
 pub struct Answer {
     /// The id of the choice, the ids of the steps in order, or the changed timeline. If empty, there is no answer
-    /// yet or, if checked, the reader skipped the prediction.
+    /// yet or, if checked, the reader has skipped the prediction, or doesn't know.
     pub given: String,
     /// Whether the reader has said that it's a guess.
     pub is_guess: bool,
@@ -34,7 +34,7 @@ impl Answer {
             is_stored: true,
             ..Self::default()
         };
-        let is_skipped = item.kind == Kind::Predict && given.is_empty();
+        let is_skipped = !item.choices.is_empty() && given.is_empty();
         if is_skipped || answer.is_whole(item) { answer } else { Self::default() }
     }
 
@@ -54,11 +54,22 @@ impl Answer {
         ids.filter_map(|id| item.steps.iter().position(|step| step.id == id)).collect()
     }
 
+    pub fn chosen<'a>(&self, item: &'a ItemView) -> Option<&'a ChoiceView> {
+        item.choices.iter().find(|choice| choice.id == self.given)
+    }
+
+    pub fn is_right(&self, item: &ItemView) -> bool {
+        match item.kind {
+            Kind::Order => item.is_right_order(&self.order(item)),
+            _ => self.chosen(item).is_some_and(|choice| item.is_right(choice)),
+        }
+    }
+
     /// Whether the answer is complete and can be checked.
     pub fn is_whole(&self, item: &ItemView) -> bool {
         match item.kind {
             Kind::Order => self.order(item).len() == item.steps.len(),
-            _ => item.choices.iter().any(|choice| choice.id == self.given),
+            _ => self.chosen(item).is_some(),
         }
     }
 

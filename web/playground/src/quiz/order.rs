@@ -3,7 +3,7 @@
 use super::{
     answer::Answer,
     change::{goals, stage::use_stage},
-    question::{QuestionProps, feedback},
+    question::QuestionProps,
     shown::Editable,
     words::Word,
 };
@@ -52,16 +52,12 @@ pub fn said(props: &QuestionProps, answer: &Answer) -> Html {
     let grade = item.grade(&item.shown_in_order(&answer.order(item)), props.data.lang);
     let right = grade.is_right();
     let hint = if right { "" } else { &item.hint };
-    feedback(
-        props,
-        right,
-        html! {
-            <>
-                <p><strong>{ props.say(if right { Word::Right } else { Word::Wrong }) }</strong>{ " " }{ with_code(hint) }</p>
-                { goals(&grade) }
-            </>
-        },
-    )
+    html! {
+        <div class={classes!("fl-feedback", if right { "fl-right" } else { "fl-wrong" })} data-right={right.to_string()}>
+            <p><strong>{ props.say(if right { Word::Right } else { Word::Wrong }) }</strong>{ " " }{ with_code(hint) }</p>
+            { goals(&grade) }
+        </div>
+    }
 }
 
 /// The picture of the steps in the chosen order, and why it works.

@@ -1,4 +1,4 @@
-//! The picture of a question. Until that is answered, it keeps the outcome to itself.
+//! The picture of a question. It keeps the outcome to itself.
 
 use super::deciding;
 use crate::{
@@ -9,13 +9,14 @@ use crate::{
         picture::{Choice, Picture},
         viewport::use_view,
     },
-    ui::{list::each, markup, translatable::translatable},
+    ui::{markup, translatable::translatable},
 };
 use fencelab::{
     sim::{EventId, EventKind},
     timeline::parse,
     wording::Lang,
 };
+use fencelab_lesson::ItemView;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,6 +32,12 @@ pub struct QuestionPicture {
 }
 
 impl QuestionPicture {
+    /// For a question whose answers are all about one timeline.
+    pub fn of(item: &ItemView) -> Self {
+        let claims: Vec<&str> = item.choices.iter().map(|choice| choice.claim.as_str()).collect();
+        Self::new(&item.timeline, &item.names, &claims.join("\n"), false)
+    }
+
     /// `claims` are the `expect` lines of all answers. `is_choice` says that it's one of several timelines.
     pub fn new(text: &str, names: &[(String, String)], claims: &str, is_choice: bool) -> Self {
         let picture = Picture::with_names(text, names);
@@ -53,16 +60,8 @@ impl QuestionPicture {
         diagram::question(&Canvas::new(picture, &Choice::default(), &layout, lang, reveal)).html()
     }
 
-    /// Once it's solved, it shows the whole run; on paper, it never does.
-    pub fn view(&self, is_solved: bool, lang: Lang) -> Html {
-        let open = self.draw(Reveal::Before(self.deciding), lang);
-        let solved = is_solved.then(|| self.draw(Reveal::All, lang));
-        html! {
-            <span class="fl-asked-picture">
-                <span class={is_solved.then_some("fl-on-paper")}>{ open }</span>
-                <span class="fl-solved">{ each(solved.into_iter()) }</span>
-            </span>
-        }
+    pub fn view(&self, lang: Lang) -> Html {
+        html! { <span class="fl-asked-picture">{ self.draw(Reveal::Before(self.deciding), lang) }</span> }
     }
 }
 
@@ -111,7 +110,8 @@ mod tests {
     fn drawn(text: &str, claims: &str, is_solved: bool) -> String {
         let mut out = String::new();
         let picture = QuestionPicture::new(text, &[], claims, false);
-        markup::write(&mut out, &picture.view(is_solved, Lang::En));
+        let reveal = if is_solved { Reveal::All } else { Reveal::Before(picture.deciding) };
+        markup::write(&mut out, &picture.draw(reveal, Lang::En));
         out
     }
 

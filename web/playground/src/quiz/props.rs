@@ -6,9 +6,12 @@ use crate::{
     ui::props::{self, language_tag},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::ItemView;
+use fencelab_lesson::{
+    ItemView,
+    feedback::{BeliefView, FigureView},
+};
 use serde::Deserialize;
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 use wasm_bindgen::{JsError, JsValue};
 
 /// What a page chooses of [`QuizData`].
@@ -19,6 +22,11 @@ struct PageData {
     lang: Lang,
     lesson: String,
     quiz: Questions,
+    #[serde(default)]
+    beliefs: BTreeMap<String, BeliefView>,
+    #[serde(default)]
+    figures: BTreeMap<String, FigureView>,
+    home: Option<String>,
     #[serde(default)]
     axis: FigureAxis,
     #[serde(default)]
@@ -36,9 +44,21 @@ struct Questions {
 
 /// A review keeps only the questions that are due, unless it's a round of practice.
 pub fn read(object: &JsValue) -> Result<QuizProps, JsError> {
-    let PageData { lang, lesson, quiz, axis, review, round, shows_text } = props::read(object)?;
+    let PageData { lang, lesson, quiz, beliefs, figures, home, axis, review, round, shows_text } =
+        props::read(object)?;
     let items = if review && round.is_none() { due(&quiz.items) } else { quiz.items };
     let items = items.into_iter().map(Rc::new).collect();
-    let data = QuizData { lang, lesson, items, axis, review, shows_text, still: false };
+    let data = QuizData {
+        lang,
+        lesson,
+        items,
+        beliefs,
+        figures,
+        home,
+        axis,
+        review,
+        shows_text,
+        still: false,
+    };
     Ok(QuizProps { data: Rc::new(data) })
 }

@@ -4,8 +4,8 @@ use super::{
     QuizData,
     answer::{Answer, announce},
     change::Change,
-    choose, order, review, setting, shown,
-    words::Word,
+    choose, claim, feedback, order, review, setting, shown,
+    words::{Word, claim_title, question_number},
 };
 use crate::ui::{note::note, spans::with_code, words::words};
 use fencelab_lesson::{ItemView, Kind};
@@ -18,11 +18,15 @@ pub struct QuestionProps {
     pub data: Rc<QuizData>,
     pub item: Rc<ItemView>,
     pub place: usize,
+    /// Whether it's the one on the screen.
+    pub is_current: bool,
+    /// Puts the question in that place on the screen.
+    pub show: Callback<usize>,
 }
 
 impl PartialEq for QuestionProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.item, &other.item)
+        Rc::ptr_eq(&self.item, &other.item) && self.is_current == other.is_current
     }
 }
 
@@ -37,29 +41,24 @@ impl QuestionProps {
     }
 
     fn title(&self) -> String {
+        let number = self.place + 1;
+        let count = self.data.items.len();
         match self.item().kind {
             Kind::Predict => self.say(Word::Predict).to_owned(),
-            _ if self.data.items.len() == 1 => self.say(Word::Question).to_owned(),
-            _ => format!("{} {}", self.say(Word::Question), self.place + 1),
+            _ if self.item.claim.is_some() => claim_title(number, count, self.data.lang),
+            _ if count == 1 => self.say(Word::Question).to_owned(),
+            _ => question_number(number, count, self.data.lang),
         }
     }
 
     /// The storage key of the answer.
     pub fn kept_as(&self) -> String {
-        ["fencelab:1:", &self.data.lesson, ":quiz:", &self.item().id].concat()
+        self.data.answer_key(&self.item)
     }
 
     /// The id of the element with the question's text.
     pub fn stem_id(&self) -> String {
         ["fl-", &self.data.lesson, "-", &self.item().id, "-stem"].concat()
-    }
-
-    fn is_right(&self, answer: &Answer) -> bool {
-        let item = self.item();
-        match item.kind {
-            Kind::Order => item.is_right_order(&answer.order(item)),
-            _ => item.choices.iter().any(|it| it.id == answer.given && item.is_right(it)),
-        }
     }
 }
 
@@ -67,13 +66,21 @@ impl QuestionProps {
 pub fn question(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     let item = props.item();
     let to_answer = match item.kind {
-        Kind::Break | Kind::Fix | Kind::Place => html! { <Change ..props.clone() /> },
+        Kind::Break | Kind::Fix | Kind::Place => html! {
+            <>
+                <Change ..props.clone() />
+                <div class="fl-to-next">{ next_button(props, "") }</div>
+            </>
+        },
         _ => to_check(props, answer),
     };
     // A sandboxed frame without `allow-forms` blocks the submit event, so a button's click checks the answer.
     let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
+    let is_guessed = item.kind == Kind::Predict && answer.checked;
     html! {
-        <form class="fl-question" {onsubmit} data-guessed={is_guessed(props, answer).then_some("")} data-item={item.id.clone()} data-kind={item.kind.as_text()}>
+        <form class={classes!("fl-question", (!props.is_current).then_some("fl-other-question"))} {onsubmit}
+            data-guessed={is_guessed.then_some("")} data-chosen={result_of_choice(item, answer)}
+            data-item={item.id.clone()} data-kind={item.kind.as_text()}>
             <h3 class="fl-title">{ props.title() }</h3>
             <p class="fl-stem" id={props.stem_id()}>{ with_code(&item.stem) }</p>
             <div class="fl-facts">{ facts(props, answer) }</div>
@@ -82,8 +89,19 @@ pub fn question(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html 
     }
 }
 
-/// The parts of a question whose answer is checked with a button. Only what follows the buttons appears later, so that
-/// they stay where they are.
+/// For the style sheet, once a question with choices is answered.
+fn result_of_choice(item: &ItemView, answer: &Answer) -> Option<&'static str> {
+    if !answer.checked || item.choices.is_empty() {
+        return None;
+    }
+    Some(match answer.chosen(item) {
+        Some(choice) if item.is_right(choice) => "right",
+        Some(_) => "wrong",
+        None => "nothing",
+    })
+}
+
+/// The parts of a question whose answer is checked with a button.
 fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     let set = {
         let (answer, key, fresh) = (answer.clone(), props.kept_as(), props.data.review);
@@ -98,12 +116,9 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
         let (props, now, set) = (props.clone(), (**answer).clone(), set.clone());
         Callback::from(move |is_guess| {
             let mut answer = Answer { checked: true, is_guess, ..now.clone() };
-            let is_right = props.is_right(&answer);
-            // A prediction says nothing about what the reader knows, so it doesn't count for reviews.
-            if props.item().kind != Kind::Predict {
-                let option = (props.item().kind != Kind::Order).then_some(answer.given.as_str());
-                answer.lost = !review::answered(&props, option, is_right, answer.is_lucky());
-            }
+            let is_right = answer.is_right(props.item());
+            let option = answer.chosen(props.item()).map(|choice| choice.id.as_str());
+            answer.lost = !review::answered(&props, option, is_right, answer.is_lucky());
             set.emit(answer);
             // When the page hears of it, it's saved.
             announce(&props, is_right, is_guess);
@@ -116,26 +131,24 @@ fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     html! {
         <>
             <div class="fl-answer-part">{ first_counts(props) }{ choices }</div>
-            <div class="fl-buttons">{ buttons(props, answer, &set, &check) }</div>
             <div class="fl-feedback-part" role="status">{ said(props, answer) }</div>
             { note(if answer.lost { words(props.data.lang).not_saved } else { "" }) }
             <div class="fl-refutation-part">{ shown(props, answer) }</div>
+            <div class="fl-buttons">{ buttons(props, answer, &set, &check) }</div>
         </>
     }
 }
 
 /// What the question is about. An exercise shows that by itself.
 fn facts(props: &QuestionProps, answer: &Answer) -> Html {
-    if props.item().choices.is_empty() || props.item().is_concept() {
+    let item = props.item();
+    if let Some(claim) = &item.claim {
+        claim::view(claim, &props.stem_id(), props.data.lang)
+    } else if item.choices.is_empty() || item.is_concept() || item.hides_picture {
         html! { <span /> }
     } else {
         setting::view(props, answer)
     }
-}
-
-/// Whether it's a prediction that has been answered or skipped.
-fn is_guessed(props: &QuestionProps, answer: &Answer) -> bool {
-    props.item().kind == Kind::Predict && answer.checked
 }
 
 /// The style sheet shows this where an instructor has chosen it.
@@ -154,32 +167,31 @@ fn buttons(
     check: &Callback<bool>,
 ) -> Html {
     if answer.checked {
-        let set = set.clone();
-        let onclick = Callback::from(move |event: MouseEvent| {
-            // This button replaces the check button, so ignore the second click of a double click.
-            if event.detail() < 2 {
-                set.emit(Answer { is_retry: true, ..Answer::default() });
-            }
-        });
-        return html! { <button type="button" name="again" {onclick}>{ props.say(Word::Again) }</button> };
+        let retry = single_click(set.reform(|()| Answer { is_retry: true, ..Answer::default() }));
+        return html! {
+            <div>
+                <button type="button" name="again" onclick={retry}>{ props.say(Word::Again) }</button>
+                { next_button(props, "fl-main") }
+            </div>
+        };
     }
+
+    let kind = props.item().kind;
     let is_open = !answer.is_whole(props.item());
     let oncheck = check.reform(|event: MouseEvent| {
         event.prevent_default();
         false
     });
-    let (label, other) = if props.item().kind == Kind::Predict {
+    let other = if kind == Kind::Predict {
         let onclick = set.reform(|_| Answer { checked: true, ..Answer::default() });
-        let skip = html! {
-            <button type="button" class="fl-skip" disabled={props.data.still} {onclick}>{ props.say(Word::Skip) }</button>
-        };
-        (Word::RunIt, skip)
+        html! { <button type="button" class="fl-skip" disabled={props.data.still} {onclick}>{ props.say(Word::Skip) }</button> }
+    } else if is_open && kind != Kind::Order {
+        let onclick = single_click(check.reform(|()| false));
+        html! { <button type="button" class="fl-skip" disabled={props.data.still} {onclick}>{ props.say(Word::DontKnow) }</button> }
     } else {
-        let guess = html! {
-            <button type="button" class="fl-guess" disabled={is_open} onclick={check.reform(|_| true)}>{ props.say(Word::Guess) }</button>
-        };
-        (Word::Check, guess)
+        html! { <button type="button" class="fl-guess" disabled={is_open} onclick={check.reform(|_| true)}>{ props.say(Word::Guess) }</button> }
     };
+    let label = if kind == Kind::Predict { Word::RunIt } else { Word::Check };
     html! {
         <>
             <button type="submit" class="fl-main" disabled={is_open} onclick={oncheck}>{ props.say(label) }</button>
@@ -188,38 +200,45 @@ fn buttons(
     }
 }
 
+fn next_button(props: &QuestionProps, class: &'static str) -> Option<Html> {
+    let next = props.place + 1;
+    let onclick = single_click(props.show.reform(move |()| next));
+    (next < props.data.items.len()).then(|| {
+        html! { <button type="button" name="next" {class} disabled={props.data.still} {onclick}>{ props.say(Word::Next) }</button> }
+    })
+}
+
+/// For a button that may appear where another one was: ignores the second click of a double click.
+fn single_click(action: Callback<()>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            action.emit(());
+        }
+    })
+}
+
 fn said(props: &QuestionProps, answer: &Answer) -> Html {
     if !answer.checked {
         return html! { <span /> };
     }
     match props.item().kind {
         Kind::Order => order::said(props, answer),
-        _ => choose::said(props, answer),
+        _ => feedback::reason(props, answer),
     }
 }
 
 fn shown(props: &QuestionProps, answer: &Answer) -> Html {
-    match (props.item().kind, answer.checked) {
+    match props.item().kind {
         // Without JavaScript, the outcome is in a collapsible section.
-        (Kind::Predict, _) if props.data.still => html! {
+        Kind::Predict if props.data.still => html! {
             <details class="fl-outcome">
                 <summary>{ props.say(Word::RunIt) }</summary>
-                { choose::said(props, answer) }
+                { feedback::solution(props) }
                 { shown::timeline(props, &props.item().id, &props.item().timeline, None) }
             </details>
         },
-        (Kind::Predict, _) | (_, false) => html! { <span /> },
-        (Kind::Order, true) => order::shown(props, answer),
-        (_, true) => choose::shown(props, answer),
+        _ if !answer.checked => html! { <span /> },
+        Kind::Order => order::shown(props, answer),
+        _ => feedback::picture_and_link(props, answer),
     }
-}
-
-/// Feedback on an answer, coloured for right or wrong.
-pub fn feedback(props: &QuestionProps, right: bool, what: Html) -> Html {
-    let class = match (props.item().kind, right) {
-        (_, true) => "fl-feedback fl-right",
-        (Kind::Predict, false) => "fl-feedback fl-outcome-said",
-        (_, false) => "fl-feedback fl-wrong",
-    };
-    html! { <div {class} data-right={right.to_string()}>{ what }</div> }
 }

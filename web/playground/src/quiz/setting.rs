@@ -4,7 +4,6 @@ use super::{
     answer::Answer,
     picture::{GuessPicture, QuestionPicture},
     question::QuestionProps,
-    shown::{self, Editable},
     words::Word,
 };
 use crate::ui::{list::each, spans::with_code};
@@ -13,27 +12,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The facts and the picture. Where each choice has its own timeline, the facts that they share.
-/// After a guess, a figure takes the picture's place.
+/// After the answer, the picture stays only for paper.
 pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
-    let (picture, figure) = if item.kind == Kind::Schedule {
-        let chosen = item.choices.iter().find(|choice| choice.id == answer.given);
-        let text = chosen.and_then(|choice| choice.timeline.as_deref());
-        (of_choices(props, answer), text.and_then(|text| editable(props, answer, text)))
-    } else {
-        let claims: Vec<&str> = item.choices.iter().map(|it| it.claim.as_str()).collect();
-        let asked = QuestionPicture::new(&item.timeline, &item.names, &claims.join("\n"), false);
-        if item.kind == Kind::Predict {
-            let deciding = Some(asked.deciding).filter(|_| !answer.is_stored);
-            let figure =
-                answer.checked.then(|| shown::timeline(props, &item.id, &item.timeline, deciding));
-            (
-                html! { <GuessPicture asked={Rc::new(asked)} axis={props.data.axis} {lang} /> },
-                figure,
-            )
-        } else {
-            (asked.view(answer.checked, lang), editable(props, answer, &item.timeline))
+    let picture = match item.kind {
+        Kind::Schedule => of_choices(props, answer),
+        Kind::Predict => {
+            html! { <GuessPicture asked={Rc::new(QuestionPicture::of(item))} axis={props.data.axis} {lang} /> }
         }
+        _ => QuestionPicture::of(item).view(lang),
     };
     let texts = item
         .timelines()
@@ -42,14 +29,9 @@ pub fn view(props: &QuestionProps, answer: &Answer) -> Html {
         <>
             { sentences(&item.setting) }
             { picture }
-            <div class="fl-alive">{ each(figure.into_iter()) }</div>
             <details class="fl-as-text"><summary>{ props.say(Word::AsText) }</summary>{ each(texts) }</details>
         </>
     }
-}
-
-fn editable(props: &QuestionProps, answer: &Answer, text: &str) -> Option<Html> {
-    answer.checked.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> })
 }
 
 /// Where each choice is a timeline, one picture follows the reader's choice. The others lie unseen in its place, so that
@@ -65,7 +47,7 @@ fn of_choices(props: &QuestionProps, answer: &Answer) -> Html {
                 <p class="fl-given">
                     <b>{ with_code(&choice.text) }</b>
                 </p>
-                { picture.view(answer.checked && is_shown, props.data.lang) }
+                { picture.view(props.data.lang) }
             </div>
         })
     });

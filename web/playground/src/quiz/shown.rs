@@ -1,8 +1,9 @@
-//! A timeline that a question shows beside an answer.
+//! The figure that a question shows after an answer.
 
 use super::question::QuestionProps;
 use crate::{draw::drawing, figure::words::words, ui::translatable::translatable};
 use fencelab::sim::EventId;
+use fencelab_lesson::{ItemView, feedback::FigureView};
 use js_sys::{Array, JSON, Object, Reflect};
 use yew::prelude::*;
 
@@ -20,20 +21,41 @@ pub fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<
     html! { <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={json} /> }
 }
 
+/// A figure from some page of the site, under a name of its own here.
+pub fn figure(props: &QuestionProps, name: &str, figure: &FigureView) -> Html {
+    let (FigureView::Timeline(json) | FigureView::Connections(json)) = figure;
+    let object = JSON::parse(json).unwrap_or_default();
+    for (key, value) in [("lesson", props.data.lesson.as_str()), ("name", name), ("id", name)] {
+        // Setting a property of a plain object never fails.
+        let _ = Reflect::set(&object, &key.into(), &value.into());
+    }
+    let json = JSON::stringify(&object).map(String::from).unwrap_or_default();
+
+    let tag = match figure {
+        FigureView::Timeline(_) => "fencelab-timeline",
+        FigureView::Connections(_) => "fencelab-connections",
+    };
+    html! { <@{tag} lang={props.data.lang.as_tag()} name={name.to_owned()} data-props={json} /> }
+}
+
+/// The name of a solved question's picture. The question's own id is where an attempt keeps its answer's text.
+pub fn picture_name(item: &ItemView) -> String {
+    format!("{}.picture", item.id)
+}
+
 #[derive(PartialEq, Properties)]
 pub struct EditableProps {
     pub question: QuestionProps,
     pub text: String,
 }
 
-/// "Edit", for the picture of an answered question. The editor works on a copy, so no score changes.
+/// "Edit", for the picture of an exercise. The editor works on a copy, so no score changes.
 #[component]
 pub fn Editable(EditableProps { question, text }: &EditableProps) -> Html {
     let is_open = use_state_eq(|| false);
     let lang = question.data.lang;
     let content = if *is_open {
-        // The question's own id is where an attempt keeps its answer's text.
-        let name = format!("{}.picture", question.item().id);
+        let name = picture_name(question.item());
         let json = figure_data(question, &name, text, None);
         html! { <fencelab-timeline lang={lang.as_tag()} {name} data-props={json} data-edit="" /> }
     } else {

@@ -15,12 +15,17 @@ pub enum Word {
     RunIt,
     Skip,
     Again,
+    Next,
+    DontKnow,
     Right,
     Wrong,
-    AsPredicted,
-    NotAsPredicted,
+    Yes,
+    No,
+    Pseudocode,
+    SqlThatRan,
+    PointsTo,
     ComesOut,
-    RefutedBy,
+    ReadWhy,
     ChooseChange,
     EditText,
     ThisRun,
@@ -58,18 +63,20 @@ impl Word {
             Self::RunIt => pick!(lang, zh: "运行", en: "Run it"),
             Self::Skip => pick!(lang, zh: "跳过，直接看", en: "Skip and just look"),
             Self::Again => pick!(lang, zh: "再试一次", en: "Try again"),
-            Self::Right => pick!(lang, zh: "对。", en: "Right."),
-            Self::Wrong => pick!(lang, zh: "不对。", en: "No."),
-            Self::AsPredicted => pick!(lang, zh: "和你猜的一样。", en: "As you guessed."),
-            Self::NotAsPredicted => pick!(lang,
-                zh: "和你猜的不一样。",
-                en: "Not what you guessed.",
+            Self::Next => pick!(lang, zh: "下一题", en: "Next question"),
+            Self::DontKnow => pick!(lang, zh: "不知道", en: "I don't know"),
+            Self::Right => pick!(lang, zh: "答对了。", en: "Right."),
+            Self::Wrong => pick!(lang, zh: "没答对。", en: "Not quite."),
+            Self::Yes => pick!(lang, zh: "对。", en: "Yes. "),
+            Self::No => pick!(lang, zh: "不对。", en: "No. "),
+            Self::Pseudocode => pick!(lang, zh: "伪代码", en: "pseudocode"),
+            Self::SqlThatRan => pick!(lang, zh: "实际运行过的SQL", en: "SQL that we ran"),
+            Self::PointsTo => pick!(lang,
+                zh: "这个答案背后是一个常见误区：",
+                en: "Your answer points to a common belief: ",
             ),
             Self::ComesOut => pick!(lang, zh: "答案是", en: "The answer is "),
-            Self::RefutedBy => pick!(lang,
-                zh: "这条时间线就是反例，可以改一改：",
-                en: "This timeline shows why. Try changing it:",
-            ),
+            Self::ReadWhy => pick!(lang, zh: "详细讲解：", en: "Read why: "),
             Self::ChooseChange => pick!(lang, zh: "选一种做法。目前：", en: "Choose one. So far:"),
             Self::EditText => pick!(lang, zh: "修改下面的文本。", en: "Edit the text below."),
             Self::ThisRun => pick!(lang,
@@ -108,4 +115,17 @@ impl Word {
 /// A mistake in the reader's text, with its line from 1.
 pub fn mistake_at(line: u32, what: &str, lang: Lang) -> String {
     say!(lang, zh: "第{line}行：{what}", en: "Line {line}: {what}")
+}
+
+/// `number` counts from 1.
+pub fn question_number(number: usize, count: usize, lang: Lang) -> String {
+    say!(lang, zh: "第{number}题，共{count}题", en: "Question {number} of {count}")
+}
+
+pub fn claim_title(number: usize, count: usize, lang: Lang) -> String {
+    let title = say!(lang, zh: "同事说得对吗？", en: "Is your colleague right?");
+    if count == 1 {
+        return title;
+    }
+    say!(lang, zh: "{title}第{number}题，共{count}题", en: "{title} · {number} of {count}")
 }

@@ -17,16 +17,20 @@ const LABELS: &str = "gloomiest.toml";
 type Labels = BTreeMap<String, BTreeMap<String, Vec<String>>>;
 
 /// What somebody who knows nothing sees of an option, and whether it's right.
+#[derive(Default)]
 struct Offer {
     length: usize,
     is_gloomiest: bool,
     is_right: bool,
+    /// In a claim: whether it says yes, and how many options say the same.
+    agrees: Option<bool>,
+    same_verdict: usize,
 }
 
 /// It chooses the option that it rates highest, or any of them.
 type Strategy = fn(&Offer) -> usize;
 
-fn strategies() -> [(Words, Strategy); 4] {
+fn strategies() -> [(Words, Strategy); 8] {
     [
         (words!(zh: "最长的选项", en: "the longest option"), |offer| offer.length),
         (words!(zh: "最短的选项", en: "the shortest option"), |offer| {
@@ -38,10 +42,16 @@ fn strategies() -> [(Words, Strategy); 4] {
         (words!(zh: "最坏之外的选项", en: "anything but the gloomiest option"), |offer| {
             (!offer.is_gloomiest).into()
         }),
+        (words!(zh: "“不对”", en: "“no”"), |offer| (offer.agrees == Some(false)).into()),
+        (words!(zh: "“对”", en: "“yes”"), |offer| (offer.agrees == Some(true)).into()),
+        (words!(zh: "占多数的结论", en: "the commoner verdict"), |offer| offer.same_verdict),
+        (words!(zh: "占少数的结论", en: "the rarer verdict"), |offer| {
+            usize::MAX - offer.same_verdict
+        }),
     ]
 }
 
-/// Checks the predictions, and the quizzes of each name, across all lessons.
+/// Checks the predictions, the questions on pages, those of the review and the claims, each across all lessons.
 pub fn check(book: &Book, folder: &Path, report: &mut Report) {
     let labels: Labels = match book.root.data(&folder.join(LABELS)) {
         Ok(labels) => labels,
@@ -78,7 +88,7 @@ fn groups<'b>(
         for (group, item) in items.filter(|it| !it.1.choices.is_empty()) {
             let gloomiest = labels.get(&lesson.id).and_then(|it| it.get(&item.id));
             let offers = offers(&item, gloomiest.map_or(&[], Vec::as_slice));
-            if !offers.iter().any(|it| it.is_gloomiest) {
+            if item.claim.is_none() && !offers.iter().any(|it| it.is_gloomiest) {
                 report.problem(
                     format!("{LABELS}: {}: {}", lesson.id, item.id),
                     words!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
@@ -94,8 +104,11 @@ fn groups<'b>(
 }
 
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Item)> {
-    let quizzes = lesson.quizzes.values();
-    let asked = quizzes.flat_map(|quiz| quiz.items.iter().map(|item| (quiz.id.as_str(), item)));
+    let current = || lesson.items().filter(|item| !item.is_retired);
+    let claims = current().filter(|item| item.claim.is_some()).map(|item| ("claims", item));
+    let on_page = lesson.asked().map(|item| ("questions on the pages", item));
+    let asked =
+        current().map(|item| ("questions of the review", item)).chain(claims).chain(on_page);
     let predictions = lesson.predictions.values();
     let shown = predictions.clone().filter(|item| !lesson.former_predictions.contains(&item.id));
     let shown = shown.map(|item| ("predict, on the pages", item));
@@ -107,6 +120,8 @@ fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {
         length: choice.text.chars().count(),
         is_gloomiest: gloomiest.contains(&choice.id),
         is_right: item.is_right(choice),
+        agrees: choice.agrees,
+        same_verdict: item.choices.iter().filter(|other| other.agrees == choice.agrees).count(),
     };
     item.choices.iter().map(offer).collect()
 }
@@ -115,8 +130,8 @@ fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {
 fn changes(item: &ItemView, lang: Lang) -> Vec<Offer> {
     let offers = item.controls.versions.iter().skip(1).map(|version| Offer {
         length: version.text.chars().count(),
-        is_gloomiest: false,
         is_right: item.grade(&version.timeline, lang).is_right(),
+        ..Offer::default()
     });
     offers.collect()
 }
@@ -141,10 +156,16 @@ mod tests {
 
     #[test]
     fn a_strategy_shares_a_point_among_the_options_that_it_cannot_tell_apart() {
-        let offer = |length, is_right| Offer { length, is_gloomiest: is_right, is_right };
+        let offer = |length, is_right| Offer {
+            length,
+            is_gloomiest: is_right,
+            is_right,
+            agrees: Some(!is_right),
+            same_verdict: 1,
+        };
         let questions =
             [vec![offer(9, true), offer(5, false)], vec![offer(7, true), offer(7, false)]];
         let scores = strategies().map(|(_, strategy)| score(&questions, strategy).to_string());
-        assert_eq!(scores, ["75", "25", "100", "0"]);
+        assert_eq!(scores, ["75", "25", "100", "0", "100", "0", "50", "50"]);
     }
 }

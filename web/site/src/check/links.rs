@@ -110,7 +110,13 @@ fn on_the_web(url: &str) -> Option<Problem> {
 }
 
 /// `from` is the path of the page with the link, below the root of its language.
-fn in_the_site(to: &str, from: &str, paths: &[String], book: &Book, lang: Lang) -> Option<Problem> {
+pub fn in_the_site(
+    to: &str,
+    from: &str,
+    paths: &[String],
+    book: &Book,
+    lang: Lang,
+) -> Option<Problem> {
     let Some(page) = link::page(to, from).filter(|it| paths.contains(it)) else {
         return Some(nowhere(to));
     };

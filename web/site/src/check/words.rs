@@ -33,7 +33,8 @@ pub fn check(book: &Book, report: &mut Report) {
     }
     for belief in &book.beliefs {
         let place = || format!("misconceptions.toml: {}", belief.id);
-        belief.topic.iter().chain([&belief.belief]).for_each(|words| check(&place, words));
+        let texts = belief.topic.iter().chain(&belief.answer).chain([&belief.belief]);
+        texts.for_each(|words| check(&place, words));
     }
     for words in book.takeaway.iter().flat_map(Takeaway::words) {
         check(&|| "takeaway.toml".to_owned(), words);

@@ -3,6 +3,7 @@
 use crate::{
     content::{
         balance::balance,
+        belief::{self, Belief},
         cases::{self, Case},
         class,
         field::{self, Note},
@@ -90,6 +91,10 @@ pub struct Book {
     pub variants: Option<Variants>,
     /// The pages with texts from this project's course, which have to say so.
     pub borrowed: Vec<String>,
+    /// The beliefs of this project's course that an author's options name.
+    pub borrowed_beliefs: Vec<Belief>,
+    /// The pages of this project's course whose figures follow an author's answers. They have no prose, and aren't built.
+    pub borrowed_figures: Vec<Lesson>,
 }
 
 /// A glossary term.
@@ -133,33 +138,10 @@ impl Term {
     }
 }
 
-/// A misconception.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Belief {
-    pub id: String,
-    /// What its questions are about, in words that blame nobody.
-    pub topic: Option<Words>,
-    pub belief: Words,
-    /// The wrong options that state the belief, as `question/option`.
-    #[serde(default)]
-    pub stated_by: Vec<String>,
-    /// The lesson that corrects it.
-    pub lesson: String,
-    /// The timeline that refutes it, relative to [`Book::root`].
-    pub timeline: PathBuf,
-}
-
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Terms {
     term: Vec<Term>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Beliefs {
-    misconception: Vec<Belief>,
 }
 
 impl Book {
@@ -207,14 +189,13 @@ impl Book {
         if let Some(shelf) = shelf.as_mut().filter(|_| !syntax.is_empty()) {
             shelf.sections.push(shelf::of_syntax(&syntax));
         }
-        let beliefs = root.optional::<Beliefs>(&folder.join("misconceptions.toml"))?;
         let (groups, guide) = match author {
             Author::Project => {
                 (root.optional(&folder.join("groups.toml"))?, guide::read(folder, &root)?)
             }
             Author::Anybody => (None, None),
         };
-        Ok(Self {
+        let mut book = Self {
             groups: groups.unwrap_or_default(),
             guide,
             lessons,
@@ -229,13 +210,33 @@ impl Book {
             notes: field::read_all(&folder.join("field"), &root)?,
             terms: terms(folder, &root)?,
             borrowed: Vec::new(),
-            beliefs: beliefs.map_or(Vec::new(), |it| it.misconception),
+            beliefs: belief::read(folder, &root)?,
+            borrowed_beliefs: Vec::new(),
+            borrowed_figures: Vec::new(),
             cases: cases::read(folder, &root)?,
             shelf,
             syntax,
             langs,
             root,
-        })
+        };
+        belief::label_options(&book.beliefs, &mut book.lessons);
+        book.prose_mut().for_each(Lesson::qualify_figures);
+        Ok(book)
+    }
+
+    /// The author's belief with this id, or else the one that's borrowed.
+    pub fn belief(&self, id: &str) -> Option<&Belief> {
+        self.beliefs.iter().chain(&self.borrowed_beliefs).find(|belief| belief.id == id)
+    }
+
+    /// The page that has the figure `PAGE/NAME`, and the figure's name there.
+    pub fn figure<'a>(&self, figure: &'a str) -> Option<(&Lesson, &'a str)> {
+        let (id, name) = figure.split_once('/')?;
+        let mut pages = self.prose().map(|(_, page)| page).chain(&self.borrowed_figures);
+        let has_it = |page: &Lesson| {
+            page.timelines.contains_key(name) || page.connections.contains_key(name)
+        };
+        Some((pages.find(|page| page.id == id && has_it(page))?, name))
     }
 
     /// Reads one file of prose again. Returns whether that was all that its change needs.

@@ -1,20 +1,22 @@
-//! Completes an author's site from this project's course: a lab, and the terms and levels that their lessons ask for. So
-//! every link and button works, also in a lesson that was copied from the course.
+//! Completes an author's site from this project's course: a lab, and the terms, levels and beliefs that their lessons ask
+//! for. So every link and button works, also in a lesson that was copied from the course.
 
 use crate::{
     content::{
+        belief,
         book::{self, Author, Book},
         cases, course,
         files::Root,
+        lesson::{self, Lesson},
         level::{self, Filed},
         link::{self, Target},
         shelf, syntax,
     },
     problem::Problem,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Item, Words, words};
 use pulldown_cmark::{Event, Tag};
-use std::path::Path;
+use std::{collections::BTreeSet, path::Path};
 
 /// Reads a book, and completes it.
 pub fn read_complete(lessons: &Path, author: Author) -> Result<Book, Problem> {
@@ -30,6 +32,8 @@ pub fn complete(book: &mut Book) -> Result<(), Problem> {
         lab(book, lessons, &course)?;
         terms(book, lessons, &course)?;
         levels(book, &course)?;
+        beliefs(book, lessons, &course)?;
+        figures(book, &course)?;
         unlink(book);
     }
     Ok(())
@@ -84,6 +88,38 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
             let filed = Filed { chapter: Words::default(), ..level::read(file, course)? };
             book.borrowed.extend([path, filed.path()]);
             book.levels.push(filed);
+        }
+    }
+    Ok(())
+}
+
+fn beliefs(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
+    for belief in belief::read(lessons, course)? {
+        let offers = |page: &Lesson| page.items_and_guesses().any(|item| item.offers(&belief.id));
+        let pages = book.prose().filter(|(_, page)| offers(page));
+        let paths: Vec<String> = pages.map(|(path, _)| path).collect();
+        if !paths.is_empty() && book.belief(&belief.id).is_none() {
+            book.borrowed.extend(paths);
+            book.borrowed_beliefs.push(belief);
+        }
+    }
+    Ok(())
+}
+
+/// Reads the pages of the course that have figures which the book names, but lacks.
+fn figures(book: &mut Book, course: &Root) -> Result<(), Problem> {
+    let items = book.prose().flat_map(|(_, page)| page.items());
+    let beliefs = book.beliefs.iter().chain(&book.borrowed_beliefs);
+    let named = items.flat_map(Item::figures).chain(beliefs.flat_map(|belief| &belief.figure));
+    let missing = named.filter(|figure| book.figure(figure).is_none());
+    let ids: BTreeSet<String> =
+        missing.filter_map(|figure| Some(figure.split_once('/')?.0.to_owned())).collect();
+
+    for id in ids {
+        for folder in course::folders_of(&id) {
+            let mut page = lesson::read(folder, course, &[])?;
+            page.id.clone_from(&id);
+            book.borrowed_figures.push(page);
         }
     }
     Ok(())

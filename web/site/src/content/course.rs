@@ -1,7 +1,7 @@
 //! This project's own course, as part of the program. Other authors' sites borrow from it, `fencelab new --from`
 //! copies it, and `fencelab learn` serves it.
 
-use std::path::{Component, Path};
+use std::path::{Component, Path, PathBuf};
 
 /// The text files of `lessons/`, `recipes/` and `tests/timelines/`, sorted by their paths in the repository.
 static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
@@ -48,6 +48,17 @@ pub fn lessons() -> Vec<&'static str> {
     let mut all = names(Path::new("lessons"));
     all.retain(|name| name.starts_with(|it: char| it.is_ascii_digit()) && !name.starts_with("00"));
     all
+}
+
+/// The folders of the pages with this id. A question's id is its folder's name without the number.
+pub fn folders_of(id: &str) -> Vec<PathBuf> {
+    let folders = FILES.iter().filter_map(|(path, _)| path.strip_suffix("/lesson.toml"));
+    let has_id = |folder: &&str| match folder.rsplit_once('/') {
+        Some(("lessons/questions", name)) => name.split_once('-').is_some_and(|(_, own)| own == id),
+        Some((_, name)) => name == id,
+        None => false,
+    };
+    folders.filter(has_id).map(PathBuf::from).collect()
 }
 
 /// Whether this page, below the root of a language, belongs to it.

@@ -16,7 +16,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Item, Quiz, Words, interview::Interview, words};
+use fencelab_lesson::{Item, Quiz, Task, Words, interview::Interview, words};
 use fencelab_playground::Setup;
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
@@ -127,6 +127,28 @@ impl Lesson {
     /// All its questions.
     pub fn items(&self) -> impl Iterator<Item = &Item> {
         self.quizzes.values().flat_map(|quiz| &quiz.items)
+    }
+
+    pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
+        self.quizzes.values_mut().flat_map(|quiz| &mut quiz.items)
+    }
+
+    /// All its questions, and then its guesses.
+    pub fn items_and_guesses(&self) -> impl Iterator<Item = &Item> {
+        self.items().chain(self.predictions.values())
+    }
+
+    /// Turns `figure = "NAME"` into `PAGE/NAME`, because the review shows a question away from its page.
+    pub fn qualify_figures(&mut self) {
+        let page = self.id.clone();
+        for item in self.items_mut() {
+            let Task::Choose(_, choices) = &mut item.task else { continue };
+            let of_claim = item.claim.iter_mut().flat_map(|claim| &mut claim.figure);
+            let names = choices.iter_mut().flat_map(|choice| &mut choice.figure).chain(of_claim);
+            for name in names.filter(|name| !name.contains('/')) {
+                *name = format!("{page}/{name}");
+            }
+        }
     }
 
     /// The questions on its page. The others are for reviews.

@@ -3,16 +3,27 @@
 
 use crate::content::figure::{Figure, missing};
 use crate::{
-    content::{facts::fill, folder::Folder, memo::Memo, spot},
+    content::{
+        choice::{ChoiceFile, Key},
+        facts::fill,
+        folder::Folder,
+        highlight,
+        memo::Memo,
+        pseudocode::is_part_of,
+        spot,
+    },
     problem::Problem,
 };
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{
-    Change, ChangeKind, Choice, ChooseKind, Controls, Dragged, Item, Kind, MARKED_RIGHT, Offer,
-    Order, Quiz, Step, Task, Words, has_name, plan, words,
+    Change, ChangeKind, Choice, ChooseKind, Claim, Controls, Dragged, Item, Kind, Offer, Order,
+    Proof, Quiz, Step, Task, Words, has_name, plan, words,
 };
 use serde::Deserialize;
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
+
+/// The `kind` of a colleague's claim.
+const CLAIM: &str = "claim";
 
 static PLANNED: Memo<Result<Controls<Words>, Words>> = Memo::new();
 
@@ -45,6 +56,9 @@ impl PredictFile {
 struct PredictedFile {
     text: Words,
     claim: String,
+    belief: Option<String>,
+    #[serde(default)]
+    feedback: Words,
 }
 
 /// `[[quiz]]`
@@ -82,25 +96,21 @@ struct ItemFile {
     options: Option<Vec<Offer>>,
     steps: Option<Vec<StepFile>>,
     hint: Option<Words>,
+    picture: Option<bool>,
+    #[serde(default)]
+    retired: bool,
+    says: Option<Words>,
+    code: Option<Words>,
+    language: Option<String>,
+    proof: Option<String>,
+    property: Option<String>,
+    short_pauses: Option<bool>,
+    faults: Option<Vec<String>>,
+    figure: Option<String>,
 }
 
 fn choice() -> String {
     Kind::Choice.as_text().to_owned()
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct ChoiceFile {
-    id: String,
-    text: Words,
-    timeline: Option<String>,
-    claim: Option<String>,
-    /// Only in a question without a timeline, where nothing can be run.
-    #[serde(alias = "correct")]
-    right: Option<bool>,
-    #[serde(default)]
-    feedback: Words,
-    refute: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -130,20 +140,18 @@ pub fn predict(
     let choices = choices.into_iter().enumerate().map(|(place, choice)| Choice {
         id: place.to_string(),
         text: choice.text,
-        timeline: None,
         claim: choice.claim,
-        feedback: Words::default(),
-        refute: None,
+        feedback: choice.feedback,
+        belief: choice.belief,
+        ..Choice::default()
     });
     let mut item = Item {
-        id: id.clone(),
-        misconception: String::new(),
         stem: question,
         timeline: text.clone(),
         names: figures.get(&timeline).map(Figure::names).unwrap_or_default(),
         lists_facts: facts.unwrap_or(true),
-        task: Task::Choose(ChooseKind::Predict, choices.collect()),
         explain,
+        ..Item::new(id.clone(), Task::Choose(ChooseKind::Predict, choices.collect()))
     };
     fill_in(&mut item, timelines, folder.langs).map_err(|why| why.at(place()))?;
     Ok(item)
@@ -191,90 +199,27 @@ pub fn timelines(item: &Item) -> Vec<String> {
     texts
 }
 
-fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
-    let own = file.id.clone();
-    let lists_facts = file.facts.unwrap_or(true);
-    let place = || spot::of(&folder.file(), &own);
-    let kind = file.kind.parse().ok().filter(|kind| *kind != Kind::Predict);
-    let kind = kind.ok_or_else(|| {
-        const KINDS: &str = "choice, happened, schedule, break, fix, place, order";
-        Problem::new(words!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}")).at(place())
-    })?;
-    let has = [
-        ("timeline", file.timeline.is_some()),
-        ("goal", file.goal.is_some()),
-        ("choices", file.choices.is_some()),
-        ("keep", file.keep.is_some()),
-        ("solution", file.solution.is_some()),
-        ("smallest", file.smallest.is_some()),
-        ("drag", file.drag.is_some()),
-        ("options", file.options.is_some()),
-        ("steps", file.steps.is_some()),
-        ("hint", file.hint.is_some()),
-    ];
-    for (name, is_there) in has {
-        let is_optional = ["drag", "options"].contains(&name) && needs(kind, "solution")
-            || name == "timeline" && kind == Kind::Choice
-            || name == "hint" && kind == Kind::Order;
-        if is_there != needs(kind, name) && !is_optional {
-            let kind = kind.as_text();
-            let problem = match is_there {
-                true => Problem::new(words!(
-                    zh: "{kind}题不该有{name}：删掉",
-                    en: "`{name}` does not belong to a question of kind {kind}: take it out",
-                )),
-                false => Problem::new(words!(
-                    zh: "{kind}题缺少{name}",
-                    en: "a question of kind {kind} needs `{name}`",
-                )),
-            };
-            return Err(problem.at(place()));
-        }
-    }
-    let read = |name: &Option<String>| name.as_ref().map(|it| folder.timeline(it)).transpose();
-    let ItemFile { id, misconception, stem, explain, .. } = file;
-    // Without one, the question has a card of its own in the review.
-    let misconception = misconception.unwrap_or_else(|| id.clone());
-    let goal = file.goal.unwrap_or_default();
-    let is_concept = kind == Kind::Choice && file.timeline.is_none();
-    let choose = |kind, choices: Option<Vec<ChoiceFile>>| -> Result<Task, Problem> {
-        let choices = choices.unwrap_or_default().into_iter();
-        let choices: Result<_, _> = choices
-            .map(|it| match is_concept {
-                true => marked(folder, &id, it),
-                false => chosen(folder, &id, &goal, it),
-            })
-            .collect();
-        Ok(Task::Choose(kind, choices?))
+fn item(folder: &Folder<'_>, mut file: ItemFile) -> Result<Item, Problem> {
+    let id = file.id.clone();
+    let place = || spot::of(&folder.file(), &id);
+    let kind = file.checked_kind().map_err(|message| Problem::new(message).at(place()))?;
+    let timeline = file.timeline.as_ref().map(|name| folder.timeline(name)).transpose()?;
+    let timeline = timeline.unwrap_or_default();
+
+    let mut item = Item {
+        id: id.clone(),
+        claim: file.take_claim(folder)?,
+        task: file.take_task(folder, kind, &timeline)?,
+        // Without one, the question has a card of its own in the review.
+        misconception: file.misconception.unwrap_or(file.id),
+        stem: file.stem,
+        timeline,
+        names: file.names.into_iter().collect(),
+        lists_facts: file.facts.unwrap_or(true),
+        hides_picture: file.picture == Some(false),
+        is_retired: file.retired,
+        explain: file.explain,
     };
-    let timeline = read(&file.timeline)?.unwrap_or_default();
-    let change = |kind| -> Result<Task, Problem> {
-        let solution = read(&file.solution)?.unwrap_or_default();
-        let (keep, smallest) = (file.keep.clone(), file.smallest.clone());
-        let (keep, smallest) = (keep.unwrap_or_default(), smallest.unwrap_or_default());
-        let change = Change { goal: goal.clone(), keep, solution, smallest, ..Change::default() };
-        let options = file.options.unwrap_or_default();
-        let inputs = (kind, &timeline, &change, &file.drag, &options);
-        let controls = PLANNED
-            .get(&inputs, || plan(kind, &timeline, &change, file.drag.clone(), options.clone()))
-            .map_err(|message| Problem::new(message).at(place()))?;
-        Ok(Task::Change(kind, Change { controls, ..change }))
-    };
-    let task = match kind {
-        Kind::Choice | Kind::Predict => choose(ChooseKind::Answer, file.choices)?,
-        Kind::Happened => choose(ChooseKind::Happened, file.choices)?,
-        Kind::Schedule => choose(ChooseKind::Schedule, file.choices)?,
-        Kind::Break => change(ChangeKind::Break)?,
-        Kind::Fix => change(ChangeKind::Fix)?,
-        Kind::Place => change(ChangeKind::Place)?,
-        Kind::Order => {
-            let steps = file.steps.unwrap_or_default().into_iter();
-            let steps = steps.map(|StepFile { id, line, text }| Step { id, line, text }).collect();
-            Task::Order(Order { goal: goal.clone(), steps, hint: file.hint.unwrap_or_default() })
-        }
-    };
-    let names = file.names.into_iter().collect();
-    let mut item = Item { id, misconception, stem, timeline, names, lists_facts, task, explain };
     if let Some((name, _)) = item.names.iter().find(|(name, _)| !uses_name(&item, name)) {
         return Err(missing(name).at(place()));
     }
@@ -283,65 +228,155 @@ fn item(folder: &Folder<'_>, file: ItemFile) -> Result<Item, Problem> {
     Ok(item)
 }
 
-fn needs(kind: Kind, field: &str) -> bool {
-    let fields: &[&str] = match kind {
-        Kind::Choice | Kind::Happened | Kind::Predict => &["timeline", "choices"],
-        Kind::Schedule => &["goal", "choices"],
-        Kind::Break | Kind::Fix | Kind::Place => {
-            &["timeline", "goal", "keep", "solution", "smallest"]
-        }
-        Kind::Order => &["timeline", "goal", "steps"],
-    };
-    fields.contains(&field)
-}
+impl ItemFile {
+    /// Its kind, if it has that kind's fields. To a page, a claim is a question of kind choice.
+    fn checked_kind(&self) -> Result<Kind, Words> {
+        const KINDS: &str = "claim, choice, happened, schedule, break, fix, place, order";
+        let name = &self.kind;
+        let kind = if name == CLAIM { Some(Kind::Choice) } else { name.parse().ok() };
+        let kind = kind.filter(|kind| *kind != Kind::Predict);
+        let kind =
+            kind.ok_or_else(|| words!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}"))?;
 
-/// Reads a choice. If it proposes a timeline, its claim is the question's goal, and the same
-/// timeline refutes it if it's wrong.
-fn chosen(
-    folder: &Folder<'_>,
-    item: &str,
-    goal: &str,
-    file: ChoiceFile,
-) -> Result<Choice, Problem> {
-    let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
-    let place = || spot::of(&folder.file(), &format!("{item}/{id}"));
-    if right.is_some() {
-        return Err(Problem::new(words!(
-            zh: "有时间线的题，答案由运行决定：不写right，改写claim",
-            en: "with a timeline, the run says which answer is right: write a `claim` instead of `right`",
-        ))
-        .at(place()));
-    }
-    let read = |name: Option<String>| name.map(|it| folder.timeline(&it)).transpose();
-    let (timeline, refute) = (read(timeline)?, read(refute)?);
-    match (timeline, claim, goal.is_empty()) {
-        (Some(timeline), None, false) if refute.is_none() => {
-            let (claim, refute) = (goal.to_owned(), Some(timeline.clone()));
-            Ok(Choice { id, text, timeline: Some(timeline), claim, feedback, refute })
+        let (needed, optional): (&[&str], &[&str]) = match kind {
+            _ if name == CLAIM => (
+                &["says", "proof", "choices"],
+                &["code", "language", "property", "short_pauses", "faults", "figure"],
+            ),
+            Kind::Choice | Kind::Predict => (&["choices"], &["timeline", "picture"]),
+            Kind::Happened => (&["timeline", "choices"], &["picture"]),
+            Kind::Schedule => (&["goal", "choices"], &["picture"]),
+            Kind::Break | Kind::Fix | Kind::Place => {
+                (&["timeline", "goal", "keep", "solution", "smallest"], &["drag", "options"])
+            }
+            Kind::Order => (&["timeline", "goal", "steps"], &["hint"]),
+        };
+        for (field, is_there) in self.fields() {
+            if is_there && !needed.contains(&field) && !optional.contains(&field) {
+                return Err(words!(
+                    zh: "{name}题不该有{field}：删掉",
+                    en: "`{field}` does not belong to a question of kind {name}: take it out",
+                ));
+            }
+            if !is_there && needed.contains(&field) {
+                return Err(words!(
+                    zh: "{name}题缺少{field}",
+                    en: "a question of kind {name} needs `{field}`",
+                ));
+            }
         }
-        (None, Some(claim), true) => {
-            Ok(Choice { id, text, timeline: None, claim, feedback, refute })
-        }
-        _ => Err(Problem::new(words!(
-            zh: "选项要有claim；schedule题的选项改为timeline",
-            en: "a choice has a claim; in a question of kind schedule, a timeline instead",
-        ))
-        .at(place())),
+        Ok(kind)
     }
-}
 
-/// Reads a choice of a question without a timeline.
-fn marked(folder: &Folder<'_>, item: &str, file: ChoiceFile) -> Result<Choice, Problem> {
-    let ChoiceFile { id, text, timeline, claim, right, feedback, refute } = file;
-    if timeline.is_some() || claim.is_some() || refute.is_some() {
-        return Err(Problem::new(words!(
-            zh: "这道题没有timeline：要么加上，要么删掉claim和refute，给正确选项写right = true",
-            en: "this question has no `timeline`: add one, or leave out `claim` and `refute` and mark the answer with `right = true`",
-        ))
-        .at(spot::of(&folder.file(), &format!("{item}/{id}"))));
+    /// The fields that only some kinds have, and whether each is there.
+    fn fields(&self) -> Vec<(&'static str, bool)> {
+        vec![
+            ("timeline", self.timeline.is_some()),
+            ("goal", self.goal.is_some()),
+            ("choices", self.choices.is_some()),
+            ("keep", self.keep.is_some()),
+            ("solution", self.solution.is_some()),
+            ("smallest", self.smallest.is_some()),
+            ("drag", self.drag.is_some()),
+            ("options", self.options.is_some()),
+            ("steps", self.steps.is_some()),
+            ("hint", self.hint.is_some()),
+            ("picture", self.picture.is_some()),
+            ("says", self.says.is_some()),
+            ("proof", self.proof.is_some()),
+            ("code", self.code.is_some()),
+            ("language", self.language.is_some()),
+            ("property", self.property.is_some()),
+            ("short_pauses", self.short_pauses.is_some()),
+            ("faults", self.faults.is_some()),
+            ("figure", self.figure.is_some()),
+        ]
     }
-    let claim = if right == Some(true) { MARKED_RIGHT } else { "" }.to_owned();
-    Ok(Choice { id, text, timeline: None, claim, feedback, refute: None })
+
+    fn take_claim(&mut self, folder: &Folder<'_>) -> Result<Option<Claim>, Problem> {
+        let Some((says, file)) = self.says.take().zip(self.proof.take()) else { return Ok(None) };
+        let ending = Path::new(&file).extension().unwrap_or_default();
+        let proof = Proof {
+            text: folder.text(&file)?,
+            is_sql: ending.eq_ignore_ascii_case("sql"),
+            file,
+            property: self.property.take(),
+            short_pauses: self.short_pauses.unwrap_or_default(),
+            faults: self.faults.take().unwrap_or_default(),
+        };
+
+        let code = self.code.take().unwrap_or_default();
+        let language = self.language.take().unwrap_or_default().to_lowercase();
+        let listings = Lang::ALL.map(|lang| code.in_lang(lang));
+        let has_run = listings.iter().all(|listing| is_part_of(listing, &proof.text));
+        Ok(Some(Claim {
+            says,
+            colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
+            code,
+            is_pseudocode: !(proof.is_sql && has_run),
+            figure: self.figure.take(),
+            proof,
+        }))
+    }
+
+    fn take_task(
+        &mut self,
+        folder: &Folder<'_>,
+        kind: Kind,
+        timeline: &str,
+    ) -> Result<Task, Problem> {
+        match kind {
+            Kind::Choice | Kind::Predict => self.take_choices(folder, ChooseKind::Answer),
+            Kind::Happened => self.take_choices(folder, ChooseKind::Happened),
+            Kind::Schedule => self.take_choices(folder, ChooseKind::Schedule),
+            Kind::Break => self.take_change(folder, ChangeKind::Break, timeline),
+            Kind::Fix => self.take_change(folder, ChangeKind::Fix, timeline),
+            Kind::Place => self.take_change(folder, ChangeKind::Place, timeline),
+            Kind::Order => {
+                let steps = self.steps.take().unwrap_or_default().into_iter();
+                Ok(Task::Order(Order {
+                    goal: self.goal.take().unwrap_or_default(),
+                    steps: steps
+                        .map(|StepFile { id, line, text }| Step { id, line, text })
+                        .collect(),
+                    hint: self.hint.take().unwrap_or_default(),
+                }))
+            }
+        }
+    }
+
+    fn take_choices(&mut self, folder: &Folder<'_>, kind: ChooseKind) -> Result<Task, Problem> {
+        let key = match &self.goal {
+            Some(goal) => Key::Goal(goal),
+            None if self.kind == CLAIM => Key::Verdict,
+            None if self.timeline.is_none() => Key::Marked,
+            None => Key::Run,
+        };
+        let choices = self.choices.take().unwrap_or_default().into_iter();
+        let choices = choices.map(|choice| choice.read(folder, &self.id, key));
+        Ok(Task::Choose(kind, choices.collect::<Result<_, _>>()?))
+    }
+
+    fn take_change(
+        &mut self,
+        folder: &Folder<'_>,
+        kind: ChangeKind,
+        timeline: &str,
+    ) -> Result<Task, Problem> {
+        let change = Change {
+            goal: self.goal.take().unwrap_or_default(),
+            keep: self.keep.take().unwrap_or_default(),
+            solution: folder.timeline(&self.solution.take().unwrap_or_default())?,
+            smallest: self.smallest.take().unwrap_or_default(),
+            ..Change::default()
+        };
+        let options = self.options.take().unwrap_or_default();
+        let inputs = (kind, timeline, &change, &self.drag, &options);
+        let controls = PLANNED
+            .get(&inputs, || plan(kind, timeline, &change, self.drag.clone(), options.clone()))
+            .map_err(|message| Problem::new(message).at(spot::of(&folder.file(), &self.id)))?;
+        Ok(Task::Change(kind, Change { controls, ..change }))
+    }
 }
 
 /// Fills numbers from runs into all texts of a question.

@@ -1,9 +1,6 @@
 //! What the review keeps track of, and in which lesson to read it again. The front page names the same lessons.
 
-use crate::content::{
-    book::{Belief, Book},
-    lesson::Lesson,
-};
+use crate::content::{belief::Belief, book::Book, lesson::Lesson};
 use fencelab_lesson::Words;
 use std::collections::BTreeSet;
 
@@ -28,7 +25,7 @@ pub fn all(book: &Book) -> Vec<Topic<'_>> {
             if !seen.insert(id) {
                 continue;
             }
-            let belief = book.beliefs.iter().find(|belief| belief.id == id);
+            let belief = book.belief(id);
             let name = belief.and_then(|belief| belief.topic.as_ref()).unwrap_or(&item.stem);
             let taught = belief
                 .and_then(|belief| book.lessons.iter().find(|other| other.id == belief.lesson));

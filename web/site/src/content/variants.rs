@@ -113,22 +113,18 @@ impl Idea {
             Ok(Choice {
                 id: answer.id.clone(),
                 text: fill(&answer.text)?,
-                timeline: None,
                 claim: filled(&answer.claim, &names)?,
                 feedback: answer.belief.clone(),
                 refute: Some(timeline.clone()),
+                ..Choice::default()
             })
         };
         let choices = self.answers.iter().map(choice).collect::<Result<_, String>>()?;
         Ok(Item {
-            names: Vec::new(),
-            lists_facts: true,
-            id: self.id.clone(),
-            misconception: String::new(),
             stem: fill(&self.stem)?,
             timeline: timeline.clone(),
-            task: Task::Choose(ChooseKind::Answer, choices),
             explain: fill(&self.explain)?,
+            ..Item::new(self.id.clone(), Task::Choose(ChooseKind::Answer, choices))
         })
     }
 

@@ -301,7 +301,7 @@ impl<'a> Lister<'a> {
         for (path, lesson) in book.prose() {
             for (name, part) in lesson.embeds()? {
                 let (embed_path, path) = (format!("{}/{name}/", lesson.id), path.clone());
-                let body = move || embed::part(lesson, &path, &name, &part, lang);
+                let body = move || embed::part(lesson, &path, &name, &part, book, lang);
                 self.embed(&embed_path, self.about(lesson), body);
             }
         }
@@ -365,7 +365,7 @@ impl<'a> Lister<'a> {
     fn tools(&mut self) {
         let Self { book, lang, .. } = *self;
         self.page("review/", "tool", review::about(lang), move || review::body(book, lang));
-        self.file("review/review.json", move || Ok(review::questions(book, lang).to_string()));
+        self.file("review/review.json", move || Ok(review::questions(book, lang)?.to_string()));
         self.file("review/cards.tsv", move || Ok(review::cards(book, lang)));
         self.page("search/", "tool", search::about(lang), move || search::body(lang));
         self.file("search/search.json", move || {

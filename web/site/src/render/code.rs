@@ -1,6 +1,6 @@
 //! Blocks of highlighted code.
 
-use crate::render::highlight;
+use crate::content::highlight;
 use fencelab_lesson::{Colours, code_spans};
 use maud::{Markup, html};
 

@@ -10,6 +10,7 @@ use fencelab_playground::{CaseStep, ConnectionsData};
 use fencelab_sql::{
     Lock, Rows, ScheduleEnd, ScheduleState, ScheduledStatement, Transition, wording,
 };
+use std::collections::{BTreeSet, VecDeque};
 
 /// `story` is the order that the steps tell.
 pub fn data(
@@ -21,12 +22,50 @@ pub fn data(
 ) -> ConnectionsData {
     let ask = match &figure.ask {
         Some(ask) => ask.in_lang(lang).to_owned(),
-        None => {
-            say!(lang, zh: "由你决定下一条执行谁的语句。", en: "You choose whose statement runs next.")
-        }
+        None => usual_task(lang),
     };
     let scripts = figure.scripts.iter().map(|script| script_view(script, lang)).collect();
     ConnectionsData { lang, id, ask, scripts, story, steps, still: false }
+}
+
+fn usual_task(lang: Lang) -> String {
+    say!(lang, zh: "由你决定下一条执行谁的语句。", en: "You choose whose statement runs next.")
+}
+
+/// The figure as it follows an answer: at the end of its worst order. The quiz gives it an id.
+pub fn after_answer(figure: &Connections, lang: Lang) -> ConnectionsData {
+    let script = &figure.scripts[0];
+    let story = shortest_order(script, |state| impact(script, state) == Impact::Harm)
+        .or_else(|| shortest_order(script, |state| impact(script, state) == Impact::Risk))
+        // A script that holds is best seen where it turns somebody away.
+        .or_else(|| shortest_order(script, |state| !state.rejected.is_empty()))
+        .or_else(|| shortest_order(script, |_| true))
+        .unwrap_or_default();
+    ConnectionsData {
+        ask: usual_task(lang),
+        ..data(figure, String::new(), story, Vec::new(), lang)
+    }
+}
+
+/// The choices that lead to the nearest end that is wanted.
+fn shortest_order(
+    script: &ScheduledScript,
+    is_wanted: impl Fn(&ScheduleState) -> bool,
+) -> Option<Vec<usize>> {
+    let mut seen = BTreeSet::from([0]);
+    let mut queue = VecDeque::from([(&script.states[0], Vec::new())]);
+    while let Some((state, choices)) = queue.pop_front() {
+        if state.end.is_some() && is_wanted(state) {
+            return Some(choices);
+        }
+        for (choice, transition) in state.transitions.iter().enumerate() {
+            if seen.insert(transition.to) {
+                queue
+                    .push_back((&script.states[transition.to], [&choices[..], &[choice]].concat()));
+            }
+        }
+    }
+    None
 }
 
 fn script_view(script: &ScheduledScript, lang: Lang) -> ScriptView {

@@ -22,12 +22,13 @@ pub fn part(
     path: &str,
     name: &str,
     embed: &Embed<'_>,
+    book: &Book,
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let part = match embed {
         Embed::Figure(text) => island::embedded(lesson, name, text, lang)?,
         Embed::Case(figure) => case(lesson, figure, lang)?,
-        Embed::Question(item) => island::question(lesson, item, lang)?,
+        Embed::Question(item) => island::question(lesson, item, book, lang)?,
     };
     // What a class takes from a lesson has a name like `02-timeline/seed`, so its page is one folder deeper.
     let root = "../".repeat(3 + name.matches('/').count());

@@ -4,11 +4,12 @@
 use crate::{
     content::{
         book::{Author, Book},
+        highlight,
         lesson::Lesson,
         level::{self, Filed, LevelKind},
     },
     problem::Problem,
-    render::{highlight, lang::html_lang, onward, steps::plain_list},
+    render::{feedback, figure_data::figure_data, lang::html_lang, onward, steps::plain_list},
 };
 use fencelab::{
     pick,
@@ -18,14 +19,13 @@ use fencelab::{
 };
 use fencelab_lesson::{ChooseKind, Item, Quiz, Task, Words, interview::Interview};
 use fencelab_playground::{
-    CaseStep, CheckSqlData, ConnectionsData, FigureAxis, FigureProps, HandleId, InterviewData,
-    LabProps, LevelData, Onward, QuizData, Setup, cases::Case, figure_axis, still_challenge,
-    still_check_sql, still_connections, still_figure, still_interview, still_lab, still_level,
-    still_quiz,
+    CaseStep, CheckSqlData, ConnectionsData, FigureAxis, FigureProps, InterviewData, LabProps,
+    LevelData, Onward, QuizData, Setup, cases::Case, figure_axis, still_challenge, still_check_sql,
+    still_connections, still_figure, still_interview, still_lab, still_level, still_quiz,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 use tokio::{runtime, task::LocalSet};
 
 /// A timeline of a lesson as a figure for other sites.
@@ -117,26 +117,6 @@ pub fn printed_connections(data: ConnectionsData) -> Markup {
     PreEscaped(rendered(still_connections(data)))
 }
 
-/// A figure's data, as the page's script reads it.
-fn figure_data(setup: &Setup, lesson: &str, name: &str, text: &str, lang: Lang) -> Value {
-    let Setup { handle, store, accepts, say, ask, names, fix, is_folded, sentences, .. } = setup;
-    let said =
-        |handle: Option<_>| handle.map(|HandleId { kind, line }| json!([kind.as_text(), line]));
-    let policies = accepts.iter().flatten().map(|policy| policy.as_text());
-    json!({
-        "lang": lang, "lesson": lesson, "name": name, "text": text,
-        "handle": said(*handle), "fallback": setup.is_fallback,
-        "store": store.map(|store| store.0),
-        "accepts": policies.collect::<Vec<_>>(),
-        "say": say, "ask": ask, "names": names,
-        "folded": is_folded, "sentences": sentences,
-        "fix": fix.as_ref().map(|fix| json!({
-            "label": fix.label, "text": fix.text, "handle": said(fix.handle),
-            "marked": fix.has_own_slider,
-        })),
-    })
-}
-
 /// A timeline as text, and everything that happens in it, for readers without scripts.
 fn in_words(text: &str, lang: Lang) -> Markup {
     let timeline = parse(text).timeline;
@@ -215,13 +195,13 @@ pub fn prediction(
 ///
 /// # Errors
 /// As [`DataFile::json`].
-pub fn question(lesson: &Lesson, item: &Item, lang: Lang) -> Result<Markup, Problem> {
+pub fn question(lesson: &Lesson, item: &Item, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let (data, axis) = match item.task {
         Task::Choose(ChooseKind::Predict, _) => {
             let setup = lesson.embedded_setup(figure_name(lesson, item), &item.timeline, lang)?;
-            (prediction_data(lesson, item, &setup, lang), figure_axis(&item.timeline, setup))
+            (prediction_data(lesson, item, &setup, book, lang)?, figure_axis(&item.timeline, setup))
         }
-        _ => (quiz_data(&lesson.id, &alone(item), lang), FigureAxis::default()),
+        _ => (quiz_data(&lesson.id, &alone(item), book, lang)?, FigureAxis::default()),
     };
     let still = still(&lesson.id, &alone(item), axis, lang);
     Ok(html! {
@@ -312,6 +292,9 @@ fn still(lesson: &str, quiz: &Quiz, axis: FigureAxis, lang: Lang) -> String {
         lang,
         lesson,
         items,
+        beliefs: BTreeMap::new(),
+        figures: BTreeMap::new(),
+        home: None,
         axis,
         review: false,
         shows_text: false,
@@ -347,10 +330,10 @@ impl DataFile<'_> {
     /// When a timeline lacks what its author chose for its figure.
     pub fn json(&self, lesson: &Lesson, book: &Book, lang: Lang) -> Result<String, Problem> {
         let data = match self {
-            Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, lang),
+            Self::Quiz(quiz) => quiz_data(&lesson.id, quiz, book, lang)?,
             Self::Prediction(item) => {
                 let setup = lesson.setup(figure_name(lesson, item), &item.timeline, lang)?;
-                prediction_data(lesson, item, &placed(setup, lesson, book), lang)
+                prediction_data(lesson, item, &placed(setup, lesson, book), book, lang)?
             }
             Self::Level(filed) => level_data(&lesson.id, filed, book, lang),
         };
@@ -391,15 +374,22 @@ fn figure_name<'a>(lesson: &'a Lesson, prediction: &Item) -> &'a str {
     found.map_or("", |(name, _)| name)
 }
 
-fn prediction_data(lesson: &Lesson, item: &Item, setup: &Setup, lang: Lang) -> Value {
-    let mut data = quiz_data(&lesson.id, &alone(item), lang);
+fn prediction_data(
+    lesson: &Lesson,
+    item: &Item,
+    setup: &Setup,
+    book: &Book,
+    lang: Lang,
+) -> Result<Value, Problem> {
+    let mut data = quiz_data(&lesson.id, &alone(item), book, lang)?;
     data["figure"] = figure_data(setup, &lesson.id, &item.id, &item.timeline, lang);
     data["axis"] = json!(figure_axis(&item.timeline, setup.clone()));
-    data
+    Ok(data)
 }
 
-fn quiz_data(lesson: &str, quiz: &Quiz, lang: Lang) -> Value {
-    json!({ "lang": lang, "lesson": lesson, "quiz": quiz.in_lang(lang) })
+fn quiz_data(lesson: &str, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Value, Problem> {
+    let data = json!({ "lang": lang, "lesson": lesson, "quiz": quiz.in_lang(lang) });
+    feedback::added_to(data, &quiz.items, book, lang)
 }
 
 /// A quiz of one question.

@@ -7,7 +7,8 @@ use crate::{
         practice,
         topic::{self, Topic},
     },
-    render::{code, lang::html_lang},
+    problem::Problem,
+    render::{code, feedback, lang::html_lang},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{DAYS_MAX, ItemView, interview::missed_point};
@@ -106,16 +107,17 @@ fn points(topic: &str, lesson: &Lesson, lang: Lang) -> Markup {
 }
 
 /// All questions of all lessons and their variants, for the page to choose from.
-pub fn questions(book: &Book, lang: Lang) -> Value {
+pub fn questions(book: &Book, lang: Lang) -> Result<Value, Problem> {
     let items = book.lessons.iter().flat_map(|lesson| lesson.items());
     let items: Vec<ItemView> = items.map(|item| item.in_lang(lang)).collect();
-    json!({
+    let data = json!({
         "lang": lang,
         "lesson": "review",
         "review": true,
         "quiz": { "id": "review", "items": items },
         "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
-    })
+    });
+    feedback::added_to(data, book.lessons.iter().flat_map(Lesson::items), book, lang)
 }
 
 /// All cards in Anki's format, one per line: front, back, and the lesson as a tag.

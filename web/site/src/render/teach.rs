@@ -179,7 +179,8 @@ fn what_counts(attempts: Attempts, lang: Lang) -> &'static str {
 /// What a lesson has to embed, in the order of its prose, and then its cases.
 fn parts(lesson: &Lesson, lang: Lang) -> Vec<Embed> {
     let question = |name: String, item: &Item| {
-        let text = item.stem.in_lang(lang).replace('`', "");
+        let words = item.claim.as_ref().map_or(&item.stem, |claim| &claim.says);
+        let text = words.in_lang(lang).replace('`', "");
         let is_scored = item.kind() != Kind::Predict;
         // Long enough to tell one question from another.
         let most = match lang {

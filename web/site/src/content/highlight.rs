@@ -92,18 +92,22 @@ pub fn lines<'c>(code: &'c str, language: &str) -> Vec<(&'c str, String)> {
 
 /// The colours of all code that a level shows.
 pub fn of_level(level: &Level) -> Colours {
+    let listings = level.versions.iter().flat_map(|version| &version.listings);
+    of_listings(listings.flat_map(|listing| {
+        [&listing.code, &listing.helpers].map(|code| (code.as_str(), listing.language.as_text()))
+    }))
+}
+
+/// Takes each listing's code and language.
+pub fn of_listings<'a>(listings: impl IntoIterator<Item = (&'a str, &'a str)>) -> Colours {
     let mut colours = Colours::default();
-    let mut add = |code: &str, language: &str| {
+    for (code, language) in listings {
         for (line, letters) in lines(code, language) {
             let text = line.trim_start();
             if colours.pieces(text).is_none() {
                 colours.0.push([text.to_owned(), letters[line.len() - text.len()..].to_owned()]);
             }
         }
-    };
-    for listing in level.versions.iter().flat_map(|version| &version.listings) {
-        add(&listing.code, listing.language.as_text());
-        add(&listing.helpers, listing.language.as_text());
     }
     colours
 }

@@ -1,0 +1,87 @@
+// Scrolling, focus and links for quizzes, which show one question at a time (web/playground/src/quiz/mod.rs).
+
+import { focusOn, scrollTo } from "../page/view";
+import type { Island } from "./island";
+
+const MARGIN = 8;
+// About the height of a figure with its sentence. The figure itself is drawn only after the page has scrolled.
+const FIGURE_HEIGHT = 380;
+
+// The address of the site's pages in this language. A package may not know it.
+export function siteHome(): string | undefined {
+  const page = document.body.dataset["linkPage"];
+  return page && new URL(`${page}../`, location.href).href;
+}
+
+// `ready` resolves once quizzes may wake up.
+export function followQuizzes(isGuest: boolean, ready: Promise<unknown>): void {
+  const open = (hash: string): void => void ready.then(() => openQuestion(hash));
+  const hear = ({ target }: Event): void => {
+    if (!(target instanceof Element)) return;
+    const question = target.closest(":is(.fl-buttons, .fl-to-next) button")?.closest(".fl-question");
+    if (question && !question.closest("[data-slides]")) afterButton(question);
+    // A lesson in a frame has to stay there, since it may be reporting a score.
+    if (isGuest) target.closest(".fl-read-why a")?.setAttribute("target", "_blank");
+    // A link to the current address changes no hash.
+    if (target.closest("a")?.href === location.href) open(location.hash);
+  };
+  // Before the quiz hears of the click, and replaces the button.
+  addEventListener("click", hear, { capture: true });
+  addEventListener("hashchange", () => open(location.hash));
+  open(location.hash);
+}
+
+async function openQuestion(hash: string): Promise<void> {
+  const question = document.getElementById(hash.slice(1))?.closest<HTMLElement>(".fl-question");
+  const quiz = question?.closest<Island>("fencelab-quiz");
+  if (!question || !quiz?.querySelector(".fl-progress")) return;
+
+  await quiz.wake();
+  quiz.querySelector<HTMLElement>(`.fl-progress [value="${question.dataset["item"]}"]`)?.click();
+  setTimeout(() => {
+    scrollTo(quiz, MARGIN);
+    enter(quiz.querySelector(".fl-question:not(.fl-other-question) > .fl-title"));
+  });
+}
+
+// A slow device may draw what a button does several frames after the click.
+function afterButton(question: Element): void {
+  const pictureTop = question.querySelector(".fl-guess-picture")?.getBoundingClientRect().top;
+  const changes = new MutationObserver(() => {
+    changes.disconnect();
+    if (question.matches(".fl-other-question")) showStart(question.nextElementSibling ?? question);
+    else if (question.querySelector(".fl-feedback")) showResult(question, pictureTop);
+    else showStart(question);
+  });
+  changes.observe(question, { attributeFilter: ["class"] });
+  const feedback = question.querySelector(".fl-feedback-part");
+  if (feedback) changes.observe(feedback, { childList: true });
+}
+
+function showStart(question: Element): void {
+  const quiz = question.closest(".fl-quiz") ?? question;
+  if (quiz.getBoundingClientRect().top < 0) scrollTo(quiz, MARGIN);
+  enter(question.querySelector(".fl-title"));
+}
+
+// Keeps the reader's choice in view, and as much of what follows as fits. `pictureTop` is where a guess had its picture.
+function showResult(question: Element, pictureTop: number | undefined): void {
+  const feedback = question.querySelector<HTMLElement>(".fl-feedback-part");
+  if (!feedback) return;
+  const first = question.querySelector(".fl-choice.fl-on") ?? feedback;
+  const figureTop = question.querySelector(".fl-alive > *")?.getBoundingClientRect().top;
+  const bottom = figureTop === undefined ? feedback.getBoundingClientRect().bottom : figureTop + FIGURE_HEIGHT;
+  const covered = document.querySelector(".fl-note-grade")?.clientHeight ?? 0;
+
+  const keepsPicture = pictureTop === undefined || figureTop === undefined ? 0 : figureTop - pictureTop;
+  const least = bottom + MARGIN + covered - innerHeight;
+  const most = first.getBoundingClientRect().top - MARGIN;
+  scrollBy(0, Math.min(most, Math.max(keepsPicture, least)));
+  enter(feedback);
+}
+
+// The Tab key goes on from here.
+function enter(part: HTMLElement | null): void {
+  part?.setAttribute("tabindex", "-1");
+  focusOn(part);
+}

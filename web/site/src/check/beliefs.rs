@@ -1,0 +1,187 @@
+//! Checks what follows a wrong answer: the belief that it names, that belief's picture, and where it's explained.
+
+use crate::{
+    check::{explored::executed, links::in_the_site, report::Report},
+    content::{
+        belief::{self, Belief},
+        book::{Author, Book},
+        lesson::Lesson,
+        spot,
+    },
+};
+use fencelab_lesson::{Item, Words, words};
+use std::path::Path;
+
+/// The least number of questions for a belief, so that a missed one comes back as a new question.
+const QUESTIONS_MIN: usize = 2;
+
+/// `folder` has the lessons.
+pub fn check(book: &Book, folder: &Path, report: &mut Report) {
+    report.counts.add("beliefs", book.beliefs.len());
+    for belief in &book.beliefs {
+        let place = spot::of(&folder.join(belief::FILE), &belief.id);
+        references(belief, &place, book, report);
+        questions(belief, &place, book, report);
+    }
+    for (_, page) in book.prose() {
+        for item in page.items_and_guesses() {
+            options(item, page, book, report);
+        }
+    }
+    // Lessons may do without a list of beliefs.
+    if !book.beliefs.is_empty() {
+        topics(book, report);
+    }
+    if book.author == Author::Project {
+        order_of_lessons(book, report);
+    }
+}
+
+fn references(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
+    if !book.lessons.iter().any(|lesson| lesson.id == belief.lesson) {
+        report.problem(place, words!(zh: "它所在的课不存在", en: "its lesson does not exist"));
+    }
+    if let Some(figure) = belief.figure.as_ref().filter(|figure| book.figure(figure).is_none()) {
+        report.problem(place, no_figure(figure));
+    }
+    if let Some(file) = &belief.timeline {
+        match book.root.text(&book.root.join(file)) {
+            Ok(text) => _ = executed(&file.display().to_string(), &text, report),
+            Err(problem) => report.problems.push(problem),
+        }
+    }
+    if belief.explained_in.is_some() {
+        let paths = book.paths();
+        let broken = |lang: &_| in_the_site(&belief.address(), "", &paths, book, *lang);
+        report.problems.extend(book.langs.iter().find_map(broken).map(|why| why.at(place)));
+    }
+
+    let is_whole = belief.topic.is_some() && belief.answer.is_some() && belief.figure.is_some();
+    if book.author == Author::Project && !is_whole {
+        report.problem(
+            place,
+            words!(zh: "topic、answer和figure都要写", en: "it needs a `topic`, an `answer` and a `figure`"),
+        );
+    }
+}
+
+fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
+    let items = || book.lessons.iter().flat_map(Lesson::items);
+    let needs_option = book.author == Author::Project && !belief.retired;
+    let counts =
+        |item: &&Item| item.offers(&belief.id) || !needs_option && item.misconception == belief.id;
+    let asked = items().filter(|item| !item.is_retired).filter(counts).count();
+    if asked < QUESTIONS_MIN {
+        report.warning(
+            place,
+            words!(
+                zh: "针对这个误区的题有{asked}道，至少要{QUESTIONS_MIN}道",
+                en: "{asked} questions are after this belief, and {QUESTIONS_MIN} are needed",
+            ),
+        );
+    }
+
+    for option in &belief.stated_by {
+        let (question, id) = option.split_once('/').unwrap_or_default();
+        let view = items().find(|item| item.id == question).map(|item| item.in_lang(book.langs[0]));
+        let is_wrong = view.is_some_and(|view| {
+            view.choices.iter().any(|choice| choice.id == id && !view.is_right(choice))
+        });
+        if !is_wrong {
+            report.problem(
+                place,
+                words!(
+                    zh: "stated_by里的“{option}”不是哪道题的错误选项：写成题目id/选项id",
+                    en: "`{option}` of stated_by is no wrong option of a question: write question/option",
+                ),
+            );
+        }
+    }
+}
+
+fn options(item: &Item, page: &Lesson, book: &Book, report: &mut Report) {
+    for figure in item.figures().filter(|figure| book.figure(figure).is_none()) {
+        report.problem(spot::of(&page.file, &item.id), no_figure(figure));
+    }
+
+    let view = item.in_lang(book.langs[0]);
+    for choice in &view.choices {
+        let place = || spot::of(&page.file, &format!("{}/{}", item.id, choice.id));
+        match &choice.belief {
+            Some(id) if book.belief(id).is_none() => report.problem(place(), no_belief(id)),
+            Some(_) if view.is_right(choice) => report.problem(
+                place(),
+                words!(
+                    zh: "这是正确选项，不该带误区：删掉belief",
+                    en: "this is the right answer, so it states no misconception: take out its `belief`",
+                ),
+            ),
+            None if item.claim.is_some() && !view.is_right(choice) => report.warning(
+                place(),
+                words!(
+                    zh: "选这一项的人信了哪个误区？请写上belief",
+                    en: "what does a reader who picks this believe? Name that in `belief`",
+                ),
+            ),
+            Some(_) | None => {}
+        }
+    }
+}
+
+fn topics(book: &Book, report: &mut Report) {
+    for lesson in &book.lessons {
+        for item in lesson.items().filter(|item| book.belief(&item.misconception).is_none()) {
+            report.warning(spot::of(&lesson.file, &item.id), no_belief(&item.misconception));
+        }
+    }
+}
+
+/// A question asks about what its lesson or an earlier one has taught. New readers meet no retired belief.
+fn order_of_lessons(book: &Book, report: &mut Report) {
+    for lesson in &book.lessons {
+        for item in lesson.items() {
+            let Some(Belief { id, lesson: taught_in, .. }) = book.belief(&item.misconception)
+            else {
+                continue;
+            };
+            if *taught_in > lesson.id {
+                report.problem(
+                    spot::of(&lesson.file, &item.id),
+                    words!(
+                        zh: "“{id}”要到{taught_in}才讲：换一个已经讲过的误区",
+                        en: "`{id}` isn't taught until {taught_in}: name a misconception that has been",
+                    ),
+                );
+            }
+        }
+
+        let guesses = lesson.predictions.values();
+        let guesses = guesses.filter(|guess| !lesson.former_predictions.contains(&guess.id));
+        for item in lesson.asked().chain(guesses) {
+            let mut retired = book.beliefs.iter().filter(|belief| belief.retired);
+            if item.is_retired || retired.any(|belief| item.offers(&belief.id)) {
+                report.problem(
+                    spot::of(&lesson.file, &item.id),
+                    words!(
+                        zh: "这道题或它的误区已经停用：请从页面上拿掉",
+                        en: "this question, or a belief in it, is retired: take it off the page",
+                    ),
+                );
+            }
+        }
+    }
+}
+
+fn no_belief(id: &str) -> Words {
+    words!(
+        zh: "misconceptions.toml里没有“{id}”：写一个那里有的",
+        en: "there is no belief `{id}` in misconceptions.toml: name one that is there",
+    )
+}
+
+fn no_figure(figure: &str) -> Words {
+    words!(
+        zh: "没有“{figure}”这张图：写[timelines]或[connections]里的名字，别的课的图写成“文件夹/名字”",
+        en: "there is no figure `{figure}`: write a name from [timelines] or [connections], or FOLDER/NAME for another lesson's",
+    )
+}

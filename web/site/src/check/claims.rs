@@ -1,0 +1,185 @@
+//! Executes the key of each colleague's claim. A claim is wrong if its harm can happen, and right if no order has it.
+
+use crate::{
+    check::report::Report,
+    content::{book::Book, connections::unreadable, folder::Folder, lesson::Lesson, spot},
+    problem::Problem,
+};
+use fencelab::{
+    explore::{
+        self, Answer, Options,
+        game::{Game, Stake},
+    },
+    program::Document,
+    timeline::Severity,
+};
+use fencelab_lesson::{MARKED_RIGHT, Proof, Words, holds, level, words};
+use fencelab_sql::{Exercise, Settings, Sqlite};
+use std::{ops::ControlFlow, path::Path};
+
+pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
+    let path = lesson.file.with_file_name("");
+    let folder = Folder { path, root: &book.root, langs: &book.langs };
+    for item in lesson.items() {
+        let Some(claim) = &item.claim else { continue };
+        report.counts.add("claims", 1);
+        let place = |name: &str| spot::of(&lesson.file, &format!("{}/{name}", item.id));
+
+        let file = folder.path(&claim.proof.file);
+        let is_true = match (Trial { proof: &claim.proof, file: &file, place: &place }).run() {
+            Ok(is_true) => is_true,
+            Err(problem) => {
+                report.problems.push(problem);
+                continue;
+            }
+        };
+        for key in item.choices().iter().filter(|choice| choice.claim == MARKED_RIGHT) {
+            if key.agrees != Some(is_true) {
+                report.problem(place(&key.id), contradiction(&claim.proof, is_true));
+            }
+        }
+        if claim.figure.is_none() {
+            report.warning(
+                spot::of(&lesson.file, &item.id),
+                words!(
+                    zh: "答完以后没有图可看：在figure里写[timelines]或[connections]里的名字",
+                    en: "no picture follows the answer: set `figure` to a name from [timelines] or [connections]",
+                ),
+            );
+        }
+    }
+}
+
+fn contradiction(proof: &Proof, is_true: bool) -> Words {
+    let file = &proof.file;
+    let command = command(proof);
+    if is_true {
+        words!(
+            zh: "标为正确的选项说同事错了，可{file}在任何顺序下都不出这个问题：改答案，或者改proof。可以用{command}查看",
+            en: "the answer that's marked as right says no, but no order of {file} does that harm: change the key or the proof. See `{command}`",
+        )
+    } else {
+        words!(
+            zh: "标为正确的选项说同事是对的，可{file}有一种顺序会出问题：改答案，或者改proof。可以用{command}查看",
+            en: "the answer that's marked as right says yes, but an order of {file} does that harm: change the key or the proof. See `{command}`",
+        )
+    }
+}
+
+fn command(proof: &Proof) -> String {
+    format!("fencelab {} {}", if proof.is_sql { "sql" } else { "explore" }, proof.file)
+}
+
+/// A proof, and where to report what's wrong with it.
+struct Trial<'a> {
+    proof: &'a Proof,
+    file: &'a Path,
+    /// The place of a field of its question.
+    place: &'a dyn Fn(&str) -> String,
+}
+
+impl Trial<'_> {
+    /// Whether the claim is true.
+    fn run(&self) -> Result<bool, Problem> {
+        let answer = if self.proof.is_sql { self.check_sql()? } else { self.explore()? };
+        let command = command(self.proof);
+        match answer {
+            Answer::Safe => Ok(true),
+            Answer::Broken => Ok(false),
+            Answer::Stopped | Answer::NothingToBreak => Err(self.at(
+                "proof",
+                words!(
+                    zh: "这个proof既没找到问题，也没能证明安全：请用{command}查看原因",
+                    en: "this proof neither finds the harm nor rules it out: `{command}` says why",
+                ),
+            )),
+        }
+    }
+
+    fn at(&self, field: &str, message: Words) -> Problem {
+        Problem::new(message).at((self.place)(field))
+    }
+
+    fn check_sql(&self) -> Result<Answer, Problem> {
+        if self.proof.property.is_some() {
+            let message = words!(
+                zh: "SQL脚本以自己的结论为准：删掉property，把不该出现的数据写在-- never下面",
+                en: "an SQL script's own verdict decides: take out `property`, and name the harm under `-- never`",
+            );
+            return Err(self.at("property", message));
+        }
+        let Some(mut settings) = Settings::default().with_one_fault(&self.proof.faults) else {
+            let message = words!(
+                zh: "SQL脚本的faults只能是\"crash\"和\"reply-lost\"",
+                en: "an SQL script's faults are \"crash\" and \"reply-lost\"",
+            );
+            return Err(self.at("faults", message));
+        };
+        settings.short_pauses = self.proof.short_pauses;
+
+        let checked = Exercise::parse(&self.proof.text).and_then(|exercise| {
+            fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
+        });
+        checked.map(|report| report.answer).map_err(|mistake| unreadable(&mistake, self.file))
+    }
+
+    fn explore(&self) -> Result<Answer, Problem> {
+        let Proof { text, property, short_pauses, faults, .. } = self.proof;
+        let document = Document::parse(text);
+        let mut diagnostics = document.diagnostics.iter();
+        if let Some(error) = diagnostics.find(|found| found.severity == Severity::Error) {
+            let message =
+                Words::of(|lang| format!("{}: {}", error.message(lang), error.help(lang)));
+            return Err(Problem::new(message).at(format!(
+                "{}:{}",
+                self.file.display(),
+                error.line + 1
+            )));
+        }
+        let terms = level::terms(property.as_deref(), *short_pauses, faults)
+            .map_err(|mistake| self.at(&mistake.path, mistake.message))?;
+        if terms.stake == Stake::Goals && document.parsed.goals().is_empty() {
+            let message = words!(
+                zh: "同事说不会出什么问题？写上property，例如\"acknowledged-write-lost\"，或者在proof里写目标（always……）",
+                en: "which harm does the colleague deny? Add a `property`, such as \"acknowledged-write-lost\", or a goal in the proof (`always …`)",
+            );
+            return Err(self.at("proof", message));
+        }
+
+        let stake = terms.stake;
+        if let Some(program) = Game::new(text, terms) {
+            return Ok(program.answer());
+        }
+        if stake == Stake::ForeignRelease || !faults.is_empty() {
+            let message = words!(
+                zh: "用faults或foreign-release时，proof要写成程序（worker A, B:），不能是时间线",
+                en: "with `faults` or `foreign-release`, the proof has to be a program (`worker A, B:`), and not a timeline",
+            );
+            return Err(self.at("proof", message));
+        }
+        Ok(self.explore_timeline(&document, stake))
+    }
+
+    fn explore_timeline(&self, document: &Document, stake: Stake) -> Answer {
+        let options = Options { short_pauses: self.proof.short_pauses, ..Options::default() };
+        let report = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+        let Stake::Property(property) = stake else {
+            return report.map_or(Answer::Stopped, |report| report.answer);
+        };
+        if holds(&self.proof.text, &format!("expect {} violated", property.as_text())) == Ok(true) {
+            return Answer::Broken;
+        }
+        let Some(report) = report else { return Answer::Stopped };
+
+        let mut findings = report.broken.iter().chain(&report.harm).chain(&report.possible);
+        if findings.any(|finding| finding.problem == explore::Problem::Property(property)) {
+            return Answer::Broken;
+        }
+        match report.answer {
+            // The claim doesn't deny the harm that was found.
+            Answer::Broken if report.complete => Answer::Safe,
+            Answer::Broken => Answer::Stopped,
+            other => other,
+        }
+    }
+}
