@@ -1,0 +1,9 @@
+lock  L  lease 10s  tokens from 41
+store S = "100"  accepts token > seen
+
+worker A:
+  acquire
+  write -30
+  if unanswered: retry
+
+always S >= 70

@@ -1,0 +1,9 @@
+lock  L  lease 10s
+store S  accepts any
+
+0s   A acquire
+2s   A pause 18s
+3s   A write "price 90"
+6s   L failover
+11s  B acquire
+14s  B write "price 95"
