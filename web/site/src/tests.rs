@@ -2,6 +2,7 @@
 
 mod attachments;
 mod cases;
+mod claims;
 mod copies;
 mod covered;
 mod embeds;

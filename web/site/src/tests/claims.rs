@@ -1,0 +1,150 @@
+//! An author's claims and beliefs, starting from the manual's example.
+
+use super::{built, put, scratch, told};
+use serde_json::Value;
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+const HEAD: &str =
+    "title = 't'\ndescription = 'd'\ntimelines.renewed = 'renewed.tl'\n[[quiz]]\nid = 'check'\n";
+const PROOF: &str = "proof = \"renewed.tl\"\nproperty = \"acknowledged-write-lost\"";
+
+const STOCK: &str = "CREATE TABLE stock (n int NOT NULL);\nINSERT INTO stock VALUES (1);\n\
+    -- no lock\n-- worker A\n-- worker B\nUPDATE stock SET n = n - 1 WHERE n >= 1;\n\
+    -- never\nSELECT n FROM stock WHERE n < 0;\n";
+const UNLOCK: &str = "lock L lease 10s\nstore S\nworker A, B:\n  acquire\n  write +1\n  release\n";
+
+/// The manual's timeline, question and belief.
+fn manual() -> [String; 3] {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/claims.md");
+    let text = fs::read_to_string(file).expect("the manual");
+    let blocks = text.split("```").skip(1).step_by(2);
+    let blocks: Vec<_> = blocks.map(|block| block.trim_start_matches("toml").to_owned()).collect();
+    blocks.try_into().expect("three blocks")
+}
+
+fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
+    let [timeline, mut question, _] = manual();
+    for (piece, by) in changes {
+        assert!(question.contains(piece), "{piece}");
+        question = question.replace(piece, by);
+    }
+    let folder = scratch(name);
+    for (file, text) in [
+        ("lesson.toml", format!("{HEAD}{question}")),
+        ("en.md", "## Why not renew? {#why}\n\n{{quiz check}}\n".to_owned()),
+        ("lucky.tl", timeline.replace("pause 15s", "pause 1s")),
+        ("fenced.tl", timeline.replace("any", "token > seen")),
+        ("alone.tl", "lock L\nstore S\n0s A acquire\n1s A write \"a\"\n".to_owned()),
+        ("typo.tl", "lock L\n0s A frobnicate\n".to_owned()),
+        ("renewed.tl", timeline),
+        ("stock.sql", STOCK.to_owned()),
+        ("oversold.sql", STOCK.replace(" WHERE n >= 1", "")),
+        ("unlock.tl", UNLOCK.to_owned()),
+        ("delete.tl", UNLOCK.replace("release", "release unchecked")),
+    ] {
+        put(&folder.join("lessons/01-first").join(file), text);
+    }
+    folder
+}
+
+fn problems(name: &str, changes: &[(&str, &str)]) -> String {
+    let folder = lessons(name, changes);
+    let problems = told(&folder);
+    fs::remove_dir_all(folder).expect("removed");
+    problems
+}
+
+#[test]
+fn every_order_of_the_proof_decides_the_key() {
+    let lost = "property = 'acknowledged-write-lost'";
+    let foreign = "property = 'foreign-release'";
+    for (file, harm, is_true) in [
+        ("renewed.tl", lost, false),
+        ("lucky.tl", lost, false),
+        ("fenced.tl", lost, true),
+        ("fenced.tl", "property = 'non-holder-write-accepted'", false),
+        ("unlock.tl", foreign, true),
+        ("delete.tl", foreign, false),
+        ("stock.sql", "", true),
+        ("oversold.sql", "", false),
+    ] {
+        let proof = format!("proof = '{file}'\n{harm}");
+        for (verdict, agrees) in [("\"yes\"", true), ("\"no\"", false)] {
+            let found = problems("key", &[(PROOF, &proof), ("\"no\"", verdict)]);
+            if agrees == is_true {
+                assert_eq!(found, "", "{proof}");
+            } else {
+                let error = "lesson.toml:32 (just-renewed/late): the answer that's marked as right says";
+                assert!(found.contains(error), "{proof}: {found}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_mistake_in_a_claim_is_named() {
+    for (piece, by, error) in [
+        ("renewed.tl", "alone.tl", "neither finds the harm nor rules it out"),
+        ("renewed.tl", "typo.tl", "typo.tl:2"),
+        ("renewed.tl", "stock.sql", "take out `property`"),
+        ("acknowledged-write-lost", "lost", "(just-renewed/property): there is no `lost`"),
+        ("acknowledged-write-lost", "foreign-release", "has to be a program"),
+        ("property =", "# property =", "which harm does the colleague deny?"),
+        ("says =", "# says =", "kind claim needs `says`"),
+        ("\"yes\"", "\"maybe\"", "(just-renewed/fresh): does this choice agree"),
+        ("right = true", "", "mark exactly one"),
+        ("right = true", "right = true\nbelief = 'uuid'", "this is the right answer"),
+        ("belief = \"renew-first\"", "belief = 'other'", "there is no belief `other`"),
+        ("figure = \"renewed\"", "figure = 'other'", "there is no figure `01-first/other`"),
+    ] {
+        let found = problems("mistake", &[(piece, by)]);
+        assert!(found.contains(error), "{error}: {found}");
+    }
+}
+
+fn quiz_data(folder: &Path) -> Value {
+    serde_json::from_str(&built(folder)["en/01-first/quiz-check.json"]).expect("JSON")
+}
+
+#[test]
+fn the_page_has_the_claim_but_no_picture() {
+    let site = built(&lessons("page", &[]));
+    for page in ["en/01-first/index.html", "en/embed/01-first/just-renewed/index.html"] {
+        let (_, rest) = site[page].split_once("data-item=\"just-renewed\"").expect("the question");
+        let (form, _) = rest.split_once("</form>").expect("its end");
+        for part in ["pseudocode", "just renewed, so this never", "<b>Yes. </b>", "data-kind=\"choice\""] {
+            assert!(form.contains(part), "{part}: {form}");
+        }
+        assert!(!form.contains("<svg") && !form.contains("A pause fits"), "{form}");
+    }
+}
+
+#[test]
+fn a_borrowed_belief_brings_its_picture_but_no_dead_link() {
+    let data = quiz_data(&lessons("borrowed", &[("write.\"\nfigure = \"renewed\"", "write.\"")]));
+    let belief = &data["beliefs"]["renew-first"];
+    let figure = &data["figures"][belief["figure"].as_str().expect("a name")];
+    assert!(figure["timeline"].as_str().expect("a timeline").contains("\"ask\":\"\""));
+    assert!(belief["section"].is_null());
+}
+
+#[test]
+fn an_own_belief_comes_first_and_can_list_its_options() {
+    let folder = lessons("own", &[("belief = \"renew-first\"\n", "")]);
+    let [.., belief] = manual();
+    let more = "stated_by = ['just-renewed/fresh']\nexplained_in = '01-first#why'\n";
+    put(&folder.join("lessons/misconceptions.toml"), belief + more);
+
+    let data = quiz_data(&folder);
+    let belief = &data["beliefs"]["renew-first"];
+    assert_eq!(belief["belief"], "I've just renewed, so I'm safe");
+    assert_eq!(belief["section"]["address"], "01-first/#why");
+    assert_eq!(belief["section"]["title"], "Why not renew?");
+    let choices = data["quiz"]["items"][0]["choices"].as_array().expect("choices");
+    for choice in choices {
+        assert_eq!(choice["belief"] == "renew-first", choice["id"] == "fresh");
+    }
+}
