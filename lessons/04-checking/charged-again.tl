@@ -2,7 +2,7 @@ lock  L  lease 10s  tokens from 41
 store S = "100"  accepts token > seen
 
 0s   A acquire
-1s   A write -30 task order-7 reply lost
+2s   A write -30 task order-7 reply lost
 5s   A retry
 7s   A release
 9s   A acquire
