@@ -197,7 +197,7 @@ impl Facts<'_> {
                 tell!(self, zh: "{name}只接受高于水位的令牌。", en: "{name} accepts only tokens above its watermark.")
             }
             Policy::GreaterOrEqual => {
-                tell!(self, zh: "{name}拒绝低于水位的令牌。", en: "{name} rejects tokens below its watermark.")
+                tell!(self, zh: "{name}接受等于或高于水位的令牌。", en: "{name} accepts tokens at or above its watermark.")
             }
             Policy::Operation => {
                 tell!(self, zh: "{name}先比令牌，令牌相同再比操作编号。", en: "{name} compares tokens, and operation numbers if those are equal.")

@@ -5,7 +5,7 @@ import type { Island } from "./island";
 
 const MARGIN = 8;
 // About the height of a figure with its sentence. The figure itself is drawn only after the page has scrolled.
-const FIGURE_HEIGHT = 380;
+const FIGURE_HEIGHT = 460;
 
 // The address of the site's pages in this language. A package may not know it.
 export function siteHome(): string | undefined {

@@ -29,7 +29,9 @@ fn choice(
         <label key={choice.id.clone()} class={classes!("fl-choice", picked.then_some("fl-on"))}>
             <input type="radio" name={format!("{}-{}", props.data.lesson, props.item().id)}
                 value={choice.id.clone()} checked={picked} {onchange} />
-            <strong class="fl-mark-of-choice">{ if picked && answer.checked { mark(props, choice) } else { "" } }</strong>
+            <span class="fl-mark-of-choice">
+                if picked && answer.checked { <strong>{ mark(props, choice) }</strong>{ props.say(Word::YouSaid) } }
+            </span>
             <span class="fl-choice-text">{ text(props, choice) }</span>
             { each(setting::of_choice(choice).into_iter()) }
         </label>
@@ -44,5 +46,15 @@ pub fn text(props: &QuestionProps, choice: &ChoiceView) -> Html {
 
 /// "Right" or "not quite".
 pub fn mark(props: &QuestionProps, choice: &ChoiceView) -> &'static str {
-    props.say(if props.item.is_right(choice) { Word::Right } else { Word::Wrong })
+    if props.item.is_right(choice) {
+        return props.say(Word::Right);
+    }
+    let has_right_verdict =
+        choice.agrees.is_some() && key(props).is_some_and(|key| key.agrees == choice.agrees);
+    props.say(if has_right_verdict { Word::WrongReason } else { Word::Wrong })
+}
+
+/// The right answer.
+pub fn key(props: &QuestionProps) -> Option<&ChoiceView> {
+    props.item.choices.iter().find(|choice| props.item.is_right(choice))
 }

@@ -1,7 +1,12 @@
 //! What follows a chosen answer, in a question, a guess or the review: its belief, one picture, and one link.
 
 use super::{
-    answer::Answer, choose, picture::QuestionPicture, question::QuestionProps, shown, words::Word,
+    answer::Answer,
+    choose::{self, key},
+    picture::QuestionPicture,
+    question::QuestionProps,
+    shown,
+    words::Word,
 };
 use crate::ui::spans::with_code;
 use fencelab_lesson::{ChoiceView, Kind, feedback::BeliefView};
@@ -66,10 +71,6 @@ pub fn picture_and_link(props: &QuestionProps, answer: &Answer) -> Html {
 
 fn paragraph(text: &str) -> Option<Html> {
     (!text.is_empty()).then(|| html! { <p>{ with_code(text) }</p> })
-}
-
-fn key(props: &QuestionProps) -> Option<&ChoiceView> {
-    props.item.choices.iter().find(|choice| props.item.is_right(choice))
 }
 
 fn stated_belief<'a>(props: &'a QuestionProps, choice: &ChoiceView) -> Option<&'a BeliefView> {

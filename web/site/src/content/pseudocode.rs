@@ -1,6 +1,6 @@
 //! Decides whether a claim's listing is the SQL that its proof runs. Anything else is marked as pseudocode.
 
-use fencelab_sql_lexer::Lexer;
+use fencelab_sql_lexer::{Kind, Lexer};
 
 /// Whether the listing's statements stand in the script, whole and with none between them. Comments and spacing
 /// don't matter.
@@ -17,8 +17,10 @@ fn statements(sql: &str) -> Option<Vec<Vec<String>>> {
     lexer.skip_space().ok()?;
     while !lexer.rest().is_empty() {
         let before = lexer.rest();
-        lexer.token().ok()?;
-        tokens.push(String::from_iter(lexer.taken_since(before)));
+        let (kind, _) = lexer.token().ok()?;
+        if kind != Kind::Comment {
+            tokens.push(String::from_iter(lexer.taken_since(before)));
+        }
         lexer.skip_space().ok()?;
     }
 

@@ -77,7 +77,8 @@ fn every_order_of_the_proof_decides_the_key() {
             if agrees == is_true {
                 assert_eq!(found, "", "{proof}");
             } else {
-                let error = "lesson.toml:32 (just-renewed/late): the answer that's marked as right says";
+                let error =
+                    "lesson.toml:32 (just-renewed/late): the answer that's marked as right says";
                 assert!(found.contains(error), "{proof}: {found}");
             }
         }
@@ -115,7 +116,9 @@ fn the_page_has_the_claim_but_no_picture() {
     for page in ["en/01-first/index.html", "en/embed/01-first/just-renewed/index.html"] {
         let (_, rest) = site[page].split_once("data-item=\"just-renewed\"").expect("the question");
         let (form, _) = rest.split_once("</form>").expect("its end");
-        for part in ["pseudocode", "just renewed, so this never", "<b>Yes. </b>", "data-kind=\"choice\""] {
+        for part in
+            ["pseudocode", "just renewed, so this never", "<b>Yes. </b>", "data-kind=\"choice\""]
+        {
             assert!(form.contains(part), "{part}: {form}");
         }
         assert!(!form.contains("<svg") && !form.contains("A pause fits"), "{form}");
