@@ -167,6 +167,11 @@ for (const [where, use] of lazyParts) {
   if (at) void painted.then(() => use(at));
 }
 
+// A frame does this itself, before it replaces the storage. The script arrives long before a quiz's module.
+if (!isGuest && document.querySelector("fencelab-quiz")) {
+  void painted.then(() => import("./course/earlier-quiz")).then((part) => part.markAnswers(), console.error);
+}
+
 // Last, so that nothing visible waits for it. A page in a frame doesn't store the site.
 if (!isGuest && "serviceWorker" in navigator) {
   void calm.then(() => {

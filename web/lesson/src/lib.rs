@@ -16,6 +16,7 @@ mod hint;
 pub mod interview;
 pub mod level;
 mod lines;
+pub mod memory;
 mod names;
 mod phrases;
 mod quiz;
@@ -40,7 +41,7 @@ pub use phrases::phrases;
 pub use quiz::{
     Change, ChangeKind, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Step, Task,
 };
-pub use review::{Card, DAYS_MAX, in_turn, review};
+pub use review::{Card, DAYS_MAX};
 pub use setting::has_tokens;
 pub use view::{ChoiceView, ItemView, Kind, QuizView, StepView};
 pub use words::{Words, code_spans};

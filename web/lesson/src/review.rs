@@ -31,6 +31,11 @@ impl Card {
         let latest = now.saturating_add(DAYS_MAX * MINUTES_OF_A_DAY);
         self.due <= now || self.due > latest
     }
+
+    /// The card with the lowest rank is asked first.
+    pub(crate) fn rank(self) -> (bool, u32) {
+        (!self.sure_and_wrong, self.due)
+    }
 }
 
 /// Updates the card of a question after an answer.
@@ -60,7 +65,7 @@ pub fn review(before: Option<Card>, is_right: bool, is_guess: bool, now: u32) ->
 #[must_use]
 pub fn in_turn(cards: &[Card], now: u32) -> Vec<usize> {
     let mut due: Vec<usize> = (0..cards.len()).filter(|place| cards[*place].is_due(now)).collect();
-    due.sort_by_key(|place| (!cards[*place].sure_and_wrong, cards[*place].due));
+    due.sort_by_key(|place| cards[*place].rank());
     due
 }
 

@@ -14,6 +14,8 @@ const WORDS = {
     goOn: (number: number) => `继续第${number}课 →`,
     left: "这一课还差：",
     comma: "、",
+    question: (start: string) => `题目“${start}”`,
+    quotedSigns: 20,
     review: (title: string) => `评审“${title}”`,
     write: (title: string) => `给“${title}”写SQL`,
   },
@@ -31,6 +33,8 @@ const WORDS = {
     goOn: (number: number) => `Continue with lesson ${number} →`,
     left: "Left in this lesson: ",
     comma: ", ",
+    question: (start: string) => `Question “${start}”`,
+    quotedSigns: 44,
     review: (title: string) => `Review “${title}”`,
     write: (title: string) => `Write the SQL for “${title}”`,
   },
@@ -63,22 +67,34 @@ function markBar(lessons: Standing[], words: Words): void {
 // At the end of a lesson that was begun.
 function listWhatIsLeft({ done, left }: Standing, words: Words): void {
   document.querySelector(".still-to-do")?.remove();
-  if (done === 0 || left.length === 0) return;
+  // An attempt in a frame may have other questions than the lesson has today.
+  const targets = left.flatMap((anchor) => document.getElementById(anchor) ?? []);
+  if (done === 0 || targets.length === 0) return;
   const list = make("div", "still-to-do", words.left);
-  for (const [place, anchor] of left.entries()) {
-    const link = make("a", "", nameOfTask(anchor, words));
-    link.setAttribute("href", `#${anchor}`);
+  for (const [place, target] of targets.entries()) {
+    const link = make("a", "", nameOfTask(target, words));
+    link.setAttribute("href", `#${target.id}`);
     list.append(place === 0 ? "" : words.comma, link);
   }
   document.querySelector("nav.steps")?.before(list);
 }
 
-function nameOfTask(anchor: string, words: Words): string {
-  const target = document.getElementById(anchor);
-  const level = target?.querySelector(".fl-level");
-  if (!level) return target?.closest(".fl-question")?.querySelector(".fl-title")?.textContent ?? "";
+function nameOfTask(target: HTMLElement, words: Words): string {
+  const level = target.querySelector(".fl-level");
+  if (!level) {
+    // Titles repeat, and stems often begin alike. What a colleague says tells claims apart.
+    const quoted = target.closest(".fl-question")?.querySelector(".fl-says") ?? target;
+    return words.question(startOf(quoted.textContent, words.quotedSigns));
+  }
   const title = level.getAttribute("aria-label") ?? "";
   return level.matches(".fl-challenge") ? words.write(title) : words.review(title);
+}
+
+// Without quotation marks, and without half a word at its end.
+function startOf(text: string, signs: number): string {
+  const plain = text.replaceAll(/[“”]/g, "").trim();
+  if (plain.length <= signs) return plain;
+  return `${plain.slice(0, signs).replace(/[\s\p{P}]*[\w']*$/u, "")}…`;
 }
 
 function markFrontPage(list: HTMLElement, lessons: Standing[], words: Words): void {

@@ -1,6 +1,7 @@
 // How far the reader has come in the course, from what is stored. web/site/src/render/course.rs writes what a lesson asks for.
 
 import { all, levelProgress, PREFIX } from "../page/kept";
+import { hasDoneEarlierQuiz } from "./earlier-quiz";
 
 export interface Standing {
   element: HTMLElement;
@@ -24,11 +25,15 @@ export function standings(course: Element): Standing[] {
   const kept = new Map(all());
   return [...course.querySelectorAll<HTMLElement>("[data-lesson]")].map((element, place) => {
     const id = element.dataset["lesson"] ?? "";
-    const [items, levels] = [wordsIn(element.dataset["items"]), wordsIn(element.dataset["levels"])];
-    const unanswered = items.filter((item) => !kept.has(`${PREFIX}${id}:quiz:${item}`));
+    const items = wordsIn(element.dataset["items"]);
+    const levels = wordsIn(element.dataset["levels"]);
+    // The one question of the earlier quiz stands for all of today's.
+    const isEarlier = hasDoneEarlierQuiz(id);
+    const questions = isEarlier ? 1 : items.length;
+    const unanswered = isEarlier ? [] : items.filter((item) => !kept.has(`${PREFIX}${id}:quiz:${item}`));
     const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
     const left = [...unanswered.map((item) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
-    const tasks = items.length + levels.length;
+    const tasks = questions + levels.length;
     return {
       element,
       id,
@@ -36,7 +41,7 @@ export function standings(course: Element): Standing[] {
       done: tasks - left.length,
       tasks,
       left,
-      hasAnswers: unanswered.length < items.length,
+      hasAnswers: unanswered.length < questions,
     };
   });
 }

@@ -1,7 +1,7 @@
-// A round of practice: a few questions about what the reader got wrong, with other numbers than in the round before.
+// A round of practice, with other numbers than in the round before. The quiz chooses the questions
+// (web/lesson/src/memory/next.rs).
 
 import type { Island } from "../islands/island";
-import { cards } from "../page/kept";
 
 interface Item {
   id: string;
@@ -14,7 +14,6 @@ interface Questions {
   variants: Item[];
 }
 
-const QUESTIONS_MAX = 5;
 const KEY = "fencelab:round";
 let rounds = 0;
 
@@ -24,7 +23,7 @@ export async function practice(): Promise<void> {
   if (!answer.ok) throw new Error(`review.json: ${answer.status}`);
   const { variants, quiz, ...props } = (await answer.json()) as Questions;
   const round = nextRound();
-  const items = beliefs(quiz.items, round).map((belief) => question(belief, { variants, quiz }, round));
+  const items = quiz.items.map((item) => variantOf(item, variants, round));
   const old = document.querySelector<Island>("fencelab-quiz.review");
   if (!old) return;
   const island = document.createElement("fencelab-quiz") as Island;
@@ -46,26 +45,8 @@ function nextRound(): number {
   return rounds;
 }
 
-// Those that the reader holds, confident mistakes first. Without any, those not tried yet; after that, all take turns.
-function beliefs(items: Item[], round: number): string[] {
-  const [kept, all] = [cards(), [...new Set(items.map((it) => it.misconception))]];
-  const held = [...kept].filter(([id, card]) => all.includes(id) && !card.isKnown);
-  held.sort(([, one], [, other]) => Number(other.wasCertain) - Number(one.wasCertain) || one.due - other.due);
-  const start = (round * QUESTIONS_MAX) % all.length;
-  const lists = [
-    held.map(([id]) => id),
-    all.filter((id) => !kept.has(id)),
-    [...all.slice(start), ...all.slice(0, start)],
-  ];
-  return lists.find((it) => it.length > 0)?.slice(0, QUESTIONS_MAX) ?? [];
-}
-
-// The question after the one that was answered last. Those without variants are asked only if there are no others.
-function question(belief: string, { variants, quiz }: Questions, round: number): Item | undefined {
-  const pools = [variants, quiz.items].map((items) => items.filter((it) => it.misconception === belief));
-  const pool = pools.find((it) => it.length > 0) ?? [];
-  const ids = [...new Set(pool.map((it) => it.id))];
-  const next = ids[(ids.indexOf(cards().get(belief)?.last ?? "") + 1) % ids.length];
-  const its = pool.filter((it) => it.id === next);
-  return its[round % its.length];
+// A question without variants, such as a claim, is asked as it's written.
+function variantOf(item: Item, variants: Item[], round: number): Item {
+  const own = variants.filter(({ id, misconception }) => id === item.id && misconception === item.misconception);
+  return own[round % own.length] ?? item;
 }

@@ -2,6 +2,7 @@
 
 import { all, due, keepAll, PREFIX, type Entry } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
+import { missingMarks } from "./earlier-quiz";
 
 interface Words {
   out: string;
@@ -189,7 +190,10 @@ function save(text: string): void {
 }
 
 async function read(file: File): Promise<Entry[] | undefined> {
-  return file.size > SIZE_MAX ? undefined : entries(await file.text());
+  const found = file.size > SIZE_MAX ? undefined : entries(await file.text());
+  if (!found) return undefined;
+  const inFile = new Map(found);
+  return [...found, ...missingMarks((key) => inFile.get(key))];
 }
 
 // Reads a file from anywhere. It's accepted only if every entry belongs to this site and has the

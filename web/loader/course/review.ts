@@ -30,13 +30,14 @@ export function open(at: HTMLElement, tools: Tools): void {
   const show = (): void => {
     const kept = cards();
     for (const idea of ideas) {
+      if ("retired" in idea.dataset) idea.hidden = !kept.has(idea.dataset["belief"] ?? "");
       nameBelief(idea, kept);
       quoteMissedPoint(idea, kept);
     }
     const fill = (list: string, isKnown: boolean | undefined): number => {
       const its = ideas.filter((it) => kept.get(it.dataset["belief"] ?? "")?.isKnown === isKnown);
       at.querySelector(`[data-ideas=${list}] ul`)?.append(...its);
-      return its.length;
+      return its.filter((idea) => !idea.hidden).length;
     };
     const [known, held, left] = [fill("known", true), fill("held", false), fill("new", undefined)];
     if (known + held > 0)
@@ -61,13 +62,16 @@ export function open(at: HTMLElement, tools: Tools): void {
   show();
 }
 
-// A wrong answer can have many reasons, so a belief is named only if the chosen option states it.
+// A wrong answer can have many reasons, so a belief is named only if a chosen option states it.
 function nameBelief(idea: HTMLElement, kept: ReturnType<typeof cards>): void {
   const belief = idea.querySelector<HTMLElement>("[data-stated-by]");
   if (!belief) return;
   const card = kept.get(idea.dataset["belief"] ?? "");
   const options = belief.dataset["statedBy"]?.split(" ") ?? [];
-  belief.hidden = !card || !options.includes(`${card.last}/${card.option}`);
+  const isNamed = card?.picks.some((pick) => options.includes(pick)) ?? false;
+  belief.hidden = !isNamed;
+  // The link to the section that explains it takes the place of the link to the lesson.
+  for (const link of idea.querySelectorAll("a")) link.hidden = link.matches("[data-explains]") !== isNamed;
 }
 
 function quoteMissedPoint(idea: HTMLElement, kept: ReturnType<typeof cards>): void {

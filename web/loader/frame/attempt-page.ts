@@ -9,6 +9,8 @@ const ADDED_LATER: Record<Lang, string> = {
   en: "This part was added to the lesson after you began, so it isn't in your attempt.",
 };
 
+const TRY_UNSCORED: Record<Lang, string> = { zh: "做做看，不计分", en: "Try it without a score" };
+
 const FURTHER_DOWN: Record<Lang, string> = {
   zh: "本次作答保留你开始时的题目顺序，所以这道题在后面。",
   en: "Your attempt keeps the order that it began with, so this question is further down.",
@@ -23,6 +25,9 @@ interface Source {
 interface QuizFile {
   lesson: string;
   quiz: { items: { id: string }[] };
+  figures?: object;
+  beliefs?: object;
+  topics: { id: string }[];
 }
 
 // It lists what the lesson has but doesn't show. web/site/src/render/island.rs writes it.
@@ -69,8 +74,29 @@ function keepOrder(asked: string[], tools: Tools): void {
   }
 }
 
-// Has the page show these questions and no others. Spare ones join its last quiz.
+// The questions that the page was last arranged for, and how to take that back.
+let arranged: { asked: string; undo: () => void } | undefined;
+
+// Has the page show these questions and no others. A host's attempt may follow the one that the browser has kept.
 export function showQuestions(asked: string[], tools: Tools): void {
+  if (asked.join() === (arranged?.asked ?? pageQuestions().current.join())) return;
+  arranged?.undo();
+
+  const parts = (): Element[] => [...document.querySelectorAll(`${SCORED}, .fl-note-later`)];
+  const before = parts();
+  const places = scoredIslands().map((island) => ({ island, marker: document.createComment("") }));
+  for (const { island, marker } of places) island.before(marker);
+  arrange(asked, tools);
+
+  const undo = (): void => {
+    for (const part of parts()) if (!before.includes(part)) part.remove();
+    for (const { island, marker } of places) marker.replaceWith(island);
+  };
+  arranged = { asked: asked.join(), undo };
+}
+
+// Spare questions join the page's last quiz.
+function arrange(asked: string[], tools: Tools): void {
   keepOrder(asked, tools);
   const islands = scoredIslands();
   const last = islands.at(-1) ?? spareList();
@@ -79,7 +105,8 @@ export function showQuestions(asked: string[], tools: Tools): void {
   // A question that is shown again brings its own anchor.
   for (const { id } of spare) document.getElementById(`fl-${last.dataset["lesson"]}-${id}-stem`)?.remove();
   const spareItems = spare.filter((source) => !isLevel(source));
-  const lastQuiz = islands.filter((island) => island.localName === "fencelab-quiz").at(-1);
+  const quizzes = islands.filter((island) => island.localName === "fencelab-quiz");
+  const lastQuiz = quizzes.at(-1);
   last.after(...spare.filter(isLevel).map(({ src }) => islandLike(last, "fencelab-level", src)));
   if (!lastQuiz && spareItems.length > 0) last.after(quizOf(spareItems, asked, last));
   for (const island of islands) {
@@ -87,12 +114,28 @@ export function showQuestions(asked: string[], tools: Tools): void {
     const kept = own.filter((source) => asked.includes(source.id));
     const added = island === lastQuiz ? spareItems : [];
     if (kept.length === own.length && added.length === 0) continue;
-    const lang = tools.langOf(island);
     const all = [...kept, ...added];
-    island.replaceWith(all.length > 0 ? quizOf(all, asked, island) : tools.notice(lang, "later", ADDED_LATER[lang]));
+    if (all.length > 0) island.after(quizOf(all, asked, island));
+    // Where a page has several quizzes, the text around each is about its own questions.
+    if (kept.length === 0 && (added.length === 0 || quizzes.length > 1)) island.before(addedLater(island, tools));
+    island.remove();
   }
   // New islands have no first picture, so they can't wait until the student scrolls to them.
   for (const island of document.querySelectorAll<Island>(`:is(${SCORED}):empty`)) void island.wake();
+}
+
+// Stands in for an island. The student can still open that, since the lesson may teach with it.
+function addedLater(island: Island, tools: Tools): HTMLElement {
+  const lang = tools.langOf(island);
+  const notice = tools.notice(lang, "later", ADDED_LATER[lang]);
+  const button = tools.button(TRY_UNSCORED[lang], async () => {
+    notice.after(island);
+    button.remove();
+    await island.wake();
+    island.enter();
+  });
+  notice.append(button);
+  return notice;
 }
 
 // A new island of the same lesson, with the same options.
@@ -111,9 +154,16 @@ function quizOf(sources: Source[], asked: string[], model: HTMLElement): Island 
   const island = islandLike(model, "fencelab-quiz", files.join(" "));
   const fetchFile = island.fetchProps;
   island.fetchProps = async (): Promise<QuizFile> => {
-    const [first, ...others] = (await Promise.all(files.map(fetchFile))) as [QuizFile, ...QuizFile[]];
-    const items = [first, ...others].flatMap((file) => file.quiz.items);
-    return { ...first, quiz: { items: ids.flatMap((id) => items.filter((item) => item.id === id)) } };
+    const fetched = (await Promise.all(files.map(fetchFile))) as [QuizFile, ...QuizFile[]];
+    const items = fetched.flatMap((file) => file.quiz.items);
+    const topics = new Map(fetched.flatMap((file) => file.topics).map((topic) => [topic.id, topic]));
+    return {
+      ...fetched[0],
+      quiz: { items: ids.flatMap((id) => items.filter((item) => item.id === id)) },
+      figures: Object.assign({}, ...fetched.map((file) => file.figures)),
+      beliefs: Object.assign({}, ...fetched.map((file) => file.beliefs)),
+      topics: [...topics.values()],
+    };
   };
   return island;
 }

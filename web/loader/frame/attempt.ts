@@ -45,7 +45,7 @@ export class Attempt {
   ) {
     this.#inBrowser = inBrowser;
     this.#prefix = `${PREFIX}${lesson}:`;
-    this.#began = questions.current;
+    this.#began = inBrowser?.began ?? questions.current;
   }
 
   // The questions that the page has to show.
@@ -148,6 +148,7 @@ export class Attempt {
     const kept = new Map(all().filter(([key]) => this.#newKeys.has(key)));
     this.#isApart = true;
     this.#inBrowser = undefined;
+    if (!this.hasNewAnswers) this.#began = this.questions.current;
     replaceStorage(kept);
   }
 }

@@ -1,34 +1,61 @@
 // Keeps an embed's answers in the browser, apart from those that were given on the site or in other embeds. So a question
 // shows as answered only where the host was sent a score for it.
 
+import { earlierTasks } from "../course/earlier-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
 import { type Entries, keysOf, type QuestionKeys, replaceStorage } from "./page-storage";
 
+// The ids of the questions that a page shows, and of those that it can show as well.
+interface Available {
+  current: string[];
+  spare: string[];
+}
+
 export class EmbedAnswers implements Entries {
+  // The questions that the attempt in this browser began with.
+  readonly began: string[];
+  private readonly questions: QuestionKeys[];
+
   private constructor(
     private readonly storage: Storage,
     // What the keys of this embed's entries begin with.
     private readonly scope: string,
-    private readonly questions: QuestionKeys[],
-  ) {}
+    lesson: string,
+    { current, spare }: Available,
+  ) {
+    const began = this.#listedQuestions() ?? this.#unlistedQuestions(lesson, { current, spare });
+    // If none of them is left, the lesson is a new one.
+    this.began = began.some((id) => current.includes(id) || spare.includes(id)) ? began : current;
+    this.questions = this.began.map((question) => keysOf(lesson, question));
+  }
 
   // Puts the embed's answers in place of the page's storage. Returns nothing if storage is blocked.
-  static install(page: string, lesson: string, questions: string[]): EmbedAnswers | undefined {
+  static install(page: string, lesson: string, questions: Available): EmbedAnswers | undefined {
     // Not every browser names the host.
     const host = location.ancestorOrigins?.[0] ?? "";
     const firstCounts = document.querySelector("[data-attempts=first]") !== null;
     // Not below the prefix of progress, so that a progress file doesn't bring answers that the host never heard of.
     const scope = `fencelab:embed:${JSON.stringify([host, page, lesson, firstCounts])}:`;
-    const keys = questions.map((question) => keysOf(lesson, question));
     try {
-      const answers = new EmbedAnswers(localStorage, scope, keys);
       // Some web views have `null` in place of storage.
-      if (!answers.storage) return undefined;
+      if (!localStorage) return undefined;
+      const answers = new EmbedAnswers(localStorage, scope, lesson, questions);
       replaceStorage(answers);
       return answers;
     } catch {
       return undefined;
     }
+  }
+
+  #listedQuestions(): string[] | undefined {
+    return this.#own("questions")?.split("\t");
+  }
+
+  // Up to 6db2e749, an attempt didn't list its questions.
+  #unlistedQuestions(lesson: string, { current, spare }: Available): string[] {
+    const isBegun = (id: string): boolean => this.wasRight(id) || this.#own(keysOf(lesson, id).answer) !== undefined;
+    if (![...current, ...spare].some(isBegun)) return current;
+    return earlierTasks(lesson) ?? [...current, ...spare.filter(isBegun)];
   }
 
   get hidesAnswers(): boolean {
@@ -55,11 +82,17 @@ export class EmbedAnswers implements Entries {
   }
 
   set(key: string, value: string): void {
+    this.#listQuestionsBeforeChanging(key);
     for (const target of this.#targets(key)) this.storage.setItem(target, value);
   }
 
   delete(key: string): void {
+    if (this.#own(key) !== undefined) this.#listQuestionsBeforeChanging(key);
     for (const target of this.#targets(key)) this.storage.removeItem(target);
+  }
+
+  #listQuestionsBeforeChanging(key: string): void {
+    if (this.#questionOf(key)) this.storage.setItem(`${this.scope}questions`, this.began.join("\t"));
   }
 
   keys(): string[] {

@@ -1,6 +1,7 @@
 // What a page does in a frame of another site: it follows the options in its address, and tells that site its height
 // and what happens in it.
 
+import { markAnswers } from "../course/earlier-quiz";
 import type { Island } from "../islands/island";
 import { decode, type State } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
@@ -22,6 +23,7 @@ function hideVerdict(): void {
 
 // Returns the student's id, if there's an LMS.
 export function start(tools: Tools): string | undefined {
+  markAnswers();
   const visit = followVisit();
   const options = new URLSearchParams(location.search);
   const theme = options.get("theme");

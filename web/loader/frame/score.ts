@@ -50,15 +50,15 @@ function onAnswer(listener: (answer: Answer) => void): void {
 }
 
 function keepAnswersApart(visit: Visit, lesson: string, questions: Questions, tools: Tools): EmbedAnswers | undefined {
-  const answers = EmbedAnswers.install(visit.embedded, lesson, questions.current);
+  const answers = EmbedAnswers.install(visit.embedded, lesson, questions);
   if (answers?.hidesAnswers) offerEarlierAnswers(tools);
   return answers;
 }
 
 function connect(lms: Lms | undefined, attempt: Attempt, tools: Tools): (question: string) => void {
-  if (!lms) return connectSplice(attempt, tools);
-  const report = connectScorm(lms, attempt, tools);
+  const report = lms ? connectScorm(lms, attempt, tools) : connectSplice(attempt, tools);
   showQuestions(attempt.asked, tools);
+  if (!lms) return report;
   // A package has no offline copy, and the network may be gone by the time the student scrolls to the questions.
   for (const quiz of document.querySelectorAll<Island>(SCORED)) void quiz.wake();
   return report;

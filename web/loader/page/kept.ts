@@ -49,19 +49,17 @@ export function all(): [string, string][] {
   }
 }
 
-// What is known about one misconception. web/playground/src/ui/cards.rs writes it.
+// What is known about one misconception. web/lesson/src/memory/stored.rs writes it.
 interface Card {
   // In milliseconds since 1970.
   due: number;
-  // Whether the last answer was wrong, although the reader was certain.
-  wasCertain: boolean;
-  // The id of the last question.
-  last: string;
-  // The id of the wrong option that the reader chose there, or `LESSON:POINT` after an interview answer that left that
+  // The id of the wrong option that the reader chose last, or `LESSON:POINT` after an interview answer that left that
   // point out. Empty if there was neither.
   option: string;
   // Whether the reader has been right, and not by a guess, since the last wrong answer.
   isKnown: boolean;
+  // The wrong options since it was last known, each as `QUESTION/OPTION`.
+  picks: string[];
 }
 
 const CARD = /^\d{1,9}\t\d{1,2}\t\d\t/;
@@ -72,9 +70,11 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 export function cards(): Map<string, Card> {
   const prefix = `${PREFIX}card:`;
   const read = ([key, card]: [string, string]): [string, Card] => {
-    const [due, step, certain, last = "", known, option = ""] = card.split("\t");
-    // Cards of earlier releases lack the last two fields. Only knowing takes a card up a step.
-    return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, wasCertain: certain === "1", last, option, isKnown: Number(step) > 0 || known === "1" }];
+    const [due, step, , last, known, option = "", ...listed] = card.split("\t");
+    // Cards of earlier releases end after `last`, `known` or `option`. Only knowing takes a card up a step.
+    const isKnown = Number(step) > 0 || known === "1";
+    const picks = listed.length === 0 && option !== "" ? [`${last}/${option}`] : listed;
+    return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, option, isKnown, picks }];
   };
   return new Map(all().filter(([key, card]) => key.startsWith(prefix) && CARD.test(card)).map(read));
 }

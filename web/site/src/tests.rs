@@ -6,6 +6,7 @@ mod copies;
 mod covered;
 mod embeds;
 mod markdown;
+mod memory;
 mod notes;
 mod notices;
 mod questions;

@@ -23,6 +23,8 @@ pub struct LevelFile {
     /// Its heading in the list of levels. It may be empty.
     #[serde(default)]
     pub chapter: Words,
+    /// The topic that a wrong answer makes due for review.
+    pub misconception: Option<String>,
     title: Words,
     story: Words,
     must: Words,

@@ -12,6 +12,7 @@ mod words;
 use crate::{
     sql::{self, SqlParts, highlight, use_check},
     ui::{
+        cards,
         note::unsaved_warning,
         onward::Onward,
         props::{IslandProps, language_tag},
@@ -40,6 +41,8 @@ pub struct ChallengeData {
     /// The lesson whose score it counts for.
     lesson: String,
     challenge: ChallengeView,
+    /// The topic that a wrong answer makes due for review.
+    misconception: Option<String>,
     /// Where a win leads.
     onward: Onward,
     /// The address of the site's pages in this language. A package may not know it.
@@ -59,6 +62,7 @@ impl ChallengeData {
             lang,
             lesson: String::new(),
             challenge,
+            misconception: None,
             onward: Onward::default(),
             home: None,
             linked: None,
@@ -175,6 +179,11 @@ fn use_effects(
             let key = progress_key(&challenge.id);
             let progress = state.progress_over(storage::load(&key).as_deref());
             set_saved.set(storage::save(&key, &progress));
+        }
+        if state.answer == Some(false)
+            && let Some(topic) = &state.data.misconception
+        {
+            cards::memory().missed(topic, None);
         }
         if let Some(is_right) = state.answer {
             announce_answer(lesson, &question_id(&challenge.id), "challenge", is_right, "");

@@ -47,7 +47,7 @@ impl InterviewData {
 
     fn load(&self) -> Option<State> {
         let is_in_review = |point: &Point<String>| {
-            let mistake = cards::load(&point.misconception).and_then(|card| card.mistake);
+            let mistake = cards::memory().card(&point.misconception).and_then(|card| card.mistake);
             mistake == Some(missed_point(&self.lesson, &point.id))
         };
         State::from_text(&storage::load(&self.key())?, &self.interview.points, is_in_review)
@@ -118,9 +118,8 @@ fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
     let mut is_saved = storage::save(&data.key(), &state.to_text(&data.interview.points));
     if matches!(act, Act::Go(Stage::FollowUp)) {
         for Point { id, misconception, .. } in state.missed(&data.interview.points) {
-            let last = cards::load(misconception).map(|kept| kept.last).unwrap_or_default();
             let mistake = missed_point(&data.lesson, id);
-            is_saved &= cards::answered(misconception, &last, Some(&mistake), false, false);
+            is_saved &= cards::memory().missed(misconception, Some(mistake));
         }
     }
     is_saved

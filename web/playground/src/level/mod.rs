@@ -24,6 +24,7 @@ use crate::{
     },
     figure::picture,
     ui::{
+        cards,
         list::each,
         note::note,
         onward::Onward,
@@ -56,6 +57,8 @@ pub struct LevelData {
     pub lesson: String,
     /// The level.
     pub level: Level,
+    /// The topic that a wrong answer makes due for review.
+    pub misconception: Option<String>,
     /// The colours of its listings.
     pub colours: Colours,
     /// Where a solved level leads.
@@ -165,6 +168,11 @@ fn use_effects(
             let key = progress_key(&level.id);
             let text = state.progress.to_text_over(storage::load(&key).as_deref(), level);
             set_saved.set(storage::save(&key, &text));
+        }
+        if state.answer == Some(false)
+            && let Some(topic) = &state.data.misconception
+        {
+            cards::memory().missed(topic, None);
         }
         if let Some(is_right) = state.answer {
             announce_answer(lesson, &level.question_id(), "level", is_right, "");

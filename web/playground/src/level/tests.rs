@@ -47,6 +47,7 @@ fn course() -> Vec<(String, Rc<State>)> {
 
 fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
     let data = LevelData {
+        misconception: None,
         lang: Lang::Zh,
         lesson: String::new(),
         level: level(text),

@@ -4,8 +4,8 @@ use crate::{
     check::report::Report,
     content::{
         book::{Author, Book},
-        level::LevelKind,
-        spot,
+        level::{Filed, LevelKind},
+        spot, topic,
     },
 };
 use fencelab_lesson::{Words, level::Level, words};
@@ -18,6 +18,7 @@ pub fn check(book: &Book, report: &mut Report) {
         if filed.chapter != Words::default() {
             check_text(&filed.chapter, (file, "chapter"), book, report);
         }
+        check_topic(filed, book, report);
         match &filed.kind {
             LevelKind::Review(level) => check_review(level, file, book, report),
             LevelKind::Challenge(challenge) => {
@@ -43,6 +44,20 @@ pub fn check(book: &Book, report: &mut Report) {
                 ),
             );
         }
+    }
+}
+
+/// Lessons may do without a list of misconceptions, and still use a level file from a site that has one.
+fn check_topic(filed: &Filed, book: &Book, report: &mut Report) {
+    let Some(id) = &filed.misconception else { return };
+    if !book.beliefs.is_empty() && topic::of_level(filed, book).is_none() {
+        report.problem(
+            spot::of(&filed.file, "misconception"),
+            words!(
+                zh: "复习页没有关于“{id}”的题：改成某道题的misconception，或者删掉这一行",
+                en: "the review has no question about `{id}`: name the `misconception` of a question, or remove this line",
+            ),
+        );
     }
 }
 

@@ -80,8 +80,12 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
     }
     for (path, file) in shown {
         if book.levels.iter().all(|own| own.id() != level::id_of(&file)) {
-            // Our chapters don't fit the author's list.
-            let filed = Filed { chapter: Words::default(), ..level::read(file, course)? };
+            // Our chapters and misconceptions don't fit the author's lists.
+            let filed = Filed {
+                chapter: Words::default(),
+                misconception: None,
+                ..level::read(file, course)?
+            };
             book.borrowed.extend([path, filed.path()]);
             book.levels.push(filed);
         }

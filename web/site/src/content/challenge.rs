@@ -25,6 +25,7 @@ const COMMON_KEYS: [&str; 10] = ["=", "<", "<=", ">", ">=", ",", "AND", "OR", "(
 pub struct ChallengeFile {
     #[serde(default)]
     pub chapter: Words,
+    pub misconception: Option<String>,
     pub title: Words,
     pub story: Words,
     pub must: Words,

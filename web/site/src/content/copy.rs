@@ -212,8 +212,8 @@ fn copy_level(
         }
     }
     let text = adapted(&course.text(&file)?, langs);
-    // They name pages and chapters of the course.
-    let ours = ["questions", "chapter"];
+    // They name pages, chapters and misconceptions of the course.
+    let ours = ["questions", "chapter", "misconception"];
     files.insert(to.join(name_of(&file)), toml_file::without_keys(&text, &ours));
     Ok(())
 }

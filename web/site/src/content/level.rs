@@ -41,6 +41,8 @@ pub struct Filed {
     pub kind: LevelKind,
     /// Its heading in the list of levels. It may be empty.
     pub chapter: Words,
+    /// The topic that a wrong answer makes due for review.
+    pub misconception: Option<String>,
     pub file: PathBuf,
 }
 
@@ -152,24 +154,32 @@ pub fn is_challenge(file: &Path, root: &Root) -> Result<bool, Problem> {
     Ok(sql.is_some() || fixes.is_some())
 }
 
+/// What both kinds of files say about their place in the site.
+struct Labels {
+    chapter: Words,
+    misconception: Option<String>,
+}
+
 pub fn read(file: PathBuf, root: &Root) -> Result<Filed, Problem> {
     let read = if is_challenge(&file, root)? { read_challenge } else { read_review };
     let id = id_of(&file);
     is_name(&file, &id)?;
-    let (chapter, kind) = read(&id, &file, root)?;
-    Ok(Filed { kind, chapter, file })
+    let (Labels { chapter, misconception }, kind) = read(&id, &file, root)?;
+    Ok(Filed { kind, chapter, misconception, file })
 }
 
-fn read_challenge(id: &str, file: &Path, root: &Root) -> Result<(Words, LevelKind), Problem> {
+fn read_challenge(id: &str, file: &Path, root: &Root) -> Result<(Labels, LevelKind), Problem> {
     let written: ChallengeFile = root.data(file)?;
-    let chapter = written.chapter.clone();
+    let labels =
+        Labels { chapter: written.chapter.clone(), misconception: written.misconception.clone() };
     let judge = || Ok(LevelKind::Challenge(Box::new(written.judge(id, file)?)));
-    Ok((chapter, JUDGED.get(&(file, root.text(file)?), judge)?))
+    Ok((labels, JUDGED.get(&(file, root.text(file)?), judge)?))
 }
 
-fn read_review(id: &str, file: &Path, root: &Root) -> Result<(Words, LevelKind), Problem> {
+fn read_review(id: &str, file: &Path, root: &Root) -> Result<(Labels, LevelKind), Problem> {
     let written: LevelFile = root.data(file)?;
-    let chapter = written.chapter.clone();
+    let labels =
+        Labels { chapter: written.chapter.clone(), misconception: written.misconception.clone() };
     let helper =
         |name: &String| Ok((name.clone(), root.text(&file.with_file_name("").join(name))?));
     let helpers = written.helpers().map(helper).collect::<Result<Vec<_>, Problem>>()?;
@@ -180,7 +190,7 @@ fn read_review(id: &str, file: &Path, root: &Root) -> Result<(Words, LevelKind),
         level.versions[1..].iter().try_for_each(|patch| is_name(file, &patch.id))?;
         Ok(LevelKind::Review(Box::new(level)))
     };
-    Ok((chapter, JUDGED.get(&(file, root.text(file)?, &helpers), judge)?))
+    Ok((labels, JUDGED.get(&(file, root.text(file)?, &helpers), judge)?))
 }
 
 /// The levels that a lesson's prose shows.

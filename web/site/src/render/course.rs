@@ -3,7 +3,7 @@
 //! web/loader/course/course-marks.ts marks how far the reader has come.
 
 use crate::content::{
-    book::Book,
+    book::{Author, Book},
     lesson::Lesson,
     level::{self, Filed},
     takeaway,
@@ -51,7 +51,7 @@ pub fn level_ids(lesson: &Lesson, book: &Book, lang: Lang) -> String {
 /// A piece for each lesson. It only repeats what the header and the list say, so screen readers skip it.
 pub fn bar(current: Option<&Lesson>, book: &Book, lang: Lang) -> Markup {
     html! {
-        div.course-bar data-course aria-hidden="true" {
+        div.course-bar data-course data-ours[book.author == Author::Project] aria-hidden="true" {
             @for lesson in book.course() {
                 span data-lesson=(lesson.id) data-current[current.is_some_and(|current| current.id == lesson.id)]
                     data-items=(item_ids(lesson)) data-levels=(level_ids(lesson, book, lang)) {}

@@ -6,6 +6,7 @@ use crate::{
         book::{Author, Book},
         lesson::Lesson,
         level::{self, Filed, LevelKind},
+        topic,
     },
     problem::Problem,
     render::{highlight, lang::html_lang, onward, steps::plain_list},
@@ -239,6 +240,7 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
             lang,
             lesson: lesson.to_owned(),
             level: (**level).clone(),
+            misconception: None,
             colours: highlight::of_level(level),
             onward: Onward::default(),
             after_pause: Onward::default(),
@@ -292,6 +294,7 @@ fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
             data["isRun"] = json!(book.author == Author::Project);
         }
     }
+    data["misconception"] = json!(topic::of_level(filed, book));
     data
 }
 

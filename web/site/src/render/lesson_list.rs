@@ -1,7 +1,11 @@
 //! The front page's list of lessons. web/loader/course/course-marks.ts marks how far the reader has come.
 
 use crate::{
-    content::{book::Book, lesson::Lesson, level, topic},
+    content::{
+        book::{Author, Book},
+        lesson::Lesson,
+        level, topic,
+    },
     render::{
         check_sql,
         course::{LESSONS_ID, end, item_ids, level_ids},
@@ -16,7 +20,7 @@ use maud::{Markup, html};
 pub fn list(book: &Book, lang: Lang) -> Markup {
     let end = end(book, lang);
     html! {
-        ol.lessons id=(LESSONS_ID) data-course data-end=(end.path) data-end-label=(end.label) {
+        ol.lessons id=(LESSONS_ID) data-course data-ours[book.author == Author::Project] data-end=(end.path) data-end-label=(end.label) {
             @for lesson in book.course() {
                 li data-lesson=(lesson.id) data-items=(item_ids(lesson)) data-former-stars=(lesson.former_stars.join(" "))
                     data-beliefs=(topic::taught_in(lesson, book).join(" ")) data-levels=(level_ids(lesson, book, lang)) {

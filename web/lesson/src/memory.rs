@@ -1,0 +1,162 @@
+//! What the review remembers of a reader: one card for each belief, whichever page an answer came from.
+//!
+//! | the reader | the belief is |
+//! |---|---|
+//! | picks its option in a question or a guess | named, and due |
+//! | makes another mistake on its topic | due, and named only if it was |
+//! | rightly answers another question that offers it | cleared |
+//! | rightly answers a question that doesn't | as it was |
+//!
+//! The last two rows apply while a belief is named. Any other card climbs with each right answer on its topic.
+
+mod next;
+mod stored;
+mod topic;
+
+pub use stored::{StoredCard, pick_id};
+pub use topic::TopicView;
+
+use crate::{
+    review::review,
+    view::{ItemView, Kind},
+};
+
+/// Where the texts of cards are kept, by the ids of their topics.
+pub trait CardStore {
+    /// The text of a card, if the reader has it.
+    fn load(&self, topic: &str) -> Option<String>;
+    /// Returns whether that worked.
+    fn save(&mut self, topic: &str, text: &str) -> bool;
+}
+
+/// An answer to a question or a guess.
+#[derive(Clone, Copy)]
+pub struct CheckedAnswer<'a> {
+    /// What was asked.
+    pub item: &'a ItemView,
+    /// The id of the chosen option. An exercise and "I don't know" have none.
+    pub option: Option<&'a str>,
+    /// Whether it's right.
+    pub is_right: bool,
+    /// Whether being right proves nothing: the reader was guessing, or had seen the feedback.
+    pub is_lucky: bool,
+    /// Whether the review page has asked.
+    pub is_in_review: bool,
+}
+
+/// A reader's cards at one moment.
+pub struct Memory<Store> {
+    /// Where the cards are.
+    pub store: Store,
+    /// In minutes since 1970.
+    pub now: u32,
+}
+
+impl<Store: CardStore> Memory<Store> {
+    /// The card of a topic, if the reader has one.
+    pub fn card(&self, topic: &str) -> Option<StoredCard> {
+        StoredCard::from_text(&self.store.load(topic)?)
+    }
+
+    /// While a belief is named: the id of the last question in which the reader has picked its option.
+    pub fn named_by(&self, topic: &TopicView) -> Option<String> {
+        self.card(&topic.id)?.last_question_among(&topic.stated_by).map(str::to_owned)
+    }
+
+    /// Makes a topic due after a mistake in a level, or an interview answer that left this `point` out.
+    /// Returns whether that could be saved.
+    pub fn missed(&mut self, topic: &str, point: Option<String>) -> bool {
+        let mut card = self.after_mistake(topic);
+        card.mistake = point.or(card.mistake);
+        self.store.save(topic, &card.to_text())
+    }
+
+    /// Moves the cards that an answer says something about. `topics` has to include those that the question
+    /// [touches](TopicView::is_touched_by). Returns whether the cards could be saved.
+    pub fn answered(&mut self, answer: CheckedAnswer<'_>, topics: &[TopicView]) -> bool {
+        let item = answer.item;
+        let touched = || topics.iter().filter(|topic| topic.is_touched_by(item));
+        // A second try says nothing about other topics than the belief that the first one has named.
+        let is_second_try = answer.is_lucky
+            && touched().any(|topic| self.named_by(topic).as_ref() == Some(&item.id));
+
+        let mut is_saved = true;
+        for topic in touched() {
+            let moved = if !answer.is_right {
+                self.after_wrong_answer(topic, answer)
+            } else if item.kind == Kind::Predict || is_second_try {
+                None
+            } else {
+                self.after_right_answer(topic, answer)
+            };
+            if let Some(mut card) = moved.or_else(|| self.passed_over(topic, answer)) {
+                card.last.clone_from(&item.id);
+                is_saved &= self.store.save(&topic.id, &card.to_text());
+            }
+        }
+        is_saved
+    }
+
+    fn after_mistake(&self, topic: &str) -> StoredCard {
+        let ladder = review(None, false, false, self.now);
+        match self.card(topic) {
+            Some(before) => StoredCard { ladder, is_known: false, ..before },
+            None => StoredCard::new(ladder),
+        }
+    }
+
+    /// A wrong answer blames one card: that of its option's belief, or else that of the question's topic.
+    fn after_wrong_answer(
+        &self,
+        topic: &TopicView,
+        answer: CheckedAnswer<'_>,
+    ) -> Option<StoredCard> {
+        let CheckedAnswer { item, option, .. } = answer;
+        let chosen = item.choices.iter().find(|choice| Some(choice.id.as_str()) == option);
+        let belief = chosen.and_then(|choice| choice.belief.as_ref());
+        if *belief.unwrap_or(&item.misconception) != topic.id {
+            return None;
+        }
+
+        let mut card = self.after_mistake(&topic.id);
+        card.mistake = option.map(str::to_owned);
+        if let Some(option) = option {
+            card.add_pick(&item.id, option);
+        }
+        Some(card)
+    }
+
+    fn after_right_answer(
+        &self,
+        topic: &TopicView,
+        answer: CheckedAnswer<'_>,
+    ) -> Option<StoredCard> {
+        let CheckedAnswer { item, is_lucky, is_in_review, .. } = answer;
+        let before = self.card(&topic.id);
+        let counts = if let Some(named_by) = self.named_by(topic) {
+            let is_proof = item.offers(&topic.id) && item.id != named_by && !is_lucky;
+            is_proof || (is_in_review && topic.asks(item, Some(&named_by)))
+        } else {
+            // Only the review clears such a miss: in a lesson, the explanation is right above the next question.
+            let is_missed = before.as_ref().is_some_and(|card| !card.is_known);
+            topic.is_tested_by(item) && (is_in_review || !is_missed)
+        };
+        if !counts {
+            return None;
+        }
+
+        let ladder = review(before.as_ref().map(|card| card.ladder), true, is_lucky, self.now);
+        Some(match before {
+            Some(before) if is_lucky => StoredCard { ladder, mistake: None, ..before },
+            _ => StoredCard { is_known: !is_lucky, ..StoredCard::new(ladder) },
+        })
+    }
+
+    /// The card that the review may have asked this question for, when the answer has blamed another. The card only
+    /// notes the question, so that the next one gets its turn.
+    fn passed_over(&self, topic: &TopicView, answer: CheckedAnswer<'_>) -> Option<StoredCard> {
+        let was_asked =
+            answer.is_in_review && topic.asks(answer.item, self.named_by(topic).as_deref());
+        self.card(&topic.id).filter(|_| was_asked)
+    }
+}
