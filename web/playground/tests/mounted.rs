@@ -362,6 +362,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         lang: Lang::En,
         lesson: "test-quiz".to_owned(),
         items: vec![Rc::new(item)],
+        topics: Vec::new(),
         beliefs: [].into(),
         figures: [].into(),
         home: None,

@@ -25,6 +25,7 @@ use fencelab::wording::Lang;
 use fencelab_lesson::{
     ItemView,
     feedback::{BeliefView, FigureView},
+    memory::TopicView,
 };
 use std::{collections::BTreeMap, rc::Rc};
 use yew::prelude::*;
@@ -45,6 +46,8 @@ pub struct QuizData {
     pub beliefs: BTreeMap<String, BeliefView>,
     /// The figures that follow answers, by name.
     pub figures: BTreeMap<String, FigureView>,
+    /// The topics whose cards an answer can move.
+    pub topics: Vec<TopicView>,
     /// The address of the site's pages in this language. A package may not know it.
     pub home: Option<String>,
     /// For a prediction: the axis of the figure that answers it.

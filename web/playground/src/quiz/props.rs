@@ -1,6 +1,6 @@
 //! Reads the props of a quiz from a plain JavaScript object.
 
-use super::{QuizData, QuizProps, review::due};
+use super::{QuizData, QuizProps, review::questions};
 use crate::{
     draw::figure_axis::FigureAxis,
     ui::props::{self, language_tag},
@@ -9,6 +9,7 @@ use fencelab::wording::Lang;
 use fencelab_lesson::{
     ItemView,
     feedback::{BeliefView, FigureView},
+    memory::TopicView,
 };
 use serde::Deserialize;
 use std::{collections::BTreeMap, rc::Rc};
@@ -26,13 +27,15 @@ struct PageData {
     beliefs: BTreeMap<String, BeliefView>,
     #[serde(default)]
     figures: BTreeMap<String, FigureView>,
+    #[serde(default)]
+    topics: Vec<TopicView>,
     home: Option<String>,
     #[serde(default)]
     axis: FigureAxis,
     #[serde(default)]
     review: bool,
     /// The number of a round of practice.
-    round: Option<f64>,
+    round: Option<usize>,
     #[serde(default)]
     shows_text: bool,
 }
@@ -42,11 +45,22 @@ struct Questions {
     items: Vec<ItemView>,
 }
 
-/// A review keeps only the questions that are due, unless it's a round of practice.
+/// A review keeps only the questions that are due, or those of a round of practice.
 pub fn read(object: &JsValue) -> Result<QuizProps, JsError> {
-    let PageData { lang, lesson, quiz, beliefs, figures, home, axis, review, round, shows_text } =
-        props::read(object)?;
-    let items = if review && round.is_none() { due(&quiz.items) } else { quiz.items };
+    let PageData {
+        lang,
+        lesson,
+        quiz,
+        beliefs,
+        figures,
+        topics,
+        home,
+        axis,
+        review,
+        round,
+        shows_text,
+    } = props::read(object)?;
+    let items = if review { questions(&quiz.items, &topics, round) } else { quiz.items };
     let items = items.into_iter().map(Rc::new).collect();
     let data = QuizData {
         lang,
@@ -54,6 +68,7 @@ pub fn read(object: &JsValue) -> Result<QuizProps, JsError> {
         items,
         beliefs,
         figures,
+        topics,
         home,
         axis,
         review,

@@ -37,7 +37,7 @@ const SPELLED: &str = "a an one two three four five six seven eight nine ten twe
 pub fn variants(item: &ItemView) -> Vec<ItemView> {
     FACTORS
         .into_iter()
-        .filter(|_| !item.choices.is_empty() && !item.is_concept())
+        .filter(|_| !item.choices.is_empty() && !item.is_concept() && !item.is_retired)
         .filter_map(|factor| variant(item, factor))
         .collect()
 }
@@ -47,6 +47,10 @@ fn variant(item: &ItemView, factor: u32) -> Option<ItemView> {
     let (mut words, mut timelines) =
         (vec![&mut new.stem, &mut new.setting, &mut new.explain], vec![&mut new.timeline]);
     for choice in &mut new.choices {
+        // A figure of the course keeps its times, so the feedback on it can't have others.
+        if choice.figure.is_some() && scaled(&choice.feedback, factor)? != choice.feedback {
+            return None;
+        }
         words.extend([
             &mut choice.text,
             &mut choice.setting,
@@ -128,7 +132,10 @@ fn spells_a_time(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::content::book::{Author, Book};
+    use crate::content::{
+        book::{Author, Book},
+        topic,
+    };
     use fencelab::wording::Lang;
     use std::path::Path;
 
@@ -146,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn each_misconception_can_be_practiced_with_other_numbers() {
+    fn each_misconception_can_be_practiced_with_other_numbers_or_another_question() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
         let book = Book::read(&folder, Author::Project).expect("the lessons");
         for lang in Lang::ALL {
@@ -156,6 +163,7 @@ mod tests {
                     left.retain(|id| *id != item.misconception);
                 }
             }
+            left.retain(|id| topic::view(id, &book).offered_by.len() < 2);
             assert!(left.is_empty(), "{lang:?}: {left:?}");
         }
     }

@@ -1,36 +1,51 @@
-//! What the review keeps track of, and in which lesson to read it again. The front page names the same lessons.
+//! What the review keeps track of, and on which page to read it again. The front page names the same lessons.
 
-use crate::content::{belief::Belief, book::Book, lesson::Lesson};
-use fencelab_lesson::Words;
+use crate::content::{belief::Belief, book::Book, lesson::Lesson, level::Filed};
+use fencelab_lesson::{
+    Item, Words,
+    memory::{TopicView, pick_id},
+};
 use std::collections::BTreeSet;
 
 /// What one or more questions are about.
 pub struct Topic<'a> {
-    /// The `misconception` of those questions. The reader's card is stored under it.
+    /// The `misconception` of those questions, or the `belief` of an option. The reader's card is stored under it.
     pub id: &'a str,
     /// Where none is written down, the first question stands for it.
     pub name: &'a Words,
     pub belief: Option<&'a Belief>,
-    /// The lesson that teaches it.
+    /// The page that teaches it.
     pub lesson: &'a Lesson,
 }
 
-/// All topics, in the order of their first questions.
+/// The questions of all quizzes, on any page.
+pub fn questions(book: &Book) -> impl Iterator<Item = &Item> {
+    book.prose().flat_map(|(_, page)| page.items())
+}
+
+/// All topics, in the order of their first questions. Beliefs that only options state come last.
 pub fn all(book: &Book) -> Vec<Topic<'_>> {
+    let mut own = Vec::new();
+    let mut offered = Vec::new();
+    for (_, page) in book.prose() {
+        for item in page.items() {
+            own.push((item.misconception.as_str(), item, page));
+            let beliefs = item.choices().iter().filter_map(|choice| choice.belief.as_deref());
+            offered.extend(beliefs.map(|id| (id, item, page)));
+        }
+    }
+
     let mut seen = BTreeSet::new();
     let mut topics = Vec::new();
-    for lesson in &book.lessons {
-        for item in lesson.items() {
-            let id = item.misconception.as_str();
-            if !seen.insert(id) {
-                continue;
-            }
-            let belief = book.belief(id);
-            let name = belief.and_then(|belief| belief.topic.as_ref()).unwrap_or(&item.stem);
-            let taught = belief
-                .and_then(|belief| book.lessons.iter().find(|other| other.id == belief.lesson));
-            topics.push(Topic { id, name, belief, lesson: taught.unwrap_or(lesson) });
+    for (id, item, page) in own.into_iter().chain(offered) {
+        if !seen.insert(id) {
+            continue;
         }
+        let belief = book.belief(id);
+        let name = belief.and_then(|belief| belief.topic.as_ref()).unwrap_or(&item.stem);
+        let taught =
+            belief.and_then(|belief| book.lessons.iter().find(|other| other.id == belief.lesson));
+        topics.push(Topic { id, name, belief, lesson: taught.unwrap_or(page) });
     }
     topics
 }
@@ -39,4 +54,39 @@ pub fn all(book: &Book) -> Vec<Topic<'_>> {
 pub fn taught_in<'a>(lesson: &Lesson, book: &'a Book) -> Vec<&'a str> {
     let own = all(book).into_iter().filter(|topic| topic.lesson.id == lesson.id);
     own.map(|topic| topic.id).collect()
+}
+
+/// The topic that a miss in this level makes due, if the review has a question for it.
+pub fn of_level<'a>(level: &'a Filed, book: &Book) -> Option<&'a str> {
+    let id = level.misconception.as_deref()?;
+    let topic = view(id, book);
+    (topic.has_own_questions || !topic.offered_by.is_empty()).then_some(id)
+}
+
+/// The topics among these ids, as a page gets them.
+pub fn views(ids: &BTreeSet<&String>, book: &Book) -> Vec<TopicView> {
+    let wanted = all(book).into_iter().filter(|topic| ids.iter().any(|id| *id == topic.id));
+    wanted.map(|topic| view(topic.id, book)).collect()
+}
+
+pub fn view(id: &str, book: &Book) -> TopicView {
+    let is_retired = |id: &str| book.belief(id).is_some_and(|belief| belief.retired);
+    let mut has_own_questions = false;
+    let mut offered_by = Vec::new();
+    for item in questions(book).filter(|item| !item.is_retired) {
+        let is_own = item.misconception == id;
+        has_own_questions |= is_own;
+        if item.offers(id) && (is_own || !is_retired(&item.misconception)) {
+            offered_by.push(item.id.clone());
+        }
+    }
+
+    let mut stated_by = Vec::new();
+    for item in book.prose().flat_map(|(_, page)| page.items_and_guesses()) {
+        let stating = item.choices().iter().filter(|choice| choice.belief.as_deref() == Some(id));
+        stated_by.extend(stating.map(|choice| pick_id(&item.id, &choice.id)));
+    }
+
+    let is_retired = is_retired(id) || (!has_own_questions && offered_by.is_empty());
+    TopicView { id: id.to_owned(), is_retired, has_own_questions, stated_by, offered_by }
 }

@@ -1,7 +1,7 @@
 //! Gives a quiz the beliefs and figures that follow its answers. They may come from any page of the site.
 
 use crate::{
-    content::{belief::Belief, book::Book, figure, folder, lesson::Lesson},
+    content::{belief::Belief, book::Book, figure, folder, lesson::Lesson, topic},
     problem::Problem,
     render::{connections, figure_data::figure_data},
 };
@@ -14,7 +14,7 @@ use fencelab_playground::Setup;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A quiz's data with `beliefs` and `figures` for these questions.
+/// A quiz's data with `topics`, `beliefs` and `figures` for these questions.
 ///
 /// # Errors
 /// When a timeline can't be read, or lacks what its author chose for its figure.
@@ -37,6 +37,7 @@ pub fn added_to<'a>(
         }
     }
 
+    data["topics"] = json!(topic::views(&belief_ids, book));
     let beliefs = belief_ids.into_iter().filter_map(|id| book.belief(id));
     let beliefs: BTreeMap<_, _> =
         beliefs.map(|belief| (&belief.id, belief_view(belief, book, lang))).collect();

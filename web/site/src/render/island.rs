@@ -295,6 +295,7 @@ fn still(lesson: &str, quiz: &Quiz, axis: FigureAxis, lang: Lang) -> String {
         lang,
         lesson,
         items,
+        topics: Vec::new(),
         beliefs: BTreeMap::new(),
         figures: BTreeMap::new(),
         home: None,

@@ -11,15 +11,17 @@ use crate::{
     render::{code, feedback, lang::html_lang},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::{DAYS_MAX, ItemView, interview::missed_point};
+use fencelab_lesson::{DAYS_MAX, ItemView, feedback::Section, interview::missed_point};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
-        Lang::Zh => ("复习", "看看哪些答对了，哪些还要再练。每次练习都换一组数字。"),
-        Lang::En => ("Review", "See what you got right, and practice the rest with other numbers."),
+        Lang::Zh => ("复习", "看看哪些答对了，哪些还要再练。练习时会换题，或者换一组数字。"),
+        Lang::En => {
+            ("Review", "See what you got right, and practice the rest with other questions.")
+        }
     }
 }
 
@@ -35,8 +37,8 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
             section data-ideas="held" {
                 h2 { (pick!(lang, zh: "再练一练", en: "Worth another try")) }
                 p { (pick!(lang,
-                    zh: "这些你答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。",
-                    en: "You got these wrong, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
+                    zh: "这些你在题目或关卡里答错了、是猜对的，或者在面试题里没讲到。练习时答对，就从这里移走。",
+                    en: "You missed these in a question or a level, guessed, or left them out of your interview answer. Get one right in practice, and it leaves this list.")) }
                 ul {}
             }
             section data-ideas="known" {
@@ -75,20 +77,29 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-/// A topic with its lesson. The page's script shows its belief to a reader who chose an option that states it.
+/// A topic with its page. To a reader who chose an option that states its belief, the page's script shows that belief
+/// and the section that explains it.
 fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, book: &Book, lang: Lang) -> Markup {
-    let stated = belief.filter(|belief| !belief.stated_by.is_empty());
+    let view = topic::view(id, book);
+    let stated = belief.filter(|_| !view.stated_by.is_empty());
+    let path = book.prose().find(|(_, page)| std::ptr::eq(*page, *lesson)).map(|(path, _)| path);
+    let page =
+        Section { address: path.unwrap_or_default(), title: lesson.title.in_lang(lang).to_owned() };
     html! {
-        li data-belief=(id) {
+        li data-belief=(id) data-retired[view.is_retired] hidden[view.is_retired] {
             (code::inline(name.in_lang(lang)))
             @if let Some(belief) = stated {
-                small hidden data-stated-by=(belief.stated_by.join(" ")) {
-                    (pick!(lang, zh: "你选的答案是个常见的误区：", en: "Your answer was a common myth: "))
-                    "“" (belief.belief.in_lang(lang)) "”"
+                small hidden data-stated-by=(view.stated_by.join(" ")) {
+                    (pick!(lang, zh: "你的答案指向一个常见误区：", en: "Your answer points to a common belief: "))
+                    "“" (code::inline(belief.belief.in_lang(lang))) "”"
                 }
             }
             @for asking in &book.lessons { (points(id, asking, lang)) }
-            a href={ "../" @if !lesson.is_front() { (lesson.id) "/" } } { (lesson.title.in_lang(lang)) }
+            a href={ "../" (page.address) } { (page.title) }
+            @if let Some(belief) = stated {
+                @let section = feedback::section(belief, book, lang).unwrap_or(page);
+                a hidden data-explains href={ "../" (section.address) } { (section.title) }
+            }
         }
     }
 }
@@ -106,10 +117,9 @@ fn points(topic: &str, lesson: &Lesson, lang: Lang) -> Markup {
     }
 }
 
-/// All questions of all lessons and their variants, for the page to choose from.
+/// All questions of all pages and their variants, for the page to choose from.
 pub fn questions(book: &Book, lang: Lang) -> Result<Value, Problem> {
-    let items = book.lessons.iter().flat_map(|lesson| lesson.items());
-    let items: Vec<ItemView> = items.map(|item| item.in_lang(lang)).collect();
+    let items: Vec<ItemView> = topic::questions(book).map(|item| item.in_lang(lang)).collect();
     let data = json!({
         "lang": lang,
         "lesson": "review",
@@ -117,7 +127,7 @@ pub fn questions(book: &Book, lang: Lang) -> Result<Value, Problem> {
         "quiz": { "id": "review", "items": items },
         "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
     });
-    feedback::added_to(data, book.lessons.iter().flat_map(Lesson::items), book, lang)
+    feedback::added_to(data, topic::questions(book), book, lang)
 }
 
 /// All cards in Anki's format, one per line: front, back, and the lesson as a tag.
