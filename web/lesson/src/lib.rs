@@ -17,6 +17,7 @@ mod hint;
 pub mod interview;
 pub mod level;
 mod lines;
+pub mod memory;
 mod names;
 mod phrases;
 mod quiz;
@@ -42,7 +43,7 @@ pub use quiz::{
     Change, ChangeKind, Choice, ChooseKind, Claim, Item, MARKED_RIGHT, Order, Proof, Quiz, Step,
     Task,
 };
-pub use review::{Card, DAYS_MAX, in_turn, review};
+pub use review::{Card, DAYS_MAX};
 pub use setting::has_tokens;
 pub use view::{ChoiceView, ClaimView, ItemView, Kind, QuizView, StepView};
 pub use words::{Words, code_spans};

@@ -7,6 +7,7 @@ use crate::{
         highlight,
         lesson::Lesson,
         level::{self, Filed, LevelKind},
+        topic,
     },
     problem::Problem,
     render::{feedback, figure_data::figure_data, lang::html_lang, onward, steps::plain_list},
@@ -219,6 +220,7 @@ pub fn level(lesson: Option<&str>, filed: &Filed, book: &Book, lang: Lang) -> Ma
             lang,
             lesson: lesson.to_owned(),
             level: (**level).clone(),
+            misconception: None,
             colours: highlight::of_level(level),
             onward: Onward::default(),
             after_pause: Onward::default(),
@@ -272,6 +274,7 @@ fn level_data(lesson: &str, filed: &Filed, book: &Book, lang: Lang) -> Value {
             data["isRun"] = json!(book.author == Author::Project);
         }
     }
+    data["misconception"] = json!(topic::of_level(filed, book));
     data
 }
 
@@ -292,6 +295,7 @@ fn still(lesson: &str, quiz: &Quiz, axis: FigureAxis, lang: Lang) -> String {
         lang,
         lesson,
         items,
+        topics: Vec::new(),
         beliefs: BTreeMap::new(),
         figures: BTreeMap::new(),
         home: None,
