@@ -1,7 +1,7 @@
-// Questions with choices: each reader has their own order, and each question has a picture and fits a screen.
+// Questions with choices: each reader has their own order, and each question fits a screen.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, question, resize, wake } from "./lesson";
+import { LANGS, type Lang, question, resize, turnTo, wake } from "./lesson";
 import type { Item } from "./scorm-package";
 
 const LESSON = "/en/02-timeline/";
@@ -54,8 +54,8 @@ test("with blocked storage, the order survives a reload, too", async ({ page }) 
 });
 
 test("the facts are in words, and the text is one tap away", async ({ page }) => {
-  const asked = await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant");
-  await expect(asked.locator(".fl-given")).toHaveText("The database accepts only tokens above its watermark.");
+  const asked = await question(page, "/en/embed/02-timeline/renewed-and-fenced/", "renewed-and-fenced");
+  await expect(asked.locator(".fl-given")).toContainText("The database accepts only tokens above its watermark.");
   await expect(asked.locator("pre")).toBeHidden();
   await asked.getByText("See this timeline as text").click();
   await expect(asked.locator("pre")).toBeVisible();
@@ -132,8 +132,8 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
   };
 }
 
-// Runs in the page. Checks each choice with the button at the foot of the screen, and returns those whose result isn't
-// all in view.
+// Runs in the page. Checks each choice with the button at the foot of the screen, and returns those that aren't in view
+// then, with all their feedback and the start of one figure.
 async function hiddenResults(asked: Element): Promise<string[]> {
   const press = async (control: HTMLElement | null, until: string): Promise<void> => {
     control?.click();
@@ -150,11 +150,10 @@ async function hiddenResults(asked: Element): Promise<string[]> {
     button()?.scrollIntoView({ block: "end" });
     await press(button(), ".fl-feedback");
     await new Promise(requestAnimationFrame);
-    // A guess is answered by its picture.
-    const result = asked
-      .querySelector(asked.hasAttribute("data-guessed") ? ".fl-guess-picture" : ".fl-feedback")
-      ?.getBoundingClientRect();
-    if (!result || result.top < 0 || result.bottom > innerHeight) hidden.push(choice.value);
+    const chosen = choice.closest("label")?.getBoundingClientRect();
+    const figures = [...asked.querySelectorAll(".fl-alive > *")].map((figure) => figure.getBoundingClientRect());
+    const isInView = chosen?.height && chosen.top >= 0 && figures.length === 1 && figures[0].top < innerHeight;
+    if (!isInView) hidden.push(choice.value);
     await press(button(), "[type=submit]:disabled");
   }
   return hidden;
@@ -168,7 +167,7 @@ const SCREENS = [
 ];
 
 for (const lang of LANGS) {
-  test(`${lang}: each question has a whole picture on each screen, and its result comes into view`, async ({
+  test(`${lang}: each question fits each screen, and its result comes into view`, async ({
     page,
   }) => {
     test.setTimeout(600_000);
@@ -177,15 +176,19 @@ for (const lang of LANGS) {
         await resize(page, width, height);
         for (const [id, asked] of questions) {
           const what = `${id}, ${width} pixels wide`;
+          await turnTo(asked);
           const { screens, pictures, faults } = await asked.evaluate(measure);
-          expect.soft(pictures, what).toBeGreaterThan(0);
+          const listsFacts = (await asked.locator(".fl-facts > .fl-given").count()) > 0;
+          expect.soft(pictures > 0, what).toBe(listsFacts);
           expect.soft(faults, what).toEqual([]);
           expect.soft(screens, what).toBeLessThanOrEqual(pictures > 1 ? several : one);
         }
       }
       // A result that fits the smallest screen fits the others. On those, `exercises.spec.ts` tries each kind of question.
-      for (const [id, asked] of questions)
+      for (const [id, asked] of questions) {
+        await turnTo(asked);
         expect.soft(await asked.evaluate(hiddenResults), `hidden results of ${id}`).toEqual([]);
+      }
     }
   });
 }

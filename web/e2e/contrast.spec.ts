@@ -63,7 +63,7 @@ for (const [theme, lang] of [
       // The diagram is outdated then, and drawn faintly.
       const beside = (await written(page)).filter((it) => !it.what.startsWith("text"));
       expect(below(beside, TEXT)).toEqual([]);
-      for (const [lesson, item, answer] of [["02-timeline", "asked-first", "b-is-safe"], ["01-two-executors", "leader-steps-down", "handed-over"]] as const) {
+      for (const [lesson, item, answer] of [["02-timeline", "renewed-and-checked", "fresh"], ["01-two-executors", "slow-supplier", "runs-on"]] as const) {
         const asked = await question(page, `/${lang}/${lesson}/`, item);
         await asked.locator(`input[value=${answer}]`).check();
         await asked.locator("button[type=submit]").click();

@@ -4,7 +4,7 @@ import { test } from "./fixtures";
 import { LANGS, question, WORDS } from "./lesson";
 
 const SAID = {
-  zh: { goal: "到79s时，B持有锁", todo: "左右拖动B加锁的时刻。", right: "对。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
+  zh: { goal: "到79s时，B持有锁", todo: "左右拖动B加锁的时刻。", right: "答对了。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
   en: { goal: "at 79s, B holds the lock", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
 };
 
@@ -104,7 +104,7 @@ test("a fix that only works in this order doesn't count, chosen or typed", async
 });
 
 test("removing the fault doesn't count, unless an earlier release accepted it", async ({ page }) => {
-  const open = (): Promise<Locator> => question(page, "/en/05-scope/", "after-the-backup");
+  const open = (): Promise<Locator> => question(page, "/en/embed/05-scope/after-the-backup/", "after-the-backup");
   const asked = await open();
   await asked.locator("summary").click();
   const text = (await asked.getByRole("textbox").inputValue()).replace("18s  Db restore", "");
@@ -145,11 +145,11 @@ test("a wrong option is a wrong answer, and the right one after it a guess", asy
 });
 
 for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 }]) {
-  test(`on a window of ${viewport.width} px, no answer moves the question or what was clicked`, async ({ page }) => {
+  test(`on a window of ${viewport.width} px, choosing moves nothing, and the result comes into view`, async ({ page }) => {
     await page.setViewportSize(viewport);
     const kinds = [["02-timeline", "asked-first"], ["06-limits", "idempotent-heater"], ["04-checking", "which-zero"], ["03-token", "upside-down"]];
     for (const [lesson, item] of kinds) {
-      const asked = await question(page, `/en/${lesson}/`, item as string);
+      const asked = await question(page, `/en/embed/${lesson}/${item}/`, item as string);
       const click = async (control: Locator): Promise<void> => {
         await control.scrollIntoViewIfNeeded();
         const places = [asked, control, asked.locator(".fl-buttons")];
@@ -165,6 +165,11 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 
       await asked.locator("button[type=submit]").click();
       const feedback = asked.locator("[data-right]");
       await expect(feedback).toBeInViewport({ ratio: 0.99 });
+      if (steps.length === 0) {
+        await expect(asked.locator(".fl-choice.fl-on")).toBeInViewport({ ratio: 0.99 });
+        await expect(asked.locator(".fl-alive .fl-figure")).toBeInViewport({ ratio: 0.99 });
+        continue;
+      }
       // The page scrolls only as far as the feedback needs.
       const below = await feedback.evaluate((it) => innerHeight - it.getBoundingClientRect().bottom);
       if (below > 32) expect(await top(asked), item).toBe(before);
@@ -180,7 +185,7 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 1280, height: 800 
       await route.continue();
     });
     await page.goto(`/en/${LESSON}/`);
-    const asked = page.locator("[data-item=leader-steps-down]");
+    const asked = page.locator("[data-item=slow-supplier]");
     await asked.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 200));
     load();
     await expect(page.locator("fencelab-quiz", { has: asked })).toHaveAttribute("data-awake");

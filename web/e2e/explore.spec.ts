@@ -182,7 +182,7 @@ test("a long search says how far it is, and stops when asked", async ({ page }) 
 });
 
 test("in a question, it shows a problem and not the answer", async ({ page }) => {
-  const item = await question(page, "/en/02-timeline/", "asked-first");
+  const item = await question(page, "/en/embed/02-timeline/asked-first/", "asked-first");
   await item.locator("input[value=b-is-safe]").check();
   await item.getByRole("button", { name: "Check", exact: true }).click();
   await item.getByRole("button", { name: WORDS.en.open }).click();

@@ -94,13 +94,13 @@ test("a question gets Edit with its answer, and an edit changes nothing that it 
 });
 
 test("the editor of an answered quiz question takes its picture's place", async ({ page }) => {
-  const asked = await question(page, "/en/02-timeline/", "asked-first");
+  const asked = await question(page, "/en/02-timeline/", "renewed-and-checked");
   await expect(asked.locator(".fl-edit")).toHaveCount(0);
-  await asked.locator("input[value=b-is-safe]").check();
+  await asked.locator("input[value=fresh]").check();
   await asked.locator("button[type=submit]").tap();
-  await asked.locator(".fl-editable .fl-edit").tap();
+  await asked.locator(".fl-edit").tap();
   await expect(asked.locator(".cm-content")).toContainText("A acquire");
-  await expect(asked.locator(".fl-asked-picture")).toBeHidden();
+  await expect(asked.locator(".fl-svg:visible")).toHaveCount(1);
 });
 
 test("an embedded figure has no Edit", async ({ page }) => {

@@ -1,7 +1,7 @@
 // The prose below a guess explains its answer, so it waits for the guess.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { question } from "./lesson";
+import { question, scrollToTop } from "./lesson";
 
 const BELOW = ":has([data-item=clock]) + .after-guess > p:first-of-type";
 
@@ -43,7 +43,8 @@ for (const width of [390, 1280]) {
   test(`${width} px: the question's picture goes on where it is, and its sentence comes last`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     const guess = await question(page, "/en/03-token/", "clock");
-    await guess.evaluate((form) => form.scrollIntoView());
+    // The choice and its belief need room above the picture.
+    await scrollToTop(guess.locator(".fl-guess-picture"), 280);
     await guess.locator("input[value='0']").check();
     const ticks = (): Promise<number[][]> =>
       guess
@@ -59,13 +60,14 @@ for (const width of [390, 1280]) {
     await expect(guess.locator(".fl-revealing")).toBeVisible();
     expect(await ticks()).toEqual(asked);
     await expect(guess.locator(".fl-alive .fl-stopped-here")).toHaveCount(0);
-    await expect(guess.locator(".fl-feedback-part")).toHaveCSS("opacity", "0");
+    await expect(guess.locator(".fl-after-picture")).toHaveCSS("opacity", "0");
+    await expect(guess.locator(".fl-mark-of-choice strong")).toBeInViewport({ ratio: 1 });
     await page.clock.resume();
     await expect(guess.locator("[data-outcome]")).toHaveText(
       "B holds the lock, but its 95 is rejected: B's token is lower.",
     );
     for (const part of [".fl-spotlight", ".fl-stopped-here"]) await expect(guess.locator(part)).toBeInViewport();
-    await expect(guess.locator(".fl-feedback-part")).toHaveCSS("opacity", "1");
+    await expect(guess.locator(".fl-after-picture")).toHaveCSS("opacity", "1");
     expect(await ticks()).toEqual(asked);
   });
 }

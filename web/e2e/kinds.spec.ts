@@ -11,7 +11,8 @@ test("a prediction is answered by the run, whose figure takes the place of the s
   await expect(run).toBeDisabled();
   await asked.getByRole("radio", { name: /^Rejected/ }).check();
   await run.click();
-  await expect(asked.locator("[data-right=false]")).toContainText("Accepted: no higher token has arrived");
+  await expect(asked.locator(".fl-choice:visible")).toContainText("Not quite. You said:Rejected");
+  await expect(asked.locator(".fl-solution")).toContainText("Accepted: no higher token has arrived");
   await expect(asked.locator("[data-outcome]")).toBeVisible();
   await expect(asked.locator("svg:visible")).toHaveClass(["fl-svg"]);
 });
@@ -19,8 +20,8 @@ test("a prediction is answered by the run, whose figure takes the place of the s
 test("a prediction can be skipped, visibly", async ({ page }) => {
   const asked = await question(page, "/en/02-timeline/", "close");
   await asked.getByRole("button", { name: /^Skip/ }).click();
-  await expect(asked.locator(".fl-feedback")).toContainText("Accepted: no higher token has arrived");
-  await expect(asked.locator(".fl-feedback strong")).toBeEmpty();
+  await expect(asked.locator(".fl-solution")).toContainText("Accepted: no higher token has arrived");
+  await expect(asked.locator(".fl-choice:visible")).toHaveCount(0);
 });
 
 test("of several timelines, the one that does what is asked for is right", async ({ page }) => {
@@ -39,37 +40,37 @@ test("of several timelines, the one that does what is asked for is right", async
 test("what happened is asked of a picture, which says it after the answer", async ({ page }) => {
   const asked = await question(page, "/en/embed/01-two-executors/asleep-overwrites/", "asleep-overwrites");
   await expect(asked.getByRole("img")).toHaveAccessibleName(/15s A: write “A” \(The results of the last steps aren't shown\.\)$/);
-  await asked.getByRole("radio").first().check();
+  await asked.locator("input[value=replaced]").check();
   await check(asked);
-  await expect(asked.getByRole("img")).toHaveAccessibleName(/A overwrote B's acknowledged write in the database\.$/);
+  await expect(asked.locator("[data-outcome]")).toHaveText(/A overwrote B's acknowledged write in the database\.$/);
 });
 
 test("what is due comes back with another question, and steps are put in order by choosing them", async ({ page }) => {
   await page.addInitScript(() => {
-    if (localStorage.length === 0) localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tasleep-overwrites");
+    if (localStorage.length === 0) localStorage.setItem("fencelab:1:card:number-second", "1\t0\t1\trenew-then-count");
   });
-  const asked = await question(page, "/en/review/", "order-of-two");
+  const asked = await question(page, "/en/review/", "upside-down");
   await expect(page.locator("form")).toHaveCount(1);
   const button = asked.getByRole("button", { name: "Check", exact: true });
-  for (const step of ["one-acquires", "one-stands-still", "lease-ends", "two-acquires"]) {
+  for (const step of ["one-acquires", "one-releases", "two-acquires", "two-mints", "one-mints"]) {
     await expect(button).toBeDisabled();
     await asked.locator(`button[value=${step}]`).click();
   }
-  await expect(asked.locator("button[value=lease-ends]")).toHaveAttribute("aria-pressed", "true");
-  await expect(asked.locator("button[value=lease-ends]")).toContainText("3");
+  await expect(asked.locator("button[value=two-acquires]")).toHaveAttribute("aria-pressed", "true");
+  await expect(asked.locator("button[value=two-acquires]")).toContainText("3");
   await button.click();
   await expect(asked.locator("[data-right=true]")).toBeVisible();
-  const card = await page.evaluate(() => localStorage.getItem("fencelab:1:card:expiry"));
+  const card = await page.evaluate(() => localStorage.getItem("fencelab:1:card:number-second"));
   const [due, step, , last] = (card ?? "").split("\t");
-  expect([step, last]).toEqual(["1", "order-of-two"]);
+  expect([step, last]).toEqual(["1", "upside-down"]);
   expect(Number(due) * 60_000).toBeGreaterThan(Date.now() + 2 * 24 * 3_600_000);
   await page.reload();
   await expect(page.locator(".nothing-due")).toBeVisible();
 });
 
 test("what was answered is marked on the front page", async ({ page }) => {
-  const asked = await question(page, "/en/01-two-executors/", "leader-steps-down");
-  await asked.locator("input[value=kept]").check();
+  const asked = await question(page, "/en/01-two-executors/", "slow-supplier");
+  await asked.locator("input[value=stopped]").check();
   await check(asked);
   await page.goto("/en/");
   await expect(page.locator("[data-lesson='01-two-executors']")).toContainText(/1 of \d+ questions answered/);
@@ -77,8 +78,8 @@ test("what was answered is marked on the front page", async ({ page }) => {
 });
 
 test("progress goes into a file and into another browser", async ({ page, browser }) => {
-  const asked = await question(page, "/en/01-two-executors/", "leader-steps-down");
-  await asked.locator("input[value=kept]").check();
+  const asked = await question(page, "/en/01-two-executors/", "slow-supplier");
+  await asked.locator("input[value=stopped]").check();
   await check(asked);
   await page.goto("/en/review/");
   const [saved] = await Promise.all([
@@ -118,11 +119,11 @@ test("a double click checks once", async ({ page }) => {
   await expect(asked.getByRole("button", { name: "Try again" })).toBeVisible();
 });
 
-test("after an answer the keyboard goes on from the next button", async ({ page }) => {
-  const asked = await question(page, "/en/02-timeline/", "asked-first");
+test("after an answer the keyboard goes on from its feedback", async ({ page }) => {
+  const asked = await question(page, "/en/embed/02-timeline/asked-first/", "asked-first");
   await asked.locator("input[value=b-is-safe]").check();
   await asked.getByRole("button", { name: "Check", exact: true }).press("Enter");
-  await expect(asked.getByRole("button", { name: "Try again" })).toBeFocused();
+  await expect(asked.locator(".fl-feedback-part")).toBeFocused();
 });
 
 test("the review says when the next card comes back", async ({ page }) => {

@@ -19,10 +19,10 @@ async function unfold(page: Page): Promise<void> {
 async function openLesson(page: Page, lang: Lang): Promise<void> {
   await page.goto(`/${lang}/02-timeline/`);
   await awake(page);
-  const question = page.locator("[data-item=asked-first]");
-  await question.locator("input[value=b-is-safe]").check();
+  const question = page.locator("[data-item=renewed-and-checked]");
+  await question.locator("input[value=fresh]").check();
   await question.locator("button[type=submit]").click();
-  await expect(question.locator(".fl-refutation svg")).toBeVisible();
+  await expect(question.locator(".fl-alive svg")).toBeVisible();
   await unfold(page);
 }
 

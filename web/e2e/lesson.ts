@@ -47,7 +47,16 @@ export async function question(page: Page, path: string, item: string): Promise<
   const quiz = page.locator("fencelab-quiz", { has: question });
   await quiz.scrollIntoViewIfNeeded();
   await expect(quiz).toHaveAttribute("data-awake");
+  await turnTo(question);
   return question;
+}
+
+// A quiz shows one question at a time. Presses this one's part of the bar, unless it's on the screen.
+export async function turnTo(question: Locator): Promise<void> {
+  if (!(await question.getAttribute("class"))?.includes("fl-other-question")) return;
+  const id = await question.getAttribute("data-item");
+  await question.locator("xpath=../../..").scrollIntoViewIfNeeded();
+  await question.locator("..").locator(`.fl-progress [value="${id}"]`).click();
 }
 
 // Scrolls to each of these islands in turn, until it's mounted.

@@ -133,16 +133,16 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
       test(`${lang}: an answered question`, async ({ page }) => {
         await page.addInitScript(() => localStorage.setItem("fencelab:order", "1"));
         await visit(page, `/${lang}/02-timeline/`);
-        const question = page.locator("[data-item=asked-first]");
+        const question = page.locator("[data-item=renewed-and-checked]");
         const quiz = page.locator("fencelab-quiz", { has: question });
         await quiz.scrollIntoViewIfNeeded();
         await expect(quiz).toHaveAttribute("data-awake");
-        await question.locator("input[value=overwritten]").check();
+        await question.locator("input[value=fresh]").check();
         await question.locator(".fl-main").click();
-        await expect(question.locator("[data-right]")).toBeVisible();
+        await expect(question.locator("[data-outcome]")).toBeVisible();
         // The text of the lesson doesn't matter here.
         await question.evaluate((it, text) => {
-          for (const part of it.querySelectorAll(".fl-stem, .fl-choice-text, .fl-feedback p")) {
+          for (const part of it.querySelectorAll(".fl-stem, .fl-says, .fl-choice-text, .fl-feedback p")) {
             // Text beside elements is wrapped in a `span` of its own.
             const nodes = [...part.childNodes].flatMap((it) => (it instanceof Element && it.matches("span:not([class])") ? [...it.childNodes] : it));
             const words = nodes.filter((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());

@@ -70,7 +70,7 @@ test("without checkVisibility, the focus stays in a question", async ({ page }) 
   const asked = await question(page, "/en/embed/02-timeline/asked-first/", "asked-first");
   await asked.locator("input[value=b-is-safe]").check();
   await asked.getByRole("button", { name: "Check", exact: true }).press("Enter");
-  await expect(asked.getByRole("button", { name: "Try again" })).toBeFocused();
+  await expect(asked.locator(".fl-feedback-part")).toBeFocused();
   expect(errors).toEqual([]);
 });
 

@@ -62,14 +62,14 @@ for (const lang of LANGS) {
 
 test("what was folded is read, and a question is as if nobody had answered it", async ({ page }) => {
   await kinds("en")["lesson"]?.(page);
-  const asked = page.locator("[data-item=asked-first]");
+  const asked = page.locator("[data-item=renewed-and-checked]");
   await expect(asked.locator(".fl-feedback")).toBeVisible();
   await page.evaluate(() => {
     for (const it of document.querySelectorAll("details")) it.open = false;
   });
   await page.emulateMedia({ media: "print" });
   await expect(asked.locator(".fl-feedback")).toBeHidden();
-  await expect(asked.locator(".fl-refutation")).toBeHidden();
+  await expect(asked.locator(".fl-alive")).toBeHidden();
   const choices = await asked.locator(".fl-choice").evaluateAll((all) =>
     all.map((it) => {
       const [own, dot] = [getComputedStyle(it), getComputedStyle(it.querySelector("input") as Element)];
@@ -79,6 +79,16 @@ test("what was folded is read, and a question is as if nobody had answered it", 
   expect(choices.length).toBeGreaterThan(1);
   expect(new Set(choices).size, "the chosen one looks like the others").toBe(1);
   await expect(page.locator("fencelab-timeline[name=seed] svg")).toBeVisible();
+  await expect(page.locator("[data-kind=choice]:visible")).toHaveCount(3);
+  await expect(asked.locator(".fl-choice:visible")).toHaveCount(choices.length);
+  await expect(asked.getByText("Not quite").first()).toBeHidden();
+});
+
+test("an answered question's picture leaves the outcome open again", async ({ page }) => {
+  const asked = await question(page, "/en/embed/02-timeline/asked-first/", "asked-first");
+  await asked.getByRole("button", { name: "I don't know" }).click();
+  await expect(asked.locator("[data-outcome]")).toBeVisible();
+  await page.emulateMedia({ media: "print" });
   await expect(asked.getByRole("img").locator(".fl-token.fl-open")).toBeVisible();
 });
 
@@ -91,7 +101,7 @@ test("a card shows its answer", async ({ page }) => {
 });
 
 test("steps to be put in order are there, without the order that was given", async ({ page }) => {
-  const steps = (await question(page, "/en/03-token/", "upside-down")).locator(".fl-step");
+  const steps = (await question(page, "/en/embed/03-token/upside-down/", "upside-down")).locator(".fl-step");
   const count = await steps.count();
   expect(count).toBeGreaterThan(2);
   await steps.nth(1).click();

@@ -5,7 +5,7 @@ import { LANGS, WORDS, otherRule } from "./lesson";
 
 for (const lang of LANGS) {
   test(`${lang}: a wrong answer opens its refutation, which can be changed`, async ({ page }) => {
-    await page.goto(`/${lang}/02-timeline/`);
+    await page.goto(`/${lang}/embed/02-timeline/asked-first/`);
     const quiz = page.locator("fencelab-quiz").last();
     await quiz.scrollIntoViewIfNeeded();
     const question = quiz.locator("[data-item=asked-first]");
@@ -14,16 +14,17 @@ for (const lang of LANGS) {
     await question.locator("input[value=b-is-safe]").check();
     await check.click();
     await expect(question.locator("[data-right=false]")).toBeVisible();
-    const refutation = question.locator(".fl-refutation");
+    const refutation = question.locator(".fl-alive");
     const outcome = refutation.locator("[data-outcome]");
     await expect(outcome).toHaveText(WORDS[lang].inFigure.overwritten);
+    await expect(question.locator(".fl-svg:visible"), "it takes the place of the question's picture").toHaveCount(1);
     await otherRule(refutation).click();
     await expect(outcome).toHaveText(WORDS[lang].inFigure.refused);
   });
 }
 
 test("a lucky guess is right but stays in the review, and answers survive a reload", { tag: "@journey" }, async ({ page }) => {
-  await page.goto("/en/02-timeline/");
+  await page.goto("/en/embed/02-timeline/asked-first/");
   const question = page.locator("[data-item=asked-first]");
   await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
   await question.locator("input[value=overwritten]").check();
@@ -38,7 +39,7 @@ test("a lucky guess is right but stays in the review, and answers survive a relo
 });
 
 test("a quiz works by keyboard alone", async ({ page }) => {
-  await page.goto("/en/02-timeline/");
+  await page.goto("/en/embed/02-timeline/asked-first/");
   await page.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
   // Mounting redraws the questions, so an earlier focus would be lost.
   await expect(page.locator("fencelab-quiz").last()).toHaveAttribute("data-awake");

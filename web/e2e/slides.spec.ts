@@ -11,7 +11,7 @@ const NEW_WORDS: [RegExp, string][] = [
   [/watermark|水位/i, "s5-2"],
   [/fence/, "s5-3"],
 ];
-const SENTENCES = ".quote, .fl-stem, .fl-case-text, .fl-result > p, .fl-feedback, .fl-do";
+const SENTENCES = ".quote, .fl-stem, .fl-case-text, .fl-result > p, .fl-solution, .fl-do";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -104,7 +104,7 @@ test("the room's choice has a letter, and the next class doesn't see it", async 
   expect(await choice.evaluate((text) => getComputedStyle(text, "::before").content)).toContain("lower-alpha");
   await choice.click();
   for (let count = 0; count < 5; count += 1) await page.keyboard.press("ArrowRight");
-  await expect(slide.locator(".fl-feedback:visible strong")).toHaveText(/\S/);
+  await expect(slide.locator(".fl-mark-of-choice:visible strong")).toHaveText(/\S/);
   await page.reload();
   await expect(slide.locator("[data-awake] .fl-choices")).toBeVisible();
 });

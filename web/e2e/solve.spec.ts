@@ -164,7 +164,7 @@ for (const lang of LANGS) {
 }
 
 test("a wrong order gets a hint, and the right one doesn't", async ({ page }) => {
-  const asked = await question(page, "/en/03-token/", "upside-down");
+  const asked = await question(page, "/en/embed/03-token/upside-down/", "upside-down");
   for (const step of ["one-acquires", "one-mints", "one-releases", "two-acquires", "two-mints"])
     await asked.locator(`button[value=${step}]`).click();
   await asked.locator("button[type=submit]").click();

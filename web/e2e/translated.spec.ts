@@ -44,14 +44,14 @@ test("no sentence of a translated page is out of date", async ({ browser }) => {
     await expect(quiz(page)).toHaveAttribute("data-awake");
   });
   await compare(quiz);
-  for (const answer of ["b-is-safe", "overwritten"]) {
-    const question = (page: Page): Locator => quiz(page).locator("[data-item=asked-first]");
+  for (const answer of ["fresh", "database"]) {
+    const question = (page: Page): Locator => quiz(page).locator("[data-item=renewed-and-checked]");
     // This button checks the answer, and then retries.
     const button = (page: Page): Locator => question(page).locator(".fl-buttons button").first();
     await onBoth(async (page) => {
       await question(page).locator(`input[value=${answer}]`).check();
       await button(page).click();
-      await expect(question(page).locator("[data-right]")).toBeVisible();
+      await expect(question(page).locator("[data-outcome]")).toBeVisible();
     });
     await compare(quiz);
     await onBoth((page) => button(page).click());

@@ -16,12 +16,17 @@ export function siteHome(): string | undefined {
 // `ready` resolves once quizzes may wake up.
 export function followQuizzes(isGuest: boolean, ready: Promise<unknown>): void {
   const open = (hash: string): void => void ready.then(() => openQuestion(hash));
-  const hear = ({ target }: Event): void => {
+  const hear = (event: MouseEvent): void => {
+    const { target } = event;
     if (!(target instanceof Element)) return;
     const question = target.closest(":is(.fl-buttons, .fl-to-next) button")?.closest(".fl-question");
     if (question && !question.closest("[data-slides]")) afterButton(question);
+
+    const link = target.closest(".fl-read-why a");
+    // The link may appear under the second click of a double click on "Check".
+    if (link && event.detail > 1) event.preventDefault();
     // A lesson in a frame has to stay there, since it may be reporting a score.
-    if (isGuest) target.closest(".fl-read-why a")?.setAttribute("target", "_blank");
+    if (isGuest) link?.setAttribute("target", "_blank");
     // A link to the current address changes no hash.
     if (target.closest("a")?.href === location.href) open(location.hash);
   };
