@@ -90,7 +90,7 @@ fn idea(Topic { id, name, belief, lesson }: &Topic<'_>, book: &Book, lang: Lang)
             (code::inline(name.in_lang(lang)))
             @if let Some(belief) = stated {
                 small hidden data-stated-by=(view.stated_by.join(" ")) {
-                    (pick!(lang, zh: "你的答案指向一个常见误区：", en: "Your answer points to a common belief: "))
+                    (pick!(lang, zh: "你的答案背后是一个常见误区：", en: "Your answer points to a common belief: "))
                     "“" (code::inline(belief.belief.in_lang(lang))) "”"
                 }
             }
