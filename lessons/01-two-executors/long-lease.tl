@@ -1,7 +1,6 @@
-lock L  lease 60s
+lock L  lease 600s
 
-0s   A acquire
-0s   A work 130s renewing every 20s
-25s  A partition from L
-90s  B acquire
-90s  B work 50s
+0s    A acquire
+0s    A work 900s
+660s  B acquire
+660s  B work 180s
