@@ -102,7 +102,7 @@ async function* everyPage(page: Page, lang: Lang): AsyncGenerator<Map<string, Lo
   const unseen = (): Item[] => review.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id));
   await page.goto(`/${lang}/review/`);
   for (let rounds = Math.ceil(unseen().length / ROUND); rounds > 0; rounds -= 1) {
-    const props = { ...review, variants: undefined, round: 0, quiz: { items: unseen().slice(0, ROUND) } };
+    const props = { ...review, variants: undefined, review: false, quiz: { items: unseen().slice(0, ROUND) } };
     await page.locator("fencelab-quiz.review").evaluate(replaceQuiz, JSON.stringify(props));
     yield await shownQuestions();
   }
@@ -152,7 +152,7 @@ async function hiddenResults(asked: Element): Promise<string[]> {
     await new Promise(requestAnimationFrame);
     const chosen = choice.closest("label")?.getBoundingClientRect();
     const figures = [...asked.querySelectorAll(".fl-alive > *")].map((figure) => figure.getBoundingClientRect());
-    const isInView = chosen?.height && chosen.top >= 0 && figures.length === 1 && figures[0].top < innerHeight;
+    const isInView = chosen?.height && chosen.top >= 0 && figures.length === 1 && figures.every(({ top }) => top < innerHeight);
     if (!isInView) hidden.push(choice.value);
     await press(button(), "[type=submit]:disabled");
   }

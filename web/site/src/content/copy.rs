@@ -138,8 +138,12 @@ fn copy_data(
     let mut data = adapted(&course.text(&from.join("lesson.toml"))?, langs);
     // Files from elsewhere in the repository come along.
     while let Some((span, path)) = path_in_repository(&data) {
-        let name = name_of(Path::new(&path));
-        files.insert(Path::new(id).join(&name), course.text(Path::new(&path))?);
+        let text = course.text(Path::new(&path))?;
+        let mut name = name_of(Path::new(&path));
+        if files.get(&Path::new(id).join(&name)).is_some_and(|other| *other != text) {
+            name = path.replace('/', "-");
+        }
+        files.insert(Path::new(id).join(&name), text);
         data.replace_range(span, &format!("\"{name}\""));
     }
     // Without its id, the folder can be renamed. No old link leads to a copy, so its former sections and levels can go.
@@ -154,6 +158,8 @@ fn path_in_repository(text: &str) -> Option<(Range<usize>, String)> {
     let document = DeValue::Table(DeTable::parse(text).ok()?.into_inner());
     toml_file::descendants(&document).into_iter().find_map(|value| {
         let path = value.get_ref().as_str()?.strip_prefix('/')?;
+        // A listing may begin with a slash, too.
+        course::text(Path::new(path))?;
         Some((value.span(), path.to_owned()))
     })
 }
@@ -222,14 +228,11 @@ fn copy_level(
 fn adapted(text: &str, langs: &[Lang]) -> String {
     let mut text = text.to_owned();
     if let ([only], Ok(table)) = (langs, DeTable::parse(&text)) {
-        let mut found = Vec::new();
-        table.get_ref().values().for_each(|value| texts(value, *only, &mut found));
-        found.sort_by_key(|(both, _)| both.start);
-        for (both, own) in found.into_iter().rev() {
-            if text[both.clone()].starts_with('{') {
-                let own = text[own].to_owned();
-                text.replace_range(both, &own);
-            }
+        let mut cuts = Vec::new();
+        table.get_ref().values().for_each(|value| other_language(&text, value, *only, &mut cuts));
+        cuts.sort_by_key(|cut| cut.start);
+        for cut in cuts.into_iter().rev() {
+            text.replace_range(cut, "");
         }
     }
     let rest: String =
@@ -237,15 +240,35 @@ fn adapted(text: &str, langs: &[Lang]) -> String {
     format!("# Adapted from Fencelab, under CC BY 4.0: {LICENSE}\n{rest}")
 }
 
-/// Finds each `{ zh = "…", en = "…" }`, and the text in it that stays.
-fn texts(value: &Spanned<DeValue<'_>>, lang: Lang, found: &mut Vec<(Range<usize>, Range<usize>)>) {
-    match value.get_ref() {
-        DeValue::Table(table) => match table.get(lang.as_tag()) {
-            Some(own) => found.push((value.span(), own.span())),
-            None => table.values().for_each(|value| texts(value, lang, found)),
-        },
-        DeValue::Array(values) => values.iter().for_each(|value| texts(value, lang, found)),
-        _ => {}
+/// Finds what to cut from a file, so that `{ zh = "…", en = "…" }`, or `code.zh` and `code.en`, become one text.
+fn other_language(
+    file: &str,
+    value: &Spanned<DeValue<'_>>,
+    lang: Lang,
+    cuts: &mut Vec<Range<usize>>,
+) {
+    let table = match value.get_ref() {
+        DeValue::Table(table) => table,
+        DeValue::Array(values) => {
+            return values.iter().for_each(|value| other_language(file, value, lang, cuts));
+        }
+        _ => return,
+    };
+    let Some(own) = table.get(lang.as_tag()) else {
+        return table.values().for_each(|value| other_language(file, value, lang, cuts));
+    };
+    if file[value.span()].starts_with('{') {
+        cuts.push(value.span().start..own.span().start);
+        cuts.push(own.span().end..value.span().end);
+        return;
+    }
+    for (key, text) in table {
+        let Some(before_dot) = file[..key.span().start].strip_suffix('.') else { continue };
+        if key.get_ref() == lang.as_tag() {
+            cuts.push(before_dot.len()..key.span().end);
+        } else {
+            cuts.push(before_dot.rfind('\n').unwrap_or(0)..text.span().end);
+        }
     }
 }
 

@@ -11,8 +11,8 @@ const HEAD: &str =
     "title = 't'\ndescription = 'd'\ntimelines.renewed = 'renewed.tl'\n[[quiz]]\nid = 'check'\n";
 const PROOF: &str = "proof = \"renewed.tl\"\nproperty = \"acknowledged-write-lost\"";
 
-const STOCK: &str = "CREATE TABLE stock (n int NOT NULL);\nINSERT INTO stock VALUES (1);\n\
-    -- no lock\n-- worker A\n-- worker B\nUPDATE stock SET n = n - 1 WHERE n >= 1;\n\
+const STOCK: &str = "CREATE TABLE stock (id int PRIMARY KEY, n int NOT NULL);\nINSERT INTO stock VALUES (7, 1);\n\
+    -- no lock\n-- worker A\n-- worker B\nUPDATE stock SET n = n - 1 WHERE id = 7 AND n >= 1;\n\
     -- never\nSELECT n FROM stock WHERE n < 0;\n";
 const UNLOCK: &str = "lock L lease 10s\nstore S\nworker A, B:\n  acquire\n  write +1\n  release\n";
 
@@ -41,7 +41,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("typo.tl", "lock L\n0s A frobnicate\n".to_owned()),
         ("renewed.tl", timeline),
         ("stock.sql", STOCK.to_owned()),
-        ("oversold.sql", STOCK.replace(" WHERE n >= 1", "")),
+        ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
         ("unlock.tl", UNLOCK.to_owned()),
         ("delete.tl", UNLOCK.replace("release", "release unchecked")),
     ] {
