@@ -10,7 +10,8 @@ const LESSON = "/en/02-timeline/";
 const order = (page: Page): Promise<string[]> =>
   page.locator(".fl-answer-part input").evaluateAll((all: HTMLInputElement[]) => {
     const top = (it: Element): number => it.closest("label")?.getBoundingClientRect().top ?? 0;
-    return all.sort((one, other) => top(one) - top(other)).map((it) => it.value);
+    const form = (input: HTMLInputElement): number => [...document.forms].indexOf(input.form as HTMLFormElement);
+    return all.sort((one, other) => form(one) - form(other) || top(one) - top(other)).map((it) => it.value);
   });
 
 const wakeAll = (page: Page): Promise<void> => wake(page, "fencelab-quiz");

@@ -17,7 +17,7 @@ fn postgresql_gives_the_rows_of_each_figure() {
 #[test]
 fn mysql_gives_the_rows_of_each_figure_whose_syntax_it_has() {
     let mut scripts = scripts();
-    scripts.retain(|file| file != "03-token/take-lock.sql");
+    scripts.retain(|file| !pages::text(file).contains("RETURNING"));
     assert_same_rows(&Database::mysql(), &scripts);
 }
 

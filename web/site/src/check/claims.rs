@@ -52,22 +52,17 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
 
 fn contradiction(proof: &Proof, is_true: bool) -> Words {
     let file = &proof.file;
-    let command = command(proof);
     if is_true {
         words!(
-            zh: "标为正确的选项说同事错了，可{file}在任何顺序下都不出这个问题：改答案，或者改proof。可以用{command}查看",
-            en: "the answer that's marked as right says no, but no order of {file} does that harm: change the key or the proof. See `{command}`",
+            zh: "标为正确的选项说同事错了，可{file}在任何顺序下都不出这个问题：改答案，或者改proof。可以用fencelab explore {file}查看",
+            en: "the answer that's marked as right says no, but no order of {file} does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
     } else {
         words!(
-            zh: "标为正确的选项说同事是对的，可{file}有一种顺序会出问题：改答案，或者改proof。可以用{command}查看",
-            en: "the answer that's marked as right says yes, but an order of {file} does that harm: change the key or the proof. See `{command}`",
+            zh: "标为正确的选项说同事是对的，可{file}有一种顺序会出问题：改答案，或者改proof。可以用fencelab explore {file}查看",
+            en: "the answer that's marked as right says yes, but an order of {file} does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
     }
-}
-
-fn command(proof: &Proof) -> String {
-    format!("fencelab {} {}", if proof.is_sql { "sql" } else { "explore" }, proof.file)
 }
 
 /// A proof, and where to report what's wrong with it.
@@ -82,15 +77,15 @@ impl Trial<'_> {
     /// Whether the claim is true.
     fn run(&self) -> Result<bool, Problem> {
         let answer = if self.proof.is_sql { self.check_sql()? } else { self.explore()? };
-        let command = command(self.proof);
+        let file = &self.proof.file;
         match answer {
             Answer::Safe => Ok(true),
             Answer::Broken => Ok(false),
             Answer::Stopped | Answer::NothingToBreak => Err(self.at(
                 "proof",
                 words!(
-                    zh: "这个proof既没找到问题，也没能证明安全：请用{command}查看原因",
-                    en: "this proof neither finds the harm nor rules it out: `{command}` says why",
+                    zh: "这个proof既没找到问题，也没能证明安全：请用fencelab explore {file}查看原因",
+                    en: "this proof neither finds the harm nor rules it out: `fencelab explore {file}` says why",
                 ),
             )),
         }
