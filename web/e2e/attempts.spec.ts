@@ -1,6 +1,7 @@
 // Which answers count: the first or the best.
 import { expect, type FrameLocator, mergeTests } from "@playwright/test";
 import { test as inCourse } from "./course";
+import { turnTo } from "./lesson";
 import { readLevel, solve } from "./level";
 import { test as inLms } from "./lms";
 import { download, itemsOf } from "./scorm-package";
@@ -10,8 +11,9 @@ const SCORE = "cmi.core.score.raw";
 const TOLD = "Only your first answer counts";
 
 async function choose(frame: FrameLocator, id: string, choice: string): Promise<void> {
-  await expect(frame.locator(`[data-awake] [data-item=${id}]`)).toBeVisible();
-  const asked = frame.locator(`[data-item=${id}]`);
+  const asked = frame.locator(`[data-awake] [data-item=${id}]`);
+  await turnTo(asked);
+  await expect(asked).toBeVisible();
   for (const again of await asked.getByRole("button", { name: "Try again" }).all()) await again.click();
   await asked.locator(`input[value=${choice}]`).check();
   await asked.locator("button[type=submit]").click();
@@ -48,7 +50,7 @@ test("the instructor page offers first attempts, and its package remembers them 
   lms,
 }) => {
   await page.goto("/en/teach/");
-  await page.getByRole("combobox").selectOption("01-two-executors/leader-steps-down");
+  await page.getByRole("combobox").selectOption("01-two-executors/slow-supplier");
   await expect(page.locator(".preview iframe")).toHaveAttribute("src", /\?attempts=first$/);
   // By keyboard, because the preview above it still changes its height.
   await page.getByText("Do you want scores in your LMS?").press("Enter");
@@ -56,15 +58,15 @@ test("the instructor page offers first attempts, and its package remembers them 
   lms.files = await download(page, await link.evaluate((it: HTMLAnchorElement) => it.href));
   await page.getByRole("checkbox", { name: "First attempt counts" }).uncheck();
   await expect(link).toHaveAttribute("href", "../scorm/01-two-executors.zip");
-  await expect(page.locator(".preview iframe")).toHaveAttribute("src", /leader-steps-down\/$/);
+  await expect(page.locator(".preview iframe")).toHaveAttribute("src", /slow-supplier\/$/);
 
   const one = String(Math.round(100 / itemsOf(lms.files).length));
   const frame = await lms.launch(page);
   await expect(frame.getByText(TOLD).first()).toBeVisible();
-  await choose(frame, "leader-steps-down", "kept");
+  await choose(frame, "slow-supplier", "stopped");
   await expect.poll(() => lms.records["ada"]?.[SCORE]).toBe("0");
-  await choose(await lms.launch(page), "leader-steps-down", "handed-over");
+  await choose(await lms.launch(page), "slow-supplier", "runs-on");
   await solve(frame.locator("[data-awake] .fl-level"), await readLevel(page, "en", "invoices"));
-  await choose(await lms.launch(page, "bob"), "leader-steps-down", "handed-over");
+  await choose(await lms.launch(page, "bob"), "slow-supplier", "runs-on");
   await expect.poll(() => [lms.records["ada"]?.[SCORE], lms.records["bob"]?.[SCORE]]).toEqual([one, one]);
 });

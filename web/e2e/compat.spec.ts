@@ -32,7 +32,7 @@ import startedStorage from "../../tests/compat/6db2e749/storage.json" with { typ
 import tabStorage from "../../tests/compat/6db2e749/tab.json" with { type: "json" };
 import { check } from "./challenge";
 import { test } from "./course";
-import { LANGS, Timeline, otherRule } from "./lesson";
+import { LANGS, Timeline, otherRule, turnTo } from "./lesson";
 import { openList } from "./lesson";
 import { play, press, readLevel, solve } from "./level";
 
@@ -64,7 +64,7 @@ async function wake(island: Locator): Promise<void> {
 }
 
 // The answered questions that a new attempt is still asked. The others have only their own pages.
-const ON_THE_PAGE = new Set(["asleep", "close", "asked-first", "clock", "upside-down"]);
+const ON_THE_PAGE = new Set(["asleep", "close", "clock"]);
 
 // A started attempt keeps its questions. A prediction has no score, and is no part of one.
 const ofAttempt = (lesson: Lesson): Answer[] => answers[lesson].filter(({ question, kind }) => kind !== "predict" || ON_THE_PAGE.has(question));
@@ -73,6 +73,7 @@ async function expectAnswers(page: Page | FrameLocator, given: Answer[]): Promis
   for (const { question, right, choice, steps = [], text } of given) {
     await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
     const asked = page.locator(`[data-item="${question}"]`);
+    await turnTo(asked);
     await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
     if (choice) await expect(asked.locator(".fl-choices input:checked")).toHaveValue(choice);
     if (text) await expect(asked.locator("textarea")).toHaveValue(text);
@@ -125,6 +126,7 @@ for (const lesson of Object.keys(answers) as Lesson[]) {
     // The same answer again leads to the same grade.
     const { question, choice } = answers[lesson].find(({ kind }) => kind === "happened") as Answer;
     const asked = frame.locator(`[data-item="${question}"]`);
+    await turnTo(asked);
     await asked.getByRole("button", { name: "Try again" }).click();
     await asked.locator(`input[value="${choice}"]`).check();
     await asked.locator("button[type=submit]").click();
@@ -234,6 +236,7 @@ test.describe("aae5069", () => {
   // What the student did in both `scorm.json` and `splice.json`.
   async function expectAttempt(frame: FrameLocator): Promise<void> {
     await wake(frame.locator('fencelab-quiz:has([data-item="asked-first"])'));
+    await turnTo(frame.locator('[data-item="asked-first"]'));
     await expect(frame.locator('[data-item="asked-first"] [data-right=true]')).toBeVisible();
     await expect((await wakeLevel(frame)).locator("[data-right=true]")).toBeVisible();
   }
@@ -330,6 +333,7 @@ test.describe("c7b2835c", () => {
   async function answerAgain(frame: FrameLocator): Promise<void> {
     const asked = frame.locator('[data-item="which-zero"]');
     const choice = await asked.locator(".fl-choices input:checked").inputValue();
+    await turnTo(asked);
     await asked.getByRole("button", { name: "Try again" }).click();
     await asked.locator(`input[value="${choice}"]`).check();
     await asked.locator("button[type=submit]").click();
@@ -441,7 +445,7 @@ test.describe("64b823dc", () => {
     await page.goto("/");
     await expect(page).toHaveURL(/\/zh\/$/);
     await expectTopics(page);
-    await page.goto("/en/02-timeline/");
+    await page.goto("/en/embed/02-timeline/asked-first/");
     await expectAnswers(page, [{ question: "asked-first", right: false, choice: "b-is-safe" }]);
     expect(await stored(page)).toMatchObject(topicStorage);
   });
@@ -501,7 +505,7 @@ test.describe("334499e7", () => {
     await page.locator("[data-progress] input").setInputFiles(frozen("334499e7/progress.json"));
     await expect.poll(() => stored(page)).toHaveProperty(["fencelab:1:02-timeline:quiz:asked-first"]);
     await expectDrafts(page);
-    await page.goto("/en/02-timeline/");
+    await page.goto("/en/embed/02-timeline/asked-first/");
     await expectAnswers(page, ANSWERED);
   });
 

@@ -2,8 +2,9 @@
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { check, FENCED } from "./challenge";
 import { allowAllOrigins, test } from "./course";
+import { turnTo } from "./lesson";
 import { readLevel, solve } from "./level";
-import { answer, download, itemsOf } from "./scorm-package";
+import { answer, download, questionIn } from "./scorm-package";
 
 const LISTENER = `<script>
   scores = [];
@@ -23,6 +24,7 @@ const expectScores = (page: Page, scores: number[]): Promise<void> =>
 async function awake(within: Page | FrameLocator, id: string): Promise<Locator> {
   await within.locator(`:is(fencelab-quiz, fencelab-level):has([data-item=${id}])`).scrollIntoViewIfNeeded();
   const question = within.locator(`[data-awake] [data-item=${id}]`);
+  await turnTo(question);
   await expect(question).toBeVisible();
   return question;
 }
@@ -40,13 +42,13 @@ test("the next lesson sends no score, and the embedded one goes on after the way
   baseURL,
 }) => {
   const frame = await course.open(host(`${baseURL}/en/01-two-executors/`));
-  await choose(frame, "leader-steps-down", "handed-over");
+  await choose(frame, "slow-supplier", "runs-on");
   await frame.locator("a[rel=next]").click();
-  await choose(frame, "asked-first", "b-is-safe");
+  await choose(frame, "renewed-and-checked", "fresh");
 
   await frame.getByRole("link", { name: "Back to where you started" }).click();
   await solve(await awake(frame, "level-invoices"), await readLevel(page, "en", "invoices"));
-  await expectScores(page, [0.5, 1]);
+  await expectScores(page, [1 / 4, 2 / 4]);
   expect(await page.evaluate("answers")).toBe(3);
 });
 
@@ -59,33 +61,33 @@ test("a page that a script has led to sends no score, but one that the host load
     `${LISTENER}<script src="${baseURL}/embed.js"></script><fencelab-figure lesson="03-token" lang="en"></fencelab-figure>`,
   );
   await frame.locator("main").evaluate(() => location.assign("../02-timeline/"));
-  await choose(frame, "asked-first", "b-is-safe");
+  await choose(frame, "renewed-and-checked", "fresh");
 
   await page.locator("fencelab-figure").evaluate((element) => element.setAttribute("lesson", "02-timeline"));
   await expect(frame.locator(".fl-note-earlier")).toBeVisible();
-  await choose(frame, "asked-first", "overwritten");
-  await expectScores(page, [1]);
+  await choose(frame, "renewed-and-checked", "database");
+  await expectScores(page, [1 / 3]);
 });
 
 test("a frame without storage or referrer remembers its host's page, too", async ({ page, course, baseURL }) => {
   await allowAllOrigins(page);
   const frame = await course.open(host(`${baseURL}/en/01-two-executors/`, 'sandbox="allow-scripts"'));
-  await choose(frame, "leader-steps-down", "handed-over");
+  await choose(frame, "slow-supplier", "runs-on");
   await frame.locator("a[rel=next]").click();
   await expect(frame.locator(".fl-note-unscored")).toBeVisible();
-  await choose(frame, "asked-first", "b-is-safe");
-  await expectScores(page, [0.5]);
+  await choose(frame, "renewed-and-checked", "fresh");
+  await expectScores(page, [1 / 4]);
 });
 
 test("the other language is scored, and doesn't bring a second first attempt", async ({ page, course, baseURL }) => {
   const frame = await course.open(host(`${baseURL}/en/02-timeline/?attempts=first`));
-  await choose(frame, "asked-first", "b-is-safe");
+  await choose(frame, "renewed-and-checked", "fresh");
   await frame.locator("header .menu > summary").click();
   await frame.getByRole("link", { name: "中文" }).click();
   await expect(frame.locator("html")).toHaveAttribute("lang", "zh-CN");
 
-  await (await awake(frame, "asked-first")).getByRole("button", { name: /^再/ }).click();
-  await choose(frame, "asked-first", "overwritten");
+  await (await awake(frame, "renewed-and-checked")).getByRole("button", { name: /^再/ }).click();
+  await choose(frame, "renewed-and-checked", "database");
   await expectScores(page, [0, 0]);
 });
 
@@ -97,24 +99,28 @@ test("an LMS hears nothing from the next lesson", async ({ page, course }) => {
       LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
   </script>`;
   const frame = await course.open(lms + host("/en/01-two-executors/"), "here");
-  await choose(frame, "leader-steps-down", "handed-over");
+  await choose(frame, "slow-supplier", "runs-on");
   await frame.locator("a[rel=next]").click();
   await expect(frame.locator(".fl-note-unscored")).toBeVisible();
   const record = await page.evaluate("cmi");
-  expect(record).toMatchObject({ "cmi.core.score.raw": "50" });
+  expect(record).toMatchObject({ "cmi.core.score.raw": "25" });
 
-  await choose(frame, "asked-first", "overwritten");
+  await choose(frame, "renewed-and-checked", "database");
   await frame.locator("a[rel=next]").click();
-  await awake(frame, "upside-down");
+  await awake(frame, "sortable-uuid");
   expect(await page.evaluate("cmi")).toEqual(record);
 });
 
 const TASKS: Record<string, (within: Page | FrameLocator, page: Page) => Promise<void>> = {
-  "02-timeline/": (within) => choose(within, "asked-first", "overwritten"),
+  "02-timeline/": async (within) => {
+    await choose(within, "renewed-and-checked", "database");
+    await choose(within, "deleted-by-mistake", "seen");
+    await choose(within, "etcd-and-tokens", "not-seen");
+  },
   "embed/02-timeline/asked-first/?attempts=first": (within) => choose(within, "asked-first", "overwritten"),
   "embed/05-scope/after-the-backup/": async (within, page) => {
-    for (const item of itemsOf(await download(page, "/en/scorm/05-scope.zip")))
-      await answer(await awake(within, item.id), item);
+    const item = questionIn(await download(page, "/en/scorm/05-scope.zip"), "after-the-backup");
+    await answer(await awake(within, item.id), item);
   },
   "embed/levels/invoices/": async (within, page) =>
     solve(await awake(within, "level-invoices"), await readLevel(page, "en", "invoices")),
@@ -129,7 +135,7 @@ for (const [path, finish] of Object.entries(TASKS)) {
     const frame = await course.open(host(`/en/${path}`), "here");
     await expect(frame.locator(".fl-note-earlier")).toBeVisible();
     await finish(frame, page);
-    await expectScores(page, [1]);
+    await expectScores(page, path === "02-timeline/" ? [1 / 3, 2 / 3, 1] : [1]);
   });
 }
 

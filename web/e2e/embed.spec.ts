@@ -3,7 +3,7 @@ import { expect, type FrameLocator, type Page } from "@playwright/test";
 import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
 import { paste } from "./editor";
-import { LANGS, WORDS, otherRule } from "./lesson";
+import { LANGS, WORDS, otherRule, turnTo } from "./lesson";
 import { ownSite } from "./scorm-package";
 
 interface Heard {
@@ -206,10 +206,12 @@ test("a site that keeps scores gets one report for each check, and the answers c
   const reports = (): Promise<Record<string, unknown>[]> => page.evaluate(() => posted.filter((it) => it["subject"] === "SPLICE.reportScoreAndState"));
   const question = async (frame: FrameLocator): Promise<ReturnType<FrameLocator["locator"]>> => {
     await frame.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
-    return frame.locator("[data-item=asked-first]");
+    const asked = frame.locator("[data-awake] [data-item=renewed-and-checked]");
+    await turnTo(asked);
+    return asked;
   };
   const first = await question(await course.open(keeper(null, src)));
-  await first.locator("input[value=overwritten]").check();
+  await first.locator("input[value=database]").check();
   await first.getByRole("button", { name: "Check" }).click();
   const count = await page.frameLocator("iframe").locator("[data-item]:not([data-kind=predict])").count();
   await expect.poll(reports).toEqual([expect.objectContaining({ score: 1 / count })]);
@@ -227,12 +229,12 @@ test("what readers have stored stays theirs in the frame of a site that keeps st
   const src = `${baseURL}/en/02-timeline/`;
   const stored = (): Promise<[string, string][]> => page.evaluate(() => Object.entries({ ...localStorage }) as [string, string][]);
   await page.goto(src);
-  await page.evaluate(() => localStorage.setItem("fencelab:1:02-timeline:quiz:asked-first", "mine"));
+  await page.evaluate(() => localStorage.setItem("fencelab:1:02-timeline:quiz:renewed-and-checked", "mine"));
   const before = await stored();
   const frame = await course.open(keeper(null, src));
   await frame.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
-  const question = frame.locator("[data-item=asked-first]");
-  await question.locator("input[value=overwritten]").check();
+  const question = frame.locator("[data-item=renewed-and-checked]");
+  await question.locator("input[value=database]").check();
   await question.getByRole("button", { name: "Check" }).click();
   await expect(question.locator("[data-right]")).toBeVisible();
   await page.goto(src);
@@ -250,9 +252,9 @@ test("a state that comes after the first answer adds to the score", async ({ pag
     await quiz.locator(`[data-item=${id}]`).getByRole("button", { name: "Check" }).click();
     await expect.poll(last).toBeDefined();
   };
-  await answer(await course.open(site), "asked-first", "overwritten");
+  await answer(await course.open(site), "renewed-and-checked", "database");
   const { state, score } = (await last()) ?? {};
-  await answer(await course.open(site.replace('subject === "SPLICE.getState"', "false")), "asked-first", "b-is-safe");
+  await answer(await course.open(site.replace('subject === "SPLICE.getState"', "false")), "renewed-and-checked", "fresh");
   expect(score).toBeGreaterThan(0);
   await page.evaluate((state) => {
     const asked = posted.find((it) => it["subject"] === "SPLICE.getState");

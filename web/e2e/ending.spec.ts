@@ -15,35 +15,39 @@ const ideas = (page: Page, list: string): Promise<(string | undefined)[]> =>
 test("a mistake stays on the list until it's put right in practice, which has other numbers each time", async ({
   page,
 }) => {
-  // So that this is the only question about its misconception.
+  // So that practice asks the same question in each round.
   await page.route("**/review.json", async (route) => {
-    const data = (await (await route.fetch()).json()) as { variants: { id: string }[] };
-    await route.fulfill({ json: { ...data, variants: data.variants.filter((it) => it.id === "asked-first") } });
+    const data = (await (await route.fetch()).json()) as { quiz: { items: { id: string }[] } };
+    data.quiz.items = data.quiz.items.filter((item) => item.id === "nothing-forgotten");
+    await route.fulfill({ json: data });
   });
-  const asked = await question(page, "/en/02-timeline/", "asked-first");
+  const asked = await question(page, "/en/embed/02-timeline/nothing-forgotten/", "nothing-forgotten");
   const stems = new Set([await asked.locator(".fl-stem").innerText()]);
-  await choose(asked, "b-is-safe");
-  await asked.getByRole("button", { name: "Try again" }).click();
-  await choose(asked, "overwritten");
-  await choose(await question(page, "/en/embed/02-timeline/renewed-and-fenced/", "renewed-and-fenced"), "rejected");
-  await choose(await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant"), "accepted");
+  await choose(await question(page, "/en/02-timeline/", "renewed-and-checked"), "database");
+  await choose(await question(page, "/en/02-timeline/", "deleted-by-mistake"), "seen");
+  await choose(await question(page, "/en/02-timeline/", "etcd-and-tokens"), "not-seen");
+  const missed = await question(page, "/en/embed/02-timeline/five-redis-servers/", "five-redis-servers");
+  await choose(missed, "replicas");
+  await missed.getByRole("button", { name: "Try again" }).click();
+  await choose(missed, "database");
 
   await page.goto("/en/");
   await expect(page.locator("li[data-lesson='02-timeline']")).toContainText("finished · 1 to practice");
   await page.locator("li[data-lesson] > a").last().click();
   await page.getByRole("link", { name: "Get your card" }).click();
   await page.getByRole("link", { name: "See how you did" }).click();
-  await expect(page.locator(".standing")).toContainText(/You got 1 of \d+ ideas right, and have 1 to practice/);
-  expect([await ideas(page, "held"), await ideas(page, "known")]).toEqual([["renew-first"], ["newest-only"]]);
+  await expect(page.locator(".standing")).toContainText(/You got 3 of \d+ ideas right, and have 1 to practice/);
+  expect(await ideas(page, "held")).toEqual(["replicas-need-no-fence"]);
+  expect((await ideas(page, "known")).sort()).toEqual(["consensus-excludes", "newest-only", "renew-first"]);
 
-  for (const choice of ["b-is-safe", "overwritten"]) {
+  for (const choice of ["granted-twice", "late-all-the-same"]) {
     await page.reload();
     await page.getByRole("button", { name: "Practice now" }).click();
     await expect(asked.locator(".fl-stem")).toBeInViewport();
     const stem = await asked.locator(".fl-stem").innerText();
     stems.add(stem);
-    await expect(asked.getByRole("img")).toContainText(`paused ${/paused for (\d+)/.exec(stem)?.[1]}s`);
     await choose(asked, choice);
+    await expect(asked.locator(".fl-alive .fl-svg")).toContainText(`paused ${/paused for (\d+)/.exec(stem)?.[1]}s`);
   }
   expect(stems.size).toBe(3);
   await expect(page.locator(".standing")).toContainText("none to practice");
@@ -51,14 +55,14 @@ test("a mistake stays on the list until it's put right in practice, which has ot
 });
 
 test("a belief is named only after an option that states it", async ({ page }) => {
-  for (const [option, count] of [
-    ["both-work", 0],
-    ["kept", 1],
+  for (const [option, count, section] of [
+    ["both-work", 0, ""],
+    ["kept", 1, "#watchdog"],
   ] as const) {
-    await choose(await question(page, "/zh/01-two-executors/", "leader-steps-down"), option);
+    await choose(await question(page, "/zh/embed/01-two-executors/leader-steps-down/", "leader-steps-down"), option);
     await page.goto("/zh/review/");
     const held = page.locator("[data-ideas=held] li");
-    await expect(held.getByRole("link")).toHaveAttribute("href", "../01-two-executors/");
+    await expect(held.getByRole("link")).toHaveAttribute("href", `../01-two-executors/${section}`);
     await expect(held.getByText("锁就不会丢").filter({ visible: true })).toHaveCount(count);
     await page.evaluate(() => localStorage.clear());
   }

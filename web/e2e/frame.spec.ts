@@ -15,10 +15,10 @@ async function answersBoth(frame: FrameLocator): Promise<void> {
   await prediction.getByRole("radio", { name: /^Rejected/ }).check();
   await prediction.getByRole("button", { name: "Run it" }).click();
   await expect(prediction.locator("[data-right=false]")).toBeVisible();
-  const question = frame.locator("[data-item=asked-first]");
+  const question = frame.locator("[data-item=renewed-and-checked]");
   await frame.locator("fencelab-quiz", { has: question }).scrollIntoViewIfNeeded();
-  await question.locator("input[value=overwritten]").check();
-  await question.locator("input[value=overwritten]").press("Enter");
+  await question.locator("input[value=database]").check();
+  await question.locator("input[value=database]").press("Enter");
   await expect(question.locator("[data-right=true]")).toBeVisible();
 }
 

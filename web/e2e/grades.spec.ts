@@ -16,10 +16,7 @@ const leave = (page: Page): Promise<unknown> => page.goto("about:blank");
 
 async function answerRight(lms: TestLms, frame: FrameLocator, from = 0, to?: number): Promise<void> {
   for (const item of itemsOf(lms.files).slice(from, to)) {
-    await answer(frame.locator(`[data-item="${item.id}"]`), {
-      ...item,
-      choices: item.choices.filter((it) => it.refute === null),
-    });
+    await answer(frame.locator(`[data-item="${item.id}"]`), item);
   }
 }
 

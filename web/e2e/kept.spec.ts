@@ -37,7 +37,7 @@ test("after a panic what was typed is saved, and all first pictures are there", 
   // No other island mounts any more.
   const quiz = page.locator("fencelab-quiz").last();
   await quiz.scrollIntoViewIfNeeded();
-  await expect(quiz).toContainText("A asked first");
+  await expect(quiz).toContainText("the team added two precautions");
   await expect(quiz).not.toHaveAttribute("data-awake");
   await card.getByRole("button", { name: "Reload" }).click();
   await timeline.button("Your last version").click();
@@ -100,10 +100,8 @@ test("a text that is not saved is said to be so, whatever else there is to say",
 test("an answer that is not saved is said to be so, also in a review", async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem("fencelab:1:card:expiry", "1\t0\t1\tasleep-overwrites"));
   await page.goto("/en/review/");
-  const question = page.locator("[data-item=order-of-two]");
-  for (const step of ["one-acquires", "one-stands-still", "lease-ends", "two-acquires"]) {
-    await question.locator(`button[value=${step}]`).click();
-  }
+  const question = page.locator("[data-item]");
+  await question.getByRole("radio").first().check();
   await blockStorage(page);
   await question.getByRole("button", { name: "Check", exact: true }).click();
   await expect(question.getByText("This browser doesn't allow saving")).toBeVisible();

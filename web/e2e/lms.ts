@@ -75,6 +75,7 @@ export class TestLms {
     const frame = page.frameLocator("iframe");
     // Without scrolling: they have to be there before the network goes.
     await expect(frame.locator("fencelab-quiz").last()).toHaveAttribute("data-awake");
+    await expect(frame.locator("fencelab-quiz:not([data-awake])")).toHaveCount(0);
     return frame;
   }
 

@@ -63,12 +63,12 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
   await page.getByRole("link", { name: "Get your card" }).click();
   await page.getByRole("link", { name: "See how you did" }).click();
   await expect(page.locator("[data-ideas=held] li")).toHaveText([
-    /Where the token has to be checked/,
     /Retries with an equal token/,
+    /Where the token has to be checked/,
   ]);
   await expect(page.locator("[data-missed]:visible")).toHaveText([
-    /left this out: “The check: /,
     /left this out: “The (equal token|limit): /,
+    /left this out: “The check: /,
   ]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
 });

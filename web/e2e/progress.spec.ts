@@ -107,12 +107,14 @@ test("lesson 4 prints its statement, and a reader who has seen it earns the star
   await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /equal one.*I wrote this/s);
 });
 
-test("a wrong choice takes the colour of its feedback", async ({ page }) => {
+test("a wrong choice takes the colour of its mark", async ({ page }) => {
   const asked = await question(page, "/en/embed/02-timeline/from-the-grant/", "from-the-grant");
   await asked.locator("input:not([value=accepted])").first().check();
   await asked.locator("button[type=submit]").click();
-  const colour = await asked.locator(".fl-wrong").evaluate((feedback) => getComputedStyle(feedback).backgroundColor);
-  await expect(asked.locator(".fl-answer-part .fl-on")).toHaveCSS("background-color", colour);
+  const mark = asked.locator(".fl-mark-of-choice:visible");
+  await expect(mark).toContainText("Not quite");
+  const colour = await mark.evaluate((mark) => getComputedStyle(mark).color);
+  await expect(asked.locator(".fl-answer-part .fl-on")).toHaveCSS("border-color", colour);
 });
 
 test("the card claims no lesson that wasn't finished, and no SQL that doesn't pass now", async ({ page }) => {

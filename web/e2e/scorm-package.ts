@@ -1,6 +1,7 @@
 // Unpacks a SCORM package, and answers its questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
+import { turnTo } from "./lesson";
 import { type Level, solve } from "./level";
 
 export type Files = Record<string, Uint8Array>;
@@ -10,8 +11,8 @@ export interface Item {
   kind: string;
   timeline: string;
   solution: string;
-  // Each wrong choice has a timeline that refutes it.
-  choices: { id: string; refute: string | null }[];
+  // A claim's right choice has the `claim` "right". In other questions, each wrong choice has a timeline that refutes it.
+  choices: { id: string; claim: string; refute: string | null }[];
   level?: Level;
 }
 
@@ -30,9 +31,7 @@ export async function download(page: Page, address: string): Promise<Files> {
   return unzipSync(new Uint8Array(await response.body()));
 }
 
-// The questions on the lesson's page, and then its level.
-export function itemsOf(files: Files): Item[] {
-  const page = Buffer.from(files["index.html"] ?? []).toString();
+function allItems(files: Files): Item[] {
   const quizzes = Object.entries(files).filter(([name]) => name.startsWith("quiz-"));
   const items = quizzes.flatMap(
     ([, data]) => (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Item[] } }).quiz.items,
@@ -41,17 +40,32 @@ export function itemsOf(files: Files): Item[] {
     const { level } = JSON.parse(Buffer.from(data).toString()) as { level: Level };
     items.push({ id: name.replace(".json", ""), kind: "level", timeline: "", solution: "", choices: [], level });
   }
-  return items.filter(({ id }) => page.includes(`data-item="${id}"`));
+  return items;
+}
+
+// The questions on the lesson's page, and then its level.
+export function itemsOf(files: Files): Item[] {
+  const page = Buffer.from(files["index.html"] ?? []).toString();
+  return allItems(files).filter(({ id }) => page.includes(`data-item="${id}"`));
+}
+
+// A question or a level, also one that the lesson's page no longer shows.
+export function questionIn(files: Files, id: string): Item {
+  const item = allItems(files).find((item) => item.id === id);
+  if (!item) throw new Error(`the package doesn't have ${id}`);
+  return item;
 }
 
 // Answers until it's right.
 export async function answer(question: Locator, item: Item): Promise<void> {
   if (item.level) return solve(question, item.level);
+  await turnTo(question);
   if (item.choices.length === 0) {
     await question.locator("summary").click();
     await question.getByRole("textbox").fill(item.solution);
   }
-  for (const { id } of item.choices) {
+  const key = item.choices.find((choice) => choice.claim === "right");
+  for (const { id } of key ? [key] : item.choices) {
     await question.locator(`input[value="${id}"]`).check();
     await question.getByRole("button", { name: "Check", exact: true }).click();
     await expect(question.locator("[data-right]").first()).toBeVisible();

@@ -8,8 +8,9 @@ import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "js
 import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
 import { pack } from "../loader/link/codec";
 import { test as inCourse } from "./course";
+import { turnTo } from "./lesson";
 import { test as inLms, type TestLms, type Values } from "./lms";
-import { answer, download, type Files, type Item } from "./scorm-package";
+import { answer, download, type Files, questionIn } from "./scorm-package";
 
 const test = mergeTests(inCourse, inLms);
 const SCORE = "cmi.core.score.raw";
@@ -33,11 +34,7 @@ async function expectShown(frame: FrameLocator, ids: string[]): Promise<void> {
 }
 
 async function answerRight(frame: FrameLocator, files: Files, id: string): Promise<void> {
-  const read = (name: string) => JSON.parse(Buffer.from(files[name] ?? []).toString());
-  const names = Object.keys(files).filter((name) => name.startsWith("quiz-"));
-  const items: Item[] = names.flatMap((name) => read(name).quiz.items);
-  const item = id.startsWith("level-") ? read(`${id}.json`) : items.find((other) => other.id === id);
-  await answer(frame.locator(`[data-awake] [data-item=${id}]`), item);
+  await answer(frame.locator(`[data-awake] [data-item=${id}]`), questionIn(files, id));
 }
 
 // Leaves the lesson, and returns what the LMS has then.
@@ -92,16 +89,24 @@ test("a wrong answer to a question that has moved can be put right, over two ses
   lms.files = await download(page, "/en/scorm/07-misconceptions.zip");
   lms.records["ada"] = record(state(["told-its-turn", "numbers-from-a-table"], ["numbers-from-a-table"]), 33);
   let frame = await lms.launch(page);
-  await expect(frame.locator(".fl-note-later")).toContainText("isn't in your attempt");
+  await expect(frame.locator(".fl-note-later").last()).toContainText("isn't in your attempt");
   await answerRight(frame, lms.files, "told-its-turn");
   expect(await leave(page, lms)).toMatchObject({ [SCORE]: "67", [STATUS]: "incomplete" });
 
   frame = await lms.launch(page);
   await expectShown(frame, ids);
+  await turnTo(frame.locator("[data-item=told-its-turn]"));
   await expect(frame.locator("[data-item=told-its-turn] [data-right=true]")).toBeVisible();
   await answerRight(frame, lms.files, "report-with-nobody");
   await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
-  await expectShown(await lms.launch(page, "bob"), ["slow-clock-fenced", "level-tickets"]);
+  await expectShown(await lms.launch(page, "bob"), [
+    "colleague-timeout",
+    "colleague-uuid",
+    "colleague-renewal",
+    "colleague-comparison",
+    "colleague-update",
+    "level-tickets",
+  ]);
 });
 
 test("where the first attempt counts, it also does for a question that has moved", async ({ page, lms }) => {
@@ -177,7 +182,7 @@ test("a SPLICE host's attempt gets its questions in a lesson, and no others in t
     </script><iframe width="1000" height="850" src="${baseURL}/en/${path}/"></iframe>`);
   const files = await download(page, "/en/scorm/07-misconceptions.zip");
   const lesson = await open("07-misconceptions");
-  await lesson.locator(".fl-note-later").scrollIntoViewIfNeeded();
+  await lesson.locator(".fl-note-later").last().scrollIntoViewIfNeeded();
   await expectShown(lesson, b0b87db["07-misconceptions"]);
   expect(await page.evaluate("scores")).toEqual([]);
   await answerRight(lesson, files, "report-with-nobody");

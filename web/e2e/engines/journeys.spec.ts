@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { test as base, expect } from "@playwright/test";
-import { WORDS } from "../lesson";
 import { actions, type Level } from "../level";
 import type { Browser, Point } from "./browser";
 import { startFirefox } from "./firefox";
@@ -107,18 +106,19 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       site,
     }) => {
       await page.open(`${site.address}/zh/02-timeline/`);
-      const [guess, choice] = ["[data-item=close]", "[data-item=asked-first]"];
+      const [guess, choice] = ["[data-item=close]", "[data-item=renewed-and-checked]"];
       await page.wake(`fencelab-quiz:has(${guess})`);
       await page.click(`${guess} input[value="1"]`);
       await page.click(`${guess} [type=submit]`);
-      await page.sees(`${guess} ${RIGHT}`);
+      await page.sees(`${guess}[data-chosen=right] .fl-mark-of-choice`);
       await page.sees(`${guess} [data-awake] [data-outcome]`);
       await page.wake(`fencelab-quiz:has(${choice})`);
-      await page.click(`${choice} input[value=b-is-safe]`);
+      await page.click(`${choice} input[value=fresh]`);
       await browser.press("Enter");
-      await page.reads(`${choice} .fl-refutation [data-awake] [data-outcome]`, WORDS.zh.inFigure.overwritten);
+      await page.sees(`${choice} .fl-alive [data-awake] [data-outcome=overwritten]`);
       await page.reload();
       await page.wake(`fencelab-quiz:has(${choice})`);
+      await page.click(".fl-progress [value=renewed-and-checked]");
       await page.sees(`${choice} [data-right=false]`);
     });
 

@@ -80,24 +80,27 @@ export function offer(at: HTMLElement, tools: Tools): void {
   });
   undo.hidden = !canUndo();
 
-  const take = (entries: readonly Entry[]): void => {
-    said.textContent = imported(entries) ? words.done(entries.length) : words.full;
+  const take = (entries: readonly Entry[], inFile: ReadonlyMap<string, unknown>): void => {
+    const count = entries.filter(([key]) => inFile.has(key)).length;
+    said.textContent = imported(entries) ? words.done(count) : words.full;
     undo.hidden = !canUndo();
   };
   // What is stored here may be newer than the file. Only the reader knows, so ask.
   const ask = (entries: readonly Entry[]): void => {
     const kept = new Map(all());
-    const missing = entries.filter(([key]) => !kept.has(key));
+    const inFile = new Map(entries);
+    const marks = missingMarks((key) => inFile.get(key));
+    const missing = [...entries, ...marks].filter(([key]) => !kept.has(key));
     const differ = entries.filter(([key, value]) => kept.has(key) && kept.get(key) !== value);
     if (differ.length === 0) {
       if (missing.length === 0) said.textContent = words.same;
-      else take(missing);
+      else take(missing, inFile);
       return;
     }
     const choice = (label: string, entries: readonly Entry[]): HTMLButtonElement =>
       tools.button(label, () => {
         said.textContent = "";
-        if (entries.length > 0) take(entries);
+        if (entries.length > 0) take(entries, inFile);
         into.focus();
       });
     const choices = [choice(words.replace, [...missing, ...differ]), choice(words.add, missing), choice(words.cancel, [])];
@@ -190,10 +193,7 @@ function save(text: string): void {
 }
 
 async function read(file: File): Promise<Entry[] | undefined> {
-  const found = file.size > SIZE_MAX ? undefined : entries(await file.text());
-  if (!found) return undefined;
-  const inFile = new Map(found);
-  return [...found, ...missingMarks((key) => inFile.get(key))];
+  return file.size > SIZE_MAX ? undefined : entries(await file.text());
 }
 
 // Reads a file from anywhere. It's accepted only if every entry belongs to this site and has the

@@ -60,8 +60,8 @@ const scoredIslands = (): Island[] =>
   [...document.querySelectorAll<Island>(SCORED)].filter((island) => scoredIn(island).length > 0);
 
 // A question that the lesson has moved up goes back behind those that came before it in the attempt.
-function keepOrder(asked: string[], tools: Tools): void {
-  const placeOf = (island: Island): number => asked.findIndex((id) => scoredIn(island).map(idOf).includes(id));
+function keepOrder(asked: string[], idsIn: (island: Island) => string[], tools: Tools): void {
+  const placeOf = (island: Island): number => asked.findIndex((id) => idsIn(island).includes(id));
   const islands = scoredIslands().filter((island) => placeOf(island) >= 0);
   islands.sort((first, second) => placeOf(first) - placeOf(second));
 
@@ -97,22 +97,24 @@ export function showQuestions(asked: string[], tools: Tools): void {
 
 // Spare questions join the page's last quiz.
 function arrange(asked: string[], tools: Tools): void {
-  keepOrder(asked, tools);
+  const spare = spareSources().filter((source) => asked.includes(source.id));
+  const spareItems = spare.filter((source) => !isLevel(source));
+  const quizzes = scoredIslands().filter((island) => island.localName === "fencelab-quiz");
+  const lastQuiz = quizzes.at(-1);
+  const addedTo = (island: Island): Source[] => (island === lastQuiz ? spareItems : []);
+  keepOrder(asked, (island) => [...scoredIn(island).map(idOf), ...addedTo(island).map(({ id }) => id)], tools);
+
   const islands = scoredIslands();
   const last = islands.at(-1) ?? spareList();
   if (!last) return;
-  const spare = spareSources().filter((source) => asked.includes(source.id));
   // A question that is shown again brings its own anchor.
   for (const { id } of spare) document.getElementById(`fl-${last.dataset["lesson"]}-${id}-stem`)?.remove();
-  const spareItems = spare.filter((source) => !isLevel(source));
-  const quizzes = islands.filter((island) => island.localName === "fencelab-quiz");
-  const lastQuiz = quizzes.at(-1);
   last.after(...spare.filter(isLevel).map(({ src }) => islandLike(last, "fencelab-level", src)));
   if (!lastQuiz && spareItems.length > 0) last.after(quizOf(spareItems, asked, last));
   for (const island of islands) {
     const own = scoredIn(island).map((question) => ({ id: idOf(question), src: island.dataset["src"] ?? "" }));
     const kept = own.filter((source) => asked.includes(source.id));
-    const added = island === lastQuiz ? spareItems : [];
+    const added = addedTo(island);
     if (kept.length === own.length && added.length === 0) continue;
     const all = [...kept, ...added];
     if (all.length > 0) island.after(quizOf(all, asked, island));
