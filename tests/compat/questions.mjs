@@ -20,7 +20,9 @@ function describeItem(item, run) {
   // Where the reader changes a timeline or orders its steps, any answer that meets the goal is right.
   if (item.choices.length === 0) return { ...common, options: sortedIds(item.steps), goal: item.goal.trim(), keep: item.keep };
 
-  const isRight = (choice) => run([...story(choice.timeline ?? item.timeline), choice.claim].join("\n")).passed;
+  const comesTrue = (choice) => run([...story(choice.timeline ?? item.timeline), choice.claim].join("\n")).passed;
+  // A claim has no timeline to run: its right option is marked.
+  const isRight = item.claim ? (choice) => choice.claim === "right" : comesTrue;
   return { ...common, options: sortedIds(item.choices), key: sortedIds(item.choices.filter(isRight)) };
 }
 

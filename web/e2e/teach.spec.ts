@@ -36,7 +36,7 @@ for (const lang of LANGS) {
       await open(page, lang);
       for (const name of [words.page, words.lms]) await expect(page.getByRole("button", { name })).toBeVisible();
       const figure = await copied(page, "02-timeline/seed", words[button]);
-      const question = await copied(page, "02-timeline/asked-first", words[button]);
+      const question = await copied(page, "02-timeline/renewed-and-checked", words[button]);
       const lesson = await copied(page, "02-timeline", words[button]);
 
       const frame = await course.open(figure);
@@ -46,7 +46,7 @@ for (const lang of LANGS) {
       await expect(frame.locator("[data-outcome]").first()).toHaveText(WORDS[lang].inFigure.overwritten);
 
       const asked = await course.open(question);
-      await asked.locator("input[value=overwritten]").check();
+      await asked.locator("input[value=database]").check();
       await asked.locator("button[type=submit]").click();
       await expect(asked.locator(".fl-feedback").first()).toBeVisible();
 
