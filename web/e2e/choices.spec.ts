@@ -153,7 +153,8 @@ async function hiddenResults(asked: Element): Promise<string[]> {
     await new Promise(requestAnimationFrame);
     const chosen = choice.closest("label")?.getBoundingClientRect();
     const figures = [...asked.querySelectorAll(".fl-alive > *")].map((figure) => figure.getBoundingClientRect());
-    const isInView = chosen?.height && chosen.top >= 0 && figures.length === 1 && figures.every(({ top }) => top < innerHeight);
+    const isInView =
+      chosen?.height && chosen.top >= 0 && figures.length === 1 && figures.every(({ top }) => top < innerHeight);
     if (!isInView) hidden.push(choice.value);
     await press(button(), "[type=submit]:disabled");
   }
@@ -168,9 +169,7 @@ const SCREENS = [
 ];
 
 for (const lang of LANGS) {
-  test(`${lang}: each question fits each screen, and its result comes into view`, async ({
-    page,
-  }) => {
+  test(`${lang}: each question fits each screen, and its result comes into view`, async ({ page }) => {
     test.setTimeout(600_000);
     for await (const questions of everyPage(page, lang)) {
       for (const { width, height, one, several } of SCREENS) {

@@ -79,6 +79,7 @@ test("an anchor opens its question, on arrival and later", async ({ page }) => {
     await page.goto(`${LESSON}#fl-02-timeline-${id}-stem`);
     await expect(page.locator(CURRENT)).toHaveAttribute("data-item", id);
     await expect(page.locator(`${CURRENT} .fl-stem`)).toBeInViewport(WHOLE);
+    await expect(page.locator(`${CURRENT} .fl-title`)).toBeFocused();
   }
 });
 
@@ -94,7 +95,9 @@ test("in a frame, the link opens beside the question", async ({ page, course, ba
 test("lesson 7 shows no track before an answer", async ({ page }) => {
   await page.goto("/en/07-misconceptions/");
   await expect(page.locator(".fl-says")).toHaveCount(5);
-  await expect(page.locator("main > :is(fencelab-timeline, fencelab-connections), main > fencelab-quiz svg")).toHaveCount(0);
+  await expect(
+    page.locator("main > :is(fencelab-timeline, fencelab-connections), main > fencelab-quiz svg"),
+  ).toHaveCount(0);
 });
 
 test.describe("without scripts", () => {

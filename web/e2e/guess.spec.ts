@@ -49,16 +49,16 @@ for (const width of [390, 1280]) {
     const ticks = (): Promise<number[][]> =>
       guess
         .locator(".fl-tick:visible")
-        .evaluateAll((all) =>
-          all.map((tick) => [tick.getBoundingClientRect().x, tick.getBoundingClientRect().y].map(Math.round)),
-        );
+        .evaluateAll((all) => all.map((tick) => [tick.getBoundingClientRect().x, tick.getBoundingClientRect().y]));
     const asked = await ticks();
     expect(asked.length).toBeGreaterThan(2);
+    // The page makes room for the choice by scrolling, which goes by whole pixels. A precision of -0.3 is just under one.
+    const inPlace = asked.map(([x = 0, y = 0]) => [expect.closeTo(x, 0), expect.closeTo(y, -0.3)]);
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 60_000);
     await guess.getByRole("button", { name: "Run it" }).click();
     await expect(guess.locator(".fl-revealing")).toBeVisible();
-    expect(await ticks()).toEqual(asked);
+    expect(await ticks()).toEqual(inPlace);
     await expect(guess.locator(".fl-alive .fl-stopped-here")).toHaveCount(0);
     await expect(guess.locator(".fl-after-picture")).toHaveCSS("opacity", "0");
     await expect(guess.locator(".fl-mark-of-choice strong")).toBeInViewport({ ratio: 1 });
@@ -68,6 +68,6 @@ for (const width of [390, 1280]) {
     );
     for (const part of [".fl-spotlight", ".fl-stopped-here"]) await expect(guess.locator(part)).toBeInViewport();
     await expect(guess.locator(".fl-after-picture")).toHaveCSS("opacity", "1");
-    expect(await ticks()).toEqual(asked);
+    expect(await ticks()).toEqual(inPlace);
   });
 }

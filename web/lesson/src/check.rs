@@ -62,6 +62,8 @@ pub enum ProblemCode {
     NoFeedback,
     /// In a question without a timeline, not exactly one answer is marked as right.
     NotOneMarked,
+    /// The same in a colleague's claim.
+    NotOneVerdict,
 }
 
 impl ProblemCode {
@@ -196,7 +198,8 @@ impl Problems<'_> {
         if kind == ChooseKind::Answer && item.timeline.is_empty() {
             let marked = choices.iter().filter(|it| it.claim == MARKED_RIGHT).count();
             let found = [
-                (marked != 1, ProblemCode::NotOneMarked),
+                (marked != 1 && item.claim.is_none(), ProblemCode::NotOneMarked),
+                (marked != 1 && item.claim.is_some(), ProblemCode::NotOneVerdict),
                 (choices.len() < 2, ProblemCode::OneAnswer),
             ];
             return self.add_all(path, found);
@@ -352,6 +355,9 @@ fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::NotOneMarked => say!(lang,
             zh: "这道题没有时间线：给正好一个选项写right = true",
             en: "this question has no timeline: mark exactly one answer with `right = true`"),
+        ProblemCode::NotOneVerdict => say!(lang,
+            zh: "请给正好一个选项写right = true",
+            en: "mark exactly one answer with `right = true`"),
         ProblemCode::SameId => {
             say!(lang, zh: "id重复，换一个", en: "this id is used twice: choose another")
         }

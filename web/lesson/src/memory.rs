@@ -58,9 +58,10 @@ impl<Store: CardStore> Memory<Store> {
         StoredCard::from_text(&self.store.load(topic)?)
     }
 
-    /// While a belief is named: the id of the last question in which the reader has picked its option.
-    pub fn named_by(&self, topic: &TopicView) -> Option<String> {
-        self.card(&topic.id)?.last_question_among(&topic.stated_by).map(str::to_owned)
+    /// The ids of the questions in which the reader has picked a belief's option, oldest first. If there are any, the
+    /// belief is named.
+    pub fn named_by(&self, topic: &TopicView) -> Vec<String> {
+        self.card(&topic.id).map_or(Vec::new(), |card| card.questions_among(&topic.stated_by))
     }
 
     /// Makes a topic due after a mistake in a level, or an interview answer that left this `point` out.
@@ -77,8 +78,8 @@ impl<Store: CardStore> Memory<Store> {
         let item = answer.item;
         let touched = || topics.iter().filter(|topic| topic.is_touched_by(item));
         // A second try says nothing about other topics than the belief that the first one has named.
-        let is_second_try = answer.is_lucky
-            && touched().any(|topic| self.named_by(topic).as_ref() == Some(&item.id));
+        let is_second_try =
+            answer.is_lucky && touched().any(|topic| self.named_by(topic).last() == Some(&item.id));
 
         let mut is_saved = true;
         for topic in touched() {
@@ -133,13 +134,14 @@ impl<Store: CardStore> Memory<Store> {
     ) -> Option<StoredCard> {
         let CheckedAnswer { item, is_lucky, is_in_review, .. } = answer;
         let before = self.card(&topic.id);
-        let counts = if let Some(named_by) = self.named_by(topic) {
-            let is_proof = item.offers(&topic.id) && item.id != named_by && !is_lucky;
-            is_proof || (is_in_review && topic.asks(item, Some(&named_by)))
-        } else {
+        let named_by = self.named_by(topic);
+        let counts = if named_by.is_empty() {
             // Only the review clears such a miss: in a lesson, the explanation is right above the next question.
             let is_missed = before.as_ref().is_some_and(|card| !card.is_known);
             topic.is_tested_by(item) && (is_in_review || !is_missed)
+        } else {
+            let is_proof = item.offers(&topic.id) && !named_by.contains(&item.id) && !is_lucky;
+            is_proof || (is_in_review && topic.asks(item, &named_by))
         };
         if !counts {
             return None;
@@ -155,8 +157,7 @@ impl<Store: CardStore> Memory<Store> {
     /// The card that the review may have asked this question for, when the answer has blamed another. The card only
     /// notes the question, so that the next one gets its turn.
     fn passed_over(&self, topic: &TopicView, answer: CheckedAnswer<'_>) -> Option<StoredCard> {
-        let was_asked =
-            answer.is_in_review && topic.asks(answer.item, self.named_by(topic).as_deref());
+        let was_asked = answer.is_in_review && topic.asks(answer.item, &self.named_by(topic));
         self.card(&topic.id).filter(|_| was_asked)
     }
 }

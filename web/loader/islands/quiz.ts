@@ -42,11 +42,14 @@ async function openQuestion(hash: string): Promise<void> {
   if (!question || !quiz?.querySelector(".fl-progress")) return;
 
   await quiz.wake();
-  quiz.querySelector<HTMLElement>(`.fl-progress [value="${question.dataset["item"]}"]`)?.click();
-  setTimeout(() => {
-    scrollTo(quiz, MARGIN);
-    enter(quiz.querySelector(".fl-question:not(.fl-other-question) > .fl-title"));
-  });
+  // Waking up has replaced the question's element.
+  const id = question.dataset["item"];
+  const wanted = quiz.querySelector(`[data-item="${id}"]`);
+  if (wanted?.matches("[data-awake] .fl-other-question")) {
+    afterButton(wanted);
+    quiz.querySelector<HTMLElement>(`.fl-progress [value="${id}"]`)?.click();
+  }
+  scrollTo(quiz, MARGIN);
 }
 
 // A slow device may draw what a button does several frames after the click.

@@ -59,8 +59,7 @@ impl<Store: CardStore> Memory<Store> {
             let place = items.iter().position(|item| item.id == last && topic.is_touched_by(item));
             let (earlier, later) = items.split_at(place.map_or(0, |place| place + 1));
 
-            let mut asked =
-                later.iter().chain(earlier).filter(|item| topic.asks(item, named_by.as_deref()));
+            let mut asked = later.iter().chain(earlier).filter(|item| topic.asks(item, &named_by));
             if let Some(next) = asked.find(|item| !chosen.contains(item)) {
                 chosen.push(next);
             }

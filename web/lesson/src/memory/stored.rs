@@ -68,9 +68,9 @@ impl StoredCard {
         self.picks.push(pick);
     }
 
-    /// The question of the last pick that is one of `options`.
-    pub(super) fn last_question_among(&self, options: &[String]) -> Option<&str> {
-        let pick = self.picks.iter().rfind(|pick| options.contains(pick))?;
-        pick.split('/').next()
+    /// The questions of the picks that are among `options`, oldest first.
+    pub(super) fn questions_among(&self, options: &[String]) -> Vec<String> {
+        let picks = self.picks.iter().filter(|pick| options.contains(pick));
+        picks.filter_map(|pick| pick.split('/').next()).map(str::to_owned).collect()
     }
 }

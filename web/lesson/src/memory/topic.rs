@@ -30,18 +30,17 @@ impl TopicView {
         item.misconception == self.id || (!self.has_own_questions && self.is_offered_by(item))
     }
 
-    /// Whether the review asks this question for the topic. `named_by` is the question that has named its belief.
+    /// Whether the review asks this question for the topic. `named_by` has the questions that have named its belief.
     ///
-    /// Every named belief needs a way out. If no other question offers it, that's the same one again, and if none does,
-    /// any on its topic.
-    pub(super) fn asks(&self, item: &ItemView, named_by: Option<&str>) -> bool {
-        match named_by {
-            Some(named_by) if !self.offered_by.is_empty() => {
-                let has_no_other = self.offered_by.iter().all(|id| id == named_by);
-                self.is_offered_by(item) && (item.id != named_by || has_no_other)
-            }
-            _ => self.is_tested_by(item) && !item.is_retired,
+    /// Every named belief needs a way out. Once all questions that offer it have named it, that's the one from longest
+    /// ago. If none offers it, that's any on its topic.
+    pub(super) fn asks(&self, item: &ItemView, named_by: &[String]) -> bool {
+        if named_by.is_empty() || self.offered_by.is_empty() {
+            return self.is_tested_by(item) && !item.is_retired;
         }
+        let last_pick = |id: &String| named_by.iter().rposition(|missed| missed == id);
+        self.is_offered_by(item)
+            && self.offered_by.iter().all(|other| last_pick(&item.id) <= last_pick(other))
     }
 
     fn is_offered_by(&self, item: &ItemView) -> bool {

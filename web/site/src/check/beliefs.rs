@@ -5,12 +5,12 @@ use crate::{
     content::{
         belief::{self, Belief},
         book::{Author, Book},
-        lesson::Lesson,
+        lesson::{Lesson, twice},
         spot,
     },
 };
 use fencelab_lesson::{Item, Words, words};
-use std::path::Path;
+use std::{collections::BTreeSet, path::Path};
 
 /// The least number of questions for a belief, so that a missed one comes back as a new question.
 const QUESTIONS_MIN: usize = 2;
@@ -18,7 +18,11 @@ const QUESTIONS_MIN: usize = 2;
 /// `folder` has the lessons.
 pub fn check(book: &Book, folder: &Path, report: &mut Report) {
     report.counts.add("beliefs", book.beliefs.len());
+    let mut seen = BTreeSet::new();
     for belief in &book.beliefs {
+        if !seen.insert(&belief.id) {
+            report.problems.push(twice(&folder.join(belief::FILE), &belief.id).warning_if(true));
+        }
         let place = spot::of(&folder.join(belief::FILE), &belief.id);
         references(belief, &place, book, report);
         questions(belief, &place, book, report);
@@ -76,7 +80,7 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
             place,
             words!(
                 zh: "针对这个误区的题有{asked}道，至少要{QUESTIONS_MIN}道",
-                en: "{asked} questions are after this belief, and {QUESTIONS_MIN} are needed",
+                en: "the review needs {QUESTIONS_MIN} questions about this belief, and has {asked}",
             ),
         );
     }
@@ -100,7 +104,8 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
 }
 
 fn options(item: &Item, page: &Lesson, book: &Book, report: &mut Report) {
-    for figure in item.figures().filter(|figure| book.figure(figure).is_none()) {
+    let figures: BTreeSet<_> = item.figures().collect();
+    for figure in figures.into_iter().filter(|figure| book.figure(figure).is_none()) {
         report.problem(spot::of(&page.file, &item.id), no_figure(figure));
     }
 
@@ -131,7 +136,15 @@ fn options(item: &Item, page: &Lesson, book: &Book, report: &mut Report) {
 fn topics(book: &Book, report: &mut Report) {
     for lesson in &book.lessons {
         for item in lesson.items().filter(|item| book.belief(&item.misconception).is_none()) {
-            report.warning(spot::of(&lesson.file, &item.id), no_belief(&item.misconception));
+            let message = if item.misconception == item.id {
+                words!(
+                    zh: "这道题没写misconception：请写一个misconceptions.toml里有的",
+                    en: "this question has no `misconception`: add one from misconceptions.toml",
+                )
+            } else {
+                no_belief(&item.misconception)
+            };
+            report.warning(spot::of(&lesson.file, &item.id), message);
         }
     }
 }
@@ -174,8 +187,8 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
 
 fn no_belief(id: &str) -> Words {
     words!(
-        zh: "misconceptions.toml里没有“{id}”：写一个那里有的",
-        en: "there is no belief `{id}` in misconceptions.toml: name one that is there",
+        zh: "misconceptions.toml里没有“{id}”：改正拼写，或者在那里加上它",
+        en: "there is no belief `{id}` in misconceptions.toml: correct the name, or add the belief there",
     )
 }
 

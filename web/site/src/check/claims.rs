@@ -26,7 +26,8 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         let place = |name: &str| spot::of(&lesson.file, &format!("{}/{name}", item.id));
 
         let file = folder.path(&claim.proof.file);
-        let is_true = match (Trial { proof: &claim.proof, file: &file, place: &place }).run() {
+        let trial = Trial { proof: &claim.proof, file: &file, place: &place };
+        let is_true = match trial.run(report) {
             Ok(is_true) => is_true,
             Err(problem) => {
                 report.problems.push(problem);
@@ -35,7 +36,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         };
         for key in item.choices().iter().filter(|choice| choice.claim == MARKED_RIGHT) {
             if key.agrees != Some(is_true) {
-                report.problem(place(&key.id), contradiction(&claim.proof, is_true));
+                report.problem(place(&key.id), contradiction(&file, is_true));
             }
         }
         if claim.figure.is_none() {
@@ -50,17 +51,17 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     }
 }
 
-fn contradiction(proof: &Proof, is_true: bool) -> Words {
-    let file = &proof.file;
+fn contradiction(file: &Path, is_true: bool) -> Words {
+    let file = file.display();
     if is_true {
         words!(
-            zh: "标为正确的选项说同事错了，可{file}在任何顺序下都不出这个问题：改答案，或者改proof。可以用fencelab explore {file}查看",
-            en: "the answer that's marked as right says no, but no order of {file} does that harm: change the key or the proof. See `fencelab explore {file}`",
+            zh: "标为正确的选项说同事错了，可proof在任何顺序下都不出这个问题：改答案，或者改proof。可以用fencelab explore {file}查看",
+            en: "the answer that's marked as right says no, but no order of the proof does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
     } else {
         words!(
-            zh: "标为正确的选项说同事是对的，可{file}有一种顺序会出问题：改答案，或者改proof。可以用fencelab explore {file}查看",
-            en: "the answer that's marked as right says yes, but an order of {file} does that harm: change the key or the proof. See `fencelab explore {file}`",
+            zh: "标为正确的选项说同事是对的，可proof有一种顺序会出问题：改答案，或者改proof。可以用fencelab explore {file}查看",
+            en: "the answer that's marked as right says yes, but an order of the proof does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
     }
 }
@@ -74,10 +75,11 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// Whether the claim is true.
-    fn run(&self) -> Result<bool, Problem> {
-        let answer = if self.proof.is_sql { self.check_sql()? } else { self.explore()? };
-        let file = &self.proof.file;
+    /// Whether the claim is true. `report` gets a warning if the proof may have missed its harm.
+    fn run(&self, report: &mut Report) -> Result<bool, Problem> {
+        let answer =
+            if self.proof.is_sql { self.check_sql(report)? } else { self.explore(report)? };
+        let file = self.file.display();
         match answer {
             Answer::Safe => Ok(true),
             Answer::Broken => Ok(false),
@@ -95,7 +97,7 @@ impl Trial<'_> {
         Problem::new(message).at((self.place)(field))
     }
 
-    fn check_sql(&self) -> Result<Answer, Problem> {
+    fn check_sql(&self, report: &mut Report) -> Result<Answer, Problem> {
         if self.proof.property.is_some() {
             let message = words!(
                 zh: "SQL脚本以自己的结论为准：删掉property，把不该出现的数据写在-- never下面",
@@ -115,10 +117,18 @@ impl Trial<'_> {
         let checked = Exercise::parse(&self.proof.text).and_then(|exercise| {
             fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
         });
-        checked.map(|report| report.answer).map_err(|mistake| unreadable(&mistake, self.file))
+        let checked = checked.map_err(|mistake| unreadable(&mistake, self.file))?;
+        if checked.result_never_changes {
+            let message = words!(
+                zh: "这个脚本的结果始终不变，所以什么也没证明：请让-- result查出被修改的列",
+                en: "this script's result never changes, so it proves nothing: let `-- result` select the columns that are written",
+            );
+            report.warning((self.place)("proof"), message);
+        }
+        Ok(checked.answer)
     }
 
-    fn explore(&self) -> Result<Answer, Problem> {
+    fn explore(&self, report: &mut Report) -> Result<Answer, Problem> {
         let Proof { text, property, short_pauses, faults, .. } = self.proof;
         let document = Document::parse(text);
         let mut diagnostics = document.diagnostics.iter();
@@ -142,22 +152,34 @@ impl Trial<'_> {
         }
 
         let stake = terms.stake;
-        if let Some(program) = Game::new(text, terms) {
-            return Ok(program.answer());
-        }
-        if stake == Stake::ForeignRelease || !faults.is_empty() {
+        let program = Game::new(text, terms);
+        if program.is_none() && (stake == Stake::ForeignRelease || !faults.is_empty()) {
             let message = words!(
                 zh: "用faults或foreign-release时，proof要写成程序（worker A, B:），不能是时间线",
                 en: "with `faults` or `foreign-release`, the proof has to be a program (`worker A, B:`), and not a timeline",
             );
             return Err(self.at("proof", message));
         }
-        Ok(self.explore_timeline(&document, stake))
+
+        let options = Options { short_pauses: *short_pauses, ..Options::default() };
+        let explored =
+            explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+        let answer = match program {
+            Some(program) => program.answer(),
+            None => self.answer_of_timeline(explored.as_ref(), stake),
+        };
+        let other_harm = explored.and_then(|found| Some(found.broken.first()?.problem.as_text()));
+        if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
+            let message = words!(
+                zh: "这个property不会被违反，可proof会出别的问题（{harm}）：同事否认的是哪一个？",
+                en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them does the colleague deny?",
+            );
+            report.warning((self.place)("property"), message);
+        }
+        Ok(answer)
     }
 
-    fn explore_timeline(&self, document: &Document, stake: Stake) -> Answer {
-        let options = Options { short_pauses: self.proof.short_pauses, ..Options::default() };
-        let report = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+    fn answer_of_timeline(&self, report: Option<&explore::Report>, stake: Stake) -> Answer {
         let Stake::Property(property) = stake else {
             return report.map_or(Answer::Stopped, |report| report.answer);
         };

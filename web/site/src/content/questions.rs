@@ -238,6 +238,13 @@ impl ItemFile {
         let kind =
             kind.ok_or_else(|| words!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}"))?;
 
+        if name != CLAIM && self.says.is_some() {
+            return Err(words!(
+                zh: "只有claim题才有says：请加上kind = \"claim\"",
+                en: "only a claim has `says`: add `kind = \"claim\"`",
+            ));
+        }
+
         let (needed, optional): (&[&str], &[&str]) = match kind {
             _ if name == CLAIM => (
                 &["says", "proof", "choices"],

@@ -42,6 +42,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("renewed.tl", timeline),
         ("stock.sql", STOCK.to_owned()),
         ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
+        ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("unlock.tl", UNLOCK.to_owned()),
         ("delete.tl", UNLOCK.replace("release", "release unchecked")),
     ] {
@@ -93,6 +94,9 @@ fn a_mistake_in_a_claim_is_named() {
         ("renewed.tl", "stock.sql", "take out `property`"),
         ("acknowledged-write-lost", "lost", "(just-renewed/property): there is no `lost`"),
         ("acknowledged-write-lost", "foreign-release", "has to be a program"),
+        ("acknowledged-write-lost", "oversold", "goes wrong in another way"),
+        (PROOF, "proof = 'blind.sql'", "result never changes"),
+        ("kind = \"claim\"", "", "add `kind = \"claim\"`"),
         ("property =", "# property =", "which harm does the colleague deny?"),
         ("says =", "# says =", "kind claim needs `says`"),
         ("\"yes\"", "\"maybe\"", "(just-renewed/fresh): does this choice agree"),

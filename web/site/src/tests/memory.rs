@@ -107,7 +107,7 @@ impl<'a> Reader<'a> {
     fn named(&self) -> Vec<&str> {
         let topics = self.site.review.topics.iter();
         topics
-            .filter(|topic| self.memory.named_by(topic).is_some())
+            .filter(|topic| !self.memory.named_by(topic).is_empty())
             .map(|topic| topic.id.as_str())
             .collect()
     }

@@ -98,8 +98,8 @@ fn a_believer_who_starts_with_practice_is_found() {
 fn a_believer_who_learns_is_cleared_by_another_question_and_climbs() {
     for topic in &COURSE.review.topics {
         let mut reader = believer(&topic.id, 0);
-        let named_by = reader.memory.named_by(topic).expect(&topic.id);
-        let [item] = reader.due_tomorrow()[..] else { panic!("only {} is due", topic.id) };
+        let named_by = reader.memory.named_by(topic).pop().expect(&topic.id);
+        let [item] = reader.due_tomorrow().try_into().expect("only that is due");
         assert!(item.id != named_by || topic.is_retired, "{named_by} is asked again");
 
         reader.reply(&COURSE.review, item, Reply::Right);
@@ -137,8 +137,26 @@ fn the_beliefs_that_6db2e749_has_named_stay_named_until_they_are_put_right() {
         reader.memory.missed(belief, Some("08-remember:point".to_owned()));
         assert!(reader.named() == [belief] || unnamed.contains(&belief), "{belief}");
 
-        let [item] = reader.due_tomorrow()[..] else { panic!("{belief} has a question") };
+        let [item] = reader.due_tomorrow().try_into().expect(belief);
         reader.reply(&COURSE.review, item, Reply::Right);
         assert!(reader.missed().is_empty(), "{belief}");
     }
+}
+
+#[test]
+fn a_question_that_has_named_a_belief_neither_clears_it_nor_comes_before_the_others() {
+    let mut reader = Reader::new(&COURSE);
+    let offering =
+        COURSE.questions().filter(|(_, item)| item.claim.is_some() && item.offers("expiry"));
+    let missed: Vec<_> = offering.take(2).collect();
+    for (file, item) in &missed {
+        let option = item.choices.iter().find(|choice| choice.belief.as_deref() == Some("expiry"));
+        reader.reply(file, item, Reply::Wrong(&option.expect("it's offered").id));
+    }
+    let [next] = reader.due_tomorrow().try_into().expect("one question");
+    assert!(missed.iter().all(|(_, item)| item.id != next.id));
+
+    let (file, first) = missed[0];
+    reader.reply(file, first, Reply::Right);
+    assert_eq!(reader.named(), ["expiry"]);
 }
