@@ -41,7 +41,7 @@ pub fn reason(props: &QuestionProps, answer: &Answer) -> Html {
             }
         }
     };
-    html! { <div class="fl-feedback" data-right={is_right.to_string()}>{ content }</div> }
+    html! { <div class="fl-feedback" data-right={(!is_guess).then(|| is_right.to_string())}>{ content }</div> }
 }
 
 /// The right answer, and why.
@@ -62,7 +62,9 @@ pub fn picture_and_link(props: &QuestionProps, answer: &Answer) -> Html {
         <>
             <div class="fl-alive">{ picture(props, answer) }</div>
             <div class="fl-after-picture">
-                if props.item.kind == Kind::Predict { { solution(props) } }
+                if props.item.kind == Kind::Predict {
+                    <div data-right={answer.is_right(props.item()).to_string()}>{ solution(props) }</div>
+                }
                 { link(props, answer) }
             </div>
         </>
