@@ -53,6 +53,7 @@ test("two connections hold or fail without SQLite, and no green follows a wrong 
   await asked.getByRole("button", { name: "Try again" }).click();
   await pick(asked, "any-transaction");
   await expect(headline).toHaveAttribute("data-impact", "harm");
+  await expect(asked.locator(".fl-logs")).toContainText(/BEGIN.*BEGIN.*COMMIT.*COMMIT/s);
   expect(modules.join()).toContain("lab");
   expect(modules.join()).not.toContain("sql");
 });
@@ -81,6 +82,13 @@ test("an anchor opens its question, on arrival and later", async ({ page }) => {
     await expect(page.locator(`${CURRENT} .fl-stem`)).toBeInViewport(WHOLE);
     await expect(page.locator(`${CURRENT} .fl-title`)).toBeFocused();
   }
+});
+
+test("an anchor also finds a question that has been answered", async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem("fencelab:1:04-checking:quiz:card-without-lock", "\t"));
+  await page.goto("/en/04-checking/#fl-04-checking-card-without-lock-stem");
+  await expect(page.locator(`${CURRENT} .fl-connections`)).toBeVisible();
+  await expect(page.locator(`${CURRENT} .fl-stem`)).toBeInViewport(WHOLE);
 });
 
 test("in a frame, the link opens beside the question", async ({ page, course, baseURL }) => {

@@ -105,6 +105,7 @@ test("the room's choice has a letter, and the next class doesn't see it", async 
   await choice.click();
   for (let count = 0; count < 5; count += 1) await page.keyboard.press("ArrowRight");
   await expect(slide.locator(".fl-mark-of-choice:visible strong")).toHaveText(/\S/);
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain(":card:");
   await page.reload();
   await expect(slide.locator("[data-awake] .fl-choices")).toBeVisible();
 });

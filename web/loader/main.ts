@@ -4,7 +4,7 @@ import { followHostScrolling, showPictureOfStep } from "./islands/case-steps";
 import { fitEditorAboveKeyboard } from "./islands/figure-edit";
 import { calm, define, Island, painted, waitFor } from "./islands/island";
 import { load } from "./islands/modules";
-import { followQuizzes, siteHome } from "./islands/quiz";
+import { followQuizzes, onThisPage } from "./islands/quiz";
 import { shuffled, shuffleStatic } from "./islands/shuffle";
 import type { ExportRequest } from "./lab/export";
 import { openInPlace } from "./page/asides";
@@ -31,7 +31,7 @@ define("fencelab-timeline", {
   figure: (playground, element, props) => playground.mount_figure(element, props),
   lab: (playground, element, props) => playground.mount_lab(element, props),
 });
-define("fencelab-quiz", { lab: (playground, element, props) => playground.mount_quiz(element, { ...shuffled(props), home: siteHome() }) });
+define("fencelab-quiz", { lab: (playground, element, props) => playground.mount_quiz(element, onThisPage(shuffled(props))) });
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
 define("fencelab-sql", { sql: (mount, element, props) => mount(element, props, tools) });
 define("fencelab-connections", { lab: (playground, element, props) => playground.mount_connections(element, props) });

@@ -7,10 +7,12 @@ const MARGIN = 8;
 // About the height of a figure with its sentence. The figure itself is drawn only after the page has scrolled.
 const FIGURE_HEIGHT = 460;
 
-// The address of the site's pages in this language. A package may not know it.
-export function siteHome(): string | undefined {
+// A quiz's data, with the address of the site's pages in this language. A package may not know that.
+export function onThisPage(props: object): object {
   const page = document.body.dataset["linkPage"];
-  return page && new URL(`${page}../`, location.href).href;
+  const home = page && new URL(`${page}../`, location.href).href;
+  // A class's vote isn't the teacher's belief, so it moves no card.
+  return document.querySelector("[data-slides]") ? { ...props, home, topics: [] } : { ...props, home };
 }
 
 // `ready` resolves once quizzes may wake up.
@@ -55,10 +57,11 @@ async function openQuestion(hash: string): Promise<void> {
 // A slow device may draw what a button does several frames after the click.
 function afterButton(question: Element): void {
   const pictureTop = question.querySelector(".fl-guess-picture")?.getBoundingClientRect().top;
+  const wasShown = !question.matches(".fl-other-question");
   const changes = new MutationObserver(() => {
     changes.disconnect();
     if (question.matches(".fl-other-question")) showStart(question.nextElementSibling ?? question);
-    else if (question.querySelector(".fl-feedback")) showResult(question, pictureTop);
+    else if (wasShown && question.querySelector(".fl-feedback")) showResult(question, pictureTop);
     else showStart(question);
   });
   changes.observe(question, { attributeFilter: ["class"] });

@@ -8,7 +8,8 @@ use fencelab_lesson::{
 };
 use fencelab_playground::{CaseStep, ConnectionsData};
 use fencelab_sql::{
-    Lock, Rows, ScheduleEnd, ScheduleState, ScheduledStatement, Transition, wording,
+    EventKind, Lock, Rows, ScheduleEnd, ScheduleState, ScheduledStatement, Transition, Values,
+    wording,
 };
 use std::collections::{BTreeSet, VecDeque};
 
@@ -41,9 +42,43 @@ pub fn after_answer(figure: &Connections, lang: Lang) -> ConnectionsData {
         .or_else(|| shortest_order(script, |state| !state.rejected.is_empty()))
         .or_else(|| shortest_order(script, |_| true))
         .unwrap_or_default();
-    ConnectionsData {
-        ask: usual_task(lang),
-        ..data(figure, String::new(), story, Vec::new(), lang)
+
+    let mut data = data(figure, String::new(), story, Vec::new(), lang);
+    data.ask = usual_task(lang);
+    for (script, view) in figure.scripts.iter().zip(&mut data.scripts) {
+        if is_one_transaction(script) {
+            draw_transaction(script, view);
+        }
+    }
+    data
+}
+
+fn is_one_transaction(script: &ScheduledScript) -> bool {
+    let statements = script.exercise.script.statements.iter();
+    let texts: Vec<_> =
+        statements.map(|statement| statement.with_values(&Values::new()).to_uppercase()).collect();
+    let commit = texts.iter().position(|text| text == "COMMIT");
+    commit.is_some_and(|place| texts[0] == "BEGIN" && place + 1 == texts.len())
+}
+
+/// Adds `BEGIN` and `COMMIT`, since there are no steps to tell of them. A transaction commits in the turn that writes.
+fn draw_transaction(script: &ScheduledScript, view: &mut ScriptView) {
+    let first_turns = &script.states[0].transitions;
+    let transitions = script.states.iter().flat_map(|state| &state.transitions);
+    let turns = view.states.iter_mut().flat_map(|state| &mut state.turns);
+    for (transition, turn) in transitions.zip(turns) {
+        let Some(statement) = transition.statements.first() else { continue };
+        let mut openings = first_turns.iter().filter_map(|first| first.statements.first());
+        if openings.any(|opening| opening.text == statement.text) {
+            turn.entries[0].code.insert_str(0, "BEGIN; ");
+        }
+
+        let mut events = transition.statements.iter().map(|statement| &statement.event);
+        if !transition.rejects
+            && events.any(|event| matches!(event, EventKind::Ran { writes: true, .. }))
+        {
+            turn.entries[transition.statements.len() - 1].code += "; COMMIT";
+        }
     }
 }
 

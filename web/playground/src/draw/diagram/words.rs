@@ -134,11 +134,15 @@ pub(super) fn no_watermark(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "水位没了", en: "watermark gone"), say!(lang, zh: "没了", en: "gone")]
 }
 
-/// Without equal tokens in the story, `>` and `≥` are the same rule.
+/// Without equal tokens in the story, the rule needs no `>` or `≥`.
 pub(super) fn rule(policy: Policy, has_equal_tokens: bool, lang: Lang) -> Vec<String> {
     let rule = wording::policy(policy, lang);
     match policy {
-        Policy::Greater | Policy::GreaterOrEqual if !has_equal_tokens => vec![
+        Policy::Greater if !has_equal_tokens => vec![
+            say!(lang, zh: "只收更大的令牌", en: "needs a higher token"),
+            say!(lang, zh: "检查令牌", en: "checks tokens"),
+        ],
+        Policy::GreaterOrEqual if !has_equal_tokens => vec![
             say!(lang, zh: "不收更小的令牌", en: "rejects lower tokens"),
             say!(lang, zh: "检查令牌", en: "checks tokens"),
         ],
