@@ -91,10 +91,17 @@ fn assert_same_rows(server: &Database, files: &[String]) {
 
 fn assert_same_answers(connection: &mut dyn Connection, transition: &Transition) {
     for statement in &transition.statements {
+        let answers = connection.run(std::slice::from_ref(&statement.text));
+        if let Err(error) = &answers {
+            // A unique key has to reject the worker in the figure, too.
+            let is_duplicate = format!("{error:?}").to_lowercase().contains("duplicate");
+            assert!(is_duplicate && transition.rejects, "{}: {error:?}", statement.text);
+            return;
+        }
         let EventKind::Ran { writes, rows, returned, .. } = &statement.event else {
             unreachable!("{} has no row count", statement.text)
         };
-        let answer = run(connection, &statement.text);
+        let answer = answers.expect(&statement.text).remove(0);
         let count = if *writes { answer.changed } else { answer.rows.len() as u64 };
         let values: Vec<_> = returned.iter().map(|(_, value)| value.clone()).collect();
         assert_eq!((count, answer.rows.concat()), (*rows, values), "{}", statement.text);
