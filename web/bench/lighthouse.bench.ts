@@ -84,6 +84,9 @@ for (const path of PAGES) {
       table.compare("largest contentful paint", results, lcpOf);
       table.compare("time to interactive", results, liveOf);
       table.print();
+      for (const site of ["own", "other"] as const) {
+        console.log(`  performance, ${site} site: ${results[site].map((result) => scoreOf(result, "performance")).join(" ")}`);
+      }
     }
     expect(missed(best)).toEqual([]);
   });

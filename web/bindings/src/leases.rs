@@ -65,7 +65,8 @@ fn defined_lock(leases: &NamedLeases, name: &str, argument: &str) -> Outcome<Loc
 }
 
 /// The lock service: grants one lease at a time for each lock. It has no clock: you pass in the
-/// time, in whole milliseconds of virtual time. It lives in memory, and is for teaching and for tests.
+/// time, in whole milliseconds of virtual time, and it's up to you that it never goes backward.
+/// It lives in memory, and is for teaching and for tests.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct LeaseManager(RefCell<NamedLeases>);
@@ -127,6 +128,7 @@ impl LeaseManager {
     }
 
     /// Releases the lock before its lease expires. If the caller isn't the holder, nothing changes.
+    /// A holder is known by its name alone, so give each run of a worker its own name.
     #[wasm_bindgen(unchecked_return_type = "Released")]
     pub fn release(
         &self,

@@ -69,8 +69,8 @@ impl TokenGenerator {
     /// The token for the next grant of `lock`. `clientClock` is the time on the client's own clock,
     /// in milliseconds; only the source `client-time` uses it.
     ///
-    /// Returns `undefined` when the counter has reached the end of its bits: if it wrapped
-    /// around, stores would accept every old holder again.
+    /// Returns `undefined` when the counter has reached the end of its bits, unless `setWidth` has
+    /// told it to wrap around or to start a new epoch.
     #[wasm_bindgen(unchecked_return_type = "bigint | undefined")]
     pub fn mint(
         &self,

@@ -109,7 +109,7 @@ export interface StoreCheck {
   row?: string | undefined;
   /** The fencing token; absent if the client sends none. */
   token?: bigint | undefined;
-  /** The number of the operation under this token, from 1, for the policy `operation`. */
+  /** The number of the operation under this token, for the policy `operation`. The first is 1, which is the default. */
   operation?: number | undefined;
   /** The idempotency key, for the policies `keyed` and `key-once`. */
   key?: string | undefined;
@@ -158,9 +158,12 @@ export type Written =
   | {
       accepted: true;
       row: Row;
-      /** The key is known, so nothing was written. `row` is then the row of the key's first write, as it is now. */
+      /**
+       * The key is known, so nothing has changed, not even the watermark. `row` is then the row of the key's first write,
+       * as it is now.
+       */
       replayed: boolean;
-      /** Only in a replay: the value of the key's first write. */
+      /** Only in a replay: the value of the key's first write. `recorded ?? value` is a write's result either way. */
       recorded?: string;
     }
   | Refused;

@@ -268,7 +268,7 @@ export interface Row {
   value: string | undefined;
   /** The highest token seen; under the policy `holder` the latest one that the store was told of. */
   watermark: bigint | undefined;
-  /** The watermark is NULL. */
+  /** The watermark is SQL's NULL, with which no comparison is true. Only a timeline can set that up. */
   isNull: boolean;
   /** How often the row was written. A restore takes it back. */
   version: number;

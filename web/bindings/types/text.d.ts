@@ -182,7 +182,12 @@ export type DiagnosticCode =
  * - `any`: nothing. Tokens are ignored.
  * - `greater`: `token > seen`. Each token is good for one write.
  * - `greater-or-equal`: `token >= seen`. The newest token is good for any number of writes.
+ * - `operation`: a higher token, or the newest one with a higher operation number.
+ * - `keyed`: `token >= seen`, and an idempotency key. A known key is replayed, even with a stale token.
+ * - `key-once`: only an idempotency key. Tokens are ignored.
  * - `holder`: `token = holder`. Only the token that the store was last told of.
+ * - `version`, `content`: the row's version or value is still the one that the client read.
+ * - `absent`: the row has no value yet.
  */
 export type Policy =
   | "any"
