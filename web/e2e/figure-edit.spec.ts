@@ -67,7 +67,7 @@ test("above a keyboard, the line and the picture stay in view, and closing keeps
   await expect(figure.root.locator(".fl-lab-foot")).toHaveCSS("position", "static");
   await page.setViewportSize({ width: 390, height: 360 });
   await page.keyboard.type("40s A pasue");
-  await expect(figure.headline).toContainText("Line 8");
+  await expect(figure.headline).toContainText("Line 9");
   for (const part of [figure.headline, figure.root.locator(".fl-svg"), figure.root.locator(".cm-line").last()]) {
     await expect(part).toBeInViewport({ ratio: 0.8 });
   }

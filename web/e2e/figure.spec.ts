@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, resize, Timeline, uncover, wake, type Lang } from "./lesson";
+import { LANGS, resize, Timeline, uncover, wake, type Lang, withoutLabPage } from "./lesson";
 
 const WORDS = {
-  zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B的价格95没了：A迟到的90把它覆盖了。", why: "41 < 42", reset: "还原" },
+  zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B的价格95没了：A迟到的90把它覆盖了。", why: "41 < 42", reset: "重置" },
   en: { handle: "Length of A's pause", older: "reject older tokens", lost: "B's price of 95 is gone: A's late 90 has overwritten it.", why: "41 < 42", reset: "Reset" },
 } as const;
 
@@ -75,7 +75,7 @@ test("by keyboard, the handle is a slider, and the rules are radio buttons", asy
 test("a tap elsewhere adds nothing", async ({ page }) => {
   const figure = await open(page, "en");
   await figure.locator(".fl-svg").click({ position: { x: 500, y: 20 } });
-  await expect(figure.getByRole("button", { name: "Reset" })).toBeDisabled();
+  await expect(figure.getByRole("button", { name: "Reset" })).toBeHidden();
 });
 
 for (const reducedMotion of ["no-preference", "reduce"] as const) {
@@ -124,8 +124,9 @@ test("playing can be paused, and goes on step by step", async ({ page }) => {
   await expect(past).toHaveCount(0);
 });
 
-test("the lab opens with what the figure shows, and the reader's own version is kept", async ({ page }) => {
+test("without a lab's page, the lab opens with what the figure shows, and the reader's own version is kept", async ({ page }) => {
   const figure = await open(page, "en");
+  await withoutLabPage(page);
   const bench = new Timeline(page, "en", "first");
   await figure.getByText("More").click();
   await figure.getByRole("button", { name: "Open in the lab" }).click();

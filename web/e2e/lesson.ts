@@ -17,7 +17,7 @@ export const WORDS = {
     text: "时间线的文本",
     undo: "撤销",
     redo: "重做",
-    reset: "恢复原样",
+    reset: "重置",
     noCheck: "不检查",
     check: "检查",
     explore: "试遍所有顺序",
@@ -91,6 +91,13 @@ export async function unfoldControls(island: Locator): Promise<void> {
   for (const more of await island.locator(".fl-more:not([open]) > summary").all()) await more.click();
 }
 
+// Makes the page one of a site without a lab, where "Open in the lab" takes the figure's place.
+export const withoutLabPage = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const { dataset } = document.body;
+    dataset["linkPage"] = dataset["linkPage"]?.replace(/lab\/$/, "embed/");
+  });
+
 // Changes the window's size, and waits until the diagrams are drawn for it.
 export async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
@@ -157,8 +164,9 @@ export class Timeline {
     await this.root.locator("[data-export=link]").click();
   }
 
-  // From the figure of a lesson.
+  // In the place of a lesson's figure.
   async openLab(): Promise<void> {
+    await withoutLabPage(this.page);
     await this.root.scrollIntoViewIfNeeded();
     await unfoldControls(this.root);
     await this.button(this.words.inLab).click();

@@ -61,7 +61,7 @@ test("a drag goes on when the last number leaves the picture", async ({ page }) 
 
 test("an order in which the old holder gets the new one rejected isn't green", async ({ page }) => {
   const figure = await open(page, "/en/03-token/", "stamp");
-  await press(figure, "Start again");
+  await press(figure, "Reset");
   for (const worker of "BABA") await press(figure, `Run as ${worker}`);
   await expect(figure.locator(".fl-result > [data-impact=risk]")).toContainText("An earlier holder");
 });
@@ -118,7 +118,7 @@ test("a reader schedules two connections without SQLite, and the checker agrees"
   await press(figure, "Run as B");
   await expect(sentence).toHaveText("In the end, price is 95 and fence is 42.");
 
-  await press(figure, "Start again");
+  await press(figure, "Reset");
   await figure.getByRole("button", { name: "Run as B" }).focus();
   for (const count of [1, 2, 3]) {
     await page.keyboard.press("Enter");
@@ -154,10 +154,10 @@ for (const place of ["a lesson", "a frame"]) {
     await expect(figure.locator(".fl-heads")).not.toBeInViewport();
     const scrolled = await page.evaluate("scrollY");
 
-    await press(figure, "Start again");
+    await press(figure, "Reset");
     await expect(figure.locator(".fl-heads:visible")).toBeInViewport();
     await expect(figure.getByRole("button", { name: "Run as A" })).toBeInViewport();
-    await expect(figure.getByRole("button", { name: "Start again" })).toBeInViewport();
+    await expect(figure.getByRole("button", { name: "Undo" })).toBeInViewport();
     expect(await page.evaluate("scrollY")).toBe(scrolled);
   });
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { unfoldControls } from "./lesson";
+import { unfoldControls, withoutLabPage } from "./lesson";
 
 const TRANSLATE = readFileSync(new URL("translate.js", import.meta.url), "utf8");
 
@@ -28,6 +28,7 @@ test("no sentence of a translated page is out of date", async ({ browser }) => {
 
   const timeline = (page: Page): Locator => page.locator("fencelab-timeline[name=seed] .fl");
   await onBoth(async (page) => {
+    await withoutLabPage(page);
     await unfoldControls(page.locator("fencelab-timeline[name=seed]"));
     await page.locator("fencelab-timeline[name=seed] .fl-open").click();
     await timeline(page).locator(".cm-content").waitFor();

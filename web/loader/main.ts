@@ -8,6 +8,7 @@ import { load } from "./islands/modules";
 import { followQuizzes, onThisPage } from "./islands/quiz";
 import { followSelfTest } from "./islands/self-test";
 import { shuffled, shuffleStatic } from "./islands/shuffle";
+import { labPage, leaveFigure, namedBySection, offerWayBack, returnToFigure } from "./islands/to-lab";
 import type { ExportRequest } from "./lab/export";
 import { openInPlace } from "./page/asides";
 import { offerCopies, startWrite } from "./page/copy";
@@ -69,6 +70,8 @@ followSelfTest(isGuest);
 showPictureOfStep();
 if (isGuest) followHostScrolling();
 fitEditorAboveKeyboard();
+offerWayBack();
+void returnToFigure();
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.
 function lazily<Part>(at: Element, load: () => Promise<Part>, use: (part: Part) => void): void {
@@ -106,17 +109,27 @@ addEventListener("fencelab-open", (event) => {
   const island = timelineOf(event);
   if (!island) return;
   const text = event.detail;
-  if (text !== null) island.left = text;
-  const isAsOnPage = text === island.text && !island.hasOwn;
+  const lab = isGuest ? undefined : labPage();
   if (text === null) void island.openOwn();
-  else if (isAsOnPage) void island.openLab();
+  else if (lab === undefined) openLabInPlace(island, text);
+  else lazily(island, () => import("./link/codec"), ({ encode }) => {
+    const hash = encode({ name: "lab", state: { text: namedBySection(text, island) } });
+    if (hash === undefined) void island.openLab(text);
+    else leaveFigure(island, lab + hash);
+  });
+});
+
+// For frames, packages, slides and sites without a lab.
+function openLabInPlace(island: Island, text: string): void {
+  island.left = text;
+  if (text === island.text && !island.hasOwn) void island.openLab();
   // No link leads to a question's timeline, because it isn't there before the answer, nor to a page for frames.
   else if (island.closest("fencelab-quiz") || "alone" in document.body.dataset) void island.openLab(text);
   else lazily(island, () => import("./link/codec"), ({ encode }) => {
     // As if it came from a link: the reader's own version stays as it is.
     location.hash = encode({ name: island.getAttribute("name") ?? "", state: { text } }) ?? "";
   });
-});
+}
 
 addEventListener("fencelab-change", (event) => timelineOf(event)?.noteChange(event.detail));
 
@@ -165,12 +178,13 @@ addEventListener("fencelab-sql-open", ({ detail: draft }) => {
   lazily(main, () => import("./sql/draft"), ({ toHash }) => location.assign(`sql/${toHash(draft)}`));
 });
 
-addEventListener("fencelab-sql-edit", ({ detail: text }) => {
+addEventListener("fencelab-sql-edit", ({ target: figure, detail: text }) => {
+  if (!(figure instanceof Element)) return;
   lazily(main, () => import("./sql/draft"), ({ toHash }) => {
     const address = `${document.body.dataset["linkPage"]}sql/${toHash({ text, faults: 0, shortPauses: false })}`;
     // A lesson in a frame has to stay there, since it may be reporting a score.
     if (isGuest) open(address, "_blank", "noopener");
-    else location.assign(address);
+    else leaveFigure(figure, address);
   });
 });
 
@@ -182,6 +196,7 @@ const lazyParts: [string, (at: HTMLElement) => void][] = [
   [".levels", (at) => lazily(at, () => import("./course/level-map"), (part) => part.open(at, tools))],
   ["[data-address]", (at) => lazily(at, () => import("./teach/teach-address"), (part) => part.open(at, tools))],
   ["[data-embeds]", (at) => lazily(at, () => import("./teach/teach"), (part) => part.open(at, tools))],
+  ["nav.sections", (at) => void import("./page/sections").then((part) => part.open(at, tools), console.error)],
   ["[data-guide]", (at) => lazily(at, () => import("./page/guide"), (part) => part.open(at))],
   ["[data-search], [data-search-field]", (at) => lazily(at, () => import("./search/search"), (part) => part.open(at, tools))],
   ["[data-slides]", (at) => lazily(at, () => import("./teach/teach-slides"), (part) => part.open(at, tools))],

@@ -16,7 +16,7 @@ const OUTCOMES =
   "display:grid;min-height:2.5em;margin-bottom:6.4px;font-size:clamp(18.4px,3.2cqi,24px);font-weight:650;line-height:1.25;" +
   "letter-spacing:-0.01em;word-break:keep-all";
 const OUTCOME = "grid-area:1/1;text-wrap:balance";
-const RULES = "display:flex;flex-wrap:wrap;column-gap:6.4px;font-size:14.72px";
+const RULES = "display:flex;flex-wrap:wrap;column-gap:6.4px;font-size:14px";
 const RULE = "box-sizing:border-box;min-height:44px;padding:7.4px 14.6px";
 const BUTTONS = "height:48.8px";
 

@@ -1,6 +1,7 @@
 // Mounts "Check my SQL", and does what it asks of the page: updates the address, copies, saves a file, and shows a verdict.
 
 import { copy } from "../link/copy-link";
+import { linkToFigure } from "../page/link-to-figure";
 import type { Lang, Tools } from "../page/notes";
 import { save } from "../page/save";
 import { offerChecks } from "../sql/checks";
@@ -81,8 +82,9 @@ function mount(
     save(new Blob([shown.text], { type: "application/sql" }), name),
   );
   root.addEventListener("fencelab-sql-news", () => showNews(root));
+  root.addEventListener("fencelab-sql-back", () => linkToFigure()?.click());
   const linked = fromHash(location.hash);
-  const app = mount_check_sql(root, { ...props, unstored, linked });
+  const app = mount_check_sql(root, { ...props, unstored, linked, isFromFigure: linkToFigure() !== null });
   if (isLink(location.hash) && !linked) root.prepend(tools.notice(lang, "link", words.damaged));
   return {
     destroy(): void {

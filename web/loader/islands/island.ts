@@ -9,6 +9,7 @@ import { readSteps } from "./case-steps";
 import type { FigureState } from "./figure-edit";
 import { isProgram, load, settled, type Part, type Parts } from "./modules";
 import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
+import { sectionOf } from "./to-lab";
 
 interface Props {
   lesson: string;
@@ -382,7 +383,7 @@ export class Island extends HTMLElement {
       const untold = document.body.classList.contains("fl-untold");
       // The author's sentences aren't about the explorer's examples.
       const chosen = { ...question?.figure, ...(this.closest(".fl-explored") && { sentences: [] }), steps: readSteps(this) };
-      const edit = { editing: this.#editing, retold: this.#edited?.isRetold };
+      const edit = { editing: this.#editing, section: this.#editing && sectionOf(this), retold: this.#edited?.isRetold };
       const app = mount(part, { ...chosen, ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;

@@ -33,5 +33,5 @@ function home(): HTMLElement | undefined {
 
 // Safari has `checkVisibility` from 17.4. Before, what's in closed details has no box either.
 function isShown(element: Element): boolean {
-  return element.checkVisibility?.() ?? element.getClientRects().length > 0;
+  return element.checkVisibility?.({ visibilityProperty: true }) ?? element.getClientRects().length > 0;
 }

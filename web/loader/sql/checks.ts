@@ -9,7 +9,7 @@ export function offerChecks(root: HTMLElement, questionAbout: (script: string) =
   root.addEventListener("fencelab-sql-check", ({ detail: { script, hear } }) => {
     client.ask(questionAbout(script), (reply) => hear(tagged(reply)));
   });
-  // "Stop" and "Restart" are news, too.
+  // "Stop" and "Reset" are news, too.
   root.addEventListener("fencelab-sql-news", () => client.stop());
   root.addEventListener("input", () => void client.prepare());
   root.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {

@@ -31,6 +31,7 @@ pub mod recipe;
 pub mod review;
 mod sanitize;
 pub mod search;
+mod sections;
 pub mod self_test;
 pub mod slides;
 mod statement;

@@ -198,26 +198,27 @@ fn use_effects(
 /// What few readers need.
 fn foot(parts: &Parts) -> Html {
     let Parts { state, data, lang, .. } = *parts;
+    let can_reset = state.is_solved || state.check.script != data.challenge.script;
     let back = if state.own_script.is_some() {
         let label = sql::words::back_to_draft(lang);
-        parts.button("leave", label, Act::LeaveLink)
+        Some(parts.button("leave", label, Act::LeaveLink))
     } else if state.discarded.is_some() {
-        parts.button("restart", words::undo_restart(lang), Act::Restart)
+        Some(parts.button("restart", words::undo_restart(lang), Act::Restart))
     } else {
-        parts.button("restart", words::restart(lang), Act::Restart)
+        can_reset.then(|| parts.button("restart", words::restart(lang), Act::Restart))
     };
     let label = words::share_script(lang);
     let share =
         parts.sql.asking("share", label, "fencelab-challenge-share", state.check.script.clone());
-    let rules = words::rules(lang);
     html! {
         <div class="fl-level-foot">
-            <p>{ with_code(&rules) }</p>
+            <p>{ with_code(&words::about_token(lang)) }</p>
             <details class="fl-helpers">
-                <summary>{ words::table_definitions(lang) }</summary>
+                <summary>{ words::small_print(lang) }</summary>
+                <p>{ words::rules(lang) }</p>
                 { highlight::whole(&data.challenge.setup) }
             </details>
-            <div class="fl-level-buttons">{ back }{ share }</div>
+            <div class="fl-level-buttons">{ share }{ back }</div>
             <div class="fl-level-copied" role="status"></div>
         </div>
     }

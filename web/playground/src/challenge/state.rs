@@ -42,7 +42,7 @@ pub struct State {
     /// The draft before a restart, until the next edit.
     pub discarded: Option<String>,
     pub hints: usize,
-    is_solved: bool,
+    pub is_solved: bool,
     /// It was solved before the page was opened, and the reader has neither checked nor restarted since.
     pub is_resumed: bool,
     /// Counts acts.

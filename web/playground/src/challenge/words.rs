@@ -9,25 +9,29 @@ pub fn must_hold(lang: Lang) -> String {
 }
 
 pub fn undo_restart(lang: Lang) -> String {
-    say!(lang, zh: "撤销重来", en: "Undo restart")
+    say!(lang, zh: "撤销重置", en: "Undo reset")
 }
 
 pub fn restart(lang: Lang) -> String {
-    say!(lang, zh: "重来", en: "Restart")
+    say!(lang, zh: "重置", en: "Reset")
 }
 
 pub fn share_script(lang: Lang) -> String {
     say!(lang, zh: "分享我的脚本", en: "Share my script")
 }
 
-pub fn rules(lang: Lang) -> String {
-    say!(lang,
-        zh: "`:token`是随锁发的令牌：41、42，依次递增。SELECT没查到数据、UPDATE影响0行，或者违反约束时，客户端就回滚。等别人都做完，它再重新加锁，带着新令牌从头来一次。这代表一次新的决定：真实的代码要先重读数据，不能直接重发旧值。响应可能丢失的话，还要防止重复生效。",
-        en: "`:token` comes with the lock: 41, 42 and so on. A worker rolls back if one of its statements matches no row, or violates a constraint. It then waits until the other workers have finished, takes the lock again, and starts over, with a new token. That stands for a new decision: real code has to read again, and not just resend an old value. If a reply can get lost, it also has to recognize work that's done.")
+pub fn about_token(lang: Lang) -> String {
+    say!(lang, zh: "`:token`是随锁发的令牌：41、42，依次递增。", en: "`:token` comes with the lock: 41, 42 and so on.")
 }
 
-pub fn table_definitions(lang: Lang) -> String {
-    say!(lang, zh: "建表语句", en: "How the tables are defined")
+pub fn rules(lang: Lang) -> String {
+    say!(lang,
+        zh: "SELECT没查到数据、UPDATE影响0行，或者违反约束时，客户端就回滚。等别人都做完，它再重新加锁，带着新令牌从头来一次。这代表一次新的决定：真实的代码要先重读数据，不能直接重发旧值。响应可能丢失的话，还要防止重复生效。",
+        en: "A worker rolls back if one of its statements matches no row, or violates a constraint. It then waits until the other workers have finished, takes the lock again, and starts over, with a new token. That stands for a new decision: real code has to read again, and not just resend an old value. If a reply can get lost, it also has to recognize work that's done.")
+}
+
+pub fn small_print(lang: Lang) -> String {
+    say!(lang, zh: "重试规则和建表语句", en: "How workers retry, and how the tables are defined")
 }
 
 // The editor.

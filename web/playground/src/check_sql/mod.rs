@@ -44,6 +44,9 @@ pub struct CheckSqlData {
     /// The one in the page's address.
     #[serde(skip_serializing)]
     linked: Option<Draft>,
+    /// Whether that one is a figure's, to which the page can lead back.
+    #[serde(default, skip_serializing, rename = "isFromFigure")]
+    is_from_figure: bool,
     /// Whether to render static HTML, without working controls.
     #[serde(skip)]
     still: bool,
@@ -53,7 +56,15 @@ impl CheckSqlData {
     /// For static HTML. As JSON, it's the data that the page needs.
     #[must_use]
     pub fn still(samples: Vec<String>, format: Vec<(String, String)>, lang: Lang) -> Self {
-        Self { lang, samples, format, unstored: None, linked: None, still: true }
+        Self {
+            lang,
+            samples,
+            format,
+            unstored: None,
+            linked: None,
+            is_from_figure: false,
+            still: true,
+        }
     }
 }
 
@@ -186,8 +197,18 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
     *is_safe
 }
 
-/// Says that the script isn't the reader's draft, and leads back to that.
+/// Says that the script isn't the reader's draft, and leads back to that or to its figure.
 fn origin(Parts { state, lang, act, sql }: &Parts) -> Option<Html> {
+    if state.data.is_from_figure && state.origin == Origin::Link {
+        let back = sql.asking(
+            "to-figure",
+            words::back_to_figure(*lang),
+            "fencelab-sql-back",
+            String::new(),
+        );
+        return Some(html! { <><p>{ words::script_is_of_figure(*lang) }</p>{ back }</> });
+    }
+
     state.own.as_ref()?;
     let about = match state.origin {
         Origin::Draft => return None,

@@ -12,6 +12,14 @@ pub fn how_to_write(lang: Lang) -> String {
     say!(lang, zh: "怎么写", en: "How to write it")
 }
 
+pub fn script_is_of_figure(lang: Lang) -> String {
+    say!(lang, zh: "改动会存成草稿，在“打开”里。", en: "Your changes become a draft under “Open”.")
+}
+
+pub fn back_to_figure(lang: Lang) -> String {
+    say!(lang, zh: "← 回到图", en: "← Back to the figure")
+}
+
 pub fn script_is_linked(lang: Lang) -> String {
     say!(lang,
         zh: "这是链接里的脚本，你自己的草稿还在。",

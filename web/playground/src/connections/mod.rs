@@ -10,7 +10,7 @@ use crate::{
         list::each,
         phrases::in_phrases,
         props::IslandProps,
-        share::tell_window,
+        share::tell,
         step_list::{CaseStep, StepList},
         translatable::translatable,
     },
@@ -58,6 +58,7 @@ struct Parts<'a> {
 pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
     let data = &*props.data;
     let schedule = use_state_eq(|| Schedule::whole_story(data));
+    let root = use_node_ref();
     let setter = schedule.setter();
     let show = Callback::from(move |next| setter.set(next));
     let parts = Parts { data, schedule: &schedule, show: &show };
@@ -90,7 +91,7 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
         data.still.then_some("fl-still")
     );
     translatable(html! {
-        <div {class} role="group" lang={data.lang.as_tag()} aria-label={data.ask.clone()}>
+        <div {class} ref={root.clone()} role="group" lang={data.lang.as_tag()} aria-label={data.ask.clone()}>
             if has_steps { { steps.view() } }
             { parts.switch() }
             <div class="fl-figure" data-touched={schedule.is_touched.then_some("")}>
@@ -98,13 +99,13 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
                     <div>{ parts.picture() }</div>
                     <div aria-hidden="true">{ schedule.is_touched.then(|| whole_story.picture()) }</div>
                 </div>
+                <div class="fl-result">
+                    <p data-impact={state.impact.clone()}>{ in_phrases(&state.sentence) }</p>
+                </div>
                 { steps.caption(html! { <p class="fl-do">{ &data.ask }</p> }) }
             </div>
-            <div class="fl-result">
-                <p data-impact={state.impact.clone()}>{ in_phrases(&state.sentence) }</p>
-            </div>
             <p class="fl-said" role="status">{ said.join(" ") }</p>
-            { parts.foot(has_steps.then(|| steps.arrows())) }
+            { parts.foot(has_steps.then(|| steps.arrows()), root) }
         </div>
     })
 }
@@ -196,17 +197,17 @@ impl<'a> Parts<'a> {
         Card { worker, entry, kind: "next", is_current: false, corner }.view(label, lang)
     }
 
-    fn foot(self, arrows: Option<Html>) -> Html {
+    fn foot(self, arrows: Option<Html>, root: NodeRef) -> Html {
         let lang = self.data.lang;
         let undone = self.schedule.undone();
         let start = undone.as_ref().map(|_| Schedule::start_of(self.schedule.script));
         let text = self.script().text.clone();
         let on_edit = Callback::from(move |_: MouseEvent| {
-            tell_window("fencelab-sql-edit", &text.as_str().into())
+            tell(&root, "fencelab-sql-edit", &text.as_str().into())
         });
         html! {
             <div class="fl-foot">
-                { self.button("fl-restart", &say!(lang, zh: "从头再来", en: "Start again"), start) }
+                { self.button("fl-restart", &say!(lang, zh: "重置", en: "Reset"), start) }
                 { arrows }
                 { self.button("", &say!(lang, zh: "撤销", en: "Undo"), undone) }
                 <button type="button" class="fl-edit" disabled={self.data.still} onclick={on_edit}>

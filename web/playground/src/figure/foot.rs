@@ -51,8 +51,8 @@ pub(super) fn view(
             { button(play, class, still, on_play) }
             { arrows }
             { before_reset }
-            { button(back, "fl-back", is_unchanged, act.reform(move |_| on_back)) }
             { edit }
+            { button(back, "fl-back", is_unchanged, act.reform(move |_| on_back)) }
             { own }
             { after_own }
         </>

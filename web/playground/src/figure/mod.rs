@@ -152,6 +152,15 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let is_case = !setup.steps.is_empty();
     let step_list = steps::list(props, figure, &act);
     let task_line = html! { <p class="fl-do">{ &task }</p> };
+    // The task stands with its controls. In a blog, or in place of a hidden outcome, it introduces the picture.
+    let is_task_first = setup.is_standalone || setup.hides_outcome;
+    let (above, below) = if is_case {
+        (Some(step_list.view()), Some(step_list.caption(task_line)))
+    } else if is_task_first {
+        (Some(task_line), None)
+    } else {
+        (None, Some(task_line))
+    };
     let class = classes!(
         "fl-fig",
         is_case.then_some("fl-with-steps"),
@@ -164,18 +173,14 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             if let Some(title) = &figure.picture.parsed.figure().title {
                 <p class="fl-fig-title">{ visible(title) }</p>
             }
-            if is_case {
-                { step_list.view() }
-                { step_list.caption(task_line) }
-            } else {
-                { task_line }
-            }
+            { above }
             <div class="fl-result">
                 <p data-outcome={worst.as_text()} data-impact={impact}>{ in_phrases(&shown) }</p>
                 <div aria-hidden="true">{ room(figure, lang) }</div>
             </div>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             { easel.show(html! { <div class="fl-figure" ref={place} /> }, drawing) }
+            { below }
             { rules::view(figure, &id, &act, lang) }
             <div class="fl-foot">{ foot::view(props, figure, &act, &root) }</div>
             <div class="fl-explore-part"></div>

@@ -37,7 +37,7 @@ const ZH: Words = Words {
     pause: "暂停",
     step: "单步",
     stop: "停止",
-    reset: "还原",
+    reset: "重置",
     edit: "编辑",
     retold: "这是你改过的故事。",
     lab: "在演练场中打开",

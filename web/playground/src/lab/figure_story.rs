@@ -33,6 +33,8 @@ pub struct FigureState {
 pub struct EditedFigure {
     /// The figure as the reader left it.
     pub state: FigureState,
+    /// The heading that it stands under. May be empty.
+    pub section: String,
     /// Names in the page's timeline, and what the figure calls them.
     pub names: Vec<(String, String)>,
 }
@@ -40,9 +42,9 @@ pub struct EditedFigure {
 impl EditedFigure {
     /// The editor at first. `original` is the page's timeline.
     pub(super) fn model(&self, original: &str) -> Model {
-        let model = Model::new(&story(original, &self.names), &self.first_text());
+        let model = Model::new(&self.named_story(original), &self.first_text());
 
-        // The story has fewer lines than the figure's text, but the same handles.
+        // The story has other lines than the figure's text, but the same handles.
         let old = Picture::with_names(&self.state.text, &[]).handles;
         let place =
             old.iter().position(|handle| Some((handle.kind, handle.line)) == self.state.slider);
@@ -54,8 +56,14 @@ impl EditedFigure {
         if self.state.is_retold {
             self.state.text.clone()
         } else {
-            story(&self.state.text, &self.names)
+            self.named_story(&self.state.text)
         }
+    }
+
+    /// The story with its section as the first line, by which the lab calls its draft.
+    fn named_story(&self, text: &str) -> String {
+        let story = story(text, &self.names);
+        if self.section.is_empty() { story } else { format!("# {}\n{story}", self.section) }
     }
 
     /// The figure after the editor: the last timeline without a mistake.
@@ -165,6 +173,7 @@ mod tests {
                 slider: Some((HandleKind::Start, 7)),
                 typed: None,
             },
+            section: "A late write".to_owned(),
             names: names.map(|(old, new)| (old.to_owned(), new.to_owned())).to_vec(),
         }
     }
@@ -172,11 +181,11 @@ mod tests {
     #[test]
     fn the_editor_has_the_figures_names_numbers_and_slider() {
         let model = figure(&LESSON.replace("20s", "5s")).model(LESSON);
-        let story = "lock 锁 lease 10s\nstore database\n0s A acquire\n1s A pause 5s\n2s A write \"price 90\" to database\n\
+        let story = "# A late write\nlock 锁 lease 10s\nstore database\n0s A acquire\n1s A pause 5s\n2s A write \"price 90\" to database\n\
                      11s B acquire -> storage accepts\n";
         assert_eq!(model.text, story);
         assert_eq!(*model.original, story.replace("5s", "20s"));
-        assert_eq!(model.choice.handle(), Some(HandleId { kind: HandleKind::Start, line: 5 }));
+        assert_eq!(model.choice.handle(), Some(HandleId { kind: HandleKind::Start, line: 6 }));
     }
 
     #[test]

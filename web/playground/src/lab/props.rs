@@ -17,6 +17,7 @@ struct PageData {
     text: String,
     opened: Option<Opened>,
     editing: Option<FigureState>,
+    section: Option<String>,
     names: Option<Vec<(String, String)>>,
     syntax: Option<String>,
     cases: Option<Vec<Case>>,
@@ -25,8 +26,19 @@ struct PageData {
 }
 
 pub fn read(object: &JsValue) -> Result<LabProps, JsError> {
-    let PageData { lang, lesson, name, text, opened, editing, names, syntax, cases, short_pauses } =
-        props::read(object)?;
+    let PageData {
+        lang,
+        lesson,
+        name,
+        text,
+        opened,
+        editing,
+        section,
+        names,
+        syntax,
+        cases,
+        short_pauses,
+    } = props::read(object)?;
     let (syntax, cases) = (syntax.map(Into::into), cases.map(Into::into));
     Ok(LabProps {
         lang,
@@ -35,7 +47,11 @@ pub fn read(object: &JsValue) -> Result<LabProps, JsError> {
         text,
         opened,
         given: None,
-        figure: editing.map(|state| EditedFigure { state, names: names.unwrap_or_default() }),
+        figure: editing.map(|state| EditedFigure {
+            state,
+            section: section.unwrap_or_default(),
+            names: names.unwrap_or_default(),
+        }),
         syntax,
         cases,
         short_pauses,

@@ -76,8 +76,8 @@ fn breaking(parts: &Parts, position: &Position) -> Html {
             { board::view(parts, position, true) }
             <div class="fl-level-buttons">
                 { parts.button("undo", words::undo(lang), Act::Undo) }
-                { parts.button("restart", words::restart(lang), Act::Restart) }
                 { last }
+                { parts.button("restart", words::restart(lang), Act::Restart) }
             </div>
         </>
     }

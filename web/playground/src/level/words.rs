@@ -442,7 +442,7 @@ pub fn undo(lang: Lang) -> String {
 }
 
 pub fn restart(lang: Lang) -> String {
-    say!(lang, zh: "重来", en: "Restart")
+    say!(lang, zh: "重置", en: "Reset")
 }
 
 pub fn back_to_own(lang: Lang) -> String {

@@ -90,7 +90,7 @@ impl DraftWriter {
             self.current = Current::None;
         } else {
             let key = own_key.unwrap_or_else(|| drafts::new_key(self.page));
-            if !storage::save(&key, text) {
+            if !drafts::save(&key, text) {
                 self.unsaved = Some(text.to_owned());
                 return false;
             }

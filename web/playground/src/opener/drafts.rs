@@ -41,6 +41,42 @@ pub fn all(lang: Lang) -> Vec<ShelfEntry> {
     entries
 }
 
+/// [`all`], but an edited figure that is also a draft appears only as that.
+pub fn listed(lang: Lang) -> Vec<ShelfEntry> {
+    let mut entries = all(lang);
+    entries
+        .retain(|entry| key_of(entry).is_some() || keys_with(entry.page, &entry.text).is_empty());
+    entries
+}
+
+/// Deletes a draft, and the edited figures that it stands for in the list.
+pub fn delete(key: &str) {
+    for figure in figures_of(key) {
+        storage::forget(&figure);
+    }
+    storage::forget(key);
+}
+
+/// Stores a draft, and updates the edited figures that it stands for. Returns whether the draft was stored.
+pub fn save(key: &str, text: &str) -> bool {
+    let figures = figures_of(key);
+    if !storage::save(key, text) {
+        return false;
+    }
+
+    for figure in figures {
+        storage::save(&figure, text);
+    }
+    true
+}
+
+/// The keys of the edited figures that have the same text as this draft.
+fn figures_of(draft_key: &str) -> Vec<String> {
+    let Some(draft) = storage::load(draft_key) else { return Vec::new() };
+    let equal = storage::all(PREFIX).into_iter().filter(|(_, text)| *text == draft);
+    equal.map(|(key, _)| key).filter(|key| edited_figure(key).is_some()).collect()
+}
+
 /// Keeps a text among the drafts, unless it's blank or there already. Returns `false` if it can't be stored:
 /// the text then waits for [`store_waiting`].
 pub fn put_away(page: LabPage, stored: &str) -> bool {
@@ -133,13 +169,19 @@ fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntr
     Some(ShelfEntry { page, ..entry(format!("{DRAFT_ANCHOR}{time}"), title(&text), note, &text) })
 }
 
-/// Figures leave the lessons, and then this list is the only way to such an edit.
-fn edit(key: &str, text: &str, lang: Lang) -> Option<ShelfEntry> {
+/// The lesson and the name of the figure whose edit has this key.
+fn edited_figure(key: &str) -> Option<(&str, &str)> {
     let (lesson, name) = key.strip_prefix(PREFIX)?.split_once(':')?;
     // Answers and undo copies have a third part.
     if name.is_empty() || name.contains(':') || NOT_LESSONS.contains(&lesson) {
         return None;
     }
+    Some((lesson, name))
+}
+
+/// Figures leave the lessons, and then this list is the only way to such an edit.
+fn edit(key: &str, text: &str, lang: Lang) -> Option<ShelfEntry> {
+    let (lesson, name) = edited_figure(key)?;
     let anchor = format!("start=edited/{lesson}/{name}");
     Some(entry(anchor, format!("{lesson} · {name}"), words::edited(lang), text))
 }

@@ -5,7 +5,7 @@ use super::{
     shelf::{LabPage, ShelfEntry, ShelfSection},
     words,
 };
-use crate::ui::{list::each, storage, translatable::translatable};
+use crate::ui::{list::each, translatable::translatable};
 use fencelab::wording::Lang;
 use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub fn List(props: &ListProps) -> Html {
     let dialog = use_node_ref();
     use_modal(&dialog, &props.at);
     let search = use_state_eq(String::new);
-    let own = use_state(|| drafts::all(lang));
+    let own = use_state(|| drafts::listed(lang));
     let yours = ShelfSection {
         id: OWN_ID.to_owned(),
         title: words::yours(lang),
@@ -180,8 +180,8 @@ fn delete_button(parts: &Parts, entry: &ShelfEntry) -> Option<Html> {
         if web_sys::window()
             .is_some_and(|window| window.confirm_with_message(&question) == Ok(true))
         {
-            storage::forget(&key);
-            own.set(drafts::all(lang));
+            drafts::delete(&key);
+            own.set(drafts::listed(lang));
         }
     });
     let label = words::delete_draft(&entry.title, lang);

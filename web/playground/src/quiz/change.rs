@@ -81,7 +81,7 @@ pub fn Change(props: &QuestionProps) -> Html {
             { options(props, &exercise, &act) }
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&item.smallest) }{ " " }{ with_code(&item.explain) }</p>
             <div class="fl-foot">
-                <button type="button" disabled={!exercise.is_changed()} onclick={open(&act, &item.timeline)}>{ buttons.reset }</button>
+                <button type="button" name="reset" disabled={!exercise.is_changed()} onclick={open(&act, &item.timeline)}>{ buttons.reset }</button>
                 <button type="button" class={hidden(exercise.replaced.is_none())}
                     onclick={exercise.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
                 <button type="button" class={hidden(!needs_help)} onclick={solve}>{ props.say(Word::Solve) }</button>

@@ -145,7 +145,7 @@ const ZH: Words = Words {
     seconds: "秒",
     undo: "撤销",
     redo: "重做",
-    reset: "恢复原样",
+    reset: "重置",
     playhead: "时刻游标",
     earlier: "上一个事件",
     later: "下一个事件",

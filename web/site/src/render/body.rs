@@ -15,7 +15,7 @@ use crate::{
         markdown::{Markdown, in_phrases},
         package::{self, Medium},
         page::link,
-        recipe, statement, steps,
+        recipe, sections, statement, steps,
         workers::Workers,
     },
 };
@@ -37,9 +37,9 @@ pub fn body(
         package::remove_review(&mut blocks);
     }
 
+    let is_in_course = book.course().any(|own| std::ptr::eq(own, lesson));
     // Only the course cites so much that its links would lead the reader away.
-    let cites =
-        book.author == Author::Project && book.course().any(|own| std::ptr::eq(own, lesson));
+    let cites = book.author == Author::Project && is_in_course;
     let own_footnotes = blocks.iter().filter(|block| matches!(block, Block::Footnote(_))).count();
     let mut markdown = Markdown::new(&lesson.attachments, &prose.headings, lang);
     markdown.medium = medium;
@@ -89,6 +89,7 @@ pub fn body(
         @if lesson.minutes > 0 && !lesson.is_self_test {
             p.minutes { (pick!(lang, zh: "约", en: "about ")) (lesson.minutes) (pick!(lang, zh: "分钟", en: " minutes")) }
         }
+        @if is_in_course && medium == Medium::Site { (sections::list(lesson, lang)) }
         (joined(&sections))
         (moved_levels(lesson, book, medium, lang))
         (moved_questions(lesson, book, medium, lang))
