@@ -10,6 +10,7 @@
 //       &options=-c%20idle_in_transaction_session_timeout=30s
 // The 30 seconds free the row if we're paused while we lock it. In MySQL, they
 // end any idle connection, also during step 2, so give this its own DataSource.
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -43,12 +44,12 @@ public final class ReadThenWrite {
           token, account, token) == 1;
 
       // 2. Read, and do your work. Its result counts only in step 3.
-      long balance = read(db,
+      BigDecimal balance = read(db,
           "SELECT balance FROM account WHERE id = ?", account);
       if (!raised) return new Outcome(Status.REJECTED, null);
       String result = "insufficient";
-      if (balance >= amount) {
-        balance -= amount;
+      if (balance.compareTo(BigDecimal.valueOf(amount)) >= 0) {
+        balance = balance.subtract(BigDecimal.valueOf(amount));
         result = "paid";
       }
 
@@ -56,7 +57,8 @@ public final class ReadThenWrite {
       db.setAutoCommit(false);
       try {
         long fence = read(db,
-            "SELECT fence FROM account WHERE id = ? FOR UPDATE", account);
+            "SELECT fence FROM account WHERE id = ? FOR UPDATE", account)
+            .longValueExact();
         String recorded = lookUp(db, key, account, amount);
         if (recorded != null) return new Outcome(Status.DONE, recorded);
         if (fence != token) return new Outcome(Status.REJECTED, null);
@@ -96,12 +98,13 @@ public final class ReadThenWrite {
     }
   }
 
-  private static long read(Connection db, String sql, long account)
+  // getLong would drop the cents of a DECIMAL column.
+  private static BigDecimal read(Connection db, String sql, long account)
       throws SQLException {
     try (PreparedStatement query = db.prepareStatement(sql)) {
       query.setLong(1, account);
       ResultSet row = query.executeQuery();
-      if (row.next()) return row.getLong(1);
+      if (row.next()) return row.getBigDecimal(1);
       throw new IllegalArgumentException("there's no account " + account);
     }
   }

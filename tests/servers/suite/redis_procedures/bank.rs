@@ -65,7 +65,7 @@ pub struct Bank {
     language: Language,
     redis: redis::Client,
     /// `None` if the account is in Redis.
-    sql: Option<sql::Client>,
+    pub sql: Option<sql::Client>,
     /// The store's folder in `recipes/`.
     pub system: &'static str,
     pub processes: [Process; 3],

@@ -166,3 +166,20 @@ fn a_timeout_frees_the_row_of_a_stopped_process(bank: &mut Bank) {
     assert_eq!(bank.finish(A), PAID);
     assert_eq!(bank.balance(), 70);
 }
+
+/// This changes the table, so it has to come last. SQLite and Redis have no decimals.
+pub fn a_decimal_balance_keeps_its_cents(bank: &mut Bank) {
+    let change = match bank.system {
+        "postgresql" => "ALTER COLUMN balance TYPE",
+        "mariadb" => "MODIFY balance",
+        _ => return,
+    };
+    let ask = |bank: &mut Bank, sql: &str| bank.sql.as_mut().expect("it's an SQL store").ask(sql);
+    bank.reset(100);
+    let id = bank.account.0;
+    assert_eq!(ask(bank, &format!("ALTER TABLE account {change} DECIMAL(12, 2);")), "");
+    assert_eq!(ask(bank, "UPDATE account SET balance = 100.75;"), "");
+
+    assert_eq!(bank.run(A, &debit("a", 10)), PAID);
+    assert_eq!(ask(bank, &format!("SELECT balance FROM account WHERE id = {id};")), "90.75");
+}
