@@ -212,15 +212,6 @@ if (!isGuest && document.querySelector("fencelab-quiz")) {
   void painted.then(() => import("./course/earlier-quiz")).then((part) => part.markAnswers(), console.error);
 }
 
-// A phone cuts off a figure's first picture. So that a screenshot has the whole lesson, such figures don't wait for the reader.
-void calm.then(async () => {
-  for (const island of document.querySelectorAll(".lesson main > fencelab-timeline")) {
-    const picture = island.querySelector(".fl-still .fl-figure");
-    if (island instanceof Island && picture && picture.scrollWidth > picture.clientWidth) await island.wake();
-    await new Promise((resolve) => setTimeout(resolve));
-  }
-});
-
 // Last, so that nothing visible waits for it. A page in a frame doesn't store the site.
 if (!isGuest && "serviceWorker" in navigator) {
   void calm.then(() => {
