@@ -1,14 +1,15 @@
 // Tables, code and lists of links, as a phone shows them.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS } from "./lesson";
+import { LANGS, uncover } from "./lesson";
 
 test.use({ viewport: { width: 360, height: 640 } });
 
 for (const lang of LANGS) {
   test(`${lang}: tables fit, and their cells have lines and room`, async ({ page }) => {
-    for (const path of ["03-token", "04-checking", "questions/zookeeper", "field/redis"]) {
+    for (const path of ["03-token", "04-checking", "08-remember", "questions/zookeeper", "field/redis"]) {
       await page.goto(`/${lang}/${path}/`);
+      await uncover(page);
       const tables = await page.locator(".wide").all();
       expect(tables.length, path).toBeGreaterThan(0);
       for (const table of tables) {

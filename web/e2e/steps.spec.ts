@@ -60,14 +60,14 @@ test("a drag goes on when the last number leaves the picture", async ({ page }) 
 });
 
 test("an order in which the old holder gets the new one rejected isn't green", async ({ page }) => {
-  const figure = await open(page, "/en/03-token/", "stamp");
+  const figure = await open(page, "/en/03-token/#stamp", "stamp");
   await press(figure, "Start again");
   for (const worker of "BABA") await press(figure, `Run as ${worker}`);
   await expect(figure.locator(".fl-result > [data-impact=risk]")).toContainText("An earlier holder");
 });
 
 test("a name that only the fix has is translated, too", async ({ page }) => {
-  const figure = await open(page, "/zh/06-limits/", "provider");
+  const figure = await open(page, "/zh/06-limits/#payments", "provider");
   await figure.getByRole("radio", { name: "经过代理" }).check();
   await expect(figure.locator(".fl-names-part")).toContainText("代理");
 });
@@ -148,7 +148,7 @@ for (const place of ["a lesson", "a frame"]) {
     const address = `${baseURL}/en/embed/06-limits/case-raise-first/`;
     const figure =
       place === "a lesson"
-        ? await open(page, "/en/06-limits/", "raise-first")
+        ? await open(page, "/en/06-limits/#raising", "raise-first")
         : (await course.open(`<iframe width="370" height="2400" src="${address}"></iframe>`)).locator("[data-awake]");
     await figure.locator(".fl-foot").evaluate((foot) => foot.scrollIntoView({ block: "end" }));
     await expect(figure.locator(".fl-heads")).not.toBeInViewport();
