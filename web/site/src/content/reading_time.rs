@@ -7,14 +7,12 @@ use crate::content::{
     prose::{Heading, outermost, plain},
 };
 use fencelab::wording::Lang;
-use std::ops::Range;
 
 const WORDS_A_MINUTE: usize = 200;
 const CHINESE_CHARACTERS_A_MINUTE: usize = 350;
 
 /// What each part takes, in seconds.
 const FIGURE: usize = 60;
-const COVERED_FIGURE: usize = 30;
 const GUESS: usize = 75;
 const QUESTION: usize = 60;
 const STATEMENT: usize = 45;
@@ -22,21 +20,22 @@ const LEVEL: usize = 240;
 const CHALLENGE: usize = 300;
 const INTERVIEW: usize = 180;
 
+/// The main path, without the covered sections.
 pub fn of_page(lesson: &Lesson, book: &Book, lang: Lang) -> usize {
-    seconds(lesson, 0..usize::MAX, book, lang)
+    seconds(lesson, |line| !lesson.prose(lang).is_covered(line), book, lang)
 }
 
 pub fn of_section(heading: &Heading, lesson: &Lesson, book: &Book, lang: Lang) -> usize {
     let mut headings = lesson.prose(lang).headings.iter();
     let next = headings.find(|other| other.line > heading.line && other.level <= heading.level);
-    seconds(lesson, heading.line..next.map_or(usize::MAX, |next| next.line), book, lang)
+    let lines = heading.line..next.map_or(usize::MAX, |next| next.line);
+    seconds(lesson, |line| lines.contains(&line), book, lang)
 }
 
-/// Covered prose counts, too.
-fn seconds(lesson: &Lesson, lines: Range<usize>, book: &Book, lang: Lang) -> usize {
+fn seconds(lesson: &Lesson, is_read: impl Fn(usize) -> bool, book: &Book, lang: Lang) -> usize {
     let prose = lesson.prose(lang);
     let parts = prose.blocks.iter().flat_map(|block| outermost(block.events()));
-    let text: String = parts.filter(|part| lines.contains(&part[0].0)).map(plain).collect();
+    let text: String = parts.filter(|part| is_read(part[0].0)).map(plain).collect();
     let reading = match lang {
         Lang::Zh => {
             let characters = text.chars().filter(|letter| !letter.is_ascii()).count();
@@ -44,9 +43,8 @@ fn seconds(lesson: &Lesson, lines: Range<usize>, book: &Book, lang: Lang) -> usi
         }
         Lang::En => text.split_whitespace().count() * 60 / WORDS_A_MINUTE,
     };
-    let directives = prose.directives().filter(|directive| lines.contains(&directive.line));
+    let directives = prose.directives().filter(|directive| is_read(directive.line));
     let doing = directives.map(|directive| match resolve(directive, lesson, book) {
-        Ok(Shown::Timeline { .. }) if prose.is_covered(directive.line) => COVERED_FIGURE,
         Ok(Shown::Timeline { .. } | Shown::Connections(_)) => FIGURE,
         Ok(Shown::Prediction(_)) => GUESS,
         Ok(Shown::Quiz(quiz)) => quiz.items.len() * QUESTION,
