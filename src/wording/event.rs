@@ -329,10 +329,10 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
             en: "{client} is paused until {until}. It runs no code, but time goes on.")
         }
         EventKind::Resumed { .. } => say!(lang,
-            zh: "{client}恢复运行，不知道自己暂停过。",
+            zh: "{client}醒来，不知道自己暂停过。",
             en: "{client} resumes, with no idea that it was paused."),
         EventKind::Crashed { until: Ms::MAX, .. } => {
-            say!(lang, zh: "{client}崩溃，之后一直没有恢复。", en: "{client} crashes, and stays down.")
+            say!(lang, zh: "{client}崩溃，之后一直没有重启。", en: "{client} crashes, and stays down.")
         }
         EventKind::Crashed { until, .. } if cast.locks.is_empty() => {
             let until = time(until);

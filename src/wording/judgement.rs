@@ -20,7 +20,7 @@ use std::fmt::Display;
 pub fn property(property: Property, lang: Lang) -> &'static str {
     match property {
         Property::TokensRegressed => pick!(lang, zh: "令牌倒退", en: "tokens went backward"),
-        Property::GrantOrderBroken => pick!(lang, zh: "令牌乱序", en: "tokens out of order"),
+        Property::GrantOrderBroken => pick!(lang, zh: "令牌没有递增", en: "tokens not increasing"),
         Property::NonHolderWriteAccepted => {
             pick!(lang, zh: "非持有者的写入被接受", en: "non-holder write accepted")
         }
@@ -387,8 +387,8 @@ pub(super) fn outcome_of_design(
             let (client, store) = (cast.client(client), cast.store(store));
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{lock}的令牌乱序，{store}因此拒绝了锁持有者{client}。",
-                en: "{store} rejected {client}, the lock holder, because {lock}'s tokens were out of order.")
+                zh: "{lock}的令牌没有递增，{store}因此拒绝了锁持有者{client}。",
+                en: "{store} rejected {client}, the lock holder, because {lock}'s tokens didn't increase.")
         }
         Outcome::NoTokenLeft { lock } => {
             let lock = cast.lock(lock);
@@ -525,6 +525,9 @@ pub fn outcome_in_short(outcome: Outcome, lang: Lang) -> &'static str {
         Outcome::ForeignRelease { .. } => pick!(lang, zh: "误释放", en: "wrong release"),
         Outcome::LetIn { .. } => pick!(lang, zh: "误放行", en: "late write accepted"),
         Outcome::TokensRegressed { .. } => pick!(lang, zh: "令牌倒退", en: "token went back"),
+        Outcome::GrantOrderBroken { same: true, .. } => {
+            pick!(lang, zh: "令牌重复", en: "same token twice")
+        }
         Outcome::GrantOrderBroken { .. } => pick!(lang, zh: "令牌乱序", en: "tokens out of order"),
         Outcome::NeverArrived { .. } => pick!(lang, zh: "没有到达", en: "never arrived"),
         Outcome::Unconfirmed { .. } => pick!(lang, zh: "没有确认", en: "not confirmed"),

@@ -6,7 +6,7 @@ import { LANGS, Timeline } from "./lesson";
 
 const SCENE = "lock L  lease 10s\nstore S  accepts token > seen\n";
 const WORDS = {
-  zh: { line: "第3行", results: ["令牌41", "19s恢复", "B写的丢了", "令牌42", "接受"], release: /释放|还/ },
+  zh: { line: "第3行", results: ["令牌41", "19s醒来", "B写的丢了", "令牌42", "接受"], release: /释放|还/ },
   en: { line: "Line 3", results: ["token 41", "back at 19s", "B's write is lost", "token 42", "accepted"], release: /give the lock back/ },
 } as const;
 

@@ -81,7 +81,7 @@ pub(super) fn of_lock(
         LockFault::NodeCrash { node, length: Ms::MAX, .. } => {
             let holder = holder(event, lock, cast, lang);
             say!(lang,
-                zh: "{lock}的{node}号节点崩溃，之后一直没有恢复；{holder}。",
+                zh: "{lock}的{node}号节点崩溃，之后一直没有重启；{holder}。",
                 en: "Node {node} of {lock} crashes, and stays down: {holder}.")
         }
         LockFault::NodeCrash { node, length, keeps_lock } => {

@@ -71,7 +71,11 @@ fn result(picture: &Picture, event: &Event, lang: Lang) -> Option<(String, Impac
         }
         EventKind::Paused { .. } | EventKind::Crashed { .. } => {
             let until = picture.spell(event.kind.until().filter(|until| *until < Ms::MAX)?);
-            say!(lang, zh: "{until}恢复", en: "back at {until}")
+            if matches!(event.kind, EventKind::Crashed { .. }) {
+                say!(lang, zh: "{until}重启", en: "back at {until}")
+            } else {
+                say!(lang, zh: "{until}醒来", en: "back at {until}")
+            }
         }
         EventKind::JobEnded { finished: true, .. } => {
             let at = picture.spell(event.at);

@@ -73,7 +73,7 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
             HandleKind::PauseEnd,
             Some(Statement::LockFault(_, LockFault::NodeCrash { node, .. }, _)),
         ) => {
-            return say!(lang, zh: "节点{node}\n这时恢复", en: "node {node}\nis back");
+            return say!(lang, zh: "节点{node}\n这时重启", en: "node {node}\nis back");
         }
         (HandleKind::Start, Some(Statement::LockFault(_, fault, _))) => {
             return at(lock_fault(*fault, lang));
@@ -81,10 +81,12 @@ pub(super) fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> St
         (HandleKind::Start, Some(Statement::StoreFault(_, fault))) => {
             return at(store_fault(*fault, lang));
         }
-        (
-            HandleKind::PauseEnd,
-            Some(Statement::Do(client, _) | Statement::ClientFault(client, _)),
-        ) => (client, pick!(lang, zh: "恢复", en: "is back")),
+        (HandleKind::PauseEnd, Some(Statement::Do(client, _))) => {
+            (client, pick!(lang, zh: "醒来", en: "is back"))
+        }
+        (HandleKind::PauseEnd, Some(Statement::ClientFault(client, _))) => {
+            (client, pick!(lang, zh: "重启", en: "is back"))
+        }
         (HandleKind::JobEnd, Some(Statement::Do(client, _))) => {
             (client, pick!(lang, zh: "做完", en: "is done"))
         }
