@@ -34,8 +34,8 @@ for (const path of ["/en/02-timeline/", "/en/embed/02-timeline/case-asking/"]) {
     await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-impact", "harm");
 
     await figure.getByRole("slider").press("Home");
-    await expect(figure.locator("[data-outdated]")).toHaveCount(3);
-    await expect(numbers).toHaveText(["1"]);
+    await expect(figure.locator("[data-outdated]")).toHaveCount(2);
+    await expect(numbers).toHaveText(["1", "2"]);
     await stepsOf(figure).last().click();
     await expect(figure.locator("[data-outdated]")).toHaveCount(0);
     await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-impact", "harm");
@@ -50,12 +50,12 @@ test("a case keeps its height when it wakes up", async ({ page }) => {
   expect((await figure.locator(".fl-still").boundingBox())?.height).toBe(live?.height);
 });
 
-test("a drag goes on when the last number leaves the picture", async ({ page }) => {
+test("a drag goes on when numbers leave the picture", async ({ page }) => {
   const figure = await open(page, "/en/02-timeline/", "seed");
   await figure.getByRole("slider").locator(".fl-reach").hover();
   await page.mouse.down();
   await page.mouse.move(0, 400, { steps: 20 });
-  await expect(figure.locator(".fl-case-numbers text")).toHaveCount(0);
+  await expect(figure.locator(".fl-case-numbers text")).toHaveText(["1"]);
   await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-outcome", "in-order");
 });
 

@@ -44,6 +44,8 @@ pub struct Setup {
     pub sentences: Vec<(String, String)>,
     /// The event of each step, if the figure is a case.
     pub steps: Vec<EventId>,
+    /// What each step says. A figure that nobody can change does without.
+    pub step_texts: Vec<String>,
 }
 
 /// The timeline with its problem solved. The switch shows one or the other.

@@ -74,6 +74,7 @@ pub fn read(object: &JsValue) -> Result<FigureProps, JsError> {
         hides_outcome: data.untold.unwrap_or_default(),
         sentences: data.sentences.unwrap_or_default(),
         steps: steps.iter().map(|step| EventId(step.event)).collect(),
+        step_texts: steps.iter().map(|step| step.text.clone()).collect(),
     };
     Ok(FigureProps {
         lang: data.lang,

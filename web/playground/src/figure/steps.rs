@@ -1,5 +1,7 @@
 //! Which step of its case a figure shows, and which steps are still true of it.
 
+mod truth;
+
 use super::{
     FigureProps,
     play::stop_events,
@@ -9,6 +11,7 @@ use crate::{
     draw::diagram::StepNumber,
     ui::{hooks::wants_less_motion, step_list::StepList},
 };
+use truth::true_steps;
 use yew::prelude::*;
 
 /// The place of the step that the picture shows, from 0.
@@ -26,27 +29,11 @@ pub(super) fn is_at_end(figure: &Figure) -> bool {
     })
 }
 
-/// How many steps are sure to be true: those before the first event that the reader has changed.
-fn true_count(figure: &Figure) -> usize {
-    if figure.setup.steps.is_empty() || figure.original.cast() != figure.picture.cast() {
-        return 0;
-    }
-    let pairs = figure.original.run.events.iter().zip(&figure.picture.run.events);
-    let unchanged = pairs
-        .take_while(|(old, new)| {
-            old.at == new.at && old.kind == new.kind && old.changes == new.changes
-        })
-        .count();
-    figure.setup.steps.partition_point(|step| step.index() < unchanged)
-}
-
 /// The numbers that the picture carries.
 pub(super) fn numbers(figure: &Figure) -> Vec<StepNumber> {
     let current = current(figure);
-    let steps = figure.setup.steps.iter().take(true_count(figure)).enumerate();
-    let numbers =
-        steps.map(|(place, step)| StepNumber { event: *step, is_current: current == Some(place) });
-    numbers.collect()
+    let steps = true_steps(figure).into_iter().enumerate();
+    steps.map(|(place, event)| StepNumber { event, is_current: current == Some(place) }).collect()
 }
 
 /// The list has the page's steps, since a story that the reader has edited has none of its own.
@@ -58,7 +45,7 @@ pub(super) fn list<'a>(
     StepList {
         steps: &props.steps,
         current: current(figure),
-        true_count: true_count(figure),
+        true_count: true_steps(figure).len(),
         lang: props.lang,
         is_still: props.still,
         on_show: act.reform(|place| Act::ShowStep(place, wants_less_motion())),
@@ -76,10 +63,70 @@ mod tests {
     const LATE: &str = "lock L tokens from 41\nstore S accepts any\n0s A acquire\n1s A pause 18s\n\
                         2s A write \"a\"\n11s B acquire\n13s B write \"b\"\n";
 
+    fn setup(text: &str, steps: &[&str]) -> Setup {
+        Setup { steps: step_events(text, steps).expect("they happen"), ..Setup::default() }
+    }
+
+    fn figure(text: &str, setup: Setup) -> Rc<Figure> {
+        Rc::new(Figure::new(text, Rc::new(setup)))
+    }
+
     fn case() -> Rc<Figure> {
-        let events = step_events(LATE, &["A acquire", "A pause", "B write", "A write"])
-            .expect("they happen");
-        Rc::new(Figure::new(LATE, Rc::new(Setup { steps: events, ..Setup::default() })))
+        figure(LATE, setup(LATE, &["A acquire", "A pause", "B write", "A write"]))
+    }
+
+    fn true_count(figure: &Figure) -> usize {
+        true_steps(figure).len()
+    }
+
+    fn dragged_to(figure: &Rc<Figure>, value: u32) -> Rc<Figure> {
+        figure.clone().reduce(Act::Grip(Gesture::Set(Ms(value))))
+    }
+
+    #[test]
+    fn a_drag_that_tells_the_same_story_keeps_each_step_and_moves_its_number() {
+        // With the longest pause, B's lease expires before A writes.
+        for length in [13_000, 17_900, 20_200] {
+            let dragged = dragged_to(&case(), length);
+            let last = numbers(&dragged)[3].event;
+            assert_eq!(dragged.picture.run.events[last.index()].at, Ms(1_000 + length));
+        }
+    }
+
+    #[test]
+    fn a_step_that_names_a_time_is_outdated_once_its_event_moves() {
+        for (sentence, count) in
+            [("At 19 s, A writes.", 1), ("第19秒，A写入。", 1), ("A saves 95 sales.", 2)]
+        {
+            let step_texts = vec!["B writes at 13s.".to_owned(), sentence.to_owned()];
+            let case = figure(LATE, Setup { step_texts, ..setup(LATE, &["B write", "A write"]) });
+            assert_eq!(true_count(&dragged_to(&case, 17_000)), count, "{sentence}");
+        }
+    }
+
+    #[test]
+    fn a_write_is_another_step_once_its_lease_has_expired() {
+        let text = LATE.replace("18s", "4s");
+        let case = figure(&text, setup(&text, &["A pause", "A write"]));
+        assert_eq!(true_count(&dragged_to(&case, 8_000)), 2);
+        assert_eq!(true_count(&dragged_to(&case, 9_500)), 1);
+    }
+
+    #[test]
+    fn a_write_is_another_step_once_the_store_ignores_its_operation_number() {
+        let text = "lock L\nstore S accepts token + operation > seen\n0s B acquire\n1s B write \"a\" operation 1";
+        let accepts = Some(vec![Policy::Greater, Policy::Operation]);
+        let case = figure(text, Setup { accepts, ..setup(text, &["B acquire", "B write"]) });
+        assert_eq!(true_count(&case.reduce(Act::Switch(Setting::Checks(Policy::Greater)))), 1);
+    }
+
+    #[test]
+    fn a_later_backup_changes_the_story_only_from_its_restore_on() {
+        let text =
+            "lock L\nstore S\n0s drag L snapshot\n1s A acquire\n2s A write \"a\"\n21s L restore";
+        let case = figure(text, setup(text, &["A write", "L restore"]));
+        assert_eq!(true_count(&dragged_to(&case, 500)), 2);
+        assert_eq!(true_count(&dragged_to(&case, 1_500)), 1);
     }
 
     #[test]
@@ -100,7 +147,7 @@ mod tests {
     #[test]
     fn a_change_outdates_the_steps_from_there_on_and_a_tap_restores_them() {
         let dragged = case().reduce(Act::Grip(Gesture::Set(Ms(3_000))));
-        assert_eq!(true_count(&dragged), 1);
+        assert_eq!(true_count(&dragged), 2);
         assert_eq!(current(&dragged.clone().reduce(Act::Step(true))), None);
         let fenced = case().reduce(Act::Switch(Setting::Checks(Policy::GreaterOrEqual)));
         assert_eq!(true_count(&fenced), 2);
