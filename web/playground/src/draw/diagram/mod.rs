@@ -27,6 +27,7 @@ mod stories;
 #[cfg(test)]
 mod tests;
 pub(crate) mod track;
+mod track_labels;
 mod track_words;
 mod water;
 pub(crate) mod words;

@@ -1,11 +1,14 @@
 //! The track below the lanes. They show what happened; it shows what would, for each position of the handle.
 
-use super::{Canvas, lanes, track_words};
+use super::{
+    Canvas, lanes,
+    track_labels::{self, Label, Wanted},
+    track_words,
+};
 use crate::draw::{
     layout::{Layout, TEXT, text_width},
     picture::Band,
-    room::Area,
-    shape::{Shape, circle, group, rect, text},
+    shape::{Shape, circle, group, line, rect, text},
 };
 use fencelab::{edit::drag::Handle, time::Ms};
 
@@ -40,24 +43,22 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let mut bands = canvas.choice.bands(canvas.picture, canvas.track_end);
     // Outcomes that differ only in their details are one band.
     bands.dedup_by(|later, earlier| {
-        let is_alike = later.kind() == earlier.kind();
+        let is_alike = later.kind() == earlier.kind() && later.impact() == earlier.impact();
         if is_alike {
             earlier.until = later.until;
         }
         is_alike
     });
     let is_constant = canvas.choice.is_fallback && bands.len() == 1;
-    // A word may be wider than its band if there's room. The current one comes first.
-    let current = bands.iter().position(|band| band.contains(handle.at));
-    bands.rotate_left(current.unwrap_or(0));
+    let wanted: Vec<Wanted> =
+        bands.iter().map(|band| wanted(canvas, handle, *band, is_constant)).collect();
+    let labels = track_labels::arrange(&wanted, layout.names..layout.edge());
+    let shapes =
+        bands.iter().zip(labels).map(|(band, label)| self::band(canvas, handle, *band, label));
     let first = canvas.choice.first_position(handle);
     group()
         .with(piece(layout, first, canvas.track_end).class("fl-track"))
-        .with(
-            group().with_all(
-                bands.into_iter().map(|band| self::band(canvas, handle, band, is_constant)),
-            ),
-        )
+        .with(group().with_all(shapes))
         .with(circle(layout.x(handle.at.min(layout.end)), y(layout), 6.0).class("fl-position"))
 }
 
@@ -66,34 +67,30 @@ fn piece(layout: &Layout, from: Ms, until: Ms) -> Shape {
     rect(left, y(layout) - THICK / 2.0, (right - left - 1.0).max(2.0), THICK).px("rx", THICK / 2.0)
 }
 
-/// A word below a band, if it has room.
-fn label(canvas: &Canvas, word: String, (from, until): (Ms, Ms)) -> Option<Shape> {
-    let layout = canvas.layout;
-    let half = text_width(&word, TEXT) / 2.0;
-    let (left, right) = (layout.x(from), layout.x(until));
-    let (middle, below) = (f64::midpoint(left, right), y(layout) + 25.0);
-    let places = [middle, left + half, right - half].map(|x| {
-        let x = x.min(layout.edge() - half).max(layout.names + half);
-        Area::new(x, below, half + 3.0, 6.0)
-    });
-    let area = places.into_iter().find(|area| canvas.room.blocker(area).is_none())?;
-    canvas.room.take(area);
-    Some(text(area.x, below + 4.0).says(word))
-}
-
-fn band(canvas: &Canvas, handle: &Handle, band: Band, is_constant: bool) -> Shape {
-    let layout = canvas.layout;
-    let Band { from, until, .. } = band;
+fn wanted(canvas: &Canvas, handle: &Handle, band: Band, is_constant: bool) -> Wanted {
+    let left = canvas.layout.x(band.from);
+    let right = canvas.layout.x(band.until);
     let mut texts = track_words::outcome(band, canvas.lang);
-    // It would crowd out the words of its neighbours.
-    let width = layout.x(until) - layout.x(from);
-    if texts.len() > 1 && text_width(&texts[0], TEXT) > width + OVERHANG_MAX {
+    // It would seem to be about the neighbouring bands, too.
+    if texts.len() > 1 && text_width(&texts[0], TEXT) > right - left + OVERHANG_MAX {
         texts.remove(0);
     }
     if is_constant {
         texts = track_words::constant_outcome(band, canvas.lang);
     }
-    let label = texts.into_iter().find_map(|word| label(canvas, word, (from, until)));
+    Wanted { left, right, texts, is_current: band.contains(handle.at) }
+}
+
+/// The word below a band, with a hairline to that band if the word had to move aside.
+fn word(canvas: &Canvas, label: Label) -> Shape {
+    let track_y = y(canvas.layout);
+    let pointer = label
+        .points_to
+        .map(|x| line(x, track_y + THICK / 2.0, label.x, track_y + 17.0).class("fl-pointer"));
+    group().with(text(label.x, track_y + 29.0).says(label.text.to_owned())).with_all(pointer)
+}
+
+fn band(canvas: &Canvas, handle: &Handle, band: Band, label: Option<Label>) -> Shape {
     let is_current = band.contains(handle.at);
     let sentence = if is_current {
         canvas.picture.sentence(canvas.lang)
@@ -105,6 +102,6 @@ fn band(canvas: &Canvas, handle: &Handle, band: Band, is_constant: bool) -> Shap
         .word("data-impact", band.impact().as_text())
         .class(if is_current { "fl-band fl-on" } else { "fl-band" })
         .with(Shape::new("title").says(sentence))
-        .with(piece(layout, from, until))
-        .with(group().with_all(label))
+        .with(piece(canvas.layout, band.from, band.until))
+        .with(label.map_or_else(group, |label| word(canvas, label)))
 }
