@@ -30,7 +30,7 @@ pub use draw::picture::HandleId;
 pub use draw::{diagram, drawing::svg, figure_axis::FigureAxis, layout, picture};
 pub use explorer::{ExplorerData, ExplorerIsland, ExplorerIslandProps, Start};
 #[cfg(feature = "ssr")]
-pub use figure::sweep::{has_restored_control, slider_matters, sweep};
+pub use figure::sweep::{has_changed_control, slider_matters, sweep};
 #[cfg(feature = "csr")]
 pub use figure::warm_up::warm_up;
 pub use figure::{

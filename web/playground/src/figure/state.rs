@@ -17,6 +17,7 @@ use crate::{
 };
 use fencelab::{
     edit::drag::{Followers, Handle, HandleKind},
+    ids::StoreId,
     sim::EventId,
     time::Ms,
     timeline::{parse_as_typed, set_policy},
@@ -84,14 +85,19 @@ impl Figure {
     /// A figure of this timeline.
     #[must_use]
     pub fn new(text: &str, setup: Rc<Setup>) -> Self {
-        let picture = Rc::new(read(text, &setup));
+        let mut picture = read(text, &setup);
         let choice = plan::choice(&picture, &setup);
         let switch = switch(&picture, &choice, &setup);
         let mut end = plan::end(&picture, &choice);
+        picture.draws_formulas = needs_formulas(&picture, switch.as_ref());
         if let Some(fix) = &setup.fix {
             let solved = read(&fix.text, &setup);
             end = end.max(plan::end(&solved, &plan::chosen(&solved, fix.handle)));
+            picture.draws_formulas |= needs_formulas(&solved, switch.as_ref());
         }
+
+        let choice = choice.keeping_backup_order(&picture);
+        let picture = Rc::new(picture);
         let original = picture.clone();
         Self {
             original,
@@ -175,7 +181,7 @@ impl Figure {
         if self.is_retold() && self.picture.resent_write().is_some() {
             return Impact::Risk;
         }
-        self.picture.headline.impact()
+        self.picture.impact()
     }
 
     /// What to say in place of the ending, if the reader's edit has made a worker ignore a denial.
@@ -378,7 +384,9 @@ impl Figure {
     }
 
     fn show(&mut self, text: &str) {
-        self.picture = Rc::new(read(text, &self.setup));
+        let mut picture = read(text, &self.setup);
+        picture.draws_formulas = self.original.draws_formulas;
+        self.picture = Rc::new(picture);
     }
 
     fn look_again(&mut self) {
@@ -389,7 +397,8 @@ impl Figure {
             Some(_) => self.setup.handle,
             None => self.choice.handle(),
         };
-        let choice = plan::chosen(&self.picture, handle).within(limits);
+        let choice =
+            plan::chosen(&self.picture, handle).within(limits).keeping_backup_order(&self.picture);
         self.choice = Choice { is_fallback: self.choice.is_fallback, ..choice };
     }
 }
@@ -439,6 +448,15 @@ impl Reducible for Figure {
 
 fn read(text: &str, setup: &Setup) -> Picture {
     Picture::with_names(text, &setup.names)
+}
+
+/// Whether a rule goes by its formula: on the buttons or, without any, in this picture.
+fn needs_formulas(picture: &Picture, switch: Option<&Switch>) -> bool {
+    if let Some(switch) = switch {
+        return !switch.is_toggle();
+    }
+    let mut stores = (0..).map(StoreId).zip(&picture.timeline().stores);
+    stores.any(|(store, spec)| spec.policy.value.is_fence() && picture.has_equal_tokens(store))
 }
 
 /// The first line that a lock or a store turns down in only one of two runs.

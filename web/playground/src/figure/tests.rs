@@ -1,5 +1,7 @@
 //! Tests of a figure's state: what can be dragged and switched, and what that changes.
 
+mod pictures;
+
 use super::{
     grip::Gesture,
     plan::{Fix, NOTHING, Setup, is_one_run, one_run_comment},

@@ -6,7 +6,7 @@ use super::{
     words,
 };
 use crate::{
-    draw::diagram::colour,
+    draw::{diagram::colour, picture::token_text},
     ui::{list::each, listing::marker},
 };
 use fencelab::{
@@ -80,7 +80,7 @@ fn values(Parts { state, lang, .. }: &Parts, worker: &WorkerState) -> String {
     };
     let token = worker.token.filter(|_| words::has_tokens(state));
     let mut all: Vec<(String, String)> = Vec::new();
-    all.extend(token.map(|token| ("token".to_owned(), token.to_string())));
+    all.extend(token.map(|token| ("token".to_owned(), token_text(token, game.scene()))));
     for (step, value) in &worker.reads {
         let Some(value) = value.map(|it| game.scene().cast.value(it)) else { continue };
         let line = listing.line_of(*step).and_then(|it| listing.code.lines().nth(it));
@@ -110,9 +110,12 @@ fn rows(Parts { state, lang, .. }: &Parts, position: &Position) -> Vec<String> {
         if *row != RowId(0) {
             name = format!("{name} · {}", cast.row(*row));
         }
-        match (kept.value.map(|it| cast.value(it)), kept.watermark) {
+        match (
+            kept.value.map(|it| cast.value(it)),
+            kept.watermark.map(|token| token_text(token, scene)),
+        ) {
             (Some(value), Some(token)) => {
-                format!("{name} = {value}{}", words::watermark(token, *lang))
+                format!("{name} = {value}{}", words::watermark(&token, *lang))
             }
             (Some(value), None) => format!("{name} = {value}"),
             (None, Some(token)) => format!("{name} = {token}"),

@@ -1,19 +1,19 @@
 //! The sentences of a level: what has just happened, hints, assumptions and labels. They mention no times, since the player has no clock.
 
+mod event;
+
 use super::{
     harm::{missed_goal, other_harm},
     progress::Stage,
     state::{Blame, Notice, State},
 };
+use event::event;
 use fencelab::{
     explore::game::{Action, Doing, Fault, Game, Position, WorkerState},
     ids::Cast,
     program::Reply,
     say,
-    sim::{Event, EventKind},
-    store::Reason,
-    token::Token,
-    wording::{self, Lang},
+    wording::Lang,
 };
 use fencelab_lesson::{
     level::{Level, Pause, Verdict},
@@ -54,7 +54,7 @@ pub fn said(state: &State) -> (String, &'static str) {
             _ if state.is_pointing => (String::new(), ""),
             Stage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
             Stage::Fix => (
-                say!(lang, zh: "选一个补丁，我们会用所有顺序来试它。", en: "Choose a patch. Every order of steps is tried against it."),
+                say!(lang, zh: "选一个补丁，我们会穷举所有执行顺序。", en: "Choose a patch. Every order of steps is tried against it."),
                 "ask",
             ),
             Stage::Review | Stage::Break => (
@@ -129,91 +129,6 @@ fn happened(state: &State, position: &Position, last: Action) -> String {
     sentences.join(&say!(lang, zh: "", en: " "))
 }
 
-fn event(state: &State, position: &Position, event: &Event) -> Option<String> {
-    let (lang, cast) = (state.data.lang, &named(state, &state.game()?.scene().cast));
-    let name = cast.client(event.kind.client()?);
-    Some(match event.kind {
-        EventKind::Granted { grant, .. } => match grant.token.filter(|_| has_tokens(state)) {
-            Some(token) => {
-                say!(lang, zh: "{name}拿到锁，令牌是{token}。", en: "{name} gets the lock, with token {token}.")
-            }
-            None => say!(lang, zh: "{name}拿到锁。", en: "{name} gets the lock."),
-        },
-        EventKind::Denied { .. } => {
-            say!(lang, zh: "{name}没拿到锁。", en: "{name} is denied the lock.")
-        }
-        EventKind::Minted { token, .. } => {
-            say!(lang, zh: "{name}取到令牌{token}。", en: "{name} fetches token {token}.")
-        }
-        EventKind::Renewed { .. } => {
-            say!(lang, zh: "{name}续期成功。", en: "{name} renews its lease.")
-        }
-        EventKind::Released { client, holder, .. } if client != holder => {
-            let holder = cast.client(holder);
-            say!(lang, zh: "{name}删掉了{holder}的锁，{holder}并不知道。", en: "{name} deletes {holder}'s lock, and {holder} doesn't know.")
-        }
-        EventKind::Released { .. } => {
-            say!(lang, zh: "{name}释放锁。", en: "{name} releases the lock.")
-        }
-        EventKind::ReleaseDenied { .. } => {
-            say!(lang, zh: "{name}想释放锁，可是早已不持有。", en: "{name} tries to release a lock that it no longer holds.")
-        }
-        EventKind::LeaseExpired { .. } if state.has_short_pauses() => {
-            say!(lang, zh: "{name}的租约过期了，任务还在继续。", en: "{name}'s lease expires. Nothing stops its job.")
-        }
-        EventKind::LeaseExpired { .. } => {
-            say!(lang, zh: "{name}的所有线程都暂停了，租约过期，{name}并不知道。", en: "All of {name}'s threads are paused, and its lease expires unnoticed.")
-        }
-        EventKind::JobStarted { .. } if position.is_broken => {
-            say!(lang, zh: "{name}把任务又跑了一遍。", en: "{name} starts the job a second time.")
-        }
-        EventKind::JobStarted { .. } => {
-            say!(lang, zh: "{name}开始执行任务。", en: "{name} starts the job.")
-        }
-        EventKind::JobEnded { .. } => {
-            say!(lang, zh: "{name}的任务结束。", en: "{name}'s job ends.")
-        }
-        EventKind::ReadServed { store, value: Some(value), .. } => {
-            let (store, value) = (cast.store(store), cast.value(value));
-            say!(lang, zh: "{name}读到{store}是{value}。", en: "{name} reads {store}: {value}.")
-        }
-        EventKind::ReadServed { token: Some(token), .. } => {
-            say!(lang, zh: "{name}比较令牌：此刻没有比{token}更大的。", en: "{name} compares tokens: right now, none is higher than {token}.")
-        }
-        EventKind::Raised { token, .. } => {
-            say!(lang, zh: "{name}把水位抬高到{token}。", en: "{name} raises the watermark to {token}.")
-        }
-        EventKind::ReadRejected { reason: Reason::Stale { seen }, .. }
-        | EventKind::RaiseRejected { reason: Reason::Stale { seen }, .. } => {
-            say!(lang, zh: "{name}的令牌过时了：水位已经是{seen}。", en: "{name}'s token is stale: the watermark is {seen} already.")
-        }
-        EventKind::WriteAccepted { request } => {
-            let row =
-                position.rows.iter().find(|it| (it.0, it.1) == (request.store, request.row))?;
-            let (store, value) = (cast.store(request.store), cast.value(row.2.value?));
-            say!(lang, zh: "{name}写入成功，{store}现在是{value}。", en: "{name}'s write goes through, and {store} is {value}.")
-        }
-        EventKind::WriteRejected { reason: Reason::Stale { seen }, .. } => {
-            say!(lang, zh: "{name}的写入影响0行：水位已经是{seen}。", en: "{name}'s write changes 0 rows: the watermark is {seen} already.")
-        }
-        EventKind::WriteRejected { .. } => {
-            say!(lang, zh: "{name}的写入影响0行：条件不成立。", en: "{name}'s write changes 0 rows: its condition fails.")
-        }
-        EventKind::WriteReplayed { .. } => {
-            say!(lang, zh: "{name}的幂等键出现过，这次不再执行。", en: "{name}'s key is known, so the write isn't applied again.")
-        }
-        EventKind::WriteLost { request } => {
-            let store = cast.store(request.store);
-            say!(lang, zh: "{name}写{store}的请求丢了，只等到超时。", en: "{name}'s write to {store} gets lost, and it sees a timeout.")
-        }
-        EventKind::ReplyLost { .. } => {
-            say!(lang, zh: "响应丢了，{name}只等到超时。", en: "The reply gets lost, and {name} sees a timeout.")
-        }
-        EventKind::WriteSent { .. } | EventKind::BeliefEnded { .. } => return None,
-        _ => wording::event(event, cast, lang),
-    })
-}
-
 fn noticed(state: &State, notice: Notice) -> String {
     let (lang, position) = (state.data.lang, state.position.as_ref());
     match notice {
@@ -245,14 +160,14 @@ fn noticed(state: &State, notice: Notice) -> String {
             say!(lang, zh: "提示：点“{next}”。", en: "Hint: press “{next}”.")
         }
         Notice::GoBack(1) => {
-            say!(lang, zh: "从这里已经弄不坏了，撤销1步。", en: "You can't break it from here. Undo 1 step.")
+            say!(lang, zh: "从这里已经无法复现bug，撤销1步。", en: "You can't break it from here. Undo 1 step.")
         }
         Notice::GoBack(count) => {
-            say!(lang, zh: "从这里已经弄不坏了，撤销{count}步。", en: "You can't break it from here. Undo {count} steps.")
+            say!(lang, zh: "从这里已经无法复现bug，撤销{count}步。", en: "You can't break it from here. Undo {count} steps.")
         }
         Notice::Unbreakable => {
             let condition = state.data.level.condition(lang);
-            say!(lang, zh: "只要{condition}，任何顺序都弄不坏它。", en: "No order breaks it, as long as {condition}.")
+            say!(lang, zh: "只要{condition}，任何执行顺序都不会出错。", en: "No order breaks it, as long as {condition}.")
         }
         Notice::DamagedLink => say!(lang,
             zh: "这个链接不完整，或者关卡改过了，无法重放。请让对方重新复制一次。你自己的进度没有变。",
@@ -389,13 +304,13 @@ pub fn same_code_paused(lang: Lang) -> String {
 
 pub fn right_as_long_as(condition: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "这段代码是对的，前提是{condition}。任何顺序都弄不坏它。",
+        zh: "这段代码是对的，前提是{condition}。任何执行顺序都不会出错。",
         en: "This code is right as long as {condition}: no order breaks it. ")
 }
 
 pub fn fixed_as_long_as(condition: &str, lang: Lang) -> String {
     say!(lang,
-        zh: "修好了，前提是{condition}。任何顺序都弄不坏它。",
+        zh: "修好了，前提是{condition}。任何执行顺序都不会出错。",
         en: "Fixed as long as {condition}: no order breaks it. ")
 }
 
@@ -466,7 +381,7 @@ pub fn next(shown: usize, all: usize, lang: Lang) -> String {
 }
 
 pub fn approve_instead(lang: Lang) -> String {
-    say!(lang, zh: "弄不坏？改为批准", en: "Can't break it? Approve")
+    say!(lang, zh: "复现不了？改为批准", en: "Can't break it? Approve")
 }
 
 // The board.
@@ -483,7 +398,7 @@ pub fn lock_free(lang: Lang) -> String {
     say!(lang, zh: "锁：空闲", en: "lock: free")
 }
 
-pub fn watermark(token: Token, lang: Lang) -> String {
+pub fn watermark(token: &str, lang: Lang) -> String {
     say!(lang, zh: "，水位 = {token}", en: ", watermark = {token}")
 }
 

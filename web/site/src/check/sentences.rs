@@ -11,7 +11,7 @@ use crate::{
 };
 use fencelab::{Headline, Run, timeline::parse};
 use fencelab_lesson::{holds, words};
-use fencelab_playground::{Setup, has_restored_control, sweep};
+use fencelab_playground::{Setup, has_changed_control, sweep};
 use std::collections::BTreeMap;
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.
@@ -27,9 +27,9 @@ pub fn check(book: &Book, report: &mut Report) {
                 report.counts.add("sentences of figures", figure.outcomes.len());
                 let place = spot::of(&lesson.file, &format!("figures.{name}.outcomes"));
                 for problem in problems(&figure, text, setup) {
-                    // A lesson whose sentences were written without that control still has to build.
+                    // A lesson whose sentences were written for the earlier controls still has to build.
                     let chosen = figure.setup(text, &lesson.timelines, book.langs[0]);
-                    let is_excused = chosen.is_ok_and(|chosen| has_restored_control(text, &chosen));
+                    let is_excused = chosen.is_ok_and(|chosen| has_changed_control(text, &chosen));
                     report.problems.push(problem.warning_if(is_excused).at(&place));
                 }
             }

@@ -17,6 +17,7 @@ use crate::draw::{
     shape::{Shape, circle, group, line},
 };
 use fencelab::{
+    ids::RowId,
     sim::{Event, EventKind, PauseSpan, Place},
     time::Ms,
 };
@@ -154,7 +155,13 @@ pub(super) fn words(canvas: &Canvas) -> Shape {
                 && (pause.from..pause.until).contains(&event.at)
         };
         let is_unheard = deed == Deed::NoReply && canvas.drawn.pauses.iter().any(is_down);
-        if is_routine || is_too_late || is_unheard {
+        // One label is enough for a value that goes to several stores at once: the arrows show where.
+        let is_labelled = is_repeated
+            && before.as_deref().is_some_and(|place| {
+                let earlier = captions[*place].event;
+                earlier.at == event.at && are_twins(earlier, event)
+            });
+        if is_labelled || is_routine || is_too_late || is_unheard {
             continue;
         }
         let previous = before.as_deref().map(|place| captions[*place].event.at);
@@ -199,12 +206,35 @@ fn is_denial(deed: Deed, reply: Reply) -> bool {
     deed == Deed::Acquire && reply == Reply::No
 }
 
+/// Whether one client sends the same value to two stores in these events.
+fn are_twins(one: &Event, other: &Event) -> bool {
+    let EventKind::WriteSent { request: one, .. } = one.kind else { return false };
+    let EventKind::WriteSent { request: other, .. } = other.kind else { return false };
+    one.client == other.client && one.value == other.value && one.store != other.store
+}
+
+/// The name of a write's store, if a write to another store would otherwise have the same label.
+fn store_to_name(canvas: &Canvas, event: &Event, deed: Deed) -> Option<String> {
+    if !matches!(deed, Deed::Write(_) | Deed::Add(_)) || canvas.picture.is_long() {
+        return None;
+    }
+    let twins = || canvas.run.events.iter().filter(|other| are_twins(event, other));
+    if twins().next().is_none() || twins().any(|twin| twin.at == event.at) {
+        return None;
+    }
+    let lane = Lane::Row(event.kind.request()?.store, RowId(0));
+    Some(names::name(canvas.cast, lane, canvas.lang))
+}
+
 /// The words of a caption, and pointers to them if they need any.
 fn write(canvas: &Canvas, caption: &Caption) -> Option<(Shape, Option<Shape>)> {
     let Caption { event, deed, reply, previous, next, count, last_at } = *caption;
     let strip = canvas.layout.strip(lane(event, deed))?;
     let x = canvas.layout.x(begins(canvas, event));
     let mut texts = words::deed(event, deed, reply, canvas.picture.timeline(), canvas.lang);
+    if let Some(store) = store_to_name(canvas, event, deed) {
+        texts = words::with_store(&texts, &store);
+    }
     if count > 1 {
         texts = texts.iter().map(|text| format!("{text} ×{count}")).collect();
     }

@@ -71,6 +71,9 @@ pub(super) fn said(
     if property == Property::EffectDoubled && is_doubled_again(picture) {
         texts = words::applied_again(lang);
     }
+    if property == Property::GrantOrderBroken && first.kind.token() == event.kind.token() {
+        texts = words::same_token(lang);
+    }
     if let Place::Lock(lock) = event.kind.place() {
         let spec = picture.timeline().locks.get(lock.index());
         texts.splice(..0, spec.and_then(|spec| words::why_not_higher(spec, lang)));

@@ -53,7 +53,10 @@ fn square(canvas: &Canvas, number: u32, step: StepNumber) -> Option<Shape> {
 }
 
 fn place(canvas: &Canvas, event: &Event) -> Option<Area> {
-    let strip = canvas.layout.strip(lane(canvas, event))?;
+    // Side by side, two numbers wouldn't say which is which. A grant, say, also shows on the lock's lane.
+    let moves_to_lock = matches!(event.kind.place(), Place::Lock(_)) && shares_spot(canvas, event);
+    let lane = if moves_to_lock { lane_of(&event.kind) } else { lane(canvas, event) };
+    let strip = canvas.layout.strip(lane)?;
     let x = canvas.layout.x(event.at);
     Some(match strip.lane {
         // A job's bar, with the knob at its end, is below the line.
@@ -69,6 +72,15 @@ fn place(canvas: &Canvas, event: &Event) -> Option<Area> {
         // The event's own word stands right below the lock's bar.
         Lane::Lock(_) => Area::around(x, strip.bottom + HALF + 1.0, HALF),
         Lane::Row(..) => Area::around(x + 2.5 * HALF, strip.tank().1 - HALF - 3.0, HALF),
+    })
+}
+
+/// Whether another step happens in the same lane, at about the same time.
+fn shares_spot(canvas: &Canvas, event: &Event) -> bool {
+    let mut steps = canvas.step_numbers.iter().filter_map(|step| canvas.run.event(step.event));
+    steps.any(|other| {
+        let distance = (canvas.layout.x(other.at) - canvas.layout.x(event.at)).abs();
+        other.id != event.id && distance < HALF && lane(canvas, other) == lane(canvas, event)
     })
 }
 

@@ -13,7 +13,7 @@ use crate::{
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     sim::{Event, Place},
-    wording::{self, Lang},
+    wording::Lang,
 };
 
 /// The maximum number of stops drawn at once; a fuller diagram is unreadable anyway.
@@ -209,7 +209,7 @@ fn name(canvas: &Canvas, stop: &Stop, handle: Option<&Handle>) -> String {
         parts.push([&name, colon(lang), &handle.value.to_string()].concat());
     }
     if let Some(event) = stop.event.and_then(|id| canvas.run.event(id)) {
-        let sentence = wording::event(event, cast, lang);
+        let sentence = canvas.picture.event_sentence(event, lang);
         parts.push([&event.at.to_string(), colon(lang), &sentence].concat());
     } else {
         parts.push(stop.at.to_string());

@@ -223,11 +223,9 @@ fn rule(canvas: &Canvas, strip: &Strip) -> Option<Shape> {
     let texts = if policy == Policy::Holder && keeps_lock {
         vec![say!(canvas.lang, zh: "只接受锁的持有者", en: "accepts only the holder")]
     } else {
-        words::rule(
-            policy,
-            policy.is_fence() && canvas.picture.has_equal_tokens(store),
-            canvas.lang,
-        )
+        let needs_formula = canvas.picture.draws_formulas
+            || policy.is_fence() && canvas.picture.has_equal_tokens(store);
+        words::rule(policy, needs_formula, canvas.lang)
     };
     let place = (canvas.layout.names + 8.0, canvas.layout.edge() - 4.0);
     Some(label::within(canvas, &texts, place, strip.tank().0 + 11.0)?.class("fl-rule"))

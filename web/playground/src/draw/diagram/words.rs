@@ -4,7 +4,10 @@ use super::{
     cuts::cuts,
     deed::{Deed, Reply},
 };
-use crate::draw::layout::strips::{has_uuids, policy, shares_water};
+use crate::draw::{
+    layout::strips::{has_uuids, policy, shares_water},
+    picture::token_text,
+};
 use fencelab::{
     ids::Cast,
     say,
@@ -33,7 +36,7 @@ pub(super) fn results_are_open(lang: Lang) -> String {
 
 /// A token, short enough for a picture. Of a UUID, it has the first digits that sentences show.
 pub(super) fn token(token: Token, timeline: &Timeline) -> String {
-    let digits = token.to_string();
+    let digits = token_text(token, timeline);
     if has_uuids(timeline) && digits.len() > DIGITS_MAX {
         return digits[..4].to_owned();
     }
@@ -134,23 +137,24 @@ pub(super) fn no_watermark(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "水位没了", en: "watermark gone"), say!(lang, zh: "没了", en: "gone")]
 }
 
-/// Without equal tokens in the story, the rule needs no `>` or `≥`.
-pub(super) fn rule(policy: Policy, has_equal_tokens: bool, lang: Lang) -> Vec<String> {
+/// A store's rule, in the words of its button.
+pub(super) fn rule(policy: Policy, needs_formula: bool, lang: Lang) -> Vec<String> {
     let rule = wording::policy(policy, lang);
+    let needs = say!(lang, zh: "只收：{rule}", en: "needs {rule}");
     match policy {
-        Policy::Greater if !has_equal_tokens => vec![
-            say!(lang, zh: "只收更大的令牌", en: "needs a higher token"),
-            say!(lang, zh: "检查令牌", en: "checks tokens"),
+        Policy::Greater | Policy::GreaterOrEqual if !needs_formula => vec![
+            say!(lang, zh: "拒绝过时令牌", en: "rejects older tokens"),
+            say!(lang, zh: "拒绝过时", en: "rejects older"),
         ],
-        Policy::GreaterOrEqual if !has_equal_tokens => vec![
-            say!(lang, zh: "不收更小的令牌", en: "rejects lower tokens"),
-            say!(lang, zh: "检查令牌", en: "checks tokens"),
-        ],
+        Policy::Greater | Policy::GreaterOrEqual => {
+            let sign = if policy == Policy::Greater { '>' } else { '≥' };
+            vec![needs, rule.to_owned(), say!(lang, zh: "{sign} 水位", en: "{sign} watermark")]
+        }
         Policy::Any => vec![say!(lang, zh: "不检查令牌", en: "ignores tokens"), rule.to_owned()],
         Policy::KeyOnce | Policy::Operation => vec![rule.to_owned()],
         // The word alone would seem to describe the row.
         Policy::Absent => vec![say!(lang, zh: "只能新建", en: "create only")],
-        _ => vec![say!(lang, zh: "只收：{rule}", en: "needs {rule}"), rule.to_owned()],
+        _ => vec![needs, rule.to_owned()],
     }
 }
 
@@ -313,6 +317,13 @@ fn write(event: &Event, deed: Deed, tried: String, timeline: &Timeline) -> Vec<S
     marked.take(2).chain(texts.iter().cloned()).collect()
 }
 
+/// The texts of a write that only its store tells from another. So the value is dropped before the store's name is.
+pub(super) fn with_store(texts: &[String], store: &str) -> Vec<String> {
+    let without_verb = texts.get(1).or(texts.first());
+    let named = without_verb.map(|text| format!("{text} → {store}"));
+    named.into_iter().chain([format!("→ {store}")]).chain(texts.iter().cloned()).collect()
+}
+
 fn tried(deed: Deed, cast: &Cast, lang: Lang) -> String {
     match deed {
         Deed::Write(value) => {
@@ -423,6 +434,10 @@ pub(super) fn harm(
         Property::TwoBelieveTheyHold => return None,
     };
     Some((vec![words], impact))
+}
+
+pub(super) fn same_token(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "令牌重复", en: "same token twice")]
 }
 
 pub(super) fn applied_again(lang: Lang) -> Vec<String> {

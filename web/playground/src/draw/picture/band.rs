@@ -19,6 +19,8 @@ pub struct Band<'a> {
     pub outcome: Outcome,
     /// The headline, if the text has goals.
     pub headline: Option<&'a Headline>,
+    /// Whether a client gives up, and nobody writes.
+    pub is_fruitless: bool,
 }
 
 impl Band<'_> {
@@ -28,10 +30,13 @@ impl Band<'_> {
         self.headline.map_or(self.outcome.as_text(), Headline::as_text)
     }
 
-    /// How bad that ending is.
+    /// How that ending is coloured, as in [`Picture::impact`].
     #[must_use]
     pub fn impact(&self) -> Impact {
-        self.headline.map_or(self.outcome.impact(), Headline::impact)
+        match self.headline.map_or(self.outcome.impact(), Headline::impact) {
+            Impact::Blocked if self.is_fruitless => Impact::Nothing,
+            impact => impact,
+        }
     }
 
     /// Whether the handle is on this band when it's at this time.

@@ -53,7 +53,7 @@ impl Choice {
             let count = outcome_count(&in_view);
             let is_wanted = marked.is_some() || has_lesson(picture, handle, &in_view);
             if count > most && is_wanted && in_view.is_worth_dragging() {
-                (best, most) = (Self::on_track(handle, track), count);
+                (best, most) = (Self::on_track(picture, handle, track), count);
             }
         }
         best
@@ -91,15 +91,19 @@ impl Choice {
         Self { is_fallback: true, ..Self::of(picture, Some(StopId::Handle(handle))) }
     }
 
-    fn on_track(handle: &Handle, track: Track) -> Self {
-        Self {
+    fn on_track(picture: &Picture, handle: &Handle, track: Track) -> Self {
+        let mut choice = Self {
             stop: Some(StopId::Handle(HandleId::of(handle))),
             flips: Rc::new(track.flips),
             known: track.last.plus(Ms(1)),
             followers: track.followers,
             limits: Some((track.first, track.last)),
             ..Self::default()
-        }
+        };
+        let parsed = &picture.parsed;
+        let edited = |value| choice.followers.edit(parsed, handle, value).apply(parsed.text());
+        choice.fruitless = choice.find_fruitless(picture, handle, &edited);
+        choice
     }
 }
 

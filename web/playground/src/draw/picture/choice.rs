@@ -1,6 +1,6 @@
 //! The selected stop of a diagram, and the values of its number at which the outcome changes.
 
-use super::{Band, HandleId, Picture, StopId, stops::first_choice};
+use super::{Band, HandleId, Picture, StopId, is_fruitless, stops::first_choice};
 use fencelab::{
     Headline,
     edit::{
@@ -9,9 +9,12 @@ use fencelab::{
         reschedule::Rescheduler,
     },
     program::Document,
+    run::without_expectations,
     time::Ms,
+    timeline::parse_as_typed,
+    verdict::Outcome,
 };
-use std::rc::Rc;
+use std::{ops::Range, rc::Rc};
 
 /// The selected stop, with the values at which the outcome changes.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -24,6 +27,8 @@ pub struct Choice {
     pub headlines: Rc<Vec<(Ms, Headline)>>,
     /// The time up to which they are known.
     pub known: Ms,
+    /// The positions at which a client gives up, and nobody writes.
+    pub fruitless: Vec<Range<Ms>>,
     /// The lines that move with its number in a figure.
     pub followers: Followers,
     /// Its first and last position, if beyond those the story would make no sense.
@@ -53,13 +58,14 @@ impl Choice {
             return choice;
         }
 
+        let edited = |value| choice.followers.edit(parsed, handle, value).apply(parsed.text());
         if picture.has_goals() {
-            let edited = |value| choice.followers.edit(parsed, handle, value).apply(parsed.text());
             choice.headlines = Rc::new(headlines(parsed, run, handle, &edited));
         } else {
             choice.flips = Rc::new(flips_with(parsed, run, handle, &choice.followers));
         }
         choice.known = handle.anchor.plus(handle.max);
+        choice.fruitless = choice.find_fruitless(picture, handle, &edited);
         choice
     }
 
@@ -75,7 +81,29 @@ impl Choice {
             choice.flips = Rc::new(rescheduler.flips(run, handle));
         }
         choice.known = handle.anchor.plus(handle.max);
+        choice.fruitless =
+            choice.find_fruitless(picture, handle, &|value| rescheduler.set(value).text);
         choice
+    }
+
+    /// An outcome doesn't say whether anybody writes, so this runs both ends of each band on which a client gives up.
+    pub(super) fn find_fruitless(
+        &self,
+        picture: &Picture,
+        handle: &Handle,
+        edited: &dyn Fn(Ms) -> String,
+    ) -> Vec<Range<Ms>> {
+        let is_fruitless_at = |at: Ms| {
+            let parsed = parse_as_typed(&edited(at.minus(handle.anchor)));
+            is_fruitless(&without_expectations(&parsed.timeline))
+        };
+        let mut bands = self.bands(picture, self.known);
+        bands.retain(|band| {
+            matches!(band.outcome, Outcome::GaveUp { .. })
+                && is_fruitless_at(band.from)
+                && is_fruitless_at(band.until.minus(Ms(1)))
+        });
+        bands.iter().map(|band| band.from..band.until).collect()
     }
 
     /// The bands of the track up to `end`. Empty if the outcomes aren't known.
@@ -86,18 +114,22 @@ impl Choice {
         };
         let first = self.first_position(handle);
         let until = end.min(self.known);
+        let band = |from, outcome, headline| {
+            let is_fruitless = self.fruitless.iter().any(|range| range.contains(&from));
+            Band { from, until, outcome, headline, is_fruitless }
+        };
 
         let mut bands = Vec::new();
         if self.headlines.is_empty() {
             let outcome = self.flips.first().map_or(picture.run.outcome, |flip| flip.before);
-            bands.push(Band { from: first, until, outcome, headline: None });
+            bands.push(band(first, outcome, None));
         }
         for flip in self.flips.iter() {
-            bands.push(Band { from: flip.at, until, outcome: flip.after, headline: None });
+            bands.push(band(flip.at, flip.after, None));
         }
         for (value, headline) in self.headlines.iter() {
             let from = handle.anchor.plus(*value).max(first);
-            bands.push(Band { from, until, outcome: headline.outcome, headline: Some(headline) });
+            bands.push(band(from, headline.outcome, Some(headline)));
         }
 
         for next in 1..bands.len() {

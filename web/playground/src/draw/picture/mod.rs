@@ -1,5 +1,6 @@
 //! A valid text and everything computed from it: the run, its drag handles, and the stops for keyboard control.
 
+mod backup;
 mod band;
 mod best;
 mod choice;
@@ -7,10 +8,14 @@ mod denial;
 mod equal_tokens;
 mod resend;
 mod stops;
+mod unmoved_write;
+mod uuids;
 
 pub use band::Band;
 pub use choice::{Choice, Still};
 pub use stops::{Stop, StopId, Way, walk};
+pub use unmoved_write::UnmovedWrite;
+pub use uuids::token_text;
 
 use fencelab::{
     Headline, Run,
@@ -26,7 +31,7 @@ use fencelab::{
         parse_as_typed, spell_time,
     },
     token::Token,
-    verdict::{Impact, Property},
+    verdict::{Impact, Outcome, Property},
     wording::{self, Lang},
 };
 use fencelab_lesson::{has_tokens, rename};
@@ -52,6 +57,8 @@ pub struct Picture {
     pub draws_tokens: bool,
     /// A level that isn't broken yet has done no harm, whatever else its run violates.
     pub draws_harm: bool,
+    /// Whether rules have their `>` or `≥` even without equal tokens, so that a rule keeps one name throughout a figure.
+    pub draws_formulas: bool,
     /// The names that a lesson or an attribute has given. They're words, which a sentence may begin with a capital.
     given_names: Vec<String>,
 }
@@ -124,6 +131,7 @@ impl Picture {
             stops,
             draws_tokens: true,
             draws_harm: true,
+            draws_formulas: false,
             given_names: Vec::new(),
         }
     }
@@ -150,6 +158,15 @@ impl Picture {
     #[must_use]
     pub fn has_goals(&self) -> bool {
         !self.parsed.goals().is_empty()
+    }
+
+    /// How the ending is coloured. Giving up is a good ending only if somebody gets to write.
+    #[must_use]
+    pub fn impact(&self) -> Impact {
+        match self.headline.impact() {
+            Impact::Blocked if is_fruitless(&self.run) => Impact::Nothing,
+            impact => impact,
+        }
     }
 
     /// The headline as a sentence. A good run's headline is about lost writes, so a text's own goals take its place.
@@ -190,7 +207,7 @@ impl Picture {
     #[must_use]
     pub fn event_sentence(&self, event: &Event, lang: Lang) -> String {
         if self.draws_tokens {
-            wording::event(event, self.cast(), lang)
+            self.with_uuids(wording::event(event, self.cast(), lang))
         } else {
             wording::event_without_tokens(event, self.cast(), lang)
         }
@@ -317,6 +334,12 @@ pub fn story_end(run: &Run) -> Ms {
 
 /// A client that is back by this time belongs to the story, however short that is.
 const RETURN_WAIT_MIN: Ms = Ms(60_000);
+
+/// Whether a client gives up its write, and no other write is accepted either.
+fn is_fruitless(run: &Run) -> bool {
+    let is_write = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
+    matches!(run.outcome, Outcome::GaveUp { .. }) && !run.events.iter().any(is_write)
+}
 
 fn is_expiry(event: &Event) -> bool {
     use EventKind::{BeliefEnded, LeaseExpired, PlaceLapsed};
