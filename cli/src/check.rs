@@ -14,6 +14,7 @@ use fencelab::{
     verdict::Headline,
     wording::{self, Lang},
 };
+use fencelab_playground::picture::Picture;
 use fencelab_site::{Author, Problem};
 use std::{
     fmt::Write as _,
@@ -63,6 +64,7 @@ pub fn files(
                 let document = Document::parse(&text);
                 if document.is_readable() {
                     answer.err += &report::warnings(&document, file, lang);
+                    answer.err.extend(figure_warning(&document, file, lang));
                 }
                 text_line(&document, assumptions.explorer(), lang)
             }
@@ -76,6 +78,17 @@ pub fn files(
         let _ = writeln!(answer.out, "{}: {line}", files::name(file));
     }
     answer
+}
+
+/// Warns of a write that a figure's slider would leave behind.
+fn figure_warning(document: &Document, file: &Path, lang: Lang) -> Option<String> {
+    if document.is_program {
+        return None;
+    }
+    let write = Picture::of_document(document).unmoved_write(None)?;
+    let place = format!("{}:{}", files::name(file), write.line + 1);
+    let message = write.message(lang);
+    Some(say!(lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"))
 }
 
 /// "Not proved" has the highest number, but must not hide a file that is broken.

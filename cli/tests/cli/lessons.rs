@@ -295,3 +295,27 @@ fn a_level_gets_a_verdict_for_each_patch_or_the_line_of_its_mistake() {
     let (code, out, _) = fencelab(&["check", path(&file)], "");
     assert!(code == Some(2) && out.contains(&format!("sync.toml:{}: ", above + 1)), "{out}");
 }
+
+#[test]
+fn a_write_that_does_not_move_with_its_pause_is_a_warning() {
+    let folder = folder("unmoved-write");
+    let lesson = folder.join("01-late");
+    let timeline = "lock L\nstore S\n0s A acquire\n2s A pause 20s\n12s B acquire\n14s B write \"B\"\n23s A write \"A\"\n";
+    let settings = "title = \"Late\"\ndescription = \"A is late.\"\ntimelines.late = \"late.tl\"\n";
+    fs::create_dir_all(&lesson).expect("created");
+    for (name, text) in
+        [("late.tl", timeline), ("lesson.toml", settings), ("en.md", "{{timeline late}}\n")]
+    {
+        fs::write(lesson.join(name), text).expect("written");
+    }
+
+    for checked in [folder, lesson.join("late.tl")] {
+        let (code, out, err) = fencelab(&["check", path(&checked), "--lang", "en"], "");
+        let told = out + &err;
+        assert_eq!(code, Some(0), "{told}");
+        assert!(
+            told.contains("late.tl:7: warning: ") && told.contains("`22s A write \"A\"`"),
+            "{told}"
+        );
+    }
+}

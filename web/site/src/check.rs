@@ -34,8 +34,9 @@ use crate::{
     problem::Problem,
 };
 use explored::executed;
-use fencelab::timeline;
+use fencelab::{timeline, wording::Lang};
 use fencelab_lesson::{Item, Quiz, Task, Words, check, words};
+use fencelab_playground::picture::Picture;
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
@@ -113,13 +114,23 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     report.counts.add("timelines of the lab", shelf.map(|section| section.items.len()).sum());
 }
 
-/// Checks that every timeline can be parsed, and meets its own expectations.
+/// Checks that every timeline can be parsed, meets its own expectations, and has no write that its slider leaves behind.
 fn timelines(lesson: &Lesson, report: &mut Report) {
-    for (text, file) in lesson.timelines.values().zip(lesson.timeline_files.values()) {
+    for ((name, text), file) in lesson.timelines.iter().zip(lesson.timeline_files.values()) {
         let place = file.display().to_string();
         report.counts.add("timelines", 1);
         let passed = executed(&place, text, report);
         report.counts.add("expectations", passed);
+
+        // A setup that fails is reported when the figure's page is made.
+        if let Ok(setup) = lesson.figure(name).setup(text, &lesson.timelines, Lang::En)
+            && let Some(write) = Picture::with_names(text, &[]).unmoved_write(setup.handle)
+        {
+            report.warning(
+                format!("{place}:{}", write.line + 1),
+                Words::of(|lang| write.message(lang)),
+            );
+        }
     }
 }
 
