@@ -8,10 +8,7 @@ use crate::draw::{
     picture::{Picture, Still},
     shape::Easel,
 };
-use fencelab::{
-    sim::EventId,
-    wording::{self, Lang},
-};
+use fencelab::{sim::EventId, wording::Lang};
 use yew::prelude::*;
 
 /// The element around the current run's diagram.
@@ -41,8 +38,7 @@ pub fn difference(model: &Model, context: &Context) -> Html {
     let told =
         |picture: &Picture, id: Option<EventId>| match id.and_then(|id| picture.run.event(id)) {
             Some(event) => {
-                [&event.at.to_string(), " ", &wording::event(event, picture.cast(), context.lang)]
-                    .concat()
+                [&event.at.to_string(), " ", &picture.event_sentence(event, context.lang)].concat()
             }
             None => words.over.to_owned(),
         };

@@ -25,7 +25,7 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
     let in_turn = if picture.cast().clients.len() > 1 { words.in_turn } else { "" };
     match impact {
         _ if model.has_no_steps() => (words.no_steps.to_owned(), Impact::Nothing),
-        _ if !picture.is_of_other_text() || model.example.is_some() => (sentence, impact),
+        _ if !picture.is_of_other_text() || model.example.is_some() => (sentence, picture.impact()),
         Impact::Fine | Impact::Blocked if !model.is_proved => {
             ([in_turn, words.unproved].concat(), Impact::Nothing)
         }

@@ -61,7 +61,7 @@ fn chosen(parts: &Parts) -> Html {
         return html! { <span /> };
     };
     let sentence = match stop.event.and_then(|id| picture.run.event(id)) {
-        Some(event) => wording::event(event, picture.cast(), context.lang),
+        Some(event) => picture.event_sentence(event, context.lang),
         None => wording::place(stop.lane.place(), picture.cast(), context.lang),
     };
     let line = model.selected_line();

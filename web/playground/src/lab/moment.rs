@@ -68,7 +68,8 @@ fn lines(model: &Model, context: &Context, moment: &Moment) -> Vec<String> {
             wording::row_state((store, row), spec, moment, cast, lang)
         }
     };
-    let mut lines: Vec<String> = lanes.into_iter().map(state).collect();
+    let mut lines: Vec<String> =
+        lanes.into_iter().map(|lane| picture.with_uuids(state(lane))).collect();
     lines.extend(lacks_lanes.then(|| only_a_part(context.lang).to_owned()));
     lines
 }

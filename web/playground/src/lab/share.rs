@@ -116,7 +116,7 @@ fn lines(model: &Model, lang: wording::Lang) -> String {
     let mut lines = String::new();
     for event in &model.picture.run.events {
         let (at, place) = (event.at.to_string(), wording::place(event.kind.place(), cast, lang));
-        let sentence = wording::event(event, cast, lang);
+        let sentence = model.picture.event_sentence(event, lang);
         lines += &[at.as_str(), "\t", place.as_str(), "\t", sentence.as_str(), "\n"].concat();
     }
     lines

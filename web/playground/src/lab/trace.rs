@@ -82,5 +82,5 @@ fn row(props: &TraceProps, event: &Event) -> Shape {
         .class(class)
         .with(Shape::new("td").with(time.says(picture.spell(at))))
         .with(Shape::new("td").says(wording::place(event.kind.place(), picture.cast(), lang)))
-        .with(Shape::new("td").says(wording::event(event, picture.cast(), lang)))
+        .with(Shape::new("td").says(picture.event_sentence(event, lang)))
 }

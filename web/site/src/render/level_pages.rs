@@ -15,7 +15,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
     match lang {
         Lang::Zh => (
             "代码闯关",
-            "评审一段真实的代码，亲手弄坏它，再修好它。有的代码本来就是对的，有的要你自己写SQL。",
+            "评审一段真实的代码，亲手让它出错，再把它修好。有的代码本来就是对的，有的要你自己写SQL。",
         ),
         Lang::En => (
             "Levels",
