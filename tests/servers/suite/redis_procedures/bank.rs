@@ -17,7 +17,10 @@ use fencelab_test_servers::{
     },
     worker::Worker,
 };
-use std::{thread::sleep, time::Duration};
+use std::{
+    thread::sleep,
+    time::{Duration, UNIX_EPOCH},
+};
 
 const NAMES: [&str; 3] = ["A", "B", "C"];
 const DRIVERS: &str = "/usr/share/java/mariadb-java-client.jar:/usr/share/java/postgresql.jar";
@@ -180,6 +183,24 @@ impl Bank {
     /// With -1, the next grant repeats a token.
     pub fn move_counter(&mut self, by: i64) {
         self.redis.0.ask(&format!("INCRBY token:{} {by}", self.lock_name()));
+    }
+
+    /// Restores the lock and the account from before their first use, and then follows the chooser's last step.
+    pub fn restore(&mut self) {
+        let name = self.lock_name();
+        let id = self.account.0;
+        self.holder = None;
+        self.redis.0.ask(&format!("DEL lock:{name} token:{name}"));
+        let sql = self.sql.as_mut().expect("it's an SQL store");
+        sql.ask(&format!("UPDATE account SET balance = 100, fence = 0 WHERE id = {id};"));
+
+        let seconds = UNIX_EPOCH.elapsed().expect("the clock is right").as_secs();
+        self.redis.0.ask(&format!("SET token:{name} {seconds}000000"));
+        let token = self.redis.acquire(&name, 600_000).expect("the lock is free");
+        sql.ask(&format!(
+            "UPDATE account SET fence = {token} WHERE id = {id} AND fence < {token};"
+        ));
+        self.redis.release(&name, token);
     }
 
     pub fn begin(&mut self, who: usize, request: &Request) {

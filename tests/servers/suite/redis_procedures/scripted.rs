@@ -2,6 +2,7 @@
 
 use super::bank::{Bank, Request::Set, debit};
 use crate::fresh_row;
+use std::{thread::sleep, time::Duration};
 
 const A: usize = 0;
 const B: usize = 1;
@@ -18,6 +19,9 @@ pub fn check(bank: &mut Bank) {
     a_key_keeps_its_result(bank);
     mistakes_are_errors(bank);
     a_failing_lock_loses_no_result(bank);
+    if bank.sql.is_some() {
+        a_backup_can_be_restored_twice(bank);
+    }
     if bank.has_network() {
         rejections_after_a_lost_reply_end_as_unknown(bank);
     }
@@ -151,6 +155,19 @@ fn rejections_after_a_lost_reply_end_as_unknown(bank: &mut Bank) {
     bank.move_counter(9);
     assert_eq!(bank.run(B, &debit("a", 10)), PAID);
     assert_eq!(bank.balance(), 90);
+}
+
+fn a_backup_can_be_restored_twice(bank: &mut Bank) {
+    bank.reset(100);
+    bank.restore();
+    read(bank, A, "a", 10);
+
+    // The advice reads the clock in whole seconds.
+    sleep(Duration::from_secs(1));
+    bank.restore();
+    assert_eq!(bank.run(B, &debit("b", 20)), PAID);
+    assert_eq!(bank.finish(A), PAID);
+    assert_eq!(bank.balance(), 70);
 }
 
 fn a_timeout_frees_the_row_of_a_stopped_process(bank: &mut Bank) {
