@@ -71,7 +71,6 @@ test("an edited figure is one draft with its section's name, and the lab's page 
   await page.getByRole("button", { name: "Back to the figure" }).click();
   await expect(page).toHaveURL("/en/02-timeline/");
   await expect(figure.root).toBeInViewport();
-  await figure.button("Your last version").click();
   await expect(figure.text).toHaveValue(/pause 19s/);
 
   await page.goto("/en/lab/#edited");

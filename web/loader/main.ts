@@ -71,7 +71,9 @@ showPictureOfStep();
 if (isGuest) followHostScrolling();
 fitEditorAboveKeyboard();
 offerWayBack();
-void returnToFigure();
+void returnToFigure((island) => {
+  if (island instanceof Island && island.hasOwn) void island.openOwn();
+});
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.
 function lazily<Part>(at: Element, load: () => Promise<Part>, use: (part: Part) => void): void {
@@ -115,7 +117,7 @@ addEventListener("fencelab-open", (event) => {
   else lazily(island, () => import("./link/codec"), ({ encode }) => {
     const hash = encode({ name: "lab", state: { text: namedBySection(text, island) } });
     if (hash === undefined) void island.openLab(text);
-    else leaveFigure(island, lab + hash);
+    else leaveFigure(island, lab + hash, island.isRetold && text !== island.text);
   });
 });
 

@@ -229,6 +229,11 @@ export class Island extends HTMLElement {
     return isProgram(this.left) ? undefined : this.left;
   }
 
+  // Whether its last editor has changed its story.
+  get isRetold(): boolean {
+    return this.#edited?.isRetold ?? false;
+  }
+
   // Whether the page shows it as a figure.
   get isFigure(): boolean {
     return this.#home === "figure";

@@ -8,6 +8,8 @@ import { focusOn, scrollTo } from "../page/view";
 const CAME_FROM = "fencelab:came-from";
 // That address ends with this, and the place of the figure's island on its page.
 const ANCHOR = "#fl-island-";
+// After the place, if the reader has edited that figure.
+const EDITED = "-edited";
 const ISLANDS = "fencelab-timeline, fencelab-connections, fencelab-quiz, fencelab-level";
 
 const BACK = { zh: "回到图", en: "Back" };
@@ -37,10 +39,10 @@ export function namedBySection(text: string, figure: Element): string {
   return text.startsWith(comment) ? text : comment + text;
 }
 
-export function leaveFigure(figure: Element, address: string): void {
+export function leaveFigure(figure: Element, address: string, isEdited = false): void {
   const place = pageIslands().findIndex((island) => island.contains(figure));
   try {
-    sessionStorage.setItem(CAME_FROM, new URL(ANCHOR + place, location.href).href);
+    sessionStorage.setItem(CAME_FROM, new URL(ANCHOR + place + (isEdited ? EDITED : ""), location.href).href);
   } catch {
     // The browser's own "Back" still works.
   }
@@ -67,9 +69,10 @@ function cameFrom(): string | null {
   }
 }
 
-export async function returnToFigure(): Promise<void> {
+export async function returnToFigure(showEdit: (island: Element) => void): Promise<void> {
   if (!location.hash.startsWith(ANCHOR)) return;
-  const island = pageIslands()[Number(location.hash.slice(ANCHOR.length))];
+  const island = pageIslands()[Number.parseInt(location.hash.slice(ANCHOR.length), 10)];
+  const isEdited = location.hash.endsWith(EDITED);
   // A place changes with its lesson, so nobody should copy this address.
   history.replaceState(null, "", location.pathname + location.search);
   if (!island) return;
@@ -79,4 +82,5 @@ export async function returnToFigure(): Promise<void> {
   island.tabIndex = -1;
   focusOn(island);
   island.addEventListener("blur", () => island.removeAttribute("tabindex"), { once: true });
+  if (isEdited) showEdit(island);
 }
