@@ -24,7 +24,9 @@ test(`steps of cases, slowed down ${SLOWDOWN} times`, async ({ page }) => {
   const table = new Table(`a tap on a step, slowed down ${SLOWDOWN} times`);
   for (const lesson of ["02-timeline", "04-checking", "06-limits"]) {
     await page.goto(`/zh/${lesson}/`);
-    await page.locator(".covered").evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute("open", "")));
+    await page.locator(".covered").evaluateAll((folds) => {
+      for (const fold of folds) fold.setAttribute("open", "");
+    });
     const times: number[] = [];
     for (const figure of await page.locator(":is(main, .covered) > [data-case][name]").all()) {
       await figure.scrollIntoViewIfNeeded();

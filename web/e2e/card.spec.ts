@@ -18,7 +18,7 @@ const CARD = `
   main.prose h1 { max-width: none; margin: 0 0 10px; font: 700 25px/1.25 var(--sans); text-wrap: balance }
   fencelab-timeline { margin: 0 !important; padding: 0 !important; border: 0 !important }
   .fl-fig { display: block !important }
-  .fl-result { font-size: 17px; min-height: 0 }
+  .fl-result { font-size: 17.6px !important; min-height: 0 }
   .fl-figure { display: flex }
   .fl-figure svg { width: auto; max-width: 100%; max-height: 190px }
 `;

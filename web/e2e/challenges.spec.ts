@@ -19,6 +19,13 @@ const firstRow = (root: Locator): Locator => root.locator(".fl-at-hand tr:nth-ch
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
+  test("an attached keyboard reaches the keys", async ({ page }) => {
+    const { root } = await openChallenge(page, "en", "sql-coupon");
+    await paste(field(root), "");
+    for (const name of ["Tab", "ArrowRight", "Enter"]) await page.keyboard.press(name);
+    await expect(field(root)).toHaveValue("customer");
+  });
+
   test("write the fence with the keys, forget to store the token, see why that fails, and win", {
     tag: "@journey",
   }, async ({ page }) => {
@@ -152,9 +159,7 @@ test("by keyboard: each mistake gets its line, and what isn't proved doesn't win
   await page.keyboard.press("Control+Enter");
   await expect(verdict(root)).toContainText(["There are 2 mistakes. Line 2: ", "Line 3: "]);
   await expect(root.locator(".cm-line.faulty")).toHaveText(["VALUES (?);", "SELECT nothing"]);
-  await paste(field(root), "");
-  for (const name of ["Tab", "ArrowRight", "Enter"]) await page.keyboard.press(name);
-  await expect(field(root)).toHaveValue("customer");
+  await expect(root.getByRole("toolbar"), "the keys are for touch").toBeHidden();
   await check(
     root,
     "unproved",

@@ -10,9 +10,9 @@ const TELLING: Record<Lang, RegExp> = {
   en: /\bWhy\b|\b[Ww]hat (stops|keeps|lets|makes)\b|still overwrites|\brejects\b|[Ww]ho is rejected|Which \w+ (lets|saves)|would happen/,
 };
 
-// Labels that say how a request went.
+// Labels that say how a request went. The rule's own name, "rejects older tokens", doesn't.
 const REFUSAL: Record<Lang, RegExp> = {
-  zh: /失败|没拿到锁|不做任务|拒绝/,
+  zh: /失败|没拿到锁|不做任务|拒绝(?!过时)/,
   en: /fails|denied|skips job|rejected|is lost/,
 };
 

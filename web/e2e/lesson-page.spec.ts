@@ -15,10 +15,12 @@ test("the sections are in a laptop's margin, and a tap away on a phone, where a 
 
   await resize(page, 390, 664);
   await expect(nav.getByRole("link")).toHaveCount(0);
+  // A wheel only turns in the corner that the tab draws (fixtures.ts).
+  await page.mouse.move(0, 0);
   await expect(async () => {
     await page.mouse.wheel(0, -50);
     await expect(nav.getByRole("button")).toBeInViewport({ timeout: 500 });
-  }).toPass();
+  }).toPass({ timeout: 10_000 });
   await nav.getByRole("button").click();
   const link = nav.locator("[data-covered] a").first();
   const heading = page.locator(`details[open] ${await link.getAttribute("href")}`);

@@ -84,7 +84,7 @@ test("a card opens with one tap or by a link to it, and its figure folds the con
   await page.getByRole("heading", { name: "What if it isn't a database?" }).click();
   await figure.scrollIntoViewIfNeeded();
   await expect(figure).toHaveAttribute("data-awake");
-  await expect(figure.getByRole("button", { name: /^(Play|Reset|Edit)$/ })).toHaveCount(3);
+  await expect(figure.getByRole("button", { name: /^(Play|Reset|Edit)$/ })).toHaveText(["Play", "Edit"]);
   const inTheOpen = await figure.getByRole("button").count();
   await figure.getByText("More").click();
   await expect(figure.getByRole("button")).toHaveCount(inTheOpen + 3);
