@@ -205,6 +205,8 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.run(() => {
         const field = document.querySelector("textarea");
         field?.setSelectionRange(field.value.indexOf(":price"), field.value.indexOf("\nWHERE"));
+        // Only touch screens show the keys, and these browsers can't pretend to have one.
+        document.querySelector<HTMLElement>(".fl-sql-keys")?.style.setProperty("display", "grid");
       });
       await page.click(".fl-sql-keys button");
       await page.reads(TEXT, "SET price = :token\n");
