@@ -75,6 +75,10 @@ test("an edited figure is one draft with its section's name, and the lab's page 
   await expect(figure.root).toBeInViewport();
   await expect(figure.text).toHaveValue(/pause 19s/);
 
+  await page.goBack();
+  await page.goBack();
+  await expect(figure.text, "after the browser's own Back").toHaveValue(/pause 19s/);
+
   await page.goto("/en/lab/#edited");
   page.on("dialog", (dialog) => dialog.accept());
   await page.locator("#edited button").click();

@@ -71,9 +71,12 @@ showPictureOfStep();
 if (isGuest) followHostScrolling();
 fitEditorAboveKeyboard();
 offerWayBack();
-void returnToFigure((island) => {
+void returnToFigure(showEdit);
+addEventListener("pageshow", () => void returnToFigure(showEdit));
+
+function showEdit(island: Element): void {
   if (island instanceof Island && island.hasOwn) void island.openOwn();
-});
+}
 
 // Loads a part and uses it. If it can't be loaded, a note at `at` says so.
 function lazily<Part>(at: Element, load: () => Promise<Part>, use: (part: Part) => void): void {

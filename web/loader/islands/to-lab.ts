@@ -41,10 +41,13 @@ export function namedBySection(text: string, figure: Element): string {
 
 export function leaveFigure(figure: Element, address: string, isEdited = false): void {
   const place = pageIslands().findIndex((island) => island.contains(figure));
+  const back = new URL(ANCHOR + place + (isEdited ? EDITED : ""), location.href).href;
+  // The browser's own "Back" leads to the figure, too.
+  history.replaceState(null, "", back);
   try {
-    sessionStorage.setItem(CAME_FROM, new URL(ANCHOR + place + (isEdited ? EDITED : ""), location.href).href);
+    sessionStorage.setItem(CAME_FROM, back);
   } catch {
-    // The browser's own "Back" still works.
+    // Then the lab has no link back.
   }
   location.assign(address);
 }

@@ -6,14 +6,14 @@ import { linkToFigure } from "../page/link-to-figure";
 import { keepAll } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 
-const WORDS: Record<Lang, Record<Reason | "nowhere" | "opened" | "copy" | "large" | "own" | "lesson" | "figure", string>> = {
+const WORDS: Record<Lang, Record<Reason | "nowhere" | "opened" | "draft" | "large" | "own" | "lesson" | "figure", string>> = {
   zh: {
     version: "这个链接来自另一个版本，无法打开。下面是课文原来的样子。",
     damaged: "这个链接不完整或者被改动过，无法还原时间线。请让对方重新复制一次。下面是课文原来的样子。",
     "too-large": "这个链接太长，没有打开。下面是课文原来的样子。",
     nowhere: "这一页没有链接里的那条时间线。下面是课文原来的样子。",
     opened: "你的改动会保存在网址里，不会覆盖你自己的版本。",
-    copy: "这是那张图的副本。改动会存成草稿，在“打开”里。",
+    draft: "改动会存成草稿，在“打开”里。",
     large: "文本太长，网址里放不下，刷新后会丢失。可以在“分享”里存成文件。",
     own: "回到我自己的版本",
     lesson: "回到本页原来的版本",
@@ -26,7 +26,7 @@ const WORDS: Record<Lang, Record<Reason | "nowhere" | "opened" | "copy" | "large
     "too-large": "This link is too long and wasn't opened. Below is the original page.",
     nowhere: "This link's timeline is not on this page. Below is the original page.",
     opened: "Your changes here are saved in the address. They don't overwrite your own version.",
-    copy: "This is a copy of the figure. Your changes become a draft under “Open”.",
+    draft: "Your changes become a draft under “Open”.",
     large: "The text is too long for the address. If you reload, you lose it. Save it to a file under “Share”.",
     own: "Back to my own version",
     lesson: "Back to the page's version",
@@ -92,7 +92,7 @@ function arrive(main: Element, tools: Tools): void {
   if (guest?.island !== island) void leave();
   guest?.note.remove();
   const toFigure = linkToFigure();
-  const note = tools.notice(tools.langOf(main), "link", toFigure ? words.copy : words.opened);
+  const note = tools.notice(tools.langOf(main), "link", toFigure ? words.draft : words.opened);
   if (toFigure) note.append(tools.button(words.figure, () => toFigure.click()));
   else note.append(tools.button(island.isFigure ? words.figure : island.hasOwn ? words.own : words.lesson, back));
   tools.uncover(island);
@@ -157,7 +157,7 @@ function write(tools: Tools): void {
   if (!guest) return;
   const [hash, words] = [encode(guest), WORDS[tools.langOf(guest.note)]];
   const text = guest.note.querySelector("p");
-  const whereSaved = linkToFigure() ? words.copy : words.opened;
+  const whereSaved = linkToFigure() ? words.draft : words.opened;
   if (text) text.textContent = hash === undefined ? words.large : whereSaved;
   put(hash ?? location.pathname + location.search);
 }
