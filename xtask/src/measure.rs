@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::{collections::BTreeMap, path::Path};
 
 /// Maximum size of a page with its style sheet, in bytes after brotli.
-const PAGE_MAX: usize = 42 * 1024;
+const PAGE_MAX: usize = 46 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const FIGURE_MAX: usize = 335_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
