@@ -40,9 +40,9 @@ impl fmt::Display for LockError {
             Self::Held { by } => write!(f, "the lock is held by {by:?}"),
             Self::NotHolder => f.write_str("the lease has ended"),
             Self::NoTokenLeft => f.write_str("the lock's counter has run out of tokens"),
-            Self::TimeLimit => {
-                f.write_str("virtual time ends after 24 hours, and every lease has to end by then")
-            }
+            Self::TimeLimit => f.write_str(
+                "virtual time starts at zero and ends after 24 hours: no lease or client's clock can go beyond that",
+            ),
             Self::InvalidLease(lease) => {
                 write!(f, "a lease lasts whole milliseconds from 1 ms to 24 hours, not {lease:?}")
             }

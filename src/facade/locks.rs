@@ -14,8 +14,10 @@ use std::fmt;
 /// A lock service for teaching and for tests. Each lease comes with a fencing token.
 ///
 /// The service lives in memory, and its time passes only when you call [`advance`](Self::advance),
-/// so it can't coordinate real processes. Any name is a lock, which gets the service's settings
-/// when it's first used. A [`LeaseManager`](crate::LeaseManager) makes every decision.
+/// so it can't coordinate real processes. A [`LeaseManager`](crate::LeaseManager) makes every decision.
+///
+/// Any name is a lock. Choose the settings first: a lock keeps those that the service had when the
+/// lock was first acquired, restored or skipped.
 ///
 /// ```
 /// use fencelab::{LockService, Token};
@@ -43,6 +45,7 @@ impl fmt::Debug for LockService {
             self.leases.locks().filter_map(|(lock, ..)| self.holder(lock)).collect();
         f.debug_struct("LockService")
             .field("now", &self.now)
+            .field("token_source", &self.settings.tokens)
             .field("leases", &leases)
             .finish_non_exhaustive()
     }
@@ -94,10 +97,20 @@ pub struct Lease {
 /// assert_eq!(locks.acquire("report", "B")?.token, Token(1_041));
 /// # Ok::<(), fencelab::LockError>(())
 /// ```
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct LockBackup {
     leases: NamedLeases,
     taken_at: Duration,
+}
+
+impl fmt::Debug for LockBackup {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let locks: Vec<&str> = self.leases.locks().map(|(lock, ..)| lock).collect();
+        f.debug_struct("LockBackup")
+            .field("taken_at", &self.taken_at)
+            .field("locks", &locks)
+            .finish_non_exhaustive()
+    }
 }
 
 impl LockService {
@@ -115,22 +128,22 @@ impl LockService {
         Ok(Self { leases: NamedLeases::default(), settings, now: Duration::ZERO })
     }
 
-    /// Gives each lock its own counter, which starts at `first`. This is short for
+    /// Gives each new lock its own counter, which starts at `first`. This is short for
     /// [`token_source`](Self::token_source) with [`TokenSource::PerKey`].
     #[must_use]
     pub fn tokens_from(self, first: u64) -> Self {
         self.token_source(TokenSource::PerKey(Token(first)))
     }
 
-    /// Sets where tokens come from. UUIDs and clients' clocks are there to show why they fail.
+    /// Sets where new locks get their tokens. UUIDs and clients' clocks are there to show why they fail.
     #[must_use]
     pub fn token_source(mut self, source: TokenSource) -> Self {
         self.settings.tokens = source;
         self
     }
 
-    /// Gives tokens fewer than 64 bits, so that you can watch a counter overflow. A counter that
-    /// starts beyond its last number overflows at the first grant.
+    /// Gives new locks' counters fewer than 64 bits, so that you can watch one overflow. A counter
+    /// that starts beyond its last number overflows at the first grant.
     ///
     /// # Errors
     /// [`LockError::InvalidBits`] unless `bits` is from 1 to 63.
@@ -237,10 +250,12 @@ impl LockService {
     }
 
     /// Goes back to a backup's leases and counters. Later leases are forgotten, and their tokens are
-    /// handed out again unless you [skip them](Self::skip_tokens).
+    /// handed out again unless you [skip them](Self::skip_tokens). A lease that was released after
+    /// the backup is valid again until it expires.
     ///
     /// The settings stay, and time never goes back. The backup may come from another service: if
-    /// that one's clock was ahead, this one's catches up.
+    /// that one's clock was ahead, this one's catches up. Give both the same source of tokens,
+    /// because a lock that the backup doesn't have starts at this service's first token.
     pub fn restore(&mut self, backup: &LockBackup) {
         for (lock, ..) in backup.leases.locks() {
             self.leases.define_if_new(lock, self.settings);
@@ -250,7 +265,8 @@ impl LockService {
     }
 
     /// Moves a lock's counter forward by `count`. After a restore, do this for every lock before it's
-    /// granted again, and skip every token that may have been handed out since the backup.
+    /// granted again, and skip past the highest token that may have been handed out since the backup.
+    /// Count numbers and not grants, since a [log's](TokenSource::Log) tokens have gaps.
     ///
     /// A counter that is moved beyond 64 bits has [no token left](LockError::NoTokenLeft). UUIDs and
     /// clients' clocks have no counter to move.
@@ -307,5 +323,9 @@ impl LockService {
 }
 
 fn virtual_time(time: Duration) -> Result<Ms, LockError> {
+    // The conversion rounds down, so it would let a fraction of a millisecond pass the limit.
+    if time > Duration::from(Ms::MAX) {
+        return Err(LockError::TimeLimit);
+    }
     Ms::try_from(time).map_err(|_| LockError::TimeLimit)
 }

@@ -125,7 +125,7 @@ impl<V: Clone> Store<V> {
         Self { named: NamedStore::new(policy) }
     }
 
-    /// Sets up a row that has this value, and has seen no token.
+    /// Sets up a row with this value, without a token. A row that has a watermark keeps it.
     #[must_use]
     pub fn with_row(mut self, row: &str, value: V) -> Self {
         self.named.insert(row, value);
@@ -210,7 +210,8 @@ impl<V: Clone> Store<V> {
     ///
     /// # Errors
     /// [`Reason::Stale`] if the row has seen a higher token. An equal token is accepted, so a raise
-    /// doesn't notice a lock service that repeats its tokens.
+    /// doesn't notice a lock service that repeats its tokens. [`Policy::Holder`] doesn't order
+    /// tokens, and accepts a lower one, too.
     pub fn raise(&mut self, row: &str, token: Token) -> Result<(), Reason> {
         self.named.raise(row, token)
     }

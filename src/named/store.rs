@@ -144,10 +144,13 @@ impl<V: Clone> NamedStore<V> {
         Ok(NamedAccepted::Applied)
     }
 
-    /// Sets a row's value without any check, and leaves the row without a watermark.
+    /// Sets a row's value without any check, and leaves its watermark as it is.
     pub(crate) fn insert(&mut self, row: &str, value: V) {
-        let numbered = self.numbered(NamedRequest { row, ..NamedRequest::default() });
-        self.machine.apply(&numbered);
+        // In the machine, a write without a token would erase the watermark.
+        if self.row(row).watermark.is_none() {
+            let numbered = self.numbered(NamedRequest { row, ..NamedRequest::default() });
+            self.machine.apply(&numbered);
+        }
         self.values.insert(row.to_owned(), value);
     }
 

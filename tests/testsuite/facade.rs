@@ -62,6 +62,7 @@ fn the_end_of_the_day_shortens_no_lease_and_grants_no_lock() -> TestResult {
 
     assert_eq!(locks.advance(LEASE), Err(LockError::TimeLimit));
     assert_eq!(locks.advance(Duration::MAX), Err(LockError::TimeLimit));
+    assert_eq!(service().advance(DAY + Duration::from_nanos(1)), Err(LockError::TimeLimit));
     locks.advance(LEASE - MILLISECOND)?;
     assert_eq!(locks.now(), DAY);
     assert_eq!(locks.acquire("L", "B"), Err(LockError::TimeLimit));
@@ -181,6 +182,18 @@ fn a_version_notices_a_value_that_was_changed_back_and_content_does_not() -> Tes
 }
 
 #[test]
+fn setting_up_a_row_again_keeps_its_fence() -> TestResult {
+    let mut store = Store::new(Policy::Operation);
+    store.write_with_operation("row", 1, Token(42), 3)?;
+
+    let mut store = store.with_row("row", 9);
+    assert_eq!(store.write("row", 2, Token(41)), Err(Reason::Stale { seen: Token(42) }));
+    assert_eq!(store.write("row", 2, Token(42)), Err(Reason::OldOperation { last: 3 }));
+    assert_eq!(store.get("row"), Some(&9));
+    Ok(())
+}
+
+#[test]
 fn a_policy_without_keys_records_nothing() -> TestResult {
     let mut store = Store::new(Policy::GreaterOrEqual);
     store.write_with_key("row", 1, Token(42), "key")?;
@@ -195,6 +208,10 @@ fn a_failed_test_can_print_both_by_their_names() -> TestResult {
     let mut store = Store::new(Policy::Greater);
     store.write("row", 95, locks.acquire("L", "A")?.token)?;
     assert!(format!("{locks:?}").contains(r#"lock: "L", holder: "A", token: Token(41)"#));
+    assert_eq!(
+        format!("{:?}", locks.backup()),
+        r#"LockBackup { taken_at: 0ns, locks: ["L"], .. }"#
+    );
     assert!(
         format!("{store:?}").contains(r#"values: {"row": 95}, watermarks: {"row": Token(41)}"#)
     );
