@@ -136,6 +136,7 @@ impl LockService {
     }
 
     /// Sets where new locks get their tokens. UUIDs and clients' clocks are there to show why they fail.
+    /// The UUIDs aren't random: every service draws the same ones.
     #[must_use]
     pub fn token_source(mut self, source: TokenSource) -> Self {
         self.settings.tokens = source;
@@ -255,7 +256,8 @@ impl LockService {
     ///
     /// The settings stay, and time never goes back. The backup may come from another service: if
     /// that one's clock was ahead, this one's catches up. Give both the same source of tokens,
-    /// because a lock that the backup doesn't have starts at this service's first token.
+    /// because a lock that the backup doesn't have starts at this service's first token. Until you
+    /// skip, this service can repeat the other's grants exactly, and then takes those leases for its own.
     pub fn restore(&mut self, backup: &LockBackup) {
         for (lock, ..) in backup.leases.locks() {
             self.leases.define_if_new(lock, self.settings);
@@ -266,10 +268,11 @@ impl LockService {
 
     /// Moves a lock's counter forward by `count`. After a restore, do this for every lock before it's
     /// granted again, and skip past the highest token that may have been handed out since the backup.
-    /// Count numbers and not grants, since a [log's](TokenSource::Log) tokens have gaps.
+    /// Count numbers and not grants, since a [log's](TokenSource::Log) tokens have gaps. The count
+    /// starts at the backup's counter, so a second restore of one backup needs a larger skip.
     ///
-    /// A counter that is moved beyond 64 bits has [no token left](LockError::NoTokenLeft). UUIDs and
-    /// clients' clocks have no counter to move.
+    /// A counter that is moved beyond its [bits](Self::token_bits) overflows, and beyond 64 bits it
+    /// has [no token left](LockError::NoTokenLeft). UUIDs and clients' clocks have no counter to move.
     pub fn skip_tokens(&mut self, lock: &str, count: u64) {
         let lock = self.leases.define_if_new(lock, self.settings);
         self.leases.machine.skip_tokens(lock, count);

@@ -19,7 +19,7 @@ words! {
 
     /// `any`: nothing. Tokens are ignored.
     Any = "any",
-    /// `token > seen`: each token can be used once, for a write or for raising the watermark.
+    /// `token > seen`: each token is good for one write to a row, and for none after a raise.
     Greater = "token > seen",
     /// `token >= seen`: the newest token can be used for any number of writes, including a repeated
     /// one.
