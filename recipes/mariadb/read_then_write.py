@@ -19,14 +19,14 @@ def connect() -> pymysql.Connection:
     return pymysql.connect(
         host=os.environ.get("MYSQL_HOST", "127.0.0.1"),
         port=int(os.environ.get("MYSQL_TCP_PORT", "3306")),
-        user=os.environ["MYSQL_USER"],
+        user=os.environ.get("MYSQL_USER"),
         password=os.environ.get("MYSQL_PWD", ""),
-        database=os.environ["MYSQL_DATABASE"],
+        database=os.environ.get("MYSQL_DATABASE"),
         autocommit=True,
         read_timeout=20,
         write_timeout=20,
         # Frees the row if we're paused while we lock it. The work in step 2
-        # has to take less than these 30 seconds.
+        # has to take less than these 30 seconds, and less than the lease.
         init_command="SET wait_timeout=30",
     )
 
