@@ -49,7 +49,7 @@ const REAL: &str = "real";
 /// The first step that needs the site's optimised modules, which are built beside the steps before it.
 const SITE: &str = "site";
 
-/// The first step that needs the npm package's optimised modules. Their build starts when [`SITE`] has ended.
+/// The first step that needs the npm package's optimised modules. Their build starts when the site's has ended.
 const TYPES: &str = "types";
 
 /// The step that only compresses the site. It fills the idle time of the steps from [`TYPES`] on.
@@ -189,17 +189,15 @@ fn all() -> Outcome {
             sizes = Some(Background::start(MEASURE, &["step", MEASURE], &[], Priority::Low)?);
         }
         times.measure(step.name, || {
-            let needed_build = match step.name {
-                SITE => bundle.take(),
-                TYPES => modules.take(),
-                _ => None,
-            };
-            needed_build.map_or(Ok(()), Background::wait)?;
+            if let Some(bundle) = bundle.take_if(|bundle| step.name == SITE || bundle.has_ended()) {
+                bundle.wait()?;
+                modules = Some(Background::start("modules", &["modules"], &[], Priority::Low)?);
+            }
+            if let Some(modules) = modules.take_if(|_| step.name == TYPES) {
+                modules.wait()?;
+            }
             perform(step)
         })?;
-        if step.name == SITE {
-            modules = Some(Background::start("modules", &["modules"], &[], Priority::Low)?);
-        }
         if let Some(real) = real.take_if(Background::has_ended) {
             real.wait()?;
         }
