@@ -152,7 +152,8 @@ test("paper has all claims and the key, whatever was answered", async ({ page })
   await page.addInitScript("print = () => { window.isPrinted = true; }");
   await page.goto("/zh/teach/");
   await page.locator("#self-test").getByRole("link", { name: "打印" }).first().tap();
-  await page.waitForFunction("window.isPrinted");
+  // A predicate in a string is evaluated again at each poll, which our content security policy forbids.
+  await page.waitForFunction(() => "isPrinted" in window);
   await expect(page.locator(".fl-result-head")).toBeVisible();
   await expect(page.locator(".answer-key")).toBeHidden();
   await page.emulateMedia({ media: "print" });
