@@ -94,3 +94,15 @@ test("from Check my SQL, the way back leads to the figure, also in a fold", asyn
   await page.getByRole("button", { name: "Back to the figure" }).click();
   await expect(figure).toBeInViewport();
 });
+
+test("on a phone, lesson 4 leaves the large module alone until the reader reaches its challenge", async ({ page }) => {
+  await page.setViewportSize({ width: 412, height: 823 });
+  const requested: string[] = [];
+  page.on("request", (request) => requested.push(request.url()));
+  await page.goto("/zh/04-checking/", { waitUntil: "networkidle" });
+  expect(requested.filter((url) => url.includes("lab_bg"))).toEqual([]);
+
+  const challenge = page.locator("main > fencelab-level");
+  await challenge.scrollIntoViewIfNeeded();
+  await expect(challenge).toHaveAttribute("data-awake");
+});

@@ -31,7 +31,7 @@ const CLOSE: Record<Lang, string> = { zh: "← 回到图", en: "← Back to the 
 const NEAR = "400px";
 const SLOW_MS = 8_000;
 // A level needs the large module, and often the editor. Those shouldn't start while a reader is still at a lesson's opening.
-const LEVEL_NEAR = "150px";
+const LEVEL_NEAR = "50px";
 
 // With this option, all islands wake up at once.
 export const IS_EAGER = new URLSearchParams(location.search).get("loading") === "eager";
