@@ -30,6 +30,7 @@ public final class Retry {
       Long token = null;
       try {
         token = acquire.call();
+        if (token == null) LOG.warning("the lock is still taken");
       } catch (InterruptedException interrupted) {
         throw interrupted;
       } catch (Exception error) {

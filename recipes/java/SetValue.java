@@ -10,7 +10,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
+import java.sql.SQLTimeoutException;
 import java.util.Set;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
@@ -47,9 +47,10 @@ public final class SetValue {
   }
 
   // A lost connection, a timeout, or a conflict with another transaction.
+  // Not SQLTransientException: a driver may throw that for any error.
   private static boolean isTransient(SQLException error) {
     String state = String.valueOf(error.getSQLState());
-    return error instanceof SQLTransientException
+    return error instanceof SQLTimeoutException
         || state.matches("(08|40|57|70)...|25P03|55P03")
         || Set.of(1020, 1205, 4031).contains(error.getErrorCode()); // MySQL
   }

@@ -24,6 +24,7 @@ fn check(language: Language, server: &Server, sql: Option<&'static Dialect>) {
     let mut bank = Bank::start(language, server, sql);
     scripted::check(&mut bank);
     seeded::check(&mut bank);
+    scripted::a_violated_constraint_is_an_error(&mut bank);
     scripted::a_decimal_balance_keeps_its_cents(&mut bank);
 }
 

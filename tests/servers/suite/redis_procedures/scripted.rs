@@ -184,6 +184,23 @@ fn a_timeout_frees_the_row_of_a_stopped_process(bank: &mut Bank) {
     assert_eq!(bank.balance(), 70);
 }
 
+/// Trying again can't help, although MariaDB's Java driver calls this error transient. SQLite and Redis can't add a constraint.
+pub fn a_violated_constraint_is_an_error(bank: &mut Bank) {
+    if !["postgresql", "mariadb"].contains(&bank.system) {
+        return;
+    }
+    bank.reset(100);
+    let id = bank.account.0;
+    let sql = bank.sql.as_mut().expect("it's an SQL store");
+    let check = format!("CHECK (id <> {id} OR balance <> 77)");
+    assert_eq!(sql.ask(&format!("ALTER TABLE account ADD CONSTRAINT not_77 {check};")), "");
+
+    for request in [debit("a", 23), Set(77)] {
+        assert_error(&bank.run(A, &request), "not_77");
+    }
+    assert_eq!(bank.balance(), 100);
+}
+
 /// This changes the table, so it has to come last. SQLite and Redis have no decimals.
 pub fn a_decimal_balance_keeps_its_cents(bank: &mut Bank) {
     let change = match bank.system {
