@@ -17,7 +17,7 @@ use std::fmt;
 /// so it can't coordinate real processes. A [`LeaseManager`](crate::LeaseManager) makes every decision.
 ///
 /// Any name is a lock. Choose the settings first: a lock keeps those that the service had when the
-/// lock was first acquired, restored or skipped.
+/// lock was first used in `acquire`, `restore` or `skip_tokens`.
 ///
 /// ```
 /// use fencelab::{LockService, Token};
@@ -256,8 +256,10 @@ impl LockService {
     ///
     /// The settings stay, and time never goes back. The backup may come from another service: if
     /// that one's clock was ahead, this one's catches up. Give both the same source of tokens,
-    /// because a lock that the backup doesn't have starts at this service's first token. Until you
-    /// skip, this service can repeat the other's grants exactly, and then takes those leases for its own.
+    /// because a lock that the backup doesn't have starts at this service's first token.
+    ///
+    /// If you don't skip tokens, both services may grant the same token to the same client. A `Lease`
+    /// from the other service can then renew or release this one's lock.
     pub fn restore(&mut self, backup: &LockBackup) {
         for (lock, ..) in backup.leases.locks() {
             self.leases.define_if_new(lock, self.settings);

@@ -184,7 +184,8 @@ fn a_timeout_frees_the_row_of_a_stopped_process(bank: &mut Bank) {
     assert_eq!(bank.balance(), 70);
 }
 
-/// Trying again can't help, although MariaDB's Java driver calls this error transient. SQLite and Redis can't add a constraint.
+/// A retry can't mend a violated constraint, although MariaDB's Java driver calls that error transient.
+/// SQLite and Redis can't add a constraint.
 pub fn a_violated_constraint_is_an_error(bank: &mut Bank) {
     if !["postgresql", "mariadb"].contains(&bank.system) {
         return;
