@@ -14,7 +14,7 @@ use fencelab::{
     verdict::Headline,
     wording::{self, Lang},
 };
-use fencelab_playground::picture::Picture;
+use fencelab_diagram::story::Story;
 use fencelab_site::{Author, Problem};
 use std::{
     fmt::Write as _,
@@ -85,7 +85,7 @@ fn figure_warning(document: &Document, file: &Path, lang: Lang) -> Option<String
     if document.is_program {
         return None;
     }
-    let write = Picture::of_document(document).unmoved_write(None)?;
+    let write = Story::of_document(document).unmoved_write(None)?;
     let place = format!("{}:{}", files::name(file), write.line + 1);
     let message = write.message(lang);
     Some(say!(lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"))

@@ -5,7 +5,10 @@ use fencelab::{
     verdict::Headline,
     wording::{self, Lang},
 };
-use fencelab_picture::stand_alone;
+use fencelab_diagram::{
+    paint,
+    svg::{self, markup, stand_alone},
+};
 use roxmltree::{Document, ParsingOptions};
 use std::{fs::File, io::Read, path::Path};
 
@@ -66,10 +69,10 @@ pub fn file(
     let run = fencelab::run(&parsed.timeline);
     let title = wording::headline(&Headline::of(&parsed, &run), &parsed.timeline.cast, lang);
     let theme = match theme {
-        Theme::Light => fencelab_picture::Theme::Light,
-        Theme::Dark => fencelab_picture::Theme::Dark,
+        Theme::Light => svg::Theme::Light,
+        Theme::Dark => svg::Theme::Dark,
     };
-    let drawing = fencelab_playground::svg(parsed.text(), lang, width, has_slider);
+    let drawing = markup(&paint::drawing(parsed.text(), lang, width, has_slider));
     let svg = match stand_alone(&drawing, &title, theme) {
         Ok(svg) => svg,
         Err(error) => return Answer::failure(format!("fencelab: {error}\n")),

@@ -1,6 +1,6 @@
 // Keeps the diagram's labels apart in a page's font that is wider than the diagram expects, such as a monospace one.
 
-// A label, and the width that `text_width` in web/playground/src/draw/layout.rs gives it, in ems.
+// A label, and the width that `text_width` in web/diagram/src/layout/mod.rs gives it, in ems.
 const SAMPLE = "rejected: 7 < 9";
 const SAMPLE_EMS = 7.94;
 

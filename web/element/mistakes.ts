@@ -2,7 +2,7 @@
 
 import { make, marked } from "./dom";
 
-// As `Mistake` in web/playground/src/figure/element.rs.
+// As `Mistake` in web/diagram/src/controls/element.rs.
 export type Mistake = [message: string, line: string, help: string];
 
 const FAILED = {

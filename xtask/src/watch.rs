@@ -21,9 +21,9 @@ const COMPILED: [&str; 12] = [
     "sql",
     "src",
     "web/bindings",
+    "web/diagram",
     "web/lesson",
     "web/modules",
-    "web/picture",
     "web/playground",
     "web/site",
     // Exported pictures have these styles compiled in.

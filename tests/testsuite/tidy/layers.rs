@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-const LAYERS: [Folder; 8] = [
+const LAYERS: [Folder; 12] = [
     Folder {
         path: "src",
         layers: &[
@@ -103,6 +103,12 @@ const LAYERS: [Folder; 8] = [
         ..Folder::DEFAULT
     },
     Folder {
+        path: "web/diagram/src",
+        layers: &["words", "story", "controls", "layout", "paint", "svg"],
+        imports_min: 300,
+        ..Folder::DEFAULT
+    },
+    Folder {
         path: "web/playground/src",
         layers: &[
             "ui/words",
@@ -112,7 +118,6 @@ const LAYERS: [Folder; 8] = [
             "ui/note",
             "ui/menu",
             "ui/props",
-            "ui/markup",
             "ui/translatable",
             "ui/listing",
             "ui/step_list",
@@ -123,28 +128,35 @@ const LAYERS: [Folder; 8] = [
             "ui/win",
             "ui/hooks",
             "ui/share",
-            "draw/layout",
-            "draw/viewport",
-            "draw/room",
-            "draw/shape",
-            "draw/picture",
-            "draw/action",
-            "draw/context",
-            "draw/diagram",
-            "draw/figure_axis",
-            "draw/drawing",
+            "surface",
             "editor",
             "explorer",
             "opener",
             "sql",
-            // The islands.
-            "figure | lab | quiz | level | challenge | check_sql | connections | interview",
+            "islands/figure | islands/lab | islands/quiz | islands/level | islands/challenge | islands/check_sql | \
+             islands/connections | islands/interview",
         ],
-        // These islands show the picture of a figure.
-        exceptions: &[("lab", "figure"), ("quiz", "figure"), ("level", "figure")],
-        exempt: &["lib", "mount", "still", "draw", "ui"],
+        exempt: &["lib", "mount", "still", "islands", "ui"],
         includes_tests: true,
         imports_min: 500,
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "web/playground/src/islands/figure",
+        cycles: Cycles::NoneBetweenFiles,
+        imports_min: 20,
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "web/playground/src/islands/level",
+        cycles: Cycles::NoneBetweenFiles,
+        imports_min: 50,
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "web/playground/src/islands/quiz",
+        cycles: Cycles::NoneBetweenFiles,
+        imports_min: 100,
         ..Folder::DEFAULT
     },
 ];
@@ -239,7 +251,7 @@ impl Folder {
         used
     }
 
-    /// The innermost layer that a path such as `draw/shape/easel` is in, and its height.
+    /// The innermost layer that a path such as `surface/patch` is in, and its height.
     fn layer_of(&self, path: &str) -> Option<(usize, &'static str)> {
         let levels = self.layers.iter().enumerate();
         let layers =
@@ -247,7 +259,7 @@ impl Folder {
         layers.filter(|(_, layer)| is_within(path, layer)).max_by_key(|(_, layer)| layer.len())
     }
 
-    /// A path outside of all layers is refused, since a re-export of `lib.rs` or a glob such as `draw::*` would hide
+    /// A path outside of all layers is refused, since a re-export of `lib.rs` or a glob such as `ui::*` would hide
     /// what is used.
     fn may_use(&self, module: &str, path: &str) -> bool {
         let Some((own_height, own)) = self.layer_of(module) else { return false };
@@ -377,6 +389,8 @@ fn one_wrong_import_in_any_folder_is_found() {
         ("sql/src", "server", "embedded"),
         ("web/lesson/src/grader", "grader/new", "grader/Item"),
         ("web/site/src", "content", "render"),
+        ("web/diagram/src", "story", "layout"),
+        ("web/playground/src/islands/level", "islands/level/state", "islands/level/words"),
         ("web/loader", "page/new", "lab/new.ts"),
     ] {
         let folder = row(path);
@@ -394,24 +408,25 @@ fn an_import_that_does_not_point_down_is_found() {
         assert!(!used.is_empty(), "no import is found in {code}");
         used.iter().all(|path| playground.may_use(module, path))
     };
-    assert!(is_allowed("quiz/order", "use crate::{figure::{self, grip}, ui::list::each as all};"));
-    assert!(is_allowed("draw/shape/easel", "use super::super::layout::*;"));
-    assert!(is_allowed("draw/room", "\nmod tests { use super::*; }"));
+    let order = "islands/quiz/order";
+    assert!(is_allowed(order, "use crate::{surface::{self, grip}, ui::list::each as all};"));
+    assert!(is_allowed("surface/patch", "use super::super::ui::list::*;"));
+    assert!(is_allowed("surface/grip", "\nmod tests { use super::*; }"));
     for (module, code) in [
-        ("quiz/order", "use crate::lab::model::Model;"),
-        ("quiz/order", "use crate::{\n    ui::{list::each as all, note},\n    lab,\n};"),
-        ("quiz/order", "use crate::LabProps;"),
-        ("quiz/order", "let model = crate::model::Model::new(text, text);"),
-        ("quiz/order", "use super::super::lab;"),
-        ("quiz/order", "use super::{answer, super::lab};"),
-        ("quiz/order", "use crate::*;"),
-        ("level", "#[cfg(test)]\nmod tests;\nuse super::quiz;"),
-        ("figure/grip", "use crate::quiz::QuizData;"),
-        ("draw/diagram/keys", "use crate::lab::model::Model;"),
-        ("draw/shape", "use super::diagram::Canvas;"),
-        ("draw/shape", "use super::*;"),
-        ("draw/shape", "\nmod tests { use super::super::diagram; }"),
-        ("ui/hooks", "use crate::draw::layout::View;"),
+        (order, "use crate::islands::lab::model::Model;"),
+        (order, "use crate::{\n    ui::{list::each as all, note},\n    islands::lab,\n};"),
+        (order, "use crate::LabProps;"),
+        (order, "let model = crate::model::Model::new(text, text);"),
+        (order, "use super::super::lab;"),
+        (order, "use super::{answer, super::lab};"),
+        (order, "use crate::*;"),
+        ("islands/level", "#[cfg(test)]\nmod tests;\nuse super::quiz;"),
+        ("islands/figure/foot", "use crate::islands::quiz::QuizData;"),
+        ("surface/grip", "use crate::islands::lab::model::Model;"),
+        ("surface", "use super::editor::Editor;"),
+        ("surface", "use super::*;"),
+        ("surface", "\nmod tests { use super::super::editor; }"),
+        ("ui/hooks", "use crate::surface::Surface;"),
     ] {
         assert!(!is_allowed(module, code), "{module} gets away with {code}");
     }

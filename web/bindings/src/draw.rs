@@ -9,7 +9,10 @@ use fencelab::{
     verdict::Headline,
     wording::{self, Lang},
 };
-use fencelab_picture::{Theme, stand_alone};
+use fencelab_diagram::{
+    paint,
+    svg::{Theme, markup, stand_alone},
+};
 use wasm_bindgen::prelude::*;
 
 pub struct Options {
@@ -57,6 +60,6 @@ pub fn draw(text: &JsValue, options: &JsValue) -> Outcome<String> {
     let parsed = readable(text)?.document.timeline().into_owned();
     let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
     let title = wording::headline(&headline, &parsed.timeline.cast, lang);
-    let svg = fencelab_playground::svg(parsed.text(), lang, width, has_slider);
+    let svg = markup(&paint::drawing(parsed.text(), lang, width, has_slider));
     stand_alone(&svg, &title, theme).map_err(|error| panicked(&error.to_string()))
 }

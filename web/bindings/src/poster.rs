@@ -5,8 +5,10 @@ use crate::{
     draw::Options,
     error::{Outcome, not_serialised, panicked},
 };
-use fencelab_picture::stand_alone;
-use fencelab_playground::{Mistake, Poster, element_setup, element_warnings};
+use fencelab_diagram::{
+    controls::{Mistake, element_setup, element_warnings},
+    svg::{Poster, stand_alone},
+};
 use roxmltree::{Document, Node};
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-// What a figure and its editor pass to each other (web/playground/src/lab/figure_story.rs).
+// What a figure and its editor pass to each other (web/playground/src/islands/lab/figure_editor/figure_story.rs).
 
 export interface FigureState {
   text: string;

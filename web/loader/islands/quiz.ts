@@ -1,4 +1,4 @@
-// Scrolling, focus and links for quizzes, which show one question at a time (web/playground/src/quiz/mod.rs).
+// Scrolling, focus and links for quizzes, which show one question at a time (web/playground/src/islands/quiz/mod.rs).
 
 import { focusOn, scrollTo } from "../page/view";
 import type { Island } from "./island";

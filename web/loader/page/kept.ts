@@ -4,7 +4,7 @@ export const PREFIX = "fencelab:1:";
 // Below that, what comes before a level's id.
 export const LEVEL = "level:";
 
-// How far the reader is in a level. web/playground/src/level/progress.rs writes it.
+// How far the reader is in a level. web/playground/src/islands/level/progress.rs writes it.
 export function levelProgress(id: string): "solved" | "started" | undefined {
   const kept = stored(PREFIX + LEVEL + id);
   return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";

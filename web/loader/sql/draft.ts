@@ -8,7 +8,7 @@ export interface Draft {
   shortPauses: boolean;
 }
 
-// How the script on the page has come about: `Change` in web/playground/src/check_sql/state.rs.
+// How the script on the page has come about: `Change` in web/playground/src/islands/check_sql/state.rs.
 export type Change = "loaded" | "edited" | "replaced" | "opened" | "left";
 
 const LINK = "#sql1.";

@@ -6,11 +6,12 @@ mod heavy;
 mod island;
 
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_playground::{
-    diagram::{self, Canvas, Reveal},
+use fencelab_diagram::{
     layout::View,
-    model::Model,
+    paint::{self, Canvas},
+    story::Reveal,
 };
+use fencelab_playground::model::Model;
 use std::{rc::Rc, time::Instant};
 
 /// Just under the maximum number of lines.
@@ -34,8 +35,8 @@ fn main() {
         let (run, running) = timed(|| fencelab::run(&parse(&text).timeline));
         let (model, modelling) = timed(|| Rc::new(Model::new(&text, &text)));
         let layout = model.layout(View::whole(720.0));
-        let canvas = || Canvas::new(&model.picture, &model.choice, &layout, Lang::En, Reveal::All);
-        let (_, drawing) = timed(|| diagram::editor(&canvas()));
+        let canvas = || Canvas::new(&model.story, &model.slider, &layout, Lang::En, Reveal::All);
+        let (_, drawing) = timed(|| paint::editor(&canvas()));
         let (html, all) = timed(|| island::opened(&text, Lang::En));
         let (events, elements) = (run.events.len(), island::elements(&html));
         println!(

@@ -3,10 +3,12 @@
 use crate::{
     ChallengeIsland, ChallengeProps, CheckSqlIsland, CheckSqlProps, ConnectionsIsland,
     ConnectionsProps, ExplorerIsland, ExplorerIslandProps, FigureIsland, FigureProps, Given,
-    InterviewIsland, InterviewProps, LabIsland, LabProps, LevelIsland, Mistake, QuizIsland,
-    element_setup, element_warnings, figure, lab, level, quiz, ui::props::read,
+    InterviewIsland, InterviewProps, LabIsland, LabProps, LevelIsland, QuizIsland,
+    islands::{figure, lab, level, quiz},
+    ui::props::read,
 };
 use fencelab::wording::Lang;
+use fencelab_diagram::controls::{Mistake, element_setup, element_warnings};
 use js_sys::Array;
 use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
@@ -80,7 +82,7 @@ impl Mounted for Explorer {
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = figure::props::read(props)?;
+    let props = figure::page_data::read(props)?;
     announce_panics();
     let app = Renderer::<FigureIsland>::with_root_and_props(element, props).render();
     Ok(Island(Box::new(app)))

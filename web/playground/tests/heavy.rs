@@ -7,12 +7,13 @@ mod heavy;
 mod island;
 
 use fencelab::wording::Lang;
+use fencelab_diagram::{paint, svg::markup};
 
 /// A browser draws this many elements in a third of a second.
 const ELEMENTS_MAX: usize = 30_000;
 
 fn draw(text: &str) -> String {
-    fencelab_playground::svg(text, Lang::En, 720, true)
+    markup(&paint::drawing(text, Lang::En, 720, true))
 }
 
 #[test]

@@ -366,7 +366,7 @@ async fn a_wrong_answer_is_handed_its_refutation() {
         beliefs: [].into(),
         figures: [].into(),
         home: None,
-        axis: fencelab_playground::FigureAxis::default(),
+        axis: fencelab_diagram::layout::FigureAxis::default(),
         purpose: fencelab_playground::QuizPurpose::Lesson,
         shows_text: false,
         still: false,

@@ -35,8 +35,8 @@ use crate::{
 };
 use explored::executed;
 use fencelab::{timeline, wording::Lang};
+use fencelab_diagram::story::Story;
 use fencelab_lesson::{Item, Quiz, Task, Words, check, words};
-use fencelab_playground::picture::Picture;
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
@@ -124,7 +124,7 @@ fn timelines(lesson: &Lesson, report: &mut Report) {
 
         // A setup that fails is reported when the figure's page is made.
         if let Ok(setup) = lesson.figure(name).setup(text, &lesson.timelines, Lang::En)
-            && let Some(write) = Picture::with_names(text, &[]).unmoved_write(setup.handle)
+            && let Some(write) = Story::with_names(text, &[]).unmoved_write(setup.handle)
         {
             report.warning(
                 format!("{place}:{}", write.line + 1),

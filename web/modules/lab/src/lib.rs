@@ -6,7 +6,7 @@
 pub use fencelab_bindings::{explore, run};
 
 use fencelab::wording::Lang;
-use fencelab_picture::Theme;
+use fencelab_diagram::svg::Theme;
 use fencelab_playground::Island;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -76,7 +76,7 @@ pub fn question_svg(text: &str, lang: &str) -> String {
 /// paper.
 #[wasm_bindgen]
 pub fn stand_alone(drawing: &str, title: &str) -> Result<String, JsError> {
-    Ok(fencelab_picture::stand_alone(drawing, title, Theme::Light)?)
+    Ok(fencelab_diagram::svg::stand_alone(drawing, title, Theme::Light)?)
 }
 
 /// See [`fencelab::program::is_program`].

@@ -10,7 +10,7 @@ use fencelab::{program::is_program, wording::Lang};
 use web_sys::Element;
 use yew::prelude::*;
 
-pub struct Parts<'a> {
+pub struct AnswerView<'a> {
     pub props: &'a ExplorerProps,
     pub explored: &'a Explored,
     /// The last fix that the reader took.
@@ -18,7 +18,7 @@ pub struct Parts<'a> {
     pub is_table_open: &'a UseStateHandle<bool>,
 }
 
-pub fn view(parts: &Parts) -> Html {
+pub fn view(parts: &AnswerView) -> Html {
     let is_question = parts.props.host == Host::Question;
     html! {
         <>
@@ -42,7 +42,7 @@ pub fn shown(finding: &Finding, policy: Option<&str>, lang: Lang) -> Example {
 }
 
 /// Other texts that the reader may want to go on with.
-fn offers(Parts { props, explored, taken_fix, .. }: &Parts) -> Html {
+fn offers(AnswerView { props, explored, taken_fix, .. }: &AnswerView) -> Html {
     let lang = props.lang;
     let mut offers = Vec::new();
     if let Some(advice) = explored.fix.as_ref().or(explored.from_read.as_ref()) {
@@ -77,7 +77,7 @@ fn offer(change: &Change, end: Html, lang: Lang) -> Html {
 }
 
 /// Buttons that each put an order into the picture.
-fn other_orders(Parts { props, explored, .. }: &Parts) -> Html {
+fn other_orders(AnswerView { props, explored, .. }: &AnswerView) -> Html {
     let lang = props.lang;
     let harmful = explored.broken.iter().chain(&explored.harm);
     let count = harmful.clone().count();
@@ -121,7 +121,7 @@ fn choice(props: &ExplorerProps, finding: &Finding, policy: Option<&str>) -> Htm
 }
 
 /// What can go wrong under each policy. It's found out when somebody wants to know.
-fn table(Parts { props, explored, is_table_open, .. }: &Parts) -> Html {
+fn table(AnswerView { props, explored, is_table_open, .. }: &AnswerView) -> Html {
     let lang = props.lang;
     let setter = is_table_open.setter();
     let ontoggle = Callback::from(move |event: Event| {

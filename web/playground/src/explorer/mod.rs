@@ -4,6 +4,7 @@
 mod answer;
 mod assumptions;
 mod beside_figure;
+mod example;
 mod explored;
 mod overtaken;
 mod search;
@@ -12,10 +13,9 @@ mod words;
 pub use assumptions::Start;
 pub use beside_figure::{ExplorerData, ExplorerIsland, ExplorerIslandProps};
 
-use crate::{
-    draw::action::Example,
-    ui::{list::each, spans::with_code, translatable::translatable},
-};
+pub use example::Example;
+
+use crate::ui::{list::each, spans::with_code, translatable::translatable};
 use assumptions::use_assumptions;
 use explored::Change;
 use fencelab::wording::Lang;
@@ -84,7 +84,7 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
     });
     use_found(props, &search, assumptions.now.short_pauses);
     let more = search.explored.as_deref().map(|explored| {
-        answer::view(&answer::Parts {
+        answer::view(&answer::AnswerView {
             props,
             explored,
             taken_fix: &taken_fix,

@@ -1,7 +1,6 @@
 //! Shows what a safe program's check is for. When the workers take turns, the check never has to reject anything.
 
-use super::words;
-use crate::draw::action::Example;
+use super::{Example, words};
 use fencelab::{
     explore::game::{Game, Stake, Terms},
     ids::ClientId,

@@ -50,7 +50,7 @@ pub fn List(props: &ListProps) -> Html {
             words::found(entries.filter(|entry| entry.matches(&search)).count(), lang).into()
         }
     };
-    let parts = Parts { props, dialog: &dialog, search: &search, own: &own };
+    let parts = ListView { props, dialog: &dialog, search: &search, own: &own };
     let setter = search.setter();
     let oninput = Callback::from(move |event: InputEvent| {
         setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
@@ -81,7 +81,7 @@ pub fn List(props: &ListProps) -> Html {
     })
 }
 
-struct Parts<'a> {
+struct ListView<'a> {
     props: &'a ListProps,
     dialog: &'a NodeRef,
     search: &'a str,
@@ -123,7 +123,7 @@ fn close(dialog: &NodeRef) {
 }
 
 /// Leads to a section, since the list is several screens long.
-fn section_link(parts: &Parts, section: &ShelfSection) -> Option<Html> {
+fn section_link(parts: &ListView, section: &ShelfSection) -> Option<Html> {
     section.entries.iter().find(|entry| entry.matches(parts.search))?;
     let id = section.id.clone();
     let onclick = parts.props.act.reform(move |event: MouseEvent| {
@@ -135,7 +135,7 @@ fn section_link(parts: &Parts, section: &ShelfSection) -> Option<Html> {
     )
 }
 
-fn section(parts: &Parts, section: &ShelfSection) -> Option<Html> {
+fn section(parts: &ListView, section: &ShelfSection) -> Option<Html> {
     let found: Vec<_> =
         section.entries.iter().filter(|entry| entry.matches(parts.search)).collect();
     if found.is_empty() {
@@ -152,7 +152,7 @@ fn section(parts: &Parts, section: &ShelfSection) -> Option<Html> {
     })
 }
 
-fn entry(parts: &Parts, entry: &ShelfEntry) -> Html {
+fn entry(parts: &ListView, entry: &ShelfEntry) -> Html {
     let ListProps { page, act, .. } = parts.props;
     let href = format!("{}#{}", page.way_to(entry.page), entry.anchor);
     let (act, dialog, anchor) = (act.clone(), parts.dialog.clone(), entry.anchor.clone());
@@ -173,7 +173,7 @@ fn entry(parts: &Parts, entry: &ShelfEntry) -> Html {
     }
 }
 
-fn delete_button(parts: &Parts, entry: &ShelfEntry) -> Option<Html> {
+fn delete_button(parts: &ListView, entry: &ShelfEntry) -> Option<Html> {
     let (key, lang, own) = (drafts::key_of(entry)?, parts.props.lang, parts.own.setter());
     let question = words::confirm_deletion(&entry.title, lang);
     let onclick = Callback::from(move |_: MouseEvent| {

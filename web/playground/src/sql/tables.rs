@@ -1,10 +1,8 @@
 //! The tables and the requests.
 
-use crate::{
-    draw::diagram::colour,
-    ui::{list::each, listing},
-};
+use crate::ui::{list::each, listing};
 use fencelab::ids::ClientId;
+use fencelab_diagram::paint::colour;
 use fencelab_lesson::challenge::{Request, Table};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Stores the review cards in the browser: one for each misconception.
 
-use crate::ui::storage;
+use super::storage;
 use fencelab_lesson::memory::{CardStore, Memory};
 
 /// The cards in local storage.

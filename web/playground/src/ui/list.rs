@@ -1,7 +1,7 @@
 //! Builds lists of views.
 
-use super::words::only_a_part;
 use fencelab::wording::Lang;
+use fencelab_diagram::words::only_a_part;
 use yew::prelude::*;
 
 /// Collects views into one list.

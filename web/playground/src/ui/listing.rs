@@ -1,6 +1,6 @@
 //! The lines of a listing, and the markers of workers.
 
-use crate::ui::list::each;
+use super::list::each;
 use fencelab_lesson::Colours;
 use yew::prelude::*;
 

@@ -4,7 +4,6 @@ pub mod cards;
 pub mod hooks;
 pub mod list;
 pub mod listing;
-pub mod markup;
 pub mod menu;
 pub mod note;
 pub mod onward;

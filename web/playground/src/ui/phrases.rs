@@ -1,6 +1,6 @@
 //! Lets a headline wrap only between its Chinese phrases, and never at the hyphen of a name such as `worker-1`.
 
-use crate::ui::list::each;
+use super::list::each;
 use fencelab_lesson::phrases;
 use yew::prelude::*;
 

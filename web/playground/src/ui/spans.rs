@@ -1,6 +1,6 @@
 //! Inline code in the texts of a question or a challenge.
 
-use crate::ui::list::each;
+use super::list::each;
 use fencelab_lesson::code_spans;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Stars: whether a level or a challenge was solved without a wrong answer or a hint. They don't count for scores.
 
-use crate::ui::storage;
+use super::storage;
 use fencelab::{say, wording::Lang};
 use fencelab_lesson::level::progress_key;
 use yew::prelude::*;

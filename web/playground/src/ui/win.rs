@@ -1,6 +1,6 @@
 //! The panel that ends a level or a challenge. Water rises in a step for each worker, and the last step carries the star.
 
-use crate::ui::{list::each, listing::marker, stars::Stars};
+use super::{list::each, listing::marker, stars::Stars};
 use fencelab::{say, wording::Lang};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The texts of the interface. `fencelab::wording` describes events, verdicts and their reasons.
 
-use fencelab::{edit::drag::HandleKind, ids::Cast, say, sim::Place, time::Ms, wording::Lang};
+use fencelab::{say, time::Ms, wording::Lang};
 
 /// All interface texts in one language. Each field is named after its purpose.
 #[expect(missing_docs, reason = "the two texts of each field say what it is")]
@@ -35,11 +35,9 @@ pub struct Words {
     pub undo: &'static str,
     pub redo: &'static str,
     pub reset: &'static str,
-    pub playhead: &'static str,
     pub earlier: &'static str,
     pub later: &'static str,
     pub to_the_end: &'static str,
-    pub at_the_end: &'static str,
     pub changes_at: &'static str,
     pub comma: &'static str,
     pub no_flip: &'static str,
@@ -97,7 +95,7 @@ pub struct Words {
     pub see_sql: &'static str,
     pub case_is_edited: &'static str,
     pub below_picture: &'static str,
-    /// In the order of `crate::lab::Panel`.
+    /// In the order of `crate::islands::lab::Panel`.
     pub panels: [&'static str; 3],
     /// The verdicts, this moment, the settings and the keys.
     pub more_titles: [&'static str; 4],
@@ -146,11 +144,9 @@ const ZH: Words = Words {
     undo: "撤销",
     redo: "重做",
     reset: "重置",
-    playhead: "时刻游标",
     earlier: "上一个事件",
     later: "下一个事件",
     to_the_end: "看结局",
-    at_the_end: "结束时",
     changes_at: "临界点：",
     comma: "、",
     no_flip: "拖到哪里，结果都一样。",
@@ -266,11 +262,9 @@ const EN: Words = Words {
     undo: "Undo",
     redo: "Redo",
     reset: "Reset",
-    playhead: "Playhead",
     earlier: "Previous event",
     later: "Next event",
     to_the_end: "To the end",
-    at_the_end: "the end",
     changes_at: "Outcome changes at ",
     comma: ", ",
     no_flip: "Wherever you drag this, the outcome stays the same.",
@@ -358,33 +352,6 @@ const EN: Words = Words {
     ],
 };
 
-/// What a screen reader calls a picture.
-#[must_use]
-pub fn diagram_name(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "时空图",
-        Lang::En => "Space-time diagram",
-    }
-}
-
-/// Must be short: it is shown in the diagram, even on a phone, and in lists.
-#[must_use]
-pub fn only_a_part(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "内容太多，只显示一部分",
-        Lang::En => "Too much to show: this is only a part",
-    }
-}
-
-/// The separator between a name and a statement about it.
-#[must_use]
-pub fn colon(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "：",
-        Lang::En => ": ",
-    }
-}
-
 /// `Line 5`, for a line from 0.
 #[must_use]
 pub fn at_line(line: u32, lang: Lang) -> String {
@@ -419,47 +386,4 @@ pub fn store_checks(name: &str, lang: Lang) -> String {
 #[must_use]
 pub fn outcome_from(value: Ms, outcome: &str, lang: Lang) -> String {
     say!(lang, zh: "{value}（{outcome}）", en: "{value} ({outcome})")
-}
-
-/// The name of a number with a drag handle.
-#[must_use]
-pub fn handle_name(kind: HandleKind, place: Place, line: u32, cast: &Cast, lang: Lang) -> String {
-    let line = line + 1;
-    let who = match place {
-        Place::Client(client) => cast.client(client),
-        Place::Store(store) => cast.store(store),
-        Place::Lock(lock) => cast.lock(lock),
-    };
-    match (kind, lang) {
-        (HandleKind::PauseEnd, Lang::Zh) if matches!(place, Place::Lock(_)) => {
-            format!("第{line}行{who}的节点停机时长")
-        }
-        (HandleKind::PauseEnd, Lang::En) if matches!(place, Place::Lock(_)) => {
-            format!("How long {who}'s node is down (line {line})")
-        }
-        (HandleKind::PauseEnd, Lang::Zh) => format!("{who}的暂停时长"),
-        (HandleKind::PauseEnd, Lang::En) => format!("Length of {who}'s pause"),
-        (HandleKind::JobEnd, Lang::Zh) => format!("{who}的任务时长"),
-        (HandleKind::JobEnd, Lang::En) => format!("Length of {who}'s job"),
-        (HandleKind::LeaseEnd, Lang::Zh) => "租约（过期时间）".to_owned(),
-        (HandleKind::LeaseEnd, Lang::En) => "Length of a lease".to_owned(),
-        (HandleKind::Start, Lang::Zh) => format!("第{line}行{who}的开始时刻"),
-        (HandleKind::Start, Lang::En) => format!("When {who} starts (line {line})"),
-        (HandleKind::Gap, Lang::Zh) => format!("{who}从得到响应到写入的间隔"),
-        (HandleKind::Gap, Lang::En) => format!("Time between {who}'s answer and its write"),
-        (HandleKind::Delay, Lang::Zh) => format!("第{line}行的请求在路上的时长"),
-        (HandleKind::Delay, Lang::En) => format!("How long the request travels (line {line})"),
-        (HandleKind::Copy, Lang::Zh) => format!("第{line}行的副本晚到的时长"),
-        (HandleKind::Copy, Lang::En) => format!("How much later the copy arrives (line {line})"),
-        (HandleKind::ReplyDelay, Lang::Zh) => format!("第{line}行的响应在路上的时长"),
-        (HandleKind::ReplyDelay, Lang::En) => format!("How long the answer travels (line {line})"),
-        (HandleKind::LockDelay, Lang::Zh) => format!("到期后{who}暂不授予的时长"),
-        (HandleKind::LockDelay, Lang::En) => {
-            format!("How long nobody gets {who} after a lease expires")
-        }
-        (HandleKind::StoreGap, Lang::Zh) => format!("{who}从检查到写入的间隔"),
-        (HandleKind::StoreGap, Lang::En) => format!("Time between {who}'s check and its write"),
-        (HandleKind::Forward, Lang::Zh) => format!("转发到{who}的时长"),
-        (HandleKind::Forward, Lang::En) => format!("How long it takes to reach {who}"),
-    }
 }

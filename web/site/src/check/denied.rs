@@ -6,8 +6,8 @@ use crate::{
     content::{book::Book, lesson::Lesson},
 };
 use fencelab::{Run, timeline::parse, wording::Lang};
+use fencelab_diagram::controls::{Setup, sweep};
 use fencelab_lesson::{Task, denied_writes, words};
-use fencelab_playground::{Setup, sweep};
 
 /// Sweeps every figure of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -84,7 +84,7 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab_playground::Fix;
+    use fencelab_diagram::controls::Fix;
 
     /// B gets the lock as written, but not once the pause is shorter.
     const WATCHDOG: &str = "lock L  lease 30s\nstore S  accepts any\n0s A acquire\n\

@@ -4,8 +4,8 @@ use crate::{
     check::report::Report,
     content::{book::Book, spot},
 };
+use fencelab_diagram::controls::{NOTHING, slider_matters};
 use fencelab_lesson::words;
-use fencelab_playground::{NOTHING, slider_matters};
 
 /// The statement and the store have to be in the timeline, and the slider has to change the outcome.
 pub fn check(book: &Book, report: &mut Report) {

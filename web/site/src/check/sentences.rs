@@ -10,8 +10,8 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{Headline, Run, timeline::parse};
+use fencelab_diagram::controls::{Setup, has_changed_control, sweep};
 use fencelab_lesson::{holds, words};
-use fencelab_playground::{Setup, has_changed_control, sweep};
 use std::collections::BTreeMap;
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.

@@ -5,8 +5,8 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{Words, words};
-use fencelab_playground::Setup;
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,

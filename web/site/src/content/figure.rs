@@ -2,8 +2,8 @@
 
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
+use fencelab_diagram::controls::{FigureOptions, Setup, missing_name, planned};
 use fencelab_lesson::{Words, has_name, words};
-use fencelab_playground::{FigureOptions, Setup, missing_name, planned};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

@@ -16,8 +16,8 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{Item, Quiz, Task, Words, interview::Interview, words};
-use fencelab_playground::Setup;
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
 use std::{

@@ -10,7 +10,7 @@ use crate::{
     render::{connections, island, steps},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_playground::Setup;
+use fencelab_diagram::controls::Setup;
 use maud::{Markup, html};
 
 /// The figure or question of a lesson that has this name. `path` is that of the lesson, below the root of the language.

@@ -6,11 +6,11 @@ use crate::{
     render::{connections, figure_data::figure_data},
 };
 use fencelab::wording::Lang;
+use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{
     Item, Kind,
     feedback::{BeliefView, FigureView, Section},
 };
-use fencelab_playground::Setup;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

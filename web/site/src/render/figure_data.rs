@@ -1,7 +1,7 @@
 //! The data of a timeline's figure, for a page or for what follows an answer.
 
 use fencelab::wording::Lang;
-use fencelab_playground::{HandleId, Setup};
+use fencelab_diagram::{controls::Setup, story::HandleId};
 use serde_json::{Value, json};
 
 /// A figure's data, as the page's script reads it.

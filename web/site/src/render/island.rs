@@ -20,14 +20,14 @@ use fencelab::{
     timeline::parse,
     wording::{self, Lang},
 };
+use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::{
     ChooseKind, Item, Quiz, Task, Words, interview::Interview, memory::TopicView,
 };
 use fencelab_playground::{
-    CaseStep, CheckSqlData, ConnectionsData, FigureAxis, FigureProps, InterviewData, LabProps,
-    LevelData, Onward, QuizData, QuizPurpose, ReviewData, Setup, cases::Case, figure_axis,
-    still_challenge, still_check_sql, still_connections, still_figure, still_interview, still_lab,
-    still_level, still_quiz,
+    CaseStep, CheckSqlData, ConnectionsData, FigureProps, InterviewData, LabProps, LevelData,
+    Onward, QuizData, QuizPurpose, ReviewData, cases::Case, still_challenge, still_check_sql,
+    still_connections, still_figure, still_interview, still_lab, still_level, still_quiz,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -205,7 +205,7 @@ pub fn prediction(
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let setup = lesson.setup(figure_name(lesson, item), &item.timeline, lang)?;
-    let (src, axis) = (prediction_file(&item.id), figure_axis(&item.timeline, setup));
+    let (src, axis) = (prediction_file(&item.id), FigureAxis::of_text(&item.timeline, setup));
     Ok(html! {
         div.predict data-case[!steps.is_empty()] {
             (asked(QuizData { axis, ..first_picture(&lesson.id, [item], lang) }, src))
@@ -222,7 +222,10 @@ pub fn question(lesson: &Lesson, item: &Item, book: &Book, lang: Lang) -> Result
     let (data, axis) = match item.task {
         Task::Choose(ChooseKind::Predict, _) => {
             let setup = lesson.embedded_setup(figure_name(lesson, item), &item.timeline, lang)?;
-            (prediction_data(lesson, item, &setup, book, lang)?, figure_axis(&item.timeline, setup))
+            (
+                prediction_data(lesson, item, &setup, book, lang)?,
+                FigureAxis::of_text(&item.timeline, setup),
+            )
         }
         _ => (quiz_data(&lesson.id, &alone(item), book, lang)?, FigureAxis::default()),
     };
@@ -418,7 +421,7 @@ fn prediction_data(
 ) -> Result<Value, Problem> {
     let mut data = quiz_data(&lesson.id, &alone(item), book, lang)?;
     data["figure"] = figure_data(setup, &lesson.id, &item.id, &item.timeline, lang);
-    data["axis"] = json!(figure_axis(&item.timeline, setup.clone()));
+    data["axis"] = json!(FigureAxis::of_text(&item.timeline, setup.clone()));
     Ok(data)
 }
 

@@ -5,8 +5,8 @@ use crate::content::{
     prose::{Placed, plain},
 };
 use fencelab::{ids::ClientId, timeline::parse, wording::Lang};
+use fencelab_diagram::paint::colour_in;
 use fencelab_lesson::rename;
-use fencelab_playground::diagram::colour_in;
 use maud::{Markup, html};
 use pulldown_cmark::{Event, Tag};
 use std::collections::BTreeMap;

@@ -1,0 +1,29 @@
+//! The line that tells a reader what to do with a figure.
+
+use super::Figure;
+use crate::words::{self, words};
+use fencelab::{printable::visible, say, timeline::Drag, wording::Lang};
+
+impl Figure {
+    /// What to do, and what to find out. A lesson or an attribute that says either has said enough.
+    #[must_use]
+    pub fn task(&self, lang: Lang) -> String {
+        let setup = &self.setup;
+        let said = self.story.parsed.figure();
+        // The question is about the time with `drag`, so it makes no sense without that slider.
+        let lacks_slider = matches!(said.drag, Some(Drag::Time(_))) && self.handle().is_none();
+        let asked = said.ask.as_deref().filter(|_| !lacks_slider).map(visible);
+        let (to_do, question) = match self.handle() {
+            _ if !setup.say.is_empty() || !setup.ask.is_empty() => (setup.say.clone(), &*setup.ask),
+            Some(handle) => {
+                let to_do = words::to_drag(handle, self.story.timeline(), lang);
+                (to_do, asked.as_deref().unwrap_or_else(|| self.prompt(handle, lang)))
+            }
+            None => (words(lang).watch.to_owned(), asked.as_deref().unwrap_or_default()),
+        };
+        let whose = if self.is_retold() { words(lang).retold } else { "" };
+        say!(lang, zh: "{whose}{to_do}{question}", en: "{whose} {to_do} {question}")
+            .trim()
+            .to_owned()
+    }
+}

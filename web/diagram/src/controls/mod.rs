@@ -1,0 +1,25 @@
+//! What a reader can drag or switch. [`pick_slider`] picks the slider for each kind of host, and [`Figure`] is the state of
+//! a figure's controls.
+
+mod backup;
+mod band;
+mod element;
+mod figure;
+mod gesture;
+mod options;
+mod pick;
+mod setup;
+mod slider;
+mod sweep;
+mod switch;
+
+pub use band::Band;
+pub use element::{Mistake, element_setup, element_warnings};
+pub use figure::{Act, Figure, steps};
+pub use gesture::Gesture;
+pub use options::{FigureOptions, missing_name};
+pub use pick::{Host, pick_slider};
+pub use setup::{Fix, NOTHING, Setup, planned};
+pub use slider::{Slider, Still};
+pub use sweep::{has_changed_control, slider_matters, sweep};
+pub use switch::{Setting, Switch};

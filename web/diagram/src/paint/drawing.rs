@@ -1,0 +1,32 @@
+//! Draws the diagram of a timeline, without the editor around it.
+
+use super::{Canvas, shape::Shape};
+use crate::{
+    controls::{Host, Slider, pick_slider},
+    layout::{Layout, View},
+    story::{Reveal, Story},
+};
+use fencelab::{program::Document, time::Ms, wording::Lang};
+
+/// The diagram of a valid timeline alone, `width` pixels wide. A slider shows the outcome for each value
+/// of one of its numbers.
+pub fn drawing(text: &str, lang: Lang, width: u32, has_slider: bool) -> Shape {
+    let story = &Story::of_document(&Document::parse(text));
+    let view = View { all: true, ..View::whole(f64::from(width)) };
+    let slider = if has_slider { pick_slider(story, Host::Drawing) } else { Slider::default() };
+    let layout = match slider.handle() {
+        Some(_) => Layout::new(&story.parsed, &story.run, view, story.axis_end()),
+        None => Layout::new(&story.parsed, &story.run, view, still_end(story)).without_track(),
+    };
+    let mut canvas = Canvas::new(story, &slider, &layout, lang, Reveal::All);
+    canvas.track_end = slider.limits.map_or(layout.end, |(_, last)| last.min(layout.end));
+    super::view(&canvas)
+}
+
+/// The end of an axis on which nothing is dragged, with room for what the last event leaves behind.
+fn still_end(story: &Story) -> Ms {
+    match story.story_end() {
+        Ms::ZERO => story.axis_end(),
+        end => end.plus(Ms(end.0 / 4)),
+    }
+}

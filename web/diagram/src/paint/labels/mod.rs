@@ -1,0 +1,7 @@
+//! What the labels of marks say, and where they fit.
+
+pub mod attempt;
+mod cuts;
+pub mod label;
+pub mod line_results;
+pub mod words;

@@ -1,0 +1,150 @@
+//! Tests of controls that change little or nothing, and are shown because an author or a release has chosen them.
+
+use crate::{
+    controls::{Act, Figure, Gesture, Setting, Setup, element_setup, element_warnings},
+    paint::drawing,
+    story::one_run_comment,
+    svg::{Poster, markup},
+};
+use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms, wording::Lang};
+use std::rc::Rc;
+
+const SLIDER: &str = include_str!("../../../../tests/cases/released/slider.tl");
+const NAMED_SLIDER: &str = include_str!("../../../../tests/cases/released/named-slider.tl");
+const BUTTONS: &str = include_str!("../../../../tests/cases/released/buttons.tl");
+
+const IDLE_PAUSE: &str = "store S\n0s A write \"a\"\n1s A pause 5s drag";
+const LATE: &str = "lock L\nstore S\n0s A acquire\n1s A pause 18s\n2s A write \"a\"\n11s B acquire\n13s B write \"b\"";
+
+fn setup(text: &str, attributes: &[(&str, &str)]) -> Setup {
+    let attribute = |wanted: &str| {
+        let found = attributes.iter().find(|(name, _)| *name == wanted);
+        found.map(|(_, value)| (*value).to_owned())
+    };
+    element_setup(text, &attribute, Lang::En).expect("it has no mistake")
+}
+
+fn element(text: &str, attributes: &[(&str, &str)]) -> Rc<Figure> {
+    Rc::new(Figure::new(text, Rc::new(setup(text, attributes))))
+}
+
+fn poster(text: &str, attributes: &[(&str, &str)]) -> Poster {
+    Poster::new(text, setup(text, attributes), Lang::En, 360)
+}
+
+fn rules(figure: &Figure) -> &[Policy] {
+    &figure.switch.as_ref().expect("it has buttons").policies
+}
+
+#[test]
+fn a_published_slider_stays_unless_its_author_removes_it() {
+    for text in [SLIDER, NAMED_SLIDER] {
+        assert_eq!(element(text, &[]).handle().map(|handle| handle.kind), Some(HandleKind::JobEnd));
+        assert!(markup(&drawing(text, Lang::En, 360, true)).contains("fl-position"));
+        assert!(poster(text, &[]).svg.contains("fl-position"));
+        assert_eq!(element(text, &[("handle", "")]).handle(), None);
+    }
+
+    let without = format!("{SLIDER}\ndrag nothing");
+    assert_eq!(element(&without, &[]).handle(), None);
+    assert!(!markup(&drawing(&without, Lang::En, 360, true)).contains("fl-position"));
+}
+
+#[test]
+fn a_marked_time_gets_its_slider_and_a_warning() {
+    let with_goal = "store S = 1\n0s A write +1\n1s A pause 5s drag\nalways S >= 0";
+    for text in [NAMED_SLIDER, IDLE_PAUSE, with_goal] {
+        assert!(element(text, &[]).handle().is_some(), "{text}");
+        assert!(Figure::new(text, Rc::default()).handle().is_some(), "{text}");
+        assert_eq!(element_warnings(text, Lang::En).len(), 1, "{text}");
+    }
+}
+
+#[test]
+fn a_named_slider_that_changes_nothing_asks_no_question() {
+    let task = poster(SLIDER, &[("handle", "B work")]).task;
+    assert!(task.ends_with("The outcome stays the same."), "{task}");
+}
+
+#[test]
+fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
+    for text in [SLIDER, IDLE_PAUSE] {
+        let idle = poster(text, &[]);
+        assert!(idle.task.ends_with("The outcome stays the same."), "{}", idle.task);
+        assert!(idle.svg.contains("stays the same"));
+        assert!(markup(&drawing(text, Lang::Zh, 360, true)).contains("结果不变"));
+    }
+
+    let two_harms =
+        format!("{}\n14s B write +1 row n\n15s B retry", LATE.replace("18s", "18s drag"));
+    let stuck = "lock L lease forever\n0s A acquire\n5s A crash 1h\n20s B acquire";
+    for (text, ending) in [(&*two_harms, "no better and no worse."), (stuck, "outcome change?")] {
+        let changing = poster(text, &[]);
+        assert!(changing.task.ends_with(ending), "{}", changing.task);
+        assert!(!changing.svg.contains("stays the same"));
+    }
+}
+
+#[test]
+fn a_hidden_outcome_is_not_said_to_stay_the_same() {
+    let setup = Rc::new(Setup { hides_outcome: true, ..Setup::default() });
+    assert!(!Figure::new(IDLE_PAUSE, setup).task(Lang::En).contains("same"));
+}
+
+#[test]
+fn published_buttons_stay_unless_their_author_removes_them() {
+    assert_eq!(rules(&Figure::new(BUTTONS, Rc::default())), [Policy::Any, Policy::GreaterOrEqual]);
+    assert_eq!(element(BUTTONS, &[("accepts", "")]).switch, None);
+
+    let example = Setup { is_example: true, ..Setup::default() };
+    assert_eq!(Figure::new(BUTTONS, Rc::new(example)).switch, None);
+}
+
+#[test]
+fn named_buttons_always_appear() {
+    let one_run = format!("{}\n{LATE}", one_run_comment(Lang::En));
+    for (text, accepts) in [(LATE, "token > seen"), (&one_run, "any, token > seen")] {
+        assert_eq!(rules(&element(text, &[("accepts", accepts)])), [Policy::Any, Policy::Greater]);
+    }
+
+    let unused_store = "lock L\nstore S\nA acquire";
+    assert_eq!(rules(&element(unused_store, &[("store", "S")])).len(), 2);
+}
+
+#[test]
+fn named_buttons_stand_beside_a_solution_and_lead_back_from_it() {
+    let fixed = LATE.replace("A write", "A check then write");
+    let attributes = [
+        ("handle", "A pause"),
+        ("accepts", "any, token > seen"),
+        ("fix", "check first"),
+        ("fixed", &fixed),
+    ];
+    let labels = poster(LATE, &attributes).rules;
+    assert!(labels[0].starts_with("as it was"));
+    assert_eq!(labels[1..], ["reject older tokens", "check first"]);
+
+    let solved = element(LATE, &attributes).reduce(Act::Switch(Setting::Fixed(true)));
+    assert_eq!(solved.text(), fixed);
+
+    let fence = Setting::Checks(Policy::Greater);
+    let fenced = solved.reduce(Act::Grip(Gesture::Set(Ms(15_000)))).reduce(Act::Switch(fence));
+    assert_eq!(fenced.setting(), Some(fence));
+    assert_eq!(fenced.story.run.outcome.as_text(), "late-refused");
+    assert!(fenced.text().contains("pause 15s"), "{}", fenced.text());
+}
+
+#[test]
+fn a_solution_has_the_slider_that_its_text_marks() {
+    let text = LATE.replace("18s", "18s drag");
+    let fixed = text.replace("A write", "A check then write");
+    let figure = element(&text, &[("fix", "check first"), ("fixed", &fixed)]);
+    assert!(figure.reduce(Act::Switch(Setting::Fixed(true))).handle().is_some());
+}
+
+#[test]
+fn a_solution_does_not_take_the_number_of_another_slider() {
+    let fixed = LATE.replace("lock L", "lock L  lease 30s drag");
+    let figure = element(LATE, &[("fix", "a longer lease"), ("fixed", &fixed)]);
+    assert_eq!(figure.reduce(Act::Switch(Setting::Fixed(true))).text(), fixed);
+}

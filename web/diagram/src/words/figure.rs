@@ -1,0 +1,199 @@
+//! The texts of a figure.
+
+use super::faults::{lock_fault, store_fault};
+use fencelab::{
+    edit::drag::{Handle, HandleKind},
+    say,
+    sim::Place,
+    store::Policy,
+    time::Ms,
+    timeline::ast::{Action as Do, Ask, AskKind, ClientFault, LockFault, Statement, Timeline},
+    wording::{self, Lang},
+};
+
+/// Texts that are the same in each figure.
+#[expect(missing_docs, reason = "each field is explained by its English text below")]
+pub struct Words {
+    pub play: &'static str,
+    pub pause: &'static str,
+    pub step: &'static str,
+    pub stop: &'static str,
+    pub reset: &'static str,
+    pub edit: &'static str,
+    pub retold: &'static str,
+    pub lab: &'static str,
+    pub explore: &'static str,
+    pub own: &'static str,
+    pub more: &'static str,
+    pub older: &'static str,
+    pub unfixed: &'static str,
+    pub when: &'static str,
+    pub same: &'static str,
+    pub no_better: &'static str,
+    pub watch: &'static str,
+}
+
+const ZH: Words = Words {
+    play: "播放",
+    pause: "暂停",
+    step: "单步",
+    stop: "停止",
+    reset: "重置",
+    edit: "编辑",
+    retold: "这是你改过的故事。",
+    lab: "在演练场中打开",
+    explore: "试着让它出错",
+    own: "你上次的版本",
+    more: "更多",
+    older: "拒绝过时令牌",
+    unfixed: "原来的做法",
+    when: "到哪里结果会变？",
+    same: "拖到哪里，结果都一样。",
+    no_better: "结果不会更好，也不会更坏。",
+    watch: "播放，看每一步。",
+};
+
+const EN: Words = Words {
+    play: "Play",
+    pause: "Pause",
+    step: "Step",
+    stop: "Stop",
+    reset: "Reset",
+    edit: "Edit",
+    retold: "You've edited this story.",
+    lab: "Open in the lab",
+    explore: "Try to break it",
+    own: "Your last version",
+    more: "More",
+    older: "reject older tokens",
+    unfixed: "as it was",
+    when: "When does the outcome change?",
+    same: "The outcome stays the same.",
+    no_better: "The story ends no better and no worse.",
+    watch: "Play it, and watch each step.",
+};
+
+/// The texts in a language.
+pub fn words(lang: Lang) -> &'static Words {
+    match lang {
+        Lang::Zh => &ZH,
+        Lang::En => &EN,
+    }
+}
+
+/// What to drag.
+pub fn to_drag(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
+    let cast = &timeline.cast;
+    let (who, action) = match (statement(handle, timeline), handle.place) {
+        (Some(Statement::Do(client, action)), _) => (cast.client(*client), Some(action)),
+        (_, Place::Client(client)) => (cast.client(client), None),
+        (_, Place::Store(store)) => (cast.store(store), None),
+        (_, Place::Lock(lock)) => (cast.lock(lock), None),
+    };
+    match (handle.kind, action) {
+        (HandleKind::PauseEnd, None) => {
+            let who = match statement(handle, timeline) {
+                Some(Statement::LockFault(_, LockFault::NodeCrash { node, .. }, _)) => {
+                    say!(lang, zh: "节点{node}", en: "node {node}")
+                }
+                _ => who.to_string(),
+            };
+            say!(lang, zh: "拖动{who}崩溃后重启的时刻。", en: "Drag the moment at which {who} is back after its crash.")
+        }
+        (HandleKind::PauseEnd, _) => {
+            say!(lang, zh: "拖动{who}暂停的右端。", en: "Drag the end of {who}'s pause.")
+        }
+        (HandleKind::JobEnd, _) => {
+            say!(lang, zh: "拖动{who}任务的右端。", en: "Drag the end of {who}'s job.")
+        }
+        (HandleKind::LeaseEnd, _) => {
+            say!(lang, zh: "拖动租约的右端。", en: "Drag the end of the lease.")
+        }
+        (HandleKind::Delay | HandleKind::Copy | HandleKind::ReplyDelay, _) => {
+            say!(lang, zh: "拖动{who}的消息到达的时刻。", en: "Drag the arrival of {who}'s message.")
+        }
+        (HandleKind::Start, Some(Do::Read { .. })) => {
+            say!(lang, zh: "左右拖动{who}的读取。", en: "Drag {who}'s read.")
+        }
+        (HandleKind::Start, Some(Do::Write(_) | Do::CheckThenWrite(_) | Do::RenewThenWrite(_))) => {
+            say!(lang, zh: "左右拖动{who}的写入。", en: "Drag {who}'s write.")
+        }
+        (HandleKind::Start, Some(Do::Ask(Ask { kind: AskKind::Acquire, .. }))) => {
+            say!(lang, zh: "左右拖动{who}加锁的时刻。", en: "Drag {who}'s lock request.")
+        }
+        (HandleKind::Start, Some(Do::Pause(_))) => {
+            say!(lang, zh: "左右拖动{who}的暂停。", en: "Drag {who}'s pause.")
+        }
+        (HandleKind::Start, None) => {
+            to_drag_fault(statement(handle, timeline), &who.to_string(), lang)
+        }
+        _ => say!(lang, zh: "拖动滑块。", en: "Drag the slider."),
+    }
+}
+
+/// A fault is called as the picture calls it.
+fn to_drag_fault(statement: Option<&Statement>, who: &str, lang: Lang) -> String {
+    let word = match statement {
+        Some(Statement::LockFault(_, fault, _)) => lock_fault(*fault, lang),
+        Some(Statement::StoreFault(_, fault)) => store_fault(*fault, lang),
+        Some(Statement::ClientFault(_, fault)) => {
+            return match fault {
+                ClientFault::Crash { .. } => {
+                    say!(lang, zh: "左右拖动{who}崩溃的时刻。", en: "Drag the moment at which {who} crashes.")
+                }
+                ClientFault::Partition { .. } => {
+                    say!(lang, zh: "左右拖动{who}断网的时刻。", en: "Drag the moment at which {who} is cut off.")
+                }
+                ClientFault::Heal => {
+                    say!(lang, zh: "左右拖动{who}连上的时刻。", en: "Drag the moment at which {who} reconnects.")
+                }
+                ClientFault::Clock { .. } => {
+                    say!(lang, zh: "左右拖动{who}时钟跳变的时刻。", en: "Drag the moment at which {who}'s clock jumps.")
+                }
+            };
+        }
+        _ => return say!(lang, zh: "拖动滑块。", en: "Drag the slider."),
+    };
+    say!(lang, zh: "左右拖动“{word}”的时刻。", en: "Drag the moment of “{word}”.")
+}
+
+fn statement<'a>(handle: &Handle, timeline: &'a Timeline) -> Option<&'a Statement> {
+    timeline.lines.iter().find(|line| line.number == handle.line).map(|line| &line.statement)
+}
+
+/// The number of the handle, as people say it.
+pub fn value(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
+    let time = time(handle.value, lang);
+    let is_fault = !matches!(statement(handle, timeline), Some(Statement::Do(..)));
+    match handle.kind {
+        HandleKind::PauseEnd if is_fault => say!(lang, zh: "宕机{time}", en: "down for {time}"),
+        HandleKind::PauseEnd => say!(lang, zh: "暂停{time}", en: "pause of {time}"),
+        HandleKind::JobEnd => say!(lang, zh: "任务{time}", en: "job of {time}"),
+        HandleKind::LeaseEnd => say!(lang, zh: "租约{time}", en: "lease of {time}"),
+        HandleKind::Start => say!(lang, zh: "在{time}", en: "at {time}"),
+        _ => say!(lang, zh: "{time}后", en: "after {time}"),
+    }
+}
+
+/// `14 s` in English, with a space that never breaks.
+pub fn time(time: Ms, lang: Lang) -> String {
+    let text = time.to_string();
+    let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+    match lang {
+        Lang::Zh => text,
+        Lang::En => [number, "\u{a0}", &text[number.len()..]].concat(),
+    }
+}
+
+/// What a policy does, for a switch.
+pub fn policy(policy: Policy, lang: Lang) -> &'static str {
+    match policy {
+        Policy::Greater | Policy::GreaterOrEqual => words(lang).older,
+        _ => wording::policy(policy, lang),
+    }
+}
+
+/// What a list of policies is about.
+pub fn checks(store: &str, lang: Lang) -> String {
+    say!(lang, zh: "{store}检查什么", en: "What {store} checks")
+}

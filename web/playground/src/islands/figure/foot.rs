@@ -1,0 +1,115 @@
+//! The row of buttons below a figure.
+
+use super::{props::FigureProps, step_list::step_list};
+use crate::ui::{
+    hooks::wants_less_motion,
+    share::{set, tell},
+    storage,
+};
+use fencelab_diagram::{
+    controls::{Act, Figure},
+    story::is_one_run,
+    words::words,
+};
+use js_sys::{Array, Object};
+use yew::prelude::*;
+
+pub(super) fn view(
+    props: &FigureProps,
+    figure: &Figure,
+    act: &Callback<Act>,
+    root: &NodeRef,
+) -> Html {
+    let (words, still) = (words(props.lang), props.still);
+    let is_playing = figure.is_playing();
+    let (back, on_back) =
+        if figure.playing.is_some() { (words.stop, Act::Stop) } else { (words.reset, Act::Reset) };
+    let on_play = act.reform(move |_: MouseEvent| match is_playing {
+        true => Act::Pause,
+        false => Act::Play(wants_less_motion()),
+    });
+    let (play, class) =
+        if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
+    let is_unchanged = on_back == Act::Reset && !figure.is_changed();
+    let is_case = !props.setup.steps.is_empty();
+    let arrows = is_case.then(|| step_list(props, figure, act).arrows());
+    let step = button(words.step, "", still, act.reform(|_| Act::Step(wants_less_motion())));
+    let [own, leave] =
+        if props.setup.is_standalone { Default::default() } else { exits(props, figure, root) };
+    let edit = (!props.setup.is_standalone).then(|| edit_button(props, figure, root));
+    let [before_reset, after_own] = if props.setup.is_folded {
+        let fold = html! {
+            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }</div></details>
+        };
+        [Html::default(), fold]
+    } else {
+        [step, leave]
+    };
+    html! {
+        <>
+            { button(play, class, still, on_play) }
+            { arrows }
+            { before_reset }
+            { edit }
+            { button(back, "fl-back", is_unchanged, act.reform(move |_| on_back)) }
+            { own }
+            { after_own }
+        </>
+    }
+}
+
+/// Asks the page for the editor, with the figure as it is now. `web/styles/figure-editor.css` says which pages hide it.
+fn edit_button(props: &FigureProps, figure: &Figure, root: &NodeRef) -> Html {
+    let root = root.clone();
+    let story = figure.story.clone();
+    let slider = figure.slider.handle();
+    let is_retold = figure.is_retold();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let state = Object::new();
+        set(&state, "text", story.parsed.text().into());
+        set(&state, "isRetold", is_retold.into());
+        if let Some(slider) = slider {
+            set(
+                &state,
+                "slider",
+                Array::of2(&slider.kind.as_text().into(), &slider.line.into()).into(),
+            );
+        }
+        tell(&root, "fencelab-edit", &state);
+    });
+    button(words(props.lang).edit, "fl-edit", props.still, onclick)
+}
+
+/// The button to the reader's last version, and those to the explorer and the lab.
+fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
+    let (words, still) = (words(props.lang), props.still);
+    // The page opens it: with this text or, without one, with the reader's last version.
+    let open = |text: Option<String>| {
+        let root = root.clone();
+        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
+    };
+    let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
+    let on_explore = {
+        let (root, text) = (root.clone(), figure.text().to_owned());
+        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
+    };
+    let has_own = !still && storage::load(&key).is_some_and(|own| own != figure.text());
+    let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
+    let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
+    let leave = html! {
+        <>
+            { button(words.explore, explore_class, still, on_explore) }
+            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
+        </>
+    };
+    [own, leave]
+}
+
+fn button(
+    label: &'static str,
+    class: &'static str,
+    disabled: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" {class} {disabled} {onclick}>{ label }</button> }
+}

@@ -1,0 +1,239 @@
+//! The interview: answer a question against the clock, tick off your points, and get a follow-up. The reader marks the
+//! answer, so it has no score.
+
+mod state;
+mod words;
+
+use crate::ui::{
+    cards,
+    list::each,
+    note::unsaved_warning,
+    props::{IslandProps, language_tag},
+    share::tell,
+    spans::with_code,
+    storage,
+    translatable::translatable,
+};
+use fencelab::wording::Lang;
+use fencelab_lesson::interview::{Interview, Point, missed_point};
+use gloo_timers::callback::Interval;
+use serde::Deserialize;
+use state::{Act, SECONDS, Stage, State};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// An interview question, and where it's shown.
+#[derive(Deserialize)]
+pub struct InterviewData {
+    /// The language.
+    #[serde(deserialize_with = "language_tag")]
+    pub lang: Lang,
+    /// The id of the lesson.
+    pub lesson: String,
+    /// The question.
+    pub interview: Interview<String>,
+    /// Whether to render static HTML, with the answer and the follow-ups folded away.
+    #[serde(skip)]
+    pub still: bool,
+}
+
+impl InterviewData {
+    /// With a third part, the lab doesn't take it for an edited timeline (opener/drafts.rs).
+    fn key(&self) -> String {
+        format!("fencelab:1:{}:interview:answer", self.lesson)
+    }
+
+    fn load(&self) -> Option<State> {
+        let is_in_review = |point: &Point<String>| {
+            let mistake = cards::memory().card(&point.misconception).and_then(|card| card.mistake);
+            mistake == Some(missed_point(&self.lesson, &point.id))
+        };
+        State::from_text(&storage::load(&self.key())?, &self.interview.points, is_in_review)
+    }
+}
+
+/// The properties of the interview.
+pub type InterviewProps = IslandProps<InterviewData>;
+
+/// What each screen needs.
+struct InterviewView<'a> {
+    state: &'a State,
+    data: &'a InterviewData,
+    lang: Lang,
+    act: Callback<Act>,
+}
+
+impl InterviewView<'_> {
+    fn button(&self, class: &'static str, label: String, stage: Stage) -> Html {
+        html! {
+            <button type="button" {class} name={stage.as_text()} disabled={self.data.still}
+                onclick={self.act.reform(move |_| Act::Go(stage))}>{ label }</button>
+        }
+    }
+}
+
+/// The interview.
+#[component]
+pub fn InterviewIsland(props: &InterviewProps) -> Html {
+    let data = &*props.data;
+    let state = use_reducer(|| {
+        let stored = if data.still { None } else { data.load() };
+        stored.unwrap_or_default()
+    });
+    let root = use_node_ref();
+    let is_saved = use_state_eq(|| true);
+    let seconds_left = use_countdown(state.stage == Stage::Answer);
+    let act = {
+        let (state, data) = (state.clone(), props.data.clone());
+        let (root, is_saved) = (root.clone(), is_saved.clone());
+        Callback::from(move |act: Act| {
+            let next = Rc::new((*state).clone()).reduce(act.clone());
+            is_saved.set(save(&next, &act, &data));
+            if matches!(act, Act::Go(_)) {
+                tell(&root, "fencelab-interview-screen", &JsValue::NULL);
+            }
+            state.dispatch(act);
+        })
+    };
+    let parts = InterviewView { state: &state, data, lang: data.lang, act };
+    let screen = match state.stage {
+        Stage::Ask => ask(&parts),
+        Stage::Answer => answer(&parts, seconds_left),
+        Stage::Tick => tick(&parts),
+        Stage::FollowUp => follow_up(&parts),
+    };
+    translatable(html! {
+        <div class="fl fl-interview" ref={root} lang={data.lang.as_tag()} data-stage={state.stage.as_text()}>
+            <p class="fl-interview-question">{ with_code(&data.interview.question) }</p>
+            <div>{ screen }</div>
+            { unsaved_warning(*is_saved, data.lang) }
+        </div>
+    })
+}
+
+/// Saves the state after an act. Once the points are ticked, the missed ones go to the review. Returns whether that worked.
+fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
+    let mut is_saved = storage::save(&data.key(), &state.to_text(&data.interview.points));
+    if matches!(act, Act::Go(Stage::FollowUp)) {
+        for Point { id, misconception, .. } in state.missed(&data.interview.points) {
+            let mistake = missed_point(&data.lesson, id);
+            is_saved &= cards::memory().missed(misconception, Some(mistake));
+        }
+    }
+    is_saved
+}
+
+/// The seconds that are left. It starts over whenever it begins to run.
+#[hook]
+fn use_countdown(is_running: bool) -> u32 {
+    let left = use_state_eq(|| SECONDS);
+    let set_left = left.setter();
+    use_effect_with(is_running, move |is_running| {
+        let mut seconds = SECONDS;
+        set_left.set(seconds);
+        let timer = is_running.then(|| {
+            Interval::new(1_000, move || {
+                seconds = seconds.saturating_sub(1);
+                set_left.set(seconds);
+            })
+        });
+        move || drop(timer)
+    });
+    *left
+}
+
+fn ask(parts: &InterviewView) -> Html {
+    let InterviewView { data, lang, .. } = *parts;
+    let Interview { answer, points, .. } = &data.interview;
+    let folded = (cfg!(feature = "ssr") && data.still).then(|| {
+        html! {
+            <details class="fl-interview-still">
+                <summary>{ words::answer_and_follow_ups(lang) }</summary>
+                <p>{ with_code(answer) }</p>
+                { each(points.iter().map(card)) }
+            </details>
+        }
+    });
+    html! {
+        <>
+            <p>{ words::instructions(lang) }</p>
+            { parts.button("fl-main", words::start(lang), Stage::Answer) }
+            <div>{ folded }</div>
+        </>
+    }
+}
+
+/// When the time is up, the reader may still finish.
+fn answer(parts: &InterviewView, seconds_left: u32) -> Html {
+    let InterviewView { state, lang, .. } = *parts;
+    let oninput = parts.act.reform(|event: InputEvent| {
+        Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let time_up = if seconds_left == 0 { words::time_is_up(lang) } else { String::new() };
+    html! {
+        <>
+            <p><b role="timer">{ format!("0:{seconds_left:02}") }</b><span role="status">{ time_up }</span></p>
+            <label>
+                { words::say_or_type(lang) }
+                <textarea rows="5" value={state.typed.clone()} {oninput} />
+            </label>
+            { parts.button("fl-main", words::done(lang), Stage::Tick) }
+        </>
+    }
+}
+
+fn tick(parts: &InterviewView) -> Html {
+    let InterviewView { state, data, lang, .. } = *parts;
+    let points = data.interview.points.iter().map(|point| {
+        let id = point.id.clone();
+        let onchange = parts.act.reform(move |_| Act::Tick(id.clone()));
+        html! {
+            <label class="fl-choice">
+                <input type="checkbox" value={point.id.clone()} checked={state.ticked.contains(&point.id)} {onchange} />
+                <span>{ with_code(&point.text) }</span>
+            </label>
+        }
+    });
+    html! {
+        <>
+            <p class="fl-interview-typed">{ &state.typed }</p>
+            <fieldset class="fl-choices">
+                <legend>{ words::which_points(lang) }</legend>
+                { each(points) }
+            </fieldset>
+            { parts.button("fl-main", words::hear_follow_up(lang), Stage::FollowUp) }
+        </>
+    }
+}
+
+fn follow_up(parts: &InterviewView) -> Html {
+    let InterviewView { state, data, lang, .. } = *parts;
+    let Interview { answer, points, .. } = &data.interview;
+    let all = points.len();
+    let made = all - state.missed(points).len();
+    let summary = if made == all {
+        words::all_points_made(lang)
+    } else {
+        words::points_made(made, all, lang)
+    };
+    html! {
+        <>
+            <p><b>{ words::good_answer(lang) }</b>{ with_code(answer) }</p>
+            <p>{ summary }</p>
+            <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
+            { parts.button("", words::answer_again(lang), Stage::Answer) }
+        </>
+    }
+}
+
+/// A follow-up, with its answer covered.
+fn card(point: &Point<String>) -> Html {
+    html! {
+        <details data-point={point.id.clone()}>
+            <summary>{ with_code(&point.follow_up) }</summary>
+            <p>{ with_code(&point.follow_up_answer) }</p>
+        </details>
+    }
+}

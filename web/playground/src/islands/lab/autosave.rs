@@ -1,0 +1,210 @@
+//! Saves the lab's text whenever it changes, and finds it again.
+
+use super::{LabProps, action::Action, model::Model};
+use crate::{
+    opener::{DraftWriter, LabPage, TabText, TextSource, store_waiting, use_draft_writer},
+    ui::{
+        hooks::use_window_event,
+        storage::{self, Area, replaced_key},
+    },
+};
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
+use wasm_bindgen::JsCast;
+use web_sys::StorageEvent;
+use yew::prelude::*;
+
+/// Where a reload finds the text. An edited text is also a draft, since its home has room for only one.
+#[derive(Clone, Copy, PartialEq)]
+enum Home {
+    /// Static HTML.
+    Nowhere,
+    /// The text came with a link. The page's script keeps the address up to date.
+    Address,
+    /// The lab's own page has a text for each browser tab.
+    Tab,
+    /// A lesson's figure has one version of the reader's, which all tabs share.
+    Lesson,
+    /// "Edit" replaces that version with one that starts from the figure.
+    Figure,
+}
+
+impl Home {
+    fn of(props: &LabProps) -> Self {
+        if props.still {
+            Self::Nowhere
+        } else if props.figure.is_some() {
+            Self::Figure
+        } else if props.opened.is_some() {
+            Self::Address
+        } else if props.cases.is_some() {
+            Self::Tab
+        } else {
+            Self::Lesson
+        }
+    }
+}
+
+fn key_of(props: &LabProps) -> String {
+    format!("fencelab:1:{}:{}", props.lesson, props.name)
+}
+
+/// The reader's version of a lesson's figure.
+fn stored_version(key: &str) -> TabText {
+    TabText { text: storage::load(key), replaced: storage::load(&replaced_key(key)) }
+}
+
+pub fn first_model(props: &LabProps) -> Model {
+    if let Some(figure) = &props.figure {
+        return figure.model(&props.text);
+    }
+    if let Some(opened) = &props.opened {
+        return opened.model(&props.text);
+    }
+
+    let TabText { text, replaced } = match Home::of(props) {
+        Home::Nowhere | Home::Address | Home::Figure => TabText::default(),
+        Home::Tab => TabText::load(LabPage::Timeline),
+        Home::Lesson => stored_version(&key_of(props)),
+    };
+    Model::new(&props.text, text.as_deref().unwrap_or(&props.text)).after(replaced)
+}
+
+pub struct Autosave {
+    home: Home,
+    key: String,
+    original: Rc<str>,
+    writer: Rc<RefCell<DraftWriter>>,
+    last: RefCell<LastSave>,
+    /// Whether a button, such as a fix, has written the text, and the reader hasn't typed since.
+    is_from_button: Cell<bool>,
+}
+
+/// What the model had when it was last saved.
+struct LastSave {
+    text: String,
+    replaced: Option<Rc<str>>,
+    has_worked: bool,
+}
+
+impl Autosave {
+    /// The storage key of the text, if it has one.
+    pub fn key(&self) -> Option<String> {
+        matches!(self.home, Home::Tab | Home::Lesson | Home::Figure).then(|| self.key.clone())
+    }
+
+    pub fn is_saved(&self) -> bool {
+        self.last.borrow().has_worked
+    }
+
+    /// Call it before the model gets an action.
+    pub fn prepare(&self, action: &Action) {
+        match action {
+            // If parsing or running the text fails, it's safe already.
+            Action::Type(text) => {
+                self.is_from_button.set(false);
+                self.save(text, self.last.borrow().replaced.as_deref());
+            }
+            // The reader's own text keeps its draft, but trying one fix after another makes only one more.
+            Action::Open(text) | Action::Follow(text) => {
+                let mut writer = self.writer.borrow_mut();
+                if !writer.is_showing(text) && !self.is_from_button.replace(true) {
+                    writer.keep_draft();
+                }
+            }
+            Action::Reset => self.open(&self.original),
+            Action::TakeExample => self.writer.borrow_mut().park(),
+            _ => {}
+        }
+    }
+
+    /// The lab is about to show this text, which is no edit of the last one.
+    pub fn open(&self, text: &str) {
+        self.is_from_button.set(false);
+        let source = match self.home {
+            Home::Nowhere => return,
+            Home::Tab => TextSource::Tab,
+            Home::Address | Home::Lesson | Home::Figure => TextSource::Link,
+        };
+        self.writer.borrow_mut().open(text, source);
+    }
+
+    /// Returns whether the text is safe, and the reader's earlier ones too.
+    fn save(&self, text: &str, replaced: Option<&str>) -> bool {
+        let changed = (*text != *self.original).then_some(text);
+        let replaced = replaced.filter(|replaced| *replaced != text);
+        let save_draft = || self.writer.borrow_mut().save(text);
+        let is_saved = match self.home {
+            Home::Nowhere => true,
+            Home::Address => save_draft(),
+            Home::Tab => {
+                let tab = TabText {
+                    text: changed.map(str::to_owned),
+                    replaced: replaced.map(str::to_owned),
+                };
+                tab.save(LabPage::Timeline, save_draft)
+            }
+            Home::Lesson | Home::Figure => {
+                let is_old_kept = stored_version(&self.key).put_away(LabPage::Timeline);
+                let is_draft = save_draft();
+                let replaced = replaced.filter(|_| self.home == Home::Lesson);
+                is_old_kept
+                    && is_draft
+                    && Area::Browser.save_with_undo(&self.key, changed, replaced)
+            }
+        };
+        store_waiting() && (is_saved || changed.is_none())
+    }
+}
+
+impl LastSave {
+    fn of(model: &Model, has_worked: bool) -> Self {
+        Self { text: model.text.clone(), replaced: model.replaced.clone(), has_worked }
+    }
+}
+
+/// Saving isn't an effect: effects run after rendering, so if rendering fails, they never run.
+#[hook]
+pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Autosave> {
+    let writer = use_draft_writer(|| DraftWriter::new(LabPage::Timeline, vec![props.text.clone()]));
+    let autosave = use_memo((), |()| {
+        let autosave = Autosave {
+            home: Home::of(props),
+            key: key_of(props),
+            original: model.original.clone(),
+            writer,
+            last: RefCell::new(LastSave::of(model, store_waiting())),
+            is_from_button: Cell::new(false),
+        };
+        autosave.open(&model.text);
+        autosave
+    });
+    use_window_event("storage", follow_other_tabs(autosave.clone(), model.dispatcher()));
+
+    // A drag is saved when it ends.
+    if model.drag.is_none() && autosave.last.borrow().text != model.text {
+        let has_worked = autosave.save(&model.text, model.replaced.as_deref());
+        autosave.last.replace(LastSave::of(model, has_worked));
+    }
+    autosave
+}
+
+/// Takes over the version of a lesson's figure that another tab has saved.
+fn follow_other_tabs(
+    autosave: Rc<Autosave>,
+    model: UseReducerDispatcher<Model>,
+) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let event: StorageEvent = event.unchecked_into();
+        if autosave.home != Home::Lesson || event.key() != autosave.key() {
+            return;
+        }
+
+        let text = event.new_value().unwrap_or_else(|| autosave.original.to_string());
+        autosave.open(&text);
+        autosave.last.borrow_mut().text.clone_from(&text);
+        model.dispatch(Action::Follow(text));
+    })
+}

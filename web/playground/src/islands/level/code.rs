@@ -1,0 +1,86 @@
+//! One listing, with a marker at each worker's line.
+
+use super::{progress::LANGUAGE_KEY, state::Act, view::LevelView, words};
+use crate::ui::{
+    list::each,
+    listing::{content, line, marker},
+    storage,
+};
+use fencelab::ids::ClientId;
+use fencelab_diagram::paint::colour;
+use fencelab_lesson::{Colours, level::Language};
+use yew::prelude::*;
+
+fn name(language: Language) -> &'static str {
+    match language {
+        Language::Python => "Python",
+        Language::Java => "Java",
+    }
+}
+
+/// A button for each language, if there are several.
+pub fn languages(LevelView { state, data, lang, act, .. }: &LevelView) -> Html {
+    let (all, now) = (&state.version().listings, state.listing(state.version()).language);
+    let buttons = all.iter().filter(|_| all.len() > 1).map(|listing| {
+        let language = listing.language;
+        let onclick = act.reform(move |_| {
+            storage::save(LANGUAGE_KEY, language.as_text());
+            Act::Speak(language)
+        });
+        html! {
+            <button type="button" disabled={data.still} aria-pressed={(language == now).to_string()} {onclick}>{ name(language) }</button>
+        }
+    });
+    html! { <div class="fl-languages" role="group" aria-label={words::code_language(*lang)}>{ each(buttons) }</div> }
+}
+
+/// The listing of the version that's shown. While the reader chooses a line, each is a button.
+pub fn view(LevelView { state, data, act, .. }: &LevelView) -> Html {
+    let listing = state.listing(state.version());
+    let workers = state.position.iter().flat_map(|it| &it.workers);
+    let at: Vec<_> = workers.map(|it| listing.line_of(it.line?)).collect();
+    let lines = listing.code.lines().enumerate().map(|(number, text)| {
+        if state.is_pointing && !text.is_empty() {
+            let onclick = act.reform(move |_| Act::Point(number));
+            return html! {
+                <li><button type="button" name="line" value={number.to_string()} {onclick}>{ content(Html::default(), text, &data.colours) }</button></li>
+            };
+        }
+        let here = (0..).map(ClientId).zip(&at).filter(|(_, line)| **line == Some(number));
+        let markers = here.clone().map(|(client, _)| marker(&words::name(state, client.index()), colour(client)));
+        let class = if here.clone().next().is_some() { "fl-at" } else { "" };
+        line(class, each(markers), text, &data.colours)
+    });
+    html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
+}
+
+/// The lines that a patch changes.
+pub fn diff(diff: &str, colours: &Colours) -> Html {
+    let depth = |line: &str| line[1..].len() - line[1..].trim_start_matches(' ').len();
+    let common = diff.lines().map(depth).min().unwrap_or(0);
+    let lines = diff.lines().map(|text| {
+        let (class, sign) = match &text[..1] {
+            "+" => ("fl-added", "+"),
+            "-" => ("fl-removed", "−"),
+            _ => ("", " "),
+        };
+        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], colours)
+    });
+    html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
+}
+
+/// How far the code can be trusted.
+pub fn checked(LevelView { state, data, lang, .. }: &LevelView) -> Html {
+    let listing = state.listing(state.version());
+    if listing.source.starts_with("https://") {
+        html! {
+            <a href={listing.source.clone()} target="_blank" rel="noopener">
+                { words::read_not_run(*lang) }
+            </a>
+        }
+    } else if data.is_run && listing.language == Language::Python {
+        html! { <span>{ words::is_run(*lang) }</span> }
+    } else {
+        html! { <span /> }
+    }
+}

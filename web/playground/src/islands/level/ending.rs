@@ -1,0 +1,83 @@
+//! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/islands/level.ts).
+
+use super::{copied, progress, state::Act, view::LevelView, words};
+use crate::ui::{listing::whole, share::tell, stars::Move, win::Win};
+use yew::prelude::*;
+
+/// What holds now and under which assumptions, and the way on.
+pub fn win(parts: &LevelView) -> Html {
+    let LevelView { state, data, lang, stars, .. } = *parts;
+    let (version, level) = (state.version(), &data.level);
+    let condition = level.condition(lang);
+    let verdict = if version.id.is_empty() {
+        words::right_as_long_as(&condition, lang)
+    } else {
+        words::fixed_as_long_as(&condition, lang)
+    };
+    let checked = html! {
+        <p data-right="true"><b>{ verdict }</b>{ version.why.in_lang(lang) }</p>
+    };
+    let home = data.home.as_deref();
+    let onward = match &version.pause {
+        Some(pause) => html! {
+            <>{ parts.button("pause", words::if_paused(pause, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
+        },
+        None => data.onward.view(home, "fl-onward"),
+    };
+    let win = Win {
+        condition: None,
+        workers: level.workers.iter().map(String::as_str).collect(),
+        holds: Some(html! { <span>{ level.must.in_lang(lang) }</span> }),
+        checked,
+        stars,
+        onward,
+        is_new: state.made == Some(Move::Solve),
+    };
+    win.view(lang)
+}
+
+pub fn view(parts: &LevelView) -> Html {
+    let LevelView { state, data, lang, .. } = *parts;
+    let (version, level) = (state.version(), &data.level);
+    let listing = state.listing(version);
+    let code = copied::text(data, version, listing);
+    let program = format!("# {}\n{}", level.must.in_lang(lang).replace('\n', " "), version.program);
+    html! {
+        <>
+            <div class="fl-level-buttons">
+                { asking(parts, "copy", words::copy_code(lang), "fencelab-level-copy", code) }
+                { asking(parts, "lab", words::open_in_lab(lang), "fencelab-level-lab", program) }
+                { share(parts) }
+                { parts.button("again", words::play_again(lang), Act::Again) }
+            </div>
+            <details class={if listing.helpers.is_empty() { "fl-hidden" } else { "fl-helpers" }}>
+                <summary>{ words::helper_functions(lang) }</summary>
+                { whole(&listing.helpers, &data.colours) }
+            </details>
+        </>
+    }
+}
+
+/// Copies a link to the reader's schedule, if there is one.
+pub fn share(parts: &LevelView) -> Html {
+    let LevelView { state, data, lang, .. } = *parts;
+    let schedule = &state.progress.schedule;
+    let Some(home) = data.home.as_ref().filter(|_| !schedule.is_empty()) else {
+        return html! { <span /> };
+    };
+    let link = format!("{home}levels/{}/{}", data.level.id, progress::to_link(schedule));
+    asking(parts, "share", words::share_steps(lang), "fencelab-level-copy", link)
+}
+
+/// A button that hands a text to the page.
+fn asking(
+    parts: &LevelView,
+    name: &'static str,
+    label: String,
+    event: &'static str,
+    text: String,
+) -> Html {
+    let root = parts.root.clone();
+    let onclick = Callback::from(move |_| tell(&root, event, &text.as_str().into()));
+    html! { <button type="button" {name} {onclick}>{ label }</button> }
+}

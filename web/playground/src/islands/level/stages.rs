@@ -1,0 +1,137 @@
+//! What each stage shows above, beside and below the code.
+
+use super::{
+    board, code, ending, patches,
+    progress::Stage,
+    state::{Act, Notice},
+    view::LevelView,
+    words,
+};
+use fencelab::explore::game::Position;
+use fencelab_lesson::level::Verdict;
+use yew::prelude::*;
+
+/// Above the code: the pull request, the verdict on a patch, or the win.
+pub fn lead(parts: &LevelView) -> Html {
+    let LevelView { state, data, lang, .. } = parts;
+    let (level, version) = (&data.level, state.version());
+    if state.shared.is_some() {
+        return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }{ " " }{ words::order_is_shared(*lang) }</p> };
+    }
+    if state.is_pointing {
+        return html! { <p class="fl-level-where">{ words::which_line(*lang) }</p> };
+    }
+    if state.progress.stage == Stage::Review {
+        return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
+    }
+    if let Some(pause) = version.pause.as_ref().filter(|_| state.is_paused) {
+        let same = words::same_code_paused(*lang);
+        return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
+    }
+    let verdict = match version.verdict {
+        Verdict::Safe if state.progress.stage == Stage::Done => return ending::win(parts),
+        Verdict::Safe => return html! { <span /> },
+        Verdict::Broken if version.id.is_empty() => return html! { <span /> },
+        Verdict::Broken => words::still_breaks(*lang),
+        Verdict::Idle => words::nothing_gets_done(*lang),
+    };
+    html! { <p class="fl-level-verdict" data-right="false"><b>{ verdict }</b>{ version.why.in_lang(*lang) }</p> }
+}
+
+/// Beside the code or, on a phone, below it.
+pub fn controls(parts: &LevelView) -> Html {
+    let LevelView { state, lang, .. } = *parts;
+    match (&state.position, state.replay(), state.progress.stage) {
+        (Some(position), Some(replay), _) => replaying(parts, position, replay.len()),
+        (Some(position), None, _) => breaking(parts, position),
+        (None, _, Stage::Fix) => patches::view(parts),
+        (None, _, Stage::Done) => ending::view(parts),
+        (None, _, Stage::Review | Stage::Break) if state.is_pointing => html! {
+            <div class="fl-level-buttons">
+                { parts.button("cancel", words::back_to_review(lang), Act::Reject) }
+            </div>
+        },
+        (None, _, Stage::Review | Stage::Break) => html! {
+            <>
+                <div class="fl-level-buttons fl-review">
+                    { parts.button("approve", words::approve(lang), Act::Approve) }
+                    { parts.button("reject", words::request_changes(lang), Act::Reject) }
+                </div>
+                { parts.stars.view(false, lang) }
+                <p class="fl-first-counts">{ words::first_counts(lang) }</p>
+            </>
+        },
+    }
+}
+
+fn breaking(parts: &LevelView, position: &Position) -> Html {
+    let LevelView { state, lang, .. } = *parts;
+    let last = match (position.is_broken, state.notice) {
+        (true, _) => parts.button("fix", words::now_fix_it(lang), Act::Patch(0)),
+        (_, Some(Notice::Unbreakable)) => parts.button("fix", words::approve(lang), Act::Approve),
+        _ if state.has_idea => parts.button("hint", words::show_move(lang), Act::Hint),
+        _ => parts.button("hint", words::hint(lang), Act::Hint),
+    };
+    html! {
+        <>
+            { board::view(parts, position, true) }
+            <div class="fl-level-buttons">
+                { parts.button("undo", words::undo(lang), Act::Undo) }
+                { last }
+                { parts.button("restart", words::restart(lang), Act::Restart) }
+            </div>
+        </>
+    }
+}
+
+fn replaying(parts: &LevelView, position: &Position, all: usize) -> Html {
+    let (lang, shown) = (parts.lang, parts.state.replayed);
+    let leave = if parts.state.shared.is_some() {
+        parts.button("leave", words::back_to_own(lang), Act::Leave)
+    } else if parts.state.is_paused {
+        parts.button("leave", words::back_to_code(lang), Act::Leave)
+    } else {
+        parts.button("leave", words::other_patches(lang), Act::Patch(0))
+    };
+    let is_over = parts.state.is_paused && position.is_broken;
+    let onward = if is_over {
+        parts.data.after_pause.view(parts.data.home.as_deref(), "fl-onward")
+    } else {
+        html! { <span /> }
+    };
+    html! {
+        <>
+            <div class="fl-level-buttons">
+                { parts.button("back", words::back(lang), Act::Replay(shown.saturating_sub(1))) }
+                { parts.button("next", words::next(shown, all, lang), Act::Replay(shown + 1)) }
+                { leave }
+            </div>
+            <div class={if is_over { "fl-level-buttons" } else { "fl-hidden" }}>{ onward }</div>
+            { board::view(parts, position, false) }
+        </>
+    }
+}
+
+/// Below the picture: what the level assumes, and what few readers need.
+pub fn foot(parts: &LevelView) -> Html {
+    let LevelView { state, lang, .. } = *parts;
+    let is_breaking = state.shared.is_none() && state.progress.stage == Stage::Break;
+    let more = match (is_breaking, state.is_broken()) {
+        (true, true) => ending::share(parts),
+        // That hint has the button in its own place.
+        (true, false) if state.knows_it_breaks || state.notice == Some(Notice::Unbreakable) => {
+            html! { <span /> }
+        }
+        (true, false) => parts.button("approve", words::approve_instead(lang), Act::Approve),
+        (false, _) => html! { <span /> },
+    };
+    // From then on, the assumptions are in the verdict.
+    let is_done = state.shared.is_none() && state.progress.stage == Stage::Done;
+    let assumed = if is_done { String::new() } else { words::assumed(&parts.data.level, lang) };
+    html! {
+        <>
+            <div class="fl-level-buttons">{ more }</div>
+            <p>{ assumed }{ code::checked(parts) }</p>
+        </>
+    }
+}
