@@ -10,7 +10,7 @@ use fencelab::{
 };
 
 impl Slider {
-    /// The same choice, with a track that ends where a backup and its restore meet.
+    /// The same slider, with a track that ends where a backup and its restore meet.
     #[must_use]
     pub fn keeping_backup_order(self, story: &Story) -> Self {
         let Some(handle) = self.handle().and_then(|id| story.handle(id)) else { return self };

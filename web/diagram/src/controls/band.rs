@@ -45,7 +45,7 @@ impl Band<'_> {
         (self.from..self.until).contains(&at)
     }
 
-    /// The ending as a sentence, with the picture's names.
+    /// The ending as a sentence, with the story's names.
     #[must_use]
     pub fn sentence(&self, story: &Story, lang: Lang) -> String {
         match self.headline {

@@ -101,7 +101,7 @@ impl Slider {
         choices.find(|slider| !slider.flips.is_empty()).unwrap_or_default()
     }
 
-    /// This choice or, if nothing is selected, a slider that isn't worth dragging: the one that the text marks with
+    /// This slider or, if nothing is selected, a slider that isn't worth dragging: the one that the text marks with
     /// `drag`, or else the `published` one, which other people's pages may describe.
     fn or_fallback(self, story: &Story, published: fn(&Story) -> Option<HandleId>) -> Self {
         if self.handle().is_some() {

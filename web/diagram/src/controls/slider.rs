@@ -1,4 +1,4 @@
-//! The selected stop of a diagram, and the values of its number at which the outcome changes.
+//! A slider: the selected stop of a picture, and the values of its number at which the outcome changes.
 
 use super::Band;
 use crate::story::{HandleId, StopId, Story, first_choice, is_fruitless};
@@ -146,7 +146,7 @@ impl Slider {
         self.limits.map_or(handle.anchor.plus(handle.min), |(first, _)| first)
     }
 
-    /// The same choice with these limits, and without the flip points beyond them.
+    /// The same slider with these limits, and without the flip points beyond them.
     #[must_use]
     pub fn within(mut self, limits: Option<(Ms, Ms)>) -> Self {
         if let Some((first, last)) = limits {
