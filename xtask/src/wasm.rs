@@ -158,15 +158,11 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     let mut command = wasm_cargo("rustc", profile);
     command.args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"]);
     command.args(["--features", feature]);
-    if profile == Profile::Dev {
-        // With the features of the site's modules, js-sys, Yew and the playground aren't compiled again.
-        command.args(["--features", "fencelab-playground/csr"]);
-        if feature == "draw" {
-            // With its functions' names, this module is over the 8 MiB that Chromium compiles synchronously.
-            command.args(["--", "-Cstrip=symbols"]);
-            // wasm-bindgen reads this section.
-            command.arg("-Clink-arg=--keep-section=target_features");
-        }
+    if profile == Profile::Dev && feature == "draw" {
+        // With its functions' names, this module is over the 8 MiB that Chromium compiles synchronously.
+        command.args(["--", "-Cstrip=symbols"]);
+        // wasm-bindgen reads this section.
+        command.arg("-Clink-arg=--keep-section=target_features");
     }
     run(&mut command)?;
     let raw = target().join(WASM).join(profile.cargo_folder()).join("fencelab_bindings.wasm");
