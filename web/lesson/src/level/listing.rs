@@ -1,11 +1,12 @@
 //! The pointers of a listing: `#@ read` or `//@ read` at the end of a line says which step of the program it is.
 
 use super::{Language, file::Mistake};
+use diffy::{DiffOptions, HunkRange};
 use fencelab::{
     program::{Instruction, Program},
     say,
 };
-use similar::{DiffTag, TextDiff};
+use std::ops::Range;
 
 /// A line without its pointer, and the words of that.
 fn split(line: &str) -> (&str, Vec<&str>) {
@@ -45,34 +46,63 @@ pub(super) fn joined(files: &[&str], language: Language) -> String {
     parts.join("\n\n")
 }
 
+/// One place where two texts differ, as ranges of line numbers. One of the ranges may be empty.
+struct Change {
+    removed: Range<usize>,
+    added: Range<usize>,
+}
+
+fn changes(old: &str, new: &str) -> Vec<Change> {
+    // As in a unified diff, a hunk counts lines from 1, and an empty range names the line before it.
+    fn from_zero(lines: HunkRange) -> Range<usize> {
+        let start = if lines.is_empty() { lines.start() } else { lines.start() - 1 };
+        start..start + lines.len()
+    }
+
+    let patch = DiffOptions::new().set_context_len(0).create_patch(old, new);
+    let hunks = patch.hunks().iter();
+    hunks
+        .map(|hunk| Change {
+            removed: from_zero(hunk.old_range()),
+            added: from_zero(hunk.new_range()),
+        })
+        .collect()
+}
+
 /// The changed lines. Where lines are only added or only removed, the next line shows the place.
 pub(super) fn diff(old: &str, new: &str) -> String {
-    let (lines, mut shown, mut needs_place) =
-        (TextDiff::from_lines(old, new), String::new(), false);
-    for op in lines.ops() {
-        let count = if op.tag() == DiffTag::Equal { needs_place.into() } else { usize::MAX };
-        shown.extend(
-            lines.iter_changes(op).take(count).map(|it| format!("{}{}", it.tag(), it.value())),
-        );
-        needs_place = matches!(op.tag(), DiffTag::Insert | DiffTag::Delete);
+    let old_lines: Vec<_> = old.split_inclusive('\n').collect();
+    let new_lines: Vec<_> = new.split_inclusive('\n').collect();
+
+    let mut shown = String::new();
+    for Change { removed, added } in changes(old, new) {
+        let needs_place = removed.is_empty() || added.is_empty();
+        let next_line = old_lines.get(removed.end);
+        shown.extend(old_lines[removed].iter().map(|line| format!("-{line}")));
+        shown.extend(new_lines[added].iter().map(|line| format!("+{line}")));
+        if needs_place && let Some(line) = next_line {
+            shown.push_str(&format!(" {line}"));
+        }
     }
     shown
 }
 
 /// The lines of `old` that `new` replaces or removes, or puts others in front of. Indentation doesn't count.
 pub(super) fn changed_lines(old: &str, new: &str) -> Vec<usize> {
-    let old: Vec<_> = old.lines().map(str::trim).collect();
-    let new: Vec<_> = new.lines().map(str::trim).collect();
+    let line_count = old.lines().count();
     let mut lines = Vec::new();
-    for change in TextDiff::from_slices(&old, &new).ops() {
-        match change.tag() {
-            DiffTag::Equal => {}
-            DiffTag::Insert => lines.push(change.old_range().start),
-            DiffTag::Delete | DiffTag::Replace => lines.extend(change.old_range()),
+    for Change { removed, .. } in changes(&unindented(old), &unindented(new)) {
+        if !removed.is_empty() {
+            lines.extend(removed);
+        } else if removed.start < line_count {
+            lines.push(removed.start);
         }
     }
-    lines.retain(|line| *line < old.len());
     lines
+}
+
+fn unindented(code: &str) -> String {
+    code.lines().flat_map(|line| [line.trim(), "\n"]).collect()
 }
 
 /// The lines that contain a piece of text.

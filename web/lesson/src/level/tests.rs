@@ -75,6 +75,43 @@ fn a_line_that_only_moves_is_shown_with_its_places() {
 }
 
 #[test]
+fn a_diff_shows_the_next_line_only_where_nothing_is_replaced() {
+    for (old, new, expected) in [
+        ("a\nb\n", "a\nb\n", ""),
+        ("", "a\n", "+a\n"),
+        ("a\n", "", "-a\n"),
+        ("a\nb\n", "x\na\nb\n", "+x\n a\n"),
+        ("a\nb\n", "a\nb\nx\n", "+x\n"),
+        ("a\nb\nc\nd\n", "a\nd\n", "-b\n-c\n d\n"),
+        ("a\nb\nc\nd\n", "a\nx\ny\nz\nd\n", "-b\n-c\n+x\n+y\n+z\n"),
+        ("a\nb\nc\n", "x\nb\ny\n", "-a\n+x\n-c\n+y\n"),
+        ("a\nb\n", "a\n  b\n", "-b\n+  b\n"),
+        ("a\nb\n", "a\n\nb\n", "+\n b\n"),
+        // Either `a` could be the new one.
+        ("a\nb\n", "a\na\nb\n", "+a\n b\n"),
+    ] {
+        assert_eq!(super::listing::diff(old, new), expected, "{old:?} to {new:?}");
+    }
+}
+
+#[test]
+fn changed_lines_are_counted_in_the_old_code_from_zero() {
+    let cases: [(&str, &str, &[usize]); 8] = [
+        ("a\nb\n", "a\n    b\n", &[]),
+        ("", "a\n", &[]),
+        ("a\nb\n", "", &[0, 1]),
+        ("a\nb\n", "x\na\nb\n", &[0]),
+        ("a\nb\n", "a\nb\nx\n", &[]),
+        ("a\n\nb\nc\nd\n", "a\n\nx\nd\n", &[2, 3]),
+        ("a\nb\nc\nd\n", "b\nc\na\nd\n", &[0, 3]),
+        ("f {\n  a\n  b\n}\n", "f {\n  a\n  if x {\n    b\n  }\n}\n", &[2]),
+    ];
+    for (old, new, expected) in cases {
+        assert_eq!(super::listing::changed_lines(old, new), expected, "{old:?} to {new:?}");
+    }
+}
+
+#[test]
 fn python_helpers_share_their_imports() {
     let files = [
         "import time\n\nfrom a import b\n\n\none()\nimport late\n",
