@@ -8,11 +8,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 20] = [
+const FOLDERS: [&str; 21] = [
     "src",
     "tests",
     "examples",
     "cli",
+    "files",
     "grader",
     "sql",
     "xtask",
