@@ -5,6 +5,8 @@ name: ci
 on:
   push:
     branches: [main]
+    # `release` waits for this run.
+    tags: ["v*"]
   pull_request:
 
 permissions:
@@ -19,7 +21,7 @@ jobs:
       - name: Install what a Debian machine is expected to have
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends build-essential ca-certificates curl git pkg-config procps
+          apt-get install -y --no-install-recommends build-essential ca-certificates curl git pkg-config procps zstd
           # The checkout belongs to the runner's user, and the steps run as root.
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -31,7 +33,32 @@ jobs:
           curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh -s -- -y --profile minimal --default-toolchain none
           "$HOME/.cargo/bin/rustup" toolchain install
           echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
+      # The tests install MySQL with it, and fail without MySQL.
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
+      # The downloaded crates, and the folder in which `.ci/run` keeps compiled dependencies. There are no
+      # `restore-keys`, because cargo never deletes what has become stale.
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.cargo/registry/index
+            ~/.cargo/registry/cache
+            ~/.cache/fencelab/ci
+          key: test-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'Cargo.toml', 'xtask/serve.toml', '.ci/run') }}
       - run: bash .ci/run
+
+  deny:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - run: rustup toolchain install
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ~/.cargo/bin/cargo-deny
+          key: deny-${{ hashFiles('xtask/src/deny.rs') }}
       - run: cargo xtask deny
 
   semver:
@@ -43,4 +70,8 @@ jobs:
           # The last release is an earlier commit.
           fetch-depth: 0
       - run: rustup toolchain install
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ~/.cargo/bin/cargo-semver-checks
+          key: semver-${{ hashFiles('xtask/src/semver.rs') }}
       - run: cargo xtask semver

@@ -1,16 +1,21 @@
-# What a tag such as v0.1.0 publishes: what `cargo xtask release` builds. Only a Mac can build for Macs, so the last
-# step is there. It starts from the site that the first job has built.
+# What a tag such as v0.1.0 publishes once it has passed `ci`: what `cargo xtask release` builds. Only a Mac can build
+# for Macs, so the last step is there. It starts from the site that the first job has built.
 name: release
 
 on:
-  push:
-    tags: ["v*"]
+  workflow_run:
+    workflows: [ci]
+    types: [completed]
 
 permissions:
   contents: read
 
 jobs:
   build:
+    # For a pushed tag, `head_branch` is the tag's name. The only branch whose pushes start `ci` is main.
+    if: >-
+      github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push' &&
+      startsWith(github.event.workflow_run.head_branch, 'v')
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # The release opens a lesson in Debian's Chromium.
@@ -23,6 +28,7 @@ jobs:
           git config --global --add safe.directory '*'
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
+          ref: ${{ github.event.workflow_run.head_sha }}
           # Cargo can't install from a shallow clone.
           fetch-depth: 0
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
@@ -49,12 +55,15 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          ref: ${{ github.event.workflow_run.head_sha }}
       - run: rustup toolchain install
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: built
           path: target
       - run: cargo xtask release macos
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes target/release-files/*
+      - run: gh release create "$TAG" --verify-tag --generate-notes target/release-files/*
         env:
           GH_TOKEN: ${{ github.token }}
+          TAG: ${{ github.event.workflow_run.head_branch }}

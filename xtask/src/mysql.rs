@@ -15,7 +15,7 @@ pub fn is_installed() -> bool {
     runs("bin/mysqld") && runs("bin/mysql")
 }
 
-/// Installs it, if there is micromamba. If not, the `real` step says that it skips MySQL.
+/// Installs it, if there is micromamba. If not, the `real` step says that it skips MySQL, or fails in CI.
 pub fn install() -> Outcome {
     if is_installed() || !works(program("micromamba").arg("--version")) {
         return Ok(());

@@ -123,7 +123,7 @@ fn test_command() -> Command {
     command
 }
 
-/// Runs the tests that have all they need. With `CI` set, nothing of Debian's may be missing.
+/// Runs the tests that have all they need. With `CI` set, nothing may be missing.
 pub fn test() -> Outcome {
     let unmet = unmet();
     if !unmet.is_empty() {
@@ -135,7 +135,11 @@ pub fn test() -> Outcome {
     }
     let has_mysql = mysql::is_installed();
     if !has_mysql {
-        println!("Tests are skipped without MySQL, which is installed if micromamba is in PATH.");
+        let how = "which is installed if micromamba is in PATH";
+        if setup::is_ci() {
+            return Err(Failure(format!("CI needs MySQL, {how}")));
+        }
+        println!("Tests are skipped without MySQL, {how}.");
     }
     let mut command = test_command();
     // They wait for leases most of the time.
