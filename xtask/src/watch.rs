@@ -10,7 +10,7 @@ use crate::{
 use fencelab_server::{WATCH_PAUSE, changed, changes};
 use std::{
     path::Path,
-    process::{Child, Command, Stdio},
+    process::{Child, Stdio},
     thread::{self, sleep},
     time::Instant,
 };
@@ -92,17 +92,13 @@ fn first_build(port: u16) -> Outcome<u16> {
     Ok(page.stop())
 }
 
-/// Cargo's `build` or `check` for the program that makes pages, without the rest of the workspace.
-pub fn cargo_for_pages(subcommand: &str) -> Command {
-    let mut command = cargo();
-    command.args([subcommand, "--package", site::WRITER]).arg(wasm::UNOPTIMISED);
-    command
-}
-
 /// Compiles the program that makes pages, while `work` uses any core that cargo leaves idle.
 fn beside_pages(work: impl FnOnce() -> Outcome) -> Outcome {
+    let mut build = cargo();
+    // With `--workspace`, dependencies get the features that they have in the tests, which then reuse them.
+    build.args(["build", "--workspace", "--bin", site::WRITER, wasm::UNOPTIMISED]);
     thread::scope(|scope| {
-        let compiling = scope.spawn(|| run(&mut cargo_for_pages("build")));
+        let compiling = scope.spawn(|| run(&mut build));
         work()?;
         joined(compiling)
     })

@@ -12,8 +12,7 @@ use crate::{
     site::{self, Site},
     stamp::sorted,
     start_page,
-    wasm::Profile,
-    watch,
+    wasm::{self, Profile},
 };
 use std::{
     path::PathBuf,
@@ -21,10 +20,10 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-/// As [`journeys`], and checks that the site generator compiles with the arguments of `cargo xtask serve`. When the whole
-/// workspace is built, another crate may turn on a feature that the generator has forgotten to ask for.
+/// As [`journeys`], and checks that the site generator compiles alone. When the whole workspace is built, another crate
+/// may turn on a feature that the generator has forgotten to ask for.
 pub fn serve() -> Outcome {
-    run(&mut watch::cargo_for_pages("check"))?;
+    run(cargo().args(["check", "--package", site::WRITER, wasm::UNOPTIMISED]))?;
     journeys()
 }
 
