@@ -1,5 +1,5 @@
 //! The names of the first release (0.1.0, commit 8885458), so that its programs keep working.
-//! CHANGELOG.md lists what couldn't be kept.
+//! docs/upgrading.md lists what couldn't be kept.
 //!
 //! Rust ignores `#[deprecated]` on a `pub use`, so these are type aliases and functions that forward.
 
