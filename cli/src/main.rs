@@ -142,7 +142,7 @@ enum Command {
         /// Width in pixels
         #[arg(long, default_value_t = 720, value_parser = clap::value_parser!(u32).range(320..=4000))]
         width: u32,
-        /// Add the site's slider below the axis: the outcome for each length of the first pause
+        /// Add a slider below the axis, for the time marked drag or else the one with the most outcomes
         #[arg(long)]
         slider: bool,
         #[command(flatten)]

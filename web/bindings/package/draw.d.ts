@@ -9,7 +9,7 @@ export interface DrawOptions {
   theme?: "light" | "dark" | undefined;
   /** The width in pixels, from 320 to 4000: 720 unless given. */
   width?: number | undefined;
-  /** Adds the site's slider below the axis, with the outcome for each length of the first pause: `false` unless given. */
+  /** Adds a slider below the axis, for the time marked `drag` or else the one with the most outcomes: `false` unless given. */
   slider?: boolean | undefined;
 }
 
