@@ -20,7 +20,7 @@ A resumes
 A write "old"
 "#;
 
-/// The text is the only state, so changing the policy means editing the text.
+/// A run depends only on its text, so changing the policy means editing the text.
 pub fn main() {
     let parsed = parse(TEXT);
     let mut harmless = Vec::new();

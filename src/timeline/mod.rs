@@ -1,7 +1,7 @@
 //! The timeline language: parses a text, reports diagnostics, and edits the text in place.
 //!
-//! Parsing never fails. It returns what it could understand and a list of diagnostics. The text
-//! stays the only state: a change in the diagram is an [`Edit`] of a few bytes of it.
+//! Parsing never fails. It returns what it could understand and a list of diagnostics. A run
+//! depends only on its text, so a drag in the diagram is an [`Edit`] of a few bytes of that text.
 //! The [crate's first example](crate) shows a timeline, and [`ast`] has everything that one can say.
 //!
 //! A text flows through these folders, and each uses only those above it:
