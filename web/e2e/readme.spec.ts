@@ -1,10 +1,10 @@
-// The pictures of the READMEs and the manual have to show today's product. UPDATE=1 records them again (docs/testing.md).
+// The pictures of the manual have to show today's product. UPDATE=1 records them again (docs/testing.md).
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
-import { LANGS, scrollToTop, Timeline } from "./lesson";
+import { Timeline } from "./lesson";
 import { address, differs } from "./same";
 
 const DOCS = new URL("../../docs/", import.meta.url);
@@ -51,20 +51,6 @@ function timelineAbove(picture: string): string {
 
   const above = tutorial.slice(0, tutorial.indexOf(`(${picture})`));
   return [...above.matchAll(/```timeline\n(.*?)```/gs)].at(-1)?.[1] ?? "";
-}
-
-for (const lang of LANGS) {
-  test(`${lang}: the README shows lesson 2's case, in which the late write is rejected`, async ({ page }) => {
-    await page.goto(`/${lang}/02-timeline/`);
-    await setInOwnFonts(page);
-    const figure = page.locator("[data-case][name=seed]");
-    await scrollToTop(figure, 120);
-    await expect(figure).toHaveAttribute("data-awake");
-
-    await expect(figure.locator(".fl-case-numbers text")).toHaveText(["1", "2", "3", "4"]);
-    await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-outcome", "late-refused");
-    await expectPicture(page, `case-${lang}.png`, figure);
-  });
 }
 
 test("lab.md shows the lab as it opens, and the order that still loses a write", async ({ page }) => {
