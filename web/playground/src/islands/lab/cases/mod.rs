@@ -1,5 +1,5 @@
 //! "What happened to you?": a case is a few programs, one for the accident and one for each fix, with the reader's
-//! numbers in them. The text is the only state, so the case is recognised from the text.
+//! numbers in them. The lab recognises a case from its text.
 
 pub mod template;
 mod view;
