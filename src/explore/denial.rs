@@ -4,7 +4,7 @@ use super::{
     answer::IgnoredDenial,
     model::{Choice, Kind, World},
     scenario::{Scenario, Step},
-    timers::Beat,
+    timers::Transition,
 };
 use crate::{
     ids::LockId,
@@ -43,25 +43,25 @@ pub(super) fn unguarded_lines(scenario: &Scenario) -> Vec<UnguardedLines> {
 /// The first denial in this order after which its client writes or works as if it had the lock.
 pub(super) fn ignored_in(world: &mut World, way: &[Choice]) -> Option<IgnoredDenial> {
     let scenario = world.rules.scenario;
-    let beats = Beat::all(world, way)?;
-    beats.iter().enumerate().find_map(|(index, beat)| {
-        let actor = beat.made.actor?;
+    let transitions = Transition::all(world, way)?;
+    transitions.iter().enumerate().find_map(|(index, transition)| {
+        let actor = transition.made.actor?;
         let client = scenario.client(actor)?;
-        let request = &scenario.steps[beat.made.step?];
+        let request = &scenario.steps[transition.made.step?];
         let lock = request.acquires()?;
         // A worker that a queue turns away leaves no event.
-        let is_denied = beat.events.is_empty() || beat.has(|kind| kind.denied().is_some());
-        if beat.made.kind != Kind::Step || beat.made.loses_answer || !is_denied {
+        let is_denied = transition.events.is_empty() || transition.has(|kind| kind.denied().is_some());
+        if transition.made.kind != Kind::Step || transition.made.loses_answer || !is_denied {
             return None;
         }
 
-        let place = world.actor(&beat.before, actor).worker.at;
+        let place = world.actor(&transition.before, actor).worker.at;
         let unguarded = unguarded_steps(scenario, &scenario.scripts[actor].code, place);
         let is_grant = |kind| {
             matches!(kind, EventKind::Granted { client: holder, lock: held, .. } if holder == client && held == lock)
         };
         let is_work = |kind| matches!(kind, EventKind::WriteSent { .. } | EventKind::JobStarted { .. });
-        let goes_on = beats[index..].iter().take_while(|later| !later.has(is_grant)).any(|later| {
+        let goes_on = transitions[index..].iter().take_while(|later| !later.has(is_grant)).any(|later| {
             later.has(is_work) && later.made.step.is_some_and(|step| unguarded.contains(&step))
         });
         goes_on.then_some(IgnoredDenial { client, line: request.line })

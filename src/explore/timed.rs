@@ -8,7 +8,7 @@ use super::{
     model::{Choice, World},
     pace::{Pace, is_due},
     search::{Marks, Model},
-    timers::{Beat, Timer, timers},
+    timers::{Timer, Transition, timers},
 };
 use crate::{
     ids::LockId,
@@ -76,51 +76,53 @@ impl<'w, 's> Timed<'w, 's> {
     }
 
     /// Makes a move, if it fits the timers.
-    pub(super) fn advance(&mut self, state: &mut [u32], choice: Choice) -> Option<Beat> {
-        let beat = Beat::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
+    pub(super) fn advance(&mut self, state: &mut [u32], choice: Choice) -> Option<Transition> {
+        let transition =
+            Transition::new(self.world, &state[1..], choice).filter(|it| it.before != it.after)?;
         let mut zone = self.zones[state[0]].clone();
-        let (now, running) = (zone.timers.len(), timers(self.world, &beat.before));
+        let (now, running) = (zone.timers.len(), timers(self.world, &transition.before));
         let mut actors = 0..self.world.rules.scenario.scripts.len();
-        if self.pace != Pace::Steady || !actors.any(|actor| is_due(self.world, &beat.before, actor))
+        if self.pace != Pace::Steady
+            || !actors.any(|actor| is_due(self.world, &transition.before, actor))
         {
             zone.most[now][..now].fill(ANY);
         }
         for &(timer, length) in &running {
             if let Some(start) = zone.point(timer)
-                && self.is_watched(&beat.before, timer, length, &zone)
+                && self.is_watched(&transition.before, timer, length, &zone)
             {
                 zone.may_restart(start);
             }
         }
         for (timer, length) in &running {
             if let Some(start) = zone.point(*timer) {
-                let (least, most) = beat.elapsed(*timer, *length, self.pace);
+                let (least, most) = transition.elapsed(*timer, *length, self.pace);
                 zone.limit(start, now, -least)?;
                 most.map_or(Some(()), |most| zone.limit(now, start, most))?;
             }
         }
-        let start = |timer: Timer| match beat.starts(timer, running.iter().all(|it| it.0 != timer))
-        {
-            true => Some((timer, now)),
-            false => Some((timer, zone.point(timer)?)),
-        };
-        let left = timers(self.world, &beat.after).into_iter().map(|it| it.0);
+        let start =
+            |timer: Timer| match transition.starts(timer, running.iter().all(|it| it.0 != timer)) {
+                true => Some((timer, now)),
+                false => Some((timer, zone.point(timer)?)),
+            };
+        let left = timers(self.world, &transition.after).into_iter().map(|it| it.0);
         let (timers, mut points): (_, Vec<_>) =
-            left.filter(|it| self.is_certain(*it, &beat)).filter_map(start).unzip();
+            left.filter(|it| self.is_certain(*it, &transition)).filter_map(start).unzip();
         points.push(now);
         let most = points
             .iter()
             .map(|row| points.iter().map(|it| zone.most[*row][*it]).collect())
             .collect();
         state[0] = self.zones.number(Zone { timers, most });
-        state[1..].copy_from_slice(&beat.after);
-        Some(beat)
+        state[1..].copy_from_slice(&transition.after);
+        Some(transition)
     }
 
     /// Whether its start and its length are still certain after this move. Leaving out the others only allows more orders.
-    fn is_certain(&self, timer: Timer, beat: &Beat) -> bool {
+    fn is_certain(&self, timer: Timer, transition: &Transition) -> bool {
         match timer {
-            Timer::Lock(lock, deadline) => !self.shifts(beat, lock, deadline),
+            Timer::Lock(lock, deadline) => !self.shifts(transition, lock, deadline),
             Timer::Belief(..) | Timer::Renewal(_) => false,
             Timer::Gap(_)
             | Timer::Forward(_)
@@ -131,9 +133,9 @@ impl<'w, 's> Timed<'w, 's> {
     }
 
     /// Whether this move is a fault of the text that may move the deadline.
-    fn shifts(&self, beat: &Beat, of: LockId, deadline: Deadline) -> bool {
+    fn shifts(&self, transition: &Transition, of: LockId, deadline: Deadline) -> bool {
         let scenario = self.world.rules.scenario;
-        let step = beat.made.step.and_then(|it| scenario.steps[..scenario.own_steps].get(it));
+        let step = transition.made.step.and_then(|it| scenario.steps[..scenario.own_steps].get(it));
         let Some(&Statement::LockFault(lock, fault, _)) = step.map(|it| &it.statement) else {
             return false;
         };
@@ -178,7 +180,7 @@ impl Model for Timed<'_, '_> {
     }
 
     fn next(&mut self, state: &mut [u32], choice: Choice) -> Option<Marks> {
-        self.advance(state, choice).map(|beat| beat.marks)
+        self.advance(state, choice).map(|transition| transition.marks)
     }
 
     /// With short pauses, a holder that has waited until the end of its lease can't move, and its lease can't expire.

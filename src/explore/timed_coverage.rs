@@ -54,8 +54,8 @@ impl Model for Covering<'_, '_> {
     }
 
     fn next(&mut self, state: &mut [u32], choice: Choice) -> Option<Marks> {
-        let beat = self.timed.advance(state, choice)?;
-        self.coverage.note(self.timed.world.rules.scenario, beat.made, &beat.events);
+        let transition = self.timed.advance(state, choice)?;
+        self.coverage.note(self.timed.world.rules.scenario, transition.made, &transition.events);
         Some(0)
     }
 

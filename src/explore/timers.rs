@@ -72,7 +72,7 @@ pub(super) enum Rank {
 
 /// A move of an order, with all that its timing depends on.
 #[derive(Clone)]
-pub(super) struct Beat {
+pub(super) struct Transition {
     pub(super) made: Move,
     pub(super) variant: usize,
     /// The state before it.
@@ -89,7 +89,7 @@ pub(super) struct Beat {
     pub(super) rank: Rank,
 }
 
-impl Beat {
+impl Transition {
     pub(super) fn new(world: &mut World, before: &[u32], choice: Choice) -> Option<Self> {
         let (made, mut after) = (world.move_of(choice), before.to_vec());
         let marks = world.next(&mut after, choice)?;
@@ -115,7 +115,7 @@ impl Beat {
             Kind::Lapse(lock) => (Some(Timer::Place(made.actor?, lock)), Rank::Deadline),
             Kind::Pass(lock, deadline) => (Some(Timer::Lock(lock, deadline)), Rank::Deadline),
         };
-        let mut beat = Self {
+        let mut transition = Self {
             made,
             variant: choice.variant as usize,
             before: before.to_vec(),
@@ -128,10 +128,10 @@ impl Beat {
             by_clock: false,
             rank,
         };
-        if options.short_pauses && !options.clocks_agree && beat.expires().is_some() {
-            beat.expire_by_clock();
+        if options.short_pauses && !options.clocks_agree && transition.expires().is_some() {
+            transition.expire_by_clock();
         }
-        Some(beat)
+        Some(transition)
     }
 
     /// The lock whose lease ends with this move, unless it's on several nodes.
@@ -151,11 +151,15 @@ impl Beat {
 
     /// The moves of a way from the start.
     pub(super) fn all(world: &mut World, way: &[Choice]) -> Option<Vec<Self>> {
-        let (start, mut beats) = (world.start(), Vec::<Self>::new());
+        let (start, mut transitions) = (world.start(), Vec::<Self>::new());
         for choice in way {
-            beats.push(Self::new(world, beats.last().map_or(&start, |it| &it.after), *choice)?);
+            transitions.push(Self::new(
+                world,
+                transitions.last().map_or(&start, |it| &it.after),
+                *choice,
+            )?);
         }
-        Some(beats)
+        Some(transitions)
     }
 
     pub(super) fn has(&self, is_it: impl Fn(EventKind) -> bool) -> bool {

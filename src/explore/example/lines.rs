@@ -7,7 +7,7 @@ use crate::{
         print::Printer,
         scenario::{given, travel_of},
         search::Model,
-        timers::{Beat, Rank, Timer, timers},
+        timers::{Rank, Timer, Transition, timers},
     },
     ids::{ClientId, KeyId, LockId},
     program::{LockView, Op, Reply},
@@ -22,7 +22,7 @@ use crate::{
 /// A line of the timeline, and the move that it belongs to.
 struct Line {
     at: Ms,
-    beat: usize,
+    transition: usize,
     says: Says,
 }
 
@@ -34,8 +34,8 @@ enum Says {
 }
 
 impl Line {
-    fn new(at: Ms, beat: usize, statement: Statement) -> Self {
-        Self { at, beat, says: Says::Statement(statement, String::new()) }
+    fn new(at: Ms, transition: usize, statement: Statement) -> Self {
+        Self { at, transition, says: Says::Statement(statement, String::new()) }
     }
 
     fn is_action_of(&self, client: ClientId) -> bool {
@@ -56,7 +56,7 @@ impl Writer<'_> {
     pub(super) fn text(&self, always_paused: bool) -> String {
         let scenario = self.order.world.rules.scenario;
         let mut lines: Vec<Line> =
-            (0..self.order.beats.len()).flat_map(|it| self.lines(it)).collect();
+            (0..self.order.transitions.len()).flat_map(|it| self.lines(it)).collect();
         for client in (0..scenario.scripts.len()).filter_map(|it| scenario.client(it)) {
             let mut since = None;
             for pause in
@@ -69,7 +69,7 @@ impl Writer<'_> {
                     .map_or(pause.from, |(at, _)| at);
                 let waits = if always_paused { at } else { at.plus(self.timing.unit).min(ends) };
                 let is_next = |it: &&mut Line| {
-                    it.at == ends && it.beat >= pause.until && it.is_action_of(client)
+                    it.at == ends && it.transition >= pause.until && it.is_action_of(client)
                 };
                 // A partition wouldn't wait with its read.
                 let may_wait = self.unanswered_read(pause.until).is_none();
@@ -82,7 +82,7 @@ impl Writer<'_> {
             }
         }
         lines.extend(self.waiting_in_vain());
-        lines.sort_by_key(|line| (line.at, line.beat));
+        lines.sort_by_key(|line| (line.at, line.transition));
         let width = lines.iter().map(|it| it.at.to_string().len()).max().unwrap_or(0);
         let mut text = self.scene() + "\n";
         for Line { at, says, .. } in lines {
@@ -112,29 +112,34 @@ impl Writer<'_> {
     }
 
     /// The first move from this one on that is like this, or else the end.
-    fn find(&self, from: usize, is_it: impl Fn(&Beat) -> bool) -> usize {
-        let beats = self.order.beats;
-        (from..beats.len()).find(|it| is_it(&beats[*it])).unwrap_or(beats.len())
+    fn find(&self, from: usize, is_it: impl Fn(&Transition) -> bool) -> usize {
+        let transitions = self.order.transitions;
+        (from..transitions.len()).find(|it| is_it(&transitions[*it])).unwrap_or(transitions.len())
     }
 
     fn lines(&self, index: usize) -> Vec<Line> {
-        let (scenario, beat) = (self.order.world.rules.scenario, &self.order.beats[index]);
+        let (scenario, transition) =
+            (self.order.world.rules.scenario, &self.order.transitions[index]);
         let at = self.times[index];
         let line = |statement| Line::new(at, index, statement);
         let (mut lines, after) =
             self.slow(index).map_or((Vec::new(), None), |(on, off)| (vec![on], Some(off)));
-        match (beat.made.kind, beat.made.step) {
-            (Kind::Pass(lock, _), _) if beat.by_clock => {
+        match (transition.made.kind, transition.made.step) {
+            (Kind::Pass(lock, _), _) if transition.by_clock => {
                 let lease =
                     scenario.timeline.locks[scenario.timeline.whole(lock).index()].lease.value;
                 let fault = LockFault::Clock { by_ms: lease.0.cast_signed() };
                 let statement = Statement::LockFault(lock, fault, Span::default());
-                let says = Says::Statement(statement, self.skipped_time(beat, lock));
-                lines.push(Line { at, beat: index, says });
+                let says = Says::Statement(statement, self.skipped_time(transition, lock));
+                lines.push(Line { at, transition: index, says });
             }
-            (Kind::Step, _) if beat.events.is_empty() => {
+            (Kind::Step, _) if transition.events.is_empty() => {
                 let text = self.without_event(index);
-                lines.extend(text.map(|text| Line { at, beat: index, says: Says::Text(text) }));
+                lines.extend(text.map(|text| Line {
+                    at,
+                    transition: index,
+                    says: Says::Text(text),
+                }));
             }
             (Kind::Step, Some(step)) => {
                 let read = self.unanswered_read(index);
@@ -142,13 +147,13 @@ impl Writer<'_> {
                 if read.is_none() || scenario.steps[step].action().is_some_and(is_raise) {
                     let says =
                         Says::Statement(self.statement(index, step), self.comment(index, step));
-                    lines.push(Line { at, beat: index, says });
+                    lines.push(Line { at, transition: index, says });
                 }
                 lines.extend(read.into_iter().flatten().map(line));
             }
             (Kind::Fault(step), _) => {
                 lines.push(line(self.statement(index, step)));
-                let missed = beat
+                let missed = transition
                     .events
                     .iter()
                     .filter(|it| matches!(it.kind, EventKind::StepLost { task: Some(_), .. }));
@@ -165,8 +170,11 @@ impl Writer<'_> {
     /// If this move is a read whose answer gets lost: the lines that say so. A timeline needs a partition for that.
     fn unanswered_read(&self, index: usize) -> Option<[Statement; 3]> {
         let world = self.order.world;
-        let beat = self.order.beats.get(index).filter(|beat| beat.made.loses_answer)?;
-        let step = world.actor(&beat.before, beat.made.actor?).next_step(world.rules.scenario)?;
+        let transition =
+            self.order.transitions.get(index).filter(|transition| transition.made.loses_answer)?;
+        let step = world
+            .actor(&transition.before, transition.made.actor?)
+            .next_step(world.rules.scenario)?;
         let Statement::Do(client, Action::Read { store, .. }) = step.statement else { return None };
         let cut = ClientFault::Partition { from: vec![Peer::Store(store)], keeps_messages: false };
         let heal = Statement::ClientFault(client, ClientFault::Heal);
@@ -174,7 +182,7 @@ impl Writer<'_> {
     }
 
     /// What setting the lock's clock stands for, unless clocks are meant to differ.
-    fn skipped_time(&self, beat: &Beat, lock: LockId) -> String {
+    fn skipped_time(&self, transition: &Transition, lock: LockId) -> String {
         let world = self.order.world;
         let Rules { scenario, options, .. } = world.rules;
         if options.short_pauses && !options.clocks_agree {
@@ -183,7 +191,7 @@ impl Writer<'_> {
         let lease = Printer(scenario).length(scenario.timeline.locks[lock.index()].lease);
         let is_paused =
             |actor: &&Actor| !actor.is_over(scenario) && actor.wants(scenario).is_none();
-        match holder(world, beat, lock)
+        match holder(world, transition, lock)
             .filter(is_paused)
             .and_then(|actor| scenario.client(actor.index))
         {
@@ -199,23 +207,25 @@ impl Writer<'_> {
         let steps = &self.order.world.rules.scenario.steps;
         let mut others = self
             .order
-            .beats
+            .transitions
             .iter()
-            .filter_map(|beat| beat.made.step)
+            .filter_map(|transition| transition.made.step)
             .filter(|other| *other != step);
         others.any(|other| steps[other].write().is_some_and(|write| write.key == Some(key)))
     }
 
     /// What a step means to its worker, if the timeline's line doesn't say that.
     fn comment(&self, index: usize, step: usize) -> String {
-        let Order { world, beats } = self.order;
-        let (scenario, beat) = (world.rules.scenario, &beats[index]);
+        let Order { world, transitions } = self.order;
+        let (scenario, transition) = (world.rules.scenario, &transitions[index]);
         let step = &scenario.steps[step];
-        let is_denied = beat.has(|kind| Reply::of(kind) == Some(Reply::Denied));
-        let client = beat.made.actor.and_then(|actor| scenario.client(actor));
+        let is_denied = transition.has(|kind| Reply::of(kind) == Some(Reply::Denied));
+        let client = transition.made.actor.and_then(|actor| scenario.client(actor));
         match (step.action(), client) {
-            (Some(Action::Raise { .. }), _) if beat.made.loses_answer => "reply lost".to_owned(),
-            (None, Some(client)) if beat.made.loses_answer => {
+            (Some(Action::Raise { .. }), _) if transition.made.loses_answer => {
+                "reply lost".to_owned()
+            }
+            (None, Some(client)) if transition.made.loses_answer => {
                 format!("{} mint: reply lost", scenario.timeline.cast.client(client).raw())
             }
             _ if scenario.is_program && step.acquires().is_some() && !step.insists && is_denied => {
@@ -253,17 +263,17 @@ impl Writer<'_> {
     }
 
     fn time_action(&self, index: usize, step: usize, action: &mut Action) {
-        let Order { world, beats } = self.order;
+        let Order { world, transitions } = self.order;
         // The move with which such a task of this step happens. `None` if there never is one.
         let when = |is_it: fn(&Pending) -> bool| {
             let is_own = |it: &Pending| it.line() == step && is_it(it);
             let found = self.find(index, |it| it.task.as_ref().is_some_and(is_own));
             let is_left = world
-                .actor(&beats.last()?.after, beats[index].made.actor?)
+                .actor(&transitions.last()?.after, transitions[index].made.actor?)
                 .pending
                 .iter()
                 .any(is_own);
-            (found < beats.len() || is_left).then_some(found)
+            (found < transitions.len() || is_left).then_some(found)
         };
         let between = |from: usize, to: usize| {
             Some(self.times[to].minus(self.times[from])).filter(|it| *it > Ms::ZERO).map(given)
@@ -291,7 +301,7 @@ impl Writer<'_> {
         travel.copy = when(|it| is_copy(it) == Some(true))
             .and_then(|it| between(arrives, it))
             .or(travel.copy);
-        match beats.get(arrives).map(|it| it.made.kind) {
+        match transitions.get(arrives).map(|it| it.made.kind) {
             Some(Kind::Pending(_, Some(Mishap::ReplyLost))) => travel.reply_lost = true,
             Some(Kind::Pending(_, Some(Mishap::Lost))) => {
                 (travel.lost, travel.reply_lost, travel.delay) = (true, false, None)
@@ -302,19 +312,21 @@ impl Writer<'_> {
 
     /// If a gateway forwards a write that takes longer than usual: the lines that make its store slow for just that one.
     fn slow(&self, index: usize) -> Option<(Line, Line)> {
-        let (world, beat) = (self.order.world, &self.order.beats[index]);
-        let forwarded =
-            beat.events.iter().find(|it| matches!(it.kind, EventKind::WriteForwarded { .. }))?;
+        let (world, transition) = (self.order.world, &self.order.transitions[index]);
+        let forwarded = transition
+            .events
+            .iter()
+            .find(|it| matches!(it.kind, EventKind::WriteForwarded { .. }))?;
         let request = forwarded.kind.request()?;
-        let timer = Timer::Forward((beat.made.step?, request.copy, request.store));
-        let (_, after) = timers(world, &beat.after).into_iter().find(|it| it.0 == timer)?;
+        let timer = Timer::Forward((transition.made.step?, request.copy, request.store));
+        let (_, after) = timers(world, &transition.after).into_iter().find(|it| it.0 == timer)?;
         let arrives = self.times[index].plus(after);
         let by = self.times[self.find(index, |it| it.ends == Some(timer))].minus(arrives);
         let line = |at, by| {
             Line::new(at, index, Statement::StoreFault(request.store, StoreFault::Slow { by }))
         };
         // At one moment, messages come before lines.
-        let lead = if after == Ms::ZERO && beat.rank == Rank::Line {
+        let lead = if after == Ms::ZERO && transition.rank == Rank::Line {
             0
         } else {
             (self.timing.unit.0 / 2).max(1)
@@ -325,9 +337,10 @@ impl Writer<'_> {
     /// The line for an instruction that the simulator doesn't run: a comment for a `wait`, and an expectation about the
     /// holder for a `check`, or for a request that is turned away.
     fn without_event(&self, index: usize) -> Option<String> {
-        let (world, beat) = (self.order.world, &self.order.beats[index]);
+        let (world, transition) = (self.order.world, &self.order.transitions[index]);
         let (scenario, at) = (world.rules.scenario, self.times[index]);
-        let (actor, cast) = (world.actor(&beat.before, beat.made.actor?), &scenario.timeline.cast);
+        let (actor, cast) =
+            (world.actor(&transition.before, transition.made.actor?), &scenario.timeline.cast);
         let name = cast.client(scenario.client(actor.index)?).raw();
         let op = actor.next_op(scenario)?;
         let step = op.statement().map(|step| &scenario.steps[step]);
@@ -341,20 +354,21 @@ impl Writer<'_> {
             _ => (step?.acquires()?, "acquire"),
         };
         let answer = match op {
-            _ if beat.made.loses_answer => ": reply lost",
+            _ if transition.made.loses_answer => ": reply lost",
             Op::Check(_) => "",
             _ => ": denied",
         };
-        let locks = LockView { leases: &world.service(&beat.before).part.leases, now: Ms::ZERO };
+        let locks =
+            LockView { leases: &world.service(&transition.before).part.leases, now: Ms::ZERO };
         Some(format!("{}  # {name} {request}{answer}", locks.expect_holder(lock, at, cast)))
     }
 
     /// A request that is denied is no move. Clients that wait in vain make theirs at the end.
     fn waiting_in_vain(&self) -> Vec<Line> {
-        let Order { world, beats } = self.order;
+        let Order { world, transitions } = self.order;
         let scenario = world.rules.scenario;
-        let state = beats.last().map_or_else(|| world.start(), |last| last.after.clone());
-        let end = self.times[beats.len().saturating_sub(1)];
+        let state = transitions.last().map_or_else(|| world.start(), |last| last.after.clone());
+        let end = self.times[transitions.len().saturating_sub(1)];
         let actors = 0..scenario.scripts.len();
         let is_stuck = actors.clone().all(|index| {
             world.waits_without_end(&state, index) || world.actor(&state, index).is_over(scenario)
@@ -374,7 +388,9 @@ impl Writer<'_> {
                 Vec::new()
             };
             lines.extend(
-                times.into_iter().map(|at| Line::new(at, beats.len(), step.statement.clone())),
+                times
+                    .into_iter()
+                    .map(|at| Line::new(at, transitions.len(), step.statement.clone())),
             );
         }
         lines
@@ -382,9 +398,13 @@ impl Writer<'_> {
 }
 
 /// Who holds the lock before this move.
-pub(super) fn holder<'w>(world: &'w World, beat: &Beat, lock: LockId) -> Option<&'w Actor> {
-    let grant = world.service(&beat.before).part.leases.holder(Ms::ZERO, lock)?;
-    Some(world.actor(&beat.before, grant.holder.index()))
+pub(super) fn holder<'w>(
+    world: &'w World,
+    transition: &Transition,
+    lock: LockId,
+) -> Option<&'w Actor> {
+    let grant = world.service(&transition.before).part.leases.holder(Ms::ZERO, lock)?;
+    Some(world.actor(&transition.before, grant.holder.index()))
 }
 
 fn is_raise(action: &Action) -> bool {

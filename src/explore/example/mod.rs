@@ -10,7 +10,7 @@ use super::{
     pace::Pace,
     print::{row, value},
     search::Marks,
-    timers::Beat,
+    timers::Transition,
 };
 use crate::{
     program::Reply,
@@ -53,15 +53,16 @@ pub(super) fn example(
     slowest: Pace,
     is_right: impl Fn(Marks) -> bool,
 ) -> Option<Example> {
-    let beats = Beat::all(world, way)?;
-    let skipping = with_skipped_time(world, &beats);
+    let transitions = Transition::all(world, way)?;
+    let skipping = with_skipped_time(world, &transitions);
     slowest.and_stricter(world).find_map(|pace| {
-        let waiting = confirmed(&Order { world, beats: &beats }, pace, &is_right);
+        let waiting = confirmed(&Order { world, transitions: &transitions }, pace, &is_right);
         if waiting.as_ref().is_some_and(|example| example.last < Ms::MAX) {
             return waiting;
         }
-        let skipping =
-            skipping.as_ref().and_then(|beats| confirmed(&Order { world, beats }, pace, &is_right));
+        let skipping = skipping
+            .as_ref()
+            .and_then(|transitions| confirmed(&Order { world, transitions }, pace, &is_right));
         let skipping = skipping.filter(|example| example.last < Ms::MAX);
         // The end of the day would cut a program's jobs short.
         let squeezed = waiting.filter(|_| !world.rules.scenario.is_program);
@@ -71,24 +72,29 @@ pub(super) fn example(
 
 /// Whether the moves of this order can be given times at this pace.
 pub(super) fn has_times(world: &mut World, way: &[Choice], pace: Pace) -> bool {
-    let Some(beats) = Beat::all(world, way) else { return false };
-    let order = Order { world, beats: &beats };
+    let Some(transitions) = Transition::all(world, way) else { return false };
+    let order = Order { world, transitions: &transitions };
     timings(&order, pace).into_iter().any(|timing| order.times(timing).is_some())
 }
 
 /// The same moves, but long leases end because the lock's clock is set. `None` if there are none.
-fn with_skipped_time(world: &World, beats: &[Beat]) -> Option<Vec<Beat>> {
+fn with_skipped_time(world: &World, transitions: &[Transition]) -> Option<Vec<Transition>> {
     let scenario = world.rules.scenario;
-    let is_long = |beat: &Beat| {
-        let Some(lock) = beat.expires().filter(|_| !beat.by_clock) else { return false };
+    let is_long = |transition: &Transition| {
+        let Some(lock) = transition.expires().filter(|_| !transition.by_clock) else {
+            return false;
+        };
         // If a job uses the lease up, that's the story.
         let is_used_up =
-            holder(world, beat, lock).is_some_and(|actor| actor.overruns(scenario, lock));
+            holder(world, transition, lock).is_some_and(|actor| actor.overruns(scenario, lock));
         scenario.lease(lock) >= LONG_LEASE && !is_used_up
     };
-    let mut beats = beats.iter().any(is_long).then(|| beats.to_vec())?;
-    beats.iter_mut().filter(|beat| is_long(beat)).for_each(Beat::expire_by_clock);
-    Some(beats)
+    let mut transitions = transitions.iter().any(is_long).then(|| transitions.to_vec())?;
+    transitions
+        .iter_mut()
+        .filter(|transition| is_long(transition))
+        .for_each(Transition::expire_by_clock);
+    Some(transitions)
 }
 
 /// The first timing of this order with which the simulator agrees.
@@ -111,10 +117,10 @@ fn confirmed(order: &Order, pace: Pace, is_right: &impl Fn(Marks) -> bool) -> Op
                     && is_right(marks::of_run(&parsed, &run))
                     && follows(order, &parsed, &run)
                 {
-                    let last = writer.times[order.beats.len().saturating_sub(1)];
+                    let last = writer.times[order.transitions.len().saturating_sub(1)];
                     return Some(Example {
                         text: with_goal(&parsed, &run),
-                        times: writer.times[..order.beats.len()].to_vec(),
+                        times: writer.times[..order.transitions.len()].to_vec(),
                         last,
                         pace,
                         skips_time: false,
@@ -127,18 +133,20 @@ fn confirmed(order: &Order, pace: Pace, is_right: &impl Fn(Marks) -> bool) -> Op
 }
 
 /// The timings to try. The text's own gap and lag come first, but they may not fit this order.
-fn timings(Order { world, beats }: &Order, pace: Pace) -> Vec<Timing> {
+fn timings(Order { world, transitions }: &Order, pace: Pace) -> Vec<Timing> {
     let scenario = world.rules.scenario;
     let mut gaps = vec![None];
-    let checks = |beat: &Beat| beat.has(|kind| matches!(kind, EventKind::WriteChecked { .. }));
-    if beats.iter().any(checks) && !world.rules.options.lasts() {
+    let checks = |transition: &Transition| {
+        transition.has(|kind| matches!(kind, EventKind::WriteChecked { .. }))
+    };
+    if transitions.iter().any(checks) && !world.rules.options.lasts() {
         let leases = scenario.locks().filter(|lock| !scenario.never_expires(*lock));
         let lease = leases.map(|lock| scenario.lease(lock).0).max().unwrap_or_default();
         for count in 0..3 {
             gaps.extend([1_000, 5_000].map(|more| Some(Ms(lease * count).plus(Ms(more)))));
         }
     }
-    let mut steps = beats.iter().filter_map(|beat| beat.made.step);
+    let mut steps = transitions.iter().filter_map(|transition| transition.made.step);
     let fails_over = steps.any(|step| scenario.steps[step].failover().is_some());
     let lags: &[bool] = if fails_over { &[true, false] } else { &[true] };
     let with_gap =
@@ -170,7 +178,7 @@ fn follows(order: &Order, parsed: &Parsed, run: &Run) -> bool {
         || scenario.timeline.cast.clients.iter().all(|name| {
             let meant = answers(
                 &scenario.timeline,
-                &mut order.beats.iter().flat_map(|it| &it.events),
+                &mut order.transitions.iter().flat_map(|it| &it.events),
                 name,
             );
             answers(&parsed.timeline, &mut run.events.iter(), name).starts_with(&meant)

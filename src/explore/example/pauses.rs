@@ -5,7 +5,7 @@ use crate::{
     explore::{
         model::Kind,
         scenario::Step,
-        timers::{Beat, Timer},
+        timers::{Timer, Transition},
     },
     sim::{Change, EventKind, Task},
     time::Ms,
@@ -22,35 +22,36 @@ pub(super) struct Wait {
 }
 
 /// Whether this client has to run for this move.
-fn needs(beat: &Beat, client: usize) -> bool {
+fn needs(transition: &Transition, client: usize) -> bool {
     let hears =
         |it: &Change| matches!(it, Change::Belief { client: who, .. } if who.index() == client);
-    let is_own = match beat.task {
+    let is_own = match transition.task {
         Some(Task::Arrive { request, .. } | Task::Apply { request, .. }) => {
             !request.copy && !request.forwarded
         }
         Some(Task::Ask(request)) => !request.copy,
-        _ => !matches!(beat.made.kind, Kind::Lapse(_)),
+        _ => !matches!(transition.made.kind, Kind::Lapse(_)),
     };
-    is_own && beat.made.actor == Some(client)
-        || beat.events.iter().any(|it| it.changes.iter().any(hears))
+    is_own && transition.made.actor == Some(client)
+        || transition.events.iter().any(|it| it.changes.iter().any(hears))
 }
 
 impl Order<'_> {
     /// `times` has one more entry than there are moves: the end. With `always`, the client is paused whenever it does
     /// nothing, so it never looks at its clock.
     pub(super) fn pauses(&self, client: usize, times: &[Ms], unit: Ms, always: bool) -> Vec<Wait> {
-        let own: Vec<_> =
-            (0..self.beats.len()).filter(|it| needs(&self.beats[*it], client)).collect();
-        let ends = own.iter().skip(1).copied().chain([self.beats.len()]);
+        let own: Vec<_> = (0..self.transitions.len())
+            .filter(|it| needs(&self.transitions[*it], client))
+            .collect();
+        let ends = own.iter().skip(1).copied().chain([self.transitions.len()]);
         let mut waits: Vec<Wait> = Vec::new();
         for (after, until) in own.iter().copied().zip(ends) {
-            if self.world.actor(&self.beats[after].after, client).client.machine.runs() {
+            if self.world.actor(&self.transitions[after].after, client).client.machine.runs() {
                 waits.push(self.wait(client, (after, until), times, unit, always));
             }
         }
-        for (start, beat) in self.beats.iter().enumerate() {
-            for event in &beat.events {
+        for (start, transition) in self.transitions.iter().enumerate() {
+            for event in &transition.events {
                 if let EventKind::JobStarted { client: who, until: length, .. } = event.kind
                     && who.index() == client
                 {
@@ -77,7 +78,7 @@ impl Order<'_> {
         always: bool,
     ) -> Wait {
         let (scenario, actor) =
-            (self.world.rules.scenario, self.world.actor(&self.beats[after].after, client));
+            (self.world.rules.scenario, self.world.actor(&self.transitions[after].after, client));
         let jobs = actor.pending.iter().filter_map(|it| scenario.steps[it.line()].job());
         let watches = |lock| {
             jobs.clone().any(|job| job.while_held && job.lock == Some(lock))
@@ -88,7 +89,7 @@ impl Order<'_> {
             && actor.wants(scenario).is_none()
             && jobs.clone().next().is_none()
             || actor.pending.iter().any(|it| matches!(it, Task::GuardedWrite(..)));
-        let meanwhile = &self.beats[after + 1..until];
+        let meanwhile = &self.transitions[after + 1..until];
         let lapses = meanwhile
             .iter()
             .any(|it| matches!(it.ends, Some(Timer::Place(who, _)) if who == client));
@@ -96,7 +97,9 @@ impl Order<'_> {
             matches!(kind, EventKind::LeaseExpired { client: holder, lock, .. }
                 if holder.index() == client && (could_go_on || watches(lock)))
         };
-        let expiry = meanwhile.iter().position(|beat| !beat.by_clock && beat.has(needs_pause));
+        let expiry = meanwhile
+            .iter()
+            .position(|transition| !transition.by_clock && transition.has(needs_pause));
         let expiry = expiry.map(|place| times[after + 1 + place]);
         let expiry = expiry.filter(|_| !self.world.rules.options.lasts());
         // A worker that only waits would see its lease end, and skip a job that it does `while held`.
@@ -116,7 +119,7 @@ impl Order<'_> {
                 .all(|it| unit < it.renewing.unwrap_or(it.length).value.min(it.length.value));
         let from = if is_in_time && !lapses && !always { later } else { times[after] };
         let ends_job =
-            self.beats.get(until).is_some_and(|it| matches!(it.ends, Some(Timer::Job(_))));
+            self.transitions.get(until).is_some_and(|it| matches!(it.ends, Some(Timer::Job(_))));
         let to = match expiry {
             Some(expiry) if ends_job => expiry,
             _ if !ends_job && (always || lapses || expiry.is_some()) => times[until],
@@ -133,10 +136,12 @@ impl Order<'_> {
         times: &[Ms],
         waits: &mut [Wait],
     ) {
-        let is_over =
-            |it: &usize| !self.world.actor(&self.beats[*it].after, client).client.works_on(step);
-        let end = (start..self.beats.len()).find(is_over).unwrap_or(self.beats.len());
-        let is_stopped = self.beats.get(end).is_some_and(|it| it.ends != Some(Timer::Job(step)));
+        let is_over = |it: &usize| {
+            !self.world.actor(&self.transitions[*it].after, client).client.works_on(step)
+        };
+        let end = (start..self.transitions.len()).find(is_over).unwrap_or(self.transitions.len());
+        let is_stopped =
+            self.transitions.get(end).is_some_and(|it| it.ends != Some(Timer::Job(step)));
         let during = |it: &Wait| start <= it.after && it.until <= end;
         let taken =
             waits.iter().filter(|it| during(it)).fold(length, |sum, it| sum.plus(it.paused));

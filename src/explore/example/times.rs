@@ -5,7 +5,7 @@ use crate::{
         model::{Kind, World},
         pace::{Pace, is_due},
         scenario::since_last_renewal,
-        timers::{Beat, Rank, Timer, timers},
+        timers::{Rank, Timer, Transition, timers},
     },
     ids::LockId,
     lease::Deadline,
@@ -37,7 +37,7 @@ struct Distance {
 /// An order, and what its times have to satisfy.
 pub(super) struct Order<'o> {
     pub(super) world: &'o World<'o>,
-    pub(super) beats: &'o [Beat],
+    pub(super) transitions: &'o [Transition],
 }
 
 impl Order<'_> {
@@ -48,11 +48,11 @@ impl Order<'_> {
             all.push(Distance { from, to, least });
             all.extend(most.map(|most| Distance { from: to, to: from, least: -most }));
         };
-        for to in 1..self.beats.len() {
+        for to in 1..self.transitions.len() {
             let least = self.spacing(to, timing.unit);
             let mut actors = 0..self.world.rules.scenario.scripts.len();
             let is_urgent = timing.pace == Pace::Steady
-                && actors.any(|actor| is_due(self.world, &self.beats[to].before, actor));
+                && actors.any(|actor| is_due(self.world, &self.transitions[to].before, actor));
             between(to - 1, to, least, is_urgent.then_some(least.max(timing.unit.0.into())));
         }
         if timing.pace == Pace::Brief {
@@ -62,16 +62,16 @@ impl Order<'_> {
         self.failovers(timing, &mut between);
         self.clocks(&mut between);
         let earliest = self
-            .beats
+            .transitions
             .iter()
             .map(|it| if it.by_clock { 0 } else { self.world.service(&it.after).time.0.into() });
         settle(earliest.collect(), &all)
     }
 
     fn spacing(&self, to: usize, unit: Ms) -> i64 {
-        let (before, beat) = (&self.beats[to - 1], &self.beats[to]);
-        let is_sent_now = before.made.step == beat.made.step
-            && match beat.task {
+        let (before, transition) = (&self.transitions[to - 1], &self.transitions[to]);
+        let is_sent_now = before.made.step == transition.made.step
+            && match transition.task {
                 Some(Task::Arrive { request, .. }) => !request.copy || request.forwarded,
                 Some(Task::Ask(request)) => !request.copy,
                 Some(Task::Apply { .. } | Task::Answer { .. }) => true,
@@ -85,15 +85,17 @@ impl Order<'_> {
                 .made
                 .step
                 .is_none_or(|step| self.world.rules.scenario.steps[step].wait().is_none());
-        let is_in_turn =
-            before.rank < beat.rank || before.rank == beat.rank && beat.rank != Rank::Client;
+        let is_in_turn = before.rank < transition.rank
+            || before.rank == transition.rank && transition.rank != Rank::Client;
         let least = i64::from(
-            is_check || !is_in_turn || beat.rank == Rank::Message && before.rank == Rank::Message,
+            is_check
+                || !is_in_turn
+                || transition.rank == Rank::Message && before.rank == Rank::Message,
         );
-        match (before.rank, beat.rank) {
+        match (before.rank, transition.rank) {
             _ if is_sent_now => 0,
             (_, Rank::Deadline) => least,
-            (Rank::Deadline, Rank::Line) if expired != beat.made.actor => 0,
+            (Rank::Deadline, Rank::Line) if expired != transition.made.actor => 0,
             _ => least.max(unit.0.into()),
         }
     }
@@ -102,20 +104,20 @@ impl Order<'_> {
     fn brief_pauses(&self, between: &mut impl FnMut(usize, usize, i64, Option<i64>)) {
         let scenario = self.world.rules.scenario;
         let Some(lease) = scenario.locks().map(|lock| scenario.lease(lock)).min() else { return };
-        for (from, beat) in self.beats.iter().enumerate() {
-            let Some(actor) = beat.made.actor else { continue };
-            let step = beat.made.step.map(|step| &scenario.steps[step]);
-            let begins = self.world.actor(&beat.after, actor).sleeps
-                || beat.has(|kind| matches!(kind, EventKind::JobStarted { .. }));
+        for (from, transition) in self.transitions.iter().enumerate() {
+            let Some(actor) = transition.made.actor else { continue };
+            let step = transition.made.step.map(|step| &scenario.steps[step]);
+            let begins = self.world.actor(&transition.after, actor).sleeps
+                || transition.has(|kind| matches!(kind, EventKind::JobStarted { .. }));
             let needed = match step.filter(|_| begins) {
                 Some(step) => step.wait().or(step.job().map(|job| job.length.value)),
-                None => is_due(self.world, &beat.after, actor).then_some(Ms::ZERO),
+                None => is_due(self.world, &transition.after, actor).then_some(Ms::ZERO),
             };
             let Some(needed) = needed else { continue };
-            let mut later = from + 1..self.beats.len();
-            let next = later.find(|next| self.beats[*next].made.actor == Some(actor));
+            let mut later = from + 1..self.transitions.len();
+            let next = later.find(|next| self.transitions[*next].made.actor == Some(actor));
             let most = i64::from(needed.0) + i64::from(lease.0) - 1;
-            between(from, next.unwrap_or(self.beats.len() - 1), 0, Some(most));
+            between(from, next.unwrap_or(self.transitions.len() - 1), 0, Some(most));
         }
     }
 
@@ -138,8 +140,8 @@ impl Order<'_> {
         // Each timer so far: the move that started it, and how long before that move it really did.
         let (mut starts, mut running) =
             (Vec::<(Timer, usize, Ms)>::new(), Vec::<(Timer, Ms)>::new());
-        for (to, beat) in self.beats.iter().enumerate() {
-            let (after, mut started) = (timers(self.world, &beat.after), Vec::new());
+        for (to, transition) in self.transitions.iter().enumerate() {
+            let (after, mut started) = (timers(self.world, &transition.after), Vec::new());
             for &(timer, length) in &running {
                 // Both halves of a split lock have the lease that began before the split.
                 let is_same = |other| match (timer, other) {
@@ -155,19 +157,20 @@ impl Order<'_> {
                 let Some(&(_, from, head_start)) = own else { continue };
                 let length =
                     timing.gap.filter(|_| matches!(timer, Timer::Gap(_))).unwrap_or(length);
-                let (least, mut most) = beat.elapsed(timer, length.minus(head_start), timing.pace);
+                let (least, mut most) =
+                    transition.elapsed(timer, length.minus(head_start), timing.pace);
                 if let Timer::Lock(lock, Deadline::Lease { .. }) = timer
-                    && let Some(step) = self.watchdog(&beat.before, lock)
+                    && let Some(step) = self.watchdog(&transition.before, lock)
                     && let Some(job) = scenario.steps[step].job()
                 {
-                    if beat.ends == Some(timer) {
+                    if transition.ends == Some(timer) {
                         // The client was paused, so it has the whole job ahead.
                         started.push((Timer::Job(step), to, Ms::ZERO));
                     } else if let Some(every) =
                         job.renewing.filter(|it| it.value < job.length.value)
                     {
                         most = None;
-                        if beat.ends == Some(Timer::Job(step)) {
+                        if transition.ends == Some(Timer::Job(step)) {
                             // The first renewal has to come before the end of the lease.
                             let job_start = starts.iter().rfind(|it| it.0 == Timer::Job(step));
                             if let Some(&(_, start, _)) = job_start.filter(|it| it.1 > from) {
@@ -187,8 +190,8 @@ impl Order<'_> {
             }
             for &(timer, _) in &after {
                 // A place in a queue lasts while its client does something.
-                let is_heard = matches!(timer, Timer::Place(actor, _) if beat.made.actor == Some(actor) && beat.rank >= Rank::Client);
-                if is_heard || beat.starts(timer, running.iter().all(|it| it.0 != timer)) {
+                let is_heard = matches!(timer, Timer::Place(actor, _) if transition.made.actor == Some(actor) && transition.rank >= Rank::Client);
+                if is_heard || transition.starts(timer, running.iter().all(|it| it.0 != timer)) {
                     started.push((timer, to, Ms::ZERO));
                 }
             }
@@ -199,27 +202,28 @@ impl Order<'_> {
 
     /// The first move that the replica of this failover doesn't know of. If it knows all, the failover itself.
     pub(super) fn first_lost(&self, failover: usize, of: LockId) -> usize {
-        let (beat, mut earlier) = (&self.beats[failover], (0..failover).rev());
+        let (transition, mut earlier) = (&self.transitions[failover], (0..failover).rev());
         let grants = |kind| matches!(kind, EventKind::Granted { lock, .. } if lock == of);
-        let first = match beat.made.kind {
-            Kind::Fault(_) => earlier.find(|it| self.beats[*it].has(grants)),
-            _ => {
-                earlier.filter(|it| self.beats[*it].changed.contains(&of)).take(beat.variant).last()
-            }
+        let first = match transition.made.kind {
+            Kind::Fault(_) => earlier.find(|it| self.transitions[*it].has(grants)),
+            _ => earlier
+                .filter(|it| self.transitions[*it].changed.contains(&of))
+                .take(transition.variant)
+                .last(),
         };
         first.unwrap_or(failover)
     }
 
     /// The last move that it knows of.
     pub(super) fn last_known(&self, failover: usize, lock: LockId) -> Option<usize> {
-        self.beats[..self.first_lost(failover, lock)]
+        self.transitions[..self.first_lost(failover, lock)]
             .iter()
             .rposition(|it| it.changed.contains(&lock))
     }
 
     fn failovers(&self, timing: Timing, between: &mut impl FnMut(usize, usize, i64, Option<i64>)) {
-        for (to, beat) in self.beats.iter().enumerate() {
-            let step = beat.made.step.map(|it| &self.world.rules.scenario.steps[it]);
+        for (to, transition) in self.transitions.iter().enumerate() {
+            let step = transition.made.step.map(|it| &self.world.rules.scenario.steps[it]);
             let Some((lock, lag)) = step.and_then(|it| it.failover()) else { continue };
             let (lost, known) = (self.first_lost(to, lock), self.last_known(to, lock));
             if timing.keeps_lag && lag > Ms::ZERO {
@@ -234,13 +238,14 @@ impl Order<'_> {
     /// Tokens from clocks keep the order that they have in the model.
     fn clocks(&self, between: &mut impl FnMut(usize, usize, i64, Option<i64>)) {
         let mut tokens: Vec<(usize, Ms, i64)> = Vec::new();
-        for (to, beat) in self.beats.iter().enumerate() {
-            let service = self.world.service(&beat.after);
-            let (Some(&shown), Some(actor)) = (service.shown.get(tokens.len()), beat.made.actor)
+        for (to, transition) in self.transitions.iter().enumerate() {
+            let service = self.world.service(&transition.after);
+            let (Some(&shown), Some(actor)) =
+                (service.shown.get(tokens.len()), transition.made.actor)
             else {
                 continue;
             };
-            let clock = self.world.actor(&beat.before, actor).client.machine.clock;
+            let clock = self.world.actor(&transition.before, actor).client.machine.clock;
             // A clock that is behind shows 0 for a while.
             let ahead = if shown == Ms::ZERO {
                 clock.offset_ms.into()

@@ -2,7 +2,7 @@
 
 use super::{action::Action, board::Board};
 use crate::{
-    explore::{search::Model, timers::Beat},
+    explore::{search::Model, timers::Transition},
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::Grant,
     program::{Instruction, Program, Reply},
@@ -63,8 +63,8 @@ pub enum Doing {
 impl Position {
     pub(super) fn of(board: &mut Board, program: &Program) -> Option<Self> {
         let actions = board.possible();
-        let beats = Beat::all(board.timed.world, &board.choices.concat())?;
-        let last = &beats[beats.len() - board.choices.last().map_or(0, Vec::len)..];
+        let transitions = Transition::all(board.timed.world, &board.choices.concat())?;
+        let last = &transitions[transitions.len() - board.choices.last().map_or(0, Vec::len)..];
         let (world, state) = (&*board.timed.world, board.world_state());
         let timeline = &world.rules.scenario.timeline;
         let mut rows = Vec::new();
@@ -76,7 +76,7 @@ impl Position {
         let clients = (0..).map(ClientId).take(timeline.clients.len());
         Some(Self {
             workers: clients
-                .map(|it| WorkerState::of(it, board, program, &beats, &actions))
+                .map(|it| WorkerState::of(it, board, program, &transitions, &actions))
                 .collect(),
             grant: world.service(state).part.leases.holder(Ms::ZERO, LockId(0)),
             rows,
@@ -92,7 +92,7 @@ impl WorkerState {
         client: ClientId,
         board: &Board,
         program: &Program,
-        beats: &[Beat],
+        transitions: &[Transition],
         actions: &[Action],
     ) -> Self {
         let (world, index) = (&board.timed.world, client.index());
@@ -116,7 +116,7 @@ impl WorkerState {
             line,
             doing,
             token: actor.client.machine.belief(LockId(0)).and_then(|it| it.token),
-            reads: beats.iter().flat_map(|it| &it.events).filter_map(read).collect(),
+            reads: transitions.iter().flat_map(|it| &it.events).filter_map(read).collect(),
             reply: actor.worker.reply,
         }
     }
