@@ -4,7 +4,7 @@ use super::{
     answer::IgnoredDenial,
     model::{Choice, Kind, World},
     scenario::{Scenario, Step},
-    timers::Transition,
+    transition::Transition,
 };
 use crate::{
     ids::LockId,

@@ -45,6 +45,7 @@ mod subject;
 mod timed;
 mod timed_coverage;
 mod timers;
+mod transition;
 
 pub use answer::{Answer, Bound, Finding, Near, OpenLine, Problem, Reason, Report};
 pub use explored::{Example, Explored, Unsupported, What, explore};

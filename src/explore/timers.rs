@@ -1,243 +1,151 @@
-//! What takes time in an order. The model lets any timer end at any point; these are the limits that it leaves out.
+//! The timers that run in a state of the model: leases, jobs, waits and so on.
+//!
+//! The untimed model lets any timer end at any point. Two modules add the lengths: `timed` gives each timer a clock of
+//! a timed automaton, and `example` gives the moves of one order their times.
 
 use super::{
-    model::{Choice, Kind, Move, Pending, World},
-    pace::Pace,
-    search::{Marks, Model},
+    model::{Actor, Pending, World},
+    scenario::Scenario,
 };
 use crate::{
     ids::{LockId, StoreId},
     lease::Deadline,
-    sim::{Change, Event, EventKind, Task},
+    sim::{Request, Task},
     time::Ms,
-    timeline::ast::LockFault,
 };
 
-/// A write at a store: its step, and whether it's the copy.
-type Delivery = (usize, bool, StoreId);
-
-/// Something that runs for a given time. Clients are given by their index, and jobs and waits by their step.
+/// Something that runs for a given time. Jobs and waits are identified by the index of their step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Timer {
+    /// A lease, a lock delay, or the outage of a node.
     Lock(LockId, Deadline),
-    /// From a store's check to its write.
+    /// The time from a store's check of a write until the store applies it.
     Gap(Delivery),
+    /// The time that a gateway takes to forward a write.
     Forward(Delivery),
     Job(usize),
     Wait(usize),
+    /// The time until a job's watchdog renews the lease.
     Renewal(usize),
+    /// The time until the client with this index sees by its own clock that its lease is over.
     Belief(usize, LockId),
+    /// The time for which the client with this index keeps its place in the lock's queue while it's silent.
     Place(usize, LockId),
 }
 
 impl Timer {
-    fn of(task: &Pending) -> Option<Self> {
-        match *task {
-            Task::Apply { request, line, .. } => {
-                Some(Self::Gap((line, request.copy, request.store)))
-            }
+    /// The timer that has to end before this task happens.
+    pub(super) fn of_task(task: &Pending) -> Option<Self> {
+        match task {
+            Task::Apply { request, line, .. } => Some(Self::Gap(Delivery::new(*line, request))),
             Task::Arrive { request, line, .. } if request.forwarded => {
-                Some(Self::Forward((line, request.copy, request.store)))
+                Some(Self::Forward(Delivery::new(*line, request)))
             }
-            Task::EndJob { line, .. } => Some(Self::Job(line)),
-            Task::RenewForJob(line) => Some(Self::Renewal(line)),
+            Task::EndJob { line, .. } => Some(Self::Job(*line)),
+            Task::RenewForJob(line) => Some(Self::Renewal(*line)),
             _ => None,
         }
     }
 
-    /// When it ends among the things of one moment. `None` if a pause or a slow store can put that off.
-    fn rank(self) -> Option<Rank> {
+    /// The timer's length, if the text fixes it. The other lengths depend on the state.
+    fn fixed_length(self, scenario: &Scenario) -> Option<Ms> {
         match self {
-            Self::Lock(..) => Some(Rank::Deadline),
-            Self::Gap(_) => Some(Rank::Message),
-            Self::Forward(_)
-            | Self::Job(_)
-            | Self::Wait(_)
-            | Self::Renewal(_)
-            | Self::Belief(..)
-            | Self::Place(..) => None,
-        }
-    }
-}
-
-/// The order in which the simulator does the things of one moment.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Rank {
-    Deadline,
-    Message,
-    /// A client does something that has no line of its own.
-    Client,
-    Line,
-}
-
-/// A move of an order, with all that its timing depends on.
-#[derive(Clone)]
-pub(super) struct Transition {
-    pub(super) made: Move,
-    pub(super) variant: usize,
-    /// The state before it.
-    pub(super) before: Vec<u32>,
-    pub(super) after: Vec<u32>,
-    pub(super) marks: Marks,
-    /// What was pending, and happens now.
-    pub(super) task: Option<Pending>,
-    pub(super) events: Vec<Event>,
-    pub(super) changed: Vec<LockId>,
-    pub(super) ends: Option<Timer>,
-    /// The lease ends early, because the lock service's clock is set.
-    pub(super) by_clock: bool,
-    pub(super) rank: Rank,
-}
-
-impl Transition {
-    pub(super) fn new(world: &mut World, before: &[u32], choice: Choice) -> Option<Self> {
-        let (made, mut after) = (world.move_of(choice), before.to_vec());
-        let marks = world.next(&mut after, choice)?;
-        let touched = world.make(before, choice)?;
-        let (mut task, options) = (None, world.rules.options);
-        let restarts =
-            touched.events.first().is_some_and(|it| matches!(it.kind, EventKind::Restarted { .. }));
-        let (ends, rank) = match made.kind {
-            Kind::Step if world.actor(before, made.actor?).sleeps => {
-                (Some(Timer::Wait(made.step?)), Rank::Client)
+            Self::Gap(delivery) => {
+                let store = &scenario.timeline.stores[delivery.store.index()];
+                Some(store.gap?.value)
             }
-            Kind::Step | Kind::Fault(_) => (None, if restarts { Rank::Client } else { Rank::Line }),
-            Kind::Pending(place, _) => {
-                let task = task.insert(world.actor(before, made.actor?).pending[place]);
-                let is_own = matches!(
-                    task,
-                    Task::EndJob { .. } | Task::RenewForJob(_) | Task::GuardedWrite(..)
-                );
-                (Timer::of(task), if is_own { Rank::Client } else { Rank::Message })
-            }
-            Kind::Hear => (None, Rank::Client),
-            Kind::Notice(lock) => (Some(Timer::Belief(made.actor?, lock)), Rank::Client),
-            Kind::Lapse(lock) => (Some(Timer::Place(made.actor?, lock)), Rank::Deadline),
-            Kind::Pass(lock, deadline) => (Some(Timer::Lock(lock, deadline)), Rank::Deadline),
-        };
-        let mut transition = Self {
-            made,
-            variant: choice.variant as usize,
-            before: before.to_vec(),
-            after,
-            marks,
-            task,
-            events: touched.events,
-            changed: touched.changed,
-            ends,
-            by_clock: false,
-            rank,
-        };
-        if options.short_pauses && !options.clocks_agree && transition.expires().is_some() {
-            transition.expire_by_clock();
-        }
-        Some(transition)
-    }
-
-    /// The lock whose lease ends with this move, unless it's on several nodes.
-    pub(super) fn expires(&self) -> Option<LockId> {
-        match self.made.kind {
-            Kind::Pass(lock, Deadline::Lease { node: None, .. }) => Some(lock),
-            _ => None,
-        }
-    }
-
-    /// The lease ends because the lock service's clock is set, whenever that is.
-    pub(super) fn expire_by_clock(&mut self) {
-        self.by_clock = true;
-        self.ends = None;
-        self.rank = Rank::Line;
-    }
-
-    /// The moves of a way from the start.
-    pub(super) fn all(world: &mut World, way: &[Choice]) -> Option<Vec<Self>> {
-        let (start, mut transitions) = (world.start(), Vec::<Self>::new());
-        for choice in way {
-            transitions.push(Self::new(
-                world,
-                transitions.last().map_or(&start, |it| &it.after),
-                *choice,
-            )?);
-        }
-        Some(transitions)
-    }
-
-    pub(super) fn has(&self, is_it: impl Fn(EventKind) -> bool) -> bool {
-        self.events.iter().any(|it| is_it(it.kind))
-    }
-
-    /// How long a timer of this length has run by now, in milliseconds: at least, and at most.
-    pub(super) fn elapsed(&self, timer: Timer, length: Ms, pace: Pace) -> (i64, Option<i64>) {
-        let (length, ends) = (i64::from(length.0), self.ends == Some(timer));
-        let most = match timer {
-            Timer::Job(_) | Timer::Wait(_) if pace == Pace::Steady => Some(length),
-            _ => timer.rank().map(|rank| length - i64::from(!ends && self.rank > rank)),
-        };
-        (if ends { length } else { 0 }, most)
-    }
-
-    /// Whether a timer starts now, or starts over. A lease that comes back from a replica has started earlier.
-    pub(super) fn starts(&self, timer: Timer, is_new: bool) -> bool {
-        match timer {
-            Timer::Lock(of, Deadline::Lease { grant: number, .. }) => self.has(|kind| match kind {
-                EventKind::Granted { lock, grant, .. } | EventKind::Renewed { lock, grant, .. } => {
-                    (lock, grant.number) == (of, number)
-                }
-                EventKind::LockFault { lock, fault: LockFault::Failover { renewing, .. } } => {
-                    lock == of && renewing
-                }
-                _ => false,
-            }),
-            Timer::Belief(actor, of) => {
-                let believes = |it: &Change| matches!(*it, Change::Belief { client, lock, .. } if (client.index(), lock) == (actor, of));
-                let is_news = |it: &&Event| {
-                    !matches!(it.kind, EventKind::ClockSet { .. } | EventKind::Minted { .. })
-                };
-                is_new
-                    || self.events.iter().filter(is_news).any(|it| it.changes.iter().any(believes))
-            }
-            _ => is_new,
+            Self::Forward(delivery) => shortest_forwarding(scenario, delivery.store),
+            Self::Job(step) => Some(scenario.steps[step].job()?.length.value),
+            Self::Wait(step) => scenario.steps[step].wait(),
+            Self::Renewal(step) => Some(scenario.steps[step].job()?.renewing?.value),
+            Self::Lock(..) | Self::Belief(..) | Self::Place(..) => None,
         }
     }
 }
 
-/// The timers that run in this state, and their lengths.
-pub(super) fn timers(world: &World, state: &[u32]) -> Vec<(Timer, Ms)> {
-    let (scenario, service) = (world.rules.scenario, &world.service(state).part);
-    let (stores, mut all) = (&scenario.timeline.stores, Vec::new());
+/// One delivery of a write to a store. A duplicated write has two deliveries, each with its own timers.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Delivery {
+    step: usize,
+    is_copy: bool,
+    store: StoreId,
+}
+
+impl Delivery {
+    pub(super) fn new(step: usize, request: &Request) -> Self {
+        Self { step, is_copy: request.copy, store: request.store }
+    }
+}
+
+/// A timer that has started and hasn't ended yet.
+#[derive(Clone, Copy)]
+pub(super) struct RunningTimer {
+    pub(super) timer: Timer,
+    /// The whole length, from the timer's start. A state of the model doesn't know how much of it is left.
+    pub(super) length: Ms,
+}
+
+/// The timers that run in this state. Equal states list them in the same order, which comparing zones relies on.
+pub(super) fn running_timers(world: &World, state: &[u32]) -> Vec<RunningTimer> {
+    let scenario = world.rules.scenario;
+    let service = &world.service(state).part;
+    let mut running = Vec::new();
+
     for lock in scenario.locks() {
-        all.extend(
-            service.leases.deadlines(lock).into_iter().map(|it| (Timer::Lock(lock, it.0), it.1)),
-        );
-    }
-    all.extend(service.queued().map(|(client, lock, _)| {
-        (
-            Timer::Place(client.index(), lock),
-            service.leases.settings(lock).map_or(Ms::ZERO, |it| it.lease),
-        )
-    }));
-    let length = |timer| match timer {
-        Timer::Gap((.., store)) => stores[store.index()].gap.map(|it| it.value),
-        Timer::Forward((.., to)) => {
-            let gateways = stores.iter().zip(&scenario.forwards_after);
-            gateways.filter(|it| it.0.forwards.is_some_and(|it| it.to == to)).map(|it| *it.1).min()
+        for (deadline, length) in service.leases.deadlines(lock) {
+            running.push(RunningTimer { timer: Timer::Lock(lock, deadline), length });
         }
-        Timer::Job(step) => Some(scenario.steps[step].job()?.length.value),
-        Timer::Wait(step) => scenario.steps[step].wait(),
-        Timer::Renewal(step) => Some(scenario.steps[step].job()?.renewing?.value),
-        Timer::Lock(..) | Timer::Belief(..) | Timer::Place(..) => None,
-    };
-    for (index, script) in scenario.scripts.iter().enumerate() {
-        let actor = world.actor(state, index);
-        let wait = actor.next_op(scenario).filter(|_| actor.sleeps).and_then(|op| op.statement());
-        let own = actor.pending.iter().filter_map(Timer::of).chain(wait.map(Timer::Wait));
-        all.extend(own.filter_map(|timer| Some((timer, length(timer)?))));
-        let beliefs = actor
-            .client
-            .machine
-            .beliefs()
-            .filter(|it| it.1.holds && script.stops_with.contains(&it.0));
-        all.extend(beliefs.map(|(lock, belief)| (Timer::Belief(index, lock), belief.until)));
     }
-    all
+
+    for (client, lock, _) in service.queued() {
+        let length = service.leases.settings(lock).map_or(Ms::ZERO, |settings| settings.lease);
+        running.push(RunningTimer { timer: Timer::Place(client.index(), lock), length });
+    }
+
+    for index in 0..scenario.scripts.len() {
+        add_timers_of_actor(scenario, world.actor(state, index), &mut running);
+    }
+    running
+}
+
+fn add_timers_of_actor(scenario: &Scenario, actor: &Actor, running: &mut Vec<RunningTimer>) {
+    let of_tasks = actor.pending.iter().filter_map(Timer::of_task);
+    for timer in of_tasks.chain(current_wait(scenario, actor)) {
+        if let Some(length) = timer.fixed_length(scenario) {
+            running.push(RunningTimer { timer, length });
+        }
+    }
+
+    // Only a job that runs `while held` depends on when its client thinks that the lease ends.
+    let stops_with = &scenario.scripts[actor.index].stops_with;
+    for (lock, belief) in actor.client.machine.beliefs() {
+        if belief.holds && stops_with.contains(&lock) {
+            let timer = Timer::Belief(actor.index, lock);
+            running.push(RunningTimer { timer, length: belief.until });
+        }
+    }
+}
+
+/// The `wait` that the actor is in the middle of.
+fn current_wait(scenario: &Scenario, actor: &Actor) -> Option<Timer> {
+    if !actor.sleeps {
+        return None;
+    }
+    let step = actor.next_op(scenario)?.statement()?;
+    Some(Timer::Wait(step))
+}
+
+/// How long the fastest gateway takes to forward a write to this store.
+fn shortest_forwarding(scenario: &Scenario, target: StoreId) -> Option<Ms> {
+    let stores = scenario.timeline.stores.iter();
+    stores
+        .zip(&scenario.forwards_after)
+        .filter(|(gateway, _)| gateway.forwards.is_some_and(|forwards| forwards.to == target))
+        .map(|(_, delay)| *delay)
+        .min()
+}
+
+/// Whether the timer is one of those that are running.
+pub(super) fn is_running(timer: Timer, running: &[RunningTimer]) -> bool {
+    running.iter().any(|other| other.timer == timer)
 }

@@ -7,7 +7,8 @@ use crate::{
         print::Printer,
         scenario::{given, travel_of},
         search::Model,
-        timers::{Rank, Timer, Transition, timers},
+        timers::{Delivery, Timer, running_timers},
+        transition::{Rank, Transition},
     },
     ids::{ClientId, KeyId, LockId},
     program::{LockView, Op, Reply},
@@ -318,8 +319,9 @@ impl Writer<'_> {
             .iter()
             .find(|it| matches!(it.kind, EventKind::WriteForwarded { .. }))?;
         let request = forwarded.kind.request()?;
-        let timer = Timer::Forward((transition.made.step?, request.copy, request.store));
-        let (_, after) = timers(world, &transition.after).into_iter().find(|it| it.0 == timer)?;
+        let timer = Timer::Forward(Delivery::new(transition.made.step?, request));
+        let running = running_timers(world, &transition.after);
+        let after = running.iter().find(|other| other.timer == timer)?.length;
         let arrives = self.times[index].plus(after);
         let by = self.times[self.find(index, |it| it.ends == Some(timer))].minus(arrives);
         let line = |at, by| {

@@ -10,7 +10,7 @@ use super::{
     pace::Pace,
     print::{row, value},
     search::Marks,
-    timers::Transition,
+    transition::Transition,
 };
 use crate::{
     program::Reply,

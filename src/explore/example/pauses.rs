@@ -2,11 +2,7 @@
 
 use super::times::Order;
 use crate::{
-    explore::{
-        model::Kind,
-        scenario::Step,
-        timers::{Timer, Transition},
-    },
+    explore::{model::Kind, scenario::Step, timers::Timer, transition::Transition},
     sim::{Change, EventKind, Task},
     time::Ms,
 };

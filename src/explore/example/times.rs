@@ -5,7 +5,8 @@ use crate::{
         model::{Kind, World},
         pace::{Pace, is_due},
         scenario::since_last_renewal,
-        timers::{Rank, Timer, Transition, timers},
+        timers::{RunningTimer, Timer, running_timers},
+        transition::{Guard, Rank, Transition},
     },
     ids::LockId,
     lease::Deadline,
@@ -138,11 +139,12 @@ impl Order<'_> {
     fn timers(&self, timing: Timing, between: &mut impl FnMut(usize, usize, i64, Option<i64>)) {
         let scenario = self.world.rules.scenario;
         // Each timer so far: the move that started it, and how long before that move it really did.
-        let (mut starts, mut running) =
-            (Vec::<(Timer, usize, Ms)>::new(), Vec::<(Timer, Ms)>::new());
+        let mut starts: Vec<(Timer, usize, Ms)> = Vec::new();
+        let mut running: Vec<RunningTimer> = Vec::new();
         for (to, transition) in self.transitions.iter().enumerate() {
-            let (after, mut started) = (timers(self.world, &transition.after), Vec::new());
-            for &(timer, length) in &running {
+            let after = running_timers(self.world, &transition.after);
+            let mut started = Vec::new();
+            for &RunningTimer { timer, length } in &running {
                 // Both halves of a split lock have the lease that began before the split.
                 let is_same = |other| match (timer, other) {
                     (Timer::Lock(_, one @ Deadline::Lease { .. }), Timer::Lock(_, other)) => {
@@ -157,8 +159,8 @@ impl Order<'_> {
                 let Some(&(_, from, head_start)) = own else { continue };
                 let length =
                     timing.gap.filter(|_| matches!(timer, Timer::Gap(_))).unwrap_or(length);
-                let (least, mut most) =
-                    transition.elapsed(timer, length.minus(head_start), timing.pace);
+                let Guard { min: least, max: mut most } =
+                    transition.guard(timer, length.minus(head_start), timing.pace);
                 if let Timer::Lock(lock, Deadline::Lease { .. }) = timer
                     && let Some(step) = self.watchdog(&transition.before, lock)
                     && let Some(job) = scenario.steps[step].job()
@@ -188,10 +190,10 @@ impl Order<'_> {
                 }
                 between(from, to, least, most);
             }
-            for &(timer, _) in &after {
+            for &RunningTimer { timer, .. } in &after {
                 // A place in a queue lasts while its client does something.
                 let is_heard = matches!(timer, Timer::Place(actor, _) if transition.made.actor == Some(actor) && transition.rank >= Rank::Client);
-                if is_heard || transition.starts(timer, running.iter().all(|it| it.0 != timer)) {
+                if is_heard || transition.resets(timer, &running) {
                     started.push((timer, to, Ms::ZERO));
                 }
             }

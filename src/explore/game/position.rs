@@ -2,7 +2,7 @@
 
 use super::{action::Action, board::Board};
 use crate::{
-    explore::{search::Model, timers::Transition},
+    explore::{search::Model, transition::Transition},
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::Grant,
     program::{Instruction, Program, Reply},
