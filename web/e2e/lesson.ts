@@ -235,9 +235,9 @@ export async function scrollToTop(element: Locator, below: number): Promise<void
       scrollBy(0, it.getBoundingClientRect().top - below);
       const { top } = it.getBoundingClientRect();
       for (const _ of ["laid out", "drawn"]) await new Promise(requestAnimationFrame);
-      // A little less than `NEAR` in island.ts.
-      const near = 390;
       const sleeping = [...document.querySelectorAll(":is(fencelab-timeline, fencelab-quiz, fencelab-level):not([data-awake])")].filter((island) => {
+        // A little less than `LEVEL_NEAR` and `NEAR` in island.ts.
+        const near = island.localName === "fencelab-level" ? 40 : 390;
         const box = island.getBoundingClientRect();
         return island.checkVisibility() && box.bottom > -near && box.top < innerHeight + near;
       });
