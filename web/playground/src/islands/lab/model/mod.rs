@@ -266,7 +266,7 @@ impl Model {
         }
     }
 
-    /// The text that belongs to [`Self::calm_picture`].
+    /// The text that belongs to [`Self::calm_story`].
     #[must_use]
     pub fn calm_document(&self) -> &Rc<Document> {
         match &self.drag {
