@@ -1,4 +1,5 @@
-//! Selects the parts of a run to draw: those that are told and in view, up to a limit that keeps drawing fast.
+//! Selects the parts of a run to draw: those that are in view, up to a limit that keeps drawing fast. In a question,
+//! that includes events whose results are hidden.
 
 use crate::{
     layout::Layout,

@@ -1,4 +1,4 @@
-//! What happens in the lanes. Each file draws one kind of mark.
+//! What happens in the lanes. `drawn` selects what is in view, and the other files draw it.
 
 pub mod bars;
 pub mod drawn;
