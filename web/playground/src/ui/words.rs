@@ -376,12 +376,6 @@ pub fn out_of_range(label: &str, [min, max]: [&str; 2], unit: &str, lang: Lang) 
         en: "“{label}” can be {min} to {max} {unit}. The picture still shows your last numbers.")
 }
 
-/// The title of a store's policies.
-#[must_use]
-pub fn store_checks(name: &str, lang: Lang) -> String {
-    say!(lang, zh: "{name}检查什么", en: "What {name} checks")
-}
-
 /// A value at which the outcome changes, and what it then is.
 #[must_use]
 pub fn outcome_from(value: Ms, outcome: &str, lang: Lang) -> String {

@@ -2,7 +2,7 @@
 
 use crate::{
     islands::lab::{LabView, Screen, action::Action},
-    ui::{list::each, words::store_checks},
+    ui::list::each,
 };
 use fencelab::{
     ids::StoreId,
@@ -13,6 +13,7 @@ use fencelab::{
     },
     wording,
 };
+use fencelab_diagram::words;
 use yew::prelude::*;
 
 pub fn view(parts: &LabView) -> Html {
@@ -46,7 +47,7 @@ fn switch(parts: &LabView, store: StoreId, spec: &StoreSpec) -> Html {
     let LabView { model, context, screen, .. } = *parts;
     let timeline = &model.story.parsed.timeline;
     let name = timeline.cast.store(store);
-    let legend = store_checks(&name.to_string(), context.lang);
+    let legend = words::checks(&name.to_string(), context.lang);
     // A store without a line of its own has no text to edit.
     let fixed = set_policy(model.story.source(), store, Policy::Any).is_none();
     let group = format!("{}-policy-{}", context.id, store.0);
@@ -68,7 +69,7 @@ fn switch(parts: &LabView, store: StoreId, spec: &StoreSpec) -> Html {
     // As in a figure, a rule gets its formula only where `>` has to be told from `≥`.
     let has_both_fences =
         shown.contains(&Policy::Greater) && shown.contains(&Policy::GreaterOrEqual);
-    let label = if has_both_fences { wording::policy } else { fencelab_diagram::words::policy };
+    let label = if has_both_fences { wording::policy } else { words::policy };
     let choices = shown.into_iter().map(|policy| {
         let chosen = now == policy;
         let (context_now, screen) = (context.clone(), screen.clone());
