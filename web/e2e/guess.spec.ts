@@ -12,10 +12,13 @@ for (const [lang, how] of [
   test(`${lang}: the explanation is covered until the guess is ${how}`, async ({ page }) => {
     const guess = await question(page, `/${lang}/03-token/`, "clock");
     await expect(page.locator(BELOW)).toBeHidden();
-    expect((await page.locator(".after-guess").boundingBox())?.height, "it takes one line").toBeLessThan(30);
+    await expect(page.locator(".after-guess")).toBeHidden();
+    await expect(page.locator(".guess-cover")).toBeVisible();
+    expect((await page.locator(".guess-cover").boundingBox())?.height, "it takes one line").toBeLessThan(30);
     if (how === "answered") await guess.locator("input[value='0']").first().check();
     await guess.locator(how === "answered" ? ".fl-main" : ".fl-skip").click();
     await expect(page.locator(BELOW)).toBeVisible();
+    await expect(page.locator(".guess-cover")).toBeHidden();
   });
 }
 
@@ -36,6 +39,7 @@ test("sections that give the answer away wait for the guess, too, unless a link 
   await page.goto("/en/05-scope/#skip-numbers");
   await expect(guess.locator(".fl-skip")).toBeEnabled();
   await expect(page.getByText("It's tempting to set the watermark back")).toBeVisible();
+  await expect(page.locator(".guess-cover")).toBeHidden();
   await expect(page.locator(".after-guess").getByRole("button", { name: "Copy" })).toHaveCount(2);
 });
 

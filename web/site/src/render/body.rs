@@ -228,7 +228,10 @@ fn lead_text(
                 zh: "猜过或跳过之后，这里会显示解释",
                 en: "Guess or skip to see the explanation",
             );
-            html! { div.after-guess data-cover=(label) { (joined(&sections)) } }
+            html! {
+                div.after-guess { (joined(&sections)) }
+                div.guess-cover data-cover=(label) {}
+            }
         }
         Some(_) => markdown.html(events),
     }
