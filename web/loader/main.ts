@@ -69,10 +69,14 @@ followQuizzes(isGuest, calm);
 followSelfTest(isGuest);
 showPictureOfStep();
 if (isGuest) followHostScrolling();
-fitEditorAboveKeyboard();
 offerWayBack();
 void returnToFigure(showEdit);
-addEventListener("pageshow", () => void returnToFigure(showEdit));
+
+// The first frame needs neither listener, and its own `resize` and `pageshow` would run them in the task of its layout.
+void painted.then(() => {
+  fitEditorAboveKeyboard();
+  addEventListener("pageshow", () => void returnToFigure(showEdit));
+});
 
 function showEdit(island: Element): void {
   if (island instanceof Island && island.hasOwn) void island.openOwn();

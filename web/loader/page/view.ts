@@ -26,7 +26,8 @@ export function uncover(element: Element | null): void {
 // A link to a heading opens its section.
 export function uncoverTargets(): void {
   const open = (): void => uncover(document.querySelector(":target"));
-  for (const event of ["hashchange", "load"]) addEventListener(event, open);
+  addEventListener("hashchange", open);
+  if (location.hash) addEventListener("load", open);
   open();
 }
 
