@@ -1,11 +1,11 @@
 // The animation at the top of each README is a recording of the front page's figure, and has to show today's product.
 // UPDATE=1 records it again (docs/testing.md).
 import { readFileSync, writeFileSync } from "node:fs";
-import { expect, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
 import { decode as decodePng } from "fast-png";
 import { decodeFrames, encode as encodeGif } from "modern-gif";
 import { test } from "./fixtures";
-import { setInOwnFonts } from "./fonts";
+import { setInLatinFont, setInOwnFonts } from "./fonts";
 import { LANGS, WORDS, wake } from "./lesson";
 
 const ROOT = new URL("../../", import.meta.url);
@@ -33,21 +33,6 @@ interface Frame {
   // Red, green, blue and alpha.
   data: Uint8ClampedArray<ArrayBuffer>;
   delay: number;
-}
-
-// A CJK font's Latin letters are narrow, and its quotation marks are as wide as a Chinese character.
-async function setInLatinFont(page: Page): Promise<void> {
-  for (const weight of ["400", "600", "700"]) {
-    const file = new URL(`node_modules/@fontsource/inter/files/inter-latin-${weight}-normal.woff2`, import.meta.url);
-    await page.evaluate(
-      async ({ weight, base64 }) => {
-        const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-        document.fonts.add(await new FontFace("Inter", bytes, { weight }).load());
-      },
-      { weight, base64: readFileSync(file, "base64") },
-    );
-  }
-  await page.evaluate(() => document.documentElement.style.setProperty("--sans", "Inter"));
 }
 
 // Screenshots leave the mouse pointer out, so the page draws one.

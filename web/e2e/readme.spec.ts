@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { setInOwnFonts } from "./fonts";
+import { setInLatinFont, setInOwnFonts } from "./fonts";
 import { Timeline } from "./lesson";
 import { address, differs } from "./same";
 
@@ -41,6 +41,7 @@ async function openLab(page: Page): Promise<Timeline> {
   await page.goto("/en/lab/");
   await expect(page.locator(".cm-content")).toBeVisible();
   await setInOwnFonts(page);
+  await setInLatinFont(page);
   return new Timeline(page, "en");
 }
 
