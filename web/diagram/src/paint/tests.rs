@@ -7,7 +7,7 @@ use crate::{
     story::{Reveal, Story, lane_of},
     svg::markup,
 };
-use fencelab::{store::Reason, wording::Lang};
+use fencelab::{sim::EventKind, store::Reason, wording::Lang};
 use std::{collections::BTreeSet, fs, path::Path};
 
 const LATE: &str = "lock L lease 10s tokens from 41\nstore S accepts token >= seen\n0s A acquire\n\
@@ -19,10 +19,11 @@ fn layout(story: &Story) -> Layout {
 }
 
 fn drawn(text: &str) -> String {
-    let story = Story::with_names(text, &[]);
-    let (layout, slider) = (layout(&story), Slider::default());
-    let shape = view(&Canvas::new(&story, &slider, &layout, Lang::En, Reveal::All));
-    markup(&shape)
+    svg_of(&Story::with_names(text, &[]), Lang::En, Reveal::All)
+}
+
+fn svg_of(story: &Story, lang: Lang, reveal: Reveal) -> String {
+    markup(&view(&Canvas::new(story, &Slider::default(), &layout(story), lang, reveal)))
 }
 
 #[track_caller]
@@ -38,6 +39,19 @@ fn a_stale_write_is_rejected_with_its_reason() {
     let labels = ["lock", "A holds it, token 41", "expires", "write “price 90”", "price 95"];
     assert_says(LATE, &labels);
     assert_says(LATE, &["watermark 42", "rejected: 41 &lt; 42"]);
+}
+
+#[test]
+fn a_question_hides_the_rejection() {
+    let story = Story::with_names(LATE, &[]);
+    let mut events = story.run.events.iter();
+    let rejection = events.find(|event| matches!(event.kind, EventKind::WriteRejected { .. }));
+    let question = Reveal::Before(rejection.expect("A's write is rejected").id);
+
+    for lang in [Lang::Zh, Lang::En] {
+        assert!(svg_of(&story, lang, Reveal::All).contains("41 &lt; 42"));
+        assert!(!svg_of(&story, lang, question).contains("41 &lt; 42"));
+    }
 }
 
 #[test]
