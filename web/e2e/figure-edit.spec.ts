@@ -124,7 +124,8 @@ for (const lang of LANGS) {
       for (const figure of figures) {
         const before = await drawn(figure);
         await edit(figure);
-        expect(await drawn(figure)).toEqual(before);
+        // The editor is drawn for an assumed width until the next frame has measured it.
+        await expect.poll(() => drawn(figure)).toEqual(before);
       }
     }
   });
