@@ -101,7 +101,7 @@ const QUIET_MS = 1_000;
 function arrive(): void {
   if (!/^#v\d+\./.test(location.hash) || "alone" in document.body.dataset) return;
   removeEventListener("hashchange", arrive);
-  lazily(main, () => styled.then(() => import("./lab/permalink")), (part) => part.follow(main, tools));
+  lazily(main, () => styled().then(() => import("./lab/permalink")), (part) => part.follow(main, tools));
 }
 addEventListener("hashchange", arrive);
 arrive();

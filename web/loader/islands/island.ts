@@ -57,10 +57,10 @@ export const painted = new Promise<void>((resolve) => {
   const isTold = PerformanceObserver.supportedEntryTypes.includes("paint");
   if (isTold) new PerformanceObserver(() => resolve()).observe({ type: "paint", buffered: true });
   setTimeout(resolve, isTold ? UNPAINTED_MS : 0);
-}).then(() => styled);
+}).then(styled);
 
 // What islands wait for before they wake up. A frame that's out of view isn't painted.
-let ready: Promise<unknown> = IS_EAGER ? styled : painted;
+let ready: Promise<unknown> = IS_EAGER ? styled() : painted;
 export function waitFor(more: Promise<unknown>): void {
   ready = Promise.all([ready, more]);
 }

@@ -24,7 +24,7 @@ export function followSelfTest(isGuest: boolean): void {
   // The page for instructors links here. The address that they pass on shouldn't print.
   if (location.hash === "#Print" && !isGuest) {
     history.replaceState(null, "", location.pathname);
-    void styled.then(() => print());
+    void styled().then(() => print());
   }
 }
 

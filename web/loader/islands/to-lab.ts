@@ -80,7 +80,7 @@ export async function returnToFigure(showEdit: (island: Element) => void): Promi
   history.replaceState(null, "", location.pathname + location.search);
   if (!island) return;
 
-  await styled;
+  await styled();
   scrollTo(island);
   island.tabIndex = -1;
   focusOn(island);
