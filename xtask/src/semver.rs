@@ -9,7 +9,7 @@ use crate::{
 const VERSION: &str = "0.51.0";
 
 /// The commit of the last release.
-const BASELINE: &str = "6db2e749d04bdb65a995fd5c73664040c0fafb3d";
+const BASELINE: &str = "346db866d373fc7fcc8b8fcecc974741af0ed0c4";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {
