@@ -1,8 +1,13 @@
 //! What a run costs as it grows, from 10 events to 100,000.
 
-use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use fencelab::timeline::parse;
-use std::hint::black_box;
+use std::{
+    hint::black_box,
+    time::{Duration, Instant},
+};
+
+/// How long each piece of work is repeated.
+const REPEAT_FOR: Duration = Duration::from_secs(2);
 
 /// The scene of all lines: a fence at a gateway, and a store behind it.
 const SCENE: &str = "\
@@ -37,35 +42,30 @@ fn text(events: usize) -> String {
     rounds(events.div_ceil(per_round))
 }
 
-fn runs(criterion: &mut Criterion) {
-    let mut group = criterion.benchmark_group("run");
+/// Repeats the work, and returns its median time in microseconds.
+fn median<T>(work: impl Fn() -> T) -> f64 {
+    let end = Instant::now() + REPEAT_FOR;
+    let mut times = Vec::new();
+    while Instant::now() < end {
+        let start = Instant::now();
+        black_box(work());
+        times.push(start.elapsed());
+    }
+    times.sort();
+    times[times.len() / 2].as_secs_f64() * 1e6
+}
+
+fn main() {
+    println!("  events  parse, µs    run, µs");
     for wanted in [10, 100, 1_000, 10_000, 100_000] {
-        let timeline = parse(&text(wanted)).timeline;
+        let text = text(wanted);
+        let timeline = parse(&text).timeline;
         let run = fencelab::run(&timeline);
-        assert!(!run.cut && run.events.len() * 4 >= wanted * 3, "{} events", run.events.len());
-        group.throughput(Throughput::Elements(run.events.len() as u64));
-        group.bench_with_input(
-            BenchmarkId::from_parameter(wanted),
-            &timeline,
-            |bench, timeline| {
-                bench.iter(|| fencelab::run(black_box(timeline)));
-            },
-        );
-    }
-    group.finish();
-}
+        let events = run.events.len();
+        assert!(!run.cut && events * 4 >= wanted * 3, "{events} events");
 
-fn readings(criterion: &mut Criterion) {
-    let mut group = criterion.benchmark_group("parse");
-    for events in [100, 10_000] {
-        let text = text(events);
-        group.throughput(Throughput::Bytes(text.len() as u64));
-        group.bench_with_input(BenchmarkId::from_parameter(events), &text, |bench, text| {
-            bench.iter(|| parse(black_box(text)));
-        });
+        let parsing = median(|| parse(black_box(&text)));
+        let running = median(|| fencelab::run(black_box(&timeline)));
+        println!("{events:>8} {parsing:>10.1} {running:>10.1}");
     }
-    group.finish();
 }
-
-criterion_group!(benches, runs, readings);
-criterion_main!(benches);
