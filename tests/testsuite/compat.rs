@@ -2,6 +2,8 @@
 
 #[path = "../compat/334499e7/program.rs"]
 mod release_334499e7;
+#[path = "../compat/346db866/program.rs"]
+mod release_346db866;
 #[path = "../compat/64b823dc/program.rs"]
 mod release_64b823dc;
 #[path = "../compat/6db2e749/program.rs"]

@@ -152,18 +152,17 @@ fn namesakes_without_ids_keep_their_corrections() {
 }
 
 /// Since 334499e7, a row's `stamp` says which work was graded. Today's stamp of the same work has to match it.
+/// For this class, 6db2e749 and 346db866 wrote the same stamps.
 #[test]
 fn stamped_tables_of_earlier_releases_keep_every_correction() {
     let class = format!("{TESTS}/compat/64b823dc/corrected/class");
     let wanted = "Ana=1 Bo=0 Cy=1 Di=1 Ed=0 Fay=0.5 Gus=0.8 Hal=0 Ida= Jo=1 Kim=0 Lu= Mo=";
-    for (release, lang) in
-        [("334499e7", "en"), ("334499e7", "zh"), ("6db2e749", "en"), ("6db2e749", "zh")]
-    {
+    for lang in ["en", "zh"] {
         let table = Table(folder("corrected-stamped"));
-        let frozen = format!("{TESTS}/compat/{release}/corrected/{lang}.csv");
+        let frozen = format!("{TESTS}/compat/334499e7/corrected/{lang}.csv");
         fs::copy(frozen, table.path("grades.csv")).expect("it's there");
         let said = table.grade(&class, &[]);
-        assert_eq!(table.scores(), wanted, "{release}, {lang}: {said}");
+        assert_eq!(table.scores(), wanted, "{lang}: {said}");
     }
 }
 
@@ -176,6 +175,25 @@ fn the_released_table_of_a_workbook_keeps_every_correction() {
     let said = table
         .grade(&format!("{frozen}/answers.xlsx"), &["--roster", &format!("{frozen}/roster.xlsx")]);
     assert_eq!(table.scores(), "林晓=1 周敏=0.5 王五=0.2", "{said}");
+}
+
+/// The download has day-first dates, an unfinished attempt, a partner's name, repeated tables, a comment and two tries.
+#[test]
+fn the_released_tables_of_several_attempts_keep_every_correction() {
+    let frozen = format!("{TESTS}/compat/346db866");
+    let roster = format!("{frozen}/roster.csv");
+    let named =
+        "Ana Ruiz=0.1 Bo Chen=0.2 Cy Park=0.3 Di Wu=0.4 Ed Moss=0.5 Fay Lin=0.6 Gus Orr=0.7";
+    for (name, flags, wanted) in [
+        ("with-roster", &["--roster", roster.as_str()][..], named),
+        ("without-roster", &[][..], "=0.1 =0.2 =0.3 =0.4 =0.5 =0.6"),
+    ] {
+        let table = Table(folder("corrected-released-attempts"));
+        fs::copy(format!("{frozen}/corrected/{name}.csv"), table.path("grades.csv"))
+            .expect("it's there");
+        let said = table.grade(&format!("{frozen}/attempts.csv"), flags);
+        assert_eq!(table.scores(), wanted, "{name}: {said}");
+    }
 }
 
 /// Release 334499e7 wrote each case's table, and its first row was then corrected to 0.5.

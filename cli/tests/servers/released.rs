@@ -6,7 +6,7 @@ use std::{fs, process::Command};
 const COMPAT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/compat");
 
 /// Each script's release, name and further flags.
-const SCRIPTS: [(&str, &str, &[&str]); 9] = [
+const SCRIPTS: [(&str, &str, &[&str]); 10] = [
     ("64b823dc", "0.held", &[]),
     ("64b823dc", "1.broken", &[]),
     ("64b823dc", "2.mistake", &[]),
@@ -16,6 +16,7 @@ const SCRIPTS: [(&str, &str, &[&str]); 9] = [
     ("334499e7", "1.lease", &[]),
     ("6db2e749", "0.ends-the-job", &[]),
     ("6db2e749", "1.revived-job", &[]),
+    ("346db866", "1.skip-locked", &[]),
 ];
 
 /// Their values are sentences, counts or the server's version, which may change.
