@@ -1,5 +1,6 @@
 // A started attempt shows the questions that it began with, and is scored by them, however its lesson has changed.
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
+import of346db866 from "../../tests/compat/346db866/questions.json" with { type: "json" };
 import of6db2e749 from "../../tests/compat/6db2e749/questions.json" with { type: "json" };
 import of64b823dc from "../../tests/compat/64b823dc/questions.json" with { type: "json" };
 import of334499e7 from "../../tests/compat/334499e7/questions.json" with { type: "json" };
@@ -62,26 +63,44 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
   }
 }
 
-// Some of these lessons have only one question, and most have two.
-for (const [release, lessons] of Object.entries({
+interface LessonVersion {
+  // The first release that had it.
+  release: string;
+  lesson: string;
+  ids: string[];
+}
+
+// A release leaves many lessons as they were, and their attempts are then the same bytes.
+function lessonVersions(releases: Record<string, Record<string, string[]>>): LessonVersion[] {
+  const versions = new Map<string, LessonVersion>();
+  for (const [release, lessons] of Object.entries(releases)) {
+    for (const [lesson, ids] of Object.entries(lessons)) {
+      const key = JSON.stringify([lesson, ids]);
+      if (!versions.has(key)) versions.set(key, { release, lesson, ids });
+    }
+  }
+  return [...versions.values()];
+}
+
+// Some of these lessons have only one question.
+for (const { release, lesson, ids } of lessonVersions({
   c7b2835c,
   "64b823dc": of64b823dc,
   "334499e7": of334499e7,
   "6db2e749": of6db2e749,
+  "346db866": of346db866,
 })) {
-  for (const [lesson, ids] of Object.entries(lessons)) {
-    test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
-      page,
-      lms,
-    }) => {
-      lms.files = await download(page, `/en/scorm/${lesson}.zip`);
-      const first = ids.slice(0, 1);
-      const status = ids.length === 1 ? "completed" : "incomplete";
-      lms.records["ada"] = { ...record(state(first, first, ids), 0, status), [SCORE]: "" };
-      await expectShown(await lms.launch(page), ids);
-      expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(Math.round(100 / ids.length)), [STATUS]: status });
-    });
-  }
+  test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
+    page,
+    lms,
+  }) => {
+    lms.files = await download(page, `/en/scorm/${lesson}.zip`);
+    const first = ids.slice(0, 1);
+    const status = ids.length === 1 ? "completed" : "incomplete";
+    lms.records["ada"] = { ...record(state(first, first, ids), 0, status), [SCORE]: "" };
+    await expectShown(await lms.launch(page), ids);
+    expect(await leave(page, lms)).toMatchObject({ [SCORE]: String(Math.round(100 / ids.length)), [STATUS]: status });
+  });
 }
 
 test("a wrong answer to a question that has moved can be put right, over two sessions", async ({ page, lms }) => {
