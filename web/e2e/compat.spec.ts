@@ -1,6 +1,5 @@
 // What earlier releases stored still opens whole, and pages that embed them still work. The data is in tests/compat/.
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
 import answers from "../../tests/compat/b0b87db/answers.json" with { type: "json" };
@@ -31,57 +30,21 @@ import startedSplice from "../../tests/compat/6db2e749/splice.json" with { type:
 import startedStorage from "../../tests/compat/6db2e749/storage.json" with { type: "json" };
 import tabStorage from "../../tests/compat/6db2e749/tab.json" with { type: "json" };
 import { check } from "./challenge";
+import { type Answer, expectAnswers, frozen, spliceHost, store, stored, wake } from "./compat/released";
 import { test } from "./course";
 import { LANGS, Timeline, otherRule, turnTo } from "./lesson";
 import { openList } from "./lesson";
 import { play, press, readLevel, solve } from "./level";
 
 type Lesson = keyof typeof answers;
-interface Answer {
-  question: string;
-  right: boolean;
-  choice?: string;
-  steps?: string[];
-  text?: string;
-}
 
 const TYPES: Record<string, string> = { html: "text/html", js: "text/javascript", css: "text/css", wasm: "application/wasm" };
-
-const frozen = (name: string): string => fileURLToPath(new URL(`../../tests/compat/${name}`, import.meta.url));
-const stored = (page: Page): Promise<object> => page.evaluate(() => ({ ...localStorage }));
-
-async function store(page: Page, entries: Record<string, string>): Promise<void> {
-  await page.goto("/en/glossary/");
-  await page.evaluate((entries) => void Object.assign(localStorage, entries), entries);
-}
-
-async function wake(island: Locator): Promise<void> {
-  // A started attempt may replace the island with one that has its own questions.
-  await expect(async () => {
-    await island.scrollIntoViewIfNeeded();
-    await expect(island).toHaveAttribute("data-awake", { timeout: 1_000 });
-  }).toPass({ timeout: 20_000 });
-}
 
 // The answered questions that a new attempt is still asked. The others have only their own pages.
 const ON_THE_PAGE = new Set(["asleep", "close", "clock"]);
 
 // A started attempt keeps its questions. A prediction has no score, and is no part of one.
 const ofAttempt = (lesson: Lesson): Answer[] => answers[lesson].filter(({ question, kind }) => kind !== "predict" || ON_THE_PAGE.has(question));
-
-async function expectAnswers(page: Page | FrameLocator, given: Answer[]): Promise<void> {
-  for (const { question, right, choice, steps = [], text } of given) {
-    await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
-    const asked = page.locator(`[data-item="${question}"]`);
-    await turnTo(asked);
-    await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
-    if (choice) await expect(asked.locator(".fl-choices input:checked")).toHaveValue(choice);
-    if (text) await expect(asked.locator("textarea")).toHaveValue(text);
-    for (const [index, step] of steps.entries()) {
-      await expect(asked.locator(`.fl-step[value="${step}"] .fl-step-number`)).toHaveText(String(index + 1));
-    }
-  }
-}
 
 // Serves a lesson's package, and returns the page of an LMS that has this record of it.
 async function lmsPage(page: Page, lesson: string, record: Record<string, string>): Promise<string> {
@@ -99,13 +62,6 @@ async function lmsPage(page: Page, lesson: string, record: Record<string, string
     API = { LMSInitialize: ok, LMSCommit: ok, LMSFinish: ok, LMSGetLastError: () => "0",
       LMSGetValue: (name) => cmi[name] ?? "", LMSSetValue: (name, value) => ok(cmi[name] = value) };
   </script><iframe width="1000" height="850" src="/package/index.html"></iframe>`;
-}
-
-function spliceHost(address: string, state: object): string {
-  return `<script>
-    onmessage = ({ data: { subject, message_id }, source }) => subject === "SPLICE.getState" &&
-      source.postMessage({ subject: "SPLICE.getState.response", message_id, state: ${JSON.stringify(state)} }, "*");
-  </script><iframe width="1000" height="850" src="${address}"></iframe>`;
 }
 
 for (const lesson of Object.keys(answers) as Lesson[]) {
@@ -538,7 +494,6 @@ test.describe("6db2e749", () => {
   // No option stated these beliefs, so their cards name only a topic.
   const UNNAMED = ["application-check", "counter-deleted", "number-second", "watermark-restored"];
   const IN_LMS = {
-    "02-timeline": [{ question: "asked-first", right: true, choice: "overwritten" }],
     "04-checking": [{ question: "which-zero", right: true }],
     "07-misconceptions.first-attempt": [{ question: "slow-clock-fenced", right: false }],
   };
@@ -618,7 +573,8 @@ test.describe("6db2e749", () => {
     }
   });
 
-  for (const [name, record] of Object.entries(startedScorm)) {
+  // Lesson 2's state and grade are the same as in 334499e7, whose test opens them.
+  for (const [name, record] of Object.entries(startedScorm).filter(([name]) => name !== "02-timeline")) {
     test(`${name}: an attempt keeps its answers and its score in an LMS`, async ({ page, course }) => {
       await expectAnswers(await course.open(await lmsPage(page, name, record), "here"), IN_LMS[name as keyof typeof IN_LMS]);
       await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
