@@ -9,6 +9,7 @@ import { folder, load, read, target } from "../../web/bindings/tests/support.mjs
 import { inDrawing, inElement, inFrame, inLesson, OWN_FIGURES } from "./controls.mjs";
 
 // The newest comes first: where two releases gave a figure different controls, the newer one's stay.
+// Release 346db866 gave the same controls as 6db2e749.
 const RELEASES = ["6db2e749", "334499e7", "64b823dc"].map((release) => JSON.parse(read(`tests/compat/${release}/controls.json`)));
 
 function assertKept(place, today) {

@@ -66,3 +66,16 @@ test("334499e7: the text's title, question and note, and the page's font and col
   assert.deepEqual([...colours, "Georgia, serif"].filter((style) => !styles.includes(style)), []);
   assert.deepEqual(errors, []);
 });
+
+test("346db866: the element's status, and the events that it's ready or has failed", async (context) => {
+  const { figure, heard } = await open(context, "far-below", "346db866");
+  await figure.and(figure.page().locator("[data-fencelab-status=ready]")).waitFor();
+  await figure.page().locator("#typo[data-fencelab-status=failed]").waitFor();
+
+  const events = await heard();
+  const typesOf = (element) => events.filter(({ id }) => id === element).map(({ type }) => type);
+  assert.deepEqual([typesOf("far-below"), typesOf("typo")], [["fencelab-ready"], ["fencelab-failed"]]);
+  const { reason, message } = events.find(({ id }) => id === "typo").detail;
+  assert.equal(reason, "mistakes");
+  assert.notEqual(message.length, 0);
+});

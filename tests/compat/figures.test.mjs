@@ -69,6 +69,14 @@ function earlierLosses(name, before, now) {
 for (const lang of ["zh", "en"]) {
   const today = figures(join(target, "site"), lang);
 
+  // This release's file has only the figures that are new, or have new controls.
+  test(`346db866, ${lang}: each embedded figure has its story and its controls`, () => {
+    const published = frozen("346db866");
+    assert.ok(published.length > 20);
+    const lost = published.flatMap(([name, before]) => losses(before, today[name]).map((what) => `${name} has lost ${what}`));
+    assert.deepEqual(lost, [], "give a figure with another story or other controls a new name");
+  });
+
   test(`6db2e749, ${lang}: each embedded figure has its story and its controls`, () => {
     const published = frozen("6db2e749");
     assert.ok(published.length > 100);
@@ -76,8 +84,9 @@ for (const lang of ["zh", "en"]) {
     assert.deepEqual(lost, [], "give a figure with another story or other controls a new name");
   });
 
-  test(`6db2e749, ${lang}: each embedded figure of connections has its scripts and its order`, () => {
+  test(`6db2e749 and 346db866, ${lang}: each embedded figure of connections has its scripts and its order`, () => {
     const published = Object.entries(JSON.parse(read("tests/compat/6db2e749/connections.json")));
+    published.push(...Object.entries(JSON.parse(read("tests/compat/346db866/connections.json"))));
     assert.ok(published.length > 5);
     const found = connections(join(target, "site"), lang);
     for (const [name, { scripts, story }] of published) {

@@ -13,6 +13,17 @@ export function questions(site, lang, run) {
   return found;
 }
 
+/** The id of the belief that an option states, by its question's address and its own id: `self-test/billing-run/cut-off`. */
+export function beliefs(site, lang) {
+  const found = {};
+  for (const [name, data] of embeds(site, lang)) {
+    for (const { id, belief } of data.quiz?.items[0]?.choices ?? []) {
+      if (belief) found[`${name}/${id}`] = belief;
+    }
+  }
+  return found;
+}
+
 const sortedIds = (options) => options.map((option) => option.id).sort();
 
 function describeItem(item, run) {
@@ -21,8 +32,9 @@ function describeItem(item, run) {
   if (item.choices.length === 0) return { ...common, options: sortedIds(item.steps), goal: item.goal.trim(), keep: item.keep };
 
   const comesTrue = (choice) => run([...story(choice.timeline ?? item.timeline), choice.claim].join("\n")).passed;
-  // A claim has no timeline to run: its right option is marked.
-  const isRight = item.claim ? (choice) => choice.claim === "right" : comesTrue;
+  // A claim has no timeline to run, and an author's question may have none: its right option is marked.
+  const isMarked = (choice) => choice.claim === "right";
+  const isRight = item.claim || item.choices.some(isMarked) ? isMarked : comesTrue;
   return { ...common, options: sortedIds(item.choices), key: sortedIds(item.choices.filter(isRight)) };
 }
 

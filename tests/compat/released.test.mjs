@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { output, project, tool } from "../../web/bindings/tests/project.mjs";
 import { folder, load, root, target } from "../../web/bindings/tests/support.mjs";
 import { brokenOrders, fields } from "./fields.mjs";
-import { questions } from "./questions.mjs";
+import { beliefs, questions } from "./questions.mjs";
 
 const api = await load(folder, "index.js");
 // Commands write files, so everything runs in a copy.
@@ -18,9 +18,15 @@ symlinkSync(join(root, "web/e2e/node_modules/markdown-it"), join(place, "node_mo
 const text = (name) => readFileSync(join(place, name), "utf8");
 const json = (name) => JSON.parse(text(name));
 
+// One test looks at the fields of a command's JSON, and another at their order. Such a command writes no file.
+const jsonResults = new Map();
+
 function fencelab(release, line, input = "") {
   const options = { cwd: join(place, release), input, encoding: "utf8", maxBuffer: 2 ** 26 };
-  return spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
+  const key = JSON.stringify([release, line, input]);
+  const result = jsonResults.get(key) ?? spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
+  if (line.includes("--json")) jsonResults.set(key, result);
+  return result;
 }
 
 function hasFields(result, frozen) {
@@ -39,7 +45,7 @@ function hasUrls(site, list) {
   assert.deepEqual(urls.filter((url) => !isThere(url)), [], "these URLs are gone");
 }
 
-for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749"]) {
+for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749", "346db866"]) {
   test(`${release}: a TypeScript program compiles and runs, and no type is gone`, () => {
     const node = ["--types", "node", "--typeRoots", join(root, "web/e2e/node_modules/@types"), "--skipLibCheck"];
     const options = ["--strict", "--module", "nodenext", "--target", "es2022", ...node];
@@ -64,7 +70,7 @@ for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", 
   }
 }
 
-for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749"]) {
+for (const release of ["b0b87db", "aae5069", "c7b2835c", "64b823dc", "334499e7", "6db2e749", "346db866"]) {
   for (const { call, args, fields } of json(`${release}/calls.json`)) {
     test(`${release}: the fields of ${call}()`, () => hasFields(api[call](...args), fields));
   }
@@ -105,7 +111,7 @@ test("64b823dc: the order of the fields of every kind of event, in the command a
   hasOrders(texts.map((text) => api.run(text)), order.runs.package);
 });
 
-for (const release of ["334499e7", "6db2e749"]) {
+for (const release of ["334499e7", "6db2e749", "346db866"]) {
   const laterOrder = json(`${release}/field-order.json`);
 
   for (const { line, input, orders } of laterOrder.commands) {
@@ -158,7 +164,7 @@ for (const { line, status, header, rows, filled } of json("c7b2835c/grades.json"
 }
 
 // 334499e7 added `stamp` and `graded`.
-for (const release of ["334499e7", "6db2e749"]) {
+for (const release of ["334499e7", "6db2e749", "346db866"]) {
   for (const { line, status, header, rows } of json(`${release}/grades.json`)) {
     test(`${release}: the table of fencelab ${line}`, () => {
       const result = fencelab(release, line);
@@ -178,3 +184,32 @@ for (const lang of ["zh", "en"]) {
     for (const [name, before] of published) assert.deepEqual({ [name]: today[name] }, { [name]: before });
   });
 }
+
+function hasEntries(today, frozen, countMin) {
+  const published = Object.entries(json(frozen));
+  assert.ok(published.length >= countMin);
+  for (const [name, before] of published) assert.deepEqual({ [name]: today[name] }, { [name]: before });
+}
+
+for (const lang of ["zh", "en"]) {
+  test(`346db866, ${lang}: each new question has its id, its story, its options and its key`, () => {
+    hasEntries(questions(join(target, "site"), lang, api.run), "346db866/keys.json", 50);
+  });
+
+  // A stored answer or card has only the option's id, so this is what keeps its belief named.
+  test(`346db866, ${lang}: each option states the same belief`, () => {
+    hasEntries(beliefs(join(target, "site"), lang), "346db866/beliefs.json", 100);
+  });
+}
+
+// An earlier test has built `hosted`.
+test("346db866: an author's claims keep their keys and beliefs, and those beliefs their `answer` and `fix`", () => {
+  const site = join(place, "346db866/hosted");
+  hasEntries(questions(site, "en", api.run), "346db866/lesson-keys.json", 5);
+  hasEntries(beliefs(site, "en"), "346db866/lesson-beliefs.json", 5);
+
+  const sentences = [...text("346db866/lessons/misconceptions.toml").matchAll(/^(?:answer|fix) = "(.+)"$/gm)];
+  assert.equal(sentences.length, 4);
+  const quiz = text("346db866/hosted/en/self-test/quiz-claims.json");
+  for (const [, sentence] of sentences) assert.ok(quiz.includes(sentence), sentence);
+});
