@@ -494,6 +494,7 @@ test.describe("6db2e749", () => {
   // No option stated these beliefs, so their cards name only a topic.
   const UNNAMED = ["application-check", "counter-deleted", "number-second", "watermark-restored"];
   const IN_LMS = {
+    "02-timeline": [{ question: "asked-first", right: true, choice: "overwritten" }],
     "04-checking": [{ question: "which-zero", right: true }],
     "07-misconceptions.first-attempt": [{ question: "slow-clock-fenced", right: false }],
   };
@@ -573,8 +574,7 @@ test.describe("6db2e749", () => {
     }
   });
 
-  // Lesson 2's state and grade are the same as in 334499e7, whose test opens them.
-  for (const [name, record] of Object.entries(startedScorm).filter(([name]) => name !== "02-timeline")) {
+  for (const [name, record] of Object.entries(startedScorm)) {
     test(`${name}: an attempt keeps its answers and its score in an LMS`, async ({ page, course }) => {
       await expectAnswers(await course.open(await lmsPage(page, name, record), "here"), IN_LMS[name as keyof typeof IN_LMS]);
       await expect.poll(() => page.evaluate('cmi["cmi.core.score.raw"]')).toBe(record["cmi.core.score.raw"]);
