@@ -23,6 +23,7 @@ mod speed;
 mod stamp;
 mod start_page;
 mod steps;
+mod times;
 mod trial;
 mod wasm;
 mod watch;

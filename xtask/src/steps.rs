@@ -7,9 +7,9 @@ use crate::{
     background::{Background, Priority},
     lint, notices,
     run::{Failure, Outcome},
-    servers, setup,
+    servers, setup, times,
 };
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 /// How much `cargo xtask test` checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,6 +23,7 @@ pub enum Tier {
 const BOTH: &[Tier] = &[Tier::Quick, Tier::All];
 const QUICK: &[Tier] = &[Tier::Quick];
 const ALL: &[Tier] = &[Tier::All];
+const NEITHER: &[Tier] = &[];
 
 struct Step {
     name: &'static str,
@@ -55,20 +56,22 @@ const TYPES: &str = "types";
 /// The step that only compresses the site. It fills the idle time of the steps from [`TYPES`] on.
 const MEASURE: &str = "measure";
 
-static STEPS: [Step; 19] = [
+/// The step for somebody who works on the npm package.
+const PACKAGE: &str = "package";
+
+static STEPS: [Step; 20] = [
     step("fmt", ALL, "the Rust code is formatted", rust::fmt),
     step("lint", ALL, "newer scripts are formatted, and have no warnings", lint::check),
     step("notices", ALL, "the licences that we hand out are current", notices::check),
     step("clippy", ALL, "no warnings, natively and for browsers", rust::clippy),
-    step("doc", ALL, "rustdoc has no warnings", rust::doc),
+    step("command", ALL, "the command compiles by itself", rust::command_alone),
+    step("doc", ALL, "the core crate's rustdoc has no warnings", rust::doc),
     step(NATIVE, BOTH, "`cargo test`: all Rust tests without a server or a browser", rust::native),
     step(REAL, ALL, "databases and lock services agree with the model", servers::test),
     step("lessons", BOTH, "everything in the lessons is executed", rust::lessons),
-    step("wasm", BOTH, "components and bindings in a headless browser", rust::wasm_tests),
-    // These two run the tests of `serve` and of `node`, and compile less for them.
+    step("wasm", ALL, "components and bindings in a headless browser", rust::wasm_tests),
     step("journeys", QUICK, "`serve` shows the course, and the main journeys work", web::journeys),
-    step("package", QUICK, "the npm package, with unoptimised modules", web::package),
-    step("serve", ALL, "as `journeys`, and the site generator compiles alone", web::serve),
+    step("serve", ALL, "`serve` shows the course, and three journeys work", web::serve),
     step(SITE, ALL, "the optimised site is built", web::build_site),
     step("browser", ALL, "every page in a headless browser", web::pages),
     step(TYPES, ALL, "TypeScript agrees", web::types),
@@ -77,6 +80,7 @@ static STEPS: [Step; 19] = [
     step("node", ALL, "the optimised npm package and the links in Node", web::node),
     step("engines", ALL, "the main journeys in Firefox and WebKit", web::engines),
     step(MEASURE, ALL, "sizes keep within the budgets", web::sizes),
+    step(PACKAGE, NEITHER, "as `node`, but sooner, with unoptimised modules", web::package),
 ];
 
 impl Tier {
@@ -92,15 +96,13 @@ impl Tier {
 
 /// Lists the steps.
 pub fn list() {
-    for (tier, heading) in [
-        (Tier::Quick, "cargo xtask test runs these steps:"),
-        (Tier::All, "\ncargo xtask test --all runs these:"),
-    ] {
-        println!("{heading}");
-        for step in tier.steps() {
-            println!("{:<8} {}", step.name, step.about);
-        }
-    }
+    let print = |step: &Step| println!("{:<8} {}", step.name, step.about);
+    println!("cargo xtask test runs these steps:");
+    Tier::Quick.steps().for_each(print);
+    println!("\ncargo xtask test --all runs these:");
+    Tier::All.steps().for_each(print);
+    println!("\nThis runs only with --only:");
+    STEPS.iter().filter(|step| step.tiers.is_empty()).for_each(print);
 }
 
 /// Installs what a step needs, and runs it.
@@ -109,7 +111,7 @@ pub fn only(name: &str) -> Outcome {
     match name {
         REAL => servers::install()?,
         "fmt" | "doc" | NATIVE | "lessons" => {}
-        _ if step.tiers.contains(&Tier::Quick) => setup::for_quick_tests()?,
+        "wasm" | "journeys" | PACKAGE => setup::for_quick_tests()?,
         _ => setup::for_tests()?,
     }
     perform_alone(step)
@@ -121,7 +123,7 @@ pub fn without_setup(name: &str) -> Outcome {
 }
 
 fn perform_alone(step: &Step) -> Outcome {
-    perform(step)?;
+    times::measure(step.name, || perform(step))?;
     if step.name == REAL
         && let Some(skipped) = servers::skipped()?
     {
@@ -139,19 +141,27 @@ fn named(name: &str) -> Outcome<&'static Step> {
 
 /// Runs the steps of a tier, and stops at the first that fails.
 pub fn run(tier: Tier) -> Outcome {
-    match tier {
+    let start = Instant::now();
+    let result = match tier {
         Tier::Quick => quick(),
         Tier::All => all(),
+    };
+    times::print_table(start.elapsed());
+    result?;
+
+    match tier {
+        Tier::Quick => println!("\n{}", last_quick_line()),
+        Tier::All => println!("\n{}", last_line(servers::skipped()?.as_deref())),
     }
+    Ok(())
 }
 
 fn quick() -> Outcome {
-    let mut times = Times::start();
-    times.measure("(installing)", setup::for_quick_tests)?;
-    times.measure("(compiling the Rust tests)", rust::compile_native)?;
+    times::measure("(installing)", setup::for_quick_tests)?;
+    times::measure("(compiling the Rust tests)", rust::compile_native)?;
     let mut native = Some(Background::start(NATIVE, &["step", NATIVE], &[], Priority::Normal)?);
     for step in Tier::Quick.steps().filter(|step| step.name != NATIVE) {
-        if let Err(failure) = times.measure(step.name, || perform(step)) {
+        if let Err(failure) = times::measure(step.name, || perform(step)) {
             // A failed Rust test may be the cause, so it's reported first.
             if let Some(native) = native {
                 println!("\n`{}` has failed. Waiting for `{NATIVE}` to end.", step.name);
@@ -159,20 +169,15 @@ fn quick() -> Outcome {
             }
             return Err(failure);
         }
-        if let Some(native) = native.take_if(Background::has_ended) {
+        if let Some(native) = native.take_if(|native| native.has_ended()) {
             native.wait()?;
         }
     }
-    native.map_or(Ok(()), Background::wait)?;
-    times.print();
-    println!("`{NATIVE}` ran beside these.");
-    println!("\n{}", last_quick_line());
-    Ok(())
+    native.map_or(Ok(()), Background::wait)
 }
 
 fn all() -> Outcome {
-    let mut times = Times::start();
-    let (mut bundle, mut real) = times.measure("(installing)", || {
+    let (mut bundle, mut real) = times::measure("(installing)", || {
         setup::for_the_site_and_rust_tests()?;
         let bundle = Background::start("bundle", &["bundle"], &[], Priority::Low)?;
         setup::for_tests()?;
@@ -188,7 +193,7 @@ fn all() -> Outcome {
         if step.name == TYPES {
             sizes = Some(Background::start(MEASURE, &["step", MEASURE], &[], Priority::Low)?);
         }
-        times.measure(step.name, || {
+        times::measure(step.name, || {
             if let Some(bundle) = bundle.take_if(|bundle| step.name == SITE || bundle.has_ended()) {
                 bundle.wait()?;
                 modules = Some(Background::start("modules", &["modules"], &[], Priority::Low)?);
@@ -198,48 +203,18 @@ fn all() -> Outcome {
             }
             perform(step)
         })?;
-        if let Some(real) = real.take_if(Background::has_ended) {
+        if let Some(real) = real.take_if(|real| real.has_ended()) {
             real.wait()?;
         }
     }
-    [real, sizes].into_iter().flatten().try_for_each(Background::wait)?;
-    times.print();
-    println!("`{REAL}` and `{MEASURE}` ran beside these.");
-    println!("\n{}", last_line(servers::skipped()?.as_deref()));
-    Ok(())
-}
-
-/// How long each step took.
-struct Times {
-    start: Instant,
-    steps: Vec<(&'static str, Duration)>,
-}
-
-impl Times {
-    fn start() -> Self {
-        Self { start: Instant::now(), steps: Vec::new() }
-    }
-
-    fn measure<T>(&mut self, name: &'static str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
-        let start = Instant::now();
-        let result = work()?;
-        self.steps.push((name, start.elapsed()));
-        Ok(result)
-    }
-
-    fn print(&self) {
-        println!("\nThe steps took {:.0} s:", self.start.elapsed().as_secs_f32());
-        for (name, time) in &self.steps {
-            println!("{:>7.1} s  {name}", time.as_secs_f32());
-        }
-    }
+    [real, sizes].into_iter().flatten().try_for_each(Background::wait)
 }
 
 fn last_quick_line() -> String {
     format!(
         "{} passed, 0 failed. `cargo xtask test --all` adds the linters, the database servers, \
-         the optimised site with every page, the programs and data of earlier releases, \
-         Firefox and WebKit, and the size budgets.",
+         the WebAssembly tests, the optimised site with every page, the npm package, \
+         the programs and data of earlier releases, Firefox and WebKit, and the size budgets.",
         Tier::Quick.steps().count()
     )
 }
@@ -272,21 +247,21 @@ mod tests {
 
     #[test]
     fn the_quick_tier_needs_no_server_and_the_other_drops_no_step() {
-        assert_eq!(names(Tier::Quick), "native lessons wasm journeys package");
+        assert_eq!(names(Tier::Quick), "native lessons journeys");
         assert_eq!(
             names(Tier::All),
-            "fmt lint notices clippy doc native real lessons wasm serve site browser types compat \
-             node engines measure"
+            "fmt lint notices clippy command doc native real lessons wasm serve site browser types \
+             compat node engines measure"
         );
     }
 
     #[test]
     fn the_last_line_names_what_was_left_out() {
-        assert!(last_quick_line().starts_with("5 passed, 0 failed. `cargo xtask test --all` adds"));
-        assert_eq!(last_line(None), "17 passed, 0 failed");
+        assert!(last_quick_line().starts_with("3 passed, 0 failed. `cargo xtask test --all` adds"));
+        assert_eq!(last_line(None), "18 passed, 0 failed");
         assert_eq!(
             last_line(Some("skipped 2 of 3 tests (redis)")),
-            "16 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
+            "17 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
         );
     }
 }

@@ -55,8 +55,8 @@ pub fn packages() -> [String; 3] {
     OF_SITE.map(|name| format!("--package=fencelab-{name}"))
 }
 
-/// Cargo's arguments for the crates that have tests in a browser.
-pub const TESTED: [&str; 8] = [
+/// Cargo's arguments for the tests that run in a browser. Their crates' other tests run natively.
+pub const TESTED: [&str; 11] = [
     "--target",
     WASM,
     "-p",
@@ -65,6 +65,9 @@ pub const TESTED: [&str; 8] = [
     "fencelab-playground",
     "--features",
     "fencelab-playground/csr",
+    "--test=mounted",
+    "--test=targets",
+    "--test=web",
 ];
 
 /// Builds the site's modules, each into its own folder: NAME.js, NAME.d.ts, NAME_bg.wasm.

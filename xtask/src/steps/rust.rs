@@ -20,16 +20,23 @@ pub fn clippy() -> Outcome {
     // `--all-targets` leaves out a test that doesn't run by default.
     run(cargo().args(["clippy", "--workspace", "--test", "servers"]).args(features).args(deny))?;
     run(cargo()
-        .args(["clippy", "--all-targets"])
+        .args(["clippy", "--lib"])
         .args(wasm::TESTED)
         .args(wasm::packages())
         .arg("--package=fencelab-element")
         .args(deny))
 }
 
+/// Checks that the command compiles as `cargo install` builds it. When the whole workspace is built, another crate may turn
+/// on a feature that the command has forgotten to ask for.
+pub fn command_alone() -> Outcome {
+    run(cargo().args(["check", "--package", "fencelab-cli"]))
+}
+
+/// Only the core crate's documentation is published.
 pub fn doc() -> Outcome {
     run(cargo()
-        .args(["doc", "--workspace", "--no-deps", "--features", "fencelab-bindings/draw"])
+        .args(["doc", "--package", "fencelab", "--no-deps", "--all-features"])
         .env("RUSTDOCFLAGS", "-D warnings"))
 }
 
@@ -62,7 +69,7 @@ pub fn wasm_tests() -> Outcome {
     ]);
     let native_digests = output(&mut built("examples/digests"))?;
     run(cargo()
-        .args(["test", "--tests"])
+        .arg("test")
         .args(wasm::TESTED)
         // These tests are so short that only compiling them takes time.
         .arg(wasm::UNOPTIMISED)

@@ -20,15 +20,18 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-/// As [`journeys`], and checks that the site generator compiles alone. When the whole workspace is built, another crate
-/// may turn on a feature that the generator has forgotten to ask for.
-pub fn serve() -> Outcome {
-    run(cargo().args(["check", "--package", site::WRITER, wasm::UNOPTIMISED]))?;
-    journeys()
+/// Takes all the main journeys on `cargo xtask serve`.
+pub fn journeys() -> Outcome {
+    take_journeys("@journey")
 }
 
-/// Starts `cargo xtask serve`, follows its start page to the course, and takes the main journeys there.
-pub fn journeys() -> Outcome {
+/// Takes one journey for each of the site's modules. The step `browser` takes them all on the optimised site.
+pub fn serve() -> Outcome {
+    take_journeys("@serve")
+}
+
+/// Starts `cargo xtask serve`, follows its start page to the course, and runs the tests with this tag there.
+fn take_journeys(tag: &str) -> Outcome {
     // Built beforehand, so that no test waits for cargo.
     site::build_bundle(Profile::Dev)?;
     start_page::finish_figure()?;
@@ -42,11 +45,11 @@ pub fn journeys() -> Outcome {
         ("FENCELAB_CARGO", real_cargo.get_program()),
         ("FENCELAB_GATES", gates.as_os_str()),
     ];
-    let mut server =
+    let server =
         Background::start("serve", &["serve", "--port", "0"], &variables, Priority::Normal)?;
     let address = server.wait_for_address()?;
     run(playwright_at("serve", &address)?.env("FENCELAB_GATES", &gates))?;
-    run(&mut playwright_at("journeys", &address)?)
+    run(playwright_at("journeys", &address)?.args(["--grep", tag]))
 }
 
 pub fn build_site() -> Outcome {
@@ -141,11 +144,11 @@ pub fn compat() -> Outcome {
 }
 
 pub fn pages() -> Outcome {
+    // First, because in a fresh clone it builds the bundle that the command needs.
+    let mut tests = playwright("pages")?;
     let own = fencelab_server::start(&own_lessons()?, 0)?;
     let command = built("fencelab");
-    run(playwright("pages")?
-        .env("FENCELAB_OWN_URL", own)
-        .env("FENCELAB_CLI", command.get_program()))
+    run(tests.env("FENCELAB_OWN_URL", own).env("FENCELAB_CLI", command.get_program()))
 }
 
 pub fn engines() -> Outcome {
