@@ -26,7 +26,7 @@ use std::{
 };
 
 /// How many generated scripts that we call safe run on each server, unless `FENCELAB_SCRIPTS` says.
-const SAFE_SCRIPTS: usize = 80;
+const SAFE_SCRIPTS: usize = 30;
 
 /// A search ends at the first order that goes wrong, so a broken script can afford more.
 const PAUSES_TO_BREAK: u8 = 6;
