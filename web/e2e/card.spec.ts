@@ -6,6 +6,7 @@ import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
 import { LANGS } from "./lesson";
 import { address, differs } from "./same";
+import { sampleIn } from "./sample";
 
 const QUESTIONS = new URL("../../lessons/questions/", import.meta.url);
 
@@ -37,7 +38,7 @@ test.describe("questions", () => {
       // The first picture is in the page.
       await page.route(/\.js$/, (route) => route.abort());
       const old: string[] = [];
-      for (const name of readdirSync(QUESTIONS)) {
+      for (const name of sampleIn(lang, readdirSync(QUESTIONS))) {
         await page.goto(`/${lang}/questions/${name.replace(/^\d+-/, "")}/`);
         await setInOwnFonts(page);
         await page.evaluate((text) => {

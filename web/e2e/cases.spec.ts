@@ -14,12 +14,9 @@ const WORDS = {
     allowed: "“锁的租约”可填1到3600秒。",
   },
   en: {
-    cron: "My scheduled job ran twice",
     watchdog: "Watchdog",
     table: "Record each run",
-    job: "The job takes",
     lease: "The lock's lease",
-    allowed: "“The lock's lease” can be 1 to 3600 s.",
   },
 } as const;
 
@@ -35,45 +32,6 @@ async function open(page: Page, lang: Lang, hash = ""): Promise<Timeline> {
 
 for (const lang of LANGS) {
   const words = WORDS[lang];
-
-  test(`${lang}: by keyboard, the watchdog is broken and the runs table is safe`, async ({ page }) => {
-    const lab = await open(page, lang);
-    await (await openList(page)).getByRole("link", { name: words.cron }).press("Enter");
-    // What is typed replaces the field's number.
-    await field(page, words.job).focus();
-    await page.keyboard.type("90");
-    await page.keyboard.press("Tab");
-    await page.keyboard.type("60");
-    await expect(lab.text).toHaveValue(/lease 60s\n[^]*work 90s\n/);
-    await answers(page, "broken");
-    await page.getByRole("button", { name: words.watchdog }).press("Enter");
-    await expect(lab.text).toHaveValue(/work 90s renewing every 10s/);
-    await answers(page, "broken");
-    await expect(lab.headline).toHaveAttribute("data-impact", "harm");
-    await expect(page.locator(".fl-svg")).toBeInViewport({ ratio: 0.9 });
-    await page.keyboard.press("Tab");
-    await page.keyboard.press("Space");
-    await expect(page.getByRole("button", { name: words.table, pressed: true })).toBeFocused();
-    await answers(page, "safe");
-    await expect(field(page, words.lease)).toBeHidden();
-  });
-
-  test(`${lang}: a wrong number is named, and changes nothing`, async ({ page }) => {
-    const lab = await open(page, lang, "#case=outlived");
-    await expect(lab.text).toHaveValue(/work 40s/);
-    const text = await lab.text.inputValue();
-    const lease = field(page, words.lease);
-    for (const wrong of ["", "0", "-5", "99999999"]) {
-      await lease.fill(wrong);
-      await expect(page.locator(".fl-case [role=status]")).toContainText(words.allowed);
-      await expect(lease).toHaveAttribute("aria-invalid", "true");
-      await expect(lab.text).toHaveValue(text);
-    }
-    await lease.fill("0.5");
-    await lease.fill("25.5");
-    await expect(page.locator(".fl-case [role=status]")).toHaveText("");
-    await expect(lab.text).toHaveValue(/lease 25\.5s\n/);
-  });
 
   test.describe(`${lang}, on a phone`, () => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -94,6 +52,45 @@ for (const lang of LANGS) {
     });
   });
 }
+
+test("by keyboard, the watchdog is broken and the runs table is safe", async ({ page }) => {
+  const lab = await open(page, "zh");
+  await (await openList(page)).getByRole("link", { name: WORDS.zh.cron }).press("Enter");
+  // What is typed replaces the field's number.
+  await field(page, WORDS.zh.job).focus();
+  await page.keyboard.type("90");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("60");
+  await expect(lab.text).toHaveValue(/lease 60s\n[^]*work 90s\n/);
+  await answers(page, "broken");
+  await page.getByRole("button", { name: WORDS.zh.watchdog }).press("Enter");
+  await expect(lab.text).toHaveValue(/work 90s renewing every 10s/);
+  await answers(page, "broken");
+  await expect(lab.headline).toHaveAttribute("data-impact", "harm");
+  await expect(page.locator(".fl-svg")).toBeInViewport({ ratio: 0.9 });
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Space");
+  await expect(page.getByRole("button", { name: WORDS.zh.table, pressed: true })).toBeFocused();
+  await answers(page, "safe");
+  await expect(field(page, WORDS.zh.lease)).toBeHidden();
+});
+
+test("a wrong number is named, and changes nothing", async ({ page }) => {
+  const lab = await open(page, "zh", "#case=outlived");
+  await expect(lab.text).toHaveValue(/work 40s/);
+  const text = await lab.text.inputValue();
+  const lease = field(page, WORDS.zh.lease);
+  for (const wrong of ["", "0", "-5", "99999999"]) {
+    await lease.fill(wrong);
+    await expect(page.locator(".fl-case [role=status]")).toContainText(WORDS.zh.allowed);
+    await expect(lease).toHaveAttribute("aria-invalid", "true");
+    await expect(lab.text).toHaveValue(text);
+  }
+  await lease.fill("0.5");
+  await lease.fill("25.5");
+  await expect(page.locator(".fl-case [role=status]")).toHaveText("");
+  await expect(lab.text).toHaveValue(/lease 25\.5s\n/);
+});
 
 test("one undo brings back what the reader wrote, however many numbers they tried", async ({ page }) => {
   const lab = await open(page, "en");

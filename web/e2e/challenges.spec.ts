@@ -1,5 +1,5 @@
 // Challenges: write the fix in SQL.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, type Locator, mergeTests } from "@playwright/test";
 import { check, FENCED, openChallenge, points, verdict } from "./challenge";
 import { test as inCourse } from "./course";
@@ -125,17 +125,10 @@ test("a win that depends on a row count says so first, and so does its copy", as
   );
 });
 
-test("each labelled answer gets its result", async ({ page }) => {
-  test.slow();
-  const answers: Record<string, string> = { pass: "safe", fail: "broken", stopped: "unproved" };
-  for (const id of CHALLENGES) {
-    const { root } = await openChallenge(page, "en", id);
-    for (const name of readdirSync(ANSWERS).filter((name) => name.startsWith(`${id}.`))) {
-      const answer = answers[name.split(".")[2] ?? ""] ?? name;
-      await test.step(name, () => check(root, answer, readFileSync(new URL(name, ANSWERS), "utf8")));
-      if (answer === "broken") await press(root, "edit");
-    }
-  }
+// The command's tests grade all labelled answers. This one ends with the right rows.
+test("a challenge's rule for every step reaches the checker", async ({ page }) => {
+  const { root } = await openChallenge(page, "en", "sql-price");
+  await check(root, "broken", readFileSync(new URL("sql-price.repaired-afterwards.fail.sql", ANSWERS), "utf8"));
 });
 
 test("a replay shows the further data that breaks an answer, and no two equal results", async ({ page }) => {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste, editorOf } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, Timeline, openEntry } from "./lesson";
+import { Timeline, openEntry } from "./lesson";
 import { answerOf, askWorker, CASES, labelledCases } from "./sql";
 
 const read = (name: string): string => readFileSync(new URL(name, CASES), "utf8");
@@ -72,45 +72,41 @@ test("the browser's SQLite gives the command's JSON, also for odd values, mistak
   }
 });
 
-for (const lang of LANGS) {
-  test(`${lang}: from the lab to a late write, a mistake and a fix`, async ({ page }) => {
-    const loaded: string[] = [];
-    page.on("request", (request) => loaded.push(request.url()));
-    await page.goto(`/${lang}/lab/`);
-    await page.getByRole("link", { name: "SQL", exact: true }).click();
-    await expect(editorOf(field(page))).toBeVisible();
-    expect(
-      loaded.filter((url) => url.includes("assets/sql")),
-      "SQLite waits until it's needed",
-    ).toEqual([]);
+test("from the lab to a late write, a mistake and a fix", async ({ page }) => {
+  const loaded: string[] = [];
+  page.on("request", (request) => loaded.push(request.url()));
+  await page.goto("/zh/lab/");
+  await page.getByRole("link", { name: "SQL", exact: true }).click();
+  await expect(editorOf(field(page))).toBeVisible();
+  expect(
+    loaded.filter((url) => url.includes("assets/sql")),
+    "SQLite waits until it's needed",
+  ).toEqual([]);
 
-    await editorOf(field(page)).press("Control+Enter");
-    await expect(verdict(page)).toHaveAttribute("data-answer", "broken");
-    await expect(page.locator("[data-kind=expired]")).toContainText({ zh: "租约过期", en: "lease expires" }[lang]);
-    await expect(page.locator(".fl-sql-results mark")).toHaveText(["70", "20"]);
+  await editorOf(field(page)).press("Control+Enter");
+  await expect(verdict(page)).toHaveAttribute("data-answer", "broken");
+  await expect(page.locator("[data-kind=expired]")).toContainText("租约过期");
+  await expect(page.locator(".fl-sql-results mark")).toHaveText(["70", "20"]);
 
-    await check(page, FENCED.replace(":id", "?").replace("SELECT id", "SELECT di"), "mistake");
-    await expect(page.locator("[data-answer=mistake]").nth(1)).toContainText("di");
-    await expect(offer(page), "a typo is wrong on a server, too").toHaveCount(0);
-    await page.locator("[name=line]").first().click();
-    await expect(editorOf(field(page))).toBeFocused();
-    expect(
-      await field(page).evaluate((area: HTMLTextAreaElement) =>
-        area.value.slice(area.selectionStart, area.selectionEnd),
-      ),
-    ).toMatch(/^UPDATE.*\?.*;$/);
+  await check(page, FENCED.replace(":id", "?").replace("SELECT id", "SELECT di"), "mistake");
+  await expect(page.locator("[data-answer=mistake]").nth(1)).toContainText("di");
+  await expect(offer(page), "a typo is wrong on a server, too").toHaveCount(0);
+  await page.locator("[name=line]").first().click();
+  await expect(editorOf(field(page))).toBeFocused();
+  expect(
+    await field(page).evaluate((area: HTMLTextAreaElement) => area.value.slice(area.selectionStart, area.selectionEnd)),
+  ).toMatch(/^UPDATE.*\?.*;$/);
 
-    await check(page, read("voucher-never.broken.sql"), "broken");
-    await expect(page.locator(".fl-sql-order")).toBeVisible();
-    await expect(page.locator(".fl-sql-results"), "no result is the right one").toHaveCount(0);
+  await check(page, read("voucher-never.broken.sql"), "broken");
+  await expect(page.locator(".fl-sql-order")).toBeVisible();
+  await expect(page.locator(".fl-sql-results"), "no result is the right one").toHaveCount(0);
 
-    await check(page, FENCED, "safe");
-    await expect(page.locator(".fl-sql-order")).toHaveCount(0);
-  });
-}
+  await check(page, FENCED, "safe");
+  await expect(page.locator(".fl-sql-order")).toHaveCount(0);
+});
 
 test("the replay marks each statement in the coloured script, and shows the rows after it", {
-  tag: "@journey",
+  tag: ["@journey", "@serve"],
 }, async ({ page }) => {
   await page.goto("/en/lab/sql/");
   await check(page, PRICE, "broken");

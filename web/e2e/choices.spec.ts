@@ -1,7 +1,8 @@
 // Questions with choices: each reader has their own order, and each question fits a screen.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, question, resize, turnTo, wake } from "./lesson";
+import { LANGS, type Lang, question, resize, uncover, wake } from "./lesson";
+import { sampleIn, variantsAt } from "./sample";
 import type { Item } from "./scorm-package";
 
 const LESSON = "/en/02-timeline/";
@@ -75,40 +76,57 @@ function replaceQuiz(old: HTMLElement, props: string): void {
   old.replaceWith(quiz);
 }
 
-// Opens each lesson, and then reviews with the questions that no lesson's page has. Yields each page's questions by id.
+// The open page's questions with choices, by id. These have to be among them.
+async function shownQuestions(page: Page, expected: Item[]): Promise<Map<string, Locator>> {
+  await uncover(page);
+  await wakeAll(page);
+  const questions = page.locator(
+    "[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])",
+  );
+  const ids = await questions.evaluateAll((all) => all.map((asked) => asked.dataset["item"] ?? ""));
+  expect(ids).toEqual(expect.arrayContaining(expected.map(({ id }) => id)));
+  return new Map(ids.map((id) => [id, page.locator(`[data-item="${id}"]`)]));
+}
+
+// Opens the lessons, and then reviews with the questions that no lesson's page has. Yields each page's questions by id.
 async function* everyPage(page: Page, lang: Lang): AsyncGenerator<Map<string, Locator>> {
-  const seen = new Set<string>();
-  async function shownQuestions(): Promise<Map<string, Locator>> {
-    await page
-      .locator(".covered")
-      .evaluateAll((sections) => sections.map((section) => section.setAttribute("open", "")));
-    await wakeAll(page);
-    const questions = page.locator(
-      "[data-item]:is([data-kind=choice], [data-kind=happened], [data-kind=schedule], [data-kind=predict])",
-    );
-    const ids = await questions.evaluateAll((all) => all.map((asked) => asked.dataset["item"] ?? ""));
-    for (const id of ids) seen.add(id);
-    return new Map(ids.map((id) => [id, page.locator(`[data-item="${id}"]`)]));
-  }
+  const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as { quiz: { items: Item[] } };
+  const items = review.quiz.items.filter(({ choices }) => choices.length > 0);
+  expect(items.length).toBeGreaterThan(40);
+
   await page.goto(`/${lang}/`);
-  const lessons = await page
-    .locator("li[data-lesson]")
-    .evaluateAll((all) => all.map((it) => it.dataset["lesson"] ?? ""));
-  for (const lesson of lessons) {
-    await page.goto(`/${lang}/${lesson}/`);
-    yield await shownQuestions();
+  const lessons = [];
+  for (const entry of await page.locator("li[data-lesson]").all()) {
+    const path = `/${lang}/${await entry.getAttribute("data-lesson")}/`;
+    const html = await (await page.request.get(path)).text();
+    lessons.push({ path, asked: items.filter(({ id }) => html.includes(`data-item="${id}"`)) });
+  }
+  for (const { path, asked } of sampleIn(lang, lessons)) {
+    await page.goto(path);
+    yield await shownQuestions(page, asked);
   }
 
-  const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as { quiz: { items: Item[] } };
-  const unseen = (): Item[] => review.quiz.items.filter((it) => it.choices.length > 0 && !seen.has(it.id));
+  const inLessons = lessons.flatMap(({ asked }) => asked);
+  const onlyInReviews = items.filter((item) => !inLessons.includes(item));
+  const sample = sampleIn(lang, onlyInReviews);
   await page.goto(`/${lang}/review/`);
-  for (let rounds = Math.ceil(unseen().length / ROUND); rounds > 0; rounds -= 1) {
-    const props = { ...review, variants: undefined, review: false, quiz: { items: unseen().slice(0, ROUND) } };
+  for (let start = 0; start < sample.length; start += ROUND) {
+    const round = sample.slice(start, start + ROUND);
+    const props = { ...review, variants: undefined, review: false, quiz: { items: round } };
     await page.locator("fencelab-quiz.review").evaluate(replaceQuiz, JSON.stringify(props));
-    yield await shownQuestions();
+    yield await shownQuestions(page, round);
   }
-  expect(unseen().map((it) => it.id)).toEqual([]);
-  expect(seen.size).toBeGreaterThan(40);
+}
+
+// Runs in the page. As `turnTo`, without the frames that Playwright's own click waits for.
+async function turnAtOnce(asked: HTMLElement): Promise<void> {
+  if (!asked.matches(".fl-other-question")) return;
+  const part = asked.parentElement?.querySelector<HTMLElement>(`.fl-progress [value="${asked.dataset["item"]}"]`);
+  if (!part) throw new Error(`the bar doesn't have ${asked.dataset["item"]}`);
+  part.click();
+  while (asked.matches(".fl-other-question")) await new Promise((resolve) => setTimeout(resolve));
+  // A diagram learns its exact width when it's first laid out, and is drawn again.
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
 // Runs in the page. `screens` is the height from the question's text to its button.
@@ -133,9 +151,9 @@ function measure(asked: Element): { screens: number; pictures: number; faults: s
   };
 }
 
-// Runs in the page. Checks each choice with the button at the foot of the screen, and returns those that aren't in view
+// Runs in the page. Checks these choices with the button at the foot of the screen, and returns those that aren't in view
 // then, with all their feedback and the start of one figure.
-async function hiddenResults(asked: Element): Promise<string[]> {
+async function hiddenResults(asked: Element, ids: string[]): Promise<string[]> {
   const press = async (control: HTMLElement | null, until: string): Promise<void> => {
     control?.click();
     const end = Date.now() + 10_000;
@@ -147,6 +165,7 @@ async function hiddenResults(asked: Element): Promise<string[]> {
   const button = (): HTMLElement | null => asked.querySelector(".fl-buttons button");
   const hidden = [];
   for (const choice of asked.querySelectorAll<HTMLInputElement>(".fl-choices input")) {
+    if (!ids.includes(choice.value)) continue;
     await press(choice, "[type=submit]:enabled");
     button()?.scrollIntoView({ block: "end" });
     await press(button(), ".fl-feedback");
@@ -171,12 +190,13 @@ const SCREENS = [
 for (const lang of LANGS) {
   test(`${lang}: each question fits each screen, and its result comes into view`, async ({ page }) => {
     test.setTimeout(600_000);
+    let place = 0;
     for await (const questions of everyPage(page, lang)) {
       for (const { width, height, one, several } of SCREENS) {
         await resize(page, width, height);
         for (const [id, asked] of questions) {
           const what = `${id}, ${width} pixels wide`;
-          await turnTo(asked);
+          await asked.evaluate(turnAtOnce);
           const { screens, pictures, faults } = await asked.evaluate(measure);
           const listsFacts = (await asked.locator(".fl-facts > .fl-given").count()) > 0;
           expect.soft(pictures > 0, what).toBe(listsFacts);
@@ -186,8 +206,13 @@ for (const lang of LANGS) {
       }
       // A result that fits the smallest screen fits the others. On those, `exercises.spec.ts` tries each kind of question.
       for (const [id, asked] of questions) {
-        await turnTo(asked);
-        expect.soft(await asked.evaluate(hiddenResults), `hidden results of ${id}`).toEqual([]);
+        await asked.evaluate(turnAtOnce);
+        const choices = await asked
+          .locator(".fl-choices input")
+          .evaluateAll((inputs: HTMLInputElement[]) => inputs.map(({ value }) => value));
+        expect(choices.length, id).toBeGreaterThan(1);
+        expect.soft(await asked.evaluate(hiddenResults, variantsAt(place, choices)), `results of ${id}`).toEqual([]);
+        place += 1;
       }
     }
   });

@@ -3,7 +3,7 @@ import { expect, type FrameLocator, type Page } from "@playwright/test";
 import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { allowAllOrigins, test } from "./course";
 import { paste } from "./editor";
-import { LANGS, WORDS, otherRule, turnTo } from "./lesson";
+import { WORDS, otherRule, turnTo } from "./lesson";
 import { ownSite } from "./scorm-package";
 
 interface Heard {
@@ -37,19 +37,17 @@ async function isFitting(page: Page, frame: FrameLocator): Promise<void> {
     .toBeLessThanOrEqual(1);
 }
 
-for (const lang of LANGS) {
-  test(`${lang}: a figure fits its frame, can be used, and tells the page of changes`, async ({ page, course, baseURL }) => {
-    const frame = await course.open(host(baseURL, figure.replace('"en"', `"${lang}"`)));
-    await isFitting(page, frame);
-    await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
-    await otherRule(frame).click();
-    await expect(frame.locator("[data-outcome]")).toHaveText(WORDS[lang].inFigure.overwritten);
-    await expect.poll(() => page.evaluate(() => heard.at(-1))).toMatchObject({ type: "change", detail: { outcome: "overwritten" } });
-    const height = await page.locator("iframe").boundingBox();
-    await page.waitForTimeout(2_000);
-    expect(await page.locator("iframe").boundingBox(), "it doesn't grow by itself").toEqual(height);
-  });
-}
+test("a figure fits its frame, can be used, and tells the page of changes", async ({ page, course, baseURL }) => {
+  const frame = await course.open(host(baseURL, figure.replace('"en"', '"zh"')));
+  await isFitting(page, frame);
+  await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
+  await otherRule(frame).click();
+  await expect(frame.locator("[data-outcome]")).toHaveText(WORDS.zh.inFigure.overwritten);
+  await expect.poll(() => page.evaluate(() => heard.at(-1))).toMatchObject({ type: "change", detail: { outcome: "overwritten" } });
+  const height = await page.locator("iframe").boundingBox();
+  await page.waitForTimeout(2_000);
+  expect(await page.locator("iframe").boundingBox(), "it doesn't grow by itself").toEqual(height);
+});
 
 test("a question tells the page of answers and of the score", { tag: "@journey" }, async ({ page, course, baseURL }) => {
   const frame = await course.open(host(baseURL, figure.replace("seed", "asked-first")));

@@ -2,6 +2,7 @@
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { LANGS, type Lang } from "./lesson";
+import { sampleIn } from "./sample";
 import published from "../../tests/compat/64b823dc/figures.json" with { type: "json" };
 
 // Questions that take the outcome for granted: they ask for its reason, or for what would have prevented it.
@@ -16,16 +17,19 @@ const REFUSAL: Record<Lang, RegExp> = {
   en: /fails|denied|skips job|rejected|is lost/,
 };
 
+// A prediction becomes one of the other figures.
+const FIGURES = Object.keys(published).filter((name) => !name.includes("/predict-"));
+
 // Puts each figure in turn on one page for frames, since opening a page for each would take minutes.
 async function eachFigure(
   page: Page,
   lang: Lang,
+  names: string[],
   options: string,
   check: (name: string) => Promise<void>,
 ): Promise<void> {
   await page.goto(`/${lang}/embed/02-timeline/seed/${options}`);
-  // A prediction becomes one of the other figures.
-  for (const name of Object.keys(published).filter((name) => !name.includes("/predict-"))) {
+  for (const name of names) {
     const html = await (await page.request.get(`/${lang}/embed/${name}/`)).text();
     const props = /<script type="application\/json">(.*?)<\/script>/s.exec(html)?.[1] ?? "";
     await page.locator("fencelab-timeline").evaluate(async (old, props) => {
@@ -41,7 +45,7 @@ async function eachFigure(
 for (const lang of LANGS) {
   test(`${lang}: with the verdict hidden, no question, label or slider tells the outcome`, async ({ page }) => {
     test.setTimeout(200_000);
-    await eachFigure(page, lang, "?verdict=hidden", async (name) => {
+    await eachFigure(page, lang, FIGURES, "?verdict=hidden", async (name) => {
       const { question, outcome, spoken, labels } = await page.locator(".fl-fig").evaluate((figure) => ({
         question: figure.querySelector(".fl-do")?.textContent ?? "",
         outcome: figure.querySelector("[data-outcome]")?.textContent ?? "",
@@ -63,7 +67,7 @@ for (const lang of LANGS) {
   test(`${lang}: every embedded figure fits on a phone`, async ({ page }) => {
     test.setTimeout(200_000);
     await page.setViewportSize({ width: 390, height: 844 });
-    await eachFigure(page, lang, "", async (name) => {
+    await eachFigure(page, lang, sampleIn(lang, FIGURES), "", async (name) => {
       const { height, isInside } = await page.locator("fencelab-timeline").evaluate((figure) => ({
         height: figure.getBoundingClientRect().height,
         isInside: figure.scrollWidth <= figure.clientWidth + 1,

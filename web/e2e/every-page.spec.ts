@@ -6,6 +6,7 @@ import { test } from "./fixtures";
 import { kinds, speaksBoth } from "./kinds";
 import { LANGS, resize } from "./lesson";
 import { crowded, small } from "./room";
+import { sampleIn } from "./sample";
 
 // WCAG 2.2, 1.4.12: text spacing set by the reader.
 const SPACING = `* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }
@@ -50,26 +51,22 @@ function moreThanColours(): string[] {
   return [...document.styleSheets].flatMap((sheet) => settings(sheet, false));
 }
 
-// Axe takes most of the time, so the languages share it: each is checked by all rules, one in a wide window and the
-// other on a phone. At the other width, only the length of its texts can make a difference.
+// Axe takes most of the time, so a page gets all its rules once: in this language in a wide window, and in the other on a
+// phone. At the other width, only the length of its texts can make a difference.
 const WIDE_LANG = "zh";
 
 for (const lang of LANGS) {
-  for (const [kind, open] of Object.entries(kinds(lang))) {
+  for (const [kind, open] of sampleIn(lang, Object.entries(kinds(lang)))) {
     test(`${lang}, ${kind}: axe finds nothing, everything has room at any width, and is large enough to be hit`, async ({ page, tab }) => {
       test.slow();
       await open(page);
       await expect(page.locator("html")).toHaveAttribute("lang", speaksBoth(kind) ? /./ : new RegExp(`^${lang}`));
       expect.soft(await page.evaluate(unmarked), "landmarks").toEqual([]);
       expect.soft(await page.evaluate(moreThanColours), "the dark theme only changes colours").toEqual([]);
-      if (lang === WIDE_LANG) {
-        expect.soft(await allFaults(page), "light").toEqual([]);
-      } else {
-        expect.soft(await scrollFaults(page), "wide").toEqual([]);
-        await page.emulateMedia({ colorScheme: "dark" });
-        expect.soft(await colourFaults(page), "dark").toEqual([]);
-        await page.emulateMedia({ colorScheme: "light" });
-      }
+      expect.soft(await (lang === WIDE_LANG ? allFaults(page) : scrollFaults(page)), "wide").toEqual([]);
+      await page.emulateMedia({ colorScheme: "dark" });
+      expect.soft(await colourFaults(page), "dark").toEqual([]);
+      await page.emulateMedia({ colorScheme: "light" });
 
       // A window of 1,280 pixels at 200% zoom.
       await resize(page, 640, 400);

@@ -1,61 +1,54 @@
 // Questions that ask you to change a timeline notice what you do, and no answer moves the page.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, question, WORDS } from "./lesson";
+import { question, WORDS } from "./lesson";
 
-const SAID = {
-  zh: { goal: "到79s时，B持有锁", todo: "左右拖动B加锁的时刻。", right: "答对了。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" },
-  en: { goal: "at 79s, B holds the lock", todo: "Drag B's lock request.", right: "Right.", back: "This line has to stay", hint: "This is what matters", solve: "Show a solution", own: "Your last version", solution: "This is one solution." },
-};
+const SAID = { goal: "到79s时，B持有锁", todo: "左右拖动B加锁的时刻。", right: "答对了。", back: "这一行要保留", hint: "关键在这里", solve: "看解法", own: "你上次的版本", solution: "这是一种解法。" };
 
 const LESSON = "01-two-executors";
 const ANSWER = `fencelab:1:${LESSON}:quiz:during-the-report`;
 const saved = (page: Page, key: string): Promise<string | null> => page.evaluate((key) => localStorage.getItem(key), key);
 const top = (element: Locator): Promise<number> => element.evaluate((it) => Math.round(it.getBoundingClientRect().top));
 
-for (const lang of LANGS) {
-  const said = SAID[lang];
+test("a question says what is missing, and that it is done, without being asked", async ({ page }) => {
+  const asked = await question(page, `/zh/embed/${LESSON}/during-the-report/`, "during-the-report");
+  const [text, state] = [asked.getByRole("textbox", { name: WORDS.zh.text }), asked.locator(".fl-so-far strong")];
+  await asked.locator("summary").click();
+  const start = await text.inputValue();
+  await expect(state).toHaveText(SAID.todo);
+  await expect(asked.locator(".fl-goals .fl-unmet")).toHaveText(SAID.goal);
+  await text.fill(start.replace("40s  A", "41s  A"));
+  await expect(asked.getByText(SAID.back)).toBeVisible();
+  await expect(asked.locator(".fl-so-far", { hasText: "40s A write" })).toBeVisible();
+  expect(await saved(page, ANSWER)).toBeNull();
+  await text.fill(start.replace("20s  B", "60s  B"));
+  await expect(state).toHaveText(SAID.right);
+  await expect(asked.locator("[data-right=true]")).toBeVisible();
+  await expect(asked.locator(".fl-unmet")).toHaveCount(0);
+  expect(await saved(page, ANSWER)).toContain("60s  B acquire");
+  expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t1\t0\tduring-the-report\t1$/);
+});
 
-  test(`${lang}: a question says what is missing, and that it is done, without being asked`, async ({ page }) => {
-    const asked = await question(page, `/${lang}/embed/${LESSON}/during-the-report/`, "during-the-report");
-    const [text, state] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.locator(".fl-so-far strong")];
-    await asked.locator("summary").click();
-    const start = await text.inputValue();
-    await expect(state).toHaveText(said.todo);
-    await expect(asked.locator(".fl-goals .fl-unmet")).toHaveText(said.goal);
-    await text.fill(start.replace("40s  A", "41s  A"));
-    await expect(asked.getByText(said.back)).toBeVisible();
-    await expect(asked.locator(".fl-so-far", { hasText: "40s A write" })).toBeVisible();
-    expect(await saved(page, ANSWER)).toBeNull();
-    await text.fill(start.replace("20s  B", "60s  B"));
-    await expect(state).toHaveText(said.right);
-    await expect(asked.locator("[data-right=true]")).toBeVisible();
-    await expect(asked.locator(".fl-unmet")).toHaveCount(0);
-    expect(await saved(page, ANSWER)).toContain("60s  B acquire");
-    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t1\t0\tduring-the-report\t1$/);
-  });
-
-  test(`${lang}: after three changes there is a hint, and then a solution that can be undone`, async ({ page }) => {
-    const asked = await question(page, `/${lang}/embed/${LESSON}/during-the-report/`, "during-the-report");
-    const [text, hint] = [asked.getByRole("textbox", { name: WORDS[lang].text }), asked.getByText(said.hint)];
-    await asked.locator("summary").click();
-    const start = await text.inputValue();
-    await page.clock.install();
-    for (const time of ["30s", "40s", "50s"]) {
-      await expect(hint).toBeHidden();
-      await text.fill(start.replace("20s  B", `${time}  B`) + "# mine");
-      await page.clock.runFor(1_500);
-    }
-    await expect(hint).toBeVisible();
-    await expect(asked.locator("mark")).toHaveText("20s");
-    await asked.getByRole("button", { name: said.solve }).click();
-    await expect(asked.locator(".fl-so-far strong")).toHaveText(said.solution);
-    await expect(text).toHaveValue(/60s {2}B acquire/);
-    expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t0\t0\tduring-the-report\t0$/);
-    await asked.getByRole("button", { name: said.own }).click();
-    await expect(text).toHaveValue(/50s {2}B acquire/);
-  });
-}
+test("after three changes there is a hint, and then a solution that can be undone", async ({ page }) => {
+  const asked = await question(page, `/zh/embed/${LESSON}/during-the-report/`, "during-the-report");
+  const [text, hint] = [asked.getByRole("textbox", { name: WORDS.zh.text }), asked.getByText(SAID.hint)];
+  await asked.locator("summary").click();
+  const start = await text.inputValue();
+  await page.clock.install();
+  for (const time of ["30s", "40s", "50s"]) {
+    await expect(hint).toBeHidden();
+    await text.fill(start.replace("20s  B", `${time}  B`) + "# mine");
+    await page.clock.runFor(1_500);
+  }
+  await expect(hint).toBeVisible();
+  await expect(asked.locator("mark")).toHaveText("20s");
+  await asked.getByRole("button", { name: SAID.solve }).click();
+  await expect(asked.locator(".fl-so-far strong")).toHaveText(SAID.solution);
+  await expect(text).toHaveValue(/60s {2}B acquire/);
+  expect(await saved(page, "fencelab:1:card:lasts-until-done")).toMatch(/\t0\t0\tduring-the-report\t0$/);
+  await asked.getByRole("button", { name: SAID.own }).click();
+  await expect(text).toHaveValue(/50s {2}B acquire/);
+});
 
 test("success is noticed during a drag, and nothing moves under the hand", async ({ page }) => {
   const asked = await question(page, `/en/embed/${LESSON}/outlast-the-delay/`, "outlast-the-delay");

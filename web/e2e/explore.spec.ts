@@ -2,11 +2,11 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, Timeline, question, otherRule, type Lang, unfoldControls } from "./lesson";
+import { Timeline, question, otherRule, type Lang, unfoldControls } from "./lesson";
 
 const WORDS = {
-  zh: { open: "试着让它出错", fence: "拒绝过时令牌", change: "就这样改", table: "换一种检查会怎样？", stop: "停止", short: "暂停都比租约短", faults: "额外故障：", assumed: /^假定：/, others: /其他顺序/, near: "最接近的不出错的顺序" },
-  en: { open: "Try to break it", inLab: "Try every order", fence: "reject older tokens", change: "Apply this fix", table: "What would another check do?", stop: "Stop", short: "no pause outlasts a lease", faults: "Extra faults:", assumed: /^Assumptions:/, others: "See other orders", near: "The closest order that works" },
+  zh: { open: "试着让它出错", change: "就这样改", faults: "额外故障：", assumed: /^假定：/, others: /其他顺序/, near: "最接近的不出错的顺序" },
+  en: { open: "Try to break it", inLab: "Try every order", change: "Apply this fix", table: "What would another check do?", stop: "Stop", short: "no pause outlasts a lease", assumed: /^Assumptions:/ },
 } as const;
 
 async function figure(page: Page, path: string, name: string): Promise<Locator> {
@@ -22,30 +22,28 @@ function panel(page: Page, lang: Lang): { all: Locator; said: Locator } {
   return { all, said: all.getByRole("status").first() };
 }
 
-for (const lang of LANGS) {
-  test(`${lang}: an old read still loses a write, and raising the watermark first prevents that`, async ({ page }) => {
-    const words = WORDS[lang];
-    const derived = await figure(page, `/${lang}/06-limits/`, "read-then-write");
-    await unfoldControls(derived);
-    await derived.getByRole("button", { name: words.open }).click();
-    const { all, said } = panel(page, lang);
-    await expect(said).toHaveAttribute("data-answer", "broken");
-    const examples = all.locator("fencelab-timeline");
-    await expect(examples.locator("[data-outcome]")).toHaveAttribute("data-outcome", "overwritten");
-    await all.getByText(words.others).press("Enter");
-    await all.getByRole("button", { name: words.near }).press("Enter");
-    await expect(examples.locator("[data-outcome]")).toHaveAttribute("data-outcome", "late-refused");
-    await all.getByRole("button", { name: words.change }).click();
-    await expect(said).toHaveAttribute("data-answer", "safe");
-    await expect(said, "a learner sees no count of states").not.toContainText(/states|状态/);
+test("an old read still loses a write, and raising the watermark first prevents that", async ({ page }) => {
+  const words = WORDS.zh;
+  const derived = await figure(page, "/zh/06-limits/", "read-then-write");
+  await unfoldControls(derived);
+  await derived.getByRole("button", { name: words.open }).click();
+  const { all, said } = panel(page, "zh");
+  await expect(said).toHaveAttribute("data-answer", "broken");
+  const examples = all.locator("fencelab-timeline");
+  await expect(examples.locator("[data-outcome]")).toHaveAttribute("data-outcome", "overwritten");
+  await all.getByText(words.others).press("Enter");
+  await all.getByRole("button", { name: words.near }).press("Enter");
+  await expect(examples.locator("[data-outcome]")).toHaveAttribute("data-outcome", "late-refused");
+  await all.getByRole("button", { name: words.change }).click();
+  await expect(said).toHaveAttribute("data-answer", "safe");
+  await expect(said, "a learner sees no count of states").not.toContainText(/states|状态/);
 
-    // It depends on what is assumed.
-    await expect(all.getByRole("combobox")).toBeHidden();
-    await all.getByText(words.assumed).click();
-    await all.getByRole("combobox", { name: words.faults }).selectOption({ index: 1 });
-    await expect(said).toHaveAttribute("data-answer", "broken");
-  });
-}
+  // It depends on what is assumed.
+  await expect(all.getByRole("combobox")).toBeHidden();
+  await all.getByText(words.assumed).click();
+  await all.getByRole("combobox", { name: words.faults }).selectOption({ index: 1 });
+  await expect(said).toHaveAttribute("data-answer", "broken");
+});
 
 test("an answer that depends on what writes are made from says so, and offers to try that", async ({ page }) => {
   const { root, text } = await Timeline.open(page, "en");

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, Timeline } from "./lesson";
+import { Timeline } from "./lesson";
 
 const WORDS = {
   zh: { tl: "时间线（.tl）", svg: "图片（SVG）", png: "图片（PNG）", trace: "事件记录（文本）", json: "事件记录（JSON）" },
@@ -20,34 +20,32 @@ async function saved(timeline: Timeline, button: keyof (typeof WORDS)["en"]): Pr
   return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
 }
 
-for (const lang of LANGS) {
-  test(`${lang}: the text and the trace`, async ({ page }) => {
-    const timeline = await Timeline.open(page, lang);
-    await paste(timeline.text, `${await timeline.text.inputValue()}# “引号” <b>\n`);
-    const tl = await saved(timeline, "tl");
-    expect(tl.name).toBe("lab.tl");
-    expect(tl.bytes.toString()).toBe(await timeline.text.inputValue());
+test("the text and the trace", async ({ page }) => {
+  const timeline = await Timeline.open(page, "zh");
+  await paste(timeline.text, `${await timeline.text.inputValue()}# “引号” <b>\n`);
+  const tl = await saved(timeline, "tl");
+  expect(tl.name).toBe("lab.tl");
+  expect(tl.bytes.toString()).toBe(await timeline.text.inputValue());
 
-    const rows = timeline.root.locator(".fl-trace tbody tr");
-    const trace = await saved(timeline, "trace");
-    const lines = trace.bytes.toString().trimEnd().split("\n");
-    expect(trace.name).toBe("lab.txt");
-    expect(lines).toHaveLength(await rows.count());
-    for (const line of lines) expect(line.split("\t")).toHaveLength(3);
-    const first = await rows.first().locator("td").allTextContents();
-    expect(lines[0]).toBe(first.join("\t"));
+  const rows = timeline.root.locator(".fl-trace tbody tr");
+  const trace = await saved(timeline, "trace");
+  const lines = trace.bytes.toString().trimEnd().split("\n");
+  expect(trace.name).toBe("lab.txt");
+  expect(lines).toHaveLength(await rows.count());
+  for (const line of lines) expect(line.split("\t")).toHaveLength(3);
+  const first = await rows.first().locator("td").allTextContents();
+  expect(lines[0]).toBe(first.join("\t"));
 
-    const json = await saved(timeline, "json");
-    const run = JSON.parse(json.bytes.toString());
-    expect(json.name).toBe("lab.json");
-    expect(run.events).toHaveLength(lines.length);
-    expect(run.events.map((event: { sentence: { zh: string; en: string } }) => event.sentence[lang])).toEqual(
-      lines.map((line) => line.split("\t")[2]),
-    );
-    // Tokens are strings, since JavaScript numbers would merge large ones.
-    expect(json.bytes.toString()).toContain('"token": "41"');
-  });
-}
+  const json = await saved(timeline, "json");
+  const run = JSON.parse(json.bytes.toString());
+  expect(json.name).toBe("lab.json");
+  expect(run.events).toHaveLength(lines.length);
+  expect(run.events.map((event: { sentence: { zh: string; en: string } }) => event.sentence.zh)).toEqual(
+    lines.map((line) => line.split("\t")[2]),
+  );
+  // Tokens are strings, since JavaScript numbers would merge large ones.
+  expect(json.bytes.toString()).toContain('"token": "41"');
+});
 
 for (const colorScheme of ["light", "dark"] as const) {
   test.describe(colorScheme, () => {

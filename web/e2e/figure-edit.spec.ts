@@ -4,6 +4,7 @@ import { allFaults } from "./axe";
 import { paste, putCaretAfter } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, question, Timeline, uncover, wake } from "./lesson";
+import { sampleIn } from "./sample";
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -115,7 +116,7 @@ for (const lang of LANGS) {
       lanes: await figure.locator(".fl-names-part .fl-name:not(.fl-track-name *)").allTextContents(),
       outcome: await figure.locator("[data-outcome]").getAttribute("data-outcome"),
     });
-    for (const lesson of ["02-timeline", "04-checking", "06-limits"]) {
+    for (const lesson of sampleIn(lang, ["02-timeline", "04-checking", "06-limits"])) {
       await page.goto(`/${lang}/${lesson}/`);
       await uncover(page);
       await wake(page, "fencelab-timeline");

@@ -4,6 +4,7 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, resize, Timeline, uncover, wake, type Lang, withoutLabPage } from "./lesson";
+import { sampleIn } from "./sample";
 
 const WORDS = {
   zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B的价格95没了：A迟到的90把它覆盖了。", why: "41 < 42", reset: "重置" },
@@ -29,8 +30,8 @@ async function grip(figure: Locator, part: string): Promise<{ x: number; y: numb
 }
 
 // The thumb on the track, and the thing itself.
-for (const [lang, part] of [["zh", ".fl-thumb"], ["en", ".fl-knob circle"]] as const) {
-  test(`${lang}: a write is saved under the pointer, and by the rule`, { tag: "@journey" }, async ({ page }) => {
+for (const [lang, part, tags] of [["zh", ".fl-thumb", ["@serve"]], ["en", ".fl-knob circle", []]] as const) {
+  test(`${lang}: a write is saved under the pointer, and by the rule`, { tag: ["@journey", ...tags] }, async ({ page }) => {
     const [figure, words] = [await open(page, lang), WORDS[lang]];
     const result = figure.locator("[data-outcome]");
     await expect(result).toHaveText(words.lost);
@@ -172,7 +173,7 @@ for (const lang of LANGS) {
   test(`${lang}: every figure on every page fits on one screen`, async ({ page }) => {
     test.setTimeout(400_000);
     const screens = [...SCREENS];
-    for (const path of pages()) {
+    for (const path of sampleIn(lang, pages())) {
       await page.goto(`/${lang}/${path}`);
       await uncover(page);
       await wake(page, "fencelab-timeline");

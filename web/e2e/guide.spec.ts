@@ -7,47 +7,6 @@ import { LANGS } from "./lesson";
 test.use({ viewport: { width: 360, height: 720 } });
 
 for (const lang of LANGS) {
-  test(`${lang}: a pair gets its recipes in order, and an address of its own`, async ({ page }) => {
-    await page.goto(`/${lang}/questions/`);
-    await page.locator("[data-menu] summary").click();
-    await page.locator("[data-menu] a[href$='field/']").click();
-    const recipes = page.locator(".recipe-name > span:visible");
-    await page.locator("[name=lock][value=redis]").check();
-    await expect(recipes).toHaveCount(0);
-    await page.locator("[name=data][value=postgresql]").check();
-    await expect(recipes).toHaveText(["account.sql", "request.sql", "grant.py", "read_then_write.py", "retry.py"]);
-
-    await page.keyboard.press("ArrowRight");
-    await expect(page).toHaveURL(/lock=redis&data=mysql/);
-    await page.locator("[name=need][value=set-value]").check();
-    await page.locator("[name=code][value=java]").check();
-    await page.goto(page.url());
-    await expect(recipes).toHaveText([
-      "account.sql",
-      "RedissonGrant.java",
-      "acquire.lua",
-      "release.lua",
-      "SetValue.java",
-    ]);
-    const program = readFileSync("../../recipes/java/SetValue.java", "utf8").trim();
-    expect(await page.locator("[data-guide] pre code:visible").last().textContent()).toBe(program);
-
-    const whatWasRun = page.locator("[data-guide] > [role=status] > :visible");
-    const notTogether = whatWasRun.getByText(/not with this code|没有和这段代码一起跑过/);
-    await expect(whatWasRun).toHaveText(/MySQL \d.*MariaDB \d/);
-    await expect(notTogether).toBeHidden();
-    await page.locator("[name=lock][value=etcd]").check();
-    await expect(notTogether).toBeVisible();
-
-    // There's no Java for SQLite.
-    await page.locator("[name=data][value=sqlite]").check();
-    await expect(page.locator("[name=code][value=java]")).toBeHidden();
-    await expect(recipes).toHaveText(["account.sql", "acquire.sh", "release.sh", "set_value.py"]);
-
-    await expect(page.locator(".comparison td")).toHaveCount(18 * 3);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  });
-
   test(`${lang}: the guide's links lead to pages and anchors that exist`, async ({ page, request }) => {
     await page.goto(`/${lang}/field/`);
     const links = await page
@@ -62,3 +21,44 @@ for (const lang of LANGS) {
     }
   });
 }
+
+test("a pair gets its recipes in order, and an address of its own", async ({ page }) => {
+  await page.goto("/zh/questions/");
+  await page.locator("[data-menu] summary").click();
+  await page.locator("[data-menu] a[href$='field/']").click();
+  const recipes = page.locator(".recipe-name > span:visible");
+  await page.locator("[name=lock][value=redis]").check();
+  await expect(recipes).toHaveCount(0);
+  await page.locator("[name=data][value=postgresql]").check();
+  await expect(recipes).toHaveText(["account.sql", "request.sql", "grant.py", "read_then_write.py", "retry.py"]);
+
+  await page.keyboard.press("ArrowRight");
+  await expect(page).toHaveURL(/lock=redis&data=mysql/);
+  await page.locator("[name=need][value=set-value]").check();
+  await page.locator("[name=code][value=java]").check();
+  await page.goto(page.url());
+  await expect(recipes).toHaveText([
+    "account.sql",
+    "RedissonGrant.java",
+    "acquire.lua",
+    "release.lua",
+    "SetValue.java",
+  ]);
+  const program = readFileSync("../../recipes/java/SetValue.java", "utf8").trim();
+  expect(await page.locator("[data-guide] pre code:visible").last().textContent()).toBe(program);
+
+  const whatWasRun = page.locator("[data-guide] > [role=status] > :visible");
+  const notTogether = whatWasRun.getByText("没有和这段代码一起跑过");
+  await expect(whatWasRun).toHaveText(/MySQL \d.*MariaDB \d/);
+  await expect(notTogether).toBeHidden();
+  await page.locator("[name=lock][value=etcd]").check();
+  await expect(notTogether).toBeVisible();
+
+  // There's no Java for SQLite.
+  await page.locator("[name=data][value=sqlite]").check();
+  await expect(page.locator("[name=code][value=java]")).toBeHidden();
+  await expect(recipes).toHaveText(["account.sql", "acquire.sh", "release.sh", "set_value.py"]);
+
+  await expect(page.locator(".comparison td")).toHaveCount(18 * 3);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});

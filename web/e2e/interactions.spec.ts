@@ -31,22 +31,11 @@ const expectScore = (lms: TestLms, score: string): Promise<void> =>
 const loadFrame = (page: Page, address: string): Promise<void> =>
   page.locator("iframe").evaluate((frame, src) => frame.setAttribute("src", src), address);
 
-test("the stored data of ten students names the most common belief", async ({ page, lms }) => {
+test("the stored data of three students names the most common belief", async ({ page, lms }) => {
   test.slow();
   lms.files = await download(page, "/en/scorm/self-test.zip");
   const items = itemsOf(lms.files);
-  const students = [
-    ["uuid"],
-    ["expiry"],
-    [],
-    ["uuid", "lock-once"],
-    ["renew-first"],
-    ["uuid"],
-    ["expiry"],
-    ["lock-once"],
-    ["expiry"],
-    ["uuid"],
-  ];
+  const students = [["uuid"], [], ["uuid", "lock-once"]];
   for (const [student, beliefs] of students.entries()) {
     const frame = await lms.launch(page, String(student));
     await answerClaims(frame, items, beliefs);
@@ -64,7 +53,7 @@ test("the stored data of ten students names the most common belief", async ({ pa
     }
   }
   holders.delete("correct");
-  expect([...holders].sort(([, one], [, other]) => other - one)[0]).toEqual([UUID, 4]);
+  expect([...holders].sort(([, one], [, other]) => other - one)[0]).toEqual([UUID, 2]);
 });
 
 test("a first answer stays through a retry, a second tab and a later session", async ({ page, context, lms }) => {

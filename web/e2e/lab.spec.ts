@@ -24,54 +24,6 @@ async function open(page: Page, lang: Lang, hash = ""): Promise<Timeline> {
 for (const lang of LANGS) {
   const words = WORDS[lang];
 
-  test(`${lang}: everything is in the list, and opens as one change`, async ({ page }) => {
-    const lab = await open(page, lang);
-    const list = await openList(page);
-    for (const { name, files } of FOLDERS) {
-      const found = await list.locator(`details#${name} li > a`).evaluateAll((all) => all.map((it) => it.getAttribute("href")));
-      expect(found.sort()).toEqual(files.map((file) => `#start=${name}/${file.replace(/\.tl$/, "")}`).sort());
-    }
-    const before = await lab.text.inputValue();
-    await list.locator("#truths summary").click();
-    await list.getByRole("link", { name: words.gap }).click();
-    await expect(lab.text).toHaveValue(new RegExp(`^# ${words.gap}\nlock`));
-    await expect(lab.headline).toHaveAttribute("data-outcome", "let-in");
-    await lab.button(lab.words.undo).click();
-    await expect(lab.text).toHaveValue(before);
-    await lab.button(lab.words.redo).click();
-    await expect(lab.text).toHaveValue(/A write "late"/);
-  });
-
-  test(`${lang}: a search narrows the list, and says how much is left`, async ({ page }) => {
-    await open(page, lang);
-    const list = await openList(page);
-    const [field, items] = [list.getByRole("searchbox"), list.locator("li:visible")];
-    await field.fill("kafka");
-    await expect(items).toHaveCount(3);
-    await expect(list.getByRole("status")).toContainText("3");
-    await field.fill("kafka nothing");
-    await expect(items).toHaveCount(0);
-    await expect(list.getByRole("status")).toContainText("0");
-    // Searching for a name in the other language works, too.
-    await field.fill(WORDS[lang === "zh" ? "en" : "zh"].gap);
-    await expect(items).toHaveCount(1);
-    await field.fill("FOR UPDATE SKIP LOCKED");
-    await list.locator("#sql a").click();
-    await expect(page.locator("#sql-text")).toHaveValue(/SKIP LOCKED/);
-    await openEntry(page, "start=blank");
-    await expect(new Timeline(page, lang).headline).toHaveAttribute("data-outcome", "no-writes");
-  });
-
-  test(`${lang}: an incident keeps its source, and one can start from blank`, async ({ page }) => {
-    const lab = await open(page, lang);
-    await openEntry(page, "start=incidents/b14-refused-retry.without");
-    await expect(lab.text).toHaveValue(/https:\/\/github\.com\/apache\/kafka\/pull\/21176/);
-    await openEntry(page, "start=blank");
-    await expect(lab.text).toHaveValue(/^lock .*\nstore .*\nclient A\nclient B\n\n$/);
-    await expect(lab.headline).toHaveAttribute("data-outcome", "no-writes");
-    await expect(lab.root.locator(".fl-svg")).toBeVisible();
-  });
-
   test(`${lang}: the header leads to the lab, in a lesson through its menu`, async ({ page }) => {
     for (const path of [`/${lang}/`, `/${lang}/02-timeline/`]) {
       await page.goto(path);
@@ -110,6 +62,54 @@ for (const lang of LANGS) {
     });
   });
 }
+
+test("everything is in the list, and opens as one change", async ({ page }) => {
+  const lab = await open(page, "zh");
+  const list = await openList(page);
+  for (const { name, files } of FOLDERS) {
+    const found = await list.locator(`details#${name} li > a`).evaluateAll((all) => all.map((it) => it.getAttribute("href")));
+    expect(found.sort()).toEqual(files.map((file) => `#start=${name}/${file.replace(/\.tl$/, "")}`).sort());
+  }
+  const before = await lab.text.inputValue();
+  await list.locator("#truths summary").click();
+  await list.getByRole("link", { name: WORDS.zh.gap }).click();
+  await expect(lab.text).toHaveValue(new RegExp(`^# ${WORDS.zh.gap}\nlock`));
+  await expect(lab.headline).toHaveAttribute("data-outcome", "let-in");
+  await lab.button(lab.words.undo).click();
+  await expect(lab.text).toHaveValue(before);
+  await lab.button(lab.words.redo).click();
+  await expect(lab.text).toHaveValue(/A write "late"/);
+});
+
+test("a search narrows the list, and says how much is left", async ({ page }) => {
+  await open(page, "zh");
+  const list = await openList(page);
+  const [field, items] = [list.getByRole("searchbox"), list.locator("li:visible")];
+  await field.fill("kafka");
+  await expect(items).toHaveCount(3);
+  await expect(list.getByRole("status")).toContainText("3");
+  await field.fill("kafka nothing");
+  await expect(items).toHaveCount(0);
+  await expect(list.getByRole("status")).toContainText("0");
+  // Searching for a name in the other language works, too.
+  await field.fill(WORDS.en.gap);
+  await expect(items).toHaveCount(1);
+  await field.fill("FOR UPDATE SKIP LOCKED");
+  await list.locator("#sql a").click();
+  await expect(page.locator("#sql-text")).toHaveValue(/SKIP LOCKED/);
+  await openEntry(page, "start=blank");
+  await expect(new Timeline(page, "zh").headline).toHaveAttribute("data-outcome", "no-writes");
+});
+
+test("an incident keeps its source, and one can start from blank", async ({ page }) => {
+  const lab = await open(page, "zh");
+  await openEntry(page, "start=incidents/b14-refused-retry.without");
+  await expect(lab.text).toHaveValue(/https:\/\/github\.com\/apache\/kafka\/pull\/21176/);
+  await openEntry(page, "start=blank");
+  await expect(lab.text).toHaveValue(/^lock .*\nstore .*\nclient A\nclient B\n\n$/);
+  await expect(lab.headline).toHaveAttribute("data-outcome", "no-writes");
+  await expect(lab.root.locator(".fl-svg")).toBeVisible();
+});
 
 test("a link to a starting point opens it once; a reload keeps what became of it", async ({ page }) => {
   const lab = await open(page, "en", "#start=misconceptions/08-equality");

@@ -4,10 +4,11 @@ import { expect, type Page } from "@playwright/test";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "./fixtures";
 import { setInOwnFonts } from "./fonts";
-import { LANGS, resize, Timeline, type Lang } from "./lesson";
+import { resize, Timeline, type Lang } from "./lesson";
+import { inBothLangs, sampleFor } from "./sample";
 
 // Page widths: the narrowest phones, common phones, a desktop.
-const WIDTHS = [320, 360, 1100];
+const VARIANTS = inBothLangs([{ width: 320 }, { width: 360 }, { width: 1100 }]);
 
 // Describes the overlaps in the current diagram.
 function faults(root: Element, isInOwnFonts: boolean): string[] {
@@ -91,17 +92,16 @@ async function openLab(page: Page, lang: Lang, width: number): Promise<(timeline
   return (timelines) => lab.root.evaluate(drawAll, { timelines, fontSets, findFaults });
 }
 
-for (const lang of LANGS) {
-  for (const width of WIDTHS) {
-    test(`${lang}: labels never collide, ${width} pixels wide`, async ({ page }) => {
-      // More than a hundred timelines.
-      test.setTimeout(400_000);
-      const faultsOf = await openLab(page, lang, width);
-      const all = texts();
-      expect(all.length).toBeGreaterThan(100);
-      expect(await faultsOf(all)).toEqual([]);
-    });
-  }
+for (const variant of VARIANTS) {
+  const { lang, width } = variant;
+  test(`${lang}: labels never collide, ${width} pixels wide`, async ({ page }) => {
+    // More than a hundred timelines.
+    test.setTimeout(400_000);
+    const faultsOf = await openLab(page, lang, width);
+    const all = texts();
+    expect(all.length).toBeGreaterThan(100);
+    expect(await faultsOf(sampleFor(all, variant, VARIANTS))).toEqual([]);
+  });
 }
 
 test("labels that are too large are found, in the timeline that was put in last and in each set of fonts", async ({ page }) => {

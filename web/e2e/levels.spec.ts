@@ -4,6 +4,7 @@ import { allFaults } from "./axe";
 import { test } from "./course";
 import { LANGS, openList } from "./lesson";
 import { actions, CHALLENGES, LEVELS, openLevel, play, press, readLevel, replay, requestChanges, solve } from "./level";
+import { sampleIn } from "./sample";
 
 const said = (root: Locator): Locator => root.locator(".fl-level-said[role=status]");
 const broken = (root: Locator): Locator => root.locator(".fl-must[data-broken]");
@@ -17,7 +18,7 @@ test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   for (const lang of LANGS) {
-    for (const id of LEVELS) {
+    for (const id of sampleIn(lang, LEVELS)) {
       test(`${lang}, ${id}: played to its end, with every patch`, async ({ page }) => {
         test.slow();
         const { root, level } = await openLevel(page, lang, id);

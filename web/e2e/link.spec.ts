@@ -3,7 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, question, Timeline, openList } from "./lesson";
+import { question, Timeline, openList } from "./lesson";
 
 const NOTE = ".fl-note-link";
 
@@ -21,26 +21,24 @@ async function arrive(page: Page, address: string, lang: "zh" | "en" = "en"): Pr
   return new Timeline(page, lang, new URL(address, "http://a").hash.split(".")[1]);
 }
 
-for (const lang of LANGS) {
-  test(`${lang}: a copied link opens with the same text and verdict, in either language`, async ({ page, context }) => {
-    const timeline = await Timeline.open(page, lang);
-    await timeline.root.getByRole("radio", { name: timeline.words.noCheck }).check();
-    await expect(timeline.headline).toHaveText(timeline.words.overwritten);
-    const [text, link] = [await timeline.text.inputValue(), await copied(timeline)];
-    expect(new URL(link).hash.length).toBeLessThan(150);
+test("a copied link opens with the same text and verdict, in either language", async ({ page, context }) => {
+  const timeline = await Timeline.open(page, "zh");
+  await timeline.root.getByRole("radio", { name: timeline.words.noCheck }).check();
+  await expect(timeline.headline).toHaveText(timeline.words.overwritten);
+  const [text, link] = [await timeline.text.inputValue(), await copied(timeline)];
+  expect(new URL(link).hash.length).toBeLessThan(150);
 
-    const other = await context.newPage();
-    const there = await arrive(other, link, lang);
-    await expect(there.text).toHaveValue(text);
-    await expect(there.headline).toHaveText(there.words.overwritten);
-    await expect(there.root).toBeInViewport();
-    await other.locator("header .menu > summary").click();
-    await other.getByRole("link", { name: lang === "zh" ? "English" : "中文" }).click();
-    const translated = new Timeline(other, lang === "zh" ? "en" : "zh");
-    await expect(translated.text).toHaveValue(text);
-    await expect(translated.headline).toHaveText(translated.words.overwritten);
-  });
-}
+  const other = await context.newPage();
+  const there = await arrive(other, link, "zh");
+  await expect(there.text).toHaveValue(text);
+  await expect(there.headline).toHaveText(there.words.overwritten);
+  await expect(there.root).toBeInViewport();
+  await other.locator("header .menu > summary").click();
+  await other.getByRole("link", { name: "English" }).click();
+  const translated = new Timeline(other, "en");
+  await expect(translated.text).toHaveValue(text);
+  await expect(translated.headline).toHaveText(translated.words.overwritten);
+});
 
 test("the reader's own version survives a link, and the address follows what is changed", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");

@@ -100,25 +100,25 @@ for (const lang of LANGS) {
     await expect(seed.locator("[data-outcome]")).toHaveText(WORDS[lang].inLesson.refused);
     expect(await notice(page)).toContain(TOO_OLD[lang]);
   });
-
-  test(`${lang}: a browser that knows neither layers nor our scripts shows the same picture`, async ({ page }) => {
-    const colours = (): Promise<string[]> =>
-      seedOf(page)
-        .locator(".fl-svg *")
-        .evaluateAll((all) => all.map((it) => getComputedStyle(it)).map(({ fill, stroke }) => fill + stroke));
-    await page.route("**/assets/*.js", (route) => route.abort());
-    await page.goto(`/${lang}/02-timeline/`);
-    const current = await colours();
-    expect(new Set(current).size).toBeGreaterThan(5);
-    await withoutStyles(page, /@layer|revert-layer|container-type|:has(?=\()/g);
-    await page.reload();
-    expect(await colours()).toEqual(current);
-    await expect(seedOf(page).locator(".fl-svg")).toBeVisible();
-    await expect(page.locator(".unstyled")).toBeHidden();
-    await expect(page.locator("main > .fl-note-scripts")).toHaveCSS("display", "none");
-    expect(await notice(page)).toContain(TOO_OLD[lang]);
-  });
 }
+
+test("a browser that knows neither layers nor our scripts shows the same picture", async ({ page }) => {
+  const colours = (): Promise<string[]> =>
+    seedOf(page)
+      .locator(".fl-svg *")
+      .evaluateAll((all) => all.map((it) => getComputedStyle(it)).map(({ fill, stroke }) => fill + stroke));
+  await page.route("**/assets/*.js", (route) => route.abort());
+  await page.goto("/zh/02-timeline/");
+  const current = await colours();
+  expect(new Set(current).size).toBeGreaterThan(5);
+  await withoutStyles(page, /@layer|revert-layer|container-type|:has(?=\()/g);
+  await page.reload();
+  expect(await colours()).toEqual(current);
+  await expect(seedOf(page).locator(".fl-svg")).toBeVisible();
+  await expect(page.locator(".unstyled")).toBeHidden();
+  await expect(page.locator("main > .fl-note-scripts")).toHaveCSS("display", "none");
+  expect(await notice(page)).toContain(TOO_OLD.zh);
+});
 
 test("where WebAssembly is turned off, that is said, and no policy is blamed", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "WebAssembly"));

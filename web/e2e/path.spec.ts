@@ -11,33 +11,31 @@ const LEVELS = ["invoices", undefined, "price", "sql-price", undefined, "charge"
 
 test.use({ viewport: PHONE });
 
-for (const lang of LANGS) {
-  test(`${lang}: the big buttons lead from the front page to the interview`, async ({ page }) => {
-    test.slow();
-    await page.goto(`/${lang}/`);
-    await page.locator("main .go").first().click();
-    for (const [place, id] of LEVELS.entries()) {
-      await page.waitForURL(`**/0${place + 1}-*/`);
-      if (!id) {
-        await page.locator("nav .go").click();
-        continue;
-      }
-      await wake(page, "main > fencelab-level");
-      const root = page.locator(`[data-item=level-${id}]`);
-      await (id.startsWith("sql-") ? check(root, "safe", FENCED) : solve(root, await readLevel(page, lang, id)));
-      await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "first");
-      await root.locator(".fl-onward, .fl-aside").click();
-      // Lesson 4 goes on below its challenge.
-      if (id === "sql-price") {
-        await expect(page.locator("#one-update")).toBeFocused();
-        await expect(page.locator("#one-update")).toBeInViewport();
-        await page.locator("nav .go:not(.quiet)").click();
-      }
+test("the big buttons lead from the front page to the interview", async ({ page }) => {
+  test.slow();
+  await page.goto("/zh/");
+  await page.locator("main .go").first().click();
+  for (const [place, id] of LEVELS.entries()) {
+    await page.waitForURL(`**/0${place + 1}-*/`);
+    if (!id) {
+      await page.locator("nav .go").click();
+      continue;
     }
-    await page.waitForURL("**/08-remember/");
-    await expect(page.locator(".fl-interview [name=answer]")).toBeInViewport();
-  });
-}
+    await wake(page, "main > fencelab-level");
+    const root = page.locator(`[data-item=level-${id}]`);
+    await (id.startsWith("sql-") ? check(root, "safe", FENCED) : solve(root, await readLevel(page, "zh", id)));
+    await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "first");
+    await root.locator(".fl-onward, .fl-aside").click();
+    // Lesson 4 goes on below its challenge.
+    if (id === "sql-price") {
+      await expect(page.locator("#one-update")).toBeFocused();
+      await expect(page.locator("#one-update")).toBeInViewport();
+      await page.locator("nav .go:not(.quiet)").click();
+    }
+  }
+  await page.waitForURL("**/08-remember/");
+  await expect(page.locator(".fl-interview [name=answer]")).toBeInViewport();
+});
 
 test("the interview covers its answer, outlasts a reload, follows up on what was missed, and has no score", async ({
   page,

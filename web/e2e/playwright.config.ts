@@ -1,18 +1,21 @@
 // Runs the browser tests in Debian's Chromium, against a server that `cargo xtask test` starts.
+import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";
 
 // Chromium builds a page's compositor anew for each navigation, unless `RenderDocument` is limited like this. The flag
 // replaces Playwright's own, so the other two repeat that.
 const FEATURES = "--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies";
 
+const COMPAT = ["compat.spec.ts", "**/e2e/compat/*.spec.ts"];
+
 export default defineConfig({
   testDir: ".",
   projects: [
-    { name: "pages", testIgnore: ["compat.spec.ts", "engines/**", "serve/**"] },
+    { name: "pages", testIgnore: [...COMPAT, "engines/**", "serve/**"] },
     // These two run on `cargo xtask serve`, whose unoptimised programs are several times slower.
     { name: "serve", testMatch: "serve/serve.spec.ts", expect: { timeout: 60_000 } },
     { name: "journeys", grep: /@journey/, timeout: 120_000, expect: { timeout: 60_000 } },
-    { name: "compat", testMatch: "compat.spec.ts" },
+    { name: "compat", testMatch: COMPAT },
     // Playwright only runs these: they start Debian's Firefox and WebKit themselves.
     { name: "engines", testMatch: "engines/*.spec.ts", timeout: 240_000 },
   ],
@@ -20,7 +23,7 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: true,
   retries: 0,
-  workers: 2,
+  workers: availableParallelism(),
   timeout: 60_000,
   expect: {
     timeout: 10_000,
@@ -29,7 +32,7 @@ export default defineConfig({
   },
   updateSnapshots: process.env["UPDATE"] ? "all" : "none",
   // CI may show only the end of a log. "dot" prints failures there, while "line" prints each when it happens.
-  reporter: process.stdout.isTTY ? "line" : "dot",
+  reporter: [[process.stdout.isTTY ? "line" : "dot"], ["./slowest.ts"]],
   use: {
     baseURL: process.env["FENCELAB_URL"] ?? "http://127.0.0.1:8080",
     browserName: "chromium",

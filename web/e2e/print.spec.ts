@@ -3,6 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { kinds } from "./kinds";
 import { LANGS, question } from "./lesson";
+import { sampleIn } from "./sample";
 
 // A4 without margins, in CSS pixels.
 test.use({ viewport: { width: 680, height: 970 } });
@@ -19,7 +20,7 @@ const shown = (page: Page, what: string): Promise<string[]> =>
 const CONTROLS = "button:not(.fl-trace td button, .fl-problem .fl-way, .fl-step, .fl-offers button), input:not([type=radio]), select, textarea, nav, [data-stop], [role=slider], .skip";
 
 for (const lang of LANGS) {
-  for (const kind of ["front", "lesson", "lesson with SQL", "last lesson", "lab", "editor", "incident"]) {
+  for (const kind of sampleIn(lang, ["front", "lesson", "lesson with SQL", "last lesson", "lab", "editor", "incident"])) {
     test(`${lang}: ${kind}: no control, all the prose, whole pictures`, async ({ page }) => {
       await kinds(lang)[kind]?.(page);
       const prose = await shown(page, "main.prose > :is(h1, h2, h3, p, ul:not(.places), ol, .short, table)");

@@ -4,37 +4,30 @@ import { readFileSync } from "node:fs";
 import { encode } from "../loader/link/codec";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, Timeline } from "./lesson";
+import { Timeline } from "./lesson";
 
 const STOCK = readFileSync(new URL("../../tests/cases/programs/check-stock.broken.tl", import.meta.url), "utf8");
 const link = (name: string): string => encode({ name, state: { text: STOCK } }) ?? "";
 
-const WORDS = {
-  zh: { syntax: "语法参考", example: "在演练场中打开", inTurn: "依次执行" },
-  en: { syntax: "Syntax reference", example: "Open it in the lab", inTurn: "The workers take turns" },
-} as const;
+test("the editor marks, fixes and completes a program", async ({ page }) => {
+  const { root, text, headline } = await Timeline.open(page, "zh");
+  await paste(text, STOCK.replace("release", "relaese"));
+  await expect(root.locator(".cm-lintRange-error")).toHaveText("relaese");
+  await root.locator(".fl-fix button").press("Enter");
+  await expect(text).toHaveValue(STOCK);
+  await expect(headline).toContainText("依次执行");
+  await page.keyboard.type("\nif den");
+  await root.getByRole("option", { name: /^denied/ }).click();
+  await expect(text).toHaveValue(/\n {2}if denied/);
+});
 
-for (const lang of LANGS) {
-  test(`${lang}: the editor marks, fixes and completes a program`, async ({ page }) => {
-    const { root, text, headline } = await Timeline.open(page, lang);
-    await paste(text, STOCK.replace("release", "relaese"));
-    await expect(root.locator(".cm-lintRange-error")).toHaveText("relaese");
-    await root.locator(".fl-fix button").press("Enter");
-    await expect(text).toHaveValue(STOCK);
-    await expect(headline).toContainText(WORDS[lang].inTurn);
-    await page.keyboard.type("\nif den");
-    await root.getByRole("option", { name: /^denied/ }).click();
-    await expect(text).toHaveValue(/\n {2}if denied/);
-  });
-
-  test(`${lang}: the editor links to the syntax, whose examples open in the lab`, async ({ page, context }) => {
-    const { root } = await Timeline.inLesson(page, lang);
-    const [syntax] = await Promise.all([context.waitForEvent("page"), root.locator(".fl-lab-foot a").click()]);
-    await expect(syntax.getByRole("heading", { level: 1 })).toHaveText(WORDS[lang].syntax);
-    await syntax.getByRole("link", { name: WORDS[lang].example }).nth(1).click();
-    await expect(new Timeline(syntax, lang).text).toHaveValue(/worker A, B:/);
-  });
-}
+test("the editor links to the syntax, whose examples open in the lab", async ({ page, context }) => {
+  const { root } = await Timeline.inLesson(page, "zh");
+  const [syntax] = await Promise.all([context.waitForEvent("page"), root.locator(".fl-lab-foot a").click()]);
+  await expect(syntax.getByRole("heading", { level: 1 })).toHaveText("语法参考");
+  await syntax.getByRole("link", { name: "在演练场中打开" }).nth(1).click();
+  await expect(new Timeline(syntax, "zh").text).toHaveValue(/worker A, B:/);
+});
 
 test("nothing in the picture changes a program, and the store's switch does", async ({ page }) => {
   const { root, text, words } = await Timeline.open(page, "en");

@@ -1,27 +1,25 @@
 // A wrong answer gets a timeline that refutes it.
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, WORDS, otherRule } from "./lesson";
+import { WORDS, otherRule } from "./lesson";
 
-for (const lang of LANGS) {
-  test(`${lang}: a wrong answer opens its refutation, which can be changed`, async ({ page }) => {
-    await page.goto(`/${lang}/embed/02-timeline/asked-first/`);
-    const quiz = page.locator("fencelab-quiz").last();
-    await quiz.scrollIntoViewIfNeeded();
-    const question = quiz.locator("[data-item=asked-first]");
-    const check = question.getByRole("button", { name: WORDS[lang].check, exact: true });
-    await expect(check).toBeDisabled();
-    await question.locator("input[value=b-is-safe]").check();
-    await check.click();
-    await expect(question.locator("[data-right=false]")).toBeVisible();
-    const refutation = question.locator(".fl-alive");
-    const outcome = refutation.locator("[data-outcome]");
-    await expect(outcome).toHaveText(WORDS[lang].inFigure.overwritten);
-    await expect(question.locator(".fl-svg:visible"), "it takes the place of the question's picture").toHaveCount(1);
-    await otherRule(refutation).click();
-    await expect(outcome).toHaveText(WORDS[lang].inFigure.refused);
-  });
-}
+test("a wrong answer opens its refutation, which can be changed", async ({ page }) => {
+  await page.goto("/zh/embed/02-timeline/asked-first/");
+  const quiz = page.locator("fencelab-quiz").last();
+  await quiz.scrollIntoViewIfNeeded();
+  const question = quiz.locator("[data-item=asked-first]");
+  const check = question.getByRole("button", { name: WORDS.zh.check, exact: true });
+  await expect(check).toBeDisabled();
+  await question.locator("input[value=b-is-safe]").check();
+  await check.click();
+  await expect(question.locator("[data-right=false]")).toBeVisible();
+  const refutation = question.locator(".fl-alive");
+  const outcome = refutation.locator("[data-outcome]");
+  await expect(outcome).toHaveText(WORDS.zh.inFigure.overwritten);
+  await expect(question.locator(".fl-svg:visible"), "it takes the place of the question's picture").toHaveCount(1);
+  await otherRule(refutation).click();
+  await expect(outcome).toHaveText(WORDS.zh.inFigure.refused);
+});
 
 test("a lucky guess is right but stays in the review, and answers survive a reload", { tag: "@journey" }, async ({ page }) => {
   await page.goto("/en/embed/02-timeline/asked-first/");

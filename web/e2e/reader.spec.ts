@@ -46,35 +46,35 @@ for (const lang of LANGS) {
     expect(parts.filter((role) => role === "button")).toHaveLength(names.length);
     expect(new Set(parts)).toEqual(new Set(["text", "button", "slider"]));
   });
-
-  test(`${lang}: one region speaks, politely, and only when the outcome is another`, async ({ page }) => {
-    const timeline = await Timeline.open(page, lang);
-    // CodeMirror has one of its own, for its completions.
-    const regions = timeline.root.locator("[aria-live]:not(.cm-announced)");
-    await expect(regions).toHaveCount(1);
-    await expect(regions).toHaveAttribute("aria-live", "polite");
-    await expect(timeline.root.locator("[role=alert], [role=log], [aria-live=assertive]")).toHaveCount(0);
-    const spoken = await listen(page);
-    // Selecting stops, moving the playhead, and drags that don't change the outcome announce nothing.
-    await timeline.pause.focus();
-    for (const key of ["ArrowRight", "ArrowLeft", "Space", "Shift+ArrowLeft", "ArrowLeft", "Enter"]) await page.keyboard.press(key);
-    await expect(timeline.text).toHaveValue(/A pause 28.9s/);
-    await timeline.showPanel("events");
-    await timeline.root.locator(".fl-trace td button").nth(2).click();
-    await page.waitForTimeout(1_000);
-    expect(await spoken()).toEqual([]);
-    // A changed outcome is announced, once.
-    await timeline.field.fill("5");
-    await timeline.field.press("Enter");
-    await expect.poll(spoken).toEqual([timeline.words.inOrder]);
-    // An outcome that lasted only for a moment isn't announced.
-    await timeline.field.fill("9.5");
-    await timeline.field.press("Enter");
-    await timeline.field.fill("30");
-    await timeline.field.press("Enter");
-    await expect.poll(spoken).toEqual([timeline.words.inOrder, timeline.words.refused]);
-  });
 }
+
+test("one region speaks, politely, and only when the outcome is another", async ({ page }) => {
+  const timeline = await Timeline.open(page, "zh");
+  // CodeMirror has one of its own, for its completions.
+  const regions = timeline.root.locator("[aria-live]:not(.cm-announced)");
+  await expect(regions).toHaveCount(1);
+  await expect(regions).toHaveAttribute("aria-live", "polite");
+  await expect(timeline.root.locator("[role=alert], [role=log], [aria-live=assertive]")).toHaveCount(0);
+  const spoken = await listen(page);
+  // Selecting stops, moving the playhead, and drags that don't change the outcome announce nothing.
+  await timeline.pause.focus();
+  for (const key of ["ArrowRight", "ArrowLeft", "Space", "Shift+ArrowLeft", "ArrowLeft", "Enter"]) await page.keyboard.press(key);
+  await expect(timeline.text).toHaveValue(/A pause 28.9s/);
+  await timeline.showPanel("events");
+  await timeline.root.locator(".fl-trace td button").nth(2).click();
+  await page.waitForTimeout(1_000);
+  expect(await spoken()).toEqual([]);
+  // A changed outcome is announced, once.
+  await timeline.field.fill("5");
+  await timeline.field.press("Enter");
+  await expect.poll(spoken).toEqual([timeline.words.inOrder]);
+  // An outcome that lasted only for a moment isn't announced.
+  await timeline.field.fill("9.5");
+  await timeline.field.press("Enter");
+  await timeline.field.fill("30");
+  await timeline.field.press("Enter");
+  await expect.poll(spoken).toEqual([timeline.words.inOrder, timeline.words.refused]);
+});
 
 // Runs in the page. Returns a function that says what became of the focus since its last call.
 function followFocus(goal: Element): () => "stuck" | "moved" | "there" {

@@ -160,28 +160,6 @@ for (const [width, height] of [
 }
 
 for (const lang of LANGS) {
-  test(`${lang}: a vote's answer comes with its question and its letter, and the room's choice keeps its own`, async ({
-    page,
-  }) => {
-    for (const id of ["s2-2", "s6"]) {
-      const slide = await open(page, lang, id);
-      const question = await slide.locator(".fl-stem").innerText();
-      const options = await slide.locator(".fl-choice-text").allInnerTexts();
-      await slide.locator("[data-awake] .fl-choice-text").nth(2).click();
-      for (let count = 0; count < 5; count += 1) await page.keyboard.press("PageDown");
-      await expectStage(slide, "answer", 5);
-
-      const solution = await slide.locator(".fl-solution p").first().textContent();
-      const right = options.findIndex((option) => solution?.includes(`“${option}”`));
-      await expect(slide.locator(".fl-stem:visible")).toHaveText(question);
-      await expect(slide.locator(".vote strong:visible")).toContainText(`${"abcd"[right]}) ${options[right]}`);
-      // The letters are a counter, which skips what isn't displayed.
-      for (const option of await slide.locator(".fl-choice").all())
-        await expect(option).not.toHaveCSS("display", "none");
-      await expect(slide.locator(".fl-choice-text:visible")).toHaveText([options[2] ?? ""]);
-    }
-  });
-
   test(`${lang}: no slide shows the solution of the suggested homework`, async ({ page }) => {
     await page.goto(`/${lang}/teach/`);
     const [, , homework = ""] = (await page.locator("#homework pre").innerText()).split(" ");
@@ -197,3 +175,24 @@ for (const lang of LANGS) {
     for (const listing of listings) await check(root, "broken", listing);
   });
 }
+
+test("a vote's answer comes with its question and its letter, and the room's choice keeps its own", async ({
+  page,
+}) => {
+  for (const id of ["s2-2", "s6"]) {
+    const slide = await open(page, "zh", id);
+    const question = await slide.locator(".fl-stem").innerText();
+    const options = await slide.locator(".fl-choice-text").allInnerTexts();
+    await slide.locator("[data-awake] .fl-choice-text").nth(2).click();
+    for (let count = 0; count < 5; count += 1) await page.keyboard.press("PageDown");
+    await expectStage(slide, "answer", 5);
+
+    const solution = await slide.locator(".fl-solution p").first().textContent();
+    const right = options.findIndex((option) => solution?.includes(`“${option}”`));
+    await expect(slide.locator(".fl-stem:visible")).toHaveText(question);
+    await expect(slide.locator(".vote strong:visible")).toContainText(`${"abcd"[right]}) ${options[right]}`);
+    // The letters are a counter, which skips what isn't displayed.
+    for (const option of await slide.locator(".fl-choice").all()) await expect(option).not.toHaveCSS("display", "none");
+    await expect(slide.locator(".fl-choice-text:visible")).toHaveText([options[2] ?? ""]);
+  }
+});

@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { LANGS, type Lang, question, scrollToTop, wake } from "./lesson";
+import { type Lang, question, scrollToTop, turnTo, wake } from "./lesson";
+import { inBothLangs, sampleFor } from "./sample";
 
 const LESSONS = new URL("../../lessons/", import.meta.url);
 const EXERCISES = readdirSync(LESSONS)
@@ -23,11 +24,11 @@ const ORDERS: Record<string, string[]> = {
   "remember-order": ["r-a-acquires", "r-pause", "r-resumes", "r-expires", "r-b-acquires", "r-b-writes"],
 };
 
-const SCREENS = [
+const VARIANTS = inBothLangs([
   { width: 1280, height: 800, showsAll: true },
   { width: 390, height: 844, showsAll: true },
   { width: 360, height: 640, showsAll: false },
-];
+]);
 
 const WHOLE = { ratio: 0.99 };
 const isRight = async (asked: Locator): Promise<boolean> => (await asked.locator("[data-right=true]").count()) > 0;
@@ -123,21 +124,16 @@ function useTallestLayout(): void {
 
 type Exercise = (typeof EXERCISES)[number];
 
-// The exercises of a lesson by the page that has them. Some are only asked in reviews and embeds.
-async function byPage(page: Page, lang: Lang, lesson: string): Promise<Map<string, Exercise[]>> {
+// Some exercises are only asked in reviews and embeds, and not on their lesson's page.
+async function pathOf(page: Page, lang: Lang, { lesson, id }: Exercise): Promise<string> {
   const html = await (await page.request.get(`/${lang}/${lesson}/`)).text();
-  const pages = new Map<string, Exercise[]>();
-  for (const exercise of EXERCISES.filter((exercise) => exercise.lesson === lesson)) {
-    const isInLesson = html.includes(`data-item="${exercise.id}"`);
-    const path = isInLesson ? `/${lang}/${lesson}/` : `/${lang}/embed/${lesson}/${exercise.id}/`;
-    pages.set(path, [...(pages.get(path) ?? []), exercise]);
-  }
-  return pages;
+  return html.includes(`data-item="${id}"`) ? `/${lang}/${lesson}/` : `/${lang}/embed/${lesson}/${id}/`;
 }
 
 async function solve(page: Page, { id, kind }: Exercise, showsAll: boolean): Promise<void> {
   await wake(page, `fencelab-quiz:has([data-item=${id}])`);
   const asked = page.locator(`[data-item=${id}]`);
+  await turnTo(asked);
   await scrollToTop(asked.locator(".fl-stem"), 2);
   await (kind === "order" ? order(asked, id) : change(asked));
   await expect(asked.locator("[data-right=true]")).toBeInViewport(WHOLE);
@@ -145,20 +141,14 @@ async function solve(page: Page, { id, kind }: Exercise, showsAll: boolean): Pro
   if (showsAll) await expect.poll(() => asked.evaluate(outOfView)).toEqual([]);
 }
 
-for (const lang of LANGS) {
-  for (const lesson of new Set(EXERCISES.map(({ lesson }) => lesson))) {
-    test(`${lang}: each exercise of ${lesson} is solved without typing, on one screen`, async ({ page }) => {
-      test.setTimeout(400_000);
-      for (const [path, exercises] of await byPage(page, lang, lesson)) {
-        for (const { showsAll, ...size } of SCREENS) {
-          await page.setViewportSize(size);
-          await page.goto(path);
-          await page.evaluate(useTallestLayout);
-          for (const exercise of exercises)
-            await test.step(`${exercise.id} at ${size.width} px`, () => solve(page, exercise, showsAll));
-          await page.evaluate(() => localStorage.clear());
-        }
-      }
+for (const variant of VARIANTS) {
+  const { lang, width, height, showsAll } = variant;
+  for (const exercise of sampleFor(EXERCISES, variant, VARIANTS)) {
+    test(`${lang}, ${width} pixels wide: ${exercise.id} is solved without typing, on one screen`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.goto(await pathOf(page, lang, exercise));
+      await page.evaluate(useTallestLayout);
+      await solve(page, exercise, showsAll);
     });
   }
 }

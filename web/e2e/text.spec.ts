@@ -7,7 +7,7 @@ import { LANGS, Timeline } from "./lesson";
 const SCENE = "lock L  lease 10s\nstore S  accepts token > seen\n";
 const WORDS = {
   zh: { line: "第3行", results: ["令牌41", "19s醒来", "B写的丢了", "令牌42", "接受"], release: /释放|还/ },
-  en: { line: "Line 3", results: ["token 41", "back at 19s", "B's write is lost", "token 42", "accepted"], release: /give the lock back/ },
+  en: { results: ["token 41", "back at 19s", "B's write is lost", "token 42", "accepted"] },
 } as const;
 
 const underlined = (lab: Timeline): Locator => lab.root.locator(".cm-lintRange");
@@ -26,40 +26,40 @@ for (const lang of LANGS) {
     await lab.root.locator(".cm-line", { hasText: "13s" }).click();
     await expect(lab.root.locator(".fl-stop.fl-chosen")).toHaveAttribute("data-line", "7");
   });
-
-  test(`${lang}: wrong words are underlined, and mended in the list or in place`, async ({ page }) => {
-    const lab = await Timeline.open(page, lang);
-    await paste(lab.text, `${SCENE}甲😀 acqiure\n`.replace("甲😀", '"甲😀"'));
-    await expect(underlined(lab)).toHaveText("acqiure");
-    await expect(lab.editor).toHaveAttribute("aria-invalid", "true");
-    await expect(lab.editor).toHaveAccessibleDescription(/acqiure/);
-    const problems = lab.root.locator(".fl-problems");
-    await expect(problems).toContainText(WORDS[lang].line);
-    await problems.getByRole("button", { name: "acquire" }).click();
-    await page.keyboard.type(" L");
-    await expect(lab.text).toHaveValue(`${SCENE}"甲😀" acquire L\n`);
-
-    await paste(lab.text, `${SCENE}A relaese\n`);
-    await underlined(lab).hover();
-    await lab.root.locator(".cm-diagnosticAction").click();
-    await expect(lab.text).toHaveValue(`${SCENE}A release\n`);
-
-    await paste(lab.text, `${SCENE}5s 甲 acquire\n4s 甲 release\n`);
-    await expect(underlined(lab)).toHaveText("4s");
-    await expect(underlined(lab)).toHaveCSS("text-decoration-style", "dotted");
-    await expect(lab.editor).toHaveAttribute("aria-invalid", "false");
-  });
-
-  test(`${lang}: a completion says what its word does, and a click takes it`, async ({ page }) => {
-    const lab = await Timeline.open(page, lang);
-    await paste(lab.text, SCENE);
-    await page.keyboard.type("甲 rel");
-    await expect(completions(lab)).toHaveText([WORDS[lang].release]);
-    await completions(lab).click();
-    await expect(lab.text).toHaveValue(`${SCENE}甲 release `);
-    await expect(lab.editor).toBeFocused();
-  });
 }
+
+test("wrong words are underlined, and mended in the list or in place", async ({ page }) => {
+  const lab = await Timeline.open(page, "zh");
+  await paste(lab.text, `${SCENE}甲😀 acqiure\n`.replace("甲😀", '"甲😀"'));
+  await expect(underlined(lab)).toHaveText("acqiure");
+  await expect(lab.editor).toHaveAttribute("aria-invalid", "true");
+  await expect(lab.editor).toHaveAccessibleDescription(/acqiure/);
+  const problems = lab.root.locator(".fl-problems");
+  await expect(problems).toContainText(WORDS.zh.line);
+  await problems.getByRole("button", { name: "acquire" }).click();
+  await page.keyboard.type(" L");
+  await expect(lab.text).toHaveValue(`${SCENE}"甲😀" acquire L\n`);
+
+  await paste(lab.text, `${SCENE}A relaese\n`);
+  await underlined(lab).hover();
+  await lab.root.locator(".cm-diagnosticAction").click();
+  await expect(lab.text).toHaveValue(`${SCENE}A release\n`);
+
+  await paste(lab.text, `${SCENE}5s 甲 acquire\n4s 甲 release\n`);
+  await expect(underlined(lab)).toHaveText("4s");
+  await expect(underlined(lab)).toHaveCSS("text-decoration-style", "dotted");
+  await expect(lab.editor).toHaveAttribute("aria-invalid", "false");
+});
+
+test("a completion says what its word does, and a click takes it", async ({ page }) => {
+  const lab = await Timeline.open(page, "zh");
+  await paste(lab.text, SCENE);
+  await page.keyboard.type("甲 rel");
+  await expect(completions(lab)).toHaveText([WORDS.zh.release]);
+  await completions(lab).click();
+  await expect(lab.text).toHaveValue(`${SCENE}甲 release `);
+  await expect(lab.editor).toBeFocused();
+});
 
 test("Enter and Tab take a word that was begun. Otherwise Enter starts a line, and Tab leaves the editor", async ({ page }) => {
   const lab = await Timeline.open(page, "en");

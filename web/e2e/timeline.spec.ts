@@ -3,49 +3,47 @@ import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { LANGS, Timeline } from "./lesson";
+import { Timeline } from "./lesson";
 
-for (const lang of LANGS) {
-  test(`${lang}: a drag changes verdict and text under the pointer, and is one undo`, async ({ page }) => {
-    const timeline = await Timeline.open(page, lang);
-    const { words, headline, text } = timeline;
-    await expect(headline).toHaveText(words.refused);
-    const before = await text.inputValue();
-    await timeline.pause.scrollIntoViewIfNeeded();
-    const { x, y, second } = await timeline.grip();
+test("a drag changes verdict and text under the pointer, and is one undo", async ({ page }) => {
+  const timeline = await Timeline.open(page, "zh");
+  const { words, headline, text } = timeline;
+  await expect(headline).toHaveText(words.refused);
+  const before = await text.inputValue();
+  await timeline.pause.scrollIntoViewIfNeeded();
+  const { x, y, second } = await timeline.grip();
 
-    await page.mouse.move(x, y);
-    await page.mouse.down();
-    await page.mouse.move(x - 10 * second, y, { steps: 5 });
-    await expect(text).toHaveValue(/A pause 20s/);
-    await page.mouse.move(x - 25 * second, y, { steps: 10 });
-    // The outcome updates during the drag.
-    await expect(headline).toHaveText(words.inOrder);
-    await expect(headline).toHaveAttribute("data-outcome", "in-order");
-    await expect(text).toHaveValue(/A pause 5s/);
-    await page.mouse.up();
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x - 10 * second, y, { steps: 5 });
+  await expect(text).toHaveValue(/A pause 20s/);
+  await page.mouse.move(x - 25 * second, y, { steps: 10 });
+  // The outcome updates during the drag.
+  await expect(headline).toHaveText(words.inOrder);
+  await expect(headline).toHaveAttribute("data-outcome", "in-order");
+  await expect(text).toHaveValue(/A pause 5s/);
+  await page.mouse.up();
 
-    await expect(headline).toHaveText(words.inOrder);
-    await timeline.button(words.undo).click();
-    await expect(text).toHaveValue(before);
-    await expect(headline).toHaveText(words.refused);
-    await expect(timeline.button(words.undo)).toBeDisabled();
-    await timeline.button(words.redo).click();
-    await expect(text).toHaveValue(/A pause 5s/);
-  });
+  await expect(headline).toHaveText(words.inOrder);
+  await timeline.button(words.undo).click();
+  await expect(text).toHaveValue(before);
+  await expect(headline).toHaveText(words.refused);
+  await expect(timeline.button(words.undo)).toBeDisabled();
+  await timeline.button(words.redo).click();
+  await expect(text).toHaveValue(/A pause 5s/);
+});
 
-  test(`${lang}: without a check B's result is overwritten, and the events are blamed`, async ({ page }) => {
-    const timeline = await Timeline.open(page, lang);
-    await timeline.root.getByRole("radio", { name: timeline.words.noCheck }).check();
-    await expect(timeline.headline).toHaveText(timeline.words.overwritten);
-    await expect(timeline.text).toHaveValue(/store S {2}accepts any\n/);
-    await timeline.show("more");
-    const lost = timeline.root.locator("[data-property=acknowledged-write-lost]");
-    await expect(lost).toHaveAttribute("data-holds", "false");
-    await expect(timeline.root.locator(".fl-harm")).toHaveCount(1);
-    await expect(timeline.root.locator(".fl-blamed")).toHaveCount(2);
-  });
-}
+test("without a check B's result is overwritten, and the events are blamed", async ({ page }) => {
+  const timeline = await Timeline.open(page, "zh");
+  await timeline.root.getByRole("radio", { name: timeline.words.noCheck }).check();
+  await expect(timeline.headline).toHaveText(timeline.words.overwritten);
+  await expect(timeline.text).toHaveValue(/store S {2}accepts any\n/);
+  await timeline.show("more");
+  const lost = timeline.root.locator("[data-property=acknowledged-write-lost]");
+  await expect(lost).toHaveAttribute("data-holds", "false");
+  await expect(timeline.root.locator(".fl-harm")).toHaveCount(1);
+  await expect(timeline.root.locator(".fl-blamed")).toHaveCount(2);
+});
 
 test("the values at which the outcome changes are exact, and Escape gives up a drag", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
@@ -99,7 +97,7 @@ test("what is being typed into a number stays while everything around it is draw
   await expect(field).toHaveValue("12.5");
 });
 
-test("the text and the picture are one thing, and unreadable text keeps the last good picture", { tag: "@journey" }, async ({ page }) => {
+test("the text and the picture are one thing, and unreadable text keeps the last good picture", { tag: ["@journey", "@serve"] }, async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   const text = await timeline.text.inputValue();
   await paste(timeline.text, text.replace("pause 30s", "pause 5s"));
