@@ -12,7 +12,7 @@ use crate::{
     site::{self, Site},
     stamp::sorted,
     start_page,
-    wasm::{self, Profile},
+    wasm::Profile,
 };
 use std::{
     path::PathBuf,
