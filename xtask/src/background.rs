@@ -127,6 +127,8 @@ fn watch(name: &'static str, mut child: Child, stop: &Receiver<()>) -> io::Resul
         if let Some(status) = child.try_wait()? {
             let duration = start.elapsed();
             let has_passed = status.success();
+            // The foreground may be in the middle of a line.
+            println!();
             times::record(Time { name, place: Place::Background, duration, has_passed });
             return Ok(status);
         }
