@@ -4,7 +4,6 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, resize, Timeline, uncover, wake, type Lang, withoutLabPage } from "./lesson";
-import { sampleIn } from "./sample";
 
 const WORDS = {
   zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B的价格95没了：A迟到的90把它覆盖了。", why: "41 < 42", reset: "重置" },
@@ -173,7 +172,7 @@ for (const lang of LANGS) {
   test(`${lang}: every figure on every page fits on one screen`, async ({ page }) => {
     test.setTimeout(400_000);
     const screens = [...SCREENS];
-    for (const path of sampleIn(lang, pages())) {
+    for (const path of pages()) {
       await page.goto(`/${lang}/${path}`);
       await uncover(page);
       await wake(page, "fencelab-timeline");
