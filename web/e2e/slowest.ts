@@ -14,6 +14,8 @@ interface SpecTime {
 function timesOfSpecs(suite: Suite): SpecTime[] {
   const specs = new Map<string, SpecTime>();
   for (const { location, results } of suite.allTests()) {
+    // With `--list`, no test has run.
+    if (results.length === 0) continue;
     const spec = specs.get(location.file) ?? { file: location.file, tests: 0, milliseconds: 0 };
     spec.tests += 1;
     for (const { duration } of results) spec.milliseconds += duration;
