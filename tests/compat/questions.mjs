@@ -31,10 +31,14 @@ function describeItem(item, run) {
   // Where the reader changes a timeline or orders its steps, any answer that meets the goal is right.
   if (item.choices.length === 0) return { ...common, options: sortedIds(item.steps), goal: item.goal.trim(), keep: item.keep };
 
+  // An author's question may have no timeline at all. Then its right option is marked.
+  if (!item.claim && !item.timeline && item.choices.every((choice) => !choice.timeline)) {
+    return { ...common, options: sortedIds(item.choices), key: sortedIds(item.choices.filter((choice) => choice.claim === "right")) };
+  }
+
   const comesTrue = (choice) => run([...story(choice.timeline ?? item.timeline), choice.claim].join("\n")).passed;
-  // A claim has no timeline to run, and an author's question may have none: its right option is marked.
-  const isMarked = (choice) => choice.claim === "right";
-  const isRight = item.claim || item.choices.some(isMarked) ? isMarked : comesTrue;
+  // A claim has no timeline to run: its right option is marked.
+  const isRight = item.claim ? (choice) => choice.claim === "right" : comesTrue;
   return { ...common, options: sortedIds(item.choices), key: sortedIds(item.choices.filter(isRight)) };
 }
 

@@ -18,15 +18,9 @@ symlinkSync(join(root, "web/e2e/node_modules/markdown-it"), join(place, "node_mo
 const text = (name) => readFileSync(join(place, name), "utf8");
 const json = (name) => JSON.parse(text(name));
 
-// One test looks at the fields of a command's JSON, and another at their order. Such a command writes no file.
-const jsonResults = new Map();
-
 function fencelab(release, line, input = "") {
   const options = { cwd: join(place, release), input, encoding: "utf8", maxBuffer: 2 ** 26 };
-  const key = JSON.stringify([release, line, input]);
-  const result = jsonResults.get(key) ?? spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
-  if (line.includes("--json")) jsonResults.set(key, result);
-  return result;
+  return spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
 }
 
 function hasFields(result, frozen) {
