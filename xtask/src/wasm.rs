@@ -228,3 +228,26 @@ impl Module<'_> {
         about(&wasm, fs::rename(&smaller, &wasm))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{run::root, stamp::sorted};
+
+    #[test]
+    fn no_browser_test_is_left_out() {
+        let mut found = Vec::new();
+        for folder in ["web/playground/tests", "web/bindings/tests"] {
+            for file in sorted(&root().join(folder)).expect("it's there") {
+                let text = fs::read_to_string(&file).unwrap_or_default();
+                if text.contains("#[wasm_bindgen_test") {
+                    let name = file.file_stem().expect("it has a name");
+                    found.push(format!("--test={}", name.display()));
+                }
+            }
+        }
+        let listed: Vec<_> =
+            TESTED.into_iter().filter(|word| word.starts_with("--test=")).collect();
+        assert_eq!(found, listed);
+    }
+}
