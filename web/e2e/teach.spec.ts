@@ -102,7 +102,7 @@ test("the students' sheets and the answer key are separate, on paper and as file
   await click(SAID.zh.print);
   await expect(page.locator(".sheet")).toHaveCount(5);
   await expect(page.locator(".sheet-key")).toHaveCount(0);
-  await expect(page.locator(".sheet-name").first()).toContainText(/Student number|学号/);
+  await expect(page.locator(".sheet-name").first()).toContainText("学号");
   await expect(page.locator(".sheet img")).toHaveCount(15);
   expect(await pages()).toHaveLength(5);
   const [sheets, key] = [await file(SAID.zh.save), await file(SAID.zh.saveKey)];

@@ -112,7 +112,7 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // Both fail only if the command has ended already.
+        // The command may have ended already, and its watcher with it.
         let _ = self.stop.send(());
         if let Some(watcher) = self.watcher.take() {
             let _ = watcher.join();

@@ -110,7 +110,7 @@ pub fn only(name: &str) -> Outcome {
     let step = named(name)?;
     match name {
         REAL => servers::install()?,
-        "fmt" | "doc" | NATIVE | "lessons" => {}
+        "fmt" | "command" | "doc" | NATIVE | "lessons" => {}
         "wasm" | "journeys" | PACKAGE => setup::for_quick_tests()?,
         _ => setup::for_tests()?,
     }

@@ -1,9 +1,8 @@
 // Goes on with an attempt that a release has left in a frame, with a SPLICE host or in an LMS.
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
-import { turnTo } from "../lesson";
 import type { TestLms, Values } from "../lms";
 import { currentClaim } from "../self-test";
-import { replaceStored, wake } from "./released";
+import { replaceStored, showQuestion } from "./released";
 
 export const SCORE = "cmi.core.score.raw";
 export const STATUS = "cmi.core.lesson_status";
@@ -23,13 +22,6 @@ export async function goOnWithTest(root: Page | FrameLocator, answers: GivenAnsw
     if (option) await asked.locator(`input[value="${option}"]`).check();
     await asked.locator(option ? "[name=next]" : "[name=skip]").click();
   }
-}
-
-export async function showQuestion(root: Page | FrameLocator, id: string): Promise<Locator> {
-  await wake(root.locator(`fencelab-quiz:has([data-item="${id}"])`));
-  const asked = root.locator(`[data-item="${id}"]`);
-  await turnTo(asked);
-  return asked;
 }
 
 export async function choose(root: Page | FrameLocator, question: string, option: string): Promise<Locator> {

@@ -7,8 +7,8 @@ import triedAgain from "../../../tests/compat/346db866/tried-again.json" with { 
 import { test as withCourse } from "../course";
 import { test as withLms } from "../lms";
 import { download } from "../scorm-package";
-import { choose, embeddingPage, expectReport, showQuestion, stateOnly, storeForHost } from "./attempts";
-import { expectHeard, frozen } from "./released";
+import { choose, embeddingPage, expectReport, stateOnly, storeForHost } from "./attempts";
+import { expectHeard, frozen, showQuestion } from "./released";
 
 const test = mergeTests(withCourse, withLms);
 

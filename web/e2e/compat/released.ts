@@ -37,11 +37,16 @@ export async function wake(island: Locator): Promise<void> {
   }).toPass({ timeout: 20_000 });
 }
 
+export async function showQuestion(root: Page | FrameLocator, id: string): Promise<Locator> {
+  await wake(root.locator(`fencelab-quiz:has([data-item="${id}"])`));
+  const asked = root.locator(`[data-item="${id}"]`);
+  await turnTo(asked);
+  return asked;
+}
+
 export async function expectAnswers(page: Page | FrameLocator, given: Answer[]): Promise<void> {
   for (const { question, right, choice, steps = [], text } of given) {
-    await wake(page.locator(`fencelab-quiz:has([data-item="${question}"])`));
-    const asked = page.locator(`[data-item="${question}"]`);
-    await turnTo(asked);
+    const asked = await showQuestion(page, question);
     await expect(asked.locator(`[data-right=${right}]`)).toBeVisible();
     if (choice) await expect(asked.locator(".fl-choices input:checked")).toHaveValue(choice);
     if (text) await expect(asked.locator("textarea")).toHaveValue(text);

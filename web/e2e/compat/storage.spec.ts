@@ -6,8 +6,16 @@ import storage from "../../../tests/compat/346db866/storage.json" with { type: "
 import tab from "../../../tests/compat/346db866/tab.json" with { type: "json" };
 import { test } from "../fixtures";
 import { openList, Timeline } from "../lesson";
-import { showQuestion } from "./attempts";
-import { type Answer, expectAnswers, expectBeliefs, frozen, replaceStored, stored, wake } from "./released";
+import {
+  expectAnswers,
+  expectBeliefs,
+  frozen,
+  replaceStored,
+  showQuestion,
+  stored,
+  type Answer,
+  wake,
+} from "./released";
 
 // By the end of the question's own address.
 const ANSWERS: Record<string, Answer> = {

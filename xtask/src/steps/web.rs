@@ -144,7 +144,7 @@ pub fn compat() -> Outcome {
 }
 
 pub fn pages() -> Outcome {
-    // First, because in a fresh clone it builds the bundle that the command needs.
+    // In a fresh clone, `playwright` builds the bundle that `own_lessons` needs.
     let mut tests = playwright("pages")?;
     let own = fencelab_server::start(&own_lessons()?, 0)?;
     let command = built("fencelab");
