@@ -1,7 +1,5 @@
 // One try at a debit that counts once for each key. Needs Java 17.
-// Call it through Retry.java, outside any @Transactional:
-//   Retry.run(lock::acquire, lock::release,
-//       token -> ReadThenWrite.debit(dataSource, token, 7, "order-1", 10))
+// Call it through Retry.java and outside any transaction, as Payments.java does.
 // Returns DONE with "paid" or "insufficient", REJECTED if this try took no
 // money, or UNKNOWN if it may have. The DataSource's URL needs timeouts:
 //   jdbc:mysql://127.0.0.1:3306/bank?socketTimeout=20000
@@ -10,6 +8,7 @@
 //       &options=-c%20idle_in_transaction_session_timeout=30s
 // The 30 seconds free the row if we're paused while we lock it. In MySQL, they
 // end any idle connection, also during step 2, so give this its own DataSource.
+// PgBouncer refuses `options`: there, set that timeout with ALTER ROLE instead.
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -25,6 +24,8 @@ public final class ReadThenWrite {
   public enum Status { DONE, REJECTED, UNKNOWN }
 
   public record Outcome(Status status, String result) {}
+
+  private record Row(BigDecimal balance, long fence) {}
 
   public static Outcome debit(
       DataSource source, long token, long account, String key, long amount)
@@ -43,25 +44,29 @@ public final class ReadThenWrite {
           "UPDATE account SET fence = ? WHERE id = ? AND fence < ?",
           token, account, token) == 1;
 
-      // 2. Read, and do your work. Its result counts only in step 3.
-      BigDecimal balance = read(db,
-          "SELECT balance FROM account WHERE id = ?", account);
+      // 2. Read from the primary, and do your work. Write nothing yet.
+      Row old = read(db,
+          "SELECT balance, fence FROM account WHERE id = ?", account);
       if (!raised) return new Outcome(Status.REJECTED, null);
+      BigDecimal balance = old.balance();
       String result = "insufficient";
       if (balance.compareTo(BigDecimal.valueOf(amount)) >= 0) {
         balance = balance.subtract(BigDecimal.valueOf(amount));
         result = "paid";
       }
 
-      // 3. Lock the row. Check the key, then the fence, and write.
+      // 3. Lock the row. Check the key, the fence and the balance.
       db.setAutoCommit(false);
       try {
-        long fence = read(db,
-            "SELECT fence FROM account WHERE id = ? FOR UPDATE", account)
-            .longValueExact();
+        Row current = read(db,
+            "SELECT balance, fence FROM account WHERE id = ? FOR UPDATE",
+            account);
         String recorded = lookUp(db, key, account, amount);
         if (recorded != null) return new Outcome(Status.DONE, recorded);
-        if (fence != token) return new Outcome(Status.REJECTED, null);
+        if (current.fence() != token) return new Outcome(Status.REJECTED, null);
+        if (current.balance().compareTo(old.balance()) != 0) {
+          return new Outcome(Status.REJECTED, null); // step 2 read stale data
+        }
         update(db, "UPDATE account SET balance = ? WHERE id = ?",
             balance, account);
         update(db, "INSERT INTO request (request_key, account, amount, result)"
@@ -99,12 +104,12 @@ public final class ReadThenWrite {
   }
 
   // getLong would drop the cents of a DECIMAL column.
-  private static BigDecimal read(Connection db, String sql, long account)
+  private static Row read(Connection db, String sql, long account)
       throws SQLException {
     try (PreparedStatement query = db.prepareStatement(sql)) {
       query.setLong(1, account);
       ResultSet row = query.executeQuery();
-      if (row.next()) return row.getBigDecimal(1);
+      if (row.next()) return new Row(row.getBigDecimal(1), row.getLong(2));
       throw new IllegalArgumentException("there's no account " + account);
     }
   }

@@ -1,6 +1,9 @@
 // A lock in Redis that gives a higher token with each grant.
 // Read, not run: this follows Redisson's RedissonFencedLock.java.
-//   var lock = new RedissonGrant(redisson, "account:7");
+//   var lock = new RedissonGrant(redisson, "lock:account:7");
+// The name is a Redis key. If it's also your cache's, it locks nobody out.
+// Renaming a lock starts another counter: stop all clients, and copy the old
+// value of redisson_lock_token:{name} first.
 // Redis must not lose the counter: appendonly yes, appendfsync always,
 // maxmemory-policy noeviction, and no failover to an asynchronous replica.
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 // Sets a value that doesn't depend on the old one, once for each token.
-// Take the lock, work out the value, and call, outside any @Transactional:
-//   SetValue.set(dataSource, token, 7, 100)
+// Take the lock, work out the value, and call this outside any transaction,
+// as Balances.java does.
 // Returns DONE, REJECTED (stop), or UNKNOWN (it may be written, even later).
 // With a new token, work out the value again: the old one is stale.
 // The DataSource's URL needs a timeout:

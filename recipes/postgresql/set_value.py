@@ -20,6 +20,7 @@ def connect() -> psycopg.Connection:
         keepalives_idle=10,
         keepalives_interval=5,
         tcp_user_timeout=20_000,
+        # PgBouncer refuses `options`: there, set this with ALTER ROLE instead.
         options="-c statement_timeout=10s",
     )
 

@@ -26,7 +26,7 @@ return false
 """
 
 WRITE = """
-local token, amount, balance, result = unpack(ARGV)
+local token, amount, old_balance, balance, result = unpack(ARGV)
 if redis.call('EXISTS', KEYS[2]) == 1 then
   if redis.call('HGET', KEYS[2], 'amount') ~= amount then
     return redis.error_reply(KEYS[2] .. " is another request's key")
@@ -34,6 +34,7 @@ if redis.call('EXISTS', KEYS[2]) == 1 then
   return redis.call('HGET', KEYS[2], 'result')
 end
 if redis.call('HGET', KEYS[1], 'fence') ~= token then return false end
+if redis.call('HGET', KEYS[1], 'balance') ~= old_balance then return false end
 redis.call('HSET', KEYS[1], 'balance', balance)
 redis.call('HSET', KEYS[2], 'amount', amount, 'result', result)
 return result
@@ -60,15 +61,17 @@ def debit(
         if not raised:
             return "rejected", None
 
-        # 2. Read, and do your work. Its result counts only in step 3.
-        balance = int(db.hget(row, "balance"))
+        # 2. Read from the primary, and do your work. Write nothing yet.
+        old_balance = int(db.hget(row, "balance"))
+        balance = old_balance
         result = "insufficient"
         if balance >= amount:
             balance -= amount
             result = "paid"
 
-        # 3. In one script, check the key, then the fence, and write.
-        reply = db.eval(WRITE, 2, row, request, token, amount, balance, result)
+        # 3. In one script, check the key, the fence and the balance.
+        values = [token, amount, old_balance, balance, result]
+        reply = db.eval(WRITE, 2, row, request, *values)
         if not reply:
             return "rejected", None
         return "done", reply.decode() if isinstance(reply, bytes) else reply

@@ -35,23 +35,26 @@ def debit(
             )
             raised = db.rowcount == 1
 
-            # 2. Read, and do your work. Its result counts only in step 3.
+            # 2. Read, and do your work. Write nothing yet.
             db.execute("SELECT balance FROM account WHERE id = ?", (account,))
             row = db.fetchone()
             if row is None:
                 raise LookupError(f"there's no account {account}")
             if not raised:
                 return "rejected", None
-            balance = row[0]
+            old_balance = row[0]
+            balance = old_balance
             result = "insufficient"
             if balance >= amount:
                 balance -= amount
                 result = "paid"
 
-            # 3. Lock the file. Check the key, then the fence, and write.
+            # 3. Lock the file. Check the key, the fence and the balance.
             db.execute("BEGIN IMMEDIATE")
-            db.execute("SELECT fence FROM account WHERE id = ?", (account,))
-            (fence,) = db.fetchone()
+            db.execute(
+                "SELECT fence, balance FROM account WHERE id = ?", (account,)
+            )
+            fence, current_balance = db.fetchone()
             db.execute(
                 "SELECT result, account = ? AND amount = ?"
                 " FROM request WHERE request_key = ?",
@@ -63,6 +66,8 @@ def debit(
                     raise ValueError(f"{key} is another request's key")
                 return "done", recorded
             if fence != token:
+                return "rejected", None
+            if current_balance != old_balance:  # step 2 read stale data
                 return "rejected", None
             db.execute(
                 "UPDATE account SET balance = ? WHERE id = ?",

@@ -26,11 +26,18 @@ test("a pair gets its recipes in order, and an address of its own", async ({ pag
   await page.goto("/zh/questions/");
   await page.locator("[data-menu] summary").click();
   await page.locator("[data-menu] a[href$='field/']").click();
-  const recipes = page.locator(".recipe-name > span:visible");
+  const recipes = page.locator(":is(.recipe-name, .recipe-file summary) > span:visible");
   await page.locator("[name=lock][value=redis]").check();
   await expect(recipes).toHaveCount(0);
   await page.locator("[name=data][value=postgresql]").check();
-  await expect(recipes).toHaveText(["account.sql", "request.sql", "grant.py", "read_then_write.py", "retry.py"]);
+  await expect(recipes).toHaveText([
+    "pay.py",
+    "retry.py",
+    "read_then_write.py",
+    "account.sql",
+    "request.sql",
+    "grant.py",
+  ]);
 
   await page.keyboard.press("ArrowRight");
   await expect(page).toHaveURL(/lock=redis&data=mysql/);
@@ -38,14 +45,21 @@ test("a pair gets its recipes in order, and an address of its own", async ({ pag
   await page.locator("[name=code][value=java]").check();
   await page.goto(page.url());
   await expect(recipes).toHaveText([
+    "Balances.java",
+    "SetValue.java",
     "account.sql",
     "RedissonGrant.java",
     "acquire.lua",
     "release.lua",
-    "SetValue.java",
   ]);
-  const program = readFileSync("../../recipes/java/SetValue.java", "utf8").trim();
-  expect(await page.locator("[data-guide] pre code:visible").last().textContent()).toBe(program);
+  const program = readFileSync("../../recipes/java/SetValue.java", "utf8");
+  const file = page.locator(".recipe-file:visible").nth(1);
+  await expect(file.locator("code")).toBeHidden();
+  await file.locator("summary").click();
+  expect(await file.locator("code:visible").textContent()).toBe(program.trim());
+  const [download] = await Promise.all([page.waitForEvent("download"), file.getByRole("link").click()]);
+  expect(download.suggestedFilename()).toBe("SetValue.java");
+  expect(readFileSync(await download.path(), "utf8")).toBe(program);
 
   const whatWasRun = page.locator("[data-guide] > [role=status] > :visible");
   const notTogether = whatWasRun.getByText("没有和这段代码一起跑过");
@@ -57,7 +71,7 @@ test("a pair gets its recipes in order, and an address of its own", async ({ pag
   // There's no Java for SQLite.
   await page.locator("[name=data][value=sqlite]").check();
   await expect(page.locator("[name=code][value=java]")).toBeHidden();
-  await expect(recipes).toHaveText(["account.sql", "acquire.sh", "release.sh", "set_value.py"]);
+  await expect(recipes).toHaveText(["sync.py", "set_value.py", "account.sql", "acquire.sh", "release.sh"]);
 
   await expect(page.locator(".comparison td")).toHaveCount(18 * 3);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

@@ -19,7 +19,7 @@ enum Provides {
     Program(&'static str),
     /// For the example programs of the recipes and the levels.
     PythonModule(&'static str),
-    /// A JDBC driver in `/usr/share/java`.
+    /// A Java library in `/usr/share/java`.
     Jar(&'static str),
 }
 
@@ -27,12 +27,15 @@ use Provides::{Jar, Program, PythonModule};
 
 const MYSQL: &str = "mysql";
 
-const REQUIREMENTS: [Requirement; 16] = [
+const REQUIREMENTS: [Requirement; 19] = [
     Requirement::new(&["etcd"], "etcd-client", Program("etcdctl")),
     Requirement::new(&["etcd"], "etcd-server", Program("etcd")),
     Requirement::new(&["java"], "default-jdk-headless", Program("javac")),
     Requirement::new(&["java"], "libmariadb-java", Jar("mariadb-java-client.jar")),
     Requirement::new(&["java"], "libpostgresql-jdbc-java", Jar("postgresql.jar")),
+    Requirement::new(&["java"], "libspring-aop-java", Jar("spring3-aop.jar")),
+    Requirement::new(&["java"], "libspring-context-java", Jar("spring3-context.jar")),
+    Requirement::new(&["java"], "libspring-jdbc-java", Jar("spring3-jdbc.jar")),
     Requirement::new(&["mariadb"], "mariadb-server", Program("mariadbd")),
     Requirement::new(&["mariadb", MYSQL], "python3-pymysql", PythonModule("pymysql")),
     Requirement::new(&["postgresql"], "postgresql", Program("postgres")),

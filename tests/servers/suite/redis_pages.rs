@@ -133,3 +133,22 @@ fn every_call_works_on_a_cluster() {
     let twice = format!("cd '{}'; redis-cli -c SET stock:7 1; {sell}; {sell}", folder.display());
     assert_eq!(run(node, &twice), "OK\nsold\nsold out");
 }
+
+#[test]
+fn the_self_tests_script_for_a_cached_fee_rejects_an_older_number() {
+    let lesson = pages::text("self-test-2/lesson.toml");
+    let (_, question) = lesson.split_once("id = \"cached-fee\"").expect("it has that question");
+    let script = question.split("'''").nth(1).expect("the question has code");
+    let server = Server::start(&DEFAULTS);
+    let file = data(&server.port()).join("fee.lua");
+    fs::write(&file, script).expect("it can be written");
+
+    run(&server, "redis-cli SET turn 40");
+    for arguments in ["42 8", "41 6"] {
+        assert_eq!(
+            run(&server, &format!("redis-cli --eval '{}' , {arguments}", file.display())),
+            ""
+        );
+    }
+    assert_eq!(run(&server, "redis-cli MGET turn fee"), "42\n8");
+}

@@ -23,7 +23,7 @@ use std::{
 };
 
 const NAMES: [&str; 3] = ["A", "B", "C"];
-const DRIVERS: &str = "/usr/share/java/mariadb-java-client.jar:/usr/share/java/postgresql.jar";
+pub const DRIVERS: &str = "/usr/share/java/mariadb-java-client.jar:/usr/share/java/postgresql.jar";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
@@ -82,9 +82,9 @@ pub struct Bank {
 }
 
 /// Returns a client of a new database with the procedures' tables, and its name or folder.
-fn create_database(language: Language, port: &str, sql: &'static Dialect) -> (sql::Client, String) {
+pub fn create_database(name: &str, port: &str, sql: &'static Dialect) -> (sql::Client, String) {
     let mut client = sql::Client::connect(sql, port);
-    let mut name = format!("procedures_{language:?}").to_lowercase();
+    let mut name = name.to_lowercase();
     match sql.folder {
         "sqlite" => name = data(port).display().to_string(),
         "postgresql" => assert_eq!(client.ask(&format!("CREATE DATABASE {name};\n\\c {name}")), ""),
@@ -114,7 +114,8 @@ fn program(language: Language) -> Vec<String> {
 impl Bank {
     pub fn start(language: Language, server: &Server, sql: Option<&'static Dialect>) -> Self {
         let system = sql.map_or("redis", |sql| sql.folder);
-        let (sql, database) = sql.map(|sql| create_database(language, &server.port(), sql)).unzip();
+        let name = format!("procedures_{language:?}");
+        let (sql, database) = sql.map(|sql| create_database(&name, &server.port(), sql)).unzip();
         let database = database.unwrap_or_default();
         let processes = NAMES.map(|name| {
             let proxy = Proxy::start(server);
@@ -174,6 +175,17 @@ impl Bank {
             Some(sql) => sql.read(self.account).0,
             None => self.redis.read(self.account).0,
         }
+    }
+
+    /// Changes the balance, and leaves the fence as it is.
+    pub fn set_balance(&mut self, balance: i64) {
+        let id = self.account.0;
+        match &mut self.sql {
+            Some(sql) => {
+                sql.ask(&format!("UPDATE account SET balance = {balance} WHERE id = {id};"))
+            }
+            None => self.redis.0.ask(&format!("HSET account:{id} balance {balance}")),
+        };
     }
 
     fn lock_name(&self) -> String {

@@ -2,6 +2,7 @@
 //! The lock is always in Redis.
 
 mod bank;
+mod callers;
 mod scripted;
 mod seeded;
 mod variants;

@@ -10,13 +10,18 @@ const PAID: &str = "done paid";
 const COMMIT: &[&str] = &["COMMIT", "EVAL 2"];
 
 pub fn check(bank: &mut Bank) {
-    assert_eq!(balances(bank, a_sets_a_value_late, "no_comparison"), [20, 10]);
-    assert_eq!(balances(bank, a_writes_after_b, "no_fence"), [70, 90]);
-    assert_eq!(balances(bank, a_writes_after_b_has_read, "no_raise"), [70, 80]);
-    assert_eq!(balances(bank, b_gets_the_same_token, "loose_raise"), [70, 90]);
-    assert_eq!(balances(bank, a_loses_its_reply, "no_key"), [70, 60]);
+    assert_eq!(balances(bank, a_sets_a_value_late, ["no_comparison"]), (20, [10]));
+    assert_eq!(balances(bank, a_loses_its_reply, ["no_key"]), (70, [60]));
+    assert_eq!(balances(bank, b_reads_from_a_replica, ["no_balance"]), (70, [80]));
+
+    // With reads from the primary, the fence is enough.
+    let without = |variant| ["no_balance", variant];
+    assert_eq!(balances(bank, a_writes_after_b, without("no_fence")), (70, [70, 90]));
+    assert_eq!(balances(bank, a_writes_after_b_has_read, without("no_raise")), (70, [70, 80]));
+    assert_eq!(balances(bank, b_gets_the_same_token, without("loose_raise")), (70, [70, 90]));
 
     a_key_keeps_its_result(bank);
+    a_stale_read_records_no_refusal(bank);
     mistakes_are_errors(bank);
     a_failing_lock_loses_no_result(bank);
     if bank.sql.is_some() {
@@ -30,15 +35,20 @@ pub fn check(bank: &mut Bank) {
     }
 }
 
-/// What a schedule leaves of 100: with the files that we show, and with a variant.
-fn balances(bank: &mut Bank, schedule: fn(&mut Bank), variant: &'static str) -> [i64; 2] {
-    ["shown", variant].map(|variant| {
+/// What a schedule leaves of 100: with the files that we show, and with each variant.
+fn balances<const N: usize>(
+    bank: &mut Bank,
+    schedule: fn(&mut Bank),
+    variants: [&'static str; N],
+) -> (i64, [i64; N]) {
+    let mut balance_with = |variant| {
         bank.reset(100);
         bank.variant = variant;
         schedule(bank);
         bank.variant = "shown";
         bank.balance()
-    })
+    };
+    (balance_with("shown"), variants.map(balance_with))
 }
 
 /// Begins a debit, and leaves it after its read.
@@ -76,6 +86,16 @@ fn b_gets_the_same_token(bank: &mut Bank) {
     assert_eq!(bank.finish(A), PAID);
 }
 
+/// While B reads, the row is as a replica that's behind would have it.
+fn b_reads_from_a_replica(bank: &mut Bank) {
+    assert_eq!(bank.run(A, &debit("a", 10)), PAID);
+
+    bank.set_balance(100);
+    read(bank, B, "b", 20);
+    bank.set_balance(90);
+    assert_eq!(bank.finish(B), PAID);
+}
+
 fn a_loses_its_reply(bank: &mut Bank) {
     bank.begin(A, &debit("a", 10));
     bank.run_to(A, COMMIT);
@@ -101,6 +121,14 @@ fn a_key_keeps_its_result(bank: &mut Bank) {
     assert_eq!(bank.run(A, &Set(100)), "done");
     assert_eq!(bank.run(A, &debit("b", 10)), "done insufficient");
     assert_eq!(bank.balance(), 100);
+}
+
+fn a_stale_read_records_no_refusal(bank: &mut Bank) {
+    bank.reset(0);
+    read(bank, A, "a", 10);
+    bank.set_balance(100);
+    assert_eq!(bank.finish(A), PAID);
+    assert_eq!(bank.balance(), 90);
 }
 
 #[track_caller]

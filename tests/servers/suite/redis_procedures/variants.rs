@@ -16,8 +16,18 @@ const JAVA: [&str; 3] = ["java/SetValue.java", "java/ReadThenWrite.java", "java/
 /// A text, and what replaces it in each file that has it.
 type Edit = (&'static str, &'static str);
 
-const NO_FENCE: &[Edit] =
-    &[("fence != token", "0 == 1"), ("redis.call('HGET', KEYS[1], 'fence') ~= token", "false")];
+/// Step 3 doesn't compare the balance that step 2 has read.
+const NO_BALANCE: &[Edit] = &[
+    ("current_balance != old_balance", "False"),
+    ("current.balance().compareTo(old.balance()) != 0", "false"),
+    ("redis.call('HGET', KEYS[1], 'balance') ~= old_balance", "false"),
+];
+
+const NO_FENCE: &[Edit] = &[
+    ("fence != token", "False"),
+    ("current.fence() != token", "false"),
+    ("redis.call('HGET', KEYS[1], 'fence') ~= token", "false"),
+];
 
 const NO_COMPARISON: &[Edit] = &[("AND fence <", "AND 0 <"), ("if #fence < #token", "if true")];
 
@@ -27,6 +37,7 @@ const NO_RAISE: &[Edit] = &[
     ("not raised", "False"),
     ("!raised", "false"),
     ("fence != token", "fence > token"),
+    ("fence() != token", "fence() > token"),
     ("SET balance = %s WHERE", "SET balance = %s, fence = %s WHERE"),
     ("SET balance = ? WHERE", "SET balance = ?, fence = ? WHERE"),
     ("balance, account)", "balance, token, account)"),
@@ -48,19 +59,22 @@ const NO_KEY: &[Edit] = &[
     ("redis.call('HSET', KEYS[2], 'amount', amount, 'result', result)", ""),
 ];
 
-const VARIANTS: [(&str, &[Edit]); 7] = [
-    ("no_fence", NO_FENCE),
-    ("no_comparison", NO_COMPARISON),
-    ("no_raise", NO_RAISE),
-    ("loose_raise", LOOSE_RAISE),
-    ("no_key", NO_KEY),
-    ("typo", &[("SET balance", "SET balanse"), ("'HSET'", "'HSTE'")]),
-    ("short_timeout", &[("_timeout=30", "_timeout=2")]),
+/// The comparison of the balance would hide a missing fence, so the variants without a fence lack that too.
+const VARIANTS: [(&str, &[&[Edit]]); 8] = [
+    ("no_balance", &[NO_BALANCE]),
+    ("no_fence", &[NO_BALANCE, NO_FENCE]),
+    ("no_raise", &[NO_BALANCE, NO_RAISE]),
+    ("loose_raise", &[NO_BALANCE, LOOSE_RAISE]),
+    ("no_comparison", &[NO_COMPARISON]),
+    ("no_key", &[NO_KEY]),
+    ("typo", &[&[("SET balance", "SET balanse"), ("'HSET'", "'HSTE'")]]),
+    ("short_timeout", &[&[("_timeout=30", "_timeout=2")]]),
 ];
 
-fn write(variant: &str, file: &str, text: &str, edits: &[Edit]) -> PathBuf {
+fn write(variant: &str, file: &str, text: &str, edits: &[&[Edit]]) -> PathBuf {
     let path = Path::new(FOLDER).join(variant).join(file);
-    let text = edits.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new));
+    let text =
+        edits.concat().iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new));
     fs::create_dir_all(path.parent().expect("it's in a folder")).expect("it's writable");
     fs::write(&path, text).expect("it's writable");
     path

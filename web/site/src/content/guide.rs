@@ -7,9 +7,9 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, words};
 use serde::Deserialize;
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 /// The id of a place for the data that is none of our systems.
 pub const ELSEWHERE: &str = "other";
@@ -63,11 +63,15 @@ pub struct GuidePart {
     recipe_name: Option<String>,
     #[serde(skip)]
     pub recipe: Option<Recipe>,
-    /// A file that is shown whole, with its comments.
+    /// A file that is offered whole, with its comments: folded, and as a download.
     #[serde(rename = "program")]
     program_name: Option<String>,
     #[serde(skip)]
     pub program: Option<Recipe>,
+    /// A text in the program. The block of lines that begins there is shown above the fold.
+    from: Option<String>,
+    #[serde(skip)]
+    pub excerpt: Option<String>,
 }
 
 /// Which of our two procedures a reader needs.
@@ -125,6 +129,13 @@ impl Guide {
         self.steps.iter().flat_map(|step| &step.parts).filter(move |part| part.is_for(pair))
     }
 
+    /// The files that readers can download.
+    pub fn programs(&self) -> BTreeMap<&str, &str> {
+        let parts = self.steps.iter().flat_map(|step| &step.parts);
+        let programs = parts.filter_map(|part| part.program.as_ref());
+        programs.map(|program| (program.name.as_str(), program.text.as_str())).collect()
+    }
+
     pub fn has_procedures(&self, pair: Pair<'_>) -> bool {
         self.parts(pair).any(|part| part.need.is_some())
     }
@@ -151,11 +162,31 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Option<Guide>, Problem> {
         part.recipe = part.recipe_name.as_ref().map(|name| recipe::read(name, root)).transpose()?;
         part.program =
             part.program_name.as_ref().map(|name| recipe::read(name, root)).transpose()?;
+        if let Some(from) = &part.from {
+            part.excerpt = Some(excerpt(part.program.as_ref(), from)?);
+        }
     }
     for system in &mut guide.systems {
         system.servers = recipe::servers(&system.id.replace("mysql", "mariadb"), root)?;
     }
     Ok(Some(guide))
+}
+
+/// The lines from the first one that contains `from`, up to one that's indented less.
+fn excerpt(program: Option<&Recipe>, from: &str) -> Result<String, Problem> {
+    let text = program.map_or("", |program| &program.text);
+    let mut lines = text.lines().skip_while(|line| !line.contains(from)).peekable();
+    let Some(&first) = lines.peek() else {
+        return Err(Problem::new(words!(
+            zh: "systems.toml：程序里找不到`{from}`",
+            en: "systems.toml: the program has no `{from}`",
+        )));
+    };
+
+    let indent = &first[..first.len() - first.trim_start().len()];
+    let block =
+        lines.map_while(|line| if line.is_empty() { Some("") } else { line.strip_prefix(indent) });
+    Ok(block.collect::<Vec<_>>().join("\n").trim_end().to_owned())
 }
 
 #[cfg(test)]
@@ -243,6 +274,26 @@ mod tests {
                 let class = if reads { "java/ReadThenWrite.java" } else { "java/SetValue.java" };
                 let has_jdbc = ["postgresql", "mysql"].contains(&pair.data);
                 assert_eq!(java.contains(&class.to_owned()), has_jdbc, "{pair:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_debit_opens_with_its_caller_and_its_three_steps() {
+        let guide = guide();
+        for pair in guide.pairs().filter(|pair| guide.has_procedures(*pair)) {
+            for code in [CodeLanguage::Python, CodeLanguage::Java] {
+                let parts = guide.parts(pair).filter(|part| part.need == Some(Need::ReadThenWrite));
+                let parts = parts.filter(|part| part.code == Some(code));
+                let shown: Vec<_> = parts.filter_map(|part| part.excerpt.as_deref()).collect();
+                if code == CodeLanguage::Java && shown.is_empty() {
+                    continue;
+                }
+
+                let [caller, steps] = shown[..] else { panic!("{pair:?}: {shown:?}") };
+                assert!(caller.contains("debit(") && caller.lines().count() <= 12, "{caller}");
+                assert!(["1. Raise", "2. Read", "3. "].iter().all(|step| steps.contains(step)));
+                assert!(!steps.contains("except") && !steps.contains("isTransient"), "{steps}");
             }
         }
     }

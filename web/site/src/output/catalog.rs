@@ -3,6 +3,7 @@
 use crate::{
     content::{
         book::{Author, Book},
+        guide::Guide,
         lesson::Lesson,
         shelf,
         takeaway::PATH as TAKEAWAY_PATH,
@@ -19,7 +20,7 @@ use crate::{
         package::{Attempts, Medium},
         page::{self, Page, Site},
         place::{self, Place},
-        review, search, self_test,
+        recipe, review, search, self_test,
         slides::slides,
         takeaway, teach,
     },
@@ -108,6 +109,9 @@ impl<'a> Catalog<'a> {
             } else {
                 files.push(File::new(name, move || Ok(bytes)));
             }
+        }
+        for (name, text) in book.guide.iter().flat_map(Guide::programs) {
+            files.push(File::new(&recipe::download_path(name), move || Ok(text)));
         }
         let sitemap = site.place.sitemap(&book.paths(), &site.langs);
         if let (Some(sitemap), Some(robots)) = (sitemap, site.place.robots()) {

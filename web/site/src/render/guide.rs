@@ -59,7 +59,7 @@ pub fn body(guide: &Guide, lang: Lang) -> Markup {
                             data-need=[part.need.map(Need::id)] data-code=[part.code.map(CodeLanguage::id)] {
                             @if let Some(text) = &part.text { (short_text(text.in_lang(lang), Medium::Site, lang)) }
                             @if let Some(shown) = &part.recipe { (recipe::text(shown, Medium::Site, lang)) }
-                            @if let Some(shown) = &part.program { (recipe::program(shown)) }
+                            @if let Some(shown) = &part.program { (recipe::program(shown, part.excerpt.as_deref(), lang)) }
                         }
                     }
                 }

@@ -1,7 +1,10 @@
 //! Shows a recipe, and what real servers answered to it.
 
 use crate::{
-    content::recipe::{Recipe, Results},
+    content::{
+        attachment::DOWNLOADS,
+        recipe::{Recipe, Results},
+    },
     render::{code, markdown::short_text, package::Medium},
 };
 use fencelab::{pick, wording::Lang};
@@ -32,14 +35,26 @@ pub fn text(
     }
 }
 
-/// A whole file, below the name to save it under.
-pub fn program(Recipe { name, text, .. }: &Recipe) -> Markup {
+/// The lines of a file that matter most, and then the whole file: folded, and as a download.
+pub fn program(Recipe { name, text, .. }: &Recipe, excerpt: Option<&str>, lang: Lang) -> Markup {
     let (_, file_name) = name.split_once('/').unwrap_or_default();
     let language = name.rsplit('.').next().unwrap_or_default();
+    let download = pick!(lang, zh: "下载", en: "Download");
     html! {
-        p.recipe-name { span translate="no" { (file_name) } }
-        (code::block(text.trim(), language))
+        @if let Some(excerpt) = excerpt { (code::block(excerpt, language)) }
+        div.recipe-file {
+            details.covered {
+                summary { span translate="no" { (file_name) } }
+                (code::block(text.trim(), language))
+            }
+            a href={ "../../" (download_path(name)) } download aria-label={ (download) " " (file_name) } { (download) }
+        }
     }
+}
+
+/// Where a file of `recipes/` is in the site.
+pub fn download_path(name: &str) -> String {
+    format!("{DOWNLOADS}/{name}")
 }
 
 /// A table of a server's answers.
