@@ -4,6 +4,7 @@ mod answer_advice;
 mod corrections;
 pub mod grade_table;
 pub mod gradebook;
+mod places;
 pub mod save;
 mod stamp;
 pub mod summary;

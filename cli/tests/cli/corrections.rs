@@ -1,5 +1,7 @@
 //! Grading again keeps an instructor's corrections, also those in the tables of earlier releases.
 
+mod seeded;
+
 use crate::{
     answers::{RIGHT, WRONG},
     grade::put,
@@ -33,11 +35,19 @@ impl Table {
         put(&self.0, "grades.csv", self.text().replace(old, new));
     }
 
-    /// `Ana=1 Bo=0`
-    fn scores(&self) -> String {
+    fn records(&self) -> Vec<csv::StringRecord> {
         let text = self.text();
         let mut reader = csv::Reader::from_reader(text.as_bytes());
-        let rows = reader.records().map(|row| row.expect("it's CSV"));
+        reader.records().map(|row| row.expect("it's CSV")).collect()
+    }
+
+    fn score_column(&self) -> Vec<String> {
+        self.records().iter().map(|row| row[5].to_owned()).collect()
+    }
+
+    /// `Ana=1 Bo=0`
+    fn scores(&self) -> String {
+        let rows = self.records().into_iter();
         rows.map(|row| format!("{}={}", &row[4], &row[5])).collect::<Vec<_>>().join(" ")
     }
 }
@@ -292,4 +302,61 @@ fn an_emptied_or_impossible_score_is_named() {
     let said = table.grade(&table.path("class"), &[]);
     assert_eq!(table.scores(), "Ana=1 Bo=8 Cy=");
     assert!(said.contains("graded again: Ana.sql.") && said.contains("0 to 1: Bo.sql."), "{said}");
+}
+
+fn copy_of_case(name: &str) -> Table {
+    let table = Table(folder(&format!("corrected-{name}")));
+    let case = format!("{TESTS}/cases/released/{name}");
+    for file in fs::read_dir(case).expect("it's there").flatten() {
+        fs::copy(file.path(), table.0.join(file.file_name())).expect("it's a file");
+    }
+    table
+}
+
+/// Release 6db2e749 left midnight out of its names for the rows.
+#[test]
+fn the_released_table_of_a_workbook_with_dates_keeps_every_correction() {
+    let table = copy_of_case("dated-workbook");
+    let said = table.grade(&table.path("r.xlsx"), &[]);
+    assert_eq!(table.score_column(), ["0.15", "0.25", "0.35"], "{said}");
+}
+
+/// Release 6db2e749 would have taken the new row for the partner's.
+#[test]
+fn new_work_that_names_a_partner_ends_a_correction_of_the_released_command() {
+    for has_roster in [true, false] {
+        let table = copy_of_case("new-work");
+        let roster = ["--roster", &table.path("class.csv")];
+        let said = table.grade(&table.path("week2.csv"), if has_roster { &roster } else { &[] });
+        assert_eq!(table.score_column(), [if has_roster { "1" } else { "" }, "0"], "{said}");
+        assert!(said.contains("weren't kept"), "{said}");
+    }
+}
+
+#[test]
+fn late_work_that_names_a_partner_ends_a_score_for_missing_work() {
+    let table = Table(folder("corrected-late-partner"));
+    let flags = ["--roster", &put(&table.0, "class.csv", "Student ID,Name\n11,Ana Ruiz\n12,Bo Chen\n")];
+    let on_time = format!("Student ID,Name,Who did you work with?,Answer\n12,Bo Chen,,\"{WRONG}\"\n");
+    table.grade(&put(&table.0, "a.csv", &on_time), &flags);
+    table.correct(",Ana Ruiz,,", ",Ana Ruiz,0,");
+
+    let late = format!("{on_time}11,Ana Ruiz,Bo Chen,\"{RIGHT}\"\n");
+    let said = table.grade(&put(&table.0, "a.csv", late), &flags);
+    assert_eq!(table.scores(), "Ana Ruiz=1 Bo Chen=0", "{said}");
+}
+
+#[test]
+fn a_classmate_who_moves_into_a_rows_place_does_not_get_its_correction() {
+    let table = Table(folder("corrected-moved"));
+    let list = |rows: &[(&str, &str)]| {
+        let rows: Vec<_> = rows.iter().map(|(name, code)| format!("{name},\"{code}\"\n")).collect();
+        put(&table.0, "a.csv", format!("Name,Answer\n{}", rows.concat()))
+    };
+    table.grade(&list(&[("Ana", WRONG), ("Bo", WRONG), ("Cy", RIGHT), ("Di", WRONG)]), &[]);
+    table.correct(",Ana,0,", ",Ana,0.5,");
+    table.correct(",Di,0,", ",Di,0.2,");
+
+    table.grade(&list(&[("Bo", WRONG), ("Cy", RIGHT), ("Di", RIGHT), ("Ed", WRONG)]), &[]);
+    assert_eq!(table.scores(), "Bo=0 Cy=1 Di=1 Ed=0");
 }

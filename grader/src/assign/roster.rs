@@ -119,7 +119,9 @@ impl Roster {
             }
             let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
             let replaced = replaced.into_iter().map(|attempt| submission(member, attempt, None));
+            let had_same_owner = deliveries.iter().all(former::had_same_owner);
             let mut submission = submission(member, deliveries, refusal);
+            submission.had_same_owner = had_same_owner;
             submission.replaced =
                 replaced.filter(|attempt| item::has_work(&attempt.items)).collect();
             submission.former_checksums = std::mem::take(&mut former_checksums[place]);

@@ -14,6 +14,8 @@ pub struct Submission {
     pub refusal: Option<String>,
     /// The checksums that an earlier release may have given this student for the same download.
     pub former_checksums: BTreeSet<u32>,
+    /// Whether those releases gave this student all the work that counts today, and only ordered it differently.
+    pub had_same_owner: bool,
 }
 
 impl Submission {
@@ -25,7 +27,13 @@ impl Submission {
             replaced: Vec::new(),
             refusal: None,
             former_checksums: BTreeSet::new(),
+            had_same_owner: false,
         }
+    }
+
+    /// The attempt that counts, and then the others.
+    pub fn attempts(&self) -> impl Iterator<Item = &Self> {
+        std::iter::once(self).chain(&self.replaced)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Carries an instructor's corrections of `result` and `score` over to the new table. A correction
 //! belongs to the work that it was made for, whatever we say about that work today.
 
-use super::{grade_table::GradeRow, stamp::Stamp, unstamped};
+use super::{grade_table::GradeRow, places, stamp::Stamp, unstamped};
 use crate::{
     assign::{
         Class,
@@ -61,10 +61,15 @@ const WITHOUT_STAMP: &[IsSameWork] = &[
 
 /// Writes the old rows' corrections into the new ones.
 pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class) -> Corrections {
-    let old_rows = &with_todays_checksums(saved_rows, &class.submissions);
+    let mut old_rows = with_todays_checksums(saved_rows, &class.submissions);
+    give_todays_names(&mut old_rows, rows, class.roster.is_some());
+    let old_rows = &old_rows;
     let old_index = RowIndex::new(old_rows);
     let new_index = RowIndex::new(rows);
-    let found_no_work = old_rows.iter().all(has_no_work);
+    let old_download = OldDownload {
+        had_no_work: old_rows.iter().all(has_no_work),
+        last_graded_row: places::last_graded_row(old_rows, &class.submissions),
+    };
 
     let mut corrections = Corrections::default();
     let mut corrected = BTreeSet::new();
@@ -84,8 +89,8 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
             class.roster.is_none() && rows[*place].who == old.who && rows[*place].id != old.id
         });
         let reassigned = student.into_iter().chain(same_who).find(|place| {
-            checksum(&rows[*place]) != checksum(old)
-                && is_reassigned(saved, &rows[*place], &class.submissions[*place], found_no_work)
+            rows[*place].checksum() != old.checksum()
+                && is_reassigned(saved, &rows[*place], &class.submissions[*place], &old_download)
         });
         let place =
             reassigned.or_else(|| place_of(old, (old_rows, &old_index), (rows, &new_index)));
@@ -156,6 +161,30 @@ fn with_todays_checksums(rows: &[GradeRow], class: &[Submission]) -> Vec<GradeRo
     rows
 }
 
+/// Renames the old rows whose work is still in its place, but under a name that the old table doesn't have.
+fn give_todays_names(old_rows: &mut [GradeRow], rows: &[GradeRow], has_roster: bool) {
+    let old_index = RowIndex::new(old_rows);
+    let new_index = RowIndex::new(rows);
+    let mut old_left = BTreeSet::new();
+    let mut new_left: BTreeSet<usize> = (0..rows.len()).collect();
+    for (position, old) in old_rows.iter().enumerate() {
+        let by_name = place_of(old, (old_rows, &old_index), (rows, &new_index))
+            .or_else(|| place_of_student(old, rows, &new_index));
+        if let Some(new) = by_name {
+            new_left.remove(&new);
+        } else if !(has_roster && has_no_work(old)) {
+            // In a roster, another name without work is another student.
+            old_left.insert(position);
+        }
+    }
+
+    for (old, new) in places::pair_renamed(old_rows, &old_left, rows, &new_left) {
+        old_rows[old].who.clone_from(&rows[new].who);
+        old_rows[old].id.clone_from(&rows[new].id);
+        old_rows[old].name.clone_from(&rows[new].name);
+    }
+}
+
 /// A table's rows by file name, id and name. Rows about the same work share at least one of those.
 struct RowIndex(StudentIndex);
 
@@ -211,9 +240,9 @@ fn place_of(
     (old_rows, old_index): (&[GradeRow], &RowIndex),
     (rows, new_index): (&[GradeRow], &RowIndex),
 ) -> Option<usize> {
-    let wanted = checksum(old);
+    let wanted = old.checksum();
     let tests = if wanted.is_some() { WITH_STAMP } else { WITHOUT_STAMP };
-    let has_same_work = |row: &GradeRow| wanted.is_none() || checksum(row) == wanted;
+    let has_same_work = |row: &GradeRow| wanted.is_none() || row.checksum() == wanted;
     for is_same in tests {
         let places: Vec<usize> = new_index
             .related_to(old)
@@ -246,30 +275,39 @@ fn place_of_student(old: &GradeRow, rows: &[GradeRow], index: &RowIndex) -> Opti
     if let [place] = places[..] { Some(place) } else { None }
 }
 
+/// What the old table shows of the download that it was made from.
+struct OldDownload {
+    had_no_work: bool,
+    last_graded_row: u32,
+}
+
 /// Whether a student has other work than in their old row only because we now read the same files better.
-/// `found_no_work` says that the old table has nobody's work.
 fn is_reassigned(
     old: &GradeRow,
     new: &GradeRow,
     submission: &Submission,
-    found_no_work: bool,
+    old_download: &OldDownload,
 ) -> bool {
-    let Some(old_checksum) = checksum(old) else { return false };
+    let Some(old_checksum) = old.checksum() else { return false };
 
     // Release 334499e7 read no workbooks, and no names below a padded heading.
     let is_from_list =
         submission.items.iter().any(|item| matches!(item.origin, Origin::Cell { .. }));
     let was_overlooked =
-        found_no_work && is_from_list || old.name.is_empty() && !new.name.is_empty();
-    has_no_work(old) && was_overlooked || submission.former_checksums.contains(&old_checksum)
+        old_download.had_no_work && is_from_list || old.name.is_empty() && !new.name.is_empty();
+    if has_no_work(old) && was_overlooked {
+        return true;
+    }
+
+    // A row that an earlier release wouldn't have given this student leaves its checksum as it was. So such a
+    // row is new work, unless it's above a graded one, or the old row gave it as the reason for having no score.
+    let was_there = !places::has_work_below(submission, old_download.last_graded_row)
+        || has_no_work(old) && submission.attempts().any(|attempt| old.why.contains(&attempt.who));
+    submission.former_checksums.contains(&old_checksum) && (submission.had_same_owner || was_there)
 }
 
 fn has_no_work(row: &GradeRow) -> bool {
-    checksum(row) == Some(item::checksum([]))
-}
-
-fn checksum(row: &GradeRow) -> Option<u32> {
-    Stamp::parse(&row.stamp).map(|stamp| stamp.checksum)
+    row.checksum() == Some(item::checksum([]))
 }
 
 /// With several arguments, `who` begins with its folder, zip or list.

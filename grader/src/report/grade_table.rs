@@ -42,6 +42,11 @@ impl GradeRow {
         Self::of([who, kind.result(), why, id, name, kind.score(), &stamp, &choice.graded])
     }
 
+    /// The checksum in its stamp.
+    pub fn checksum(&self) -> Option<u32> {
+        Stamp::parse(&self.stamp).map(|stamp| stamp.checksum)
+    }
+
     fn of(cells: [&str; HEADER.len()]) -> Self {
         let [who, result, why, id, name, score, stamp, graded] = cells.map(cell);
         Self { who, result, why, id, name, score, stamp, graded }

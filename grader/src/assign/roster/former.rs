@@ -1,5 +1,5 @@
 //! Works out which work earlier releases counted for a student, so that a correction in their tables
-//! survives our own fixes. A new submission changes these checksums too, and so still ends a correction.
+//! survives our own fixes. A new submission changes these checksums too, unless those releases would have missed it.
 //!
 //! These are those releases' rules, with their mistakes. They never decide a grade, so don't improve them.
 
@@ -20,7 +20,7 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
     let mut disputed = vec![Vec::new(); members.len()];
     let mut by_printed_row: BTreeMap<usize, Vec<&Delivery>> = BTreeMap::new();
     for delivery in deliveries {
-        match delivery.former.as_ref().map_or(&delivery.owner, |former| &former.owner) {
+        match former_owner(delivery) {
             Owner::One(member) => {
                 own[*member].push(delivery);
                 if let Some(row) = members[*member].printed_row {
@@ -54,6 +54,14 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
         all.push(checksums);
     }
     all
+}
+
+pub fn had_same_owner(delivery: &Delivery) -> bool {
+    *former_owner(delivery) == delivery.owner && former_signature(delivery) != Signature::LikeClassmate
+}
+
+fn former_owner(delivery: &Delivery) -> &Owner {
+    delivery.former.as_ref().map_or(&delivery.owner, |former| &former.owner)
 }
 
 fn former_attempt(delivery: &Delivery) -> &Attempt {
