@@ -22,6 +22,7 @@ async function choose(frame: FrameLocator, id: string, choice: string): Promise<
 
 for (const [option, scores] of [
   ['attempts="first"', "000"],
+  ['attempts="First"', "011"],
   ["", "011"],
 ]) {
   test(`an embed with ${option || "no option"} scores a retry, and one after a reload`, async ({
@@ -29,13 +30,16 @@ for (const [option, scores] of [
     course,
     baseURL,
   }) => {
+    const warnings: string[] = [];
+    page.on("console", (message) => warnings.push(message.text()));
     let heard = "";
     await page.exposeFunction("hear", (score: number) => (heard += score));
     const frame = await course.open(`<script src="${new URL("embed.js", baseURL)}"></script>
       <fencelab-figure lesson="02-timeline" name="asked-first" lang="en" ${option}></fencelab-figure>
       <script>document.querySelector("fencelab-figure").addEventListener("score", (it) => hear(it.detail.score))</script>`);
     await expect(frame.locator("[data-awake]")).toBeVisible();
-    await expect(frame.getByText(TOLD)).toBeVisible({ visible: option !== "" });
+    await expect(frame.getByText(TOLD)).toBeVisible({ visible: scores === "000" });
+    expect(warnings.some((text) => text.includes('Write attempts="first"'))).toBe(option.includes("First"));
     await choose(frame, "asked-first", "b-is-safe");
     await choose(frame, "asked-first", "overwritten");
     await expect.poll(() => heard.length).toBe(2);

@@ -2,6 +2,7 @@
 
 import type { FencelabChange, FencelabFailure, FencelabTimeline } from "fencelab/element";
 import type { Island } from "fencelab-element/element.js";
+import { warnOfAttribute } from "../loader/frame/options";
 import { isEager, setStatus } from "../loader/frame/status";
 import { make } from "./dom";
 import { isChineseTag, OPTIONS } from "./attributes";
@@ -23,7 +24,7 @@ const FIRST_WIDTH = 720;
 const Base = globalThis.HTMLElement ?? Object;
 
 export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
-  static observedAttributes = ["text", "lang", "theme", "loading", ...OPTIONS];
+  static observedAttributes = ["text", "lang", "theme", "loading", "verdict", ...OPTIONS];
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #card = make("div", "fl-card");
@@ -84,9 +85,11 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   }
 
   attributeChangedCallback(name: string, _old: string | null, value: string | null): void {
+    if (name === "theme" || name === "loading" || name === "verdict") warnOfAttribute(this, name, this.#isChinese);
+
     if (name === "theme") this.#applyTheme();
     else if (name === "text") this.text = value;
-    else void this.#update();
+    else if (name !== "verdict") void this.#update();
   }
 
   get #authorText(): string {

@@ -3,6 +3,7 @@
 
 import { earlierTasks } from "../course/earlier-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
+import { firstAnswer } from "./first-answers";
 import { type Entries, keysOf, type QuestionKeys, replaceStorage } from "./page-storage";
 
 // The ids of the questions that a page shows, and of those that it can show as well.
@@ -10,6 +11,11 @@ interface Available {
   current: string[];
   spare: string[];
 }
+
+// Not below the prefix of progress, so that a progress file doesn't bring answers that the host never heard of.
+const SCOPE_PREFIX = "fencelab:embed:";
+
+const firstAnswerCounts = (): boolean => document.querySelector("[data-attempts=first]") !== null;
 
 export class EmbedAnswers implements Entries {
   // The questions that the attempt in this browser began with.
@@ -33,9 +39,7 @@ export class EmbedAnswers implements Entries {
   static install(page: string, lesson: string, questions: Available): EmbedAnswers | undefined {
     // Not every browser names the host.
     const host = location.ancestorOrigins?.[0] ?? "";
-    const firstCounts = document.querySelector("[data-attempts=first]") !== null;
-    // Not below the prefix of progress, so that a progress file doesn't bring answers that the host never heard of.
-    const scope = `fencelab:embed:${JSON.stringify([host, page, lesson, firstCounts])}:`;
+    const scope = `${SCOPE_PREFIX}${JSON.stringify([host, page, lesson, firstAnswerCounts()])}:`;
     try {
       // Some web views have `null` in place of storage.
       if (!localStorage) return undefined;
@@ -53,9 +57,26 @@ export class EmbedAnswers implements Entries {
 
   // Up to 6db2e749, an attempt didn't list its questions.
   #unlistedQuestions(lesson: string, { current, spare }: Available): string[] {
-    const isBegun = (id: string): boolean => this.wasRight(id) || this.#own(keysOf(lesson, id).answer) !== undefined;
+    const isBegun = (id: string): boolean => this.#isBegun(lesson, id);
     if (![...current, ...spare].some(isBegun)) return current;
     return earlierTasks(lesson) ?? [...current, ...spare.filter(isBegun)];
+  }
+
+  // "Try again" deletes an answer, but leaves the first answer and an exercise's text.
+  #isBegun(lesson: string, question: string): boolean {
+    const { answer, beside } = keysOf(lesson, question);
+    if (this.wasRight(question) || this.#own(answer) !== undefined || this.#own(beside) !== undefined) return true;
+
+    // All embeds share their first answers.
+    const hasFirstAnswer = firstAnswerCounts() && firstAnswer(lesson, question) !== undefined;
+    return hasFirstAnswer && !this.#isBegunInOtherEmbed(question, answer);
+  }
+
+  #isBegunInOtherEmbed(question: string, answerKey: string): boolean {
+    const keys = Object.keys(this.storage).filter((key) => key.startsWith(SCOPE_PREFIX) && !key.startsWith(this.scope));
+    const lists = keys.filter((key) => key.endsWith(":questions"));
+    const isListed = lists.some((key) => this.#onSite(key)?.split("\t").includes(question));
+    return isListed || keys.some((key) => key.endsWith(answerKey));
   }
 
   get hidesAnswers(): boolean {

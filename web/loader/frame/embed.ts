@@ -1,6 +1,7 @@
 // Loaded by other sites: <fencelab-figure lesson="02-timeline" name="seed" lang="en"> shows that figure or question in a
 // frame, fits its height, reports its status, and dispatches the events "answer", "score" and "change".
 
+import { warnOfAttribute } from "./options";
 import type { StatusMessage } from "./report-status";
 import { isEager, setStatus } from "./status";
 
@@ -81,6 +82,8 @@ class Figure extends HTMLElement {
     this.#hasAnswered = false;
     setStatus(this, "loading");
 
+    // The page in the frame warns of the other options.
+    warnOfAttribute(this, "loading", langOf(this) === "zh");
     frame.loading = isEager(this) ? "eager" : "lazy";
     frame.src = address(this).href;
     this.replaceChildren(frame);

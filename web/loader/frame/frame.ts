@@ -5,6 +5,7 @@ import { markAnswers } from "../course/earlier-quiz";
 import type { Island } from "../islands/island";
 import { decode, type State } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
+import { OPTIONS_WITH_VALUES, warnIfUnknown } from "./options";
 import { reportScore } from "./score";
 import { tell } from "./splice";
 import { followVisit } from "./visit";
@@ -31,6 +32,8 @@ export function start(tools: Tools): string | undefined {
   markAnswers();
   const visit = followVisit();
   const options = new URLSearchParams(location.search);
+  const isChinese = tools.langOf(document.body) === "zh";
+  for (const option of OPTIONS_WITH_VALUES) warnIfUnknown(option, options.get(option), isChinese);
   const theme = options.get("theme");
   if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
   if (options.get("verdict") === "hidden") hideVerdict();

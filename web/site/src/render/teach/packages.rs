@@ -25,6 +25,11 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
                         en: "In lessons, score the first answer to a choice question, not the best"))
                 }
             }
+            p.hint {
+                (pick!(lang,
+                    zh: "只算第一次作答时，请在教学平台里只允许尝试一次，并关掉预览，否则学生看过答案还能重来。在Moodle里，把“尝试次数”设为1，“禁用预览模式”设为“是”。",
+                    en: "Where first answers count, allow only one attempt in your LMS, and turn its preview off. Otherwise students can see the answers and start again. In Moodle, set “Number of attempts” to 1, and “Disable preview mode” to Yes."))
+            }
             table {
                 thead { tr {
                     th scope="col" { (pick!(lang, zh: "下载", en: "Download")) }
