@@ -336,8 +336,10 @@ fn new_work_that_names_a_partner_ends_a_correction_of_the_released_command() {
 #[test]
 fn late_work_that_names_a_partner_ends_a_score_for_missing_work() {
     let table = Table(folder("corrected-late-partner"));
-    let flags = ["--roster", &put(&table.0, "class.csv", "Student ID,Name\n11,Ana Ruiz\n12,Bo Chen\n")];
-    let on_time = format!("Student ID,Name,Who did you work with?,Answer\n12,Bo Chen,,\"{WRONG}\"\n");
+    let flags =
+        ["--roster", &put(&table.0, "class.csv", "Student ID,Name\n11,Ana Ruiz\n12,Bo Chen\n")];
+    let on_time =
+        format!("Student ID,Name,Who did you work with?,Answer\n12,Bo Chen,,\"{WRONG}\"\n");
     table.grade(&put(&table.0, "a.csv", &on_time), &flags);
     table.correct(",Ana Ruiz,,", ",Ana Ruiz,0,");
 

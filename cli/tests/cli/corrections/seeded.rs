@@ -83,7 +83,8 @@ fn correct_every_row(table: &Table) {
 
 fn check(identity: Identity, seed: u64) {
     let table = Table(folder(&format!("corrected-seeded-{identity:?}")));
-    let members = NAMES.iter().enumerate().map(|(student, name)| format!("202600{student},{name}\n"));
+    let members =
+        NAMES.iter().enumerate().map(|(student, name)| format!("202600{student},{name}\n"));
     let roster = format!("Student ID,Name\n{}", members.collect::<Vec<_>>().concat());
     let roster = ["--roster", &put(&table.0, "class.csv", roster)];
     let flags = if identity == Identity::Roster { &roster[..] } else { &[] };
@@ -94,9 +95,18 @@ fn check(identity: Identity, seed: u64) {
     let mut responses = Vec::new();
     for (student, name) in NAMES.into_iter().enumerate() {
         let answer = ANSWERS[(first_answer + student) % ANSWERS.len()].to_owned();
-        responses.push(Response { student, day: 13 + student, name: name.to_owned(), partner: "", answer });
+        responses.push(Response {
+            student,
+            day: 13 + student,
+            name: name.to_owned(),
+            partner: "",
+            answer,
+        });
     }
-    table.grade(&put(&table.0, "a.csv", form(&responses, identity, DATE_FORMATS[first_format])), flags);
+    table.grade(
+        &put(&table.0, "a.csv", form(&responses, identity, DATE_FORMATS[first_format])),
+        flags,
+    );
     correct_every_row(&table);
 
     for response in &mut responses {

@@ -57,7 +57,8 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
 }
 
 pub fn had_same_owner(delivery: &Delivery) -> bool {
-    *former_owner(delivery) == delivery.owner && former_signature(delivery) != Signature::LikeClassmate
+    *former_owner(delivery) == delivery.owner
+        && former_signature(delivery) != Signature::LikeClassmate
 }
 
 fn former_owner(delivery: &Delivery) -> &Owner {
