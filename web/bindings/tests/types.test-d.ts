@@ -169,6 +169,7 @@ const locks = new LeaseManager();
 locks.define("L", { lease: 10_000, tokens: source });
 const acquired = locks.acquire({ lock: "L", client: "A", now: 0, clientClock: 1 });
 const token = acquired.granted ? acquired.token : undefined;
+is<typeof token, bigint | undefined>(true);
 if (acquired.granted) new FencedStore("keyed").raise({ token: acquired.token });
 const holder = acquired.granted || acquired.reason !== "held" ? undefined : acquired.by;
 const renewed = locks.renew({ lock: "L", client: "A", now: 1 });
