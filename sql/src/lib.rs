@@ -33,10 +33,12 @@ pub use explain::{
     early_commit::EarlyCommit,
     example::Example,
     hint::Hint,
+    ids::IdFix,
     json,
     place::Place,
     report::{Deadlock, Races, RejectingLines, Report, ServerRun, TimeTried},
     stale::{OldSnapshot, StaleRead},
+    turns::{Excerpt, Turns},
     wording,
 };
 pub use rule::{

@@ -70,6 +70,8 @@ pub enum Topic {
     Tried,
     /// What lies beyond those.
     NotTried,
+    /// What a pass ends with, if the workers take turns.
+    Result,
 }
 
 /// Why a script isn't proved.

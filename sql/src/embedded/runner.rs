@@ -13,7 +13,7 @@ use crate::{
         engine::{Content, Effect, Engine, Found, Interruption, RunAlone},
         limit::Halt,
         plan::{Plan, Query},
-        rows::Table,
+        rows::{ColumnName, Table},
         trace::StatementRun,
     },
     script::{
@@ -259,7 +259,7 @@ impl<'r> Engine<'r> for Runner<'r> {
         self.contents.tables(content)
     }
 
-    fn generated_columns(&self) -> Vec<&str> {
+    fn generated_columns(&self) -> Vec<ColumnName> {
         self.watch.generated_columns()
     }
 

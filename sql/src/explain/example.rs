@@ -5,6 +5,8 @@ use super::{
     clue::{Clue, clue},
     commits::separate_writes,
     damage::Damage,
+    ids::{IdFix, id_fix},
+    place::Place,
 };
 use crate::{
     rule::{
@@ -40,8 +42,10 @@ pub struct Example {
     pub right_order: Vec<String>,
     /// An order in which the result would be right, if the lock had been granted in it.
     pub other_order: Option<Vec<String>>,
-    /// Only generated ids make the result wrong.
-    pub differs_only_in_ids: bool,
+    /// If only generated ids make the result wrong.
+    pub id_fix: Option<IdFix>,
+    /// The first `GET_LOCK` that times out in a long pause, and lets its worker go on.
+    pub lock_timeout: Option<Place>,
     /// This order ends with the right rows, and has lost no write on the way.
     pub(crate) has_right_rows: bool,
     /// A second search has found no order with wrong rows. What's wrong is which workers succeed.
@@ -109,8 +113,11 @@ pub(crate) fn example(
         rule,
         right_order: right_order(engine, &right.turns),
         other_order: other_order(engine, judge, &trace, rule, &result),
-        differs_only_in_ids: damage.is_some()
-            && differs_only_in_ids(engine, &result, &right.result),
+        id_fix: damage.as_ref().and_then(|_| id_fix(engine, &result, &right.result)),
+        lock_timeout: trace.lock_timeout.map(|(worker, line)| Place {
+            worker: engine.exercise().workers[worker].name.clone(),
+            line,
+        }),
         has_right_rows: damage.is_none()
             && !is_lost_update
             && keeps_first_result(engine, judge, &trace)?,
@@ -258,23 +265,4 @@ fn other_order(
         .serials_beside(engine, trace.content)
         .find(|serial| is_same(serial.result(), result) && judge.lets_succeed(serial, succeeded))?;
     Some(serial.order.iter().map(|worker| workers[*worker].name.clone()).collect())
-}
-
-fn differs_only_in_ids(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> bool {
-    let ids = engine.generated_columns();
-    let [result, right] = [result, right].map(|tables| without_columns(tables, &ids));
-    is_same(&result, &right)
-}
-
-/// Only in a table that has other columns: alone, an id is all that the result cares about.
-fn without_columns(tables: &[Rows], names: &[&str]) -> Vec<Rows> {
-    let mut tables = tables.to_vec();
-    for table in tables.iter_mut().filter(|table| table.columns.len() > 1) {
-        let Some(place) = names.iter().find_map(|name| table.place_of(name)) else { continue };
-        for row in &mut table.rows {
-            row.remove(place);
-        }
-        table.rows.sort();
-    }
-    tables
 }

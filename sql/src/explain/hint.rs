@@ -71,6 +71,25 @@ pub enum Hint {
     },
 }
 
+impl Hint {
+    /// The line that it's about, unless that's the whole script.
+    #[must_use]
+    pub fn line(&self) -> Option<u32> {
+        match self {
+            Self::AnyOrder | Self::AssumedService => None,
+            Self::UnusedResult { line, .. }
+            | Self::NeverExpires(line)
+            | Self::UnmarkedGrant(line)
+            | Self::IgnoredJobEnd(line)
+            | Self::JobNeverEnded(line) => Some(*line),
+            Self::ReaperOverwritten { reaper: place, .. }
+            | Self::JobLeftUndone { reaper: place, .. }
+            | Self::LeftBehind { write: place, .. }
+            | Self::OldHolderWins { write: place, .. } => Some(place.line),
+        }
+    }
+}
+
 /// `example` is the order that has gone wrong, if one has.
 pub(super) fn hints(
     engine: &mut dyn Engine,

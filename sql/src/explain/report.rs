@@ -6,6 +6,7 @@ use super::{
     example::Example,
     hint::{Hint, hints, unused_result},
     place::Place,
+    turns::{Turns, turns},
 };
 use crate::{
     rule::{
@@ -59,6 +60,8 @@ pub struct Report {
     pub untried_deadlock_line: Option<u32>,
     /// What the author has to know before anything else, the most important first.
     pub hints: Vec<Hint>,
+    /// What the workers end with in turns, unless it's broken or an answer to an exercise.
+    pub turns: Option<Turns>,
     /// Some order has left work that the workers did when they polled again.
     pub has_polled: bool,
     /// The script may be for MySQL, and needs the count of an `UPDATE` that may change no value.
@@ -129,6 +132,8 @@ pub struct ServerRun {
     pub races: Option<Races>,
     /// The first line that has returned several rows, of which only the first gave values.
     pub several_rows_line: Option<u32>,
+    /// The first line with a `GET_LOCK` whose timeout no order has reached.
+    pub untried_timeout_line: Option<u32>,
     /// Its first message for each line that it has refused in some order.
     pub refusals: BTreeMap<u32, String>,
     /// Its message, if it has refused the statement of the last worker that was rejected.
@@ -152,6 +157,7 @@ impl Report {
             idle_lines: BTreeSet::new(),
             untried_deadlock_line: None,
             hints: Vec::new(),
+            turns: None,
             has_polled: false,
             counts_matched_rows: false,
             lock: exercise.lock,
@@ -190,6 +196,9 @@ impl Report {
         probe: &Probe,
     ) -> Result<(), Halt> {
         self.has_polled = judge.has_polled;
+        if self.example.is_none() {
+            self.turns = Some(turns(engine, &judge.serials[0])?);
+        }
         if let Some(hint) = unused_result(engine.plan(), &self.rejecting_lines.no_row) {
             self.hints.insert(0, hint);
         }

@@ -5,7 +5,7 @@ use super::{
     clock::Clock,
     limit::Halt,
     plan::Plan,
-    rows::{Rows, Table},
+    rows::{ColumnName, Rows, Table},
 };
 use crate::script::{file::Exercise, value::Values};
 use std::{rc::Rc, time::Duration};
@@ -86,8 +86,8 @@ pub(crate) trait Engine<'e> {
     /// With sorted rows.
     fn tables(&self, content: Content) -> Vec<Table>;
 
-    /// The names of the columns in which the script has ids generated.
-    fn generated_columns(&self) -> Vec<&str>;
+    /// The columns in which the script has ids generated.
+    fn generated_columns(&self) -> Vec<ColumnName>;
 
     /// What matters of a content.
     fn result(&mut self, content: Content) -> Result<Found, Halt>;
@@ -149,6 +149,21 @@ pub(crate) trait Engine<'e> {
     /// How many long pauses have gone before a content.
     fn waits_before(&self, content: Content) -> usize {
         self.clock().map_or(0, |clock| clock.waits_in(self.elapsed(content)))
+    }
+
+    /// The table of each part of a result. The queries below `-- result` have none.
+    fn table_names(&self, result: &[Rows]) -> Vec<Option<String>> {
+        if !self.exercise().result.is_empty() {
+            return vec![None; result.len()];
+        }
+        // A result has the tables in their order, less those in which no column counts.
+        let mut tables = self.tables(START).into_iter();
+        let name = |part: &Rows| {
+            let has_columns =
+                |table: &Table| part.columns.iter().all(|name| table.rows.columns.contains(name));
+            tables.find(has_columns).map(|table| table.name)
+        };
+        result.iter().map(name).collect()
     }
 
     fn is_forbidden(&mut self, content: Content) -> Result<bool, Halt> {

@@ -28,6 +28,13 @@ impl Rows {
         self.rows.iter().filter_map(move |row| row.get(place?))
     }
 
+    pub(crate) fn remove_column(&mut self, place: usize) {
+        self.columns.remove(place);
+        for row in &mut self.rows {
+            row.remove(place);
+        }
+    }
+
     /// About how much memory it takes.
     pub(crate) fn bytes(&self) -> usize {
         let names: usize = self.columns.iter().map(|name| size_of::<String>() + name.len()).sum();

@@ -178,6 +178,8 @@ pub(crate) struct Trace {
     pub(crate) pauses: Vec<(String, usize)>,
     /// In a race: the first line that has no pause inside it.
     pub(crate) race_line: Option<u32>,
+    /// The first worker that goes on after its `GET_LOCK` has timed out, and the line of that statement.
+    pub(crate) lock_timeout: Option<(usize, u32)>,
     /// After the last event.
     pub(crate) content: Content,
     /// In the order of their grants or, without those, of their starts.

@@ -4,6 +4,7 @@ use super::{
     connection::{ConnectionId, ServerError},
     context::Context,
     gate::gated,
+    lock_timeout::{restore_names, without_waits},
     script::{needs_separate_commits, uses_session_state},
     session::{Reply, Session},
     text::{Casts, NOW_TYPE, with_row_count},
@@ -32,6 +33,8 @@ pub(super) struct Moment {
     pub(super) time: Duration,
     /// If the worker has read its own clock before a long pause: the length of that pause.
     pub(super) staleness: Option<Duration>,
+    /// If the message waits for a named lock throughout a long pause: the length of that pause.
+    pub(super) lock_wait: Option<Duration>,
 }
 
 /// What a worker has sent.
@@ -48,6 +51,8 @@ pub(super) struct Response {
     /// What the worker knew before it.
     pub(super) values: Values,
     pub(super) has_stale_now: bool,
+    /// A long pause has outlasted the timeout of its `GET_LOCK`.
+    pub(super) is_past_timeout: bool,
     /// Its rows, or why the server has refused it.
     pub(super) outcome: Result<Rows, String>,
     /// It has ended its step, and that has had its effect.
@@ -101,6 +106,10 @@ pub(super) struct Client<'c> {
     pub(super) has_locked_tables: bool,
     /// We have cancelled its statement, to end a deadlock.
     pub(super) is_victim: bool,
+    /// A long pause has outlasted the timeout of its message's `GET_LOCK`.
+    is_past_timeout: bool,
+    /// The lines on which that has happened, in some try.
+    pub(super) timeout_lines: BTreeSet<u32>,
     /// It has taken values from the first of several rows there, in some try.
     pub(super) several_rows_line: Option<u32>,
 }
@@ -133,6 +142,8 @@ impl<'c> Client<'c> {
             is_in_transaction: false,
             has_locked_tables: false,
             is_victim: false,
+            is_past_timeout: false,
+            timeout_lines: BTreeSet::new(),
             several_rows_line: None,
         };
         client.reset_session()?;
@@ -227,7 +238,7 @@ impl<'c> Client<'c> {
     pub(super) fn values(&self) -> Values {
         let mut values = self.values.clone();
         if self.query().is_some_and(|query| query.uses_now) {
-            let Moment { time, staleness } = self.moment;
+            let Moment { time, staleness, .. } = self.moment;
             let reading = time.saturating_sub(staleness.unwrap_or_default());
             values.entry(NOW.to_owned()).or_insert(now_at(reading));
         }
@@ -274,7 +285,7 @@ impl<'c> Client<'c> {
                 statements.push(begin);
             }
             statements.extend(self.set_clock()?);
-            let text = self.text(self.statement())?;
+            let text = self.query_text()?;
             statements.push(if self.is_gated { gated(&text) } else { text });
         }
         if let Some(begin) = self.first_query().transaction.filter(|_| !self.is_in_transaction) {
@@ -301,6 +312,17 @@ impl<'c> Client<'c> {
         Ok(statements)
     }
 
+    fn query_text(&mut self) -> Result<String, Halt> {
+        let text = self.text(self.statement())?;
+        let pause = self.moment.lock_wait;
+        let Some(text) = pause.and_then(|pause| without_waits(&text, pause, &self.session)) else {
+            return Ok(text);
+        };
+        self.is_past_timeout = true;
+        self.timeout_lines.insert(self.statement().line());
+        Ok(text)
+    }
+
     fn text(&self, statement: &Statement) -> Result<String, Halt> {
         if let Some(value) = statement.values().find(|value| value.text == TOKEN)
             && !self.values.contains_key(TOKEN)
@@ -322,13 +344,18 @@ impl<'c> Client<'c> {
         let is_split = self.is_split();
         let is_deadlock =
             reply.is_err() && self.is_victim || matches!(reply, Err(ServerError::Deadlock(_)));
-        let outcome = match reply {
+        let mut outcome = match reply {
             Ok(results) => Ok(results.into_iter().nth(self.own_result).unwrap_or_default()),
             Err(ServerError::Rejected(why) | ServerError::Deadlock(why)) => Err(why),
             Err(ServerError::Statement { .. }) if self.is_victim => Err("deadlock".to_owned()),
             Err(error) => return Err(error.at(self.statement())),
         };
+        let is_past_timeout = take(&mut self.is_past_timeout);
+        if is_past_timeout && let Ok(rows) = &mut outcome {
+            restore_names(rows);
+        }
         let mut response = Response {
+            is_past_timeout,
             message,
             values: self.values(),
             has_stale_now: self.moment.staleness.is_some(),

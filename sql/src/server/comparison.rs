@@ -26,7 +26,7 @@ impl Comparison {
             for place in (0..rows.columns.len()).rev() {
                 let column = ColumnName::new(&name, &rows.columns[place]);
                 if self.tokens.contains(&column) {
-                    remove_column(&mut rows, place);
+                    rows.remove_column(place);
                 } else if self.varying.contains(&column) {
                     blur(&mut rows, place);
                 } else if self.ids.contains(&column) {
@@ -39,13 +39,6 @@ impl Comparison {
             }
         }
         result
-    }
-}
-
-fn remove_column(rows: &mut Rows, place: usize) {
-    rows.columns.remove(place);
-    for row in &mut rows.rows {
-        row.remove(place);
     }
 }
 

@@ -14,6 +14,7 @@ mod foreign;
 mod gate;
 mod guard;
 mod isolation;
+mod lock_timeout;
 mod order;
 mod recorder;
 mod runner;
@@ -123,6 +124,7 @@ fn check_in(
         deadlock: None,
         races: None,
         several_rows_line: None,
+        untried_timeout_line: None,
         refusals: BTreeMap::new(),
         last_refusal: None,
     };
@@ -176,6 +178,11 @@ fn try_orders(
             isolation_levels(context.exercise, context.translator.dialect, &isolation);
         let clients = search.runner.clients.iter();
         server.several_rows_line = clients.filter_map(|client| client.several_rows_line).min();
+        let is_tried = |line: &u32| {
+            search.runner.clients.iter().any(|client| client.timeout_lines.contains(line))
+        };
+        server.untried_timeout_line =
+            lock_timeout::lines_with_timeouts(context.exercise).find(|line| !is_tried(line));
         server.refusals = take(&mut search.runner.refusals);
         server.last_refusal = search.runner.last_refusal.take();
         server.deadlock = search.deadlock.clone().filter(|_| matches!(found, Ok(None)));

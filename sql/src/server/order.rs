@@ -63,6 +63,8 @@ pub(super) struct Order<'o, 'r> {
     spans: Vec<Option<Span>>,
     /// The length of the last long pause.
     last_wait: Duration,
+    /// The length of the long pause before the current move, if its `GET_LOCK` may give up in that.
+    lock_wait: Option<Duration>,
     /// Since the clock was last read, some worker has given way to another.
     has_switched: bool,
     has_read_clock: bool,
@@ -98,6 +100,7 @@ impl<'o, 'r> Order<'o, 'r> {
             faults: 0,
             timing: Timing::default(),
             last_wait: Duration::ZERO,
+            lock_wait: None,
             has_switched: true,
             has_read_clock: false,
             paused_inside: None,
@@ -130,6 +133,7 @@ impl<'o, 'r> Order<'o, 'r> {
             self.ending.before_retries = self.observe(BEFORE_RETRIES)?;
             self.is_retrying = true;
         }
+        self.lock_wait = next.wait.filter(|_| self.may_time_out(action));
         self.pass_time(next)?;
         self.has_switched |= self.is_switch(action);
         self.last = Some(action);
@@ -153,9 +157,13 @@ impl<'o, 'r> Order<'o, 'r> {
     }
 
     fn pass_time(&mut self, next: Move) -> Result<(), Halt> {
-        let Some(clock) = self.runner.clock else { return Ok(()) };
-        if self.last.is_none() && !clock.delay.is_zero() {
-            self.wait(next.action.worker(), clock.delay)?;
+        // Without a clock, a retry has nothing to wait for.
+        if self.runner.clock.is_none() && self.is_retrying {
+            return Ok(());
+        }
+        let delay = self.runner.clock.map_or(Duration::ZERO, |clock| clock.delay);
+        if self.last.is_none() && !delay.is_zero() {
+            self.wait(next.action.worker(), delay)?;
         }
         self.timing.note(next, self.running().into_iter());
         let Some(wait) = next.wait else { return Ok(()) };
@@ -292,7 +300,8 @@ impl<'o, 'r> Order<'o, 'r> {
             self.has_read_clock = true;
         }
         let staleness = matches!(action, Action::StaleStep(..)).then_some(self.last_wait);
-        let moment = Moment { time: self.runner.tables.tick(), staleness };
+        let moment =
+            Moment { time: self.runner.tables.tick(), staleness, lock_wait: self.lock_wait };
         let clients = &mut self.runner.clients;
         let may_meet_lock = clients.iter().any(|client| client.is_in_transaction);
         if goes_on && !may_meet_lock && self.recorder.is_none() {

@@ -133,6 +133,9 @@ impl<'r> Recorder<'r> {
         };
         let query = &self.plan.queries[place];
         self.add(worker, EventKind::ran(query, &response.values, &response.outcome));
+        if response.is_past_timeout && !response.rejects {
+            self.trace.lock_timeout.get_or_insert((worker, query.line()));
+        }
         let content = self.trace.content;
         let effect = Effect { content, outcome: response.outcome.clone(), rounding_tie: false };
         let values = response.values.clone();

@@ -14,7 +14,7 @@ use crate::{
         engine::{Content, Effect, Engine, Found, Interruption, RunAlone, START},
         limit::{Halt, Limit},
         plan::Plan,
-        rows::{Table, is_same},
+        rows::{ColumnName, Table, is_same},
         serial::{orders, runs_in_order, token_columns},
         varying::{Pair, add_differing, shifted_pairs, varying_result},
     },
@@ -137,7 +137,7 @@ impl<'r> ServerRunner<'r> {
         let mut run = RunAlone::default();
         loop {
             let line = client.statement().line();
-            client.send(Moment { time: self.tables.tick(), staleness: None })?;
+            client.send(Moment { time: self.tables.tick(), ..Moment::default() })?;
             let response = client.receive(client.session.wait())?;
             let StepEffects { grants, job_end, .. } = client.step_effects;
             if response.rejects {
@@ -214,8 +214,8 @@ impl<'r> Engine<'r> for ServerRunner<'r> {
         self.tables.sorted(content)
     }
 
-    fn generated_columns(&self) -> Vec<&str> {
-        self.comparison.ids.iter().map(|id| &*id.column).collect()
+    fn generated_columns(&self) -> Vec<ColumnName> {
+        self.comparison.ids.clone()
     }
 
     fn result(&mut self, content: Content) -> Result<Found, Halt> {

@@ -16,6 +16,7 @@ mod rows;
 mod rule;
 mod takeovers;
 mod time;
+mod turns;
 mod typed;
 mod verdicts;
 

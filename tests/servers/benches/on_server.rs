@@ -48,6 +48,7 @@ fn measure(setup: &Setup, login: &str) {
         ("leases", Some(Answer::Broken)),
         ("timeouts", None),
         ("claims", None),
+        ("passes", None),
     ] {
         let mut times = time_cases(&connector, folder, setup.name);
         times.retain(|(_, own)| answer.is_none_or(|answer| *own == answer));

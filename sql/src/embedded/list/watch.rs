@@ -18,7 +18,7 @@ use crate::{
         engine::{Content, Effect},
         limit::Halt,
         plan::{Plan, Query},
-        rows::Rows,
+        rows::{ColumnName, Rows},
     },
     script::value::{NOW, Value},
 };
@@ -56,10 +56,14 @@ impl<'w> Watch<'w> {
     }
 
     /// The names of the columns in which the script has ids generated.
-    pub(crate) fn generated_columns(&self) -> Vec<&'w str> {
+    pub(crate) fn generated_columns(&self) -> Vec<ColumnName> {
         let inserts = self.shapes.iter().filter(|shape| shape.generates_id);
-        let columns = inserts.filter_map(|shape| shape.table).flat_map(|table| &table.columns);
-        columns.filter(|column| column.numbers_rows).map(|column| &*column.name).collect()
+        let mut names = Vec::new();
+        for table in inserts.filter_map(|shape| shape.table) {
+            let ids = table.columns.iter().filter(|column| column.numbers_rows);
+            names.extend(ids.map(|column| ColumnName::new(&table.name, &column.name)));
+        }
+        names
     }
 
     /// Notes a run of the query at this place.

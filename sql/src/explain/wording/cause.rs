@@ -1,6 +1,6 @@
 //! Why an order goes wrong, in words.
 
-use super::time::pauses_that_it_takes;
+use super::time::{assumed_retry, pauses_that_it_takes};
 use crate::{
     explain::{
         cause::{AfterFault, Cause, Fault},
@@ -8,6 +8,7 @@ use crate::{
         damage::{Damage, DamageKind, NamedCells},
         early_commit::EarlyCommit,
         example::Example,
+        ids::IdFix,
         place::Place,
         stale::{OldSnapshot, StaleRead},
     },
@@ -28,6 +29,10 @@ pub(super) fn verdict_and_reasons(
     let cause = cause(example, lock, lang);
     let why = say!(lang, zh: "原因：{cause}", en: "Why: {cause}");
     let pauses = pauses_that_it_takes(example, lang);
+    if let Some(fix) = &example.id_fix {
+        return (only_ids(fix, lang), vec![why]);
+    }
+
     let is_fault = matches!(example.cause, Cause::Crash(_) | Cause::LostAnswer(_));
     let (verdict, mut reasons) = if example.only_reports_differ {
         only_reports(why, pauses, lang)
@@ -46,6 +51,9 @@ pub(super) fn verdict_and_reasons(
     } else {
         (goes_wrong(example, &cause, lang), Vec::new())
     };
+    reasons.extend(example.lock_timeout.as_ref().map(|Place { worker, line }| say!(lang,
+        zh: "暂停期间，{worker}在第{line}行的`GET_LOCK`等锁超时，返回了0，{worker}却继续执行。要在这里停止，写成`SELECT 1 FROM dual WHERE GET_LOCK(…) = 1;`，你的代码也要这样检查。",
+        en: "During the pause, {worker}'s `GET_LOCK` on line {line} times out and returns 0, but {worker} goes on. Have your code stop there, and write that as `SELECT 1 FROM dual WHERE GET_LOCK(…) = 1;`.")));
     reasons.extend(slip.map(|found| clue(found, lang)));
     if let Some(found) = example.damage.as_ref().filter(|damage| is_worth_adding(example, damage)) {
         let what = damage(found, lang);
@@ -56,7 +64,24 @@ pub(super) fn verdict_and_reasons(
         });
     }
     reasons.extend(advice(&example.cause, lang));
+    reasons.extend(assumed_retry(example, lang));
     (verdict, reasons)
+}
+
+fn only_ids(fix: &IdFix, lang: Lang) -> String {
+    let advice = match fix {
+        IdFix::AddQueries(queries) => {
+            let queries = queries.join(" ");
+            say!(lang, zh: "加一行`-- result`，在它下面写`{queries}`", en: "add the line `-- result`, and below it `{queries}`")
+        }
+        IdFix::RemoveColumns(names) => {
+            let names = names.join("`, `");
+            say!(lang, zh: "把`{names}`从`-- result`里去掉。", en: "take `{names}` out of your `-- result`.")
+        }
+    };
+    say!(lang,
+        zh: "可能出错，但这里不同的只有自动生成的id。如果它们无关紧要，{advice}",
+        en: "It can go wrong, but here only generated ids differ. If they don't matter, {advice}")
 }
 
 fn only_reports(why: String, pauses: Option<String>, lang: Lang) -> (String, Vec<String>) {

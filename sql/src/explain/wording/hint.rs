@@ -6,7 +6,9 @@ use crate::{
 };
 use fencelab::{say, wording::Lang};
 
-pub(super) fn sentences(hint: &Hint, lock: Lock, lang: Lang) -> String {
+/// What an author has to hear first.
+#[must_use]
+pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
     match hint {
         Hint::UnusedResult { line, column: Some(column) } => say!(lang,
             zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。",

@@ -7,8 +7,10 @@ mod phrases;
 mod server;
 mod summary;
 mod time;
+mod turns;
 
 pub use fencelab_sql_json::{Point, Topic};
+pub use hint::hint;
 pub use summary::{Summary, summary};
 
 use super::{cause::Cause, example::Example, report::Report};
@@ -18,11 +20,11 @@ use crate::{
 };
 use fencelab::{printable::visible, say, wording::Lang};
 
-/// The answer as one paragraph: the [`summary`], less what was tried and what wasn't.
+/// The answer as one paragraph: the [`summary`], less its run in turns, what was tried and what wasn't.
 #[must_use]
 pub fn answer(report: &Report, lang: Lang) -> String {
     let Summary { verdict, mut points } = summary(report, lang);
-    points.retain(|point| ![Topic::Tried, Topic::NotTried].contains(&point.topic));
+    points.retain(|point| ![Topic::Result, Topic::Tried, Topic::NotTried].contains(&point.topic));
     let sentences: Vec<_> =
         [verdict].into_iter().chain(points.into_iter().map(|point| point.says)).collect();
     sentences.join(&say!(lang, zh: "", en: " "))
@@ -130,6 +132,7 @@ pub fn note(example: &Example, lang: Lang) -> Option<String> {
     if example.only_reports_differ
         || example.cause == Cause::TooManySucceed
         || example.rule == Rule::EndedJob
+        || example.id_fix.is_some()
     {
         return None;
     }
@@ -147,11 +150,6 @@ pub fn note(example: &Example, lang: Lang) -> Option<String> {
         return Some(say!(lang,
             zh: "最后的数据是对的。错的是客户端报告的成功或失败，和它实际做了什么对不上。",
             en: "The rows end up right. But a worker reports a success or a failure that doesn't match what it has done."));
-    }
-    if example.differs_only_in_ids {
-        return Some(say!(lang,
-            zh: "不同的只有自动生成的id。如果它们无关紧要，用`-- result`把这些列去掉。",
-            en: "Only generated ids differ. If they don't matter, leave their columns out with `-- result`."));
     }
     if example.may_count_too_much && example.other_order.is_none() {
         return Some(say!(lang,

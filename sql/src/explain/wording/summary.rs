@@ -4,6 +4,7 @@ use super::{
     cause, doubt, hint,
     phrases::{faults, limit, lines},
     server, time,
+    turns::turns,
 };
 use crate::{
     explain::{
@@ -28,7 +29,7 @@ impl Summary {
     /// The list begins with the report's hints.
     fn new(verdict: &str, report: &Report, lang: Lang) -> Self {
         let mut summary = Self { verdict: visible(verdict), points: Vec::new() };
-        let hints = report.hints.iter().map(|own| hint::sentences(own, report.lock, lang));
+        let hints = report.hints.iter().map(|own| hint(own, report.lock, lang));
         summary.add(Topic::Warning, hints);
         summary
     }
@@ -95,6 +96,7 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
             en: " That's only if your code ignores the result of line {line}.");
     }
     let mut summary = Summary::new(&verdict, report, lang);
+    summary.add(Topic::Result, report.turns.as_ref().map(|own| turns(own, lang)));
     summary.add(Topic::Warning, report.own_now_line.map(|line| time::stood_still(line, lang)));
     summary.add(
         Topic::Warning,
@@ -147,8 +149,13 @@ fn pause_limit(report: &Report, lang: Lang) -> Option<String> {
     if report.own_now_line.is_some() {
         return Some(say!(lang, zh: "时间静止不动", en: "as long as time stands still"));
     }
-    let cap = time::length(report.time.as_ref().filter(|time| time.is_capped)?.longest_pause, lang);
-    Some(say!(lang, zh: "暂停不超过{cap}", en: "as long as no pause exceeds {cap}"))
+    if let Some(time) = report.time.as_ref().filter(|time| time.is_capped) {
+        let cap = time::length(time.longest_pause, lang);
+        return Some(say!(lang, zh: "暂停不超过{cap}", en: "as long as no pause exceeds {cap}"));
+    }
+    let may_time_out = report.server.as_ref().is_some_and(|run| run.untried_timeout_line.is_some());
+    may_time_out
+        .then(|| say!(lang, zh: "`GET_LOCK`不超时", en: "as long as `GET_LOCK` doesn't time out"))
 }
 
 fn good_verdict(report: &Report, lang: Lang) -> String {
@@ -227,6 +234,9 @@ fn untried(report: &Report, lang: Lang) -> String {
     if let Some(run) = &report.server {
         let most = run.pauses;
         all.push(say!(lang, zh: "超过{most}次暂停（`--pauses`）", en: "more pauses than {most} (`--pauses`)"));
+        all.extend(run.untried_timeout_line.map(|line| {
+            say!(lang, zh: "第{line}行的`GET_LOCK`等锁超时", en: "a timeout of the `GET_LOCK` on line {line}")
+        }));
     }
     all.extend(report.time.iter().flat_map(|tried| time::untried(report, tried, lang)));
     if let Some(line) = report.untried_deadlock_line {

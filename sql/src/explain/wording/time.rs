@@ -2,10 +2,12 @@
 
 use crate::{
     explain::{
+        cause::Cause,
         example::Example,
+        place::Place,
         report::{Report, TimeTried},
     },
-    rule::trace::EventKind,
+    rule::trace::{Event, EventKind},
 };
 use fencelab::{say, wording::Lang};
 use std::time::Duration;
@@ -33,7 +35,7 @@ pub(super) fn length(duration: Duration, lang: Lang) -> String {
     }
 }
 
-/// `A is paused for more than 30 s`, for each pause. Without one, a late start may be what it takes.
+/// `A is paused for more than 30 s`, for each pause. Without one, it takes the waits before starts and retries.
 pub(super) fn pauses_that_it_takes(example: &Example, lang: Lang) -> Option<String> {
     let mut clauses = Vec::new();
     for worker in example.workers.iter().map(|worker| &worker.name) {
@@ -52,21 +54,41 @@ pub(super) fn pauses_that_it_takes(example: &Example, lang: Lang) -> Option<Stri
         }
     }
     if clauses.is_empty() {
-        return first_delay(example, lang);
+        clauses = example.events.windows(2).filter_map(|events| delay(events, lang)).collect();
     }
-    Some(clauses.join(&say!(lang, zh: "，而且", en: ", and ")))
+    (!clauses.is_empty()).then(|| clauses.join(&say!(lang, zh: "，而且", en: ", and ")))
 }
 
-fn first_delay(example: &Example, lang: Lang) -> Option<String> {
-    example.events.windows(2).find_map(|events| {
-        let EventKind::Delayed(duration) = events[0].kind else { return None };
-        let (worker, time) = (&events[0].worker, length(duration, lang));
-        Some(if matches!(events[1].kind, EventKind::Started { is_again: true, .. }) {
-            say!(lang, zh: "{worker}过了{time}以上才重试", en: "more than {time} pass before {worker} retries")
-        } else {
-            say!(lang, zh: "{worker}过了{time}以上才开始", en: "more than {time} pass before {worker} starts")
-        })
+/// If the first of these two events is a wait: what comes after it, and how much later.
+fn delay(events: &[Event], lang: Lang) -> Option<String> {
+    let EventKind::Delayed(duration) = events[0].kind else { return None };
+    let worker = &events[0].worker;
+    let time = length(duration, lang);
+    Some(if matches!(events[1].kind, EventKind::Started { is_again: true, .. }) {
+        say!(lang, zh: "{worker}过了{time}以上才重试", en: "more than {time} pass before {worker} retries")
+    } else {
+        say!(lang, zh: "{worker}过了{time}以上才开始", en: "more than {time} pass before {worker} starts")
     })
+}
+
+/// If all that goes wrong is that a worker waits out the lease that has rejected it. A scheduler would skip that run.
+pub(super) fn assumed_retry(example: &Example, lang: Lang) -> Option<String> {
+    let Cause::WrongWrite(Place { worker, .. }) = &example.cause else { return None };
+    let own = example.events.iter().filter(|event| event.worker == *worker);
+    let kinds: Vec<_> = own.map(|event| &event.kind).collect();
+    let rejection = kinds.iter().position(|kind| matches!(kind, EventKind::Rejected { .. }))?;
+    let first_try = &kinds[..rejection];
+    let has_written =
+        first_try.iter().any(|kind| matches!(kind, EventKind::Ran { writes: true, rows: 1.., .. }));
+    let waits = matches!(kinds.get(rejection + 1), Some(EventKind::Delayed(_)));
+    if has_written || !waits || example.has_long_pause() {
+        return None;
+    }
+
+    let line = first_try.last()?.line()?;
+    Some(say!(lang,
+        zh: "我们假定{worker}在第{line}行被拒绝以后还会重试。如果你的代码会跳过这一轮，就写一个远短于租约的上限，例如`-- longest pause 1s`：这样每次开始和重试都在租约过期之前。",
+        en: "We assumed that {worker} retries after line {line} has rejected it. If your code skips that run, write a limit far below the lease, such as `-- longest pause 1s`: then every start and retry comes before the lease expires."))
 }
 
 /// How the orders have let time pass.

@@ -1,9 +1,13 @@
 //! What can come next in an order.
 
 use super::{Order, Stage};
-use crate::rule::{
-    action::{Action, Move},
-    judge::Judge,
+use crate::{
+    rule::{
+        action::{Action, Move},
+        clock::YEAR,
+        judge::Judge,
+    },
+    server::lock_timeout::has_timeout,
 };
 
 /// A move that can come next.
@@ -44,14 +48,14 @@ impl Order<'_, '_> {
             return self.retries(judge);
         }
         // Until somebody reads the clock, only what the setup has made can expire.
-        if !self.has_read_clock
-            && !self.runner.context.has_timed_setup
-            && !judge.late_start_matters()
-        {
-            return choices;
-        }
-        let long: Vec<_> =
-            choices.iter().filter_map(|choice| self.after_long_pause(*choice)).collect();
+        let may_expire = self.has_read_clock
+            || self.runner.context.has_timed_setup
+            || judge.late_start_matters();
+        let long = choices.iter().filter_map(|choice| {
+            let with_expiry = self.after_long_pause(*choice).filter(|_| may_expire);
+            self.after_timeout(*choice).or(with_expiry)
+        });
+        let long: Vec<_> = long.collect();
         [choices, long].concat()
     }
 
@@ -159,6 +163,32 @@ impl Order<'_, '_> {
             is_pause: choice.is_pause || !is_free,
             ..choice
         })
+    }
+
+    /// The same choice, but its `GET_LOCK` waits in vain. The lock's holder is paused anyway, so no further pause counts.
+    fn after_timeout(&self, choice: Choice) -> Option<Choice> {
+        let exercise = self.runner.exercise;
+        let action = choice.next.action;
+        if !self.may_time_out(action)
+            || !self.timing.allows_long_pause(exercise, self.settings.pauses)
+        {
+            return None;
+        }
+        let on_clock = self.runner.clock.map(|clock| clock.long_pause);
+        let pause = on_clock.or(exercise.longest_pause).unwrap_or(YEAR);
+        Some(Choice { next: action.after(pause), ..choice })
+    }
+
+    /// Whether this action sends a `GET_LOCK` with a timeout, while another worker may hold that lock.
+    pub(super) fn may_time_out(&self, action: Action) -> bool {
+        let (Action::Step(worker) | Action::LoseAnswer(worker) | Action::Crash(worker)) = action
+        else {
+            return false;
+        };
+        let query = self.runner.clients[worker].query();
+        !self.settings.assumptions.short_pauses
+            && self.running() != [worker]
+            && query.is_some_and(|query| has_timeout(&query.statement.written))
     }
 
     /// Whether this worker's next message reads the clock, or the queries that judge it do.

@@ -79,6 +79,11 @@ pub fn claim(name: &str) -> String {
     fs::read_to_string(format!("{CASES}/claims/{name}.sql")).expect(name)
 }
 
+/// A script of the folder `passes`.
+pub fn pass(name: &str) -> String {
+    fs::read_to_string(format!("{CASES}/passes/{name}.sql")).expect(name)
+}
+
 /// Sorted by their names.
 fn files(folder: &str) -> Vec<(String, String)> {
     let mut all = Vec::new();

@@ -180,7 +180,12 @@ fn runs_innodb_locks(database: &Database) {
         ("BEGIN;", "COMMIT;", Answer::Broken),
         ("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; BEGIN;", "COMMIT;", Answer::Safe),
         ("LOCK TABLES account WRITE;", "UNLOCK TABLES;", Answer::Safe),
-        ("SELECT GET_LOCK(DATABASE(), 60);", "SELECT RELEASE_LOCK(DATABASE());", Answer::Safe),
+        (
+            "SELECT 1 FROM dual WHERE GET_LOCK(DATABASE(), 60);",
+            "DO RELEASE_ALL_LOCKS();",
+            Answer::Safe,
+        ),
+        ("SELECT GET_LOCK(DATABASE(), 60);", "SELECT RELEASE_LOCK(DATABASE());", Answer::Broken),
         ("SELECT GET_LOCK(DATABASE(), 0);", "SELECT RELEASE_LOCK(DATABASE());", Answer::Broken),
     ] {
         let report = database.withdrawal_between(before, after);

@@ -8,6 +8,7 @@ mod generator;
 mod inside;
 mod job_table;
 mod leases;
+mod passes;
 mod stalls;
 mod timeouts;
 mod values;

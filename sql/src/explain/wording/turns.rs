@@ -1,0 +1,83 @@
+//! What a pass ends with, in words.
+
+use crate::{
+    explain::turns::{Excerpt, Turns},
+    script::value::Value,
+};
+use fencelab::{say, wording::Lang};
+
+/// A longer value is cut off, after so many characters.
+const VALUE_MAX: usize = 40;
+
+pub(super) fn turns(turns: &Turns, lang: Lang) -> String {
+    let who = who_succeeds(turns, lang);
+    let parts: Vec<_> = turns.result.iter().map(|part| excerpt(part, lang)).collect();
+    let result = parts.join(&say!(lang, zh: "；", en: "; "));
+    let mut sentences = if parts.is_empty() {
+        say!(lang, zh: "轮流执行时，{who}。", en: "In turns, {who}.")
+    } else {
+        say!(lang, zh: "轮流执行时，{who}，最后{result}。", en: "In turns, {who}, and {result}.")
+    };
+    if !turns.has_never {
+        sentences += &say!(lang,
+            zh: "如果这不对，在`-- never`下面写一条查出这种结果的SELECT。",
+            en: " To forbid such a result, select it below `-- never`.");
+    }
+    sentences
+}
+
+fn who_succeeds(Turns { succeeded, rejected, .. }: &Turns, lang: Lang) -> String {
+    let mut clauses = Vec::new();
+    if let Some(names) = names(succeeded, lang) {
+        let verb = if succeeded.len() == 1 { "succeeds" } else { "succeed" };
+        clauses.push(say!(lang, zh: "{names}成功", en: "{names} {verb}"));
+    }
+    if let Some(names) = names(rejected, lang) {
+        let verb = if rejected.len() == 1 { "is" } else { "are" };
+        clauses.push(say!(lang, zh: "{names}被拒绝", en: "{names} {verb} rejected"));
+    }
+    clauses.join(&say!(lang, zh: "，", en: ", "))
+}
+
+/// `A, B and C`
+fn names(names: &[String], lang: Lang) -> Option<String> {
+    let (last, others) = names.split_last()?;
+    if others.is_empty() {
+        return Some(last.clone());
+    }
+    let others = others.join(&say!(lang, zh: "、", en: ", "));
+    Some(say!(lang, zh: "{others}和{last}", en: "{others} and {last}"))
+}
+
+fn excerpt(Excerpt { table, count, rows, lacks_cells }: &Excerpt, lang: Lang) -> String {
+    let subject = match table {
+        Some(name) => format!("`{name}`"),
+        None => say!(lang, zh: "结果", en: "the result"),
+    };
+    if rows.is_empty() {
+        return say!(lang, zh: "{subject}里没有记录", en: "{subject} has no row");
+    }
+
+    let more_cells = if *lacks_cells { ", …" } else { "" };
+    let mut shown = Vec::new();
+    for row in rows {
+        let cells: Vec<_> = row.iter().map(|(column, value)| cell(column, value)).collect();
+        shown.push(format!("({}{more_cells})", cells.join(", ")));
+    }
+    if *count > rows.len() {
+        shown.push("…".to_owned());
+    }
+
+    let shown = shown.join(", ");
+    let plural = if *count == 1 { "" } else { "s" };
+    say!(lang, zh: "{subject}里有{count}条记录：{shown}", en: "{subject} has {count} row{plural}: {shown}")
+}
+
+fn cell(column: &str, value: &Value) -> String {
+    let literal = value.to_string();
+    let mut shown: String = literal.chars().take(VALUE_MAX).collect();
+    if shown.len() < literal.len() {
+        shown.push('…');
+    }
+    format!("`{column}` = {shown}")
+}
