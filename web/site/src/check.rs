@@ -3,6 +3,7 @@
 mod beliefs;
 mod cases;
 mod claims;
+mod comments;
 mod connections;
 mod denied;
 mod embeds;
@@ -93,6 +94,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     for lesson in &book.lessons {
         placed::check(lesson, book, report);
     }
+    comments::check(folder, book, report);
     answers(book, report);
     words::check(book, report);
     sentences::check(book, report);

@@ -41,6 +41,7 @@ pub mod sql;
 mod steps;
 pub mod syntax;
 pub mod takeaway;
+pub mod toml_comments;
 pub mod toml_file;
 pub mod topic;
 pub mod variants;

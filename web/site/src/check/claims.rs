@@ -14,7 +14,7 @@ use fencelab::{
     timeline::Severity,
 };
 use fencelab_lesson::{MARKED_RIGHT, Proof, Words, holds, level, words};
-use fencelab_sql::{Exercise, Settings, Sqlite};
+use fencelab_sql::{Exercise, Settings, Sqlite, wording};
 use std::{ops::ControlFlow, path::Path};
 
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
@@ -75,7 +75,7 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// Whether the claim is true. `report` gets a warning if the proof may have missed its harm.
+    /// Whether the claim is true. `report` gets the proof's own warnings, and one if it may have missed its harm.
     fn run(&self, report: &mut Report) -> Result<bool, Problem> {
         let answer =
             if self.proof.is_sql { self.check_sql(report)? } else { self.explore(report)? };
@@ -95,6 +95,11 @@ impl Trial<'_> {
 
     fn at(&self, field: &str, message: Words) -> Problem {
         Problem::new(message).at((self.place)(field))
+    }
+
+    /// Lines count from 1.
+    fn in_proof(&self, line: u32, problem: Problem) -> Problem {
+        problem.at(format!("{}:{line}", self.file.display()))
     }
 
     fn check_sql(&self, report: &mut Report) -> Result<Answer, Problem> {
@@ -118,6 +123,10 @@ impl Trial<'_> {
             fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
         });
         let checked = checked.map_err(|mistake| unreadable(&mistake, self.file))?;
+        for hint in &checked.hints {
+            let message = Words::of(|lang| wording::hint(hint, checked.lock, lang));
+            report.once(self.in_proof(hint.line().unwrap_or(1), Problem::warning(message)));
+        }
         if checked.result_never_changes {
             let message = words!(
                 zh: "这个脚本的结果始终不变，所以什么也没证明：请让-- result查出被修改的列",
@@ -131,16 +140,16 @@ impl Trial<'_> {
     fn explore(&self, report: &mut Report) -> Result<Answer, Problem> {
         let Proof { text, property, short_pauses, faults, .. } = self.proof;
         let document = Document::parse(text);
-        let mut diagnostics = document.diagnostics.iter();
-        if let Some(error) = diagnostics.find(|found| found.severity == Severity::Error) {
+        for found in &document.diagnostics {
             let message =
-                Words::of(|lang| format!("{}: {}", error.message(lang), error.help(lang)));
-            return Err(Problem::new(message).at(format!(
-                "{}:{}",
-                self.file.display(),
-                error.line + 1
-            )));
+                Words::of(|lang| format!("{}: {}", found.message(lang), found.help(lang)));
+            let problem = self.in_proof(found.line + 1, Problem::new(message));
+            if found.severity == Severity::Error {
+                return Err(problem);
+            }
+            report.once(problem.warning_if(true));
         }
+
         let terms = level::terms(property.as_deref(), *short_pauses, faults)
             .map_err(|mistake| self.at(&mistake.path, mistake.message))?;
         if terms.stake == Stake::Goals && document.parsed.goals().is_empty() {

@@ -42,6 +42,13 @@ impl Report {
         self.problems.push(Problem::warning(message).at(place));
     }
 
+    /// Adds a problem of a file that several questions may use.
+    pub fn once(&mut self, problem: Problem) {
+        if !self.problems.contains(&problem) {
+            self.problems.push(problem);
+        }
+    }
+
     /// Adds a problem of a question.
     pub fn question(&mut self, place: impl Display, found: fencelab_lesson::Problem) {
         self.problems

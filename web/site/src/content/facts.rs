@@ -34,7 +34,7 @@ pub fn split(asked: &str) -> (String, &str) {
 }
 
 /// Replaces each `{{fact timeline …}}` in the text of a question with the result from that timeline's run. Code stays
-/// as typed, and comments are left out.
+/// as typed.
 ///
 /// # Errors
 /// Says which fact can't be filled in, and why, in both languages.
@@ -48,11 +48,9 @@ pub fn fill(
         rest = if let Some((asked, after)) = first(rest) {
             filled += &told(asked, timelines, lang)?;
             after
-        } else if let Some(inside) = hidden::start(rest) {
-            hidden::end(inside).unwrap_or_default()
         } else {
-            let code = rest.strip_prefix('`').and_then(|it| it.find('`')).map(|length| length + 2);
-            let (kept, after) = rest.split_at(code.unwrap_or(letter.len_utf8()));
+            let length = hidden::code_length(rest).unwrap_or(letter.len_utf8());
+            let (kept, after) = rest.split_at(length);
             filled += kept;
             after
         };
@@ -109,7 +107,6 @@ mod tests {
         let text = "A拿到{{token seed A}}，停{{ length seed A pause }}。";
         assert_eq!(filled(text), Ok("A拿到41，停30s。".to_owned()));
         assert_eq!(filled("a {{ b"), Ok("a {{ b".to_owned()), "an opening alone is text");
-        assert_eq!(filled("a<!-- `b` {{c}} -->d"), Ok("ad".to_owned()));
         assert_eq!(filled("`{{1,2}}` ｛｛Token　seed A｝｝ `"), Ok("`{{1,2}}` 41 `".to_owned()));
     }
 

@@ -10,7 +10,7 @@ pub mod html;
 mod marks;
 mod nesting;
 mod sentences;
-mod slips;
+pub mod slips;
 mod steps;
 mod tokens;
 mod urls;

@@ -1,20 +1,24 @@
 //! Parses a TOML file, and says what's wrong with it in an author's words.
 
-use crate::problem::Problem;
+use crate::{content::toml_comments, problem::Problem};
 use fencelab_lesson::{Words, words};
 use serde::de::DeserializeOwned;
 use std::path::Path;
 use toml::{
     Spanned,
-    de::{DeTable, DeValue},
+    de::{DeTable, DeValue, Deserializer},
 };
 
 /// How much of a line is shown, in characters.
 const SHOWN_MAX: usize = 60;
 
-/// The contents of a TOML file with this text.
+/// The contents of a TOML file with this text, without the `<!-- comments -->` in its texts.
 pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem> {
-    toml::from_str(text).map_err(|error| {
+    let contents = DeTable::parse(text).and_then(|mut table| {
+        toml_comments::remove(table.get_mut());
+        T::deserialize(Deserializer::from(table))
+    });
+    contents.map_err(|error| {
         let start = error.span().map_or(0, |span| span.start);
         let number = line_at(text, start);
         let line = text.lines().nth(number - 1).unwrap_or_default();

@@ -43,6 +43,8 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("stock.sql", STOCK.to_owned()),
         ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
+        ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
+        ("sum.tl", UNLOCK.replace("  write", "  read\n  write")),
         ("unlock.tl", UNLOCK.to_owned()),
         ("delete.tl", UNLOCK.replace("release", "release unchecked")),
     ] {
@@ -154,4 +156,36 @@ fn an_own_belief_comes_first_and_can_list_its_options() {
     for choice in choices {
         assert_eq!(choice["belief"] == "renew-first", choice["id"] == "fresh");
     }
+}
+
+#[test]
+fn a_proofs_own_warnings_are_passed_on_with_their_line() {
+    let sum = "proof = 'sum.tl'\nproperty = 'acknowledged-write-lost'";
+    for (proof, warning) in [
+        (sum, "sum.tl:6: warning: `write +1` doesn't use the value that was read"),
+        ("proof = 'counted.sql'", "counted.sql:6: warning: `n` from line 6 is never used"),
+    ] {
+        let found = problems("warned", &[(PROOF, proof), ("\"no\"", "\"yes\"")]);
+        assert!(found.contains(warning) && found.lines().count() == 1, "{found}");
+    }
+}
+
+#[test]
+fn no_note_is_published_from_a_claim_or_a_belief() {
+    let note = "<!-- SECRET -->";
+    let noted = ["We've just", "A has ten", "Only the", "A pause fits"]
+        .map(|text| (text, format!("{note}{text}")));
+    let folder = lessons("notes", &noted.each_ref().map(|(text, noted)| (*text, noted.as_str())));
+    let [.., belief] = manual();
+    assert!(belief.contains(".\"\n"));
+    put(
+        &folder.join("lessons/misconceptions.toml"),
+        belief.replace(".\"\n", &format!(".{note}\"\n")),
+    );
+    for (name, text) in built(&folder) {
+        assert!(!text.contains("SECRET"), "{name}");
+    }
+
+    let found = problems("unclosed", &[("price.\"\nproof", "price. <!-- SECRET\"\nproof")]);
+    assert!(found.contains("lesson.toml:17: warning: this comment never ends"), "{found}");
 }
