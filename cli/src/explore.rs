@@ -195,7 +195,7 @@ pub fn status(answer: explore::Answer) -> u8 {
 
 /// The answer as a timeline or a program with comments, so that it can be kept as a file.
 fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
-    let mut out = comment(&wording::report::answer(explored, lang));
+    let mut out = comment(&wording::report::long_answer(explored, lang));
     match (explored.broken.iter().chain(&explored.harm).next(), changes.program) {
         (Some(first), _) => out += &["\n", first.text.trim_end(), "\n"].concat(),
         (None, Some(program)) => out += &[&comment(&program.says), "\n", &program.text].concat(),

@@ -111,6 +111,13 @@ pub(crate) struct IgnoredDenial {
     pub(crate) line: u32,
 }
 
+/// A client releases a lock that another one holds. By itself, that doesn't make a text broken.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ForeignRelease {
+    InOwnRun { client: ClientId, holder: ClientId },
+    InOtherOrder,
+}
+
 /// Where the explorer tries less than everything.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
@@ -181,6 +188,8 @@ pub struct Report {
     pub cast: Cast,
     /// The denial that a client ignores in the first example.
     pub(crate) ignored_denial: Option<IgnoredDenial>,
+    /// If some order has one.
+    pub(crate) foreign_release: Option<ForeignRelease>,
     /// The locks that a crash leaves held for ever, if crashes were tried and no example decides the answer.
     pub(crate) stuck_after_crash: Vec<LockId>,
 }

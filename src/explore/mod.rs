@@ -47,6 +47,7 @@ mod timed_coverage;
 mod timers;
 mod transition;
 
+pub(crate) use answer::ForeignRelease;
 pub use answer::{Answer, Bound, Finding, Near, OpenLine, Problem, Reason, Report};
 pub use explored::{Example, Explored, Unsupported, What, explore};
 pub use fault_kind::FaultKind;

@@ -1,7 +1,7 @@
 //! Explores a text, and decides what the answer is.
 
 use super::{
-    answer::{Answer, Bound, Finding, OpenLine, Problem, Reason, Report},
+    answer::{Answer, Bound, Finding, ForeignRelease, OpenLine, Problem, Reason, Report},
     as_program::as_program,
     example::with_goal,
     fault_kind::FaultKind,
@@ -180,8 +180,20 @@ fn answer(
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
         ignored_denial: first.ignored_denial,
+        foreign_release: foreign_release(run, found.searched.marks),
         stuck_after_crash: if shows_failure { Vec::new() } else { stuck_after_crash(&world) },
     }
+}
+
+/// `searched` is all that the search has come across.
+fn foreign_release(run: &Run, searched: Marks) -> Option<ForeignRelease> {
+    let own = run.events.iter().find_map(|event| match event.kind {
+        EventKind::Released { client, holder, .. } if client != holder => {
+            Some(ForeignRelease::InOwnRun { client, holder })
+        }
+        _ => None,
+    });
+    own.or((searched & marks::FOREIGN_RELEASE != 0).then_some(ForeignRelease::InOtherOrder))
 }
 
 /// If crashes are tried: the locks that somebody takes, and that never expire. Clients that give up when they're denied

@@ -99,7 +99,7 @@ impl Diagnostic {
     pub fn is_pitfall(&self) -> bool {
         use Mistake::{
             BlindWrite, DragChangesNothing, FailoverLosesNothing, NoVersionSent, ReadNotUsed,
-            RevokeFreesNothing,
+            RevokeFreesNothing, WatchdogNeverRenews,
         };
         matches!(
             self.what,
@@ -109,7 +109,8 @@ impl Diagnostic {
                     | FailoverLosesNothing
                     | RevokeFreesNothing
                     | DragChangesNothing
-                    | BlindWrite,
+                    | BlindWrite
+                    | WatchdogNeverRenews,
                 ..
             }
         )

@@ -49,6 +49,7 @@ mistakes! {
     RevokeFreesNothing = "revoke-frees-nothing",
     DragChangesNothing = "drag-changes-nothing",
     BlindWrite = "blind-write",
+    WatchdogNeverRenews = "watchdog-never-renews",
 }
 
 impl Mistake {
@@ -235,6 +236,14 @@ impl Mistake {
                 say!(lang,
                     zh: "lock那一行没写lease，租约就是10s。永不到期的锁写lease forever",
                     en: "a lease lasts 10s unless the `lock` line says otherwise; for a lock that never expires, write `lease forever`"),
+            ],
+            Self::WatchdogNeverRenews => [
+                say!(lang,
+                    zh: "这个看门狗一次也不会续期：{word}已经释放了锁，或者还没申请过",
+                    en: "this watchdog never renews: {word} has released the lock, or hasn't asked for it"),
+                say!(lang,
+                    zh: "客户端只给自以为持有的锁续期，释放请求丢了也不例外。在任务之前加锁，把release放到任务之后，或者删掉它",
+                    en: "a client only renews a lock that it believes it holds, even if its release was lost. Acquire before the job, and put the `release` after it, or leave it out"),
             ],
             Self::DragChangesNothing => [
                 say!(lang,

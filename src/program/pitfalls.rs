@@ -8,13 +8,13 @@ use super::{
 use crate::{
     edit::{drag::handles, track::Track},
     ids::{ClientId, LockId, StoreId},
-    run::without_expectations,
+    run::{Run, without_expectations},
     sim::{Event, EventKind},
     store::Policy,
     time::Ms,
     timeline::{
         Drag, Parsed,
-        ast::{Action, Line, LockFault, Span, Statement, Timeline, Write},
+        ast::{Action, AskKind, Line, LockFault, Span, Statement, Timeline, Write},
         words::Word,
     },
     verdict::Impact,
@@ -30,7 +30,12 @@ pub fn timeline_pitfalls(parsed: &Parsed) -> Vec<Diagnostic> {
         sums.clear();
     }
     let of_writes = about_writes(parsed, &writes, &sums).or_else(|| blind_write(parsed, &writes));
-    let others = [harmless_failover(parsed), needless_revoke(parsed), pointless_drag(parsed)];
+    let others = [
+        harmless_failover(parsed),
+        needless_revoke(parsed),
+        idle_watchdog(parsed),
+        pointless_drag(parsed),
+    ];
     of_writes.into_iter().chain(others.into_iter().flatten()).collect()
 }
 
@@ -66,6 +71,53 @@ fn needless_revoke(parsed: &Parsed) -> Option<Diagnostic> {
     })?;
     let at = Word { text: "", span: line.span, line: line.number };
     Some(Diagnostic::warning(Mistake::RevokeFreesNothing, at))
+}
+
+/// The first job whose watchdog is due and sends nothing, because its client doesn't even think that it has the lock.
+fn idle_watchdog(parsed: &Parsed) -> Option<Diagnostic> {
+    let timeline = &parsed.timeline;
+    let mut watched = timeline
+        .lines
+        .iter()
+        .filter_map(|line| match line.statement {
+            Statement::Do(client, Action::Work(job)) if job.renewing?.value < job.length.value => {
+                Some((line, client, job.lock?))
+            }
+            _ => None,
+        })
+        .peekable();
+    watched.peek()?;
+
+    let run = without_expectations(timeline);
+    let (line, client, _) = watched.find(|(line, client, lock)| {
+        let mut events = run.events.iter().filter(|event| event.line == Some(line.number));
+        let start =
+            events.next().filter(|event| matches!(event.kind, EventKind::JobStarted { .. }));
+        let renews = |event: &Event| {
+            matches!(event.kind, EventKind::Renewed { .. } | EventKind::RenewDenied { .. })
+        };
+        start.is_some_and(|start| !wants_lock(timeline, &run, *client, *lock, start.at))
+            && !events.any(renews)
+    })?;
+    let name = timeline.cast.client(client).to_string();
+    let at = Word { text: &name, span: line.span, line: line.number };
+    Some(Diagnostic::warning(Mistake::WatchdogNeverRenews, at))
+}
+
+/// Whether a client has asked for a lock by this time, and not released it since.
+fn wants_lock(timeline: &Timeline, run: &Run, client: ClientId, lock: LockId, at: Ms) -> bool {
+    let earlier = timeline.lines.iter().zip(&run.starts).filter(|(_, start)| **start <= at);
+    let requests = earlier.filter_map(|(line, start)| match line.statement {
+        Statement::Do(own, Action::Ask(ask))
+            if own == client && timeline.whole(ask.lock) == timeline.whole(lock) =>
+        {
+            Some((start, ask.kind))
+        }
+        _ => None,
+    });
+    let changes = [AskKind::Acquire, AskKind::Release, AskKind::ReleaseUnchecked];
+    let last = requests.filter(|(_, kind)| changes.contains(kind)).max_by_key(|(start, _)| *start);
+    last.is_some_and(|(_, kind)| kind == AskKind::Acquire)
 }
 
 /// A `drag` behind a time that no reader would learn anything from.

@@ -7,10 +7,12 @@ use super::{
 };
 use crate::{
     explore::{
-        Answer, Bound, Explorer, FaultKind, Finding, OpenLine, Options, Problem, Reason, Report,
+        Answer, Bound, Explorer, FaultKind, Finding, ForeignRelease, OpenLine, Options, Problem,
+        Reason, Report,
     },
     printable::Printable,
     run::run,
+    sim::EventKind,
     timeline::{ast::Property, parse},
     verdict::{Headline, deadlock, starved},
 };
@@ -34,6 +36,14 @@ pub fn answer(report: &Report, lang: Lang) -> String {
     answer_with(report, Some(report.states), lang)
 }
 
+/// The [`answer`] for the author of a text, who may have said more than was meant.
+#[must_use]
+pub fn long_answer(report: &Report, lang: Lang) -> String {
+    let sentences: Vec<_> =
+        [answer(report, lang)].into_iter().chain(named_task(report, lang)).collect();
+    sentences.join(pick!(lang, zh: "", en: " "))
+}
+
 /// The [`answer`] for a learner. A safe one has no count of states, unless a limit on faults stands beside that.
 #[must_use]
 pub fn short_answer(report: &Report, lang: Lang) -> String {
@@ -54,6 +64,9 @@ fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
             en: "A holder's crash leaves {lock} held for ever: it never expires, so somebody has to free it by hand."));
     }
     sentences.push(verdict_on(report, states, lang));
+    if let Some(release) = report.foreign_release.filter(|_| report.answer == Answer::Safe) {
+        sentences.push(foreign_release(release, report, lang));
+    }
     if let Some(denial) = report.ignored_denial {
         let client = report.cast.client(denial.client);
         let line = denial.line + 1;
@@ -91,6 +104,40 @@ fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
         sentences.push(say!(lang, zh: "没有哪种顺序执行到第{lines}行。", en: "No order reached line{plural} {lines}."));
     }
     sentences.join(pick!(lang, zh: "", en: " "))
+}
+
+fn foreign_release(release: ForeignRelease, report: &Report, lang: Lang) -> String {
+    let ForeignRelease::InOwnRun { client, holder } = release else {
+        return say!(lang,
+            zh: "但`release unchecked`可能释放别人的锁。",
+            en: "But `release unchecked` can release another client's lock.");
+    };
+    let client = report.cast.client(client);
+    let holder = report.cast.client(holder);
+    say!(lang,
+        zh: "但{client}释放了{holder}的锁，{holder}就不再受锁保护了。",
+        en: "But {client} releases {holder}'s lock, which then no longer protects {holder}.")
+}
+
+/// If the first example's job ran twice only by its name, one run after the other: what a name means.
+fn named_task(report: &Report, lang: Lang) -> Option<String> {
+    let repeat = Problem::Property(Property::JobRanTwice);
+    let first = report.broken.first().filter(|first| first.problem == repeat)?;
+    let timeline = parse(&first.text).timeline;
+    let mut finished = Vec::new();
+    for event in run(&timeline).events {
+        match event.kind {
+            EventKind::JobEnded { task: Some(task), finished: true, .. } => finished.push(task),
+            EventKind::JobStarted { task: Some(task), .. } if finished.contains(&task) => {
+                let name = timeline.cast.task(task);
+                return Some(say!(lang,
+                    zh: "有名字的任务只能执行一次。本来就要反复执行的任务不需要名字：去掉`task {name}`，就只有同时执行才算出错。",
+                    en: "A named task may run only once. A job that is meant to repeat needs no name: without `task {name}`, only an overlap counts."));
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
@@ -168,6 +215,9 @@ fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let only = if has_every_kind { &[] } else { &report.fault_kinds[..] };
     let faults = faults_max(report);
     let safe = in_every_order(&Options { faults, ..report.options }, states, only, lang);
+    if report.goals.is_empty() && report.foreign_release.is_some() {
+        return say!(lang, zh: "{safe}：不会丢写入，也不会重复执行。", en: "{safe}: nothing is lost or done twice.");
+    }
     if report.goals.is_empty() {
         return does_no_harm(&safe, lang);
     }

@@ -440,3 +440,35 @@ fn a_learners_safe_answer_has_no_count_but_keeps_a_limit_on_faults() {
     assert!(short(0, Lang::Zh).starts_with("任何顺序都安全："));
     assert!(short(1, Lang::En).contains("with up to 1 fault"));
 }
+
+#[test]
+fn a_safe_answer_names_the_release_of_anothers_lock() {
+    let text = include_str!("../cases/passes/deleted-lock.warns.tl");
+    for (text, catch) in [
+        (text, "But A releases B's lock"),
+        (
+            &text.replace("12s  A", "5s  A"),
+            "But `release unchecked` can release another client's lock.",
+        ),
+        (&text.replace(" unchecked", ""), "and no other harm is done."),
+    ] {
+        let report = tried(text);
+        let says = words::answer(&report, Lang::En);
+        assert!(report.answer == Safe && says.contains(catch), "{says}");
+        assert_eq!(says.contains("no other harm"), !text.contains("unchecked"), "{says}");
+    }
+}
+
+#[test]
+fn a_job_that_ran_twice_only_by_its_name_is_explained() {
+    let text = include_str!("../cases/passes/leader-terms.says.tl");
+    let says = words::long_answer(&with(text, short_pauses()), Lang::En);
+    assert!(says.contains("A named task may run only once."), "{says}");
+    assert!(says.contains("without `task reconcile`"), "{says}");
+
+    let unnamed = text.replace(" task reconcile", "");
+    assert_eq!(with(&unnamed, short_pauses()).answer, Safe);
+    let overlap = tried(&unnamed);
+    assert_eq!(overlap.answer, Broken);
+    assert_eq!(words::long_answer(&overlap, Lang::En), words::answer(&overlap, Lang::En));
+}

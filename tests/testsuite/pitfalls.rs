@@ -114,6 +114,24 @@ fn a_revoke_after_the_default_lease_is_named() {
 }
 
 #[test]
+fn a_watchdog_that_never_renews_is_named() {
+    let text = include_str!("../cases/passes/idle-watchdog.warns.tl");
+    let never_asks = text.replace("0s   A acquire", "").replace("1s   A release lost", "");
+    for text in [text, &text.replace(" lost", ""), &never_asks] {
+        let warning = only_pitfall(text);
+        assert_eq!((warning.code(), warning.line), ("watchdog-never-renews", 6), "{text}");
+    }
+    for line in [
+        "5m A release lost",
+        "1s A pause 5m",
+        "1s A partition from L",
+        "1s A release\n2s A acquire",
+    ] {
+        assert_eq!(pitfalls(&text.replace("1s   A release lost", line)), [], "{line}");
+    }
+}
+
+#[test]
 fn a_drag_that_always_does_harm_is_named() {
     let text = "lock L lease 30s\n0s A acquire\n1s A work 45s drag task T\n31s B acquire\n32s B work 45s task T";
     assert_eq!(pitfalls(text)[0].code(), "drag-changes-nothing");

@@ -77,7 +77,7 @@ pub(super) fn explored<'a>(
         version: JSON_VERSION,
         answer: report.answer,
         reason: report.reason,
-        says: words::answer(report, lang),
+        says: words::long_answer(report, lang),
         orders: i64::try_from(report.orders).unwrap_or(EXACT_MAX).min(EXACT_MAX),
         states: report.states,
         complete: report.complete,

@@ -88,6 +88,7 @@ fn every_mistake_is_pointed_at_and_mended() {
         "revoke-frees-nothing",
         "drag-changes-nothing",
         "blind-write",
+        "watchdog-never-renews",
     ];
     let others = ["no-worker", "too-many-workers", "too-deep", "too-many-steps"];
     assert!(missing.eq(others.into_iter().chain(pitfalls)));

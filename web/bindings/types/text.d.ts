@@ -126,6 +126,7 @@ export type DiagnosticCode =
   | "revoke-frees-nothing"
   | "drag-changes-nothing"
   | "blind-write"
+  | "watchdog-never-renews"
   | "unknown-statement"
   | "missing-action"
   | "unknown-action"

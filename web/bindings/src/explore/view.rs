@@ -93,7 +93,7 @@ impl<'a> ExploredView<'a> {
             version: JSON_VERSION,
             answer: report.answer,
             reason: report.reason,
-            sentence: Words::of(|lang| words::answer(report, lang)),
+            sentence: Words::of(|lang| words::long_answer(report, lang)),
             orders: number(report.orders),
             states: report.states,
             complete: report.complete,
