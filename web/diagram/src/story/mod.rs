@@ -1,5 +1,6 @@
 //! What a run means for a reader: how it ends, which lanes it has, and in which order it's told.
 
+mod acquire_first;
 mod articles;
 mod denial;
 mod equal_tokens;

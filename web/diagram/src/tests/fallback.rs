@@ -1,9 +1,9 @@
 //! Tests of controls that change little or nothing, and are shown because an author or a release has chosen them.
 
 use crate::{
-    controls::{Act, Figure, Gesture, Setting, Setup, element_setup, element_warnings},
+    controls::{Act, Figure, Gesture, Setting, Setup, element_setup, element_warnings, planned},
     paint::drawing,
-    story::one_run_comment,
+    story::{HandleId, one_run_comment},
     svg::{Poster, markup},
 };
 use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms, wording::Lang};
@@ -48,6 +48,22 @@ fn a_published_slider_stays_unless_its_author_removes_it() {
     let without = format!("{SLIDER}\ndrag nothing");
     assert_eq!(element(&without, &[]).handle(), None);
     assert!(!markup(&drawing(&without, Lang::En, 360, true)).contains("fl-position"));
+}
+
+#[test]
+fn no_slider_puts_a_write_before_its_acquire() {
+    let text = include_str!("../../../../tests/cases/passes/write-before-acquire.tl");
+    let in_lesson = Figure::new(text, Rc::new(planned(text, Setup::default())));
+    assert_eq!(in_lesson.handle().map(|handle| handle.line), Some(7));
+    assert_eq!(in_lesson.slider.limits.map(|(first, _)| first), Some(Ms(16_000)));
+
+    let last_of_acquire = |text: &str| {
+        let handle = Some(HandleId { kind: HandleKind::Start, line: 6 });
+        let figure = Figure::new(text, Rc::new(Setup { handle, ..Setup::default() }));
+        figure.slider.limits.map(|(_, last)| last)
+    };
+    assert_eq!(last_of_acquire(text), Some(Ms(17_000)));
+    assert_eq!(last_of_acquire(&text.replace("17s", "+1s")), None);
 }
 
 #[test]

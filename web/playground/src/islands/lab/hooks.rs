@@ -7,23 +7,42 @@ use super::{
     menu,
 };
 use crate::ui::hooks::wants_less_motion;
+use fencelab::{sim::EventKind, time::Ms};
+use fencelab_diagram::{layout::Layout, story::Story};
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Keeps the middle of the diagram in place when its width changes.
+/// When the diagram's width changes, its middle stays in place. But a long story that nobody has scrolled or zoomed opens
+/// on its trouble.
 #[hook]
-pub fn use_steady_middle(figure: &NodeRef, width: f64) {
-    let (figure, before) = (figure.clone(), use_mut_ref(|| width));
+pub fn use_scroll_position(figure: &NodeRef, story: &Story, layout: &Layout) {
+    let figure = figure.clone();
+    let width = layout.width;
+    let zoom = layout.view.zoom;
+    let before = use_mut_ref(|| (width, zoom));
+    let trouble = time_of_trouble(story).map_or(0.0, |at| layout.x(at));
     use_effect_with(rounded(width), move |_| {
-        let old = before.replace(width);
-        if let Some(figure) = figure.cast::<Element>().filter(|_| old > 0.0) {
-            let half = f64::from(figure.client_width()) / 2.0;
-            let middle = (f64::from(figure.scroll_left()) + half) / old * width;
+        let (old_width, old_zoom) = before.replace((width, zoom));
+        let Some(figure) = figure.cast::<Element>() else { return };
+        let left = f64::from(figure.scroll_left());
+        let half = f64::from(figure.client_width()) / 2.0;
+        if left > 0.0 || zoom.total_cmp(&old_zoom).is_ne() {
+            let middle = (left + half) / old_width * width;
             figure.set_scroll_left(rounded(middle - half));
+        } else if trouble > 1.5 * half && zoom <= 1.0 {
+            figure.set_scroll_left(rounded(trouble - half));
         }
     });
+}
+
+/// When the last event happens that the headline blames or, without one, when a client is first denied the lock.
+fn time_of_trouble(story: &Story) -> Option<Ms> {
+    let blamed = story.headline.events.last().and_then(|id| story.run.event(*id));
+    let mut events = story.run.events.iter();
+    let denial = || events.find(|event| matches!(event.kind, EventKind::Denied { .. }));
+    blamed.or_else(denial).map(|event| event.at)
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i32 holds")]

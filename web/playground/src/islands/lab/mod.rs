@@ -50,7 +50,7 @@ use fencelab_diagram::{
     layout::{Layout, View},
     words::diagram_name,
 };
-use hooks::{use_panel_of_case, use_play, use_steady_middle, use_wanted_focus};
+use hooks::{use_panel_of_case, use_play, use_scroll_position, use_wanted_focus};
 use model::Model;
 use picture::{compare, low_window};
 use std::rc::Rc;
@@ -185,7 +185,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let (outcome, impact) = head::outcome(&model, context);
     let said = use_said(&outcome);
     use_still_page(&figure);
-    use_steady_middle(&figure, layout.width);
+    use_scroll_position(&figure, &model.story, &layout);
     use_play(model.is_playing(), context, screen.speed);
     use_wanted_focus(&root, context, &screen);
 
