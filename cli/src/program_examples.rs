@@ -41,11 +41,11 @@ pub const EXAMPLES: &[(&str, &str)] = &[
     ("failover-loses-nothing", "lock L\n0s A acquire\n1s L failover\n2s B acquire\n"),
     ("revoke-frees-nothing", "lock L\n0s A acquire\n15m L revoke\n"),
     ("drag-changes-nothing", "store S\n0s A write \"a\"\n1s A pause 5s drag\n"),
+    ("blind-write", "store S\nA read\nB write \"b\"\nA write \"a\"\n"),
     (
         "watchdog-never-renews",
         "lock L\n0s A acquire\n1s A release\n2s A work 30s renewing every 3s\n",
     ),
-    ("blind-write", "store S\nA read\nB write \"b\"\nA write \"a\"\n"),
 ];
 
 /// Parses an example. That of `no-worker` is a valid timeline, so it has to be parsed as a program.

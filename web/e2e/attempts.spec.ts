@@ -39,7 +39,7 @@ for (const [option, scores] of [
       <script>document.querySelector("fencelab-figure").addEventListener("score", (it) => hear(it.detail.score))</script>`);
     await expect(frame.locator("[data-awake]")).toBeVisible();
     await expect(frame.getByText(TOLD)).toBeVisible({ visible: scores === "000" });
-    expect(warnings.some((text) => text.includes('Write attempts="first"'))).toBe(option.includes("First"));
+    expect(warnings.some((text) => text.includes('Write attempts="first"'))).toBe(option === 'attempts="First"');
     await choose(frame, "asked-first", "b-is-safe");
     await choose(frame, "asked-first", "overwritten");
     await expect.poll(() => heard.length).toBe(2);

@@ -1,6 +1,6 @@
 //! The first sentence names the mistake.
 
-use crate::{COUPON, PAY, PRICE, WITHDRAW, checked, explored, graded, says};
+use crate::{COUPON, PAY, PRICE, WITHDRAW, assert_safe, checked, explored, graded, says};
 use fencelab::wording::Lang;
 use fencelab_sql::{Report, Settings, wording};
 
@@ -210,7 +210,8 @@ fn only_generated_ids_may_be_left_out_of_the_result() {
     );
     let log = "CREATE TABLE log (id serial PRIMARY KEY, n int);\n-- worker A: n = 1\n-- worker B: n = 2\n\
                INSERT INTO log (n) VALUES (:n)";
-    assert!(note(&explored(log)).contains("`-- result`"));
+    assert_says(&explored(log), "add the line `-- result`, and below it `SELECT n FROM log;`");
+    assert_safe(&explored(&format!("{log};\n-- result\nSELECT n FROM log;")));
     assert_eq!(note(&explored(COUPON)), "");
 }
 

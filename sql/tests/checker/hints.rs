@@ -57,7 +57,8 @@ fn an_old_holder_that_gets_the_new_one_rejected_is_named() {
 #[test]
 fn a_pass_has_only_the_caveats_that_apply() {
     let points = |text: &str| {
-        let points = wording::summary(&explored(text), Lang::En).points;
+        let mut points = wording::summary(&explored(text), Lang::En).points;
+        points.retain(|point| point.topic != wording::Topic::Result);
         points.into_iter().map(|point| point.says).collect::<Vec<_>>().join(" ")
     };
     let lease = points(FENCED);

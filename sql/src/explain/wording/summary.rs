@@ -96,7 +96,6 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
             en: " That's only if your code ignores the result of line {line}.");
     }
     let mut summary = Summary::new(&verdict, report, lang);
-    summary.add(Topic::Result, report.turns.as_ref().map(|own| turns(own, lang)));
     summary.add(Topic::Warning, report.own_now_line.map(|line| time::stood_still(line, lang)));
     summary.add(
         Topic::Warning,
@@ -115,6 +114,7 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
         say!(lang, zh: "不能证明其他数据库也一样：{why}", en: "It's not proved for every server: {why}")
     }));
     summary.add(Topic::Warning, report.server.iter().flat_map(|run| server::warnings(run, lang)));
+    summary.add(Topic::Result, report.turns.as_ref().map(|own| turns(own, lang)));
     summary.add(Topic::Guard, lines(&report.rejecting_lines.guards, lang).map(|lines| say!(lang,
         zh: "你的代码要检查{lines}语句匹配到几条记录，是0就停止，否则后面的写入会照样执行。",
         en: "Your code has to check the row count of {lines}, and stop at 0. Otherwise, the writes after that still run.")));

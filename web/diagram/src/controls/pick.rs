@@ -97,8 +97,8 @@ impl Slider {
         }
         let stops =
             candidates(story).into_iter().map(|handle| StopId::Handle(HandleId::of(handle)));
-        let mut stops = stops.filter(|stop| !Self::unlimited(story, Some(*stop)).flips.is_empty());
-        stops.next().map_or_else(Self::default, |stop| Self::of(story, Some(stop)))
+        let mut choices = stops.map(|stop| Self::of(story, Some(stop)));
+        choices.find(|slider| !slider.flips.is_empty()).unwrap_or_default()
     }
 
     /// This slider or, if nothing is selected, a slider that isn't worth dragging: the one that the text marks with

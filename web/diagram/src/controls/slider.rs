@@ -54,11 +54,13 @@ impl Slider {
         let slider = Self::unlimited(story, stop);
         let handle = slider.handle().and_then(|id| story.handle(id));
         let limits = handle.and_then(|handle| story.range_with_acquire_first(handle));
-        slider.within(limits)
+        let limited = slider.clone().within(limits);
+        // If the outcome changes only beyond the limits, that's the story of a published figure.
+        if limited.flips.is_empty() && !slider.flips.is_empty() { slider } else { limited }
     }
 
-    /// The same, with every position of the handle, also those that make no sense.
-    pub(super) fn unlimited(story: &Story, stop: Option<StopId>) -> Self {
+    /// The same, with every position of the handle.
+    fn unlimited(story: &Story, stop: Option<StopId>) -> Self {
         let Story { parsed, run, .. } = story;
         let mut slider = Self::without_track(story, stop);
         let Some(handle) = slider.handle().and_then(|id| story.handle(id)) else { return slider };

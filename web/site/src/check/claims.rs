@@ -14,7 +14,7 @@ use fencelab::{
     timeline::Severity,
 };
 use fencelab_lesson::{MARKED_RIGHT, Proof, Words, holds, level, words};
-use fencelab_sql::{Exercise, Settings, Sqlite, wording};
+use fencelab_sql::{Exercise, Hint, Settings, Sqlite, wording};
 use std::{ops::ControlFlow, path::Path};
 
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
@@ -123,7 +123,8 @@ impl Trial<'_> {
             fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
         });
         let checked = checked.map_err(|mistake| unreadable(&mistake, self.file))?;
-        for hint in &checked.hints {
+        // A lock service is the default, and an author who means it has nothing to change.
+        for hint in checked.hints.iter().filter(|hint| **hint != Hint::AssumedService) {
             let message = Words::of(|lang| wording::hint(hint, checked.lock, lang));
             report.once(self.in_proof(hint.line().unwrap_or(1), Problem::warning(message)));
         }

@@ -290,7 +290,7 @@ mod tests {
                     continue;
                 }
 
-                let [caller, steps] = shown[..] else { panic!("{pair:?}: {shown:?}") };
+                let [caller, steps]: [&str; 2] = shown.try_into().expect("a caller and the steps");
                 assert!(caller.contains("debit(") && caller.lines().count() <= 12, "{caller}");
                 assert!(["1. Raise", "2. Read", "3. "].iter().all(|step| steps.contains(step)));
                 assert!(!steps.contains("except") && !steps.contains("isTransient"), "{steps}");
