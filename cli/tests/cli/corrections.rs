@@ -362,3 +362,21 @@ fn a_classmate_who_moves_into_a_rows_place_does_not_get_its_correction() {
     table.grade(&list(&[("Bo", WRONG), ("Cy", RIGHT), ("Di", RIGHT), ("Ed", WRONG)]), &[]);
     assert_eq!(table.scores(), "Bo=0 Cy=1 Di=1 Ed=0");
 }
+
+#[test]
+fn a_classmate_with_the_same_answer_in_the_same_row_gets_no_correction_unnoticed() {
+    for (heading, old, new, score) in [
+        ("Student ID,Name", "11,Ana Ruiz", "16,Flo Xu", "0"),
+        ("Name", "Ana Ruiz", "Flo Xu", "0.5"),
+    ] {
+        let table = Table(folder("corrected-replaced"));
+        let form =
+            |who: &str| put(&table.0, "a.csv", format!("{heading},Answer\n{who},\"{WRONG}\"\n"));
+        table.grade(&form(old), &[]);
+        table.correct(",Ana Ruiz,0,", ",Ana Ruiz,0.5,");
+
+        let said = table.grade(&form(new), &[]);
+        assert_eq!(table.score_column(), [score], "{said}");
+        assert_eq!(said.contains("is now named \"Flo Xu\""), score == "0.5", "{said}");
+    }
+}

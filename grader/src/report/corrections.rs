@@ -25,6 +25,8 @@ pub struct Corrections {
     pub unsure: Vec<String>,
     /// Those of `kept` for which we now count other work of the same download, or give another grade.
     pub regraded: Vec<String>,
+    /// Those of `kept` that only their work's place ties to a row with another id or name: the old and the new `who`.
+    pub renamed: Vec<(String, String)>,
     /// Their work has changed, or is gone.
     pub lost: Vec<String>,
     /// The instructor had emptied their score, which brings ours back.
@@ -132,6 +134,9 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
         }
         if reassigned.is_some() || stamp.is_some() && has_other_score {
             corrections.regraded.push(row.who.clone());
+        }
+        if places::changed_names(saved, old) > 0 {
+            corrections.renamed.push((saved.who.clone(), row.who.clone()));
         }
 
         if let Some(result) = correction.result {

@@ -69,7 +69,16 @@ pub fn pair_renamed(
         }
         pairs.extend(old.into_iter().zip(new.iter().copied()));
     }
+
+    // Classmates often hand in the same answer, and one may get the row of another who has left.
+    pairs.retain(|old, new| changed_names(&old_rows[*old], &new_rows[*new]) < 2);
     pairs
+}
+
+/// How many of the id and the name both rows have, but differently.
+pub fn changed_names(old: &GradeRow, new: &GradeRow) -> usize {
+    let pairs = [(&old.id, &new.id), (&old.name, &new.name)].into_iter();
+    pairs.filter(|(old, new)| !old.is_empty() && !new.is_empty() && old != new).count()
 }
 
 fn by_work_and_place<'r>(

@@ -62,7 +62,7 @@ pub fn with_corrections(
 }
 
 fn about_corrections(
-    Corrections { kept, without_work, unsure, regraded, lost, emptied, .. }: &Corrections,
+    Corrections { kept, without_work, unsure, regraded, renamed, lost, emptied, .. }: &Corrections,
     lang: Lang,
 ) -> String {
     let mut said = String::new();
@@ -83,6 +83,12 @@ fn about_corrections(
         said += &say!(lang,
             zh: "其中这几份，这次评的是另一次提交，或者我们给的分变了，建议再看一下：{names}。\n",
             en: "Some of those are worth a look, because another attempt counts now, or our own score has changed: {names}.\n");
+    }
+    for (old, new) in renamed {
+        said += &say!(lang,
+            zh: "“{old}”的作业没变，位置也没变，现在叫“{new}”。如果不是同一个学生，请删掉那一行，再评一次。\n",
+            en: "The work of \"{old}\" is unchanged and in its place, but is now named \"{new}\". \
+                 If that's another student, delete the row and grade again.\n");
     }
     if !without_work.is_empty() {
         let names = without_work.join(&say!(lang, zh: "、", en: ", "));
