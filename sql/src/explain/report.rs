@@ -288,6 +288,8 @@ pub struct RejectingLines {
     pub guards: BTreeSet<u32>,
     /// Those of [`Self::no_row`] that follow a write of their own transaction.
     pub rollbacks: BTreeSet<u32>,
+    /// Those of [`Self::no_row`] that deny the lock by a value, in a row that's always there.
+    pub lock_calls: BTreeSet<u32>,
 }
 
 impl RejectingLines {
@@ -299,6 +301,10 @@ impl RejectingLines {
             let guards_write = plan.rest_of_role(place)[1..].iter().any(|later| later.may_write);
             if guards_write && seen.no_row.contains(&query.line()) {
                 self.guards.insert(query.line());
+            }
+            let has_row = query.is_lock_call() && !query.statement.has("WHERE");
+            if has_row && seen.no_row.contains(&query.line()) {
+                self.lock_calls.insert(query.line());
             }
             let mut earlier = plan.queries[..place].iter();
             let follows_write = earlier.any(|own| own.may_write && is_same_transaction(own, query));

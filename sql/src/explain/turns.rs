@@ -1,15 +1,19 @@
 //! One run in which the workers take turns. That can be wrong too, and only the reader can tell.
 
 use super::damage::NamedCells;
-use crate::rule::{
-    engine::{Engine, START},
-    limit::Halt,
-    rows::Rows,
-    serial::Serial,
+use crate::{
+    rule::{
+        engine::{Engine, START},
+        limit::Halt,
+        rows::Rows,
+        serial::Serial,
+        varying::VARYING,
+    },
+    script::{file::Exercise, value::Value},
 };
 
-/// An answer is read at a glance, so it shows no more tables, rows of each, and cells of each row.
-const TABLES_MAX: usize = 3;
+/// An answer is read at a glance, so it shows no more unchanged tables, rows of a table, and cells of a row.
+const UNCHANGED_TABLES_MAX: usize = 3;
 const ROWS_MAX: usize = 3;
 const CELLS_MAX: usize = 4;
 
@@ -44,14 +48,16 @@ pub(super) fn turns(engine: &mut dyn Engine, serial: &Serial) -> Result<Turns, H
     let end = serial.result();
     let is_unchanged = |place: &usize| end[*place].rows == start[*place].rows;
     let mut places: Vec<usize> = (0..end.len()).collect();
-    if !places.iter().all(is_unchanged) {
+    if places.iter().all(is_unchanged) {
+        places.truncate(UNCHANGED_TABLES_MAX);
+    } else {
         places.retain(|place| !is_unchanged(place));
     }
-    places.truncate(TABLES_MAX);
 
     let tables = engine.table_names(end);
-    let excerpt = |place: usize| excerpt(tables[place].clone(), &end[place], &start[place]);
     let exercise = engine.exercise();
+    let excerpt =
+        |place: usize| excerpt(exercise, tables[place].clone(), &end[place], &start[place]);
     let name = |worker: &usize| exercise.workers[*worker].name.clone();
     let rejected = serial.order.iter().filter(|worker| !serial.succeeded.contains(worker));
     Ok(Turns {
@@ -62,13 +68,13 @@ pub(super) fn turns(engine: &mut dyn Engine, serial: &Serial) -> Result<Turns, H
     })
 }
 
-fn excerpt(table: Option<String>, end: &Rows, start: &Rows) -> Excerpt {
+fn excerpt(exercise: &Exercise, table: Option<String>, end: &Rows, start: &Rows) -> Excerpt {
     let mut rows: Vec<_> = end.rows.iter().zip(end.new_cells(start)).collect();
     rows.sort_by_key(|(_, is_new)| !is_new.contains(&true));
     rows.truncate(ROWS_MAX);
 
     let shown = rows.iter().map(|(row, is_new)| {
-        let places = shown_columns(is_new).into_iter();
+        let places = shown_columns(exercise, &end.columns, row, is_new).into_iter();
         places.map(|place| (end.columns[place].clone(), row[place].clone())).collect()
     });
     Excerpt {
@@ -79,10 +85,25 @@ fn excerpt(table: Option<String>, end: &Rows, start: &Rows) -> Excerpt {
     }
 }
 
-/// The first column usually names its row. Of the others, those that have changed matter most.
-fn shown_columns(is_new: &[bool]) -> Vec<usize> {
+/// The first column usually names its row. Of the others, those that have changed matter most, and of a new row's,
+/// those that the script names. Defaults, times and random values rarely show a mistake.
+fn shown_columns(
+    exercise: &Exercise,
+    columns: &[String],
+    row: &[Value],
+    is_new: &[bool],
+) -> Vec<usize> {
+    let is_named = |place: usize| {
+        let name = columns[place].to_lowercase();
+        exercise.script.statements.iter().any(|statement| statement.names(&name))
+    };
+    let blanks = [Value::Null, Value::Text(VARYING.to_owned())];
+
     let mut places: Vec<usize> = (0..is_new.len()).collect();
-    places.sort_by_key(|place| *place > 0 && !is_new[*place]);
+    places.sort_by_key(|&place| {
+        let is_blank = blanks.contains(&row[place]);
+        (place > 0 || is_blank, !is_new[place], !is_named(place), is_blank)
+    });
     places.truncate(CELLS_MAX);
     places.sort_unstable();
     places

@@ -219,8 +219,12 @@ impl<'s> Query<'s> {
     }
 
     /// A function such as `GET_LOCK` returns a row even if it doesn't get the lock.
+    pub(crate) fn is_lock_call(&self) -> bool {
+        self.takes_lock && !self.writes && !self.statement.has("FROM")
+    }
+
     fn denies_lock(&self, rows: &Rows) -> bool {
-        if !self.takes_lock || self.writes || self.statement.has("FROM") {
+        if !self.is_lock_call() {
             return false;
         }
         let refusals = [Value::Null, Value::Integer(0), Value::Text("false".to_owned())];

@@ -44,13 +44,28 @@ fn what_has_changed_comes_first_and_the_rest_is_cut() {
         UPDATE job SET runs = runs + 1 WHERE id = 4;"
     );
     let point = first_point(&explored(&text));
-    let changed = format!("(`id` = 4, `note` = '{}…, `b` = NULL, `runs` = 2, …)", &long[..39]);
+    let changed = format!("(`id` = 4, `note` = '{}…', `b` = NULL, `runs` = 2, …)", &long[..40]);
     assert!(point.contains(&format!("and `job` has 4 rows: {changed}, (`id` = 1,")), "{point}");
     assert!(!point.contains("idle") && !point.contains("`id` = 3"), "{point}");
 
     let point =
         first_point(&explored(&format!("{text}\n-- result\nSELECT id FROM job WHERE runs = 1;")));
     assert!(point.contains("and the result has no row."), "{point}");
+}
+
+#[test]
+fn neither_defaults_nor_other_tables_hide_what_was_written() {
+    let point = first_point(&explored(
+        "CREATE TABLE a (n int); CREATE TABLE b (n int); CREATE TABLE c (n int);
+        CREATE TABLE payment (note text, kind int DEFAULT 1, state int DEFAULT 2, try int DEFAULT 3,
+            unit int DEFAULT 4, request_id text, amount int);
+        -- no lock
+        -- worker A, B
+        INSERT INTO a VALUES (1); INSERT INTO b VALUES (1); INSERT INTO c VALUES (1);
+        INSERT INTO payment (request_id, amount) VALUES ('r1', 100);",
+    ));
+    let row = "(`kind` = 1, `state` = 2, `request_id` = 'r1', `amount` = 100, …)";
+    assert!(point.contains(&format!("`payment` has 2 rows: {row}, {row}")), "{point}");
 }
 
 #[test]

@@ -30,7 +30,9 @@ pub(super) fn verdict_and_reasons(
     let why = say!(lang, zh: "原因：{cause}", en: "Why: {cause}");
     let pauses = pauses_that_it_takes(example, lang);
     if let Some(fix) = &example.id_fix {
-        return (only_ids(fix, lang), vec![why]);
+        // A worker's own new id looks like a stale read, and isn't one.
+        let is_stale_read = matches!(example.cause, Cause::StaleRead(_));
+        return (only_ids(fix, lang), if is_stale_read { Vec::new() } else { vec![why] });
     }
 
     let is_fault = matches!(example.cause, Cause::Crash(_) | Cause::LostAnswer(_));

@@ -115,7 +115,11 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
     }));
     summary.add(Topic::Warning, report.server.iter().flat_map(|run| server::warnings(run, lang)));
     summary.add(Topic::Result, report.turns.as_ref().map(|own| turns(own, lang)));
-    summary.add(Topic::Guard, lines(&report.rejecting_lines.guards, lang).map(|lines| say!(lang,
+    let RejectingLines { guards, lock_calls, .. } = &report.rejecting_lines;
+    summary.add(Topic::Guard, lines(lock_calls, lang).map(|lines| say!(lang,
+        zh: "你的代码要检查{lines}语句返回的值，是0、false或NULL就是没拿到锁，要停止。",
+        en: "Your code has to check the value from {lines}, and stop at 0, false or NULL: it didn't get the lock.")));
+    summary.add(Topic::Guard, lines(&(guards - lock_calls), lang).map(|lines| say!(lang,
         zh: "你的代码要检查{lines}语句匹配到几条记录，是0就停止，否则后面的写入会照样执行。",
         en: "Your code has to check the row count of {lines}, and stop at 0. Otherwise, the writes after that still run.")));
     summary.add(Topic::YourCode, where_to_stop(report, lang));
@@ -249,9 +253,10 @@ fn untried(report: &Report, lang: Lang) -> String {
 
 /// What the user's own code has to check, apart from the guards.
 fn where_to_stop(report: &Report, lang: Lang) -> Vec<String> {
-    let RejectingLines { no_row, violation, guards, rollbacks } = &report.rejecting_lines;
+    let RejectingLines { no_row, violation, guards, rollbacks, lock_calls } =
+        &report.rejecting_lines;
     let mut all = Vec::new();
-    if let Some(lines) = lines(&(no_row - guards), lang) {
+    if let Some(lines) = lines(&(no_row - &(guards | lock_calls)), lang) {
         all.push(say!(lang,
             zh: "你的代码要检查{lines}语句匹配到几条记录，是0就停止。",
             en: "Your code has to check the row count of {lines}, and stop at 0."));

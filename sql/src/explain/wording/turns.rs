@@ -6,12 +6,13 @@ use crate::{
 };
 use fencelab::{say, wording::Lang};
 
-/// A longer value is cut off, after so many characters.
-const VALUE_MAX: usize = 40;
+/// A text is cut off at the end of its first line, or after so many characters.
+const TEXT_MAX: usize = 40;
 
 pub(super) fn turns(turns: &Turns, lang: Lang) -> String {
     let who = who_succeeds(turns, lang);
-    let parts: Vec<_> = turns.result.iter().map(|part| excerpt(part, lang)).collect();
+    let parts = turns.result.iter().enumerate();
+    let parts: Vec<_> = parts.map(|(place, part)| excerpt(part, place == 0, lang)).collect();
     let result = parts.join(&say!(lang, zh: "；", en: "; "));
     let mut sentences = if parts.is_empty() {
         say!(lang, zh: "轮流执行时，{who}。", en: "In turns, {who}.")
@@ -49,10 +50,15 @@ fn names(names: &[String], lang: Lang) -> Option<String> {
     Some(say!(lang, zh: "{others}和{last}", en: "{others} and {last}"))
 }
 
-fn excerpt(Excerpt { table, count, rows, lacks_cells }: &Excerpt, lang: Lang) -> String {
+fn excerpt(
+    Excerpt { table, count, rows, lacks_cells }: &Excerpt,
+    is_first: bool,
+    lang: Lang,
+) -> String {
     let subject = match table {
         Some(name) => format!("`{name}`"),
-        None => say!(lang, zh: "结果", en: "the result"),
+        None if is_first => say!(lang, zh: "结果", en: "the result"),
+        None => say!(lang, zh: "另一个查询的结果", en: "another query"),
     };
     if rows.is_empty() {
         return say!(lang, zh: "{subject}里没有记录", en: "{subject} has no row");
@@ -74,10 +80,11 @@ fn excerpt(Excerpt { table, count, rows, lacks_cells }: &Excerpt, lang: Lang) ->
 }
 
 fn cell(column: &str, value: &Value) -> String {
-    let literal = value.to_string();
-    let mut shown: String = literal.chars().take(VALUE_MAX).collect();
-    if shown.len() < literal.len() {
+    let Value::Text(text) = value else { return format!("`{column}` = {value}") };
+    let line = text.lines().next().unwrap_or_default();
+    let mut shown: String = line.chars().take(TEXT_MAX).collect();
+    if shown.len() < text.len() {
         shown.push('…');
     }
-    format!("`{column}` = {shown}")
+    format!("`{column}` = {}", Value::Text(shown))
 }

@@ -107,6 +107,10 @@ fn lets_a_named_lock_time_out(database: &Database) {
     let says = database.says(&with(&checked));
     assert!(says.starts_with("Held") && says.contains("with up to 2 pauses"), "{says}");
 
+    let says = database.says(&with(&format!("{GET_LOCK} -- takes the lock")));
+    assert!(says.contains("check the value from line 7, and stop at 0, false or NULL"), "{says}");
+    assert!(!says.contains("row count of lines 7"), "{says}");
+
     let short = wording::answer(&with_short_pauses(database, &with(GET_LOCK)), Lang::En);
     let capped = database.says(&format!("-- longest pause 500ms\n{}", with(GET_LOCK)));
     for says in [short, capped] {
