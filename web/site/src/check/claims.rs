@@ -178,6 +178,10 @@ impl Trial<'_> {
             Some(program) => program.answer(),
             None => self.answer_of_timeline(explored.as_ref(), stake),
         };
+        // The faults weren't explored here, and may reach more.
+        if let Some(explored) = explored.as_ref().filter(|_| faults.is_empty()) {
+            self.warn_of_idle_proof(explored, report);
+        }
         let other_harm = explored.and_then(|found| Some(found.broken.first()?.problem.as_text()));
         if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
             let message = words!(
@@ -187,6 +191,24 @@ impl Trial<'_> {
             report.warning((self.place)("property"), message);
         }
         Ok(answer)
+    }
+
+    /// A proof that never writes is safe for a trivial reason.
+    fn warn_of_idle_proof(&self, explored: &explore::Report, report: &mut Report) {
+        for line in &explored.unreached {
+            let message = words!(
+                zh: "没有哪种顺序执行到这一行，所以它没有得到证明",
+                en: "no order reaches this line, so the proof says nothing about it",
+            );
+            report.once(self.in_proof(line + 1, Problem::warning(message)));
+        }
+        if explored.accepts_no_write {
+            let message = words!(
+                zh: "没有任何写入被接受过，所以什么也没证明",
+                en: "no write is ever accepted, so this proves nothing",
+            );
+            report.once(self.in_proof(1, Problem::warning(message)));
+        }
     }
 
     fn answer_of_timeline(&self, report: Option<&explore::Report>, stake: Stake) -> Answer {

@@ -45,6 +45,8 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
         ("sum.tl", UNLOCK.replace("  write", "  read\n  write")),
+        ("idle.tl", "store S = 0\nworker A, B:\n  write -1 min 0\nalways S >= 0\n".to_owned()),
+        ("dead.tl", "store S = 0\nworker A, B:\n  read\n  if value > 5:\n    write +9\n  write +1\nalways S >= 0\n".to_owned()),
         ("unlock.tl", UNLOCK.to_owned()),
         ("delete.tl", UNLOCK.replace("release", "release unchecked")),
     ] {
@@ -163,6 +165,8 @@ fn a_proofs_own_warnings_are_passed_on_with_their_line() {
     let sum = "proof = 'sum.tl'\nproperty = 'acknowledged-write-lost'";
     for (proof, warning) in [
         (sum, "sum.tl:6: warning: `write +1` doesn't use the value that was read"),
+        ("proof = 'idle.tl'", "idle.tl:1: warning: no write is ever accepted"),
+        ("proof = 'dead.tl'", "dead.tl:5: warning: no order reaches this line"),
         ("proof = 'counted.sql'", "counted.sql:6: warning: `n` from line 6 is never used"),
     ] {
         let found = problems("warned", &[(PROOF, proof), ("\"no\"", "\"yes\"")]);
