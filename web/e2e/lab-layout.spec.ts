@@ -53,7 +53,7 @@ test.describe("on a phone", () => {
       await page.reload();
       await lab.showPanel("text");
       await paste(lab.text, story);
-      await expect(lab.root.locator(".fl-svg").getByText("denied").first()).toBeInViewport();
+      await expect(lab.root.locator(".fl-svg").getByText("lock denied").first()).toBeInViewport();
     }
   });
 

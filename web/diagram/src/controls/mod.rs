@@ -1,6 +1,7 @@
 //! What a reader can drag or switch. [`pick_slider`] picks the slider for each kind of host, and [`Figure`] is the state of
 //! a figure's controls.
 
+mod acquire_first;
 mod backup;
 mod band;
 mod element;

@@ -51,16 +51,6 @@ impl Slider {
     /// The same selection, with the track of a figure's slider.
     #[must_use]
     pub fn of(story: &Story, stop: Option<StopId>) -> Self {
-        let slider = Self::unlimited(story, stop);
-        let handle = slider.handle().and_then(|id| story.handle(id));
-        let limits = handle.and_then(|handle| story.range_with_acquire_first(handle));
-        let limited = slider.clone().within(limits);
-        // If the outcome changes only beyond the limits, that's the story of a published figure.
-        if limited.flips.is_empty() && !slider.flips.is_empty() { slider } else { limited }
-    }
-
-    /// The same, with every position of the handle.
-    fn unlimited(story: &Story, stop: Option<StopId>) -> Self {
         let Story { parsed, run, .. } = story;
         let mut slider = Self::without_track(story, stop);
         let Some(handle) = slider.handle().and_then(|id| story.handle(id)) else { return slider };
@@ -156,14 +146,14 @@ impl Slider {
         self.limits.map_or(handle.anchor.plus(handle.min), |(first, _)| first)
     }
 
-    /// The same slider with these limits, if there are any, and without the flip points beyond them.
+    /// The same slider with these limits, and without the flip points beyond them.
     #[must_use]
     pub fn within(mut self, limits: Option<(Ms, Ms)>) -> Self {
         if let Some((first, last)) = limits {
             Rc::make_mut(&mut self.flips).retain(|flip| first < flip.at && flip.at <= last);
             self.known = self.known.min(last.plus(Ms(1)));
         }
-        Self { limits: limits.or(self.limits), ..self }
+        Self { limits, ..self }
     }
 
     /// The drag handle of the selected stop, if it has one.

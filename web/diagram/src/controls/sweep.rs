@@ -27,14 +27,16 @@ pub fn slider_matters(text: &str, setup: Setup) -> bool {
 }
 
 /// Whether the author's choices give the figure a control that release 334499e7 left out, or a slider that went past
-/// a backup or a restore in earlier releases.
+/// a backup, a restore or an `acquire` in earlier releases.
 #[must_use]
 pub fn has_changed_control(text: &str, chosen: &Setup) -> bool {
     let figure = Figure::new(text, Rc::new(chosen.clone()));
     let solution_has_drag = chosen.fix.as_ref().is_some_and(|fix| fix.has_own_slider);
     let has_fallback_buttons = figure.switch != preferred(&figure.story, &figure.slider, chosen);
-    let has_shorter_track =
-        figure.handle().is_some_and(|handle| figure.story.backup_limits(handle).is_some());
+    let has_shorter_track = figure.handle().is_some_and(|handle| {
+        figure.story.backup_limits(handle).is_some()
+            || figure.story.range_with_acquire_first(handle).is_some()
+    });
     figure.slider.is_fallback || solution_has_drag || has_fallback_buttons || has_shorter_track
 }
 

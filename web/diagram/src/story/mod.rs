@@ -1,6 +1,5 @@
 //! What a run means for a reader: how it ends, which lanes it has, and in which order it's told.
 
-mod acquire_first;
 mod articles;
 mod denial;
 mod equal_tokens;
@@ -12,7 +11,7 @@ mod reveal;
 mod revealed;
 mod rules;
 mod stops;
-mod unmoved_write;
+pub(crate) mod unmoved_write;
 mod uuids;
 
 pub use articles::{names_with_articles, without_article};

@@ -90,7 +90,7 @@ impl Story {
     }
 }
 
-pub(super) fn is_write(line: &Line) -> bool {
+pub fn is_write(line: &Line) -> bool {
     matches!(
         line.statement,
         Statement::Do(_, Action::Write(_) | Action::CheckThenWrite(_) | Action::RenewThenWrite(_))

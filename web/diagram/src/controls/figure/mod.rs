@@ -94,7 +94,7 @@ impl Figure {
             story.draws_formulas |= needs_formulas(&solved, switch.as_ref());
         }
 
-        let slider = slider.keeping_backup_order(&story);
+        let slider = slider.keeping_backup_order(&story).keeping_acquire_first(&story);
         let story = Rc::new(story);
         let original = story.clone();
         Self {
@@ -394,8 +394,8 @@ impl Figure {
             Some(_) => self.setup.handle,
             None => self.slider.handle(),
         };
-        let slider =
-            setup::chosen(&self.story, handle).within(limits).keeping_backup_order(&self.story);
+        let slider = setup::chosen(&self.story, handle).within(limits);
+        let slider = slider.keeping_backup_order(&self.story).keeping_acquire_first(&self.story);
         self.slider = Slider { is_fallback: self.slider.is_fallback, ..slider };
     }
 

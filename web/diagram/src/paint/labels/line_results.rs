@@ -87,9 +87,9 @@ fn result(story: &Story, event: &Event, lang: Lang) -> Option<(String, Impact)> 
             say!(lang, zh: "接受", en: "accepted")
         }
         EventKind::WriteLost { .. } => words::lost(lang).remove(0),
-        EventKind::ReplyLost { .. } | EventKind::AnswerLost { .. } => {
-            say!(lang, zh: "响应丢了", en: "reply lost")
-        }
+        EventKind::ReplyLost { .. } => say!(lang, zh: "响应丢了", en: "reply lost"),
+        // The request or its reply may have been lost.
+        EventKind::AnswerLost { .. } => say!(lang, zh: "没有响应", en: "no answer"),
         EventKind::ReadServed { value: Some(value), .. } => {
             format!("“{}”", timeline.cast.value(value))
         }

@@ -7,7 +7,10 @@ use super::{
     menu,
 };
 use crate::ui::hooks::wants_less_motion;
-use fencelab::{sim::EventKind, time::Ms};
+use fencelab::{
+    sim::{Event, EventKind},
+    time::Ms,
+};
 use fencelab_diagram::{layout::Layout, story::Story};
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
@@ -37,12 +40,12 @@ pub fn use_scroll_position(figure: &NodeRef, story: &Story, layout: &Layout) {
     });
 }
 
-/// When the last event happens that the headline blames or, without one, when a client is first denied the lock.
+/// When the last event happens that the headline blames. If that's a denial, or there's none: the first denial.
 fn time_of_trouble(story: &Story) -> Option<Ms> {
+    let is_denial = |event: &&Event| matches!(event.kind, EventKind::Denied { .. });
     let blamed = story.headline.events.last().and_then(|id| story.run.event(*id));
-    let mut events = story.run.events.iter();
-    let denial = || events.find(|event| matches!(event.kind, EventKind::Denied { .. }));
-    blamed.or_else(denial).map(|event| event.at)
+    let harm = blamed.filter(|event| !is_denial(event));
+    harm.or_else(|| story.run.events.iter().find(is_denial)).map(|event| event.at)
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "clamped to what an i32 holds")]

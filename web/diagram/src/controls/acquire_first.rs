@@ -1,15 +1,29 @@
 //! Keeps a figure's slider from putting a client's write before its request for the lock.
 
-use super::{Story, unmoved_write::is_write};
+use super::Slider;
+use crate::story::{Story, unmoved_write::is_write};
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     time::Ms,
     timeline::ast::{Action, Ask, AskKind, Statement, When},
 };
 
+impl Slider {
+    /// The same slider, with a track that ends where a write and its `acquire` meet.
+    #[must_use]
+    pub(super) fn keeping_acquire_first(self, story: &Story) -> Self {
+        let Some(handle) = self.handle().and_then(|id| story.handle(id)) else { return self };
+        let Some((earliest, latest)) = story.range_with_acquire_first(handle) else { return self };
+        let (first, last) = self.limits.unwrap_or((earliest, latest));
+        let limited = self.clone().within(Some((first.max(earliest), last.min(latest))));
+        // If the outcome changes only beyond the limits, that's the story of a published figure.
+        if limited.flips.is_empty() && !self.flips.is_empty() { self } else { limited }
+    }
+}
+
 impl Story {
     /// The first and last position of a handle, if it's the time of a client's first `acquire`, or of a write after that.
-    pub(crate) fn range_with_acquire_first(&self, handle: &Handle) -> Option<(Ms, Ms)> {
+    pub(super) fn range_with_acquire_first(&self, handle: &Handle) -> Option<(Ms, Ms)> {
         let lines = &self.timeline().lines;
         let moved = lines.iter().find(|line| line.number == handle.line)?;
         let client = moved.statement.subject().filter(|_| handle.kind == HandleKind::Start)?;
