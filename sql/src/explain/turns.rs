@@ -9,13 +9,15 @@ use crate::{
         serial::Serial,
         varying::VARYING,
     },
-    script::{file::Exercise, value::Value},
+    script::value::Value,
 };
 
-/// An answer is read at a glance, so it shows no more unchanged tables, rows of a table, and cells of a row.
+/// An answer is read at a glance, so it shows no more unchanged tables, and rows of a table.
 const UNCHANGED_TABLES_MAX: usize = 3;
 const ROWS_MAX: usize = 3;
-const CELLS_MAX: usize = 4;
+
+/// A row shows what was written to it, and is filled up to so many cells.
+const CELLS_MIN: usize = 4;
 
 /// What comes of the workers' turns, in the order of the text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,10 +39,12 @@ pub struct Excerpt {
     pub table: Option<String>,
     /// Of all its rows.
     pub count: usize,
-    /// New and changed rows come first.
+    /// Of those that are new or changed.
+    pub written_count: usize,
+    /// New and changed rows come first. If the table has too many rows, only those are shown.
     pub rows: Vec<NamedCells>,
-    /// Those rows lack some cells.
-    pub lacks_cells: bool,
+    /// How many cells a whole row has.
+    pub width: usize,
 }
 
 pub(super) fn turns(engine: &mut dyn Engine, serial: &Serial) -> Result<Turns, Halt> {
@@ -56,8 +60,7 @@ pub(super) fn turns(engine: &mut dyn Engine, serial: &Serial) -> Result<Turns, H
 
     let tables = engine.table_names(end);
     let exercise = engine.exercise();
-    let excerpt =
-        |place: usize| excerpt(exercise, tables[place].clone(), &end[place], &start[place]);
+    let excerpt = |place: usize| excerpt(tables[place].clone(), &end[place], &start[place]);
     let name = |worker: &usize| exercise.workers[*worker].name.clone();
     let rejected = serial.order.iter().filter(|worker| !serial.succeeded.contains(worker));
     Ok(Turns {
@@ -68,43 +71,37 @@ pub(super) fn turns(engine: &mut dyn Engine, serial: &Serial) -> Result<Turns, H
     })
 }
 
-fn excerpt(exercise: &Exercise, table: Option<String>, end: &Rows, start: &Rows) -> Excerpt {
+fn excerpt(table: Option<String>, end: &Rows, start: &Rows) -> Excerpt {
     let mut rows: Vec<_> = end.rows.iter().zip(end.new_cells(start)).collect();
     rows.sort_by_key(|(_, is_new)| !is_new.contains(&true));
+    let written_count = rows.iter().filter(|(_, is_new)| is_new.contains(&true)).count();
+    if rows.len() > ROWS_MAX && written_count > 0 {
+        rows.truncate(written_count);
+    }
     rows.truncate(ROWS_MAX);
 
     let shown = rows.iter().map(|(row, is_new)| {
-        let places = shown_columns(exercise, &end.columns, row, is_new).into_iter();
+        let places = shown_columns(row, is_new).into_iter();
         places.map(|place| (end.columns[place].clone(), row[place].clone())).collect()
     });
     Excerpt {
         table,
         count: end.rows.len(),
+        written_count,
         rows: shown.collect(),
-        lacks_cells: end.columns.len() > CELLS_MAX,
+        width: end.columns.len(),
     }
 }
 
-/// The first column usually names its row. Of the others, those that have changed matter most, and of a new row's,
-/// those that the script names. Defaults, times and random values rarely show a mistake.
-fn shown_columns(
-    exercise: &Exercise,
-    columns: &[String],
-    row: &[Value],
-    is_new: &[bool],
-) -> Vec<usize> {
-    let is_named = |place: usize| {
-        let name = columns[place].to_lowercase();
-        exercise.script.statements.iter().any(|statement| statement.names(&name))
-    };
+/// The first column usually names its row. `NULL`s, times and random values rarely show a mistake.
+fn shown_columns(row: &[Value], is_new: &[bool]) -> Vec<usize> {
     let blanks = [Value::Null, Value::Text(VARYING.to_owned())];
+    let matters = |place: &usize| (*place == 0 || is_new[*place]) && !blanks.contains(&row[*place]);
+    let (mut places, mut others): (Vec<usize>, Vec<usize>) = (0..row.len()).partition(matters);
 
-    let mut places: Vec<usize> = (0..is_new.len()).collect();
-    places.sort_by_key(|&place| {
-        let is_blank = blanks.contains(&row[place]);
-        (place > 0 || is_blank, !is_new[place], !is_named(place), is_blank)
-    });
-    places.truncate(CELLS_MAX);
+    others.sort_by_key(|place| !is_new[*place]);
+    others.truncate(CELLS_MIN.saturating_sub(places.len()));
+    places.extend(others);
     places.sort_unstable();
     places
 }

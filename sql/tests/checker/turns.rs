@@ -45,8 +45,11 @@ fn what_has_changed_comes_first_and_the_rest_is_cut() {
     );
     let point = first_point(&explored(&text));
     let changed = format!("(`id` = 4, `note` = '{}…', `b` = NULL, `runs` = 2, …)", &long[..40]);
-    assert!(point.contains(&format!("and `job` has 4 rows: {changed}, (`id` = 1,")), "{point}");
-    assert!(!point.contains("idle") && !point.contains("`id` = 3"), "{point}");
+    assert!(
+        point.contains(&format!("and `job` has 4 rows, 1 of them new or changed: {changed}.")),
+        "{point}"
+    );
+    assert!(!point.contains("idle") && !point.contains("`id` = 1"), "{point}");
 
     let point =
         first_point(&explored(&format!("{text}\n-- result\nSELECT id FROM job WHERE runs = 1;")));
@@ -64,7 +67,8 @@ fn neither_defaults_nor_other_tables_hide_what_was_written() {
         INSERT INTO a VALUES (1); INSERT INTO b VALUES (1); INSERT INTO c VALUES (1);
         INSERT INTO payment (request_id, amount) VALUES ('r1', 100);",
     ));
-    let row = "(`kind` = 1, `state` = 2, `request_id` = 'r1', `amount` = 100, …)";
+    let row =
+        "(`kind` = 1, `state` = 2, `try` = 3, `unit` = 4, `request_id` = 'r1', `amount` = 100, …)";
     assert!(point.contains(&format!("`payment` has 2 rows: {row}, {row}")), "{point}");
 }
 

@@ -50,11 +50,8 @@ fn names(names: &[String], lang: Lang) -> Option<String> {
     Some(say!(lang, zh: "{others}和{last}", en: "{others} and {last}"))
 }
 
-fn excerpt(
-    Excerpt { table, count, rows, lacks_cells }: &Excerpt,
-    is_first: bool,
-    lang: Lang,
-) -> String {
+fn excerpt(part: &Excerpt, is_first: bool, lang: Lang) -> String {
+    let Excerpt { table, count, written_count, rows, width } = part;
     let subject = match table {
         Some(name) => format!("`{name}`"),
         None if is_first => say!(lang, zh: "结果", en: "the result"),
@@ -64,19 +61,26 @@ fn excerpt(
         return say!(lang, zh: "{subject}里没有记录", en: "{subject} has no row");
     }
 
-    let more_cells = if *lacks_cells { ", …" } else { "" };
     let mut shown = Vec::new();
     for row in rows {
         let cells: Vec<_> = row.iter().map(|(column, value)| cell(column, value)).collect();
+        let more_cells = if row.len() < *width { ", …" } else { "" };
         shown.push(format!("({}{more_cells})", cells.join(", ")));
     }
-    if *count > rows.len() {
+
+    let shows_only_written = *count > rows.len() && (1..*count).contains(written_count);
+    let listed_count = if shows_only_written { written_count } else { count };
+    if *listed_count > rows.len() {
         shown.push("…".to_owned());
     }
 
     let shown = shown.join(", ");
     let plural = if *count == 1 { "" } else { "s" };
-    say!(lang, zh: "{subject}里有{count}条记录：{shown}", en: "{subject} has {count} row{plural}: {shown}")
+    let mut amount = say!(lang, zh: "{count}条记录", en: "{count} row{plural}");
+    if shows_only_written {
+        amount += &say!(lang, zh: "，其中{written_count}条是新增或改过的", en: ", {written_count} of them new or changed");
+    }
+    say!(lang, zh: "{subject}里有{amount}：{shown}", en: "{subject} has {amount}: {shown}")
 }
 
 fn cell(column: &str, value: &Value) -> String {
