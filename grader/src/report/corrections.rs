@@ -25,7 +25,7 @@ pub struct Corrections {
     pub unsure: Vec<String>,
     /// Those of `kept` for which we now count other work of the same download, or give another grade.
     pub regraded: Vec<String>,
-    /// Those of `kept` that only their work's place ties to a row with another id or name: the old and the new `who`.
+    /// Those of `kept` whose row now has another id or name, each as its old and its new `who`.
     pub renamed: Vec<(String, String)>,
     /// Their work has changed, or is gone.
     pub lost: Vec<String>,

@@ -71,11 +71,12 @@ pub fn pair_renamed(
     }
 
     // Classmates often hand in the same answer, and one may get the row of another who has left.
+    // With another id and another name, it's another student.
     pairs.retain(|old, new| changed_names(&old_rows[*old], &new_rows[*new]) < 2);
     pairs
 }
 
-/// How many of the id and the name both rows have, but differently.
+/// Counts a changed id and a changed name, so it's 0, 1 or 2. An empty cell is no change.
 pub fn changed_names(old: &GradeRow, new: &GradeRow) -> usize {
     let pairs = [(&old.id, &new.id), (&old.name, &new.name)].into_iter();
     pairs.filter(|(old, new)| !old.is_empty() && !new.is_empty() && old != new).count()

@@ -3,7 +3,7 @@
 use crate::{
     rule::{
         engine::Engine,
-        rows::{Rows, is_same},
+        rows::{ColumnName, Rows, is_same},
         varying::VARYING,
     },
     script::{file::Exercise, value::Value},
@@ -21,8 +21,10 @@ pub enum IdFix {
 /// For a wrong result. `None` if more than its ids is wrong.
 pub(super) fn id_fix(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> Option<IdFix> {
     let tables = engine.table_names(result);
+    let generated = engine.generated_columns();
     let parts = result.iter().zip(&tables);
-    let ids: Vec<_> = parts.map(|(part, table)| id_of(engine, part, table.as_deref())).collect();
+    let ids: Vec<_> =
+        parts.map(|(part, table)| id_of(&generated, part, table.as_deref())).collect();
     let rest = without_columns(result, &ids);
     if !is_same(&rest, &without_columns(right, &ids)) {
         return None;
@@ -42,10 +44,11 @@ pub(super) fn id_fix(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> Op
 }
 
 /// The place of the generated id in a part of the result. Alone, an id is all that the result cares about.
-fn id_of(engine: &dyn Engine, part: &Rows, table: Option<&str>) -> Option<usize> {
-    let mut ids = engine.generated_columns();
-    ids.retain(|id| table.is_none_or(|table| id.table.eq_ignore_ascii_case(table)));
-    let place = ids.iter().find_map(|id| part.place_of(&id.column.to_lowercase()));
+fn id_of(generated: &[ColumnName], part: &Rows, table: Option<&str>) -> Option<usize> {
+    let is_in_table =
+        |id: &&ColumnName| table.is_none_or(|table| id.table.eq_ignore_ascii_case(table));
+    let mut ids = generated.iter().filter(is_in_table);
+    let place = ids.find_map(|id| part.place_of(&id.column.to_lowercase()));
     place.filter(|_| part.columns.len() > 1)
 }
 

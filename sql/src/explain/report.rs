@@ -288,7 +288,7 @@ pub struct RejectingLines {
     pub guards: BTreeSet<u32>,
     /// Those of [`Self::no_row`] that follow a write of their own transaction.
     pub rollbacks: BTreeSet<u32>,
-    /// Those of [`Self::no_row`] that deny the lock by a value, in a row that's always there.
+    /// Those of [`Self::no_row`] such as `SELECT GET_LOCK(…)`, which return a row even if the lock is denied.
     pub lock_calls: BTreeSet<u32>,
 }
 
@@ -302,8 +302,8 @@ impl RejectingLines {
             if guards_write && seen.no_row.contains(&query.line()) {
                 self.guards.insert(query.line());
             }
-            let has_row = query.is_lock_call() && !query.statement.has("WHERE");
-            if has_row && seen.no_row.contains(&query.line()) {
+            let always_has_row = query.is_lock_call() && !query.statement.has("WHERE");
+            if always_has_row && seen.no_row.contains(&query.line()) {
                 self.lock_calls.insert(query.line());
             }
             let mut earlier = plan.queries[..place].iter();

@@ -12,11 +12,13 @@ use crate::{
     script::value::Value,
 };
 
-/// An answer is read at a glance, so it shows no more unchanged tables, and rows of a table.
+/// If the workers change nothing, the answer shows this many tables.
 const UNCHANGED_TABLES_MAX: usize = 3;
+
+/// The answer is read at a glance, so it shows only this many rows of a table.
 const ROWS_MAX: usize = 3;
 
-/// A row shows what was written to it, and is filled up to so many cells.
+/// A row shows all its written cells, and then others until it has this many.
 const CELLS_MIN: usize = 4;
 
 /// What comes of the workers' turns, in the order of the text.
@@ -37,9 +39,9 @@ pub struct Turns {
 pub struct Excerpt {
     /// `None` for a query.
     pub table: Option<String>,
-    /// Of all its rows.
+    /// How many rows it has in all.
     pub count: usize,
-    /// Of those that are new or changed.
+    /// How many of its rows are new or changed.
     pub written_count: usize,
     /// New and changed rows come first. If the table has too many rows, only those are shown.
     pub rows: Vec<NamedCells>,

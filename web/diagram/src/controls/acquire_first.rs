@@ -1,7 +1,7 @@
 //! Keeps a figure's slider from putting a client's write before its request for the lock.
 
 use super::Slider;
-use crate::story::{Story, unmoved_write::is_write};
+use crate::story::{Story, is_write};
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     time::Ms,
@@ -16,7 +16,7 @@ impl Slider {
         let Some((earliest, latest)) = story.range_with_acquire_first(handle) else { return self };
         let (first, last) = self.limits.unwrap_or((earliest, latest));
         let limited = self.clone().within(Some((first.max(earliest), last.min(latest))));
-        // If the outcome changes only beyond the limits, that's the story of a published figure.
+        // If the outcome changes only beyond the limits, a published figure needs its whole track.
         if limited.flips.is_empty() && !self.flips.is_empty() { self } else { limited }
     }
 }

@@ -11,7 +11,7 @@ mod reveal;
 mod revealed;
 mod rules;
 mod stops;
-pub(crate) mod unmoved_write;
+mod unmoved_write;
 mod uuids;
 
 pub use articles::{names_with_articles, without_article};
@@ -25,6 +25,7 @@ pub use rules::{has_uuids, policy};
 pub(crate) use stops::first_choice;
 pub use stops::{Stop, StopId, Way, walk};
 pub use unmoved_write::UnmovedWrite;
+pub(crate) use unmoved_write::is_write;
 pub use uuids::token_text;
 
 use fencelab::{
