@@ -23,13 +23,8 @@ async function choose(frame: FrameLocator, id: string, choice: string): Promise<
 for (const [option, scores] of [
   ['attempts="first"', "000"],
   ['attempts="First"', "011"],
-  ["", "011"],
 ]) {
-  test(`an embed with ${option || "no option"} scores a retry, and one after a reload`, async ({
-    page,
-    course,
-    baseURL,
-  }) => {
+  test(`an embed with ${option} scores a retry, and one after a reload`, async ({ page, course, baseURL }) => {
     const warnings: string[] = [];
     page.on("console", (message) => warnings.push(message.text()));
     let heard = "";

@@ -4,7 +4,6 @@ import { check, FENCED } from "./challenge";
 import { allowAllOrigins, test } from "./course";
 import { turnTo } from "./lesson";
 import { readLevel, solve } from "./level";
-import { answer, download, questionIn } from "./scorm-package";
 
 const LISTENER = `<script>
   scores = [];
@@ -116,11 +115,6 @@ const TASKS: Record<string, (within: Page | FrameLocator, page: Page) => Promise
     await choose(within, "renewed-and-checked", "database");
     await choose(within, "deleted-by-mistake", "seen");
     await choose(within, "etcd-and-tokens", "not-seen");
-  },
-  "embed/02-timeline/asked-first/?attempts=first": (within) => choose(within, "asked-first", "overwritten"),
-  "embed/05-scope/after-the-backup/": async (within, page) => {
-    const item = questionIn(await download(page, "/en/scorm/05-scope.zip"), "after-the-backup");
-    await answer(await awake(within, item.id), item);
   },
   "embed/levels/invoices/": async (within, page) =>
     solve(await awake(within, "level-invoices"), await readLevel(page, "en", "invoices")),

@@ -227,22 +227,6 @@ test("a site that keeps scores gets one report for each check, and the answers c
   expect(await reports(), "nothing was checked").toEqual([]);
 });
 
-test("what readers have stored stays theirs in the frame of a site that keeps states", async ({ page, course, baseURL }) => {
-  const src = `${baseURL}/en/02-timeline/`;
-  const stored = (): Promise<[string, string][]> => page.evaluate(() => Object.entries({ ...localStorage }) as [string, string][]);
-  await page.goto(src);
-  await page.evaluate(() => localStorage.setItem("fencelab:1:02-timeline:quiz:renewed-and-checked", "mine"));
-  const before = await stored();
-  const frame = await course.open(keeper(null, src));
-  await frame.locator("fencelab-quiz").last().scrollIntoViewIfNeeded();
-  const question = frame.locator("[data-item=renewed-and-checked]");
-  await question.locator("input[value=database]").check();
-  await question.getByRole("button", { name: "Check" }).click();
-  await expect(question.locator("[data-right]")).toBeVisible();
-  await page.goto(src);
-  expect(await stored()).toEqual(before);
-});
-
 test("a state that comes after the first answer adds to the score", async ({ page, course, baseURL }) => {
   const site = keeper(null, `${baseURL}/en/02-timeline/`);
   const last = (): Promise<Record<string, unknown> | undefined> => page.evaluate(() => posted.filter((it) => "score" in it).at(-1));

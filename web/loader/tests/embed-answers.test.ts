@@ -1,0 +1,271 @@
+// What an embed keeps in the browser, what it shares with the site, and how that's scored.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Attempt } from "../frame/attempt";
+import { EmbedAnswers } from "../frame/embed-answers";
+import { blockStorage, FakeBrowser, type PageOptions, setLocalStorage } from "./fake-browser";
+
+const ANSWER = "fencelab:1:locks:quiz:a";
+const TEXT = "fencelab:1:locks:a";
+const LEVEL = "fencelab:1:level:seat";
+const CURRENT = ["a", "level-seat"];
+
+interface EmbedOptions extends PageOptions {
+  page?: string;
+  lesson?: string;
+  current?: string[];
+  spare?: string[];
+}
+
+interface Embed {
+  answers: EmbedAnswers;
+  attempt: Attempt;
+}
+
+// Loads an embed. From then on, `localStorage` is what its islands see.
+function open(browser: FakeBrowser, options: EmbedOptions = {}): Embed {
+  const { lesson = "locks", page = `${lesson}/`, current = CURRENT, spare = [] } = options;
+  const questions = { current, spare, once: options.firstCounts ? current : [] };
+  browser.loadPage(options);
+  const answers = EmbedAnswers.install(page, lesson, questions);
+  assert.ok(answers);
+  return { answers, attempt: new Attempt(lesson, questions, answers) };
+}
+
+// The key of an embed's own entry. Readers' browsers have such keys, so their form can't change.
+function embedKey(name: string, { lesson = "locks", firstCounts = false }: EmbedOptions = {}): string {
+  return `fencelab:embed:["https://school.example","${lesson}/","${lesson}",${firstCounts}]:${name}`;
+}
+
+// Apart from the site
+
+test("a question that was answered on the site is asked again, without its exercise's text", () => {
+  const { answers } = open(new FakeBrowser({ [ANSWER]: "site", [TEXT]: "solution" }));
+  assert.deepEqual({ ...localStorage }, {});
+  assert.equal(localStorage.getItem(ANSWER), null);
+  assert.equal(answers.hidesAnswers, true);
+});
+
+test("a level that was solved on the site is played again, without its stars", () => {
+  const { answers } = open(new FakeBrowser({ [LEVEL]: "solved\t1", [`${LEVEL}:stars`]: "first\t" }));
+  assert.deepEqual({ ...localStorage }, {});
+  assert.equal(answers.hidesAnswers, true);
+});
+
+test("unfinished work from the site goes on in the embed, and is saved for both", () => {
+  const unfinished = { [TEXT]: "half a timeline", [LEVEL]: "started\thalf a script" };
+  const browser = new FakeBrowser(unfinished);
+  const { answers } = open(browser);
+  assert.deepEqual({ ...localStorage }, unfinished);
+  assert.equal(answers.hidesAnswers, false);
+
+  localStorage.setItem(LEVEL, "solved\ta script");
+  assert.equal(browser.storage.getItem(LEVEL), "solved\ta script");
+  assert.equal(localStorage.getItem(LEVEL), "solved\ta script");
+});
+
+test("an embed has its answer after a reload, and the site keeps its own", () => {
+  const browser = new FakeBrowser({ [ANSWER]: "site" });
+  open(browser);
+  localStorage.setItem(ANSWER, "embed");
+
+  const { answers } = open(browser);
+  assert.equal(localStorage.getItem(ANSWER), "embed");
+  assert.equal(answers.hidesAnswers, false);
+  assert.equal(browser.storage.getItem(ANSWER), "site");
+});
+
+test("“Try again” doesn't delete the site's answer, even if the embed's is the same", () => {
+  const browser = new FakeBrowser({ [ANSWER]: "same" });
+  open(browser);
+  localStorage.setItem(ANSWER, "same");
+
+  open(browser);
+  localStorage.removeItem(ANSWER);
+  assert.equal(localStorage.getItem(ANSWER), null);
+  assert.equal(browser.storage.getItem(ANSWER), "same");
+});
+
+test("an answer in the embed counts for the site, until the reader answers differently there", () => {
+  const browser = new FakeBrowser();
+  open(browser);
+  localStorage.setItem(ANSWER, "first");
+  assert.equal(browser.storage.getItem(ANSWER), "first");
+
+  localStorage.removeItem(ANSWER);
+  assert.equal(browser.storage.getItem(ANSWER), null);
+
+  localStorage.setItem(ANSWER, "second");
+  browser.storage.setItem(ANSWER, "site");
+  localStorage.setItem(ANSWER, "third");
+  assert.equal(browser.storage.getItem(ANSWER), "site");
+});
+
+test("the embed lists its own answer even if the site has none any more", () => {
+  const browser = new FakeBrowser();
+  open(browser);
+  localStorage.setItem(ANSWER, "embed");
+  browser.storage.removeItem(ANSWER);
+  assert.ok(Object.keys(localStorage).includes(ANSWER));
+});
+
+test("cards and figures are shared with the site, and changing them starts no attempt", () => {
+  const browser = new FakeBrowser({ "fencelab:1:card:uuid": "due" });
+  open(browser);
+  assert.equal(localStorage.getItem("fencelab:1:card:uuid"), "due");
+
+  localStorage.removeItem("fencelab:1:card:uuid");
+  localStorage.setItem("fencelab:1:locks:figure", "lease 13s");
+  assert.deepEqual({ ...browser.storage }, { "fencelab:1:locks:figure": "lease 13s" });
+});
+
+test("another host, another page and another way to count each get their own answers", () => {
+  const browser = new FakeBrowser();
+  const { attempt } = open(browser);
+  localStorage.setItem(ANSWER, "embed");
+  attempt.record("a", true, "correct");
+
+  for (const other of [{ host: "https://blog.example" }, { page: "embed/locks/a/" }, { firstCounts: true }]) {
+    const { answers } = open(browser, other);
+    assert.equal(localStorage.getItem(ANSWER), null, JSON.stringify(other));
+    assert.equal(answers.wasRight("a"), false, JSON.stringify(other));
+  }
+});
+
+// The score
+
+test("what was finished on the site is scored only when it's answered in the embed", () => {
+  for (const firstCounts of [false, true]) {
+    const { attempt } = open(new FakeBrowser({ [ANSWER]: "right", [LEVEL]: "solved\t1" }), { firstCounts });
+    assert.equal(attempt.score, undefined);
+
+    attempt.record("a", true, "correct");
+    assert.equal(attempt.score, 1 / 2);
+  }
+});
+
+test("a right retry still counts after a reload, and a wrong answer doesn't", () => {
+  const browser = new FakeBrowser();
+  const before = open(browser).attempt;
+  before.record("a", false, "wrong");
+  before.record("a", true, "correct");
+  before.record("level-seat", false, "wrong");
+
+  const after = open(browser).attempt;
+  after.record("a", false, "wrong");
+  assert.equal(after.score, 1 / 2);
+});
+
+test("a wrong first answer stays final after a reload, and in another embed", () => {
+  const browser = new FakeBrowser();
+  open(browser, { firstCounts: true }).attempt.record("a", false, "wrong");
+
+  for (const page of ["locks/", "embed/locks/a/"]) {
+    const { attempt } = open(browser, { firstCounts: true, page });
+    attempt.record("a", true, "correct");
+    assert.equal(attempt.score, 0, page);
+  }
+});
+
+test("a host's state replaces the questions and the right answers that the browser has kept", () => {
+  const browser = new FakeBrowser({ [embedKey("questions")]: "a\tspare", [embedKey("right:a")]: "" });
+  const { attempt } = open(browser, { spare: ["spare"] });
+  assert.deepEqual(attempt.asked, ["a", "spare"]);
+
+  attempt.restore("");
+  attempt.record("level-seat", true, "correct");
+  assert.deepEqual(attempt.asked, CURRENT);
+  assert.equal(attempt.score, 1 / 2);
+  assert.equal(browser.storage.getItem(embedKey("right:level-seat")), null);
+});
+
+test("the browser's questions stay if one was answered before the host's empty state came", () => {
+  const { attempt } = open(new FakeBrowser({ [embedKey("questions")]: "spare" }), { spare: ["spare"] });
+  attempt.record("spare", true, "correct");
+  attempt.restore("");
+  assert.equal(attempt.score, 1);
+});
+
+// Lessons that have changed
+
+test("an attempt keeps its questions from the first saved work on", () => {
+  const browser = new FakeBrowser();
+  const changed = { current: ["new"], spare: CURRENT };
+  open(browser);
+  localStorage.removeItem(ANSWER);
+  assert.deepEqual(open(browser, changed).answers.began, ["new"]);
+
+  open(browser);
+  localStorage.setItem(TEXT, "half a timeline");
+  assert.deepEqual(open(browser, changed).answers.began, CURRENT);
+});
+
+test("an attempt whose questions were all deleted starts again with today's", () => {
+  const browser = new FakeBrowser({ [embedKey("questions")]: "gone\tgone-too" });
+  assert.deepEqual(open(browser).answers.began, CURRENT);
+});
+
+// Attempts from before they listed their questions
+
+test("an unlisted attempt gets today's questions, and the spare ones with an answer, a text or a point", () => {
+  const browser = new FakeBrowser({
+    [embedKey("fencelab:1:locks:quiz:answered")]: "embed",
+    [embedKey("fencelab:1:locks:edited")]: "half a timeline",
+    [embedKey("right:right")]: "",
+    "fencelab:1:locks:quiz:on-site": "site",
+  });
+  const { answers } = open(browser, { spare: ["answered", "edited", "right", "on-site", "untouched"] });
+  assert.deepEqual(answers.began, [...CURRENT, "answered", "edited", "right"]);
+});
+
+test("an unlisted attempt at our lesson gets the questions that the lesson had then", () => {
+  const options = { lesson: "03-token", spare: ["upside-down", "level-price"], isOurLesson: true };
+  assert.deepEqual(open(new FakeBrowser(), options).answers.began, CURRENT);
+
+  const browser = new FakeBrowser({ [embedKey("right:upside-down", options)]: "" });
+  assert.deepEqual(open(browser, options).answers.began, ["upside-down", "level-price"]);
+  assert.deepEqual(open(browser, { ...options, isOurLesson: false }).answers.began, [...CURRENT, "upside-down"]);
+});
+
+test("an unlisted attempt keeps its questions when “Try again” deletes its only answer", () => {
+  const browser = new FakeBrowser({ [embedKey("fencelab:1:locks:quiz:spare")]: "wrong" });
+  open(browser, { spare: ["spare"] });
+  localStorage.removeItem("fencelab:1:locks:quiz:spare");
+  assert.deepEqual(open(browser, { spare: ["spare"] }).answers.began, [...CURRENT, "spare"]);
+});
+
+const FIRST_ANSWER = { "fencelab:first:locks:spare": "false" };
+
+test("a first answer alone shows an unlisted attempt, but only where first answers count", () => {
+  const browser = new FakeBrowser(FIRST_ANSWER);
+  assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).answers.began, [...CURRENT, "spare"]);
+  assert.deepEqual(open(browser, { spare: ["spare"] }).answers.began, CURRENT);
+});
+
+test("a first answer that was given in another embed starts no attempt", () => {
+  const otherEmbed = 'fencelab:embed:["https://school.example","embed/locks/spare/","locks",true]:';
+  for (const name of ["questions", "fencelab:1:locks:quiz:spare"]) {
+    const browser = new FakeBrowser({ ...FIRST_ANSWER, [otherEmbed + name]: "spare" });
+    assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).answers.began, CURRENT, name);
+  }
+});
+
+// Storage that fails
+
+test("an embed keeps no answers if storage is blocked or missing", () => {
+  for (const breakStorage of [blockStorage, () => setLocalStorage(() => null)]) {
+    new FakeBrowser().loadPage();
+    breakStorage();
+    assert.equal(EmbedAnswers.install("locks/", "locks", { current: CURRENT, spare: [] }), undefined);
+  }
+});
+
+test("with full storage, the island learns that its answer isn't saved, and the answer still counts", () => {
+  const browser = new FakeBrowser();
+  browser.storage.fillUp();
+  const { attempt } = open(browser);
+  assert.throws(() => localStorage.setItem(ANSWER, "embed"), { name: "QuotaExceededError" });
+
+  attempt.record("a", true, "correct");
+  assert.equal(attempt.score, 1 / 2);
+});

@@ -1,0 +1,66 @@
+// The parts of a browser that a frame's scripts use: `localStorage`, `document` and `location`.
+
+// As in a browser, the entries are its own properties.
+class FakeStorage {
+  #isFull = false;
+
+  getItem(key: string): string | null {
+    return Object.hasOwn(this, key) ? String(Reflect.get(this, key)) : null;
+  }
+
+  setItem(key: string, value: string): void {
+    if (this.#isFull) throw new DOMException("Storage is full.", "QuotaExceededError");
+    Reflect.set(this, key, value);
+  }
+
+  removeItem(key: string): void {
+    Reflect.deleteProperty(this, key);
+  }
+
+  fillUp(): void {
+    this.#isFull = true;
+  }
+}
+
+export interface PageOptions {
+  // The origin of the site around the frame.
+  host?: string;
+  // Whether the host has asked for `attempts="first"`.
+  firstCounts?: boolean;
+  // Whether the page is a whole lesson of this project's course.
+  isOurLesson?: boolean;
+}
+
+export class FakeBrowser {
+  // What's really stored. A page may put something else in place of its `localStorage`.
+  readonly storage = new FakeStorage();
+
+  constructor(entries: Record<string, string> = {}) {
+    Object.assign(this.storage, entries);
+  }
+
+  // Starts a new page. Only the storage remains of the last one.
+  loadPage({ host = "https://school.example", firstCounts = false, isOurLesson = false }: PageOptions = {}): void {
+    const matches: Record<string, boolean> = {
+      "[data-attempts=first]": firstCounts,
+      "[data-course][data-ours]": isOurLesson,
+    };
+    Object.assign(globalThis, {
+      window: globalThis,
+      document: { querySelector: (selector: string) => (matches[selector] ? {} : null) },
+      location: { ancestorOrigins: [host] },
+    });
+    setLocalStorage(() => this.storage);
+  }
+}
+
+export function setLocalStorage(get: () => unknown): void {
+  Object.defineProperty(globalThis, "localStorage", { configurable: true, get });
+}
+
+// Lasts until the next page is loaded.
+export function blockStorage(): void {
+  setLocalStorage(() => {
+    throw new DOMException("Storage is blocked.", "SecurityError");
+  });
+}
