@@ -2,7 +2,7 @@
 
 use crate::{Answer, UNMET, check::list, files, served::Served};
 use fencelab::{printable::visible, wording::Lang};
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use fencelab_server::{WATCH_PAUSE, changes};
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
 use std::{convert::Infallible, io::Write, path::Path, thread};
@@ -121,7 +121,7 @@ fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> 
 
 fn plan(author: Author, base: &str, live: bool) -> Result<Plan, Problem> {
     if let Some(why) = option_env!("FENCELAB_WHY_NO_BUNDLE") {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "这个fencelab编译时没有带上页面的脚本（{why}），不能生成网页。请用发布的版本，\
                  或者装好rustup和Node 20以上版本，再给原来的cargo install命令加上--force重新安装",
             en: "this `fencelab` can't make pages, because it was built without their scripts ({why}). Take one from \

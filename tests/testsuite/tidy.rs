@@ -107,6 +107,20 @@ fn the_core_and_quizzes_have_no_clock_no_randomness_and_no_browser() {
 }
 
 #[test]
+fn only_the_record_spells_a_stored_key() {
+    let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("web");
+    let is_exempt = |path: &Path| {
+        path.starts_with(web.join("lesson/src/record"))
+            || path.with_extension("").iter().any(|name| name == "tests")
+    };
+    for (path, text) in sources(&["rs"]) {
+        if path.starts_with(&web) && !is_exempt(&path) {
+            assert!(!text.contains("\"fencelab:"), "{} spells a key", path.display());
+        }
+    }
+}
+
+#[test]
 fn the_site_generator_writes_no_html_before_it_renders() {
     let site = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/site/src");
     let stages = ["problem", "content", "check"].map(|stage| site.join(stage));

@@ -1,7 +1,7 @@
 //! The command reads texts whole or not at all, and leaves no file worse than it was.
 
 use crate::support::{fencelab, folder};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -96,15 +96,18 @@ fn what_cannot_be_read_or_written_is_said_in_both_languages() {
     let file = file(&folder, "a.tl", TEXT);
     let (missing, lost) = (folder.join("no.tl"), folder.join("no/a.svg"));
     let table: [(&[&str], Words); 4] = [
-        (&["run", path(&missing)], words!(zh: "没有这个文件", en: "there is no such file")),
+        (&["run", path(&missing)], bilingual!(zh: "没有这个文件", en: "there is no such file")),
         (
             &["run", path(&folder)],
-            words!(zh: "这是目录，不是文件", en: "this is a folder, not a file"),
+            bilingual!(zh: "这是目录，不是文件", en: "this is a folder, not a file"),
         ),
-        (&["draw", path(&file), "-o", path(&lost)], words!(zh: "请先创建", en: "create it first")),
+        (
+            &["draw", path(&file), "-o", path(&lost)],
+            bilingual!(zh: "请先创建", en: "create it first"),
+        ),
         (
             &["draw", path(&file), "-o", path(&file)],
-            words!(zh: "另一个文件", en: "choose another file"),
+            bilingual!(zh: "另一个文件", en: "choose another file"),
         ),
     ];
     for (arguments, reason) in table {

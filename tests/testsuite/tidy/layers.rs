@@ -123,7 +123,6 @@ const LAYERS: [Folder; 12] = [
             "ui/step_list",
             "ui/onward",
             "ui/storage",
-            "ui/cards",
             "ui/stars",
             "ui/win",
             "ui/hooks",

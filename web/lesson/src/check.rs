@@ -2,14 +2,14 @@
 //! one.
 
 use super::{
-    claim::{final_claims, holds},
     grader::{
         Objection,
         orders::{Unproved, unproved},
     },
-    lines::lines,
     quiz::{Change, Choice, ChooseKind, Item, MARKED_RIGHT, Order, Quiz, Task},
-    words::Words,
+    text::Words,
+    timeline::expect::{final_claims, holds},
+    timeline::lines::lines,
 };
 use fencelab::{
     explore::{Explorer, Options},

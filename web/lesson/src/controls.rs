@@ -6,7 +6,7 @@ mod tests;
 
 pub use plan::{Dragged, Offer, plan};
 
-use crate::lines::{Bare, lines};
+use crate::timeline::lines::{Bare, lines};
 use fencelab::{
     Run,
     edit::drag::{Handle, HandleKind, handles},
@@ -14,23 +14,22 @@ use fencelab::{
     time::Ms,
     timeline::parse,
 };
+use serde::{Deserialize, Serialize};
 
 /// The controls of an exercise. Its texts are `T`: in both languages, or in one.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Controls<T> {
     /// The timeline that the reader starts with, and then one for each option.
     pub versions: Vec<Version<T>>,
     /// Whether a typed text counts only if the controls lead to it, too.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub closed: bool,
     /// The end of an axis with room for all versions.
     pub end: Ms,
 }
 
 /// A timeline that the reader can choose.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Version<T> {
     /// The change in words. Empty for the start.
     pub text: T,
@@ -45,8 +44,7 @@ pub struct Version<T> {
 }
 
 /// A number to drag.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Drag {
     /// Which number of the line.
     pub kind: HandleKind,

@@ -1,6 +1,6 @@
 //! Says where to look when a question about changing a timeline doesn't work out.
 
-use super::{lines::differing, view::ItemView};
+use super::{timeline::lines::differing, view::ItemView};
 
 /// The place at which the lesson's solution differs from the question's timeline.
 #[derive(Clone, PartialEq, Eq, Debug)]

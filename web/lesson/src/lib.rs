@@ -1,49 +1,36 @@
-//! Lessons as data: quizzes whose answers are checked by running them, and numbers that prose takes
-//! from a run.
+//! What the generator and the pages both know about a lesson: its questions and levels, how answers are graded, and
+//! what is stored about a reader. Each folder may use only those that come before it in docs/ARCHITECTURE.md.
 
-mod case;
-pub mod challenge;
 mod check;
-mod claim;
-mod colours;
-mod comment;
-pub mod connections;
 mod controls;
-mod denied;
-mod fact;
-pub mod feedback;
 pub mod grader;
 mod hint;
-pub mod interview;
 pub mod level;
-mod lines;
-pub mod memory;
-mod names;
-mod phrases;
+pub mod question;
 mod quiz;
-mod review;
-mod setting;
+pub mod record;
+pub mod review;
+pub mod sql;
+mod text;
+mod timeline;
 mod view;
-mod words;
 
-pub use case::{WrongStep, step_events};
 pub use check::{Problem, ProblemCode, check};
-pub use claim::{ClaimError, holds};
-pub use colours::{ColouredLine, Colours};
-pub use comment::comment_start;
 pub use controls::{Controls, Drag, Dragged, Offer, Version, axis_end, plan};
-pub use denied::denied_writes;
-pub use fact::{fact, handle};
 pub use grader::{Goal, Grade, Objection};
 pub use hint::Hint;
-pub use lines::{lines_changed, meanings};
-pub use names::{has_name, rename};
-pub use phrases::phrases;
 pub use quiz::{
     Change, ChangeKind, Choice, ChooseKind, Claim, Item, MARKED_RIGHT, Order, Proof, Quiz, Step,
     Task,
 };
-pub use review::{Card, DAYS_MAX};
-pub use setting::has_tokens;
+pub use text::{ColouredLine, Colours, Words, code_spans, comment_start, phrases};
+pub use timeline::{
+    case::{WrongStep, step_events},
+    denied::denied_writes,
+    expect::{ClaimError, holds},
+    fact::{fact, handle},
+    lines::{lines_changed, meanings},
+    names::{has_name, rename},
+    setting::has_tokens,
+};
 pub use view::{ChoiceView, ClaimView, ItemView, Kind, QuizView, StepView};
-pub use words::{Words, code_spans};

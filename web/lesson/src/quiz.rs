@@ -1,6 +1,6 @@
 //! Quiz data: questions about timelines, with answers that can be checked by running them.
 
-use super::{colours::Colours, controls::Controls, words::Words};
+use super::{controls::Controls, text::Colours, text::Words};
 
 /// A group of questions.
 #[derive(Clone, PartialEq, Eq, Debug)]

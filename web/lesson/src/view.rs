@@ -2,16 +2,16 @@
 //! checks answers by running them.
 
 use super::{
-    colours::Colours,
     controls::{Controls, Version},
     quiz::{ChangeKind, Choice, ChooseKind, Claim, Item, Quiz, Step, Task},
-    words::Words,
+    text::Colours,
+    text::Words,
 };
 use fencelab::{wording::Lang, words};
+use serde::{Deserialize, Serialize};
 
 /// A quiz in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct QuizView {
     /// Its id within the lesson.
     pub id: String,
@@ -20,8 +20,7 @@ pub struct QuizView {
 }
 
 /// A question in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ItemView {
     /// Its id.
     pub id: String,
@@ -34,10 +33,10 @@ pub struct ItemView {
     /// The timeline in question.
     pub timeline: String,
     /// Names in the timeline, and what they are called here.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub names: Vec<(String, String)>,
     /// For a question with choices, what its picture doesn't show.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub setting: String,
     /// The answers to choose from; empty if something has to be changed or put in order.
     pub choices: Vec<ChoiceView>,
@@ -50,28 +49,27 @@ pub struct ItemView {
     /// A note on the smallest change.
     pub smallest: String,
     /// What the reader can drag and choose to change the timeline.
-    #[cfg_attr(feature = "serde", serde(default, deserialize_with = "or_default"))]
+    #[serde(default, deserialize_with = "or_default")]
     pub controls: Controls<String>,
     /// The steps to put in order.
     pub steps: Vec<StepView>,
     /// What to think about after a wrong order.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub hint: String,
     /// Why the right answer is right.
     pub explain: String,
     /// Whether its picture waits for the answer.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub hides_picture: bool,
     /// Whether the review has stopped asking it.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub is_retired: bool,
     /// The colleague's claim that the answers judge.
     pub claim: Option<ClaimView>,
 }
 
 /// A colleague's claim in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ClaimView {
     /// The colleague's words.
     pub says: String,
@@ -86,17 +84,16 @@ pub struct ClaimView {
 }
 
 /// A page's script passes missing controls on as `undefined`.
-#[cfg(feature = "serde")]
 fn or_default<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Controls<String>, D::Error> {
-    let controls: Option<_> = serde::Deserialize::deserialize(from)?;
+    let controls: Option<_> = Deserialize::deserialize(from)?;
     Ok(controls.unwrap_or_default())
 }
 
 words! {
     /// The kinds of questions, as written in lessons and in page data.
     #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-    #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+    #[derive(Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
     #[expect(missing_docs, reason = "they are explained at `ChooseKind`, `ChangeKind` and `Order`")]
     pub enum Kind;
 
@@ -111,8 +108,7 @@ words! {
 }
 
 /// An answer in one language.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct ChoiceView {
     /// Its id.
     pub id: String,
@@ -121,7 +117,7 @@ pub struct ChoiceView {
     /// The timeline that it proposes, if it isn't about the question's.
     pub timeline: Option<String>,
     /// How that timeline differs from the others, where its picture doesn't show it.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub setting: String,
     /// The answer as `expect` lines.
     pub claim: String,
@@ -138,8 +134,7 @@ pub struct ChoiceView {
 }
 
 /// A step in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StepView {
     /// Its id.
     pub id: String,

@@ -1,6 +1,6 @@
 // How far the reader has come in the course, from what is stored. web/site/src/render/course.rs writes what a lesson asks for.
 
-import { all, levelProgress, PREFIX } from "../page/kept";
+import { all, answerKey, levelProgress } from "../page/kept";
 import { hasDoneEarlierQuiz } from "./earlier-quiz";
 
 export interface Standing {
@@ -30,7 +30,7 @@ export function standings(course: Element): Standing[] {
     // The one question of the earlier quiz stands for all of today's.
     const isEarlier = hasDoneEarlierQuiz(id);
     const questions = isEarlier ? 1 : items.length;
-    const unanswered = isEarlier ? [] : items.filter((item) => !kept.has(`${PREFIX}${id}:quiz:${item}`));
+    const unanswered = isEarlier ? [] : items.filter((item) => !kept.has(answerKey(id, item)));
     const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
     const left = [...unanswered.map((item) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
     const tasks = questions + levels.length;

@@ -1,7 +1,7 @@
 // Up to 6db2e749, each of our lessons asked one question. A reader who answered it then has done that lesson's quiz.
 // A stored answer doesn't say when it was given, so a mark beside it does.
 
-import { type Entry, keepAll, PREFIX, stored } from "../page/kept";
+import { answerKey, type Entry, keepAll, PREFIX, stored } from "../page/kept";
 
 // The questions and levels of this project's lessons in that release. This never changes.
 const EARLIER_TASKS = new Map([
@@ -26,7 +26,7 @@ const questionOf = (lesson: string): string | undefined =>
 function wasAnsweredEarlier(lesson: string, lookUp: Lookup): boolean {
   const has = (key: string): boolean => lookUp(key) !== undefined;
   if (has(markKey(lesson, "earlier"))) return true;
-  return has(`${PREFIX}${lesson}:quiz:${questionOf(lesson)}`) && !has(markKey(lesson, "later"));
+  return has(answerKey(lesson, questionOf(lesson) ?? "")) && !has(markKey(lesson, "later"));
 }
 
 // Nothing in the frame of a single question, or on the site of an author, whose lesson may have the name of one of ours.

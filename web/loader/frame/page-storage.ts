@@ -1,6 +1,6 @@
 // Lets a frame decide what its islands find in `localStorage`.
 
-import { LEVEL, PREFIX } from "../page/kept";
+import { answerKey, LEVEL, PREFIX } from "../page/kept";
 
 // The part of a `Map` that storage needs.
 export interface Entries {
@@ -22,7 +22,7 @@ export function keysOf(lesson: string, question: string): QuestionKeys {
     const progress = PREFIX + question.replace("level-", LEVEL);
     return { answer: progress, beside: `${progress}:stars` };
   }
-  return { answer: `${PREFIX}${lesson}:quiz:${question}`, beside: `${PREFIX}${lesson}:${question}` };
+  return { answer: answerKey(lesson, question), beside: `${PREFIX}${lesson}:${question}` };
 }
 
 // From now on, this page's `localStorage` reads and writes these entries.

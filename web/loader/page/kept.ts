@@ -1,16 +1,19 @@
 // Stores the reader's versions, answers and cards in the browser, all under one prefix.
+// web/lesson/src/record/ writes most of them. Both are tested against tests/cases/stored.json.
 
 export const PREFIX = "fencelab:1:";
 // Below that, what comes before a level's id.
 export const LEVEL = "level:";
 
-// How far the reader is in a level. web/playground/src/islands/level/progress.rs writes it.
+export const answerKey = (lesson: string, question: string): string => `${PREFIX}${lesson}:quiz:${question}`;
+
+// How far the reader is in a level.
 export function levelProgress(id: string): "solved" | "started" | undefined {
   const kept = stored(PREFIX + LEVEL + id);
   return kept === undefined ? undefined : saysSolved(kept) ? "solved" : "started";
 }
 
-// The best star, a tab, and a letter for each thing that has happened in the current play, as in web/playground/src/ui/stars.rs.
+// The best star, a tab, and a letter for each thing that has happened in the current play.
 const starsKey = (id: string): string => `${PREFIX}${LEVEL}${id}:stars`;
 const HINTED = "h";
 
@@ -49,7 +52,7 @@ export function all(): [string, string][] {
   }
 }
 
-// What is known about one misconception. web/lesson/src/memory/stored.rs writes it.
+// What is known about one misconception.
 interface Card {
   // In milliseconds since 1970.
   due: number;
@@ -80,7 +83,7 @@ export function cards(): Map<string, Card> {
 }
 
 // When each card is due. No card waits longer than `daysMax`: one that does was answered while the
-// clock was wrong, and is due now (the same rule as `Card::is_due` in web/lesson/src/review.rs).
+// clock was wrong, and is due now (the same rule as `Ladder::is_due` in web/lesson/src/review/ladder.rs).
 export function due(daysMax: number): Date[] {
   const latest = Date.now() + daysMax * DAY_MS;
   return [...cards().values()].map(({ due }) => new Date(due > latest ? 0 : due));

@@ -7,7 +7,7 @@ use crate::{
     QuizData, QuizIsland, QuizProps,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::challenge::ChallengeView;
+use fencelab_lesson::sql::challenge::ChallengeView;
 use std::rc::Rc;
 use yew::LocalServerRenderer;
 

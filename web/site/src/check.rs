@@ -37,7 +37,7 @@ use crate::{
 use explored::executed;
 use fencelab::{timeline, wording::Lang};
 use fencelab_diagram::story::Story;
-use fencelab_lesson::{Item, Quiz, Task, Words, check, words};
+use fencelab_lesson::{Item, Quiz, Task, Words, bilingual, check};
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
@@ -145,7 +145,7 @@ fn answers(book: &Book, report: &mut Report) {
                 let place = spot::of_timeline(&question.file, name);
                 report.warning(
                     place,
-                    words!(
+                    bilingual!(
                         zh: "这条时间线没有写预期，答案就没有执行过：加上expect……",
                         en: "this timeline expects nothing, so its answer isn't checked: add `expect …`",
                     ),
@@ -176,7 +176,7 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
             let place = spot::of(&lesson.file, &item.id);
             report.problem(
                 place,
-                words!(
+                bilingual!(
                     zh: "本项目的答案都要执行：请加上时间线",
                     en: "this project's keys are executed: add a timeline",
                 ),
@@ -229,7 +229,7 @@ fn notes(book: &Book, report: &mut Report) {
         for key in note.unknown_rows() {
             report.problem(
                 &place,
-                words!(zh: "unverified里的{key}不是一行", en: "`{key}` of unverified is no row"),
+                bilingual!(zh: "unverified里的{key}不是一行", en: "`{key}` of unverified is no row"),
             );
         }
         if let Some(text) = &note.timeline_text {

@@ -97,11 +97,11 @@ impl From<Problem> for String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab_lesson::words;
+    use fencelab_lesson::bilingual;
 
     #[test]
     fn the_first_place_is_the_best_one() {
-        let problem = Problem::new(words!(zh: "甲", en: "a")).at("x:1").at("y");
+        let problem = Problem::new(bilingual!(zh: "甲", en: "a")).at("x:1").at("y");
         assert_eq!(problem.to_string(), "x:1: a / 甲");
         assert_eq!(Lang::ALL.map(|lang| problem.in_lang(lang)), ["x:1: 甲", "x:1: a"]);
         assert_eq!(Problem::from("a".to_owned()).to_string(), "a");

@@ -118,7 +118,8 @@ fn node_tests(profile: Profile) -> Outcome<Command> {
 /// Bundles the loader's own tests, because Node can't read TypeScript.
 fn loader_tests() -> Outcome<Vec<PathBuf>> {
     let out = target().join("web/tests");
-    let tests = sorted(&root().join("web/loader/tests"))?;
+    let mut tests = sorted(&root().join("web/loader/tests"))?;
+    tests.retain(|file| file.to_string_lossy().ends_with(".test.ts"));
     run(npm_program(Tools::Site, "esbuild")
         .args(&tests)
         .args(["--bundle", "--platform=node", "--format=esm", "--out-extension:.js=.mjs"])

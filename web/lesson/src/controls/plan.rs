@@ -2,12 +2,12 @@
 
 use super::{Controls, Drag, Version, axis_end, handles_of};
 use crate::{
-    claim::{final_claims, holds},
-    fact::handle,
     grader::orders::{says_holds, unproved},
-    lines::{differing, lines_changed},
     quiz::{Change, ChangeKind},
-    words::Words,
+    text::Words,
+    timeline::expect::{final_claims, holds},
+    timeline::fact::handle,
+    timeline::lines::{differing, lines_changed},
 };
 use fencelab::{
     edit::{
@@ -22,10 +22,11 @@ use fencelab::{
     timeline::{parse, set_policy},
     wording::{self, Lang},
 };
+use serde::Deserialize;
 
 /// A number to drag, in the statement that begins with these words.
-#[derive(Clone, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Deserialize), serde(rename_all = "kebab-case"))]
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Dragged {
     /// When it starts.
     Start(String),
@@ -34,8 +35,8 @@ pub enum Dragged {
 }
 
 /// An option, as an author writes it.
-#[derive(Clone, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Deserialize), serde(default, deny_unknown_fields))]
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
 pub struct Offer {
     /// The change in words.
     pub text: Words,

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     level::Level,
-    lines::{Bare, lines},
+    timeline::lines::{Bare, lines},
 };
 use fencelab::{
     explore::Explorer,

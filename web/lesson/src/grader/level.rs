@@ -1,7 +1,7 @@
 //! A level as an exercise: an answer is judged like one of its patches.
 
 use super::outcome::Outcome;
-use crate::{claim::holds, level::Level};
+use crate::{level::Level, timeline::expect::holds};
 use fencelab::{
     explore::{Answer, game::Game},
     say,

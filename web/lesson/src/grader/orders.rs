@@ -1,6 +1,6 @@
 //! Tries every order of an answer: a design that keeps something from happening does so in all of them.
 
-use crate::lines::lines;
+use crate::timeline::lines::lines;
 use fencelab::{
     explore::{Explorer, Problem, Report},
     timeline::{

@@ -8,9 +8,9 @@ use super::{
     unlocked::breaks_with_the_lock,
 };
 use crate::{
-    claim::{checked, final_claims, holds},
-    lines::{Bare, lines, lines_changed},
-    names::rename,
+    timeline::expect::{checked, final_claims, holds},
+    timeline::lines::{Bare, lines, lines_changed},
+    timeline::names::rename,
     view::{ChoiceView, ItemView, Kind},
 };
 use fencelab::{

@@ -1,6 +1,6 @@
 //! What the clients of a text do, in a form that can be compared with another text: names instead of ids.
 
-use crate::lines::implied_writes;
+use crate::timeline::lines::implied_writes;
 use fencelab::{
     ids::{RowId, StoreId},
     say,

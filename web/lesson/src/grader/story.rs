@@ -4,7 +4,7 @@ use super::{
     objection::Objection,
     step::{Step, What, steps},
 };
-use crate::lines::{Bare, lines};
+use crate::timeline::lines::{Bare, lines};
 use fencelab::{
     Run,
     time::Ms,

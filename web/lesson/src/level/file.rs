@@ -5,7 +5,7 @@ use super::{
     judge::{break_by_pause, can_be_won, deserves_approval, judge},
     listing,
 };
-use crate::Words;
+use crate::text::Words;
 use fencelab::{
     explore::game::{Fault, Game, Stake, Terms},
     program::{self, Program},

@@ -1,7 +1,7 @@
 //! Asks the explorer about the versions of a level, and checks that its answers make a level.
 
 use super::{Pause, Verdict, Version, file::Mistake};
-use crate::{Words, claim::checked};
+use crate::{text::Words, timeline::expect::checked};
 use fencelab::{
     explore::{
         Answer, Options,

@@ -13,16 +13,16 @@ mod tests;
 #[cfg(feature = "level-files")]
 pub use file::{LevelFile, Mistake, terms};
 
-use crate::Words;
+use crate::text::Words;
 use fencelab::{
     explore::game::{Game, Stake, Terms, schedule_from_text},
     say,
     wording::Lang,
 };
+use serde::{Deserialize, Serialize};
 
 /// A level, with the explorer's verdict on each version of its code.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Level {
     /// Its name in addresses and in storage.
     pub id: String,
@@ -39,28 +39,27 @@ pub struct Level {
     /// The lines of the program under review at which a pause or a fault breaks it, from 0.
     pub weak_lines: Vec<u32>,
     /// The names of its two workers.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub workers: Vec<String>,
     /// What sentences and pictures call the program's stores, values and tasks.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub names: Vec<(String, Words)>,
     /// The name of the [`Stake`].
     pub property: String,
     /// No pause outlasts a lease.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub short_pauses: bool,
     /// The names of the faults that it allows.
     pub faults: Vec<String>,
     /// The code under review, and then the code with each patch.
     pub versions: Vec<Version>,
     /// The question pages that link to it.
-    #[cfg_attr(feature = "serde", serde(skip))]
+    #[serde(skip)]
     pub questions: Vec<String>,
 }
 
 /// The code, with or without a patch.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Version {
     /// The id of the patch. Empty without one.
     pub id: String,
@@ -83,8 +82,7 @@ pub struct Version {
 }
 
 /// A break that needs a long pause.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Pause {
     /// The name of the worker that is paused.
     pub worker: String,
@@ -95,7 +93,8 @@ pub struct Pause {
 fencelab::words! {
     /// What comes of a version.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "lowercase"))]
+    #[derive(Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
     pub enum Verdict;
 
     /// No order breaks it, and it reaches the level's result.
@@ -109,7 +108,8 @@ fencelab::words! {
 fencelab::words! {
     /// The language of a listing.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "lowercase"))]
+    #[derive(Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
     pub enum Language;
 
     /// Python.
@@ -119,8 +119,7 @@ fencelab::words! {
 }
 
 /// The code in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Listing {
     /// Its language.
     pub language: Language,
@@ -131,7 +130,7 @@ pub struct Listing {
     /// The lines that the patch changes, each behind its `+` or `-`, and a few others behind a space.
     pub diff: String,
     /// In the code under review: the lines that a passing patch changes, and those that the author blames. From 0.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub bug_lines: Vec<usize>,
     /// The helper files that it calls, one after the other, below their imports.
     pub helpers: String,
@@ -231,10 +230,4 @@ impl Level {
 #[must_use]
 pub fn question_id(id: &str) -> String {
     format!("level-{id}")
-}
-
-/// Where its progress is stored: the same on every page that shows it. web/loader/page/kept.ts reads it, too.
-#[must_use]
-pub fn progress_key(id: &str) -> String {
-    format!("fencelab:1:level:{id}")
 }

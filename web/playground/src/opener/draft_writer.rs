@@ -4,21 +4,10 @@
 //! session storage. The key of the draft that's being edited isn't there, because a duplicated tab would get a copy.
 
 use super::{drafts, shelf::LabPage};
-use crate::ui::{
-    hooks::use_window_event,
-    storage::{self, Area},
-};
+use crate::ui::{hooks::use_window_event, storage::Area};
+use fencelab_lesson::record::{Store, TextSource};
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
-
-fencelab::words! {
-    /// Whose text an editor shows. A link never continues the draft of the tab's own text, even if the two are equal.
-    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-    pub enum TextSource;
-
-    Tab = "tab",
-    Link = "link",
-}
 
 /// The draft that has the editor's text, by its key.
 enum Current {
@@ -80,7 +69,7 @@ impl DraftWriter {
 
         let own_key = self.own_key();
         if let Some(key) = own_key.as_ref().filter(|_| self.start.as_deref() == Some(text)) {
-            storage::forget(key);
+            Area::Browser.forget(key);
         }
 
         if let Some(key) = drafts::keys_with(self.page, text).pop() {
@@ -126,7 +115,7 @@ impl DraftWriter {
             }
             Current::Borrowed(key) => {
                 // The other tab may have changed that draft since. A deleted draft stays deleted.
-                if storage::load(&key).is_some() {
+                if Area::Browser.load(&key).is_some() {
                     drafts::put_away(self.page, &self.text);
                 }
             }
@@ -151,7 +140,7 @@ impl DraftWriter {
     /// `None` as well if something else has changed the draft, such as a progress file.
     fn own_key(&self) -> Option<String> {
         let Current::Own(key) = &self.current else { return None };
-        (storage::load(key)? == self.text).then(|| key.clone())
+        (Area::Browser.load(key)? == self.text).then(|| key.clone())
     }
 }
 

@@ -4,20 +4,17 @@ use super::{
     shelf::{LabPage, ShelfEntry},
     words,
 };
-use crate::ui::storage;
+use crate::ui::{props::from_json, storage::Area};
 use fencelab::wording::Lang;
-use js_sys::{Date, JSON, Reflect};
+use fencelab_lesson::record::{KeptText, SqlDraft, Store, key};
+use js_sys::Date;
 use std::{
     cell::RefCell,
     collections::{BTreeMap, BTreeSet},
 };
 use wasm_bindgen::JsValue;
 
-const PREFIX: &str = "fencelab:1:";
 const DRAFT_ANCHOR: &str = "start=draft/";
-
-/// Keys that look like an edit's: review cards, levels, and the texts that the lab's pages show anyway.
-const NOT_LESSONS: [&str; 4] = ["card", "level", "lab", "sql"];
 
 const TITLE_CHARS_MAX: usize = 60;
 
@@ -28,17 +25,27 @@ thread_local! {
 
 /// The newest draft first, and the edited figures last.
 pub fn all(lang: Lang) -> Vec<ShelfEntry> {
-    let mut stored = storage::all(PREFIX);
-    stored.sort();
-
     let mut entries = Vec::new();
     for page in [LabPage::Timeline, LabPage::Sql] {
-        entries.extend(stored.iter().filter_map(|(key, text)| draft(page, key, text, lang)));
+        entries.extend(drafts(page).iter().filter_map(|(key, text)| draft(page, key, text, lang)));
     }
     entries.sort_by(|one, other| other.anchor.cmp(&one.anchor));
     tell_apart(&mut entries);
-    entries.extend(stored.iter().filter_map(|(key, text)| edit(key, text, lang)));
+
+    let mut edits = edits();
+    edits.sort();
+    entries.extend(edits.iter().filter_map(|(key, text)| edit(key, text, lang)));
     entries
+}
+
+/// The key and the stored text of each draft.
+fn drafts(page: LabPage) -> Vec<(String, String)> {
+    Area::Browser.entries(|key| key::time_of_draft(page, key).is_some())
+}
+
+/// The same for each edited figure.
+fn edits() -> Vec<(String, String)> {
+    Area::Browser.entries(|key| key::parts_of_edit(key).is_some())
 }
 
 /// [`all`], but an edited figure that is also a draft appears only as that.
@@ -52,29 +59,28 @@ pub fn listed(lang: Lang) -> Vec<ShelfEntry> {
 /// Deletes a draft, and the edited figures that it stands for in the list.
 pub fn delete(key: &str) {
     for figure in figures_of(key) {
-        storage::forget(&figure);
+        Area::Browser.forget(&figure);
     }
-    storage::forget(key);
+    Area::Browser.forget(key);
 }
 
 /// Stores a draft, and updates the edited figures that it stands for. Returns whether the draft was stored.
 pub fn save(key: &str, text: &str) -> bool {
     let figures = figures_of(key);
-    if !storage::save(key, text) {
+    if !Area::Browser.save(key, text) {
         return false;
     }
 
     for figure in figures {
-        storage::save(&figure, text);
+        Area::Browser.save(&figure, text);
     }
     true
 }
 
 /// The keys of the edited figures that have the same text as this draft.
 fn figures_of(draft_key: &str) -> Vec<String> {
-    let Some(draft) = storage::load(draft_key) else { return Vec::new() };
-    let equal = storage::all(PREFIX).into_iter().filter(|(_, text)| *text == draft);
-    equal.map(|(key, _)| key).filter(|key| edited_figure(key).is_some()).collect()
+    let Some(draft) = Area::Browser.load(draft_key) else { return Vec::new() };
+    edits().into_iter().filter(|(_, text)| *text == draft).map(|(key, _)| key).collect()
 }
 
 /// Keeps a text among the drafts, unless it's blank or there already. Returns `false` if it can't be stored:
@@ -93,6 +99,15 @@ pub fn put_away(page: LabPage, stored: &str) -> bool {
     false
 }
 
+/// The same for a text and the one that it has replaced.
+pub fn put_both_away(page: LabPage, kept: &KeptText) -> bool {
+    let mut has_worked = true;
+    for text in [&kept.replaced, &kept.text].into_iter().flatten() {
+        has_worked &= put_away(page, text);
+    }
+    has_worked
+}
+
 /// Tries again to store the texts that found no room. Returns whether none is left.
 pub fn store_waiting() -> bool {
     WAITING.with_borrow_mut(|waiting| {
@@ -104,12 +119,12 @@ pub fn store_waiting() -> bool {
 fn store(page: LabPage, stored: &str) -> bool {
     is_blank(page, stored)
         || !keys_with(page, stored).is_empty()
-        || storage::save(&new_key(page), stored)
+        || Area::Browser.save(&new_key(page), stored)
 }
 
 /// The keys of the drafts that have exactly this content.
 pub fn keys_with(page: LabPage, stored: &str) -> Vec<String> {
-    let drafts = storage::all(key_prefix(page)).into_iter();
+    let drafts = drafts(page).into_iter();
     drafts.filter(|(_, other)| other == stored).map(|(key, _)| key).collect()
 }
 
@@ -117,8 +132,8 @@ pub fn keys_with(page: LabPage, stored: &str) -> Vec<String> {
 pub fn new_key(page: LabPage) -> String {
     let mut time = Date::now();
     loop {
-        let key = format!("{}{time}", key_prefix(page));
-        if storage::load(&key).is_none() {
+        let key = key::draft(page, &time.to_string());
+        if Area::Browser.load(&key).is_none() {
             return key;
         }
         time += 1.0;
@@ -128,36 +143,28 @@ pub fn new_key(page: LabPage) -> String {
 /// The storage key of an entry, if it's a draft.
 pub fn key_of(entry: &ShelfEntry) -> Option<String> {
     let time = entry.anchor.strip_prefix(DRAFT_ANCHOR)?;
-    Some(format!("{}{time}", key_prefix(entry.page)))
+    Some(key::draft(entry.page, time))
 }
 
 /// What is stored of an entry, if it's a draft.
 pub fn stored_draft(entry: &ShelfEntry) -> Option<String> {
-    storage::load(&key_of(entry)?)
+    Area::Browser.load(&key_of(entry)?)
 }
 
 pub fn is_blank(page: LabPage, stored: &str) -> bool {
     text_of(page, stored).is_none_or(|text| text.trim().is_empty())
 }
 
-/// The key of a draft goes on with the time at which it was begun, in milliseconds since 1970.
-fn key_prefix(page: LabPage) -> &'static str {
-    match page {
-        LabPage::Timeline => "fencelab:1:lab:draft:",
-        LabPage::Sql => "fencelab:1:sql:draft:",
-    }
-}
-
 /// A script is stored with its assumptions, as JSON.
 fn text_of(page: LabPage, stored: &str) -> Option<String> {
     match page {
         LabPage::Timeline => Some(stored.to_owned()),
-        LabPage::Sql => Reflect::get(&JSON::parse(stored).ok()?, &"text".into()).ok()?.as_string(),
+        LabPage::Sql => from_json::<SqlDraft>(stored).map(|draft| draft.text),
     }
 }
 
 fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntry> {
-    let time = key.strip_prefix(key_prefix(page))?;
+    let time = key::time_of_draft(page, key)?;
     let text = text_of(page, stored)?;
 
     let date = Date::new(&js_sys::parse_float(time).into());
@@ -169,19 +176,9 @@ fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntr
     Some(ShelfEntry { page, ..entry(format!("{DRAFT_ANCHOR}{time}"), title(&text), note, &text) })
 }
 
-/// The lesson and the name of the figure whose edit has this key.
-fn edited_figure(key: &str) -> Option<(&str, &str)> {
-    let (lesson, name) = key.strip_prefix(PREFIX)?.split_once(':')?;
-    // Answers and undo copies have a third part.
-    if name.is_empty() || name.contains(':') || NOT_LESSONS.contains(&lesson) {
-        return None;
-    }
-    Some((lesson, name))
-}
-
 /// Figures leave the lessons, and then this list is the only way to such an edit.
 fn edit(key: &str, text: &str, lang: Lang) -> Option<ShelfEntry> {
-    let (lesson, name) = edited_figure(key)?;
+    let (lesson, name) = key::parts_of_edit(key)?;
     let anchor = format!("start=edited/{lesson}/{name}");
     Some(entry(anchor, format!("{lesson} · {name}"), words::edited(lang), text))
 }
@@ -246,14 +243,5 @@ mod tests {
         tell_apart(&mut drafts);
         let expected = ["lock L … A pause 5s", "lock L … A pause 9s", "lock L", "lock M"];
         assert_eq!(drafts.map(|draft| draft.title), expected);
-    }
-
-    #[test]
-    fn only_a_figures_text_is_an_edit() {
-        let is_edit = |key: &str| edit(&format!("{PREFIX}{key}"), "", Lang::En).is_some();
-        assert!(is_edit("02-timeline:seed"));
-        for key in ["lab:lab", "sql:lab", "card:a", "level:sync", "any:quiz:a", "any:seed:before"] {
-            assert!(!is_edit(key), "{key}");
-        }
     }
 }

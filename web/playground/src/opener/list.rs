@@ -1,5 +1,6 @@
 //! The dialog with the list.
 
+use super::shelf::way;
 use super::{
     Act, Shelf, drafts, retry,
     shelf::{LabPage, ShelfEntry, ShelfSection},
@@ -154,7 +155,7 @@ fn section(parts: &ListView, section: &ShelfSection) -> Option<Html> {
 
 fn entry(parts: &ListView, entry: &ShelfEntry) -> Html {
     let ListProps { page, act, .. } = parts.props;
-    let href = format!("{}#{}", page.way_to(entry.page), entry.anchor);
+    let href = format!("{}#{}", way(*page, entry.page), entry.anchor);
     let (act, dialog, anchor) = (act.clone(), parts.dialog.clone(), entry.anchor.clone());
     let onclick = (*page == entry.page).then_some(Callback::from(move |event: MouseEvent| {
         // With a modifier key, the browser handles the click: a new tab, a download.

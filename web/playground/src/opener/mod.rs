@@ -6,13 +6,12 @@ mod draft_writer;
 mod drafts;
 mod list;
 mod shelf;
-mod tab_text;
+pub mod tab_text;
 mod words;
 
-pub use draft_writer::{DraftWriter, TextSource, use_draft_writer};
-pub use drafts::{put_away, store_waiting, stored_draft};
+pub use draft_writer::{DraftWriter, use_draft_writer};
+pub use drafts::{put_away, put_both_away, store_waiting, stored_draft};
 pub use shelf::{LabPage, ShelfEntry, ShelfSection};
-pub use tab_text::TabText;
 
 use crate::{editor::Editor, ui::translatable::translatable};
 use fencelab::wording::Lang;

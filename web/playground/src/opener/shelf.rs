@@ -1,30 +1,18 @@
 //! The examples, as the site lists them in `lab/examples.json`.
 
 use crate::ui::props::read;
+pub use fencelab_lesson::record::key::LabPage;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The two tabs of the lab. Each is a page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum LabPage {
-    /// Timelines and programs.
-    Timeline,
-    /// "Check my SQL".
-    Sql,
-}
-
-impl LabPage {
-    /// The relative address of a page.
-    #[must_use]
-    pub fn way_to(self, other: Self) -> &'static str {
-        match (self, other) {
-            (Self::Timeline, Self::Sql) => "sql/",
-            (Self::Sql, Self::Timeline) => "../",
-            (Self::Timeline, Self::Timeline) | (Self::Sql, Self::Sql) => "",
-        }
+/// The relative address of one page of the lab from another.
+pub fn way(from: LabPage, to: LabPage) -> &'static str {
+    match (from, to) {
+        (LabPage::Timeline, LabPage::Sql) => "sql/",
+        (LabPage::Sql, LabPage::Timeline) => "../",
+        (LabPage::Timeline, LabPage::Timeline) | (LabPage::Sql, LabPage::Sql) => "",
     }
 }
 
@@ -71,7 +59,7 @@ impl ShelfEntry {
 
 pub async fn fetch(page: LabPage) -> Result<Vec<ShelfSection>, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
-    let address = format!("{}examples.json", page.way_to(LabPage::Timeline));
+    let address = format!("{}examples.json", way(page, LabPage::Timeline));
     let response: Response = JsFuture::from(window.fetch_with_str(&address)).await?.dyn_into()?;
     Ok(read(&JsFuture::from(response.json()?).await?)?)
 }

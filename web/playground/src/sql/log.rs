@@ -4,7 +4,7 @@
 use super::highlight::pieces;
 use crate::ui::{list::each, listing::marker};
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::connections::LogEntry;
+use fencelab_lesson::sql::connections::LogEntry;
 use yew::prelude::*;
 
 /// A long statement gets a new line before each of these words.

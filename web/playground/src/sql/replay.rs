@@ -10,7 +10,7 @@ use super::{
 };
 use crate::ui::{list::each, listing::line, spans::with_code};
 use fencelab::wording::Lang;
-use fencelab_lesson::connections::LogEntry;
+use fencelab_lesson::sql::connections::LogEntry;
 use fencelab_sql_json::{Event, Example};
 use yew::prelude::*;
 

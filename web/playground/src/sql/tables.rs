@@ -3,7 +3,7 @@
 use crate::ui::{list::each, listing};
 use fencelab::ids::ClientId;
 use fencelab_diagram::paint::colour;
-use fencelab_lesson::challenge::{Request, Table};
+use fencelab_lesson::sql::challenge::{Request, Table};
 use yew::prelude::*;
 
 /// The rows as they are now, and what each worker is asked to do.

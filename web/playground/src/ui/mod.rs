@@ -1,6 +1,5 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
-pub mod cards;
 pub mod hooks;
 pub mod list;
 pub mod listing;

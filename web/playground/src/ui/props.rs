@@ -1,8 +1,9 @@
 //! The properties of islands, and how they are read from a page's data.
 
 use fencelab::wording::Lang;
+use js_sys::JSON;
 use serde::{
-    Deserialize, Deserializer,
+    Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, Error},
 };
 use std::rc::Rc;
@@ -27,6 +28,21 @@ pub fn read<Data: DeserializeOwned>(object: &JsValue) -> Result<Data, JsError> {
     let deserializer = serde_wasm_bindgen::Deserializer::from(object.clone());
     serde_path_to_error::deserialize(deserializer)
         .map_err(|error| JsError::new(&format!("the island was not given good data: {error}")))
+}
+
+/// `None` unless the text is JSON with that data.
+pub fn from_json<Data: DeserializeOwned>(json: &str) -> Option<Data> {
+    read(&JSON::parse(json).ok()?).ok()
+}
+
+/// Makes a plain JavaScript object. It fails only for maps with odd keys and 64-bit numbers, which no island sends.
+pub fn to_object(data: &impl Serialize) -> JsValue {
+    serde_wasm_bindgen::to_value(data).unwrap_or_default()
+}
+
+/// The same as JSON.
+pub fn to_json(data: &impl Serialize) -> String {
+    JSON::stringify(&to_object(data)).map(String::from).unwrap_or_default()
 }
 
 /// Reads any tag of a language, such as `zh` or `zh-CN`.

@@ -1,6 +1,7 @@
-//! Saves the reader's texts and answers in the browser's local storage. If it is blocked or full, everything still
-//! works, but nothing is saved.
+//! The browser's storage. If it is blocked or full, everything still works, but nothing is saved.
+//! [`fencelab_lesson::record`] says what is stored there.
 
+use fencelab_lesson::{record::Store, review::Memory};
 use web_sys::Storage;
 
 /// Who sees what is saved.
@@ -26,58 +27,35 @@ impl Area {
         }
     }
 
-    pub fn load(self, key: &str) -> Option<String> {
+    /// Each key that `is_wanted`, with its text.
+    pub fn entries(self, is_wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+        let Some(storage) = self.storage() else { return Vec::new() };
+        let count = storage.length().unwrap_or(0);
+        let keys = (0..count).filter_map(|place| storage.key(place).ok()?);
+        keys.filter(|key| is_wanted(key))
+            .filter_map(|key| self.load(&key).map(|text| (key, text)))
+            .collect()
+    }
+}
+
+impl Store for Area {
+    fn load(&self, key: &str) -> Option<String> {
         self.storage()?.get_item(key).ok().flatten()
     }
 
-    pub fn save(self, key: &str, text: &str) -> bool {
+    fn save(&self, key: &str, text: &str) -> bool {
         self.storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
     }
 
-    pub fn forget(self, key: &str) -> bool {
+    fn forget(&self, key: &str) -> bool {
         self.storage().is_some_and(|storage| storage.remove_item(key).is_ok())
     }
-
-    /// Saves a text and the one that it replaced. `None` deletes either. Returns whether that worked for `text`.
-    pub fn save_with_undo(self, key: &str, text: Option<&str>, replaced: Option<&str>) -> bool {
-        let set = |key: &str, text: Option<&str>| match text {
-            Some(text) => self.save(key, text),
-            None => self.forget(key),
-        };
-        if !set(key, text) {
-            return false;
-        }
-        // If this fails, undoing works until the page is closed.
-        set(&replaced_key(key), replaced);
-        true
-    }
 }
 
-/// The text saved under this key.
-pub fn load(key: &str) -> Option<String> {
-    Area::Browser.load(key)
-}
-
-/// Each key that begins with `prefix`, with its text.
-pub fn all(prefix: &str) -> Vec<(String, String)> {
-    let Some(storage) = Area::Browser.storage() else { return Vec::new() };
-    let keys = (0..storage.length().unwrap_or(0)).filter_map(|place| storage.key(place).ok()?);
-    keys.filter(|key| key.starts_with(prefix))
-        .filter_map(|key| load(&key).map(|text| (key, text)))
-        .collect()
-}
-
-/// Saves a text. Returns whether that worked.
-pub fn save(key: &str, text: &str) -> bool {
-    Area::Browser.save(key, text)
-}
-
-/// Deletes a saved text. Returns whether storage is available.
-pub fn forget(key: &str) -> bool {
-    Area::Browser.forget(key)
-}
-
-/// Where the text is saved that the page replaced.
-pub fn replaced_key(key: &str) -> String {
-    [key, ":before"].concat()
+/// The reader's cards, now.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast saturates")]
+pub fn memory() -> Memory<Area> {
+    // If the clock is set to before 1970, this is 0, and everything is due.
+    let now = (js_sys::Date::now() / 60_000.0).round() as u32;
+    Memory { store: Area::Browser, now }
 }

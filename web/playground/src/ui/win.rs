@@ -1,7 +1,8 @@
 //! The panel that ends a level or a challenge. Water rises in a step for each worker, and the last step carries the star.
 
-use super::{list::each, listing::marker, stars::Stars};
+use super::{list::each, listing::marker, stars};
 use fencelab::{say, wording::Lang};
+use fencelab_lesson::record::Stars;
 use yew::prelude::*;
 
 /// What a win shows.
@@ -42,14 +43,14 @@ impl Win<'_> {
                     <p>{ say!(lang, zh: "通关", en: "Solved") }</p>
                     <div class="fl-win-steps" aria-hidden="true">
                         { each(steps) }
-                        <span><b class="fl-medal">{ self.stars.sign() }</b></span>
+                        <span><b class="fl-medal">{ stars::sign(self.stars) }</b></span>
                     </div>
                 </div>
                 <div class="fl-win-water">
                     { condition }
                     { holds }
                     { self.checked }
-                    { self.stars.view(true, lang) }
+                    { stars::view(self.stars, true, lang) }
                     <div class="fl-win-onward">{ self.onward }</div>
                 </div>
             </div>

@@ -9,7 +9,7 @@ use crate::{
         spot,
     },
 };
-use fencelab_lesson::{Item, Words, words};
+use fencelab_lesson::{Item, Words, bilingual};
 use std::{collections::BTreeSet, path::Path};
 
 /// The least number of questions for a belief, so that a missed one comes back as a new question.
@@ -43,7 +43,7 @@ pub fn check(book: &Book, folder: &Path, report: &mut Report) {
 
 fn references(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     if !book.lessons.iter().any(|lesson| lesson.id == belief.lesson) {
-        report.problem(place, words!(zh: "它所在的课不存在", en: "its lesson does not exist"));
+        report.problem(place, bilingual!(zh: "它所在的课不存在", en: "its lesson does not exist"));
     }
     if let Some(figure) = belief.figure.as_ref().filter(|figure| book.figure(figure).is_none()) {
         report.problem(place, no_figure(figure));
@@ -67,7 +67,7 @@ fn references(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     if book.author == Author::Project && !is_whole {
         report.problem(
             place,
-            words!(zh: "topic、answer、fix和figure都要写", en: "it needs a `topic`, an `answer`, a `fix` and a `figure`"),
+            bilingual!(zh: "topic、answer、fix和figure都要写", en: "it needs a `topic`, an `answer`, a `fix` and a `figure`"),
         );
     }
 }
@@ -81,7 +81,7 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     if asked < QUESTIONS_MIN {
         report.warning(
             place,
-            words!(
+            bilingual!(
                 zh: "针对这个误区的题有{asked}道，至少要{QUESTIONS_MIN}道",
                 en: "the review needs {QUESTIONS_MIN} questions about this belief, and has {asked}",
             ),
@@ -97,7 +97,7 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
         if !is_wrong {
             report.problem(
                 place,
-                words!(
+                bilingual!(
                     zh: "stated_by里的“{option}”不是哪道题的错误选项：写成题目id/选项id",
                     en: "`{option}` of stated_by is no wrong option of a question: write question/option",
                 ),
@@ -119,14 +119,14 @@ fn options(item: &Item, page: &Lesson, book: &Book, report: &mut Report) {
             Some(id) if book.belief(id).is_none() => report.problem(place(), no_belief(id)),
             Some(_) if view.is_right(choice) => report.problem(
                 place(),
-                words!(
+                bilingual!(
                     zh: "这是正确选项，不该带误区：删掉belief",
                     en: "this is the right answer, so it states no misconception: take out its `belief`",
                 ),
             ),
             None if item.claim.is_some() && !view.is_right(choice) => report.warning(
                 place(),
-                words!(
+                bilingual!(
                     zh: "选这一项的人信了哪个误区？请写上belief",
                     en: "what does a reader who picks this believe? Name that in `belief`",
                 ),
@@ -140,7 +140,7 @@ fn topics(book: &Book, report: &mut Report) {
     for lesson in &book.lessons {
         for item in lesson.items().filter(|item| book.belief(&item.misconception).is_none()) {
             let message = if item.misconception == item.id {
-                words!(
+                bilingual!(
                     zh: "这道题没写misconception：请写一个misconceptions.toml里有的",
                     en: "this question has no `misconception`: add one from misconceptions.toml",
                 )
@@ -163,7 +163,7 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
             if *taught_in > lesson.id {
                 report.problem(
                     spot::of(&lesson.file, &item.id),
-                    words!(
+                    bilingual!(
                         zh: "“{id}”要到{taught_in}才讲：换一个已经讲过的误区",
                         en: "`{id}` isn't taught until {taught_in}: name a misconception that has been",
                     ),
@@ -178,7 +178,7 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
             if item.is_retired || retired.any(|belief| item.offers(&belief.id)) {
                 report.problem(
                     spot::of(&lesson.file, &item.id),
-                    words!(
+                    bilingual!(
                         zh: "这道题或它的误区已经停用：请从页面上拿掉",
                         en: "this question, or a belief in it, is retired: take it off the page",
                     ),
@@ -189,14 +189,14 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
 }
 
 fn no_belief(id: &str) -> Words {
-    words!(
+    bilingual!(
         zh: "misconceptions.toml里没有“{id}”：改正拼写，或者在那里加上它",
         en: "there is no belief `{id}` in misconceptions.toml: correct the name, or add the belief there",
     )
 }
 
 fn no_figure(figure: &str) -> Words {
-    words!(
+    bilingual!(
         zh: "没有“{figure}”这张图：写[timelines]或[connections]里的名字，别的课的图写成“文件夹/名字”",
         en: "there is no figure `{figure}`: write a name from [timelines] or [connections], or FOLDER/NAME for another lesson's",
     )

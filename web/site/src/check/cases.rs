@@ -12,7 +12,7 @@ use fencelab::{
     timeline,
     wording::Lang,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use fencelab_sql::{Exercise, Settings, Sqlite, wording};
 use std::collections::BTreeSet;
 
@@ -38,7 +38,7 @@ fn designs(case: &Case, report: &mut Report) {
     {
         report.problem(
             &place,
-            words!(
+            bilingual!(
                 zh: "第一个design应当是broken，最后一个应当是safe",
                 en: "a case begins with a broken design, and ends with a safe one",
             ),
@@ -59,7 +59,7 @@ fn sql_is_safe(place: &str, case: &Case, (sql, options): (&str, Options), report
     let scripts: BTreeSet<_> = all_numbers.map(|numbers| case.filled(sql, &numbers)).collect();
     for script in scripts {
         if let Some(Words { zh, en }) = why_not_safe(&script, options) {
-            report.problem(place, words!(zh: "sql：{zh}", en: "`sql`: {en}\n{script}"));
+            report.problem(place, bilingual!(zh: "sql：{zh}", en: "`sql`: {en}\n{script}"));
         }
     }
 }
@@ -96,7 +96,7 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
     if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {
         report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "反例里没有“{words}”",
                 en: "its counterexample has no `{words}`:\n{example}",
             ),

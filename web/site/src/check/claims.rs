@@ -13,7 +13,7 @@ use fencelab::{
     program::Document,
     timeline::Severity,
 };
-use fencelab_lesson::{MARKED_RIGHT, Proof, Words, holds, level, words};
+use fencelab_lesson::{MARKED_RIGHT, Proof, Words, bilingual, holds, level};
 use fencelab_sql::{Exercise, Hint, Settings, Sqlite, wording};
 use std::{ops::ControlFlow, path::Path};
 
@@ -42,7 +42,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         if claim.figure.is_none() {
             report.warning(
                 spot::of(&lesson.file, &item.id),
-                words!(
+                bilingual!(
                     zh: "答完以后没有图可看：在figure里写[timelines]或[connections]里的名字",
                     en: "no picture follows the answer: set `figure` to a name from [timelines] or [connections]",
                 ),
@@ -54,12 +54,12 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
 fn contradiction(file: &Path, is_true: bool) -> Words {
     let file = file.display();
     if is_true {
-        words!(
+        bilingual!(
             zh: "标为正确的选项说同事错了，可proof在任何顺序下都不出这个问题：改答案，或者改proof。可以用fencelab explore {file}查看",
             en: "the answer that's marked as right says no, but no order of the proof does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
     } else {
-        words!(
+        bilingual!(
             zh: "标为正确的选项说同事是对的，可proof有一种顺序会出问题：改答案，或者改proof。可以用fencelab explore {file}查看",
             en: "the answer that's marked as right says yes, but an order of the proof does that harm: change the key or the proof. See `fencelab explore {file}`",
         )
@@ -85,7 +85,7 @@ impl Trial<'_> {
             Answer::Broken => Ok(false),
             Answer::Stopped | Answer::NothingToBreak => Err(self.at(
                 "proof",
-                words!(
+                bilingual!(
                     zh: "这个proof既没找到问题，也没能证明安全：请用fencelab explore {file}查看原因",
                     en: "this proof neither finds the harm nor rules it out: `fencelab explore {file}` says why",
                 ),
@@ -104,14 +104,14 @@ impl Trial<'_> {
 
     fn check_sql(&self, report: &mut Report) -> Result<Answer, Problem> {
         if self.proof.property.is_some() {
-            let message = words!(
+            let message = bilingual!(
                 zh: "SQL脚本以自己的结论为准：删掉property，把不该出现的数据写在-- never下面",
                 en: "an SQL script's own verdict decides: take out `property`, and name the harm under `-- never`",
             );
             return Err(self.at("property", message));
         }
         let Some(mut settings) = Settings::default().with_one_fault(&self.proof.faults) else {
-            let message = words!(
+            let message = bilingual!(
                 zh: "SQL脚本的faults只能是\"crash\"和\"reply-lost\"",
                 en: "an SQL script's faults are \"crash\" and \"reply-lost\"",
             );
@@ -129,7 +129,7 @@ impl Trial<'_> {
             report.once(self.in_proof(hint.line().unwrap_or(1), Problem::warning(message)));
         }
         if checked.result_never_changes {
-            let message = words!(
+            let message = bilingual!(
                 zh: "这个脚本的结果始终不变，所以什么也没证明：请让-- result查出被修改的列",
                 en: "this script's result never changes, so it proves nothing: let `-- result` select the columns that are written",
             );
@@ -154,7 +154,7 @@ impl Trial<'_> {
         let terms = level::terms(property.as_deref(), *short_pauses, faults)
             .map_err(|mistake| self.at(&mistake.path, mistake.message))?;
         if terms.stake == Stake::Goals && document.parsed.goals().is_empty() {
-            let message = words!(
+            let message = bilingual!(
                 zh: "同事说不会出什么问题？写上property，例如\"acknowledged-write-lost\"，或者在proof里写目标（always……）",
                 en: "which harm does the colleague deny? Add a `property`, such as \"acknowledged-write-lost\", or a goal in the proof (`always …`)",
             );
@@ -164,7 +164,7 @@ impl Trial<'_> {
         let stake = terms.stake;
         let program = Game::new(text, terms);
         if program.is_none() && (stake == Stake::ForeignRelease || !faults.is_empty()) {
-            let message = words!(
+            let message = bilingual!(
                 zh: "用faults或foreign-release时，proof要写成程序（worker A, B:），不能是时间线",
                 en: "with `faults` or `foreign-release`, the proof has to be a program (`worker A, B:`), and not a timeline",
             );
@@ -184,7 +184,7 @@ impl Trial<'_> {
         }
         let other_harm = explored.and_then(|found| Some(found.broken.first()?.problem.as_text()));
         if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
-            let message = words!(
+            let message = bilingual!(
                 zh: "这个property不会被违反，可proof会出别的问题（{harm}）：同事否认的是哪一个？",
                 en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them does the colleague deny?",
             );
@@ -196,14 +196,14 @@ impl Trial<'_> {
     /// A proof that never writes is safe for a trivial reason.
     fn warn_of_idle_proof(&self, explored: &explore::Report, report: &mut Report) {
         for line in &explored.unreached {
-            let message = words!(
+            let message = bilingual!(
                 zh: "没有哪种顺序执行到这一行，所以它没有得到证明",
                 en: "no order reaches this line, so the proof says nothing about it",
             );
             report.once(self.in_proof(line + 1, Problem::warning(message)));
         }
         if explored.accepts_no_write {
-            let message = words!(
+            let message = bilingual!(
                 zh: "没有任何写入被接受过，所以什么也没证明",
                 en: "no write is ever accepted, so this proves nothing",
             );

@@ -5,7 +5,7 @@ use crate::{
     content::{connections::unreadable, lesson::Lesson},
 };
 use fencelab::{explore::Answer, wording::Lang};
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use fencelab_sql::{ScheduleEnd, Settings, Sqlite, wording};
 
 pub fn check(lesson: &Lesson, report: &mut Report) {
@@ -24,7 +24,7 @@ pub fn check(lesson: &Lesson, report: &mut Report) {
                 let [zh, en] = [Lang::Zh, Lang::En].map(|lang| wording::answer(&checked, lang));
                 report.warning(
                     script.file.display(),
-                    words!(
+                    bilingual!(
                         zh: "完整检查的结论和这张图不同：{zh}",
                         en: "the full check has another verdict than the figure: {en}",
                     ),

@@ -7,7 +7,7 @@ use crate::{
 };
 use fencelab::{Run, timeline::parse, wording::Lang};
 use fencelab_diagram::controls::{Setup, sweep};
-use fencelab_lesson::{Task, denied_writes, words};
+use fencelab_lesson::{Task, bilingual, denied_writes};
 
 /// Sweeps every figure of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -72,7 +72,7 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
     let Some((client, dragged)) = sweep(text, setup, unmeant) else { return };
     report.problem(
         place,
-        words!(
+        bilingual!(
             zh: "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
              writes_when_denied = [\"{client}\"]",
             en: "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \

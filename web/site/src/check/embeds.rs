@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, spot},
 };
 use fencelab_diagram::controls::{NOTHING, slider_matters};
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 
 /// The statement and the store have to be in the timeline, and the slider has to change the outcome.
 pub fn check(book: &Book, report: &mut Report) {
@@ -24,7 +24,7 @@ pub fn check(book: &Book, report: &mut Report) {
             if setup.handle != Some(NOTHING) && !slider_matters(text, setup) {
                 report.warning(
                     spot::of(&lesson.file, &format!("figures.{name}.embed")),
-                    words!(
+                    bilingual!(
                         zh: "怎么拖这个滑块，结果都不变：在handle里换一条语句",
                         en: "dragging this slider never changes the outcome: name another statement in `handle`",
                     ),

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, spot},
 };
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_lesson::{ItemView, Task, Version, denied_writes, words};
+use fencelab_lesson::{ItemView, Task, Version, bilingual, denied_writes};
 
 /// Tries every exercise of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -32,7 +32,7 @@ fn exercise(place: &str, item: &ItemView, report: &mut Report) {
     if !states.iter().any(is_right) || item.controls.find(&item.solution).is_none() {
         report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "解法只能手写：用drag或options提供出来",
                 en: "the solution has to be typed: offer it with `drag` or `options`",
             ),
@@ -42,7 +42,7 @@ fn exercise(place: &str, item: &ItemView, report: &mut Report) {
     if versions.len() > 1 && wrong().filter(|it| !it.feedback.is_empty()).count() < 2 {
         report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "至少要有两个错误选项，各写feedback",
                 en: "offer at least two wrong options, each with `feedback`",
             ),
@@ -54,7 +54,7 @@ fn exercise(place: &str, item: &ItemView, report: &mut Report) {
     if let Some(text) = shortcuts.into_iter().find(is_right) {
         report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "删掉几行就能通过：让解法保留这些行",
                 en: "removing lines solves it: let the solution keep them. This passes:\n{text}",
             ),
@@ -69,7 +69,7 @@ fn denials(place: &str, states: &[String], report: &mut Report) {
     if let Some(text) = states.iter().find(is_denied) {
         report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "有客户端没拿到锁却照样写入",
                 en: "a client is denied the lock and writes anyway. A reader can get here:\n{text}",
             ),

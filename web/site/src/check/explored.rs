@@ -6,7 +6,7 @@ use fencelab::{
     program::Document,
     timeline, wording,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use std::ops::ControlFlow;
 
 /// Runs a timeline and returns its number of expectations.
@@ -53,7 +53,7 @@ pub fn expect(
         let wanted = wanted.unwrap_or("broken/safe");
         report.problem(
             place,
-            words!(zh: "结论是{found}，不是{wanted}", en: "the answer is {found}, not {wanted}"),
+            bilingual!(zh: "结论是{found}，不是{wanted}", en: "the answer is {found}, not {wanted}"),
         );
     }
     explored?.broken.into_iter().next().map(|it| it.text)

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, lesson::Lesson},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{ChoiceView, Item, ItemView, Words, words};
+use fencelab_lesson::{ChoiceView, Item, ItemView, Words, bilingual};
 use std::{collections::BTreeMap, path::Path};
 
 /// By how many points of 100 a strategy may beat chance.
@@ -32,20 +32,25 @@ type Strategy = fn(&Offer) -> usize;
 
 fn strategies() -> [(Words, Strategy); 8] {
     [
-        (words!(zh: "最长的选项", en: "the longest option"), |offer| offer.length),
-        (words!(zh: "最短的选项", en: "the shortest option"), |offer| {
+        (bilingual!(zh: "最长的选项", en: "the longest option"), |offer| offer.length),
+        (bilingual!(zh: "最短的选项", en: "the shortest option"), |offer| {
             usize::MAX - offer.length
         }),
-        (words!(zh: "最坏的选项", en: "the gloomiest option"), |offer| {
+        (bilingual!(zh: "最坏的选项", en: "the gloomiest option"), |offer| {
             offer.is_gloomiest.into()
         }),
-        (words!(zh: "最坏之外的选项", en: "anything but the gloomiest option"), |offer| {
-            (!offer.is_gloomiest).into()
+        (
+            bilingual!(zh: "最坏之外的选项", en: "anything but the gloomiest option"),
+            |offer| (!offer.is_gloomiest).into(),
+        ),
+        (bilingual!(zh: "“不对”", en: "“no”"), |offer| {
+            (offer.agrees == Some(false)).into()
         }),
-        (words!(zh: "“不对”", en: "“no”"), |offer| (offer.agrees == Some(false)).into()),
-        (words!(zh: "“对”", en: "“yes”"), |offer| (offer.agrees == Some(true)).into()),
-        (words!(zh: "占多数的结论", en: "the commoner verdict"), |offer| offer.same_verdict),
-        (words!(zh: "占少数的结论", en: "the rarer verdict"), |offer| {
+        (bilingual!(zh: "“对”", en: "“yes”"), |offer| (offer.agrees == Some(true)).into()),
+        (bilingual!(zh: "占多数的结论", en: "the commoner verdict"), |offer| {
+            offer.same_verdict
+        }),
+        (bilingual!(zh: "占少数的结论", en: "the rarer verdict"), |offer| {
             usize::MAX - offer.same_verdict
         }),
     ]
@@ -66,7 +71,7 @@ pub fn check(book: &Book, folder: &Path, report: &mut Report) {
                 if got > chance + LEAD_MAX {
                     report.problem(
                         format!("{group} ({})", lang.as_tag()),
-                        words!(
+                        bilingual!(
                             zh: "总选{zh}能得{got:.0}分，乱猜是{chance:.0}分：改写选项，或者加题",
                             en: "choosing {en} scores {got:.0}, and chance {chance:.0}: reword options, or add questions",
                         ),
@@ -92,7 +97,7 @@ fn groups<'b>(
             if item.claim.is_none() && !offers.iter().any(|it| it.is_gloomiest) {
                 report.problem(
                     format!("{LABELS}: {}: {}", lesson.id, item.id),
-                    words!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
+                    bilingual!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
                 );
             }
             groups.entry(group).or_default().push(offers);

@@ -5,7 +5,7 @@ use crate::{
     content::{lesson::Lesson, prose::Prose},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use std::collections::BTreeSet;
 
 /// Where there are two languages, checks for the same headings and directives in the same order, and for the same numbers.
@@ -22,7 +22,7 @@ pub fn agree(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
         let (zh, en) = (show(&zh), show(&en));
         return report.warning(
             file,
-            words!(
+            bilingual!(
                 zh: "标题或指令不一致：zh.md是{zh}，en.md是{en}",
                 en: "headings or directives differ: zh.md has {zh} where en.md has {en}",
             ),
@@ -32,7 +32,7 @@ pub fn agree(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
     for alone in zh.symmetric_difference(&en) {
         report.warning(
             &file,
-            words!(
+            bilingual!(
                 zh: "只有一种语言里有{{{{{alone}}}}}",
                 en: "`{{{{{alone}}}}}` stands in one language only",
             ),

@@ -8,7 +8,7 @@ use crate::{
         spot, topic,
     },
 };
-use fencelab_lesson::{Words, level::Level, words};
+use fencelab_lesson::{Words, bilingual, level::Level};
 use std::path::Path;
 
 pub fn check(book: &Book, report: &mut Report) {
@@ -38,7 +38,7 @@ pub fn check(book: &Book, report: &mut Report) {
         for lesson in book.lessons.iter().filter(|it| it.items().any(|it| it.id == id)) {
             report.problem(
                 spot::of(&lesson.file, &id),
-                words!(
+                bilingual!(
                     zh: "关卡的成绩用了这个id：给题目换一个",
                     en: "a level's score has this id: choose another for the question",
                 ),
@@ -53,7 +53,7 @@ fn check_topic(filed: &Filed, book: &Book, report: &mut Report) {
     if !book.beliefs.is_empty() && topic::of_level(filed, book).is_none() {
         report.problem(
             spot::of(&filed.file, "misconception"),
-            words!(
+            bilingual!(
                 zh: "复习页没有关于“{id}”的题：改成某道题的misconception，或者删掉这一行",
                 en: "the review has no question about `{id}`: name the `misconception` of a question, or remove this line",
             ),
@@ -65,7 +65,7 @@ fn check_text(words: &Words, (file, path): (&Path, &str), book: &Book, report: &
     if let Some(tag) = words.missing(&book.langs).map(|lang| lang.as_tag()) {
         report.problem(
             spot::of(file, path),
-            words!(
+            bilingual!(
                 zh: "这段文字缺少{tag}：请补上",
                 en: "this text is missing in `{tag}`: write it",
             ),
@@ -97,7 +97,7 @@ fn check_review(level: &Level, file: &Path, book: &Book, report: &mut Report) {
     for id in level.questions.iter().filter(|id| book.questions.iter().all(|it| it.id != **id)) {
         report.warning(
             spot::of(file, "questions"),
-            words!(
+            bilingual!(
                 zh: "没有questions/{id}/这一页：改名字，或者删掉",
                 en: "there is no page questions/{id}/: correct the name, or remove it",
             ),
@@ -107,7 +107,7 @@ fn check_review(level: &Level, file: &Path, book: &Book, report: &mut Report) {
     if let Some(url) = sources.find(|it| !it.is_empty() && !it.starts_with("https://")) {
         report.problem(
             spot::of(file, "source"),
-            words!(
+            bilingual!(
                 zh: "“{url}”不是https地址：写成https://…",
                 en: "`{url}` is no https address: write https://…",
             ),

@@ -12,7 +12,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use pulldown_cmark::{Event, Tag};
 
 /// Checks every link in the prose, the incidents' sources and the field notes.
@@ -28,7 +28,7 @@ pub fn check(book: &Book, report: &mut Report) {
                     _ if lesson.attachments.contains_key(to) => None,
                     Target::Mail => None,
                     Target::Web => on_the_web(to),
-                    Target::Relative if to.starts_with("www.") => Some(Problem::new(words!(
+                    Target::Relative if to.starts_with("www.") => Some(Problem::new(bilingual!(
                         zh: "网址要写全：https://{to}",
                         en: "an address on the web needs its beginning: write https://{to}",
                     ))),
@@ -58,8 +58,10 @@ pub fn check(book: &Book, report: &mut Report) {
         let place = || format!("field/{}.toml", note.id);
         sources(&note.links, &place, report);
         if note.links.is_empty() {
-            report
-                .problem(place(), words!(zh: "没有写出处", en: "no link says where it comes from"));
+            report.problem(
+                place(),
+                bilingual!(zh: "没有写出处", en: "no link says where it comes from"),
+            );
         }
     }
 }
@@ -73,7 +75,7 @@ fn titles(prose: &Prose, report: &mut Report) {
         {
             report.problem(
                 prose.place(*line),
-                words!(
+                bilingual!(
                     zh: "这个出处缺少标题：写成({dest_url} \"标题\")",
                     en: "this source needs a title: write ({dest_url} \"what it is\")",
                 ),
@@ -100,7 +102,7 @@ fn on_the_web(url: &str) -> Option<Problem> {
         return Some(no_address(url));
     }
     if !scheme.eq_ignore_ascii_case("https") {
-        return Some(Problem::warning(words!(
+        return Some(Problem::warning(bilingual!(
             zh: "这个链接没有加密：如果能打开，就写成https://{rest}",
             en: "this link isn't encrypted: write https://{rest}, if that's there",
         )));
@@ -136,21 +138,21 @@ pub fn in_the_site(
     }
     let all: Vec<_> = headings.iter().map(|heading| format!("#{}", heading.slug)).collect();
     let all = all.join(" ");
-    Some(Problem::warning(words!(
+    Some(Problem::warning(bilingual!(
         zh: "那一页没有“#{anchor}”这个标题，有的是：{all}",
         en: "that page has no heading `#{anchor}`; it has: {all}",
     )))
 }
 
 fn nowhere(to: &str) -> Problem {
-    Problem::new(words!(
+    Problem::new(bilingual!(
         zh: "链接“{to}”无效：写成https://…、页面的路径（例如../01-name/），或者这一课文件夹里的文件名",
         en: "`{to}` leads nowhere: write https://…, the path of a page, such as ../01-name/, or the name of a file in this lesson's folder",
     ))
 }
 
 fn no_address(url: &str) -> Problem {
-    Problem::new(words!(
+    Problem::new(bilingual!(
         zh: "“{url}”不是https地址：写成https://…",
         en: "`{url}` is no https address: write https://…",
     ))

@@ -4,7 +4,7 @@ use crate::{
     check::report::Report,
     content::{book::Book, reading_time, spot},
 };
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 
 /// A lesson states the estimate of its slower language, rounded.
 pub fn check(book: &Book, report: &mut Report) {
@@ -15,7 +15,7 @@ pub fn check(book: &Book, report: &mut Report) {
         if usize::try_from(lesson.minutes) != Ok(minutes) {
             report.problem(
                 spot::of(&lesson.file, "minutes"),
-                words!(
+                bilingual!(
                     zh: "正文、图、题目和关卡加起来是{minutes}分钟：请照此填写",
                     en: "its prose, figures, questions and level come to {minutes} minutes: say so",
                 ),

@@ -8,7 +8,7 @@ use crate::{
         facts, groups, layout, spot, toml_file,
     },
 };
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 pub fn check(book: &Book, report: &mut Report) {
@@ -50,7 +50,7 @@ pub fn check(book: &Book, report: &mut Report) {
                 {
                     report.warning(
                         prose.place(*line),
-                        words!(
+                        bilingual!(
                             zh: "给看不到图的读者写一句说明：![图片说明](…)",
                             en: "say what this picture shows, for readers who can't see it: ![what it shows](…)",
                         ),

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, files::name_of, lesson::Lesson, spot},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Quiz, Words, words};
+use fencelab_lesson::{Quiz, Words, bilingual};
 
 /// The quiz for questions that aren't on the page: for reviews, and for attempts that began with them.
 const SPARE_QUIZ: &str = "again";
@@ -15,7 +15,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     for id in lesson.former_predictions.iter().filter(|id| !lesson.predictions.contains_key(*id)) {
         report.problem(
             spot::of(&lesson.file, "former_predictions"),
-            words!(
+            bilingual!(
                 zh: "没有叫“{id}”的预测题：改名字，或者删掉",
                 en: "there is no prediction `{id}`: correct the name, or remove it",
             ),
@@ -26,7 +26,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
         if !book.lessons.iter().flat_map(Lesson::items).any(|item| item.misconception == *id) {
             report.warning(
                 spot::of(&lesson.file, &point.id),
-                words!(
+                bilingual!(
                     zh: "没有哪道题的misconception或id是“{id}”，复习时问不到这个要点：写一个已有的",
                     en: "no question has the misconception or the id `{id}`, so the review can't ask about this point: name one that has",
                 ),
@@ -51,19 +51,19 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                 let name = name_of(&prose.file);
                 let asked = format!("{{{{{kind} {id}}}}}");
                 let Words { zh, en } = if kind == "quiz" {
-                    words!(
+                    bilingual!(
                         zh: "已经有学生在答，就移到叫{SPARE_QUIZ}的quiz里",
                         en: "If students have begun with it, move it to the quiz `{SPARE_QUIZ}`",
                     )
                 } else {
-                    words!(
+                    bilingual!(
                         zh: "别的网站嵌入了它，就写到former_predictions里",
                         en: "If other sites embed it, name it in `former_predictions`",
                     )
                 };
                 report.warning(
                     spot::of(&lesson.file, id),
-                    words!(
+                    bilingual!(
                         zh: "这道题会发布，但不在这一课的页面上：在{name}里单独写一行{asked}。不想发布，就从lesson.toml里删掉。{zh}",
                         en: "this question is published, but isn't on the lesson's page: write {asked} in {name}, on a line of its own. To hold it back, take it out of lesson.toml. {en}",
                     ),
@@ -81,7 +81,7 @@ fn covers(lesson: &Lesson, lang: Lang, report: &mut Report) {
         if prose.is_covered(guess.line) {
             report.problem(
                 prose.place(guess.line),
-                words!(
+                bilingual!(
                     zh: "折叠的小节里，预测题不能遮住别的小节：删掉它的covers_until",
                     en: "a guess in a covered section can't cover other sections: take out its `covers_until`",
                 ),
@@ -89,7 +89,7 @@ fn covers(lesson: &Lesson, lang: Lang, report: &mut Report) {
         } else if lesson.end_of_cover(guess, lang).is_none() {
             report.problem(
                 prose.place(guess.line),
-                words!(
+                bilingual!(
                     zh: "这道预测题和下一条指令之间，没有covers_until指定的小节：在那里的一个“##”标题末尾写上{{#{name}}}",
                     en: "`covers_until` names no section between this guess and the next directive: end a `##` heading there with {{#{name}}}",
                 ),

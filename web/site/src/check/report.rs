@@ -1,7 +1,7 @@
 //! What the checks have counted and found.
 
 use crate::problem::Problem;
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use std::fmt::{self, Display, Formatter};
 
 /// Number of things that were executed or compared, by kind.
@@ -60,7 +60,7 @@ impl Report {
     pub fn be_strict(&mut self) {
         self.problems = self.problems.drain(..).map(|it| it.warning_if(false)).collect();
         for (what, _) in self.counts.0.iter().filter(|(_, number)| *number == 0) {
-            self.problems.push(Problem::new(words!(
+            self.problems.push(Problem::new(bilingual!(
                 zh: "没有检查到任何{what}",
                 en: "0 {what}: nothing was checked there",
             )));

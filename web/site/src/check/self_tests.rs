@@ -4,7 +4,7 @@ use crate::{
     check::report::Report,
     content::{book::Book, lesson::Lesson, spot},
 };
-use fencelab_lesson::{Item, words};
+use fencelab_lesson::{Item, bilingual};
 use std::collections::BTreeSet;
 
 pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
@@ -18,7 +18,7 @@ pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
     if page.is_front() || !book.self_tests().any(|test| std::ptr::eq(test, page)) {
         report.problem(
             spot::of(&page.file, "feedback"),
-            words!(
+            bilingual!(
                 zh: "自测要有自己的文件夹，和各课放在一起，例如self-test",
                 en: "a self-test needs a folder of its own beside the lessons, such as `self-test`",
             ),
@@ -27,13 +27,13 @@ pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
     let mut texts = book.langs.iter().map(|lang| page.prose(*lang));
     let is_empty = page.asked().next().is_none();
     if let Some(prose) = texts.find(|prose| is_empty || prose.shown("quiz").count() != 1) {
-        report.problem(prose.place(1), words!(
+        report.problem(prose.place(1), bilingual!(
             zh: "自测的正文里要有且只有一个{{{{quiz 名字}}}}，题目都放在这一组里",
             en: "a self-test's prose shows exactly one `{{{{quiz NAME}}}}`, which has all its questions",
         ));
     }
     for item in page.items().filter(|item| item.choices().is_empty()) {
-        report.problem(spot::of(&page.file, &item.id), words!(
+        report.problem(spot::of(&page.file, &item.id), bilingual!(
             zh: "动手题会边做边给反馈，不能放进自测：请改成选择题，或者移到某一课里",
             en: "an exercise gives feedback while you work, so a self-test can't have it: give it choices, or move it to a lesson",
         ));
@@ -43,7 +43,7 @@ pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
 fn follows(id: &str, page: &Lesson, book: &Book, report: &mut Report) {
     let place = spot::of(&page.file, "follows");
     if !page.is_self_test {
-        return report.problem(place, words!(
+        return report.problem(place, bilingual!(
             zh: "只有自测才能写follows：加上feedback = \"end\"，或者删掉这一行",
             en: "only a self-test follows another: add `feedback = \"end\"`, or take this line out",
         ));
@@ -51,7 +51,7 @@ fn follows(id: &str, page: &Lesson, book: &Book, report: &mut Report) {
     let Some(first) = book.self_tests().find(|test| test.id == id && test.id != page.id) else {
         return report.problem(
             place,
-            words!(
+            bilingual!(
                 zh: "没有另一份叫“{id}”的自测：请写第一份自测的文件夹名",
                 en: "there is no other self-test `{id}`: name the folder of the first one",
             ),
@@ -62,7 +62,7 @@ fn follows(id: &str, page: &Lesson, book: &Book, report: &mut Report) {
     let missing: BTreeSet<_> =
         offered.filter(|belief| !page.asked().any(|item| item.offers(belief))).collect();
     for belief in missing {
-        report.warning(&place, words!(
+        report.warning(&place, bilingual!(
             zh: "{id}考了“{belief}”，这里却没有选项写它，结果就看不出它是否已经纠正",
             en: "{id} offers the belief `{belief}`, but no option here does, so the result can't say whether it has gone",
         ));

@@ -11,7 +11,7 @@ use crate::{
 };
 use fencelab::{Headline, Run, timeline::parse};
 use fencelab_diagram::controls::{Setup, has_changed_control, sweep};
-use fencelab_lesson::{holds, words};
+use fencelab_lesson::{bilingual, holds};
 use std::collections::BTreeMap;
 
 /// Checks each figure that has `[figures.NAME.outcomes]`.
@@ -68,7 +68,7 @@ fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
     let names = Vec::from_iter(reached.keys().copied()).join(", ");
     let unused = figure.outcomes.keys().filter(|word| !reached.contains_key(word.as_str()));
     let unused = Vec::from_iter(unused.map(|unused| {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "这张图不会出现结果“{unused}”。可能出现的是：{names}",
             en: "the figure never has the outcome `{unused}`. It can have: {names}",
         ))
@@ -79,14 +79,14 @@ fn problems(figure: &Figure, text: &str, setup: Setup) -> Vec<Problem> {
 /// What's wrong with the figure's sentence for this state of its text.
 fn untrue(figure: &Figure, outcome: &str, text: &str) -> Option<Problem> {
     let Some(sentence) = figure.outcomes.get(outcome) else {
-        return Some(Problem::new(words!(
+        return Some(Problem::new(bilingual!(
             zh: "给结果“{outcome}”也写一句话。读者可以把图改成这样：\n{text}",
             en: "add a sentence for the outcome `{outcome}`. A reader can get here:\n{text}",
         )));
     };
     let is_true = !sentence.claim.trim().is_empty() && holds(text, &sentence.claim) == Ok(true);
     (!is_true).then(|| {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "“{outcome}”的claim要写成expect行，而且在这里也要成立：\n{text}",
             en: "`{outcome}` needs a `claim` of `expect` lines that is true here, too:\n{text}",
         ))

@@ -5,7 +5,7 @@ use crate::{
     content::{lesson::Lesson, prose::Directive},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 
 pub fn check(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
     for lang in langs {
@@ -19,7 +19,7 @@ pub fn check(lesson: &Lesson, langs: &[Lang], report: &mut Report) {
             if directive.name == "sql" && lesson.statements.contains_key(&directive.argument) {
                 report.problem(
                     lesson.prose(*lang).place(directive.line),
-                    words!(
+                    bilingual!(
                         zh: "[[sql]]里的单条语句不能分步：请改用[connections]里的图",
                         en: "a statement under [[sql]] can't have steps: name a figure under [connections]",
                     ),
@@ -47,7 +47,7 @@ fn report_lone_case(lesson: &Lesson, directive: &Directive, lang: Lang, report: 
     if !directive.steps.is_empty() {
         report.problem(
             lesson.prose(lang).place(directive.line),
-            words!(
+            bilingual!(
                 zh: "只有一种语言里有这个案例：另一种语言也要写",
                 en: "this case is in one language only: add it to the other",
             ),
@@ -80,7 +80,7 @@ fn compare(lesson: &Lesson, zh: &Directive, en: &Directive, report: &mut Report)
     let number = index + 1;
     report.problem(
         lesson.prose(Lang::En).place(line),
-        words!(
+        bilingual!(
             zh: "第{number}步不一致：zh.md是“{in_zh}”，en.md是“{in_en}”",
             en: "step {number} differs: zh.md has `{in_zh}` where en.md has `{in_en}`",
         ),

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, class, lesson::Lesson, variants::Variants},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Quiz, check as problems, words};
+use fencelab_lesson::{Quiz, bilingual, check as problems};
 
 /// Checks both.
 pub fn check(book: &Book, report: &mut Report) {
@@ -26,7 +26,7 @@ fn minutes(class: &Lesson, langs: &[Lang], report: &mut Report) {
             let title = part.title;
             report.warning(
                 &file,
-                words!(
+                bilingual!(
                     zh: "“{title}”没有写时间：在标题后面加上（5分钟）",
                     en: "“{title}” doesn't say how long it takes: add (5 min)",
                 ),
@@ -39,7 +39,7 @@ fn minutes(class: &Lesson, langs: &[Lang], report: &mut Report) {
         if sum != all {
             report.warning(
                 &file,
-                words!(
+                bilingual!(
                     zh: "各部分加起来是{sum}分钟，整节课是{all}分钟：改成一致",
                     en: "the parts take {sum} minutes, and the class {all}: change one of them",
                 ),
@@ -55,7 +55,7 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
         if idea.words().any(|words| words.missing(langs).is_some()) {
             report.problem(
                 &place,
-                words!(zh: "有一处缺少一种语言", en: "a text is missing in one language"),
+                bilingual!(zh: "有一处缺少一种语言", en: "a text is missing in one language"),
             );
         }
         // Every combination in one scene, and one combination in every scene.
@@ -70,7 +70,7 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
                 Err(unknown) => {
                     report.problem(
                         &place,
-                        words!(zh: "`{unknown}`不是这里的值", en: "`{unknown}` names no value"),
+                        bilingual!(zh: "`{unknown}`不是这里的值", en: "`{unknown}` names no value"),
                     );
                 }
                 Ok(item) => {

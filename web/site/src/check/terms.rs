@@ -7,7 +7,7 @@ use crate::{
         prose::Prose,
     },
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use std::collections::BTreeMap;
 
@@ -49,7 +49,7 @@ pub fn check(book: &Book, report: &mut Report) {
             let tag = lang.as_tag();
             report.warning(
                 format!("glossary.toml: {}", term.id),
-                words!(
+                bilingual!(
                     zh: "没有一课的{tag}.md介绍过它：加上链接，或者删掉",
                     en: "no lesson introduces it in {tag}.md: link it, or take it out",
                 ),

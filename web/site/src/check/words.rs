@@ -4,7 +4,7 @@ use crate::{
     check::report::Report,
     content::{book::Book, lesson::Lesson, spot, takeaway::Takeaway},
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 
 /// Checks all texts but the prose, which is a file, and the questions, which are checked with their answers.
 pub fn check(book: &Book, report: &mut Report) {
@@ -15,7 +15,7 @@ pub fn check(book: &Book, report: &mut Report) {
             let (tag, all) = (lang.as_tag(), all.join(", "));
             report.problem(
                 place(),
-                words!(
+                bilingual!(
                     zh: "缺少“{tag}”的文字：写成{{ {all} }}",
                     en: "its text in `{tag}` is missing: write {{ {all} }}",
                 ),

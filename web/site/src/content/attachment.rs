@@ -12,7 +12,7 @@ use crate::{
     problem::Problem,
 };
 use base64::{Engine, engine::general_purpose::STANDARD};
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use imagesize::{ImageSize, ImageType};
 use pulldown_cmark::{Event, Tag};
 use std::{collections::BTreeMap, path::Path};
@@ -85,7 +85,7 @@ fn picture(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Pro
         Ok(ImageType::Webp) => "webp",
         Ok(ImageType::Bmp) => "bmp",
         _ => {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "“{name}”不是浏览器都能显示的图片：请存成PNG、JPEG、GIF、WebP或SVG",
                 en: "`{name}` isn't a picture that every browser shows: save it as PNG, JPEG, GIF, WebP or SVG",
             )));
@@ -112,7 +112,7 @@ fn linked(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Prob
     if is_note
         && (path.starts_with(['/', '~']) || path.contains("..") || !root.join(&path).is_file())
     {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "“{path}”不是本站的页面，只保留链接的文字：请写完整的网址，或者链接到某一课",
             en: "`{path}` is no page of this site, so only the link's text stays: write its whole address, or link to a lesson",
         ))
@@ -124,7 +124,7 @@ fn linked(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Prob
     let is_text = !bytes.contains(&0)
         || fencelab::timeline::decode(&bytes).is_ok_and(|it| !it.contains('\0'));
     if RUN.split(' ').any(|it| it == own) || kept.is_none() && !is_text {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "“{name}”这类文件可能运行脚本或程序，不能发布：请压缩成.zip，或者存成PDF",
             en: "a file like `{name}` could run scripts or programs, so it isn't published: put it into a .zip, or save it as a PDF",
         )));
@@ -140,7 +140,7 @@ fn read(link: &str, root: &Root, most: usize) -> Result<(String, Vec<u8>), Probl
     }
     // Such as `.env`.
     if path.split('/').any(|name| name.starts_with('.') && name != ".") {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "“{path}”是隐藏文件，不能发布：请改名",
             en: "`{path}` is hidden, so it isn't published: rename it",
         )));
@@ -152,7 +152,7 @@ fn read(link: &str, root: &Root, most: usize) -> Result<(String, Vec<u8>), Probl
 fn elsewhere(link: &str) -> Problem {
     // A pasted picture is its own address.
     let link: String = link.chars().take(80).collect();
-    Problem::new(words!(
+    Problem::new(bilingual!(
         zh: "“{link}”不在这一课的文件夹里，页面不从别处加载文件：把文件复制进来，再写它的名字",
         en: "`{link}` isn't in this lesson's folder, and pages load nothing from elsewhere: copy the file there, and write its name",
     ))

@@ -14,7 +14,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Words, words};
+use fencelab_lesson::{Item, Words, bilingual};
 use pulldown_cmark::{Event, Tag};
 use std::{collections::BTreeSet, path::Path};
 
@@ -148,7 +148,7 @@ fn unlink(book: &mut Book) {
                 }
             }
             for (line, to) in missing {
-                prose.report(line, Problem::warning(words!(
+                prose.report(line, Problem::warning(bilingual!(
                     zh: "“{to}”是Fencelab课程里的页面，你的网站里没有，所以只显示链接的文字",
                     en: "`{to}` is a page of Fencelab's course that your site doesn't have, so only the link's text is shown",
                 )));

@@ -5,9 +5,8 @@ mod doubts;
 use crate::{content::spot, problem::Problem};
 use fencelab::{explore::Answer, say, wording::Lang};
 use fencelab_lesson::{
-    Words,
-    challenge::{ChallengeView, Fix, Request, Table},
-    words,
+    Words, bilingual,
+    sql::challenge::{ChallengeView, Fix, Request, Table},
 };
 use fencelab_sql::{
     Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, starting_tables,
@@ -100,7 +99,7 @@ impl ChallengeFile {
             reports.push(report);
         }
         if self.fixes.is_empty() {
-            return Err(at("fixes")(Problem::new(words!(
+            return Err(at("fixes")(Problem::new(bilingual!(
                 zh: "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
                 en: "nothing shows that it can be won: add [[fixes]] with a title and a script",
             ))));
@@ -122,7 +121,7 @@ impl ChallengeFile {
 
     fn settings(&self) -> Result<Settings, Problem> {
         Settings::default().with_one_fault(&self.faults).ok_or_else(|| {
-            Problem::new(words!(
+            Problem::new(bilingual!(
                 zh: "SQL关卡的faults只能是\"crash\"和\"reply-lost\"",
                 en: "a challenge's faults are \"crash\" and \"reply-lost\"",
             ))
@@ -131,7 +130,7 @@ impl ChallengeFile {
 
     fn setup_and_script(&self) -> Result<[String; 2], Problem> {
         setup_and_script(&self.sql).ok_or_else(|| {
-            Problem::new(words!(
+            Problem::new(bilingual!(
                 zh: "读者编辑的是一段脚本，所以所有worker要执行同样的语句，而且脚本不能和worker或`-- result`写在同一行：请分行写",
                 en: "a reader edits one script, so all workers have to run the same statements, and those can't share a line with a worker or with `-- result`: give the script lines of its own",
             ))

@@ -4,7 +4,7 @@ use crate::{
     content::{folder::Folder, spot},
     problem::Problem,
 };
-use fencelab_lesson::{Words, WrongStep, words};
+use fencelab_lesson::{Words, WrongStep, bilingual};
 use fencelab_sql::{
     Exercise, Mistake, NoSchedules, SCHEDULE_STATES_MAX, ScheduleState, Sqlite, Transition,
     schedules,
@@ -64,7 +64,7 @@ pub fn read(
     if scripts.is_empty()
         || scripts.len() > 1 && scripts.iter().any(|script| script.label.is_none())
     {
-        let problem = Problem::new(words!(
+        let problem = Problem::new(bilingual!(
             zh: "scripts里要有一个file；如果有几个，每个都要写label",
             en: "`scripts` needs one `file`, or several that each have a `label`",
         ));
@@ -95,12 +95,12 @@ pub fn unreadable(mistake: &Mistake, file: &Path) -> Problem {
 fn no_figure(why: NoSchedules, file: &Path) -> Problem {
     match why {
         NoSchedules::Mistake(mistake) => unreadable(&mistake, file),
-        NoSchedules::TooLarge => Problem::new(words!(
+        NoSchedules::TooLarge => Problem::new(bilingual!(
             zh: "这个脚本太大了，一张图最多{SCHEDULE_STATES_MAX}个状态：请减少worker、语句或数据",
             en: "this script is too large for a figure, which can have {SCHEDULE_STATES_MAX} states: use fewer workers, statements or rows",
         ))
         .at(file.display()),
-        NoSchedules::NowOutsideScript(line) => Problem::new(words!(
+        NoSchedules::NowOutsideScript(line) => Problem::new(bilingual!(
             zh: "图里只有worker的语句能用`:now`。时间从0开始，这里请直接写数字",
             en: "in a figure, only workers can use `:now`. Its time starts at 0, so write a number here",
         ))

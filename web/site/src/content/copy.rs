@@ -14,7 +14,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, level::LevelFile, words};
+use fencelab_lesson::{Words, bilingual, level::LevelFile};
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,
@@ -105,7 +105,7 @@ fn no_other_class(to: &Path) -> Result<(), Problem> {
     let Some(class) = layout::folders(&teach, &Root::new(to.to_owned())?)?.pop() else {
         return Ok(());
     };
-    let problem = Problem::new(words!(
+    let problem = Problem::new(bilingual!(
         zh: "这里已经有一节课了，请换一个文件夹",
         en: "there is a class here already; choose another folder",
     ));
@@ -203,7 +203,7 @@ fn find(name: &str) -> Result<&'static str, Problem> {
     };
     course::lessons().into_iter().find(is_it).ok_or_else(|| {
         let all = course::lessons().join(", ");
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "没有“{name}”这一课，可用的是{all}，还有{SELF_TEST}（自测）和teach（一节带幻灯片的课）",
             en: "there is no lesson `{name}`; there are {all}, {SELF_TEST}, and teach for the class",
         ))

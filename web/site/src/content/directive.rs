@@ -14,7 +14,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Quiz, Words, interview::Interview, words};
+use fencelab_lesson::{Item, Quiz, Words, bilingual, question::interview::Interview};
 
 /// What a directive stands for.
 pub enum Shown<'a> {
@@ -51,7 +51,7 @@ pub fn resolve<'a>(
     book: &'a Book,
 ) -> Result<Shown<'a>, Problem> {
     let missing = || {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "lesson.toml里没有叫{argument}的{name}：加上，或者改名字",
             en: "there is no {name} `{argument}` in lesson.toml: add it, or correct the name",
         ))
@@ -64,7 +64,7 @@ pub fn resolve<'a>(
         ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
         ("level", id) => Shown::Level(level(id, book)?),
         ("interview", "") => Shown::Interview(lesson.interview.as_ref().ok_or_else(|| {
-            Problem::new(words!(
+            Problem::new(bilingual!(
                 zh: "lesson.toml里没有[interview]：请加上",
                 en: "there is no [interview] in lesson.toml: add it",
             ))
@@ -83,7 +83,7 @@ pub fn resolve<'a>(
         ("field", "") => Shown::Field,
         ("incidents", "") => Shown::Incidents,
         _ => {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "没有“{name} {argument}”这个指令，可用的是{DIRECTIVES}。要原样显示，就用反引号括起来",
                 en: "there is no directive `{name} {argument}`; there are {DIRECTIVES}. To show it as typed, put it between backticks",
             )));
@@ -102,7 +102,7 @@ fn recipes(book: &Book) -> Root {
 /// When there's none.
 pub fn level<'a>(id: &str, book: &'a Book) -> Result<&'a Filed, Problem> {
     book.levels.iter().find(|filed| filed.id() == id).ok_or_else(|| {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "没有叫{id}的关卡：加上levels/{id}.toml，或者改名字",
             en: "there is no level `{id}`: add levels/{id}.toml, or correct the name",
         ))

@@ -8,7 +8,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Task, words};
+use fencelab_lesson::{Item, Task, bilingual};
 use std::path::Path;
 
 /// The `break`, `fix` or `place` question at `LESSON/ID`, or the only one of `LESSON`. `None` if the path is no such
@@ -24,7 +24,7 @@ pub fn exercise(path: &Path) -> Option<Result<Item, Problem>> {
         () if is_lesson(parent) && !path.is_file() && !name.contains('.') => {
             Some(find(parent, Some(&name)))
         }
-        () if path.is_dir() => Some(Err(Problem::new(words!(
+        () if path.is_dir() => Some(Err(Problem::new(bilingual!(
             zh: "这里没有lesson.toml：请写一道题，例如my-lessons/02-timeline/题目id，或者一个.tl文件",
             en: "there is no lesson.toml here: name a question, such as my-lessons/02-timeline/ID, or a .tl file",
         ))
@@ -52,11 +52,11 @@ fn find(folder: &Path, id: Option<&str>) -> Result<Item, Problem> {
     }
     let paths = all.iter().map(|it| format!("\n  {}", folder.join(&it.id).display()));
     let problem = match paths.collect::<String>() {
-        paths if paths.is_empty() => Problem::new(words!(
+        paths if paths.is_empty() => Problem::new(bilingual!(
             zh: "这一课没有break、fix或place题，只有这三种题能评分",
             en: "this lesson has no question of kind break, fix or place, and only those can be graded",
         )),
-        paths => Problem::new(words!(
+        paths => Problem::new(bilingual!(
             zh: "请从这一课的break、fix、place题里选一道：{paths}",
             en: "name one of this lesson's break, fix and place questions:{paths}",
         )),

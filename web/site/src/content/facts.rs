@@ -2,7 +2,7 @@
 
 use crate::{content::hidden, problem::Problem};
 use fencelab::wording::Lang;
-use fencelab_lesson::{Words, fact, words};
+use fencelab_lesson::{Words, bilingual, fact};
 use std::collections::BTreeMap;
 
 /// All directives, for error messages.
@@ -69,27 +69,27 @@ pub fn told(
 ) -> Result<String, Problem> {
     let (what, of) = split(asked);
     if DIRECTIVES.split(", ").any(|it| it == what) {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "`{{{{{asked}}}}}`要单独占一行",
             en: "`{{{{{asked}}}}}` has to stand alone on its line",
         )));
     }
     if !FACTS.contains(&&*what) {
         let all = FACTS.join(", ");
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "`{{{{{asked}}}}}`：没有这种数，可用的是{all}。要原样显示，就用反引号括起来",
             en: "`{{{{{asked}}}}}`: there is no such fact; there are {all}. To show it as typed, put it between backticks",
         )));
     }
     let (name, of) = of.split_once(char::is_whitespace).unwrap_or((of, ""));
     let timeline = timelines.get(name).ok_or_else(|| {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "`{{{{{asked}}}}}`：这里没有叫“{name}”的时间线",
             en: "`{{{{{asked}}}}}`: there is no timeline `{name}` here",
         ))
     })?;
     fact(timeline, &format!("{what} {of}"), lang).map_err(|Words { zh, en }| {
-        Problem::new(words!(zh: "`{{{{{asked}}}}}`：{zh}", en: "`{{{{{asked}}}}}`: {en}"))
+        Problem::new(bilingual!(zh: "`{{{{{asked}}}}}`：{zh}", en: "`{{{{{asked}}}}}`: {en}"))
     })
 }
 

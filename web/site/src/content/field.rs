@@ -6,7 +6,7 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::Deserialize;
 use std::{
     collections::BTreeMap,
@@ -52,26 +52,26 @@ impl Note {
 
     pub fn rows(&self) -> [Row<'_>; 6] {
         [
-            ("token", words!(zh: "什么能当令牌", en: "What can be the token"), &self.token),
+            ("token", bilingual!(zh: "什么能当令牌", en: "What can be the token"), &self.token),
             (
                 "checked",
-                words!(
+                bilingual!(
                     zh: "在哪里校验，和写入是不是同一步",
                     en: "Where it's checked, and whether in the same step",
                 ),
                 &self.checked,
             ),
-            ("scope", words!(zh: "范围", en: "Scope"), &self.scope),
+            ("scope", bilingual!(zh: "范围", en: "Scope"), &self.scope),
             (
                 "restore",
-                words!(
+                bilingual!(
                     zh: "恢复或主从切换后，会不会倒退",
                     en: "Can it go backward after a restore or failover?",
                 ),
                 &self.restore,
             ),
-            ("equal", words!(zh: "令牌相等时", en: "What an equal token means"), &self.equal),
-            ("mistake", words!(zh: "常见错误", en: "Common mistakes"), &self.mistake),
+            ("equal", bilingual!(zh: "令牌相等时", en: "What an equal token means"), &self.equal),
+            ("mistake", bilingual!(zh: "常见错误", en: "Common mistakes"), &self.mistake),
         ]
     }
 

@@ -3,7 +3,7 @@
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_diagram::controls::{FigureOptions, Setup, missing_name, planned};
-use fencelab_lesson::{Words, has_name, words};
+use fencelab_lesson::{Words, bilingual, has_name};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -99,7 +99,7 @@ impl Figure {
             (None, None) => None,
             (Some(name), Some(label)) => {
                 let text = timelines.get(name).ok_or_else(|| {
-                    Problem::new(words!(
+                    Problem::new(bilingual!(
                         zh: "fixed：没有时间线{name}，写到[timelines]里",
                         en: "fixed: there is no timeline `{name}`: add it to [timelines]",
                     ))
@@ -107,7 +107,7 @@ impl Figure {
                 Some((label.in_lang(lang).to_owned(), text.clone()))
             }
             _ => {
-                return Err(Problem::new(words!(
+                return Err(Problem::new(bilingual!(
                     zh: "fixed写时间线的名字，fix写开关的名字：两个都要有",
                     en: "`fixed` names a timeline and `fix` the switch to it: write both",
                 )));

@@ -5,7 +5,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::timeline::{DecodeError, decode, limits::TEXT_BYTES_MAX};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
 use std::{
@@ -101,7 +101,7 @@ impl Root {
             .map_err(|error| misspelled(file).unwrap_or_else(|| about(error)))?;
         if !self.real.as_ref().is_some_and(|own| real.starts_with(own)) {
             let folder = self.path.display();
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "这个文件在{folder}外面：请复制到里面来",
                 en: "this leads out of {folder}: copy the file into that folder",
             ))
@@ -109,13 +109,12 @@ impl Root {
         }
         let data = real.metadata().map_err(about)?;
         if !data.is_file() {
-            return Err(
-                Problem::new(words!(zh: "这不是文件", en: "this is not a file")).at(file.display())
-            );
+            return Err(Problem::new(bilingual!(zh: "这不是文件", en: "this is not a file"))
+                .at(file.display()));
         }
         if data.len() > most as u64 {
             let most = most >> 20;
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "太大了，最多{most}MB",
                 en: "too long: {most} MB at most",
             ))
@@ -162,7 +161,7 @@ pub fn misspelled(missing: &Path) -> Option<Problem> {
         let (name, is_other) = (name.to_lowercase(), *name != wanted);
         is_other && (name == small || name.rsplit_once('.').is_some_and(|it| it.0 == small))
     })?;
-    let problem = Problem::new(words!(
+    let problem = Problem::new(bilingual!(
         zh: "没有这个文件，倒是有“{found}”：把它改名为“{wanted}”",
         en: "there is no such file, but there's `{found}`: rename that to `{wanted}`",
     ));
@@ -208,12 +207,12 @@ fn collect(
 /// Why a file can't be read: what happens often in words, anything else as the system says it.
 pub fn unreadable(file: &Path, error: &Error) -> Problem {
     let problem = match error.kind() {
-        ErrorKind::NotFound => Problem::new(words!(
+        ErrorKind::NotFound => Problem::new(bilingual!(
             zh: "没有这个文件或文件夹：改名字，或者新建一个",
             en: "there is no such file or folder: correct the name, or make it",
         )),
         ErrorKind::PermissionDenied => {
-            Problem::new(words!(zh: "没有权限", en: "permission denied"))
+            Problem::new(bilingual!(zh: "没有权限", en: "permission denied"))
         }
         _ => error.to_string().into(),
     };

@@ -8,7 +8,7 @@ use fencelab::{
     timeline::{self, Diagnostic, Severity},
     wording::Lang,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use std::path::{Path, PathBuf};
 
 /// A lesson's folder. File names in `lesson.toml` are relative to it.
@@ -42,7 +42,7 @@ impl Folder<'_> {
     /// The text of a timeline. If its name starts with `/`, it's read without its comments.
     pub fn timeline(&self, name: &str) -> Result<String, Problem> {
         if name.contains(char::is_control) {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "{name:?}里的反斜杠被TOML当成了控制字符：改写成/",
                 en: "TOML has read a backslash in {name:?} as a control character: write `/` instead",
             ))

@@ -1,7 +1,7 @@
 //! Reads `lessons/groups.toml`, which sorts this project's questions and incidents under headings.
 
 use crate::{content::lesson::Lesson, problem::Problem};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::Deserialize;
 
 /// Other authors have no groups, and get plain lists.
@@ -33,7 +33,7 @@ pub fn check(groups: &[Group], pages: &[Lesson]) -> Result<(), Problem> {
     for id in listed.clone().chain(existing.clone()) {
         let count = listed.clone().filter(|other| *other == id).count();
         if count != 1 || !existing.clone().any(|other| other == id) {
-            let problem = Problem::new(words!(
+            let problem = Problem::new(bilingual!(
                 zh: "“{id}”必须是已有的页面，而且只属于一个分组",
                 en: "`{id}` has to be a page, and in exactly one group",
             ));

@@ -7,7 +7,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::Deserialize;
 use std::{collections::BTreeMap, path::Path};
 
@@ -177,7 +177,7 @@ fn excerpt(program: Option<&Recipe>, from: &str) -> Result<String, Problem> {
     let text = program.map_or("", |program| &program.text);
     let mut lines = text.lines().skip_while(|line| !line.contains(from)).peekable();
     let Some(&first) = lines.peek() else {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "systems.toml：程序里找不到`{from}`",
             en: "systems.toml: the program has no `{from}`",
         )));

@@ -5,7 +5,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use std::path::{Path, PathBuf};
 
 /// The file with the prose in a language.
@@ -24,7 +24,7 @@ pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
             return Err(problem);
         }
         if has_prose(&path) {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "有正文，却没有lesson.toml：请加上",
                 en: "there's prose here, but no lesson.toml: add it",
             ))
@@ -38,11 +38,11 @@ pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
 /// Why a folder has no lessons.
 pub fn no_lessons(folder: &Path) -> Problem {
     let problem = match folder.join("lesson.toml").is_file() {
-        true => Problem::new(words!(
+        true => Problem::new(bilingual!(
             zh: "这是一课，请写它所在的文件夹",
             en: "this is one lesson: name the folder that it is in",
         )),
-        false => Problem::new(words!(
+        false => Problem::new(bilingual!(
             zh: "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
             en: "no folder with a lesson.toml here: `fencelab new` makes one",
         )),
@@ -60,12 +60,12 @@ pub fn langs(folders: &[PathBuf]) -> Vec<Lang> {
 pub fn no_prose(folder: &Path, lang: Option<Lang>, root: &Root) -> Problem {
     let stray = strays(folder, root).into_iter().next().map(|it| it.warning_if(false));
     stray.unwrap_or_else(|| match lang {
-        Some(lang) => Problem::new(words!(
+        Some(lang) => Problem::new(bilingual!(
             zh: "缺少这个文件：别的课有的语言，每一课都要有",
             en: "this file is missing: each lesson needs the languages that others have",
         ))
         .at(prose(folder, lang).display()),
-        None => Problem::new(words!(
+        None => Problem::new(bilingual!(
             zh: "没有正文：写在zh.md里，英文的写在en.md里",
             en: "there is no prose: write it in en.md, or in zh.md",
         ))
@@ -88,12 +88,12 @@ pub fn strays(folder: &Path, root: &Root) -> Vec<Problem> {
             _ if !is_prose || !is_language || ["en.md", "zh.md"].contains(&&*name) => return None,
             "en" | "zh" | "cn" => {
                 let right = if tag == "en" { "en.md" } else { "zh.md" };
-                Problem::warning(words!(
+                Problem::warning(bilingual!(
                     zh: "正文的文件名必须正好是{right}：请改名",
                     en: "the prose has to be in a file called exactly `{right}`: rename this one",
                 ))
             }
-            _ => Problem::warning(words!(
+            _ => Problem::warning(bilingual!(
                 zh: "不会读取这个文件：界面只有中文和英文，正文要写在zh.md或en.md里，里面用什么语言都可以",
                 en: "this file isn't read: the interface is in English and Chinese, so the prose is in en.md or zh.md. \
                  You can write in any language there",

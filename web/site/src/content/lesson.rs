@@ -17,7 +17,7 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
-use fencelab_lesson::{Item, Quiz, Task, Words, interview::Interview, words};
+use fencelab_lesson::{Item, Quiz, Task, Words, bilingual, question::interview::Interview};
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
 use std::{
@@ -215,7 +215,7 @@ impl Lesson {
         let questions = self.items().map(|item| (item.id.clone(), item));
         for (name, item) in predictions.chain(questions) {
             if all.insert(name.clone(), Embed::Question(item)).is_some() {
-                return Err(Problem::new(words!(
+                return Err(Problem::new(bilingual!(
                     zh: "时间线和题目都叫“{name}”：给其中一个改名",
                     en: "`{name}` is a timeline and a question: give one of them another name",
                 ))
@@ -231,7 +231,7 @@ impl Lesson {
             if let Some(Embed::Figure(_) | Embed::Question(_)) =
                 all.insert(name.clone(), Embed::Case(figure))
             {
-                return Err(Problem::new(words!(
+                return Err(Problem::new(bilingual!(
                     zh: "“{name}”是案例“{figure}”的网址：请换一个名字",
                     en: "`{name}` is the address of the case `{figure}`: choose another name",
                 ))
@@ -337,19 +337,19 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
     }
     let problem = match id.as_str() {
         _ if lesson.is_self_test && id.starts_with(SELF_TEST) => return Ok(()),
-        _ if lesson.is_self_test => Problem::new(words!(
+        _ if lesson.is_self_test => Problem::new(bilingual!(
             zh: "自测的文件夹要以{SELF_TEST}或数字开头：请改名",
             en: "a self-test's folder has to begin with `{SELF_TEST}` or a number: rename it",
         )),
-        _ if id.starts_with(SELF_TEST) => Problem::new(words!(
+        _ if id.starts_with(SELF_TEST) => Problem::new(bilingual!(
             zh: "自测要在这个文件的开头写上feedback = \"end\"",
             en: "a self-test needs `feedback = \"end\"` at the top of this file",
         )),
-        "teach" => Problem::new(words!(
+        "teach" => Problem::new(bilingual!(
             zh: "带幻灯片的课要放在teach/class里：请把这些文件从teach移过去",
             en: "a class needs a folder of its own: move its files from teach into teach/class",
         )),
-        _ => Problem::new(words!(
+        _ => Problem::new(bilingual!(
             zh: "文件夹的名字要以数字开头：01-{id}",
             en: "the folder's name has to begin with a number: 01-{id}",
         )),
@@ -364,7 +364,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     let file: File = root.data(&path)?;
     let id = name_of(&folder.path);
     if let Some(own) = file.id.filter(|own| *own != id) {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "id是{own}，文件夹却叫{id}：改成一样，或者删掉id",
             en: "id is `{own}`, but the folder is {id}: give both the same name, or leave out the id",
         ))
@@ -378,7 +378,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         timeline_files.insert(name, folder.path(&file));
     }
     if let Some(name) = file.figures.keys().find(|name| !timelines.contains_key(*name)) {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "没有时间线{name}：写到[timelines]里",
             en: "there is no timeline `{name}`: add it to [timelines]",
         ))
@@ -495,7 +495,7 @@ pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
     if (1..=NAME_MAX).contains(&name.len()) && name.chars().all(is_good) {
         return Ok(());
     }
-    Err(Problem::new(words!(
+    Err(Problem::new(bilingual!(
         zh: "“{name}”会出现在网址里：只能用小写字母、数字和连字符，最多{NAME_MAX}个",
         en: "`{name}` becomes part of an address: use small letters, digits and hyphens, {NAME_MAX} at most",
     ))
@@ -503,7 +503,7 @@ pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
 }
 
 pub fn twice(file: &Path, name: &str) -> Problem {
-    Problem::new(words!(
+    Problem::new(bilingual!(
         zh: "“{name}”出现了两次：给其中一个换个id",
         en: "`{name}` is there twice: choose another id for one of them",
     ))

@@ -17,7 +17,7 @@ use crate::{
 use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Change, ChangeKind, Choice, ChooseKind, Claim, Controls, Dragged, Item, Kind, Offer, Order,
-    Proof, Quiz, Step, Task, Words, has_name, plan, words,
+    Proof, Quiz, Step, Task, Words, bilingual, has_name, plan,
 };
 use serde::Deserialize;
 use std::{collections::BTreeMap, path::Path};
@@ -131,7 +131,7 @@ pub fn predict(
     let PredictFile { id, timeline, question, facts, choices, explain, .. } = predict;
     let place = || spot::of(&folder.file(), &id);
     let text = timelines.get(&timeline).ok_or_else(|| {
-        Problem::new(words!(
+        Problem::new(bilingual!(
             zh: "没有叫“{timeline}”的时间线：写到[timelines]里",
             en: "there is no timeline `{timeline}`: add it to [timelines]",
         ))
@@ -236,10 +236,10 @@ impl ItemFile {
         let kind = if name == CLAIM { Some(Kind::Choice) } else { name.parse().ok() };
         let kind = kind.filter(|kind| *kind != Kind::Predict);
         let kind =
-            kind.ok_or_else(|| words!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}"))?;
+            kind.ok_or_else(|| bilingual!(zh: "kind只能是{KINDS}", en: "kind is one of {KINDS}"))?;
 
         if name != CLAIM && self.says.is_some() {
-            return Err(words!(
+            return Err(bilingual!(
                 zh: "只有claim题才有says：请加上kind = \"claim\"",
                 en: "only a claim has `says`: add `kind = \"claim\"`",
             ));
@@ -260,13 +260,13 @@ impl ItemFile {
         };
         for (field, is_there) in self.fields() {
             if is_there && !needed.contains(&field) && !optional.contains(&field) {
-                return Err(words!(
+                return Err(bilingual!(
                     zh: "{name}题不该有{field}：删掉",
                     en: "`{field}` does not belong to a question of kind {name}: take it out",
                 ));
             }
             if !is_there && needed.contains(&field) {
-                return Err(words!(
+                return Err(bilingual!(
                     zh: "{name}题缺少{field}",
                     en: "a question of kind {name} needs `{field}`",
                 ));

@@ -1,7 +1,7 @@
 //! Reads files of `recipes/`, and what real servers answered to them.
 
 use crate::{content::files::Root, problem::Problem};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::Deserialize;
 use std::path::Path;
 
@@ -84,7 +84,7 @@ pub fn results(system: &str, root: &Root) -> Result<Results, Problem> {
     let rows: Vec<_> = lines.filter_map(|row| case(&row, place?)).collect();
     let Some(version) = place.and_then(|place| names.get(place)).filter(|_| !rows.is_empty())
     else {
-        return Err(Problem::new(words!(
+        return Err(Problem::new(bilingual!(
             zh: "recipes/README.md里没有{system}的结果",
             en: "recipes/README.md has no answers of {system}",
         )));

@@ -11,7 +11,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::path::Path;
@@ -90,7 +90,7 @@ fn is_complete(root: &Root, section: &SectionFile) -> Result<(), Problem> {
     for name in root.list(&root.join(&section.folder))?.iter().map(|it| name_of(it)) {
         let file = format!("{}/{name}", section.folder);
         if name.ends_with(".tl") && !section.items.iter().any(|item| item.file == file) {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "没有列出{file}：请加上",
                 en: "{file} is not on the shelf: add it",
             )));
@@ -121,8 +121,8 @@ pub fn of_questions(questions: &[Lesson]) -> Section {
     });
     Section {
         id: "questions".to_owned(),
-        title: words!(zh: "常见问题", en: "Questions people ask"),
-        note: words!(zh: "每条时间线演示一个问题。", en: "Each timeline shows the problem."),
+        title: bilingual!(zh: "常见问题", en: "Questions people ask"),
+        note: bilingual!(zh: "每条时间线演示一个问题。", en: "Each timeline shows the problem."),
         items: items.collect(),
     }
 }
@@ -136,8 +136,8 @@ pub fn of_syntax(topics: &[Topic]) -> Section {
     });
     Section {
         id: "syntax".to_owned(),
-        title: words!(zh: "语法示例", en: "Syntax by example"),
-        note: words!(
+        title: bilingual!(zh: "语法示例", en: "Syntax by example"),
+        note: bilingual!(
             zh: "语法参考里的时间线和程序。",
             en: "The timelines and programs of the syntax reference.",
         ),

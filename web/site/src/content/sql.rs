@@ -4,7 +4,7 @@ use crate::{
     content::{folder::Folder, spot},
     problem::Problem,
 };
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use rusqlite::{Connection, OptionalExtension, limits::Limit, types::Value};
 use serde::Deserialize;
 
@@ -126,7 +126,7 @@ pub fn read(folder: &Folder<'_>, file: SqlFile) -> Result<(String, Statement), P
 fn without(mut statement: String, hidden: &[String]) -> Result<String, Problem> {
     for part in hidden {
         if part.is_empty() || !statement.contains(part) {
-            return Err(Problem::new(words!(
+            return Err(Problem::new(bilingual!(
                 zh: "hide里的“{part}”不是语句的一部分：从语句里原样复制",
                 en: "`hide` has \"{part}\", which is no part of the statement: copy it from there",
             )));

@@ -1,7 +1,7 @@
 //! Parses a TOML file, and says what's wrong with it in an author's words.
 
 use crate::{content::toml_comments, problem::Problem};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use serde::de::DeserializeOwned;
 use std::path::Path;
 use toml::{
@@ -32,7 +32,7 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
                 "invalid type: map, expected a sequence",
                 &format!("two brackets are needed here: write [{table}], not {table}"),
             );
-            words!(zh: "TOML有误（{why}）", en: "{why}")
+            bilingual!(zh: "TOML有误（{why}）", en: "{why}")
         });
         // What's missing in the whole file isn't missing in its first line.
         let shown = if start > 0 || !is_toml { line.trim() } else { "" };
@@ -42,7 +42,7 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
             None => format!(": {shown}"),
         };
         let place = format!("{}:{number}", file.display());
-        Problem::new(words!(zh: "{zh}{shown}", en: "{en}{shown}")).at(place)
+        Problem::new(bilingual!(zh: "{zh}{shown}", en: "{en}{shown}")).at(place)
     })
 }
 
@@ -102,7 +102,7 @@ pub fn escapes(file: &Path, text: &str) -> Vec<Problem> {
         .for_each(|it| collect(it, &mut found));
     let warning = |start: usize| {
         let line = text[start..].lines().next()?;
-        let problem = Problem::warning(words!(
+        let problem = Problem::warning(bilingual!(
             zh: "在\"…\"里面，\\t等是控制字符：反斜杠要写成\\\\",
             en: "between \"…\", `\\t` and the like are control characters: for a backslash, write `\\\\`",
         ));
@@ -116,7 +116,7 @@ pub fn escapes(file: &Path, text: &str) -> Vec<Problem> {
 /// to type instead.
 fn mistyped(line: &str) -> Option<Words> {
     let quotes = || {
-        Some(words!(
+        Some(bilingual!(
             zh: "两头的引号要用半角的\"…\"，不能用“…”",
             en: "write \"…\" instead of “…”",
         ))
@@ -125,13 +125,13 @@ fn mistyped(line: &str) -> Option<Words> {
     while let Some(letter) = letters.next() {
         match (quote, letter) {
             (Some('"'), '\\') if !letters.next().is_some_and(|it| "\"\\bfnrtuUe".contains(it)) => {
-                return Some(words!(
+                return Some(bilingual!(
                     zh: "在\"…\"里面，\\要写成/或\\\\",
                     en: "between \"…\", write `/` or `\\\\` instead of `\\`",
                 ));
             }
             (Some('"'), '"') if letters.as_str().starts_with(char::is_alphanumeric) => {
-                return Some(words!(
+                return Some(bilingual!(
                     zh: "文字到半角的\"就结束了：里面的引号写成“…”或\\\"",
                     en: "a `\"` ends the text: inside it, write “…” or \\\"",
                 ));
@@ -141,14 +141,14 @@ fn mistyped(line: &str) -> Option<Words> {
             (None, '#') => return None,
             (None, '“' | '”' | '‘' | '’' | '「' | '＂') => return quotes(),
             (None, _) if !letter.is_ascii() && letter.is_whitespace() => {
-                return Some(words!(
+                return Some(bilingual!(
                     zh: "这一行的引号外面有全角空格或不换行空格：换成半角空格",
                     en: "this line has a wide or non-breaking space outside its quotes: type a plain one",
                 ));
             }
             (None, _) => {
                 let Some(plain) = narrow(letter) else { continue };
-                return Some(words!(
+                return Some(bilingual!(
                     zh: "“{letter}”是全角字符：改成半角的{plain}",
                     en: "`{letter}` is a full-width character: write `{plain}`",
                 ));
@@ -179,19 +179,19 @@ mod tests {
     #[test]
     fn a_mistake_is_shown_with_its_cause_and_its_line() {
         for (line, cause) in [
-            ("b = “2”", words!(zh: "半角", en: "instead of “…”: b = “2”")),
-            ("b = \"2”", words!(zh: "半角", en: "instead of “…”")),
-            ("b = { zh = \"“甲”\", en = “a” }", words!(zh: "半角", en: "instead of “…”")),
-            ("b ＝ 2", words!(zh: "全角字符", en: "write `=`")),
-            ("b = { zh = \"甲，乙\"， en = \"a\" }", words!(zh: "全角字符", en: "write `,`")),
-            ("【b】", words!(zh: "全角字符", en: "write `[`")),
-            ("b = ２", words!(zh: "全角字符", en: "write `2`")),
-            ("b =\u{3000}2", words!(zh: "全角空格", en: "wide or non-breaking space")),
-            ("\u{a0}b = 2", words!(zh: "不换行空格", en: "wide or non-breaking space")),
-            ("b = \"week\\late.tl\"", words!(zh: "要写成/", en: "write `/`")),
-            ("b = \"Is \"A\" late?\"", words!(zh: "里面的引号", en: "ends the text")),
-            ("b = \"2\"", words!(zh: "TOML有误", en: "invalid type")),
-            ("b", words!(zh: "TOML有误", en: ": b")),
+            ("b = “2”", bilingual!(zh: "半角", en: "instead of “…”: b = “2”")),
+            ("b = \"2”", bilingual!(zh: "半角", en: "instead of “…”")),
+            ("b = { zh = \"“甲”\", en = “a” }", bilingual!(zh: "半角", en: "instead of “…”")),
+            ("b ＝ 2", bilingual!(zh: "全角字符", en: "write `=`")),
+            ("b = { zh = \"甲，乙\"， en = \"a\" }", bilingual!(zh: "全角字符", en: "write `,`")),
+            ("【b】", bilingual!(zh: "全角字符", en: "write `[`")),
+            ("b = ２", bilingual!(zh: "全角字符", en: "write `2`")),
+            ("b =\u{3000}2", bilingual!(zh: "全角空格", en: "wide or non-breaking space")),
+            ("\u{a0}b = 2", bilingual!(zh: "不换行空格", en: "wide or non-breaking space")),
+            ("b = \"week\\late.tl\"", bilingual!(zh: "要写成/", en: "write `/`")),
+            ("b = \"Is \"A\" late?\"", bilingual!(zh: "里面的引号", en: "ends the text")),
+            ("b = \"2\"", bilingual!(zh: "TOML有误", en: "invalid type")),
+            ("b", bilingual!(zh: "TOML有误", en: ": b")),
         ] {
             let problem =
                 parse::<BTreeMap<String, u32>>(Path::new("x"), &format!("a = 1\n{line}\n"))

@@ -1,10 +1,7 @@
 //! What the review keeps track of, and on which page to read it again. The front page names the same lessons.
 
 use crate::content::{belief::Belief, book::Book, lesson::Lesson, level::Filed};
-use fencelab_lesson::{
-    Item, Words,
-    memory::{TopicView, pick_id},
-};
+use fencelab_lesson::{Item, Words, record::pick_id, review::TopicView};
 use std::collections::BTreeSet;
 
 /// What one or more questions are about.

@@ -6,7 +6,7 @@ mod manifest;
 mod tests;
 
 use crate::{content::files::unreadable, problem::Problem};
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use manifest::{Manifest, hash_of};
 use std::{
     fs,
@@ -19,7 +19,7 @@ pub fn check_apart(lessons: &Path, out: &Path) -> Result<(), Problem> {
         return Ok(());
     }
     let lessons = lessons.display();
-    Err(Problem::new(words!(
+    Err(Problem::new(bilingual!(
         zh: "课程（{lessons}）就在这个文件夹里：给网站换一个文件夹",
         en: "the lessons ({lessons}) are inside this folder: choose another one for the site",
     ))
@@ -107,7 +107,7 @@ fn real(path: &Path) -> PathBuf {
 }
 
 fn in_the_way(path: &Path) -> Problem {
-    Problem::new(words!(
+    Problem::new(bilingual!(
         zh: "网站要用这个名字，而现有的内容不是之前生成的：请把它移走，或者换一个文件夹。没有改动任何文件",
         en: "this isn't from an earlier build, and the site would overwrite it: move it, or choose another folder. \
          Nothing was changed",

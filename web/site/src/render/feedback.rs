@@ -9,7 +9,7 @@ use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{
     Item, Kind,
-    feedback::{BeliefView, FigureView, Section},
+    review::{BeliefView, FigureView, Section},
 };
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

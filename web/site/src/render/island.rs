@@ -22,7 +22,7 @@ use fencelab::{
 };
 use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::{
-    ChooseKind, Item, Quiz, Task, Words, interview::Interview, memory::TopicView,
+    ChooseKind, Item, Quiz, Task, Words, question::interview::Interview, review::TopicView,
 };
 use fencelab_playground::{
     CaseStep, CheckSqlData, ConnectionsData, FigureProps, InterviewData, LabProps, LevelData,

@@ -13,7 +13,7 @@ use crate::{
     },
 };
 use fencelab::{pick, say, wording::Lang};
-use fencelab_lesson::DAYS_MAX;
+use fencelab_lesson::review::DAYS_MAX;
 use maud::{Markup, html};
 
 /// All lessons, and what else there is to do.

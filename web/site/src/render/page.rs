@@ -7,7 +7,7 @@ use crate::{
     render::{course::Position, lab, lang::html_lang, notices, package::Medium, place::Place},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::{Words, words};
+use fencelab_lesson::{Words, bilingual};
 use header::header;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Deserialize;
@@ -332,8 +332,8 @@ fn only_language(title: &str, lang: Lang) -> String {
 /// The page for addresses that don't exist. It can be shown at any depth, so its links start at the
 /// site's folder on the host.
 pub fn not_found(site: &Site) -> String {
-    let what = words!(zh: "这里没有页面", en: "There is no page here");
-    let why = words!(
+    let what = bilingual!(zh: "这里没有页面", en: "There is no page here");
+    let why = bilingual!(
         zh: "网址写错了，或者这一课、这种语言还没有。",
         en: "The address is wrong, or this lesson doesn't exist in this language yet.",
     );
@@ -343,11 +343,11 @@ pub fn not_found(site: &Site) -> String {
 /// The page that a browser shows if there's no network and it hasn't stored the requested page. It
 /// is always at `offline/`, so its links can be relative.
 pub fn no_network(site: &Site) -> String {
-    let what = words!(
+    let what = bilingual!(
         zh: "没有网络，这一页也没有保存",
         en: "You're offline, and this page isn't saved",
     );
-    let why = words!(
+    let why = bilingual!(
         zh: "浏览器只保存了你所用语言的页面。联网后返回上一页，再点一次。",
         en: "Only pages in the language you read are saved. Go back, and try again when you're online.",
     );

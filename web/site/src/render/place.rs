@@ -2,7 +2,7 @@
 
 use crate::{problem::Problem, render::lang::html_lang};
 use fencelab::wording::Lang;
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 use html_escape::encode_double_quoted_attribute as escape;
 use std::fmt::Write;
 
@@ -32,7 +32,7 @@ impl Place {
             (has_host || *slash == 0) && text.ends_with('/') && !text.contains(['?', '#', ' '])
         });
         let slash = good.ok_or_else(|| {
-            Problem::new(words!(
+            Problem::new(bilingual!(
                 zh: "--base写成/folder/或https://host/folder/",
                 en: "--base is /folder/ or https://host/folder/, not `{text}`",
             ))

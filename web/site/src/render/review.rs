@@ -10,7 +10,11 @@ use crate::{
     render::{feedback, island},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::{DAYS_MAX, ItemView, feedback::ListedTopic, interview::missed_point};
+use fencelab_lesson::{
+    ItemView,
+    record::missed_point,
+    review::{DAYS_MAX, ListedTopic},
+};
 use fencelab_playground::ReviewData;
 use maud::{Markup, html};
 use serde_json::{Value, json};

@@ -11,10 +11,10 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_lesson::{
     ItemView, QuizView,
-    memory::{CardStore, CheckedAnswer, Memory, TopicView},
+    record::MapStore,
+    review::{CheckedAnswer, Memory, TopicView},
 };
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
 const DAY: u32 = 24 * 60;
 
@@ -57,20 +57,6 @@ impl Site {
     }
 }
 
-#[derive(Default)]
-struct Cards(BTreeMap<String, String>);
-
-impl CardStore for Cards {
-    fn load(&self, topic: &str) -> Option<String> {
-        self.0.get(topic).cloned()
-    }
-
-    fn save(&mut self, topic: &str, text: &str) -> bool {
-        self.0.insert(topic.to_owned(), text.to_owned());
-        true
-    }
-}
-
 #[derive(Clone, Copy)]
 enum Reply<'a> {
     Right,
@@ -82,12 +68,12 @@ enum Reply<'a> {
 
 struct Reader<'a> {
     site: &'a Site,
-    memory: Memory<Cards>,
+    memory: Memory<MapStore>,
 }
 
 impl<'a> Reader<'a> {
     fn new(site: &'a Site) -> Self {
-        Self { site, memory: Memory { store: Cards::default(), now: 30_000_000 } }
+        Self { site, memory: Memory { store: MapStore::default(), now: 30_000_000 } }
     }
 
     fn reply(&mut self, file: &QuizFile, item: &ItemView, reply: Reply<'_>) {
@@ -120,7 +106,10 @@ impl<'a> Reader<'a> {
 
     /// The topics that have a card, and aren't known.
     fn missed(&self) -> Vec<&str> {
-        let ids = self.memory.store.0.keys().map(String::as_str);
-        ids.filter(|id| !self.memory.card(id).expect("it can be read").is_known).collect()
+        let ids = self.site.review.topics.iter().map(|topic| topic.id.as_str());
+        let mut missed: Vec<_> =
+            ids.filter(|id| self.memory.card(id).is_some_and(|card| !card.is_known)).collect();
+        missed.sort_unstable();
+        missed
     }
 }

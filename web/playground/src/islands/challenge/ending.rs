@@ -3,13 +3,9 @@
 use super::{ChallengeData, ChallengeScreen, state::Stage, words};
 use crate::{
     sql::{highlight, reply::Reply, verdict},
-    ui::{
-        list::each,
-        spans::with_code,
-        stars::{Move, Stars},
-        win::Win,
-    },
+    ui::{list::each, spans::with_code, win::Win},
 };
+use fencelab_lesson::record::{Move, Stars};
 use fencelab_sql_json::Topic;
 use yew::prelude::*;
 

@@ -12,21 +12,21 @@ mod words;
 use crate::{
     sql::{self, SqlParts, highlight, use_check},
     ui::{
-        cards,
         note::unsaved_warning,
         onward::Onward,
         props::{IslandProps, language_tag},
         share::announce_answer,
         spans::with_code,
-        stars::Stars,
-        storage,
+        stars,
+        storage::{Area, memory},
         translatable::translatable,
     },
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    challenge::ChallengeView,
-    level::{progress_key, question_id},
+    level::question_id,
+    record::{ChallengeProgress, Stars},
+    sql::challenge::ChallengeView,
 };
 use fencelab_sql_json::Topic;
 use serde::Deserialize;
@@ -95,18 +95,15 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
     let data = &*props.data;
     let ChallengeData { lang, challenge, .. } = data;
     let state = use_reducer(|| {
-        let stored = if data.still { None } else { storage::load(&progress_key(&challenge.id)) };
-        State::new(props.data.clone(), stored.as_deref())
+        State::new(props.data.clone(), ChallengeProgress::load(&Area::Browser, &challenge.id))
     });
     let root = use_node_ref();
     // Its workers' lines say which values the script has.
     let editor = sql::editor::use_script(&state.check, &challenge.exercise, *lang);
-    let stars = use_state_eq(|| {
-        if data.still { Stars::default() } else { Stars::load(&challenge.id).unwrap_or_default() }
-    });
+    let stars = use_state_eq(|| Stars::load(&Area::Browser, &challenge.id).unwrap_or_default());
     let is_saved = use_effects(&state, &stars, &root);
     let can_win = state.own_script.is_none() && !state.shows_win();
-    let to_win = can_win.then(|| stars.view(false, *lang));
+    let to_win = can_win.then(|| stars::view(&stars, false, *lang));
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |act| dispatcher.dispatch(act));
     let sql = SqlParts {
@@ -173,17 +170,15 @@ fn use_effects(
     use_effect_with(state.turn, move |_| {
         let ChallengeData { lesson, challenge, .. } = &*state.data;
         if state.needs_saving || state.made.is_some() {
-            stars.set(stars.saved_after(state.made, &challenge.id));
+            stars.set(stars.saved_after(state.made, &Area::Browser, &challenge.id));
         }
         if state.needs_saving {
-            let key = progress_key(&challenge.id);
-            let progress = state.progress_over(storage::load(&key).as_deref());
-            set_saved.set(storage::save(&key, &progress));
+            set_saved.set(state.progress().save(&Area::Browser, &challenge.id));
         }
         if state.answer == Some(false)
             && let Some(topic) = &state.data.misconception
         {
-            cards::memory().missed(topic, None);
+            memory().missed(topic, None);
         }
         if let Some(is_right) = state.answer {
             announce_answer(lesson, &question_id(&challenge.id), "challenge", is_right, "", None);

@@ -1,13 +1,11 @@
 //! The reader's way through a challenge: its screens, hints and progress.
 
 use super::ChallengeData;
-use crate::{
-    sql::{
-        check::{Check, CheckAct},
-        reply::Reply,
-    },
-    ui::stars::Move,
+use crate::sql::{
+    check::{Check, CheckAct},
+    reply::Reply,
 };
+use fencelab_lesson::record::{ChallengeProgress, Move};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -58,18 +56,17 @@ pub struct State {
 }
 
 impl State {
-    /// `stored` is a text of [`Self::progress_over`].
-    pub fn new(data: Rc<ChallengeData>, stored: Option<&str>) -> Self {
-        let draft = stored.and_then(|stored| stored.split_once('\t')).map(|(_, draft)| draft);
-        let draft = draft.unwrap_or(&data.challenge.script).to_owned();
+    pub fn new(data: Rc<ChallengeData>, stored: Option<ChallengeProgress>) -> Self {
+        let is_solved = stored.as_ref().is_some_and(|stored| stored.is_solved);
+        let draft = stored.map_or_else(|| data.challenge.script.clone(), |stored| stored.script);
         Self {
             stage: Stage::Edit,
             own_script: data.linked.as_ref().map(|_| draft.clone()),
             check: Check::new(data.linked.clone().unwrap_or(draft)),
             discarded: None,
             hints: 0,
-            is_solved: stored.is_some_and(says_solved),
-            is_resumed: stored.is_some_and(says_solved),
+            is_solved,
+            is_resumed: is_solved,
             turn: 0,
             answer: None,
             made: None,
@@ -79,10 +76,8 @@ impl State {
         }
     }
 
-    /// `solved` or `started`, a tab, and the draft. `stored` is the text that it replaces: another tab may have solved it.
-    pub fn progress_over(&self, stored: Option<&str>) -> String {
-        let is_solved = self.is_solved || stored.is_some_and(says_solved);
-        format!("{}\t{}", if is_solved { "solved" } else { "started" }, self.check.script)
+    pub fn progress(&self) -> ChallengeProgress {
+        ChallengeProgress { script: self.check.script.clone(), is_solved: self.is_solved }
     }
 
     fn apply_to_check(&mut self, act: CheckAct) {
@@ -144,10 +139,6 @@ impl State {
     pub fn shows_win(&self) -> bool {
         self.own_script.is_none() && (self.stage == Stage::Done || self.is_resumed)
     }
-}
-
-fn says_solved(progress: &str) -> bool {
-    progress.starts_with("solved\t")
 }
 
 impl Reducible for State {

@@ -9,7 +9,8 @@ use crate::sql::{
     reply::{Reply, tests::checked},
 };
 use fencelab::{explore::Answer, wording::Lang};
-use fencelab_lesson::challenge::ChallengeView;
+use fencelab_lesson::record::ChallengeProgress;
+use fencelab_lesson::sql::challenge::ChallengeView;
 use fencelab_sql_json::Unreadable;
 use std::rc::Rc;
 use yew::Reducible;
@@ -28,6 +29,14 @@ fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {
 
 fn fresh() -> State {
     State::new(Rc::new(data()), None)
+}
+
+fn started(script: &str) -> ChallengeProgress {
+    ChallengeProgress { script: script.to_owned(), is_solved: false }
+}
+
+fn solved(script: &str) -> ChallengeProgress {
+    ChallengeProgress { is_solved: true, ..started(script) }
 }
 
 fn edit(script: &str) -> Act {
@@ -64,19 +73,10 @@ fn only_a_verdict_on_the_readers_own_script_is_an_answer() {
 fn safe_never_stands_beside_another_script() {
     let late = after(fresh(), [edit("right"), START, edit("wrong"), hear("safe")]);
     assert!(late.check.verdict.is_none() && late.answer.is_none());
-    assert_eq!(late.progress_over(None), "started\twrong");
+    assert_eq!(late.progress(), started("wrong"));
     let edited = after(fresh(), [edit("right"), START, hear("safe"), edit("wrong")]);
     assert!(edited.check.verdict.is_none() && edited.stage == Stage::Edit);
-    assert_eq!(edited.progress_over(None), "solved\twrong");
-}
-
-#[test]
-fn a_draft_comes_back_whole_and_what_was_solved_stays_solved() {
-    let state = State::new(Rc::new(data()), Some("solved\ta\tb\n'价格'"));
-    assert_eq!(state.check.script, "a\tb\n'价格'");
-    assert_eq!(state.progress_over(None), "solved\ta\tb\n'价格'");
-    assert_eq!(fresh().progress_over(Some("solved\tin another tab")), "solved\tgiven");
-    assert_eq!(State::new(Rc::new(data()), Some("damaged")).check.script, "given");
+    assert_eq!(edited.progress(), solved("wrong"));
 }
 
 #[test]
@@ -97,10 +97,10 @@ fn a_restart_can_be_undone() {
 #[test]
 fn a_link_changes_no_progress() {
     let data = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
-    let won = after(State::new(Rc::new(data), Some("started\tmine")), [START, hear("safe")]);
+    let won = after(State::new(Rc::new(data), Some(started("mine"))), [START, hear("safe")]);
     assert_eq!((&*won.check.script, won.stage, won.answer), ("theirs", Stage::Done, None));
     assert!(!won.needs_saving && !after(won.clone(), [edit("more")]).needs_saving);
-    assert_eq!(after(won, [Act::LeaveLink]).progress_over(None), "started\tmine");
+    assert_eq!(after(won, [Act::LeaveLink]).progress(), started("mine"));
 }
 
 #[test]
@@ -128,13 +128,13 @@ fn copied(script: &str, guards: &[u32]) -> String {
 
 #[test]
 fn a_stored_win_is_shown_until_the_next_check_and_a_link_wins_nothing() {
-    let resumed = || State::new(Rc::new(data()), Some("solved\tmine"));
+    let resumed = || State::new(Rc::new(data()), Some(solved("mine")));
     assert!(resumed().shows_win() && resumed().check.verdict.is_none());
     assert!(after(resumed(), [edit("more")]).shows_win());
     assert!(!after(resumed(), [START, hear("broken")]).shows_win());
     assert!(!after(resumed(), [Act::Restart]).shows_win());
-    assert!(!State::new(Rc::new(data()), Some("started\tmine")).shows_win());
+    assert!(!State::new(Rc::new(data()), Some(started("mine"))).shows_win());
     let linked = ChallengeData { linked: Some("theirs".to_owned()), ..data() };
-    let linked = State::new(Rc::new(linked), Some("solved\tmine"));
+    let linked = State::new(Rc::new(linked), Some(solved("mine")));
     assert!(!after(linked, [START, hear("safe")]).shows_win());
 }

@@ -1,22 +1,20 @@
 //! Stores the script with its assumptions, as JSON: for this browser tab, and among the drafts.
 
-use super::state::{Change, Draft, Origin, State};
+use super::state::{Change, Origin, State};
 use crate::{
-    opener::{DraftWriter, LabPage, TabText, TextSource},
-    ui::{props::read, share::set},
+    opener::{DraftWriter, LabPage, tab_text},
+    ui::props::{from_json, to_json},
 };
-use js_sys::{JSON, Object};
+use fencelab_lesson::record::{KeptText, SqlDraft, TextSource};
 
 /// This tab's script.
-pub fn load() -> Option<Draft> {
-    from_json(&TabText::load(LabPage::Sql).text?)
+pub fn load() -> Option<SqlDraft> {
+    from_json(&tab_text::load(LabPage::Sql).text?)
 }
 
 /// Stores what a change has left on the page. Returns whether the reader's own script is safe.
 pub fn save(state: &State, change: Change, writer: &mut DraftWriter) -> bool {
-    let Ok(json) = JSON::stringify(&to_object(&state.draft())).map(String::from) else {
-        return false;
-    };
+    let json = to_json(&state.draft());
     let source = if state.origin == Origin::Draft { TextSource::Tab } else { TextSource::Link };
 
     let mut save_draft = || {
@@ -27,20 +25,12 @@ pub fn save(state: &State, change: Change, writer: &mut DraftWriter) -> bool {
         true
     };
     if source == TextSource::Tab && change != Change::Loaded {
-        TabText { text: Some(json.clone()), replaced: None }.save(LabPage::Sql, save_draft)
+        tab_text::save(
+            LabPage::Sql,
+            &KeptText { text: Some(json.clone()), replaced: None },
+            save_draft,
+        )
     } else {
         save_draft()
     }
-}
-
-pub fn from_json(json: &str) -> Option<Draft> {
-    read(&JSON::parse(json).ok()?).ok()
-}
-
-pub fn to_object(Draft { text, faults, short_pauses }: &Draft) -> Object {
-    let object = Object::new();
-    set(&object, "text", text.into());
-    set(&object, "faults", (*faults).into());
-    set(&object, "shortPauses", (*short_pauses).into());
-    object
 }

@@ -17,7 +17,7 @@ use crate::{
         list::each,
         menu::drop_down,
         note::unsaved_warning,
-        props::{IslandProps, language_tag},
+        props::{IslandProps, from_json, language_tag, to_object},
         share::{set, tell},
         spans::with_code,
         translatable::translatable,
@@ -25,8 +25,9 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
+use fencelab_lesson::record::SqlDraft;
 use serde::{Deserialize, Serialize};
-use state::{Act, Assumptions, Draft, Origin, State};
+use state::{Act, Assumptions, Origin, State};
 use yew::prelude::*;
 
 /// What the page starts with.
@@ -40,10 +41,10 @@ pub struct CheckSqlData {
     format: Vec<(String, String)>,
     /// The reader's draft, if the browser couldn't store it.
     #[serde(skip_serializing)]
-    unstored: Option<Draft>,
+    unstored: Option<SqlDraft>,
     /// The one in the page's address.
     #[serde(skip_serializing)]
-    linked: Option<Draft>,
+    linked: Option<SqlDraft>,
     /// Whether that one is a figure's, to which the page can lead back.
     #[serde(default, skip_serializing, rename = "isFromFigure")]
     is_from_figure: bool,
@@ -134,7 +135,7 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
 fn bar(CheckSqlView { lang, act, sql, .. }: &CheckSqlView) -> Html {
     let (lang, labels) = (*lang, common_words::words(*lang));
     let on_open = act.reform(|entry: ShelfEntry| {
-        let draft = stored_draft(&entry).and_then(|json| autosave::from_json(&json));
+        let draft = stored_draft(&entry).and_then(|json| from_json(&json));
         draft.map_or(Act::OpenSample(entry.text), Act::OpenDraft)
     });
     let editor = sql.editor.clone();
@@ -185,7 +186,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
         if let Some(change) = state.change {
             let is_saved = autosave::save(&state, change, &mut writer.borrow_mut());
             set_safe.set(store_waiting() && is_saved);
-            let detail = autosave::to_object(&state.draft());
+            let detail = to_object(&state.draft()).into();
             set(&detail, "change", change.as_text().into());
             set(&detail, "isSaved", is_saved.into());
             tell(&root, "fencelab-sql-draft", &detail);

@@ -2,20 +2,9 @@
 
 use super::CheckSqlData;
 use crate::sql::check::{Check, CheckAct};
-use serde::Deserialize;
+use fencelab_lesson::record::SqlDraft;
 use std::rc::Rc;
 use yew::Reducible;
-
-/// As in web/loader/sql/draft.ts.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Draft {
-    pub text: String,
-    #[serde(default)]
-    pub faults: u8,
-    #[serde(default)]
-    pub short_pauses: bool,
-}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Assumptions {
@@ -51,7 +40,7 @@ pub enum Act {
     Assume(Assumptions),
     OpenSample(String),
     /// Makes a stored draft this tab's script.
-    OpenDraft(Draft),
+    OpenDraft(SqlDraft),
     /// Goes back to the reader's draft.
     Leave,
 }
@@ -63,7 +52,7 @@ pub struct State {
     pub assumptions: Assumptions,
     pub origin: Origin,
     /// The reader's draft, while the script has another origin.
-    pub own: Option<Draft>,
+    pub own: Option<SqlDraft>,
     /// Counts acts.
     pub turn: u32,
     /// What the last act has done to the script or its assumptions.
@@ -74,7 +63,7 @@ pub struct State {
 
 impl State {
     /// A link's script is checked at once.
-    pub fn new(data: Rc<CheckSqlData>, own: Option<Draft>) -> Self {
+    pub fn new(data: Rc<CheckSqlData>, own: Option<SqlDraft>) -> Self {
         let mut state = Self {
             data,
             check: Check::default(),
@@ -98,15 +87,15 @@ impl State {
         state
     }
 
-    pub fn draft(&self) -> Draft {
-        Draft {
+    pub fn draft(&self) -> SqlDraft {
+        SqlDraft {
             text: self.check.script.clone(),
             faults: self.assumptions.has_fault.into(),
             short_pauses: self.assumptions.short_pauses,
         }
     }
 
-    fn show(&mut self, Draft { text, faults, short_pauses }: Draft) {
+    fn show(&mut self, SqlDraft { text, faults, short_pauses }: SqlDraft) {
         self.check.replace(text);
         self.assumptions = Assumptions { has_fault: faults > 0, short_pauses };
     }
@@ -125,7 +114,7 @@ impl State {
         self.show(sample(text));
     }
 
-    fn open_draft(&mut self, draft: Draft) {
+    fn open_draft(&mut self, draft: SqlDraft) {
         let change = if self.origin == Origin::Draft { Change::Replaced } else { Change::Left };
         self.change = Some(change);
         self.origin = Origin::Draft;
@@ -139,8 +128,8 @@ impl State {
     }
 }
 
-fn sample(text: String) -> Draft {
-    Draft { text, ..Draft::default() }
+fn sample(text: String) -> SqlDraft {
+    SqlDraft { text, ..SqlDraft::default() }
 }
 
 impl Reducible for State {

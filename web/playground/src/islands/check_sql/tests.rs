@@ -2,21 +2,22 @@
 
 use super::{
     CheckSqlData, server,
-    state::{Act, Assumptions, Change, Draft, Origin, State},
+    state::{Act, Assumptions, Change, Origin, State},
 };
 use crate::sql::{
     check::{CheckAct, Progress},
     reply::tests::checked,
 };
 use fencelab::{explore::Answer, wording::Lang};
+use fencelab_lesson::record::SqlDraft;
 use std::rc::Rc;
 use yew::Reducible;
 
 const START: Act = Act::Check(CheckAct::Start);
 const ONE_FAULT: Assumptions = Assumptions { has_fault: true, short_pauses: false };
 
-fn draft(text: &str) -> Draft {
-    Draft { text: text.to_owned(), faults: 1, short_pauses: false }
+fn draft(text: &str) -> SqlDraft {
+    SqlDraft { text: text.to_owned(), faults: 1, short_pauses: false }
 }
 
 fn opened(own: Option<&str>, linked: Option<&str>) -> State {
@@ -37,7 +38,7 @@ fn a_sample_becomes_the_draft_of_a_reader_who_has_written_nothing() {
     for own in [None, Some("first"), Some(" \n")] {
         let state = after(opened(own, None), [Act::OpenSample("second".into())]);
         assert_eq!((state.origin, state.change), (Origin::Draft, Some(Change::Replaced)));
-        assert_eq!(state.draft(), Draft { text: "second".into(), ..Draft::default() });
+        assert_eq!(state.draft(), SqlDraft { text: "second".into(), ..SqlDraft::default() });
     }
 }
 

@@ -16,7 +16,7 @@ use crate::{
     },
 };
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::connections::{Connection, LogEntry, ScriptView, Turn};
+use fencelab_lesson::sql::connections::{Connection, LogEntry, ScriptView, Turn};
 use schedule::Schedule;
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The rows above the connections. A changed value has its writer's colour, and follows the value that it has replaced.
 
 use crate::ui::list::each;
-use fencelab_lesson::connections::{ScriptView, StateView, Turn};
+use fencelab_lesson::sql::connections::{ScriptView, StateView, Turn};
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use super::ConnectionsData;
 use crate::ui::step_list::CaseStep;
-use fencelab_lesson::connections::{ScriptView, StateView, Turn};
+use fencelab_lesson::sql::connections::{ScriptView, StateView, Turn};
 
 /// All the state of a figure of connections.
 #[derive(Clone, PartialEq, Debug)]

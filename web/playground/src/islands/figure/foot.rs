@@ -4,13 +4,14 @@ use super::{props::FigureProps, step_list::step_list};
 use crate::ui::{
     hooks::wants_less_motion,
     share::{set, tell},
-    storage,
+    storage::Area,
 };
 use fencelab_diagram::{
     controls::{Act, Figure},
     story::is_one_run,
     words::words,
 };
+use fencelab_lesson::record::{Store, key};
 use js_sys::{Array, Object};
 use yew::prelude::*;
 
@@ -88,12 +89,12 @@ fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
         let root = root.clone();
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
     };
-    let key = ["fencelab:1:", &props.lesson, ":", &props.name].concat();
+    let key = key::edit(&props.lesson, &props.name);
     let on_explore = {
         let (root, text) = (root.clone(), figure.text().to_owned());
         Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
     };
-    let has_own = !still && storage::load(&key).is_some_and(|own| own != figure.text());
+    let has_own = !still && Area::Browser.load(&key).is_some_and(|own| own != figure.text());
     let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
     let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
     let leave = html! {

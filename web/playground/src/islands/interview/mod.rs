@@ -1,28 +1,30 @@
 //! The interview: answer a question against the clock, tick off your points, and get a follow-up. The reader marks the
 //! answer, so it has no score.
 
-mod state;
 mod words;
 
 use crate::ui::{
-    cards,
     list::each,
     note::unsaved_warning,
     props::{IslandProps, language_tag},
     share::tell,
     spans::with_code,
-    storage,
+    storage::{Area, memory},
     translatable::translatable,
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::interview::{Interview, Point, missed_point};
+use fencelab_lesson::{
+    question::interview::{Interview, Point},
+    record::{InterviewAnswer, InterviewStage as Stage, missed_point},
+};
 use gloo_timers::callback::Interval;
 use serde::Deserialize;
-use state::{Act, SECONDS, Stage, State};
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
+
+/// How long an answer should take.
+const SECONDS: u32 = 30;
 
 /// An interview question, and where it's shown.
 #[derive(Deserialize)]
@@ -39,18 +41,21 @@ pub struct InterviewData {
     pub still: bool,
 }
 
-impl InterviewData {
-    /// With a third part, the lab doesn't take it for an edited timeline (opener/drafts.rs).
-    fn key(&self) -> String {
-        format!("fencelab:1:{}:interview:answer", self.lesson)
-    }
+#[derive(Clone)]
+enum Act {
+    Go(Stage),
+    Type(String),
+    /// Ticks the point with this id, or takes its tick back.
+    Tick(String),
+}
 
-    fn load(&self) -> Option<State> {
-        let is_in_review = |point: &Point<String>| {
-            let mistake = cards::memory().card(&point.misconception).and_then(|card| card.mistake);
-            mistake == Some(missed_point(&self.lesson, &point.id))
-        };
-        State::from_text(&storage::load(&self.key())?, &self.interview.points, is_in_review)
+fn apply(act: Act, state: &mut InterviewAnswer) {
+    match act {
+        Act::Go(stage @ Stage::Answer) => *state = InterviewAnswer { stage, ..Default::default() },
+        Act::Go(stage) => state.stage = stage,
+        Act::Type(typed) => state.typed = typed,
+        Act::Tick(id) if state.ticked.contains(&id) => state.ticked.retain(|other| *other != id),
+        Act::Tick(id) => state.ticked.push(id),
     }
 }
 
@@ -59,7 +64,7 @@ pub type InterviewProps = IslandProps<InterviewData>;
 
 /// What each screen needs.
 struct InterviewView<'a> {
-    state: &'a State,
+    state: &'a InterviewAnswer,
     data: &'a InterviewData,
     lang: Lang,
     act: Callback<Act>,
@@ -78,9 +83,9 @@ impl InterviewView<'_> {
 #[component]
 pub fn InterviewIsland(props: &InterviewProps) -> Html {
     let data = &*props.data;
-    let state = use_reducer(|| {
-        let stored = if data.still { None } else { data.load() };
-        stored.unwrap_or_default()
+    let state = use_state(|| {
+        InterviewAnswer::load(&Area::Browser, &data.lesson, &data.interview.points)
+            .unwrap_or_default()
     });
     let root = use_node_ref();
     let is_saved = use_state_eq(|| true);
@@ -89,12 +94,13 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
         let (state, data) = (state.clone(), props.data.clone());
         let (root, is_saved) = (root.clone(), is_saved.clone());
         Callback::from(move |act: Act| {
-            let next = Rc::new((*state).clone()).reduce(act.clone());
+            let mut next = (*state).clone();
+            apply(act.clone(), &mut next);
             is_saved.set(save(&next, &act, &data));
             if matches!(act, Act::Go(_)) {
                 tell(&root, "fencelab-interview-screen", &JsValue::NULL);
             }
-            state.dispatch(act);
+            state.set(next);
         })
     };
     let parts = InterviewView { state: &state, data, lang: data.lang, act };
@@ -114,12 +120,12 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
 }
 
 /// Saves the state after an act. Once the points are ticked, the missed ones go to the review. Returns whether that worked.
-fn save(state: &State, act: &Act, data: &InterviewData) -> bool {
-    let mut is_saved = storage::save(&data.key(), &state.to_text(&data.interview.points));
+fn save(state: &InterviewAnswer, act: &Act, data: &InterviewData) -> bool {
+    let mut is_saved = state.save(&Area::Browser, &data.lesson, &data.interview.points);
     if matches!(act, Act::Go(Stage::FollowUp)) {
         for Point { id, misconception, .. } in state.missed(&data.interview.points) {
             let mistake = missed_point(&data.lesson, id);
-            is_saved &= cards::memory().missed(misconception, Some(mistake));
+            is_saved &= memory().missed(misconception, Some(mistake));
         }
     }
     is_saved

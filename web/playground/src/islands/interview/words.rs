@@ -1,6 +1,6 @@
 //! The sentences of the interview.
 
-use super::state::SECONDS;
+use super::SECONDS;
 use fencelab::{say, wording::Lang};
 
 pub fn answer_and_follow_ups(lang: Lang) -> String {

@@ -2,12 +2,10 @@
 
 use super::{LabProps, action::Action, model::Model};
 use crate::{
-    opener::{DraftWriter, LabPage, TabText, TextSource, store_waiting, use_draft_writer},
-    ui::{
-        hooks::use_window_event,
-        storage::{self, Area, replaced_key},
-    },
+    opener::{DraftWriter, LabPage, put_both_away, store_waiting, tab_text, use_draft_writer},
+    ui::{hooks::use_window_event, storage::Area},
 };
+use fencelab_lesson::record::{KeptText, TextSource, key};
 use std::{
     cell::{Cell, RefCell},
     rc::Rc,
@@ -47,15 +45,6 @@ impl Home {
     }
 }
 
-fn key_of(props: &LabProps) -> String {
-    format!("fencelab:1:{}:{}", props.lesson, props.name)
-}
-
-/// The reader's version of a lesson's figure.
-fn stored_version(key: &str) -> TabText {
-    TabText { text: storage::load(key), replaced: storage::load(&replaced_key(key)) }
-}
-
 pub fn first_model(props: &LabProps) -> Model {
     if let Some(figure) = &props.figure {
         return figure.model(&props.text);
@@ -64,10 +53,10 @@ pub fn first_model(props: &LabProps) -> Model {
         return opened.model(&props.text);
     }
 
-    let TabText { text, replaced } = match Home::of(props) {
-        Home::Nowhere | Home::Address | Home::Figure => TabText::default(),
-        Home::Tab => TabText::load(LabPage::Timeline),
-        Home::Lesson => stored_version(&key_of(props)),
+    let KeptText { text, replaced } = match Home::of(props) {
+        Home::Nowhere | Home::Address | Home::Figure => KeptText::default(),
+        Home::Tab => tab_text::load(LabPage::Timeline),
+        Home::Lesson => KeptText::load(&Area::Browser, &key::edit(&props.lesson, &props.name)),
     };
     Model::new(&props.text, text.as_deref().unwrap_or(&props.text)).after(replaced)
 }
@@ -133,29 +122,27 @@ impl Autosave {
 
     /// Returns whether the text is safe, and the reader's earlier ones too.
     fn save(&self, text: &str, replaced: Option<&str>) -> bool {
-        let changed = (*text != *self.original).then_some(text);
-        let replaced = replaced.filter(|replaced| *replaced != text);
+        let is_changed = *text != *self.original;
+        let kept = KeptText {
+            text: is_changed.then(|| text.to_owned()),
+            replaced: replaced.filter(|replaced| *replaced != text).map(str::to_owned),
+        };
         let save_draft = || self.writer.borrow_mut().save(text);
         let is_saved = match self.home {
             Home::Nowhere => true,
             Home::Address => save_draft(),
-            Home::Tab => {
-                let tab = TabText {
-                    text: changed.map(str::to_owned),
-                    replaced: replaced.map(str::to_owned),
-                };
-                tab.save(LabPage::Timeline, save_draft)
-            }
+            Home::Tab => tab_text::save(LabPage::Timeline, &kept, save_draft),
             Home::Lesson | Home::Figure => {
-                let is_old_kept = stored_version(&self.key).put_away(LabPage::Timeline);
+                let old = KeptText::load(&Area::Browser, &self.key);
+                let is_old_kept = put_both_away(LabPage::Timeline, &old);
                 let is_draft = save_draft();
-                let replaced = replaced.filter(|_| self.home == Home::Lesson);
+                let replaced = kept.replaced.filter(|_| self.home == Home::Lesson);
                 is_old_kept
                     && is_draft
-                    && Area::Browser.save_with_undo(&self.key, changed, replaced)
+                    && KeptText { replaced, ..kept }.save(&Area::Browser, &self.key)
             }
         };
-        store_waiting() && (is_saved || changed.is_none())
+        store_waiting() && (is_saved || !is_changed)
     }
 }
 
@@ -172,7 +159,7 @@ pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Aut
     let autosave = use_memo((), |()| {
         let autosave = Autosave {
             home: Home::of(props),
-            key: key_of(props),
+            key: key::edit(&props.lesson, &props.name),
             original: model.original.clone(),
             writer,
             last: RefCell::new(LastSave::of(model, store_waiting())),

@@ -1,13 +1,14 @@
 //! One listing, with a marker at each worker's line.
 
-use super::{progress::LANGUAGE_KEY, state::Act, view::LevelView, words};
+use super::{state::Act, view::LevelView, words};
 use crate::ui::{
     list::each,
     listing::{content, line, marker},
-    storage,
+    storage::Area,
 };
 use fencelab::ids::ClientId;
 use fencelab_diagram::paint::colour;
+use fencelab_lesson::record::{Store, key};
 use fencelab_lesson::{Colours, level::Language};
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ pub fn languages(LevelView { state, data, lang, act, .. }: &LevelView) -> Html {
     let buttons = all.iter().filter(|_| all.len() > 1).map(|listing| {
         let language = listing.language;
         let onclick = act.reform(move |_| {
-            storage::save(LANGUAGE_KEY, language.as_text());
+            Area::Browser.save(key::CODE_LANGUAGE, language.as_text());
             Act::Speak(language)
         });
         html! {

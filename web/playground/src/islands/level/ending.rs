@@ -1,7 +1,8 @@
 //! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/islands/level.ts).
 
-use super::{copied, progress, state::Act, view::LevelView, words};
-use crate::ui::{listing::whole, share::tell, stars::Move, win::Win};
+use super::{copied, link, state::Act, view::LevelView, words};
+use crate::ui::{listing::whole, share::tell, win::Win};
+use fencelab_lesson::record::Move;
 use yew::prelude::*;
 
 /// What holds now and under which assumptions, and the way on.
@@ -65,7 +66,7 @@ pub fn share(parts: &LevelView) -> Html {
     let Some(home) = data.home.as_ref().filter(|_| !schedule.is_empty()) else {
         return html! { <span /> };
     };
-    let link = format!("{home}levels/{}/{}", data.level.id, progress::to_link(schedule));
+    let link = format!("{home}levels/{}/{}", data.level.id, link::to_link(schedule));
     asking(parts, "share", words::share_steps(lang), "fencelab-level-copy", link)
 }
 

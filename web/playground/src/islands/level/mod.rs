@@ -6,8 +6,8 @@ mod copied;
 mod data;
 mod ending;
 mod harm;
+mod link;
 mod patches;
-mod progress;
 #[cfg(feature = "csr")]
 pub mod props;
 mod stages;
@@ -25,12 +25,10 @@ use crate::{
         viewport::{WIDTH, use_view},
     },
     ui::{
-        cards,
         list::each,
         note::note,
         share::{announce_answer, tell},
-        stars::Stars,
-        storage,
+        storage::{Area, memory},
         translatable::translatable,
     },
 };
@@ -39,8 +37,7 @@ use fencelab_diagram::{
     paint::{scene, shape::Shape},
     story::{Frame, Reveal, Story},
 };
-use fencelab_lesson::level::progress_key;
-use progress::{Progress, Stage};
+use fencelab_lesson::record::{LevelProgress, LevelStage, Stars};
 use state::{State, has_tokens};
 use view::LevelView;
 use wasm_bindgen::JsValue;
@@ -50,14 +47,9 @@ use yew::prelude::*;
 #[component]
 pub fn LevelIsland(props: &LevelProps) -> Html {
     let data = &*props.data;
-    let state = use_reducer(|| match data.still {
-        true => State::new(props.data.clone(), None, None),
-        false => State::load(props.data.clone()),
-    });
+    let state = use_reducer(|| State::new(props.data.clone(), &Area::Browser));
     let (root, place, surface) = (use_node_ref(), use_node_ref(), use_surface());
-    let stars = use_state_eq(|| {
-        if data.still { Stars::default() } else { Stars::load(&data.level.id).unwrap_or_default() }
-    });
+    let stars = use_state_eq(|| Stars::load(&Area::Browser, &data.level.id).unwrap_or_default());
     let is_saved = use_effects(&state, &stars, &root);
     let width = use_view(&place, WIDTH).width;
     let act = {
@@ -111,16 +103,14 @@ fn use_effects(
             return;
         }
         let LevelData { lesson, level, .. } = &*state.data;
-        if state.shared.is_none() && state.progress != Progress::default() {
-            stars.set(stars.saved_after(state.made, &level.id));
-            let key = progress_key(&level.id);
-            let text = state.progress.to_text_over(storage::load(&key).as_deref(), level);
-            set_saved.set(storage::save(&key, &text));
+        if state.shared.is_none() && state.progress != LevelProgress::default() {
+            stars.set(stars.saved_after(state.made, &Area::Browser, &level.id));
+            set_saved.set(state.progress.save(&Area::Browser, level));
         }
         if state.answer == Some(false)
             && let Some(topic) = &state.data.misconception
         {
-            cards::memory().missed(topic, None);
+            memory().missed(topic, None);
         }
         if let Some(is_right) = state.answer {
             announce_answer(lesson, &level.question_id(), "level", is_right, "", None);
@@ -134,9 +124,9 @@ fn use_effects(
 
 fn progress_bar(LevelView { state, lang, .. }: &LevelView) -> Html {
     let stages = [
-        (Stage::Review, words::stage_review(*lang)),
-        (Stage::Break, words::stage_break(*lang)),
-        (Stage::Fix, words::stage_fix(*lang)),
+        (LevelStage::Review, words::stage_review(*lang)),
+        (LevelStage::Break, words::stage_break(*lang)),
+        (LevelStage::Fix, words::stage_fix(*lang)),
     ];
     let items = stages.into_iter().map(|(stage, name)| {
         let is_now = state.shared.is_none() && state.progress.stage == stage;

@@ -2,13 +2,14 @@
 
 use super::{
     board, code, ending, patches,
-    progress::Stage,
     state::{Act, Notice},
     view::LevelView,
     words,
 };
+use crate::ui::stars;
 use fencelab::explore::game::Position;
 use fencelab_lesson::level::Verdict;
+use fencelab_lesson::record::LevelStage;
 use yew::prelude::*;
 
 /// Above the code: the pull request, the verdict on a patch, or the win.
@@ -21,7 +22,7 @@ pub fn lead(parts: &LevelView) -> Html {
     if state.is_pointing {
         return html! { <p class="fl-level-where">{ words::which_line(*lang) }</p> };
     }
-    if state.progress.stage == Stage::Review {
+    if state.progress.stage == LevelStage::Review {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
     }
     if let Some(pause) = version.pause.as_ref().filter(|_| state.is_paused) {
@@ -29,7 +30,7 @@ pub fn lead(parts: &LevelView) -> Html {
         return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
     }
     let verdict = match version.verdict {
-        Verdict::Safe if state.progress.stage == Stage::Done => return ending::win(parts),
+        Verdict::Safe if state.progress.stage == LevelStage::Done => return ending::win(parts),
         Verdict::Safe => return html! { <span /> },
         Verdict::Broken if version.id.is_empty() => return html! { <span /> },
         Verdict::Broken => words::still_breaks(*lang),
@@ -44,20 +45,20 @@ pub fn controls(parts: &LevelView) -> Html {
     match (&state.position, state.replay(), state.progress.stage) {
         (Some(position), Some(replay), _) => replaying(parts, position, replay.len()),
         (Some(position), None, _) => breaking(parts, position),
-        (None, _, Stage::Fix) => patches::view(parts),
-        (None, _, Stage::Done) => ending::view(parts),
-        (None, _, Stage::Review | Stage::Break) if state.is_pointing => html! {
+        (None, _, LevelStage::Fix) => patches::view(parts),
+        (None, _, LevelStage::Done) => ending::view(parts),
+        (None, _, LevelStage::Review | LevelStage::Break) if state.is_pointing => html! {
             <div class="fl-level-buttons">
                 { parts.button("cancel", words::back_to_review(lang), Act::Reject) }
             </div>
         },
-        (None, _, Stage::Review | Stage::Break) => html! {
+        (None, _, LevelStage::Review | LevelStage::Break) => html! {
             <>
                 <div class="fl-level-buttons fl-review">
                     { parts.button("approve", words::approve(lang), Act::Approve) }
                     { parts.button("reject", words::request_changes(lang), Act::Reject) }
                 </div>
-                { parts.stars.view(false, lang) }
+                { stars::view(parts.stars, false, lang) }
                 <p class="fl-first-counts">{ words::first_counts(lang) }</p>
             </>
         },
@@ -115,7 +116,7 @@ fn replaying(parts: &LevelView, position: &Position, all: usize) -> Html {
 /// Below the picture: what the level assumes, and what few readers need.
 pub fn foot(parts: &LevelView) -> Html {
     let LevelView { state, lang, .. } = *parts;
-    let is_breaking = state.shared.is_none() && state.progress.stage == Stage::Break;
+    let is_breaking = state.shared.is_none() && state.progress.stage == LevelStage::Break;
     let more = match (is_breaking, state.is_broken()) {
         (true, true) => ending::share(parts),
         // That hint has the button in its own place.
@@ -126,7 +127,7 @@ pub fn foot(parts: &LevelView) -> Html {
         (false, _) => html! { <span /> },
     };
     // From then on, the assumptions are in the verdict.
-    let is_done = state.shared.is_none() && state.progress.stage == Stage::Done;
+    let is_done = state.shared.is_none() && state.progress.stage == LevelStage::Done;
     let assumed = if is_done { String::new() } else { words::assumed(&parts.data.level, lang) };
     html! {
         <>

@@ -1,10 +1,6 @@
 //! The state of a level, and what readers do with it. Everything shown comes from a version and a schedule.
 
-use super::{
-    data::LevelData,
-    progress::{self, LANGUAGE_KEY, Progress, Stage},
-};
-use crate::ui::{stars::Move, storage};
+use super::{data::LevelData, link};
 use fencelab::{
     explore::game::{Action, Game, Position, schedule_from_text},
     ids::Cast,
@@ -12,6 +8,7 @@ use fencelab::{
     timeline::ast::ClientSpec,
     wording::Lang,
 };
+use fencelab_lesson::record::{LevelProgress, LevelStage, Move, Store, key};
 use fencelab_lesson::{
     level::{Language, Listing, Verdict, Version},
     rename,
@@ -86,7 +83,7 @@ pub enum Blame {
 #[derive(Clone)]
 pub struct State {
     pub data: Rc<LevelData>,
-    pub progress: Progress,
+    pub progress: LevelProgress,
     pub language: Language,
     /// A schedule from a link. While it's shown, the reader's own progress stays as it is.
     pub shared: Option<Vec<Action>>,
@@ -116,19 +113,14 @@ pub struct State {
 }
 
 impl State {
-    /// With what this browser has stored.
-    pub fn load(data: Rc<LevelData>) -> Self {
-        let kept = storage::load(&fencelab_lesson::level::progress_key(&data.level.id));
-        Self::new(data, kept.as_deref(), storage::load(LANGUAGE_KEY).as_deref())
-    }
-
-    pub fn new(data: Rc<LevelData>, kept: Option<&str>, language: Option<&str>) -> Self {
+    pub fn new(data: Rc<LevelData>, store: &impl Store) -> Self {
         let usual = if data.lang == Lang::Zh { Language::Java } else { Language::Python };
-        let shared = progress::from_link(&data.hash, &data.level);
-        let is_damaged = shared.is_none() && progress::is_link(&data.hash);
+        let language = store.load(key::CODE_LANGUAGE).and_then(|name| name.parse().ok());
+        let shared = link::from_link(&data.hash, &data.level);
+        let is_damaged = shared.is_none() && link::is_link(&data.hash);
         let mut state = Self {
-            progress: kept.map(|it| Progress::from_text(it, &data.level)).unwrap_or_default(),
-            language: language.and_then(|it| it.parse().ok()).unwrap_or(usual),
+            progress: LevelProgress::load(store, &data.level),
+            language: language.unwrap_or(usual),
             shared,
             is_paused: false,
             replayed: 0,
@@ -178,7 +170,7 @@ impl State {
         if self.is_paused {
             return schedule_from_text(&self.version().pause.as_ref()?.schedule);
         }
-        let has_failed = self.progress.stage == Stage::Fix && self.progress.version > 0;
+        let has_failed = self.progress.stage == LevelStage::Fix && self.progress.version > 0;
         let attack = || schedule_from_text(&self.version().schedule).filter(|_| has_failed);
         self.shared.clone().or_else(attack)
     }
@@ -187,7 +179,7 @@ impl State {
     pub fn schedule(&self) -> Option<Vec<Action>> {
         let replay = self.replay().map(|all| all.into_iter().take(self.replayed).collect());
         replay.or_else(|| {
-            (self.progress.stage == Stage::Break).then(|| self.progress.schedule.clone())
+            (self.progress.stage == LevelStage::Break).then(|| self.progress.schedule.clone())
         })
     }
 
@@ -252,7 +244,7 @@ impl State {
         self.made = Some(if is_right { Move::Solve } else { Move::WrongAnswer });
         self.progress.version = version;
         if is_right {
-            (self.progress.stage, self.progress.is_solved) = (Stage::Done, true);
+            (self.progress.stage, self.progress.is_solved) = (LevelStage::Done, true);
         }
     }
 
@@ -277,7 +269,7 @@ impl State {
             return;
         }
         self.is_pointing = false;
-        self.progress.stage = Stage::Break;
+        self.progress.stage = LevelStage::Break;
         self.notice = Some(Notice::Pointed(line, blame));
         // A suspicion is no right answer yet, but it can be a wrong one. The wrong line costs only the star.
         self.answer = is_safe.then_some(false);
@@ -289,7 +281,7 @@ impl State {
             |action| self.position.as_ref().is_some_and(|it| it.actions.contains(&action));
         match act {
             Act::Approve => {
-                self.progress.stage = Stage::Break;
+                self.progress.stage = LevelStage::Break;
                 self.choose(0);
                 self.notice = (self.answer == Some(false)).then_some(Notice::WronglyApproved);
             }
@@ -304,7 +296,7 @@ impl State {
                 self.has_idea = true;
                 self.made = Some(Move::Hint);
             }
-            Act::Patch(0) => (self.progress.stage, self.progress.version) = (Stage::Fix, 0),
+            Act::Patch(0) => (self.progress.stage, self.progress.version) = (LevelStage::Fix, 0),
             Act::Patch(version) => {
                 self.choose(version);
                 self.replayed = 0;
@@ -321,8 +313,10 @@ impl State {
                 self.replayed = 0;
             }
             Act::Again => {
-                self.progress =
-                    Progress { is_solved: self.progress.is_solved, ..Progress::default() };
+                self.progress = LevelProgress {
+                    is_solved: self.progress.is_solved,
+                    ..LevelProgress::default()
+                };
                 self.has_idea = false;
                 self.knows_it_breaks = false;
                 self.made = Some(Move::PlayAgain);

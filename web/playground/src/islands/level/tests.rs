@@ -5,16 +5,15 @@ mod copied;
 use super::{
     board::variable,
     data::LevelData,
-    progress::Stage,
     state::{Act, Blame, Notice, State, named},
     words,
 };
-use crate::ui::stars::Move;
 use fencelab::{
     explore::game::{Action, Fault, schedule_from_text, schedule_to_text},
     wording::Lang,
 };
 use fencelab_lesson::level::{Language, Level, LevelFile, Verdict};
+use fencelab_lesson::record::{LevelStage, MapStore, Move};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -59,7 +58,20 @@ fn open(text: &str, hash: &str, kept: Option<&str>) -> Rc<State> {
         hash: hash.to_owned(),
         still: false,
     };
-    Rc::new(State::new(Rc::new(data), kept, None))
+    Rc::new(State::new(Rc::new(data), &store_with(kept)))
+}
+
+const KEY: &str = "fencelab:1:level:id";
+
+fn store_with(progress: Option<&str>) -> MapStore {
+    MapStore::new(progress.iter().map(|text| (KEY.to_owned(), text.to_string())).collect())
+}
+
+/// What is stored after the state's progress has replaced `stored`.
+fn saved_over(stored: Option<&str>, state: &State) -> String {
+    let store = store_with(stored);
+    state.progress.save(&store, &state.data.level);
+    store.take()[KEY].clone()
 }
 
 const SYNC: &str = include_str!("../../../../../lessons/levels/02-sync.toml");
@@ -87,7 +99,7 @@ const BREAK: [Act; 6] = [REJECT, A, A, Act::Play(Action::Expire), B, A];
 #[test]
 fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
     let approved = after(open(SYNC, "", None), &[Act::Approve]);
-    assert_eq!((approved.answer, approved.progress.stage), (Some(false), Stage::Break));
+    assert_eq!((approved.answer, approved.progress.stage), (Some(false), LevelStage::Break));
     let broken = after(open(SYNC, "", None), &BREAK);
     assert_eq!((broken.answer, broken.language), (None, Language::Java));
     let failed = after(broken, &[Act::Patch(0), Act::Patch(1)]);
@@ -95,7 +107,7 @@ fn only_a_break_and_a_safe_patch_solve_a_broken_level() {
     let replayed = after(failed, &[Act::Replay(99)]);
     assert!(replayed.replayed == 6 && replayed.is_broken());
     let fixed = after(replayed, &[Act::Patch(0), Act::Patch(3)]);
-    assert_eq!((fixed.answer, fixed.progress.stage), (Some(true), Stage::Done));
+    assert_eq!((fixed.answer, fixed.progress.stage), (Some(true), LevelStage::Done));
     assert!(after(fixed, &[Act::Again]).progress.is_solved);
 }
 
@@ -123,13 +135,13 @@ fn stored_progress_opens_and_a_changed_level_starts_over() {
     let state =
         after(open(SYNC, "", None), &[&BREAK[..], &[Act::Patch(0), Act::Patch(3)]].concat());
     let kept = "solved\tdone\t11x21\tscript";
-    assert_eq!(state.progress.to_text_over(None, &state.data.level), kept);
+    assert_eq!(saved_over(None, &state), kept);
     assert_eq!(open(SYNC, "", Some(kept)).progress, state.progress);
     for kept in
         ["solved\tdone\t11x21\tget-first", "solved\tfix\t1\t", "solved\tbreak\tx\t", "solved"]
     {
         let progress = &open(SYNC, "", Some(kept)).progress;
-        assert_eq!((progress.stage, progress.is_solved), (Stage::Review, true), "{kept}");
+        assert_eq!((progress.stage, progress.is_solved), (LevelStage::Review, true), "{kept}");
     }
 }
 
@@ -225,7 +237,7 @@ fn approving_wins_two_levels_and_the_hints_break_the_others_in_the_fewest_steps(
 #[test]
 fn a_tab_that_was_opened_earlier_leaves_a_solved_level_solved() {
     let earlier = after(open(SYNC, "", None), &[REJECT, A]);
-    let saved = |stored| earlier.progress.to_text_over(Some(stored), &earlier.data.level);
+    let saved = |stored| saved_over(Some(stored), &earlier);
     assert_eq!(saved("solved\tdone\t11x21\tscript"), "solved\tbreak\t1\t");
     assert_eq!(saved("started\tbreak\t\t"), "started\tbreak\t1\t");
 }

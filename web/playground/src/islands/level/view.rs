@@ -4,8 +4,8 @@ use super::{
     data::LevelData,
     state::{Act, State},
 };
-use crate::ui::stars::Stars;
 use fencelab::wording::Lang;
+use fencelab_lesson::record::Stars;
 use yew::prelude::*;
 
 /// What each part of the view needs.

@@ -4,7 +4,6 @@ mod event;
 
 use super::{
     harm::{missed_goal, other_harm},
-    progress::Stage,
     state::{Blame, Notice, State},
 };
 use event::event;
@@ -15,6 +14,7 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_lesson::level::{Level, Pause, Verdict};
+use fencelab_lesson::record::LevelStage;
 
 pub fn name(state: &State, worker: usize) -> String {
     state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()
@@ -32,12 +32,12 @@ pub fn said(state: &State) -> (String, &'static str) {
     let Some(position) = &state.position else {
         return match state.progress.stage {
             _ if state.is_pointing => (String::new(), ""),
-            Stage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
-            Stage::Fix => (
+            LevelStage::Done => (state.data.level.explain.in_lang(lang).to_owned(), ""),
+            LevelStage::Fix => (
                 say!(lang, zh: "选一个补丁，我们会穷举所有执行顺序。", en: "Choose a patch. Every order of steps is tried against it."),
                 "ask",
             ),
-            Stage::Review | Stage::Break => (
+            LevelStage::Review | LevelStage::Break => (
                 say!(lang, zh: "这个PR你会批准吗？", en: "Would you approve this pull request?"),
                 "ask",
             ),

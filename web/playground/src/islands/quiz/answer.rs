@@ -1,7 +1,8 @@
 //! An answer, how it is saved (by ids, so that questions can be reordered and reworded), and what the page hears of it.
 
 use super::question_props::QuestionProps;
-use crate::ui::{share::announce_answer, storage};
+use crate::ui::{share::announce_answer, storage::Area};
+use fencelab_lesson::record::StoredAnswer;
 use fencelab_lesson::{ChoiceView, ItemView, Kind};
 
 /// An answer, and whether it was checked.
@@ -23,12 +24,11 @@ pub struct Answer {
 
 impl Answer {
     /// Loads the answer saved under this key. Ignores one that no longer fits the question.
-    pub fn load(key: &str, item: &ItemView) -> Self {
-        let Some(kept) = storage::load(key) else { return Self::default() };
-        let (given, confidence) = kept.rsplit_once('\t').unwrap_or((&kept, ""));
-        let is_guess = confidence == GUESS;
+    pub fn load(lesson: &str, item: &ItemView) -> Self {
+        let stored = StoredAnswer::load(&Area::Browser, lesson, &item.id);
+        let Some(StoredAnswer { given, is_guess }) = stored else { return Self::default() };
         let answer = Self {
-            given: given.to_owned(),
+            given: given.clone(),
             is_guess,
             checked: true,
             is_stored: true,
@@ -39,12 +39,12 @@ impl Answer {
     }
 
     /// Saves the answer if it was checked.
-    pub fn save(&mut self, key: &str) {
+    pub fn save(&mut self, lesson: &str, item: &ItemView) {
         if self.checked {
-            let confidence = if self.is_guess { GUESS } else { "" };
-            self.lost |= !storage::save(key, &[&self.given, "\t", confidence].concat());
+            let stored = StoredAnswer { given: self.given.clone(), is_guess: self.is_guess };
+            self.lost |= !stored.save(&Area::Browser, lesson, &item.id);
         } else {
-            storage::forget(key);
+            StoredAnswer::forget(&Area::Browser, lesson, &item.id);
         }
     }
 
@@ -102,6 +102,3 @@ pub fn announce(
         chosen,
     );
 }
-
-/// The stored confidence of a guess. Earlier releases also stored 1 and 2, for answers that were none.
-const GUESS: &str = "0";

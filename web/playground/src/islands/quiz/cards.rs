@@ -1,10 +1,10 @@
 //! Connects a quiz to the reader's cards. The rules are in [`fencelab_lesson::memory`].
 
 use super::question_props::QuestionProps;
-use crate::ui::cards::memory;
+use crate::ui::storage::memory;
 use fencelab_lesson::{
     ItemView,
-    memory::{CheckedAnswer, TopicView},
+    review::{CheckedAnswer, TopicView},
 };
 
 /// Updates the cards after a checked answer or guess. `option` is the id of the chosen one, if there is one.

@@ -14,10 +14,11 @@ use super::{
     words::Word,
 };
 use crate::ui::{
-    list::each, note::unsaved_warning, share::use_changes, spans::with_code, storage,
+    list::each, note::unsaved_warning, share::use_changes, spans::with_code, storage::Area,
     translatable::translatable,
 };
 use fencelab_lesson::Grade;
+use fencelab_lesson::record::{StoredAnswer, key};
 use gloo_timers::callback::Timeout;
 use state::{Act, Exercise};
 use yew::prelude::*;
@@ -33,14 +34,16 @@ const LASTS: u32 = 1_000;
 pub fn Change(props: &QuestionProps) -> Html {
     let (item, lang) = (props.item(), props.data.lang);
     let is_kept = !props.data.still && !props.data.is_review();
-    let key = is_kept.then(|| ["fencelab:1:", &props.data.lesson, ":", &item.id].concat());
+    let key = is_kept.then(|| key::edit(&props.data.lesson, &item.id));
     let (exercise, is_saved) = kept::use_kept(&props.item, key.as_deref());
     let act = {
         let dispatcher = exercise.dispatcher();
         use_callback((), move |act: Act, ()| dispatcher.dispatch(act))
     };
-    let earlier = use_memo((), |()| is_kept.then(|| storage::load(&props.kept_as())).flatten());
-    let earlier = earlier.as_deref().map(|it| it.rsplit_once('\t').map_or(it, |(text, _)| text));
+    let earlier = use_memo((), |()| {
+        is_kept.then(|| StoredAnswer::load(&Area::Browser, &props.data.lesson, &item.id)).flatten()
+    });
+    let earlier = Option::as_ref(&earlier).map(|earlier| earlier.given.as_str());
     let text = exercise.text();
     // Grading a typed repair tries its other orders.
     let grade = use_memo((text.to_owned(), item.id.clone()), |_| item.grade(text, lang));
@@ -163,7 +166,7 @@ fn use_record(
                 let given = if is_right { &text } else { &props.item().timeline }.clone();
                 let mut answer = Answer { given, checked: true, lost, ..Answer::default() };
                 if !props.data.is_review() {
-                    answer.save(&props.kept_as());
+                    answer.save(&props.data.lesson, &props.item);
                 }
                 is_lost.set(answer.lost);
                 announce(&props, is_right, false, None);

@@ -1,12 +1,13 @@
 //! What a page tells a quiz.
 
-use crate::ui::{onward::Onward, props::IslandProps, storage};
+use crate::ui::{onward::Onward, props::IslandProps, storage::Area};
 use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
+use fencelab_lesson::record::StoredAnswer;
 use fencelab_lesson::{
     ItemView,
-    feedback::{BeliefView, FigureView, ListedTopic},
-    memory::TopicView,
+    review::TopicView,
+    review::{BeliefView, FigureView, ListedTopic},
 };
 use serde::Deserialize;
 use std::{collections::BTreeMap, rc::Rc};
@@ -69,11 +70,6 @@ pub struct QuizData {
 }
 
 impl QuizData {
-    /// The storage key of a question's answer.
-    pub(super) fn answer_key(&self, item: &ItemView) -> String {
-        storage_key(&self.lesson, &item.id)
-    }
-
     pub(super) fn is_review(&self) -> bool {
         matches!(self.purpose, QuizPurpose::Review(_))
     }
@@ -89,14 +85,12 @@ impl QuizData {
 
     /// Where a reader goes on.
     pub(super) fn first_unanswered(&self) -> usize {
-        let is_open = |item: &Rc<ItemView>| storage::load(&self.answer_key(item)).is_none();
+        let is_open = |item: &Rc<ItemView>| {
+            StoredAnswer::load(&Area::Browser, &self.lesson, &item.id).is_none()
+        };
         self.items.iter().position(is_open).unwrap_or(0)
     }
 }
 
 /// The properties of a quiz.
 pub type QuizProps = IslandProps<QuizData>;
-
-pub fn storage_key(lesson: &str, question: &str) -> String {
-    format!("fencelab:1:{lesson}:quiz:{question}")
-}

@@ -12,7 +12,7 @@ use super::{
 use crate::ui::spans::with_code;
 use fencelab_lesson::{
     ChoiceView, Kind,
-    feedback::{BeliefView, Section},
+    review::{BeliefView, Section},
 };
 use yew::prelude::*;
 

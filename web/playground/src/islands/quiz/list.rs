@@ -37,10 +37,9 @@ fn progress(data: &QuizData, current: usize, show: &Callback<usize>) -> Html {
 /// One question, with the state of its answer.
 #[component]
 fn Question(props: &QuestionProps) -> Html {
-    let key = props.kept_as();
     let answer = use_state_eq(|| match props.data.still || props.data.is_review() {
         true => Answer::default(),
-        false => Answer::load(&key, &props.item),
+        false => Answer::load(&props.data.lesson, &props.item),
     });
     translatable(question(props, &answer))
 }

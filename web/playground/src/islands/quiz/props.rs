@@ -9,8 +9,8 @@ use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
 use fencelab_lesson::{
     ItemView,
-    feedback::{BeliefView, FigureView, ListedTopic},
-    memory::TopicView,
+    review::TopicView,
+    review::{BeliefView, FigureView, ListedTopic},
 };
 use serde::Deserialize;
 use std::{collections::BTreeMap, rc::Rc};

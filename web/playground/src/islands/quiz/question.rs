@@ -64,10 +64,10 @@ pub fn result_of_choice(item: &ItemView, answer: &Answer) -> Option<&'static str
 /// The parts of a question whose answer is checked with a button.
 fn to_check(props: &QuestionProps, answer: &UseStateHandle<Answer>) -> Html {
     let set = {
-        let (answer, key, fresh) = (answer.clone(), props.kept_as(), props.data.is_review());
+        let (answer, props, fresh) = (answer.clone(), props.clone(), props.data.is_review());
         Callback::from(move |mut next: Answer| {
             if !fresh && (next.checked || answer.checked) {
-                next.save(&key);
+                next.save(&props.data.lesson, &props.item);
             }
             answer.set(next);
         })

@@ -47,11 +47,6 @@ impl QuestionProps {
         }
     }
 
-    /// The storage key of the answer.
-    pub fn kept_as(&self) -> String {
-        self.data.answer_key(&self.item)
-    }
-
     /// The id of the element with the question's text.
     pub fn stem_id(&self) -> String {
         ["fl-", &self.data.lesson, "-", &self.item().id, "-stem"].concat()

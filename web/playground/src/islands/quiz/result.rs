@@ -4,7 +4,7 @@ pub mod words;
 
 use super::{data::QuizData, feedback};
 use crate::ui::{share::tell, spans::with_code};
-use fencelab_lesson::feedback::BeliefView;
+use fencelab_lesson::review::BeliefView;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
 use words::Word;

@@ -11,9 +11,9 @@ use super::{
     shown,
 };
 use crate::ui::{
-    cards::memory, hooks::use_window_event, spans::with_code, translatable::translatable,
+    hooks::use_window_event, spans::with_code, storage::memory, translatable::translatable,
 };
-use fencelab_lesson::feedback::BeliefView;
+use fencelab_lesson::review::BeliefView;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::{data::QuizData, question_props::QuestionProps};
 use crate::{surface::static_view, ui::translatable::translatable};
 use fencelab::sim::EventId;
 use fencelab_diagram::{paint::drawing, words::words};
-use fencelab_lesson::{ItemView, feedback::FigureView};
+use fencelab_lesson::{ItemView, review::FigureView};
 use js_sys::{Array, JSON, Object, Reflect};
 use yew::prelude::*;
 

@@ -7,7 +7,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::words;
+use fencelab_lesson::bilingual;
 
 /// How far the end of a formula or a template may be from its start, in characters.
 const CHARS_MAX: usize = 2000;
@@ -26,7 +26,7 @@ pub fn span(before: &str, rest: &str) -> Option<(usize, Problem)> {
     }
     let length = template_length(before, rest)?;
     let typed = rest[..length].lines().next().unwrap_or_default();
-    let warning = Problem::warning(words!(
+    let warning = Problem::warning(bilingual!(
         zh: "“{typed}”像是其他工具的模板，会原样显示：请直接写出内容，或者用反引号括起来",
         en: "`{typed}` looks like another tool's template, and is shown as typed: write what it stands for, or put it between backticks",
     ));
@@ -131,7 +131,7 @@ fn is_typo_of(typed: &str, ours: &str) -> bool {
 }
 
 fn formula() -> Problem {
-    Problem::warning(words!(
+    Problem::warning(bilingual!(
         zh: "公式不会排版：请写成代码或文字，或者做成图片",
         en: "formulas aren't typeset: write this as code or in words, or make a picture of it",
     ))
@@ -150,7 +150,7 @@ pub fn in_fence(info: &str) -> Option<Problem> {
         .strip_prefix('{')
         .is_some_and(|rest| rest.starts_with(char::is_alphabetic));
     is_foreign.then(|| {
-        Problem::warning(words!(
+        Problem::warning(bilingual!(
             zh: "{name}不会画成图，读者看到的是代码：请导出图片，再写![图片说明](文件.svg)",
             en: "`{name}` isn't drawn, so readers see its code: export a picture, and write ![what it shows](file.svg)",
         ))
@@ -163,7 +163,7 @@ pub fn in_text(text: &str) -> Option<Problem> {
         return Some(formula());
     }
     let typed = line_of_markup(text.trim()).or_else(|| markup_in_sentence(text))?;
-    Some(Problem::warning(words!(
+    Some(Problem::warning(bilingual!(
         zh: "“{typed}”是其他工具的写法，会原样显示：请改用Markdown，或者用反引号括起来",
         en: "`{typed}` is another tool's markup, and is shown as typed: rewrite it in Markdown, or put it between backticks",
     )))

@@ -2,7 +2,7 @@
 
 use super::{QuizFile, Reader, Reply, Site};
 use crate::{Author, content::book::Book};
-use fencelab_lesson::{ItemView, memory::TopicView};
+use fencelab_lesson::{ItemView, review::TopicView};
 use std::{
     collections::{BTreeMap, BTreeSet},
     hash::{DefaultHasher, Hash, Hasher},
@@ -133,7 +133,7 @@ fn the_beliefs_that_6db2e749_has_named_stay_named_until_they_are_put_right() {
     for (key, card) in stored {
         let Some(belief) = key.strip_prefix("fencelab:1:card:") else { continue };
         let mut reader = Reader::new(&COURSE);
-        reader.memory.store.0.insert(belief.to_owned(), card);
+        reader.memory.store.get_mut().insert(key.clone(), card);
         reader.memory.missed(belief, Some("08-remember:point".to_owned()));
         assert!(reader.named() == [belief] || unnamed.contains(&belief), "{belief}");
 

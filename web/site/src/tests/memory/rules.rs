@@ -6,6 +6,7 @@ use crate::{
     content::book::Book,
     tests::{built, put, scratch, told},
 };
+use fencelab_lesson::record::Store;
 use std::{fs, path::PathBuf, sync::LazyLock};
 
 /// A page whose questions each have an id, a topic, and the belief that their option `myth` states.
@@ -103,7 +104,7 @@ fn only_knowing_another_question_that_offers_a_named_belief_clears_it() {
     let mut today = Reader::new(&SITE);
     today.on_page("first", Reply::Wrong("myth"));
     let mut earlier = Reader::new(&SITE);
-    earlier.memory.store.0.insert("stops".to_owned(), "1\t0\t0\tfirst\t0\tmyth".to_owned());
+    earlier.memory.store.save("fencelab:1:card:stops", "1\t0\t0\tfirst\t0\tmyth");
 
     for mut reader in [today, earlier] {
         reader.on_page("beside", Reply::Wrong("slip"));

@@ -1,7 +1,7 @@
 //! What the two forms of this project's self-test do to a reader's cards.
 
 use super::{QuizFile, Reader, course::COURSE};
-use fencelab_lesson::memory::CheckedAnswer;
+use fencelab_lesson::review::CheckedAnswer;
 
 fn forms() -> [&'static QuizFile; 2] {
     let mut forms = COURSE.pages.iter().filter(|file| file.self_test.is_some());

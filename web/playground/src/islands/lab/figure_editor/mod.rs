@@ -14,7 +14,7 @@ use crate::ui::{
     list::each,
     note::unsaved_warning,
     share::{set, tell},
-    storage,
+    storage::Area,
 };
 use fencelab::{
     edit::drag::{Handle, HandleKind},
@@ -24,6 +24,7 @@ use fencelab::{
     verdict::Impact,
 };
 use fencelab_diagram::story::{HandleId, Story, names_with_articles};
+use fencelab_lesson::record::Store;
 use figure_story::EditedFigure;
 use js_sys::Object;
 use yew::prelude::*;
@@ -91,7 +92,7 @@ fn verdict(
 fn back_button(parts: &LabView) -> Html {
     let LabView { model, context, .. } = *parts;
     let key = parts.autosave.key().filter(|_| !model.can_undo() && model.drag.is_none());
-    match key.and_then(|key| storage::load(&key)).filter(|own| *own != model.text) {
+    match key.and_then(|key| Area::Browser.load(&key)).filter(|own| *own != model.text) {
         Some(own) => parts.button(
             "own",
             fencelab_diagram::words::words(context.lang).own,

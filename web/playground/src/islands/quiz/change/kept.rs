@@ -3,9 +3,10 @@
 use super::state::{Act, Exercise};
 use crate::{
     opener::{LabPage, put_away},
-    ui::storage::{self, Area, replaced_key},
+    ui::storage::Area,
 };
 use fencelab_lesson::ItemView;
+use fencelab_lesson::record::{KeptText, Store, key};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::StorageEvent;
@@ -15,8 +16,8 @@ use yew::prelude::*;
 #[hook]
 pub fn use_kept(item: &Rc<ItemView>, key: Option<&str>) -> (UseReducerHandle<Exercise>, bool) {
     let state = use_reducer(|| {
-        let replaced = key.and_then(|key| storage::load(&replaced_key(key)));
-        Exercise::new(item.clone(), key.and_then(storage::load), replaced)
+        let replaced = key.and_then(|key| Area::Browser.load(&key::replaced(key)));
+        Exercise::new(item.clone(), key.and_then(|key| Area::Browser.load(key)), replaced)
     });
     // What was last saved, and whether that worked.
     let last = use_mut_ref(|| (state.text().to_owned(), true));
@@ -43,18 +44,19 @@ pub fn use_kept(item: &Rc<ItemView>, key: Option<&str>) -> (UseReducerHandle<Exe
 
 /// Returns whether that worked. A stored text is overwritten only once it has another place.
 fn save(key: &str, exercise: &Exercise) -> bool {
-    let undo_key = replaced_key(key);
+    let undo_key = key::replaced(key);
     let replaced = exercise.replaced.as_deref();
-    let displaced = storage::load(&undo_key)
+    let displaced = Area::Browser
+        .load(&undo_key)
         .filter(|old| old != exercise.text() && Some(old.as_str()) != replaced);
 
     displaced.is_none_or(|old| put_away(LabPage::Timeline, &old))
-        && replaced.is_none_or(|text| storage::save(&undo_key, text))
-        && Area::Browser.save_with_undo(
-            key,
-            exercise.is_changed().then(|| exercise.text()),
-            replaced,
-        )
+        && replaced.is_none_or(|text| Area::Browser.save(&undo_key, text))
+        && KeptText {
+            text: exercise.is_changed().then(|| exercise.text().to_owned()),
+            replaced: exercise.replaced.clone(),
+        }
+        .save(&Area::Browser, key)
 }
 
 /// Listens to what other tabs save, until the result is called.

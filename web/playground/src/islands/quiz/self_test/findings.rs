@@ -15,9 +15,9 @@ use crate::{
         },
         words::Word as QuizWord,
     },
-    ui::{cards::memory, spans::with_code},
+    ui::{spans::with_code, storage::memory},
 };
-use fencelab_lesson::feedback::BeliefView;
+use fencelab_lesson::review::BeliefView;
 use std::cmp::Reverse;
 use yew::prelude::*;
 

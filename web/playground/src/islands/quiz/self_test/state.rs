@@ -3,11 +3,12 @@
 use crate::{
     islands::quiz::{
         answer::Answer,
-        data::{QuizData, SelfTestData, storage_key},
+        data::{QuizData, SelfTestData},
     },
-    ui::{cards::memory, storage},
+    ui::{storage::Area, storage::memory},
 };
-use fencelab_lesson::memory::{CheckedAnswer, TopicView};
+use fencelab_lesson::record::{StoredAnswer, earlier_beliefs, key, save_earlier_beliefs};
+use fencelab_lesson::review::{CheckedAnswer, TopicView};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, StorageEvent};
 
@@ -25,11 +26,10 @@ pub struct TestState {
 
 impl TestState {
     pub fn load(data: &QuizData) -> Self {
-        let answers = data.items.iter().map(|item| Answer::load(&data.answer_key(item), item));
-        let earlier = storage::load(&earlier_key(data)).unwrap_or_default();
+        let answers = data.items.iter().map(|item| Answer::load(&data.lesson, item));
         Self {
             answers: answers.collect(),
-            earlier_beliefs: earlier.split_terminator('\t').map(str::to_owned).collect(),
+            earlier_beliefs: earlier_beliefs(&Area::Browser, &data.lesson),
             ..Self::default()
         }
     }
@@ -37,7 +37,7 @@ impl TestState {
     /// Forgets the answers. The cards stay, and so does a host's score.
     pub fn restart(data: &QuizData) -> Self {
         for item in &data.items {
-            storage::forget(&data.answer_key(item));
+            StoredAnswer::forget(&Area::Browser, &data.lesson, &item.id);
         }
         Self { answers: vec![Answer::default(); data.items.len()], ..Self::default() }
     }
@@ -62,7 +62,7 @@ impl TestState {
         }
 
         let mut answer = Answer { given, checked: true, ..Answer::default() };
-        answer.save(&data.answer_key(&data.items[place]));
+        answer.save(&data.lesson, &data.items[place]);
 
         let mut next = self.clone();
         next.picked.clear();
@@ -75,14 +75,15 @@ impl TestState {
     }
 
     fn finish(&mut self, data: &QuizData, test: &SelfTestData) {
-        let mut memory = memory();
+        let memory = memory();
         // The cards are about to forget what this test clears, and the lessons may have cleared the first test's.
         if let Some(first_test) = &test.follows {
             let held = data.topics.iter().filter(|topic| {
                 was_picked_in(first_test, topic) || !memory.named_by(topic).is_empty()
             });
             self.earlier_beliefs = held.map(|topic| topic.id.clone()).collect();
-            self.is_lost |= !storage::save(&earlier_key(data), &self.earlier_beliefs.join("\t"));
+            self.is_lost |=
+                !save_earlier_beliefs(&Area::Browser, &data.lesson, &self.earlier_beliefs);
         }
 
         let answers = data.items.iter().zip(&self.answers).map(|(item, answer)| CheckedAnswer {
@@ -99,18 +100,13 @@ impl TestState {
 /// Whether a `storage` event says that another tab has gone on with this test.
 pub fn is_changed_by(event: &Event, data: &QuizData) -> bool {
     let key = event.dyn_ref::<StorageEvent>().and_then(StorageEvent::key);
-    key.is_some_and(|key| key.starts_with(&storage_key(&data.lesson, "")))
-}
-
-/// No question's id has a dot.
-fn earlier_key(data: &QuizData) -> String {
-    storage_key(&data.lesson, ".earlier-beliefs")
+    key.is_some_and(|key| key::is_answer_in(&data.lesson, &key))
 }
 
 fn was_picked_in(test: &str, topic: &TopicView) -> bool {
     let mut options = topic.stated_by.iter().filter_map(|pick| pick.split_once('/'));
     options.any(|(question, option)| {
-        storage::load(&storage_key(test, question))
-            .is_some_and(|stored| stored.split('\t').next() == Some(option))
+        StoredAnswer::load(&Area::Browser, test, question)
+            .is_some_and(|stored| stored.given == option)
     })
 }

@@ -2,7 +2,8 @@
 
 mod deciding;
 
-use super::view::{ItemView, Kind};
+use super::names::rename;
+use crate::view::{ItemView, Kind};
 use fencelab::{
     clock::Clock,
     ids::{Cast, ClientId, LockId, StoreId},
@@ -32,7 +33,7 @@ impl ItemView {
 
     /// Gives the question the facts that all its timelines share and that decide its answer, and each choice the rest of its own. The build does
     /// this, so that pages don't have to download these sentences.
-    pub(super) fn describe_setting(&mut self, lang: Lang) {
+    pub(crate) fn describe_setting(&mut self, lang: Lang) {
         let facts = |text: &String| of(fencelab::timeline::parse(text).timeline, &self.names, lang);
         let both =
             |one: Vec<_>, other: Vec<_>| one.into_iter().filter(|it| other.contains(it)).collect();
@@ -54,7 +55,7 @@ impl ItemView {
 
 /// The facts of a timeline, a sentence each. They come from its text alone, so they can't tell how it ends.
 fn of(mut timeline: Timeline, names: &[(String, String)], lang: Lang) -> Vec<String> {
-    super::rename(&mut timeline.cast, names);
+    rename(&mut timeline.cast, names);
     let timeline = &timeline;
     let cast = &timeline.cast;
     let mut facts = Facts { cast, lang, all: Vec::new() };

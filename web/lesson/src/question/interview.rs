@@ -1,12 +1,12 @@
 //! An interview question: the reader answers in their own words, and then ticks off the points that they made.
 
-/// An interview question. Its texts are [`Words`](crate::Words) in a lesson, and strings in a page.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(
-    feature = "serde",
-    derive(serde::Serialize, serde::Deserialize),
-    serde(deny_unknown_fields)
-)]
+use crate::text::Words;
+use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
+
+/// An interview question. Its texts are [`Words`] in a lesson, and strings in a page.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Interview<Text> {
     /// What the interviewer asks.
     pub question: Text,
@@ -17,12 +17,8 @@ pub struct Interview<Text> {
 }
 
 /// Something that a good answer has.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(
-    feature = "serde",
-    derive(serde::Serialize, serde::Deserialize),
-    serde(deny_unknown_fields)
-)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Point<Text> {
     /// Its name in storage.
     pub id: String,
@@ -35,15 +31,15 @@ pub struct Point<Text> {
     /// The answer to that.
     pub follow_up_answer: Text,
     /// Whether the interview was published without this point. An answer that made all other points then stays complete.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub added_later: bool,
 }
 
-impl Interview<crate::Words> {
+impl Interview<Words> {
     /// Its texts in one language.
     #[must_use]
-    pub fn in_lang(&self, lang: fencelab::wording::Lang) -> Interview<String> {
-        let text = |words: &crate::Words| words.in_lang(lang).to_owned();
+    pub fn in_lang(&self, lang: Lang) -> Interview<String> {
+        let text = |words: &Words| words.in_lang(lang).to_owned();
         let points = self.points.iter().map(|point| Point {
             id: point.id.clone(),
             text: text(&point.text),
@@ -60,16 +56,10 @@ impl Interview<crate::Words> {
     }
 
     /// All its texts.
-    pub fn words(&self) -> impl Iterator<Item = &crate::Words> {
+    pub fn words(&self) -> impl Iterator<Item = &Words> {
         let points = self.points.iter();
         let points =
             points.flat_map(|point| [&point.text, &point.follow_up, &point.follow_up_answer]);
         [&self.question, &self.answer].into_iter().chain(points)
     }
-}
-
-/// What a review card stores in place of a wrong option, after an answer that left out this point.
-#[must_use]
-pub fn missed_point(lesson: &str, point: &str) -> String {
-    format!("{lesson}:{point}")
 }

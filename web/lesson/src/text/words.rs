@@ -1,10 +1,10 @@
 //! Texts in both languages, or in one.
 
 use fencelab::wording::Lang;
+use serde::Serialize;
 
 /// A text in both languages, or in one.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Words {
     /// In Chinese.
     pub zh: String,
@@ -12,9 +12,9 @@ pub struct Words {
     pub en: String,
 }
 
-/// Formats a sentence in both languages, as [`Words`]: `words!(zh: "…{x}…", en: "…{x}…")`.
+/// Formats a sentence in both languages, as [`Words`]: `bilingual!(zh: "…{x}…", en: "…{x}…")`.
 #[macro_export]
-macro_rules! words {
+macro_rules! bilingual {
     (zh: $zh:literal, en: $en:literal $(,)?) => {
         $crate::Words { zh: format!($zh), en: format!($en) }
     };
@@ -72,7 +72,6 @@ impl From<String> for Words {
 }
 
 /// As lessons have it: `"…"`, or `{ zh = "…", en = "…" }`.
-#[cfg(feature = "serde")]
 mod read {
     use super::Words;
     use serde::{

@@ -1,12 +1,13 @@
 //! The colours of code in a listing. The build finds those of a level, so pages need no grammars.
 
+use serde::{Deserialize, Serialize};
+
 /// A line of code without its indentation, and a letter for each of its bytes: `k` in a keyword, `s` in a string, `n` in
 /// a number, `c` in a comment, and `.` elsewhere.
 pub type ColouredLine = [String; 2];
 
 /// All lines of some listings, once each.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Colours(pub Vec<ColouredLine>);
 
 impl Colours {

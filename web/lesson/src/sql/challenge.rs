@@ -1,14 +1,12 @@
 //! Challenges: levels in which the reader writes the fix, in SQL. This is what a page gets of one, in one language.
 
+use serde::{Deserialize, Serialize};
+
 pub use fencelab_sql_json::{Request, Table};
 
 /// A challenge whose script is broken, and whose fixes are safe.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[cfg_attr(
-    feature = "serde",
-    derive(serde::Serialize, serde::Deserialize),
-    serde(rename_all = "camelCase")
-)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct ChallengeView {
     /// Its name in addresses and in storage.
     pub id: String,
@@ -27,10 +25,10 @@ pub struct ChallengeView {
     /// Other rows and requests, which an answer has to survive too.
     pub further_data: Vec<String>,
     /// The result has to be right after every step.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub at_every_step: bool,
     /// The doubts that its own fixes have. They don't keep an answer from winning.
-    #[cfg_attr(feature = "serde", serde(default))]
+    #[serde(default)]
     pub accepted_doubts: Vec<String>,
     /// One fault of these kinds may happen.
     pub faults: Vec<String>,
@@ -51,8 +49,7 @@ pub struct ChallengeView {
 }
 
 /// A script that is safe.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Fix {
     /// Its idea.
     pub title: String,

@@ -9,25 +9,11 @@
 //!
 //! The last two rows apply while a belief is named. Any other card climbs with each right answer on its topic.
 
-mod next;
-mod stored;
-mod topic;
-
-pub use stored::{StoredCard, pick_id};
-pub use topic::TopicView;
-
+use super::{ladder::review, topic::TopicView};
 use crate::{
-    review::review,
+    record::{Store, StoredCard},
     view::{ItemView, Kind},
 };
-
-/// Where the texts of cards are kept, by the ids of their topics.
-pub trait CardStore {
-    /// The text of a card, if the reader has it.
-    fn load(&self, topic: &str) -> Option<String>;
-    /// Returns whether that worked.
-    fn save(&mut self, topic: &str, text: &str) -> bool;
-}
 
 /// An answer to a question or a guess.
 #[derive(Clone, Copy)]
@@ -55,17 +41,17 @@ impl CheckedAnswer<'_> {
 }
 
 /// A reader's cards at one moment.
-pub struct Memory<Store> {
+pub struct Memory<Cards> {
     /// Where the cards are.
-    pub store: Store,
+    pub store: Cards,
     /// In minutes since 1970.
     pub now: u32,
 }
 
-impl<Store: CardStore> Memory<Store> {
+impl<Cards: Store> Memory<Cards> {
     /// The card of a topic, if the reader has one.
     pub fn card(&self, topic: &str) -> Option<StoredCard> {
-        StoredCard::from_text(&self.store.load(topic)?)
+        StoredCard::load(&self.store, topic)
     }
 
     /// The ids of the questions in which the reader has picked a belief's option, oldest first. If there are any, the
@@ -76,15 +62,15 @@ impl<Store: CardStore> Memory<Store> {
 
     /// Makes a topic due after a mistake in a level, or an interview answer that left this `point` out.
     /// Returns whether that could be saved.
-    pub fn missed(&mut self, topic: &str, point: Option<String>) -> bool {
+    pub fn missed(&self, topic: &str, point: Option<String>) -> bool {
         let mut card = self.after_mistake(topic);
         card.mistake = point.or(card.mistake);
-        self.store.save(topic, &card.to_text())
+        card.save(&self.store, topic)
     }
 
     /// Moves the cards that an answer says something about. `topics` has to include those that the question
     /// [touches](TopicView::is_touched_by). Returns whether the cards could be saved.
-    pub fn answered(&mut self, answer: CheckedAnswer<'_>, topics: &[TopicView]) -> bool {
+    pub fn answered(&self, answer: CheckedAnswer<'_>, topics: &[TopicView]) -> bool {
         let item = answer.item;
         let touched = || topics.iter().filter(|topic| topic.is_touched_by(item));
         // A second try says nothing about other topics than the belief that the first one has named.
@@ -102,7 +88,7 @@ impl<Store: CardStore> Memory<Store> {
             };
             if let Some(mut card) = moved.or_else(|| self.passed_over(topic, answer)) {
                 card.last.clone_from(&item.id);
-                is_saved &= self.store.save(&topic.id, &card.to_text());
+                is_saved &= card.save(&self.store, &topic.id);
             }
         }
         is_saved
@@ -110,7 +96,7 @@ impl<Store: CardStore> Memory<Store> {
 
     /// Moves the cards at the end of a self-test. A right answer doesn't clear a belief that the same test has named,
     /// now or on an earlier try. Returns whether the cards could be saved.
-    pub fn finished_test(&mut self, answers: &[CheckedAnswer<'_>], topics: &[TopicView]) -> bool {
+    pub fn finished_test(&self, answers: &[CheckedAnswer<'_>], topics: &[TopicView]) -> bool {
         let mut is_saved = true;
         for answer in answers.iter().filter(|answer| !answer.is_right) {
             is_saved &= self.answered(*answer, topics);

@@ -1,6 +1,6 @@
 //! Finds the events that the steps of a case name, such as `A pause`, `lease expires` or `S rejects A`.
 
-use crate::words::Words;
+use crate::text::Words;
 use fencelab::{
     Run,
     ids::Cast,

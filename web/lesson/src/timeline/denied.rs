@@ -1,6 +1,6 @@
 //! Finds writes that no real client would send: a timeline's lines run even if the lock was denied.
 
-use crate::{claim::holds, view::ItemView};
+use crate::{timeline::expect::holds, view::ItemView};
 use fencelab::{
     Run,
     sim::{Event, EventKind},

@@ -1,10 +1,10 @@
 //! What a page has to know about a topic's questions on all other pages.
 
 use crate::view::ItemView;
+use serde::{Deserialize, Serialize};
 
 /// A topic of the review, as a page gets it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TopicView {
     /// The reader's card is stored under it.
     pub id: String,
@@ -12,7 +12,7 @@ pub struct TopicView {
     pub is_retired: bool,
     /// Whether it's the `misconception` of a question that the review asks.
     pub has_own_questions: bool,
-    /// The [options](super::pick_id) that state its belief, also in guesses and retired questions.
+    /// The [options](crate::record::pick_id) that state its belief, also in guesses and retired questions.
     pub stated_by: Vec<String>,
     /// The ids of the questions that offer its belief, and that the review may ask for it.
     pub offered_by: Vec<String>,

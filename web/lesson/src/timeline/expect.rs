@@ -1,6 +1,6 @@
 //! Checks a claim about a timeline, one or more `expect` lines, by running it.
 
-use crate::{words, words::Words};
+use crate::{bilingual, text::Words};
 use fencelab::{
     say,
     timeline::{Parsed, ast::FinalClaim, parse},
@@ -57,7 +57,7 @@ pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checke
     let mut claims = fencelab::run(&parsed.timeline).expectations;
     claims.retain(|it| it.line >= first_line_of_claim);
     if claims.is_empty() {
-        let message = words!(zh: "没有expect行", en: "there is no expect line");
+        let message = bilingual!(zh: "没有expect行", en: "there is no expect line");
         return Err(ClaimError { message });
     }
     Ok((parsed, claims))

@@ -1,10 +1,10 @@
 //! What a page shows after an answer, besides the question's own words. The questions of a quiz share it.
 
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A belief in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct BeliefView {
     /// The belief, as a believer would put it.
     pub belief: String,
@@ -19,8 +19,7 @@ pub struct BeliefView {
 }
 
 /// A section of some page.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Section {
     /// Below the root of a language.
     pub address: String,
@@ -31,8 +30,7 @@ pub struct Section {
 }
 
 /// A topic as the review page lists it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ListedTopic {
     /// What its questions are about, in words that blame nobody.
     pub name: String,
@@ -43,9 +41,8 @@ pub struct ListedTopic {
 }
 
 /// A figure of the site, as the JSON that its island reads.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum FigureView {
     /// Lanes over time.
     Timeline(String),

@@ -10,8 +10,8 @@
 //! | `flip A pause 1` | the first value at which dragging that statement changes the outcome |
 //! | `outcome` | the outcome as a sentence |
 
-use super::{lines::lines, words::Words};
-use crate::words;
+use super::lines::lines;
+use crate::{bilingual, text::Words};
 use fencelab::{
     Run,
     edit::drag::{Handle, HandleKind, handles},
@@ -46,7 +46,7 @@ pub fn fact(timeline: &str, query: &str, lang: Lang) -> Result<String, Words> {
             &parsed.timeline.cast,
             lang,
         )),
-        _ => Err(words!(
+        _ => Err(bilingual!(
             zh: "没有这种数，可用的有time、length、lease、token、value、watermark、flip和outcome",
             en: "there is no such fact; there are time, length, lease, token, value, watermark, flip and outcome",
         )),
@@ -65,7 +65,7 @@ pub fn handle(timeline: &str, statement: &str) -> Result<Handle, Words> {
 fn read(timeline: &str) -> Result<(Parsed, Run), Words> {
     let parsed = parse(timeline);
     if !parsed.is_readable() {
-        return Err(words!(zh: "时间线读不懂", en: "the timeline cannot be read"));
+        return Err(bilingual!(zh: "时间线读不懂", en: "the timeline cannot be read"));
     }
     let run = fencelab::run(&parsed.timeline);
     Ok((parsed, run))
@@ -96,14 +96,15 @@ impl Asked<'_> {
         let [number] = *found else {
             return Err(match found.is_empty() {
                 true => missing(begin),
-                false => words!(
+                false => bilingual!(
                     zh: "不止一行这样开头，多写几个词",
                     en: "more than one line begins so: write more of it",
                 ),
             });
         };
         let place = self.parsed.timeline.lines.iter().position(|line| line.number == number);
-        place.ok_or_else(|| words!(zh: "这一行不是一个动作", en: "this line is not a statement"))
+        place
+            .ok_or_else(|| bilingual!(zh: "这一行不是一个动作", en: "this line is not a statement"))
     }
 
     fn in_words(&self, time: Ms) -> String {
@@ -132,9 +133,9 @@ impl Asked<'_> {
         let statement = &plain.timeline.lines[self.statement(line)?];
         let mut words = statement.span.of(plain.text()).split_whitespace();
         let length = words.find_map(|word| word.trim_start_matches('+').parse().ok());
-        length
-            .map(|it| self.in_words(it))
-            .ok_or_else(|| words!(zh: "这一行里没有时长", en: "no length is written in this line"))
+        length.map(|it| self.in_words(it)).ok_or_else(
+            || bilingual!(zh: "这一行里没有时长", en: "no length is written in this line"),
+        )
     }
 
     fn lease(&self, lock: &str) -> Result<String, Words> {
@@ -174,14 +175,14 @@ impl Asked<'_> {
 
     fn value(&self, place: &str) -> Result<String, Words> {
         let value =
-            self.row(place)?.value.ok_or_else(|| words!(zh: "它是空的", en: "it is empty"))?;
+            self.row(place)?.value.ok_or_else(|| bilingual!(zh: "它是空的", en: "it is empty"))?;
         Ok(self.parsed.timeline.cast.value(value).to_string())
     }
 
     fn watermark(&self, place: &str) -> Result<String, Words> {
         let seen = self.row(place)?.watermark;
         seen.map(|token| token.to_string())
-            .ok_or_else(|| words!(zh: "它还没见过令牌", en: "it has seen no token"))
+            .ok_or_else(|| bilingual!(zh: "它还没见过令牌", en: "it has seen no token"))
     }
 
     /// The number that dragging a statement changes.
@@ -197,7 +198,7 @@ impl Asked<'_> {
             .or_else(|| of_line().find(|handle| handle.kind == HandleKind::Start))
             .or_else(|| of_line().next())
             .ok_or_else(
-                || words!(zh: "这一行没有可以拖动的数", en: "nothing in this line can be dragged"),
+                || bilingual!(zh: "这一行没有可以拖动的数", en: "nothing in this line can be dragged"),
             )
     }
 
@@ -206,7 +207,7 @@ impl Asked<'_> {
         let handle = self.handle(line)?;
         let found = flips(self.parsed, self.run, &handle);
         let flip = found.get(which - 1).ok_or_else(
-            || words!(zh: "没有这么多结论翻转处", en: "there are not so many flip points"),
+            || bilingual!(zh: "没有这么多结论翻转处", en: "there are not so many flip points"),
         )?;
         Ok(self.in_words(flip.value))
     }
@@ -215,7 +216,7 @@ impl Asked<'_> {
 /// Splits `A pause 2` into `A pause` and 2. Without a number, it's 1.
 fn and_number(of: &str) -> Result<(&str, usize), Words> {
     match of.rsplit_once(' ').map(|(name, number)| (name.trim(), number.parse::<usize>())) {
-        Some((_, Ok(0))) => Err(words!(zh: "从1数起", en: "count from 1")),
+        Some((_, Ok(0))) => Err(bilingual!(zh: "从1数起", en: "count from 1")),
         Some((name, Ok(number))) => Ok((name, number)),
         _ => Ok((of, 1)),
     }
@@ -225,7 +226,7 @@ fn and_number(of: &str) -> Result<(&str, usize), Words> {
 mod tests {
     use super::*;
 
-    const SEED: &str = include_str!("../../../tests/timelines/ok/seed.tl");
+    const SEED: &str = include_str!("../../../../tests/timelines/ok/seed.tl");
 
     fn told(query: &str) -> String {
         let told = |lang| match fact(SEED, query, lang) {

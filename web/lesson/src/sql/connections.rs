@@ -1,10 +1,10 @@
 //! What a page knows of a figure of connections: every state of its SQL scripts, as the build has worked them out.
 
-use crate::challenge::Table;
+use super::challenge::Table;
+use serde::{Deserialize, Serialize};
 
 /// One script of the figure, in one language.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ScriptView {
     /// The label of its button, if the figure has several scripts.
     pub label: String,
@@ -17,8 +17,7 @@ pub struct ScriptView {
 }
 
 /// A worker's connection to the database.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Connection {
     /// The worker's name.
     pub worker: String,
@@ -27,8 +26,7 @@ pub struct Connection {
 }
 
 /// The rows at one point, and who can run next.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StateView {
     /// What's committed.
     pub tables: Vec<Table>,
@@ -43,8 +41,7 @@ pub struct StateView {
 }
 
 /// One step of a connection, or the expiry of a lease.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Turn {
     /// The connection's place. `None` if only time passes.
     pub connection: Option<usize>,
@@ -55,8 +52,7 @@ pub struct Turn {
 }
 
 /// A statement with its result, or something else that happens.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct LogEntry {
     /// The statement with its values, or the application's condition. Empty for other events.
     pub code: String,

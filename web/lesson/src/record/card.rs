@@ -1,12 +1,23 @@
-//! A card as it's stored: its fields in one line, with tabs between them. web/loader/page/kept.ts reads it, too.
+//! A card of the review: its fields in one line, with tabs between them.
 
-use crate::review::Card;
+use super::{Store, key};
+
+/// The position of a question on the ladder.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Ladder {
+    /// The step, from 0.
+    pub step: u8,
+    /// When it is asked again, in minutes since 1970.
+    pub due: u32,
+    /// The last answer was wrong, although the learner was certain. Only earlier releases asked that.
+    pub sure_and_wrong: bool,
+}
 
 /// What is stored about one topic.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoredCard {
     /// When it's due.
-    pub ladder: Card,
+    pub ladder: Ladder,
     /// The id of the last question.
     pub last: String,
     /// Whether the reader has been right, and not by a guess, since the last wrong answer.
@@ -23,13 +34,20 @@ pub fn pick_id(question: &str, option: &str) -> String {
     format!("{question}/{option}")
 }
 
+/// What a card has in place of a wrong option, after an interview answer that left out this point.
+#[must_use]
+pub fn missed_point(lesson: &str, point: &str) -> String {
+    format!("{lesson}:{point}")
+}
+
 impl StoredCard {
-    pub(super) fn new(ladder: Card) -> Self {
+    pub(crate) fn new(ladder: Ladder) -> Self {
         Self { ladder, last: String::new(), is_known: false, mistake: None, picks: Vec::new() }
     }
 
     /// Cards of earlier releases end after `last`, `is_known` or `mistake`.
-    pub(super) fn from_text(text: &str) -> Option<Self> {
+    pub(crate) fn load(store: &impl Store, topic: &str) -> Option<Self> {
+        let text = store.load(&key::card(topic))?;
         let mut fields = text.split('\t');
         let due = fields.next()?.parse().ok()?;
         let step = fields.next()?.parse().ok()?;
@@ -45,31 +63,30 @@ impl StoredCard {
         {
             picks.push(pick_id(&last, option));
         }
-        Some(Self { ladder: Card { step, due, sure_and_wrong }, last, is_known, mistake, picks })
+        Some(Self { ladder: Ladder { step, due, sure_and_wrong }, last, is_known, mistake, picks })
     }
 
-    pub(super) fn to_text(&self) -> String {
-        let Card { due, step, sure_and_wrong } = self.ladder;
-        format!(
+    pub(crate) fn save(&self, store: &impl Store, topic: &str) -> bool {
+        let Ladder { due, step, sure_and_wrong } = self.ladder;
+        let text = format!(
             "{due}\t{step}\t{}\t{}\t{}\t{}\t{}",
             u8::from(sure_and_wrong),
             self.last,
             u8::from(self.is_known),
             self.mistake.as_deref().unwrap_or_default(),
             self.picks.join("\t"),
-        )
-        .trim_end_matches('\t')
-        .to_owned()
+        );
+        store.save(&key::card(topic), text.trim_end_matches('\t'))
     }
 
-    pub(super) fn add_pick(&mut self, question: &str, option: &str) {
+    pub(crate) fn add_pick(&mut self, question: &str, option: &str) {
         let pick = pick_id(question, option);
         self.picks.retain(|earlier| *earlier != pick);
         self.picks.push(pick);
     }
 
     /// The questions of the picks that are among `options`, oldest first.
-    pub(super) fn questions_among(&self, options: &[String]) -> Vec<String> {
+    pub(crate) fn questions_among(&self, options: &[String]) -> Vec<String> {
         let picks = self.picks.iter().filter(|pick| options.contains(pick));
         picks.filter_map(|pick| pick.split('/').next()).map(str::to_owned).collect()
     }

@@ -1,17 +1,17 @@
 //! Chooses the questions of the review page: those that are due, or a round of practice.
 
-use super::{CardStore, Memory, TopicView};
+use super::{ladder::in_turn, memory::Memory, topic::TopicView};
 use crate::{
-    review::{Card, in_turn},
+    record::{Ladder, Store},
     view::ItemView,
 };
 
 const QUESTIONS_OF_A_ROUND: usize = 5;
 
-impl<Store: CardStore> Memory<Store> {
+impl<Cards: Store> Memory<Cards> {
     /// A question for each card that is due.
     pub fn due<'a>(&self, items: &'a [ItemView], topics: &[TopicView]) -> Vec<&'a ItemView> {
-        let (begun, cards): (Vec<&TopicView>, Vec<Card>) =
+        let (begun, cards): (Vec<&TopicView>, Vec<Ladder>) =
             topics.iter().filter_map(|topic| Some((topic, self.card(&topic.id)?.ladder))).unzip();
         let due: Vec<_> = in_turn(&cards, self.now).into_iter().map(|place| begun[place]).collect();
         self.questions(items, &due)

@@ -1,0 +1,4 @@
+//! What a page gets of an SQL script that the build has run.
+
+pub mod challenge;
+pub mod connections;

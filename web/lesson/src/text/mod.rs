@@ -1,0 +1,11 @@
+//! Texts as lessons have them: in two languages, and with code in them.
+
+mod colours;
+mod comment;
+mod phrases;
+mod words;
+
+pub use colours::{ColouredLine, Colours};
+pub use comment::comment_start;
+pub use phrases::phrases;
+pub use words::{Words, code_spans};
