@@ -1,4 +1,4 @@
-// The events of timelines on a page, with their details.
+// The events of timelines on a page, with their details. `PageEvent` in web/playground/src/ui/events.rs sends most.
 
 import type { SearchRequest } from "./explore/search";
 import type { FigureState } from "./islands/figure-edit";
@@ -43,7 +43,7 @@ declare global {
     // "Check my SQL" shows this script.
     "fencelab-sql-draft": CustomEvent<Draft & { change: Change; isSaved: boolean }>;
     // It wants a link to that script copied, the script saved under this name, or this command copied.
-    "fencelab-sql-link": CustomEvent<string>;
+    "fencelab-sql-link": CustomEvent<null>;
     "fencelab-sql-download": CustomEvent<string>;
     "fencelab-sql-copy": CustomEvent<string>;
     // A component has replaced an island's first picture. It doesn't bubble.

@@ -4,15 +4,15 @@ use super::{grade::Grade, sql::SqlAssignment};
 use crate::extract::starter_code::StarterCode;
 use fencelab::{program::Document, say, wording::Lang};
 use fencelab_lesson::{
-    ItemView,
     grader::{Assignment, Outcome, first_error},
+    question::Change,
 };
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// What students were asked to do.
 pub enum Exercise {
     /// A question of a lesson.
-    Question(Box<ItemView>),
+    Question(Box<Change<String>>),
     /// A program, a timeline or a level.
     File(Box<Assignment>),
     /// An SQL script or a challenge.

@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-const LAYERS: [Folder; 12] = [
+const LAYERS: [Folder; 15] = [
     Folder {
         path: "src",
         layers: &[
@@ -70,6 +70,26 @@ const LAYERS: [Folder; 12] = [
         ..Folder::DEFAULT
     },
     Folder {
+        path: "web/lesson/src",
+        layers: &[
+            "bilingual",
+            "text",
+            "timeline | sql",
+            "level",
+            "grader",
+            "question",
+            "record",
+            "review",
+        ],
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "web/lesson/src/question",
+        cycles: Cycles::NoneBetweenFiles,
+        imports_min: 50,
+        ..Folder::DEFAULT
+    },
+    Folder {
         path: "web/lesson/src/grader",
         cycles: Cycles::NoneBetweenFiles,
         may_use_parent: false,
@@ -126,8 +146,10 @@ const LAYERS: [Folder; 12] = [
             "ui/stars",
             "ui/win",
             "ui/hooks",
+            "ui/events",
             "ui/share",
             "surface",
+            "figures",
             "editor",
             "explorer",
             "opener",
@@ -135,7 +157,7 @@ const LAYERS: [Folder; 12] = [
             "islands/figure | islands/lab | islands/quiz | islands/level | islands/challenge | islands/check_sql | \
              islands/connections | islands/interview",
         ],
-        exempt: &["lib", "mount", "still", "islands", "ui"],
+        exempt: &["lib", "mount", "islands", "ui"],
         includes_tests: true,
         imports_min: 500,
         ..Folder::DEFAULT
@@ -156,6 +178,16 @@ const LAYERS: [Folder; 12] = [
         path: "web/playground/src/islands/quiz",
         cycles: Cycles::NoneBetweenFiles,
         imports_min: 100,
+        ..Folder::DEFAULT
+    },
+    // A question's view needs neither the site nor its storage, so it may use only these.
+    Folder {
+        path: "web/playground/src/islands/quiz/kinds",
+        layers: &[
+            "ui/words | ui/list | ui/listing | ui/spans | ui/note | ui/translatable | ui/hooks | surface",
+            "islands/quiz/kinds",
+        ],
+        imports_min: 50,
         ..Folder::DEFAULT
     },
 ];
@@ -387,6 +419,8 @@ fn one_wrong_import_in_any_folder_is_found() {
         ("grader/src", "read/new", "read/Item"),
         ("sql/src", "server", "embedded"),
         ("web/lesson/src/grader", "grader/new", "grader/Item"),
+        ("web/lesson/src", "question/claim", "record/key"),
+        ("web/playground/src/islands/quiz/kinds", "islands/quiz/kinds/claim", "ui/storage"),
         ("web/site/src", "content", "render"),
         ("web/diagram/src", "story", "layout"),
         ("web/playground/src/islands/level", "islands/level/state", "islands/level/words"),

@@ -38,6 +38,7 @@ class Panel {
       text,
       names: island?.names,
       isInQuestion: island === null,
+      guess: host.closest<Island>("fencelab-quiz")?.figure,
     });
     host.addEventListener("fencelab-change", (event) => this.#follow(event), { signal });
     host.addEventListener("fencelab-shown", (event) => this.#follow(event), { signal });

@@ -239,6 +239,7 @@ export class Island extends HTMLElement {
     return this.#home === "figure";
   }
 
+  // Of a guess: the figure that answers it.
   get figure(): object | undefined {
     return this.#props?.figure;
   }
@@ -380,16 +381,13 @@ export class Island extends HTMLElement {
       }
       living.add(this);
       const part = document.createElement("div");
-      // What the author chose for the timeline of a prediction comes with the question.
-      const question = this.parentElement?.closest<Island>("fencelab-quiz");
       const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
       // A level's program comes with the level's assumption.
       const shortPauses = new URLSearchParams(location.search).has("short-pauses");
       const untold = document.body.classList.contains("fl-untold");
-      // The author's sentences aren't about the explorer's examples.
-      const chosen = { ...question?.figure, ...(this.closest(".fl-explored") && { sentences: [] }), steps: readSteps(this) };
-      const edit = { editing: this.#editing, section: this.#editing && sectionOf(this), retold: this.#edited?.isRetold };
-      const app = mount(part, { ...chosen, ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
+      const editing = this.#editing && { state: this.#editing, section: sectionOf(this), names: this.names ?? [] };
+      const edit = { editing, retold: this.#edited?.isRetold };
+      const app = mount(part, { steps: readSteps(this), ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));

@@ -5,37 +5,30 @@
 
 mod editor;
 mod explorer;
+mod figures;
 mod islands;
 #[cfg(feature = "csr")]
 mod mount;
 mod opener;
 mod sql;
-#[cfg(feature = "ssr")]
-mod still;
 mod surface;
 mod ui;
 
 pub use explorer::{ExplorerData, ExplorerIsland, ExplorerIslandProps, Start};
+pub use figures::{ConnectionsData, FigureProps};
 #[cfg(feature = "csr")]
 pub use islands::figure::warm_up::warm_up;
 pub use islands::{
-    challenge::{ChallengeData, ChallengeIsland, ChallengeProps},
-    check_sql::{CheckSqlData, CheckSqlIsland, CheckSqlProps},
-    connections::{ConnectionsData, ConnectionsIsland, ConnectionsProps},
-    figure::{FigureIsland, FigureProps},
-    interview::{InterviewData, InterviewIsland, InterviewProps},
-    lab::{EditedFigure, FigureState, Given, LabIsland, LabProps, Opened, cases, model},
-    level::{LevelData, LevelIsland, LevelProps},
-    quiz::{QuizData, QuizIsland, QuizProps, QuizPurpose, ReviewData, SelfTestData, question_svg},
+    challenge::{ChallengeData, ChallengeIsland},
+    check_sql::{CheckSqlData, CheckSqlIsland},
+    connections::ConnectionsIsland,
+    figure::FigureIsland,
+    interview::{InterviewData, InterviewIsland},
+    lab::{EditedFigure, Given, LabIsland, LabProps, Opened, cases, model},
+    level::{LevelData, LevelIsland},
+    quiz::{self, QuizData, QuizIsland, SelfTestData, question_svg},
 };
 #[cfg(feature = "csr")]
 pub use mount::*;
 pub use opener::{LabPage, ShelfEntry, ShelfSection};
-#[cfg(feature = "ssr")]
-pub use still::{
-    still_challenge, still_check_sql, still_connections, still_figure, still_interview, still_lab,
-    still_level, still_quiz,
-};
-pub use ui::{onward::Onward, step_list::CaseStep, words};
-#[cfg(feature = "ssr")]
-pub use yew::Html;
+pub use ui::{events::FigureState, onward::Onward, props::IslandProps, step_list::CaseStep, words};

@@ -1,16 +1,15 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeIsland, ChallengeProps, CheckSqlIsland, CheckSqlProps, ConnectionsIsland,
-    ConnectionsProps, ExplorerIsland, ExplorerIslandProps, FigureIsland, FigureProps, Given,
-    InterviewIsland, InterviewProps, LabIsland, LabProps, LevelIsland, QuizIsland,
-    islands::{figure, lab, level, quiz},
-    ui::props::read,
+    ChallengeData, ChallengeIsland, CheckSqlData, CheckSqlIsland, ConnectionsData,
+    ConnectionsIsland, ExplorerIsland, ExplorerIslandProps, FigureIsland, FigureProps, Given,
+    InterviewData, InterviewIsland, LabIsland, LabProps, LevelData, LevelIsland, QuizData,
+    QuizIsland, ui::props::read,
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::{Mistake, element_setup, element_warnings};
 use js_sys::Array;
-use std::{rc::Rc, sync::Once};
+use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, BaseComponent, Renderer};
@@ -82,10 +81,7 @@ impl Mounted for Explorer {
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = figure::page_data::read(props)?;
-    announce_panics();
-    let app = Renderer::<FigureIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Ok(Island(Box::new(start::<FigureIsland>(element, read(props)?))))
 }
 
 /// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes. `now` is
@@ -104,26 +100,13 @@ pub fn mount_element(
     announce_panics();
     let lang = if is_chinese { Lang::Zh } else { Lang::En };
     let setup = element_setup(&text, &|name| host.get_attribute(name), lang);
-    let setup = Rc::new(setup.map_err(mistakes_for_script)?);
+    let setup = setup.map_err(mistakes_for_script)?;
     for Mistake { message, line, help } in element_warnings(&text, lang) {
         web_sys::console::warn_1(&format!("<fencelab-timeline>: {message}\n{line}\n{help}").into());
     }
     // Its shadow root keeps it apart from other figures, so it needs no name.
-    let props = FigureProps {
-        lang,
-        lesson: String::new(),
-        name: String::new(),
-        text,
-        setup,
-        steps: Vec::new(),
-        width,
-        now,
-        is_retold: false,
-        deciding: None,
-        still: false,
-    };
-    let app = Renderer::<FigureIsland>::with_root_and_props(root, props).render();
-    Ok(Island(Box::new(app)))
+    let props = FigureProps { width, now, ..FigureProps::new("", "", &text, setup, lang) };
+    Ok(Island(Box::new(start::<FigureIsland>(root, props))))
 }
 
 fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {
@@ -139,9 +122,8 @@ fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_lab(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = lab::props::read(props)?;
-    announce_panics();
-    let app = Renderer::<LabIsland>::with_root_and_props(element, props.clone()).render();
+    let props: LabProps = read(props)?;
+    let app = start::<LabIsland>(element, props.clone());
     Ok(Island(Box::new(Lab { app, props })))
 }
 
@@ -151,8 +133,7 @@ pub fn mount_lab(element: Element, props: &JsValue) -> Result<Island, JsError> {
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_explorer(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props = ExplorerIslandProps { data: read(props)? };
-    announce_panics();
-    let app = Renderer::<ExplorerIsland>::with_root_and_props(element, props.clone()).render();
+    let app = start::<ExplorerIsland>(element, props.clone());
     Ok(Island(Box::new(Explorer { app, props })))
 }
 
@@ -161,10 +142,7 @@ pub fn mount_explorer(element: Element, props: &JsValue) -> Result<Island, JsErr
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = quiz::props::read(props)?;
-    announce_panics();
-    let app = Renderer::<QuizIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Ok(Island(Box::new(start::<QuizIsland>(element, read::<QuizData>(props)?.into()))))
 }
 
 /// Mounts a level in `element` and replaces its content.
@@ -172,10 +150,11 @@ pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> 
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = level::props::read(props)?;
-    announce_panics();
-    let app = Renderer::<LevelIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    let data: LevelData = read(props)?;
+    if !data.can_be_played() {
+        return Err(JsError::new("the island was not given good data: level.versions"));
+    }
+    Ok(Island(Box::new(start::<LevelIsland>(element, data.into()))))
 }
 
 /// Mounts a challenge in `element` and replaces its content.
@@ -183,10 +162,7 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = ChallengeProps { data: Rc::new(read(props)?) };
-    announce_panics();
-    let app = Renderer::<ChallengeIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Ok(Island(Box::new(start::<ChallengeIsland>(element, read::<ChallengeData>(props)?.into()))))
 }
 
 /// Mounts "Check my SQL" in `element` and replaces its content.
@@ -194,10 +170,7 @@ pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsEr
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = CheckSqlProps { data: Rc::new(read(props)?) };
-    announce_panics();
-    let app = Renderer::<CheckSqlIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Ok(Island(Box::new(start::<CheckSqlIsland>(element, read::<CheckSqlData>(props)?.into()))))
 }
 
 /// Mounts a figure of connections in `element` and replaces its content.
@@ -205,10 +178,10 @@ pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsEr
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_connections(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = ConnectionsProps { data: Rc::new(read(props)?) };
-    announce_panics();
-    let app = Renderer::<ConnectionsIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Ok(Island(Box::new(start::<ConnectionsIsland>(
+        element,
+        read::<ConnectionsData>(props)?.into(),
+    ))))
 }
 
 /// Mounts the interview in `element` and replaces its content.
@@ -216,10 +189,12 @@ pub fn mount_connections(element: Element, props: &JsValue) -> Result<Island, Js
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = InterviewProps { data: Rc::new(read(props)?) };
+    Ok(Island(Box::new(start::<InterviewIsland>(element, read::<InterviewData>(props)?.into()))))
+}
+
+fn start<C: BaseComponent>(element: Element, props: C::Properties) -> AppHandle<C> {
     announce_panics();
-    let app = Renderer::<InterviewIsland>::with_root_and_props(element, props).render();
-    Ok(Island(Box::new(app)))
+    Renderer::<C>::with_root_and_props(element, props).render()
 }
 
 /// Tells the page about a panic, so that it can say so. A panic stops all islands of the page, since they share

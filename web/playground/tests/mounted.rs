@@ -3,8 +3,13 @@
 #![cfg(feature = "csr")]
 
 use fencelab::wording::Lang;
-use fencelab_lesson::{ChoiceView, ItemView, Kind};
-use fencelab_playground::{LabIsland, LabProps, QuizData, QuizIsland, QuizProps, mount_quiz};
+use fencelab_lesson::question::{
+    Change, Choice, Choose, ChooseOption, Claim, ClaimOption, Key, Kind, Order, Question, Step,
+};
+use fencelab_playground::{
+    LabIsland, LabProps, mount_quiz,
+    quiz::{Host, QuestionProps, QuestionView, QuizContext, Timeline},
+};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -13,7 +18,7 @@ use web_sys::{
     Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlTextAreaElement, KeyboardEvent,
     KeyboardEventInit, PointerEvent, PointerEventInit,
 };
-use yew::{AppHandle, Renderer};
+use yew::{AppHandle, Html, Renderer, html};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
@@ -57,19 +62,7 @@ struct Mounted {
 impl Mounted {
     async fn timeline(name: &str) -> Self {
         let root = place();
-        let props = LabProps {
-            lang: Lang::En,
-            lesson: "test".to_owned(),
-            name: name.to_owned(),
-            text: SEED.to_owned(),
-            opened: None,
-            given: None,
-            figure: None,
-            syntax: None,
-            cases: None,
-            short_pauses: false,
-            still: false,
-        };
+        let props = LabProps::new("test", name, SEED, Lang::En);
         let app = Renderer::<LabIsland>::with_root_and_props(root.clone(), props).render();
         settle().await;
         Self { root, app: Some(app) }
@@ -323,72 +316,97 @@ async fn a_translated_page_says_what_is_true_now() {
     names.into_iter().for_each(forget);
 }
 
-#[wasm_bindgen_test]
-async fn a_wrong_answer_is_handed_its_refutation() {
-    let choice = |id: &str, claim: &str, refute: Option<&str>| ChoiceView {
-        id: id.to_owned(),
-        text: id.to_owned(),
-        claim: claim.to_owned(),
-        feedback: "why".to_owned(),
-        refute: refute.map(str::to_owned),
-        ..ChoiceView::default()
-    };
-    let item = ItemView {
-        names: Vec::new(),
-        setting: String::new(),
-        id: "late".to_owned(),
-        misconception: "stale".to_owned(),
-        kind: Kind::Choice,
-        stem: "What becomes of it?".to_owned(),
-        timeline: SEED.to_owned(),
-        choices: vec![
-            choice("in", "expect A accepted", Some(SEED)),
-            choice("out", "expect A rejected stale", None),
-        ],
-        goal: String::new(),
-        keep: Vec::new(),
-        solution: String::new(),
-        smallest: String::new(),
-        controls: fencelab_lesson::Controls::default(),
-        steps: Vec::new(),
-        hint: String::new(),
-        explain: "because".to_owned(),
-        hides_picture: false,
-        is_retired: false,
-        claim: None,
-    };
-    let root = place();
-    let data = QuizData {
+/// A stranger's page, which has none of the site's storage or scripts.
+struct BarePage;
+
+impl Host for BarePage {
+    fn timeline(&self, timeline: Timeline<'_>) -> Html {
+        html! { <pre data-timeline={timeline.name.to_owned()} /> }
+    }
+}
+
+/// Clicks these elements of a question on a bare page. Returns whether it's right then, and which timeline it shows.
+async fn answered(kind: &Kind<String>, clicks: &[&str]) -> (bool, Option<String>) {
+    let quiz = Rc::new(QuizContext {
         lang: Lang::En,
-        lesson: "test-quiz".to_owned(),
-        items: vec![Rc::new(item)],
-        topics: Vec::new(),
-        beliefs: [].into(),
-        figures: [].into(),
-        home: None,
+        name: "bare".to_owned(),
+        questions: vec![Question::new("late", kind.clone())],
+        heading: "h3",
         axis: fencelab_diagram::layout::FigureAxis::default(),
-        purpose: fencelab_playground::QuizPurpose::Lesson,
         shows_text: false,
-        still: false,
-    };
-    let props = QuizProps { data: Rc::new(data) };
-    let app = Renderer::<QuizIsland>::with_root_and_props(root.clone(), props).render();
+        is_still: false,
+        host: Box::new(BarePage),
+    });
+    let props = QuestionProps { quiz, place: 0, is_current: true, next: None };
+    let root = place();
+    let app = Renderer::<QuestionView>::with_root_and_props(root.clone(), props).render();
     settle().await;
-    for (answer, right) in [("in", "false"), ("out", "true")] {
-        find::<HtmlInputElement>(&root, &format!("input[value={answer}]")).click();
-        settle().await;
-        find::<HtmlElement>(&root, "button[type=submit]").click();
-        settle().await;
-        let verdict: Element = find(&root, "[data-right]");
-        assert_eq!(verdict.get_attribute("data-right").as_deref(), Some(right));
-        let refutations = root.query_selector_all("[data-props*='\"name\":\"late-in\"']");
-        let refutations = refutations.map(|it| it.length());
-        assert_eq!(refutations, Ok::<u32, JsValue>(u32::from(right == "false")));
-        find::<HtmlElement>(&root, ".fl-buttons button").click();
+    for selector in clicks {
+        find::<HtmlElement>(&root, selector).click();
         settle().await;
     }
+
+    let optional = |selector| root.query_selector(selector).expect("it's a selector");
+    let is_right = optional("[data-right=true]").is_some();
+    let timeline = optional("[data-timeline]").and_then(|pre| pre.get_attribute("data-timeline"));
     app.destroy();
     root.remove();
+    (is_right, timeline)
+}
+
+#[wasm_bindgen_test]
+async fn each_kind_of_question_works_without_the_site() {
+    const CHECK: &str = "[type=submit]";
+    let stored = || web_sys::window()?.local_storage().ok()??.length().ok();
+    let before = stored();
+    let choice = |id: &str| Choice { id: id.to_owned(), ..Choice::default() };
+    let picture = Some("late.picture".to_owned());
+
+    let option =
+        |id, expects: &str| ChooseOption::new(choice(id), Key::Expects(expects.to_owned()));
+    let wrong = ChooseOption { refute: Some(SEED.to_owned()), ..option("in", "expect A accepted") };
+    let options = vec![wrong, option("out", "expect A rejected")];
+    let choose =
+        Kind::Choose(Choose { timeline: Some(SEED.to_owned()), options, ..Choose::default() });
+    assert_eq!(
+        answered(&choose, &["[value=in]", CHECK]).await,
+        (false, Some("late-in".to_owned()))
+    );
+    let again = ["[value=in]", CHECK, "[name=again]", "[value=out]", CHECK];
+    assert_eq!(answered(&choose, &again).await, (true, picture.clone()));
+
+    let option = |id, is_right| ClaimOption { choice: choice(id), agrees: false, is_right };
+    let options = vec![option("myth", false), option("key", true)];
+    let claim = Kind::Claim(Claim { options, ..Claim::default() });
+    assert_eq!(answered(&claim, &["[value=myth]", CHECK]).await, (false, None));
+    assert_eq!(answered(&claim, &["[value=key]", CHECK]).await, (true, None));
+
+    let step = |id: &str| Step {
+        id: id.to_owned(),
+        line: format!("A write \"{id}\""),
+        text: String::new(),
+    };
+    let order = Kind::Order(Order {
+        timeline: "store S accepts any".to_owned(),
+        goal: "expect S = \"a\"".to_owned(),
+        steps: vec![step("a"), step("b")],
+        ..Order::default()
+    });
+    assert_eq!(answered(&order, &["[value=a]", "[value=b]", CHECK]).await, (false, None));
+    let edited = ["[value=b]", "[value=a]", CHECK, ".fl-edit"];
+    assert_eq!(answered(&order, &edited).await, (true, picture));
+
+    let mut change = Change {
+        timeline: SEED.to_owned(),
+        goal: "expect A accepted".to_owned(),
+        solution: SEED.replace("token > seen", "any"),
+        ..Change::default()
+    };
+    change.controls = fencelab_lesson::question::plan(&change, None, Vec::new()).expect("controls");
+    let change = Kind::Change(change.in_lang(Lang::En));
+    assert_eq!(answered(&change, &[]).await, (false, None));
+    assert_eq!(answered(&change, &[".fl-offers button"]).await, (true, None));
+    assert_eq!(stored(), before);
 }
 
 /// Mounts a quiz of one question without its optional fields, after a script has changed `data`. Returns the error.

@@ -37,7 +37,10 @@ use crate::{
 use explored::executed;
 use fencelab::{timeline, wording::Lang};
 use fencelab_diagram::story::Story;
-use fencelab_lesson::{Item, Quiz, Task, Words, bilingual, check};
+use fencelab_lesson::{
+    Words, bilingual,
+    question::{Kind, Question, Quiz, check},
+};
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
@@ -160,7 +163,7 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
     let embedded = lesson
         .embedded_predictions
         .values()
-        .map(|item| Item { id: format!("{}-embedded", item.id), ..item.clone() });
+        .map(|item| Question { id: format!("{}-embedded", item.id), ..item.clone() });
     let predictions = lesson.predictions.values().cloned().chain(embedded).collect();
     let predictions = Quiz { id: "predict".to_owned(), items: predictions };
     report.counts.add("predictions", predictions.items.len());
@@ -171,8 +174,8 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
         }
     }
     for item in lesson.items() {
-        let is_executed = item.claim.is_some() || !item.in_lang(book.langs[0]).is_concept();
-        if book.author == Author::Project && !is_executed {
+        let is_marked = matches!(&item.kind, Kind::Choose(choose) if choose.is_marked());
+        if book.author == Author::Project && is_marked {
             let place = spot::of(&lesson.file, &item.id);
             report.problem(
                 place,
@@ -182,18 +185,14 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
                 ),
             );
         }
-        let (keys, refutations, solutions) = match &item.task {
-            Task::Choose(_, choices) => {
-                let refuted = choices.iter().filter(|choice| choice.refute.is_some());
-                (choices.len(), refuted.count(), 0)
-            }
-            // `check` has already run them, and reported those with problems.
-            Task::Change(..) | Task::Order(_) => (0, 0, 1),
+        let refutations = match &item.kind {
+            Kind::Choose(choose) => choose.options.iter().flat_map(|own| &own.refute).count(),
+            _ => 0,
         };
         report.counts.add("quiz items", 1);
-        report.counts.add("keys", keys);
+        report.counts.add("keys", item.choices().len());
         report.counts.add("refutations", refutations);
-        report.counts.add("solutions", solutions);
+        report.counts.add("solutions", usize::from(!item.has_options()));
     }
     report.counts.add("cards", lesson.cards.len());
 }

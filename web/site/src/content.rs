@@ -7,7 +7,6 @@ pub mod book;
 pub mod borrow;
 pub mod cases;
 pub mod challenge;
-mod choice;
 pub mod class;
 pub mod comments;
 pub mod connections;

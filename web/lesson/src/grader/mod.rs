@@ -9,15 +9,13 @@ mod objection;
 pub(crate) mod orders;
 mod outcome;
 mod program;
-mod question;
 mod step;
-mod story;
+pub(crate) mod story;
 mod terms;
 mod timeline;
 mod trial;
-mod unlocked;
+pub(crate) mod unlocked;
 
 pub use assignment::Assignment;
 pub use objection::Objection;
 pub use outcome::{Outcome, first_error};
-pub use question::{Goal, Grade};

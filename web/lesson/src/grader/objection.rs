@@ -22,12 +22,12 @@ pub enum Objection {
 }
 
 impl Objection {
-    pub(super) fn in_another_order(property: Property, lang: Lang) -> Self {
+    pub(crate) fn in_another_order(property: Property, lang: Lang) -> Self {
         Self::Unproved(wording::property(property, lang).to_owned())
     }
 
     /// The reason in a row of grades.
-    pub(super) fn message(&self, lang: Lang) -> String {
+    pub(crate) fn message(&self, lang: Lang) -> String {
         match self {
             Self::NotKept(line) => {
                 say!(lang, zh: "这一行要保留：{line}", en: "This line has to stay: {line}")

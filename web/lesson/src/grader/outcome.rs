@@ -19,26 +19,26 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    pub(super) fn met(goals: &[String], lang: Lang) -> Self {
+    pub(crate) fn met(goals: &[String], lang: Lang) -> Self {
         let goals = goals.join(&say!(lang, zh: "；", en: "; "));
         Self::Pass(say!(lang, zh: "达到目标：{goals}。", en: "Goals met: {goals}."))
     }
 
-    pub(super) fn not_a_timeline(lang: Lang) -> Self {
+    pub(crate) fn not_a_timeline(lang: Lang) -> Self {
         Self::Fail(say!(lang,
             zh: "交上来的是程序，题目要的是时间线。",
             en: "This is a program, and the exercise asks for a timeline."))
     }
 
     /// For a run that was cut short, in which anything might still have happened.
-    pub(super) fn cut(lang: Lang) -> Self {
+    pub(crate) fn cut(lang: Lang) -> Self {
         Self::Stopped(say!(lang,
             zh: "事件太多，没有运行完，所以没有结论。",
             en: "The run has too many events and was cut short, so there's no answer."))
     }
 
     /// For a search that didn't come to an end.
-    pub(super) fn stopped(report: &Report, explorer: Explorer, lang: Lang) -> Self {
+    pub(crate) fn stopped(report: &Report, explorer: Explorer, lang: Lang) -> Self {
         let states_max = explorer.options().states_max;
         if report.states < states_max {
             return Self::Stopped(wording::report::answer(report, lang));

@@ -39,7 +39,7 @@ impl Interview<Words> {
     /// Its texts in one language.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> Interview<String> {
-        let text = |words: &Words| words.in_lang(lang).to_owned();
+        let text = |words: &Words| words.to_lang(lang);
         let points = self.points.iter().map(|point| Point {
             id: point.id.clone(),
             text: text(&point.text),

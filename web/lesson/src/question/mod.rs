@@ -1,3 +1,25 @@
-//! Questions.
+//! A question, from its author's file to the screen. Each kind has a module, with its fields and its grading.
+//!
+//! `Text` is [`Words`](crate::Words) while the site is built, and a `String` in one language on a page.
 
+mod change;
+mod check;
+mod choice;
+mod choose;
+mod claim;
+mod goal;
 pub mod interview;
+mod json;
+mod order;
+mod quiz;
+
+pub use change::{
+    Change, ChangeKind, Controls, Drag, Dragged, Grade, Hint, Offer, Version, axis_end, plan,
+};
+pub use check::{Problem, ProblemCode, check};
+pub use choice::Choice;
+pub use choose::{Choose, ChooseKind, ChooseOption, Key};
+pub use claim::{Claim, ClaimOption, Proof};
+pub use goal::Goal;
+pub use order::{Order, Step};
+pub use quiz::{Answer, Kind, Question, Quiz};

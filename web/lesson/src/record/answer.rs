@@ -1,6 +1,7 @@
 //! The answer to a question: what was given, a tab, and the reader's confidence.
 
 use super::{Store, key};
+use crate::question::{Answer, Kind, Question};
 
 /// The confidence of a guess. Earlier releases also stored 1 and 2, for answers that were none.
 const GUESS: &str = "0";
@@ -15,6 +16,38 @@ pub struct StoredAnswer {
 }
 
 impl StoredAnswer {
+    /// What is stored of an answer to this question.
+    #[must_use]
+    pub fn new(question: &Question<String>, answer: &Answer, is_guess: bool) -> Self {
+        let given = match (answer, &question.kind) {
+            (Answer::Chosen(text) | Answer::Changed(text), _) => text.clone(),
+            (Answer::Ordered(places), Kind::Order(order)) => {
+                let ids = places.iter().map(|place| order.steps[*place].id.as_str());
+                ids.collect::<Vec<_>>().join(" ")
+            }
+            (Answer::Ordered(_) | Answer::Nothing, _) => String::new(),
+        };
+        Self { given, is_guess }
+    }
+
+    /// `None` if the question has changed, so that the answer no longer fits.
+    #[must_use]
+    pub fn answer_to(self, question: &Question<String>) -> Option<Answer> {
+        match &question.kind {
+            Kind::Choose(_) | Kind::Claim(_) if self.given.is_empty() => Some(Answer::Nothing),
+            Kind::Choose(_) | Kind::Claim(_) => {
+                let answer = Answer::Chosen(self.given);
+                question.chosen(&answer).is_some().then_some(answer)
+            }
+            Kind::Change(_) => Some(Answer::Changed(self.given)),
+            Kind::Order(order) => {
+                let place = |id| order.steps.iter().position(|step| step.id == id);
+                let places: Vec<_> = self.given.split_whitespace().filter_map(place).collect();
+                (places.len() == order.steps.len()).then_some(Answer::Ordered(places))
+            }
+        }
+    }
+
     /// `None` if the question isn't answered.
     pub fn load(store: &impl Store, lesson: &str, question: &str) -> Option<Self> {
         let text = store.load(&key::answer(lesson, question))?;

@@ -1,7 +1,9 @@
 //! Tests the stored formats, partly against the strings that the page's scripts are tested with.
 
 use super::{Move::*, *};
-use crate::question::interview::Point;
+use crate::question::{
+    Answer, Choice, Claim, ClaimOption, Kind, Order, Question, Step, interview::Point,
+};
 use serde_json::{Value, json};
 
 /// The fixture, and a store with its strings.
@@ -64,6 +66,30 @@ fn what_is_written_today_is_in_the_fixture() {
     assert_eq!(written.borrow().len(), 10);
     for (key, text) in written.take() {
         assert_eq!(store.load(&key), Some(text), "{key}");
+    }
+}
+
+#[test]
+fn an_answer_is_stored_by_ids_and_dropped_if_its_question_has_changed() {
+    let step = |id: &str| Step { id: id.to_owned(), line: String::new(), text: String::new() };
+    let order = Kind::Order(Order { steps: vec![step("a"), step("b")], ..Order::default() });
+    let choice = Choice { id: "a".to_owned(), ..Choice::default() };
+    let options = vec![ClaimOption { choice, agrees: true, is_right: true }];
+    let claim = Kind::Claim(Claim { options, ..Claim::default() });
+
+    for (kind, given, expected) in [
+        (&order, "b a", Some(Answer::Ordered(vec![1, 0]))),
+        (&order, "b gone", None),
+        (&claim, "a", Some(Answer::Chosen("a".to_owned()))),
+        (&claim, "", Some(Answer::Nothing)),
+        (&claim, "gone", None),
+    ] {
+        let question = Question::new("any", kind.clone());
+        let stored = StoredAnswer { given: given.to_owned(), is_guess: false };
+        assert_eq!(stored.clone().answer_to(&question), expected, "{given}");
+        assert!(
+            expected.is_none_or(|answer| StoredAnswer::new(&question, &answer, false) == stored)
+        );
     }
 }
 

@@ -11,15 +11,15 @@
 
 use super::{ladder::review, topic::TopicView};
 use crate::{
+    question::Question,
     record::{Store, StoredCard},
-    view::{ItemView, Kind},
 };
 
 /// An answer to a question or a guess.
 #[derive(Clone, Copy)]
 pub struct CheckedAnswer<'a> {
     /// What was asked.
-    pub item: &'a ItemView,
+    pub item: &'a Question<String>,
     /// The id of the chosen option. An exercise and "I don't know" have none.
     pub option: Option<&'a str>,
     /// Whether it's right.
@@ -34,7 +34,7 @@ impl CheckedAnswer<'_> {
     /// A wrong answer blames one card: that of its option's belief, or else that of the question's topic.
     fn blames(&self, topic: &TopicView) -> bool {
         let chosen =
-            self.item.choices.iter().find(|choice| Some(choice.id.as_str()) == self.option);
+            self.item.choices().into_iter().find(|choice| Some(choice.id.as_str()) == self.option);
         let belief = chosen.and_then(|choice| choice.belief.as_ref());
         !self.is_right && *belief.unwrap_or(&self.item.misconception) == topic.id
     }
@@ -81,7 +81,7 @@ impl<Cards: Store> Memory<Cards> {
         for topic in touched() {
             let moved = if !answer.is_right {
                 self.after_wrong_answer(topic, answer)
-            } else if item.kind == Kind::Predict || is_second_try {
+            } else if item.is_prediction() || is_second_try {
                 None
             } else {
                 self.after_right_answer(topic, answer)

@@ -2,15 +2,19 @@
 
 use super::{ladder::in_turn, memory::Memory, topic::TopicView};
 use crate::{
+    question::Question,
     record::{Ladder, Store},
-    view::ItemView,
 };
 
 const QUESTIONS_OF_A_ROUND: usize = 5;
 
 impl<Cards: Store> Memory<Cards> {
     /// A question for each card that is due.
-    pub fn due<'a>(&self, items: &'a [ItemView], topics: &[TopicView]) -> Vec<&'a ItemView> {
+    pub fn due<'a>(
+        &self,
+        items: &'a [Question<String>],
+        topics: &[TopicView],
+    ) -> Vec<&'a Question<String>> {
         let (begun, cards): (Vec<&TopicView>, Vec<Ladder>) =
             topics.iter().filter_map(|topic| Some((topic, self.card(&topic.id)?.ladder))).unzip();
         let due: Vec<_> = in_turn(&cards, self.now).into_iter().map(|place| begun[place]).collect();
@@ -20,10 +24,10 @@ impl<Cards: Store> Memory<Cards> {
     /// A few questions on what the reader has missed, or else hasn't tried. After that, all topics take turns.
     pub fn practice<'a>(
         &self,
-        items: &'a [ItemView],
+        items: &'a [Question<String>],
         topics: &[TopicView],
         round: usize,
-    ) -> Vec<&'a ItemView> {
+    ) -> Vec<&'a Question<String>> {
         let mut missed = Vec::new();
         let mut untried = Vec::new();
         let mut known = Vec::new();
@@ -51,7 +55,11 @@ impl<Cards: Store> Memory<Cards> {
     }
 
     /// For each topic, the next question after its last one. Two topics share a question only if they have no other.
-    fn questions<'a>(&self, items: &'a [ItemView], topics: &[&TopicView]) -> Vec<&'a ItemView> {
+    fn questions<'a>(
+        &self,
+        items: &'a [Question<String>],
+        topics: &[&TopicView],
+    ) -> Vec<&'a Question<String>> {
         let mut chosen = Vec::new();
         for topic in topics {
             let last = self.card(&topic.id).map(|card| card.last).unwrap_or_default();

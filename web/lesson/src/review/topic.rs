@@ -1,6 +1,6 @@
 //! What a page has to know about a topic's questions on all other pages.
 
-use crate::view::ItemView;
+use crate::question::Question;
 use serde::{Deserialize, Serialize};
 
 /// A topic of the review, as a page gets it.
@@ -21,12 +21,12 @@ pub struct TopicView {
 impl TopicView {
     /// Whether an answer to this question can move the topic's card.
     #[must_use]
-    pub fn is_touched_by(&self, item: &ItemView) -> bool {
+    pub fn is_touched_by(&self, item: &Question<String>) -> bool {
         item.misconception == self.id || item.offers(&self.id)
     }
 
     /// Whether a right answer counts for the topic while its belief isn't named.
-    pub(super) fn is_tested_by(&self, item: &ItemView) -> bool {
+    pub(super) fn is_tested_by(&self, item: &Question<String>) -> bool {
         item.misconception == self.id || (!self.has_own_questions && self.is_offered_by(item))
     }
 
@@ -34,7 +34,7 @@ impl TopicView {
     ///
     /// Every named belief needs a way out. Once all questions that offer it have named it, that's the one from longest
     /// ago. If none offers it, that's any on its topic.
-    pub(super) fn asks(&self, item: &ItemView, named_by: &[String]) -> bool {
+    pub(super) fn asks(&self, item: &Question<String>, named_by: &[String]) -> bool {
         if named_by.is_empty() || self.offered_by.is_empty() {
             return self.is_tested_by(item) && !item.is_retired;
         }
@@ -43,7 +43,7 @@ impl TopicView {
             && self.offered_by.iter().all(|other| last_pick(&item.id) <= last_pick(other))
     }
 
-    fn is_offered_by(&self, item: &ItemView) -> bool {
+    fn is_offered_by(&self, item: &Question<String>) -> bool {
         item.offers(&self.id) && self.offered_by.contains(&item.id)
     }
 }

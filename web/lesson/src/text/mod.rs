@@ -3,6 +3,7 @@
 mod colours;
 mod comment;
 mod phrases;
+mod table;
 mod words;
 
 pub use colours::{ColouredLine, Colours};

@@ -36,6 +36,12 @@ impl Words {
         if own.is_empty() { other } else { own }
     }
 
+    /// [`Self::in_lang`], as a text of its own.
+    #[must_use]
+    pub fn to_lang(&self, lang: Lang) -> String {
+        self.in_lang(lang).to_owned()
+    }
+
     /// The first of these languages that it lacks. Where there's only one, a text doesn't have to say its language.
     #[must_use]
     pub fn missing(&self, langs: &[Lang]) -> Option<Lang> {

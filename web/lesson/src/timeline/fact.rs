@@ -14,8 +14,10 @@ use super::lines::lines;
 use crate::{bilingual, text::Words};
 use fencelab::{
     Run,
-    edit::drag::{Handle, HandleKind, handles},
-    edit::flip::flips,
+    edit::{
+        drag::{Handle, HandleKind, handles},
+        flip::flips,
+    },
     ids::{RowId, StoreId},
     say,
     sim::EventKind,

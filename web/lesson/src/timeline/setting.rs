@@ -2,8 +2,9 @@
 
 mod deciding;
 
+pub use deciding::only_deciding;
+
 use super::names::rename;
-use crate::view::{ItemView, Kind};
 use fencelab::{
     clock::Clock,
     ids::{Cast, ClientId, LockId, StoreId},
@@ -24,37 +25,8 @@ macro_rules! tell {
     ($facts:expr, $($words:tt)*) => { $facts.add(say!($facts.lang, $($words)*)) };
 }
 
-impl ItemView {
-    /// The timelines that a question with choices is about.
-    pub fn timelines(&self) -> impl Iterator<Item = &String> {
-        let proposed = self.choices.iter().filter_map(|it| it.timeline.as_ref());
-        proposed.chain((self.kind != Kind::Schedule).then_some(&self.timeline))
-    }
-
-    /// Gives the question the facts that all its timelines share and that decide its answer, and each choice the rest of its own. The build does
-    /// this, so that pages don't have to download these sentences.
-    pub(crate) fn describe_setting(&mut self, lang: Lang) {
-        let facts = |text: &String| of(fencelab::timeline::parse(text).timeline, &self.names, lang);
-        let both =
-            |one: Vec<_>, other: Vec<_>| one.into_iter().filter(|it| other.contains(it)).collect();
-        let shared = self.timelines().map(facts).reduce(both).unwrap_or_default();
-        let gap = if lang == Lang::Zh { "" } else { " " };
-        let claims: Vec<&str> = self.choices.iter().map(|choice| choice.claim.as_str()).collect();
-        let simplest =
-            self.timelines().map(|text| deciding::only_deciding(text, &claims.join("\n")));
-        let deciding: Vec<String> =
-            simplest.flat_map(|timeline| of(timeline, &self.names, lang)).collect();
-        let told = shared.iter().filter(|fact| deciding.contains(fact));
-        self.setting = told.cloned().collect::<Vec<_>>().join(gap);
-        for choice in &mut self.choices {
-            let own = choice.timeline.iter().flat_map(facts).filter(|it| !shared.contains(it));
-            choice.setting = own.collect::<Vec<_>>().join(gap);
-        }
-    }
-}
-
 /// The facts of a timeline, a sentence each. They come from its text alone, so they can't tell how it ends.
-fn of(mut timeline: Timeline, names: &[(String, String)], lang: Lang) -> Vec<String> {
+pub fn facts_of(mut timeline: Timeline, names: &[(String, String)], lang: Lang) -> Vec<String> {
     rename(&mut timeline.cast, names);
     let timeline = &timeline;
     let cast = &timeline.cast;
@@ -392,7 +364,7 @@ mod tests {
         let text = "store S = \"100\" accepts key once\nA write -30 key \"a\" reply lost\nA retry\nB write -50 key \"b\"";
         let simplest = super::deciding::only_deciding(text, "expect S = \"20\"");
         assert_eq!(
-            super::of(simplest, &[], Lang::Zh).concat(),
+            super::facts_of(simplest, &[], Lang::Zh).concat(),
             "S不看令牌，只按幂等键去重。S里原来存的是100。A扣30的请求以a为幂等键。B扣50的请求以b为幂等键。"
         );
     }
@@ -410,11 +382,11 @@ mod tests {
         ];
         let plain = "lock L\nstore S\nA acquire\nA write \"x\"";
         for lang in Lang::ALL {
-            let mut seen = vec![super::of(parse(plain).timeline, &[], lang)];
+            let mut seen = vec![super::facts_of(parse(plain).timeline, &[], lang)];
             for (line, all) in settings {
                 for setting in all.split(',') {
                     let parsed = parse(&plain.replace(line, &format!("{line} {setting}")));
-                    let facts = super::of(parsed.timeline.clone(), &[], lang);
+                    let facts = super::facts_of(parsed.timeline.clone(), &[], lang);
                     assert!(parsed.is_readable() && !seen.contains(&facts), "{setting}: {facts:?}");
                     seen.push(facts);
                 }

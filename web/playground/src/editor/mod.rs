@@ -8,10 +8,9 @@ pub mod offsets;
 
 pub use language::{Completion, Completions, Fix, Language, Line, Problem, Spot};
 
-use crate::ui::share::{set, tell};
+use crate::ui::{events::PageEvent, props::to_object};
 use fencelab::timeline::with_plain_line_ends;
-use js_sys::Object;
-use serde::Serialize;
+use js_sys::{Object, Reflect};
 use std::{cell::RefCell, ops::Range, rc::Rc};
 use wasm_bindgen::{JsValue, closure::Closure};
 use web_sys::{Element, HtmlTextAreaElement};
@@ -69,12 +68,12 @@ fn for_script(shared: &Shared, on_line: Callback<u32>) -> Object {
     let object = Object::new();
     let language = shared.clone();
     let lines = Closure::<dyn Fn(u32, u32) -> JsValue>::new(move |first, end| {
-        to_script(&current(&language).lines(first..end))
+        to_object(&current(&language).lines(first..end))
     });
     set(&object, "lines", lines.into_js_value());
     let language = shared.clone();
     let problems =
-        Closure::<dyn Fn() -> JsValue>::new(move || to_script(&current(&language).problems()));
+        Closure::<dyn Fn() -> JsValue>::new(move || to_object(&current(&language).problems()));
     set(&object, "problems", problems.into_js_value());
     let language = shared.clone();
     let lit_line =
@@ -82,7 +81,7 @@ fn for_script(shared: &Shared, on_line: Callback<u32>) -> Object {
     set(&object, "litLine", lit_line.into_js_value());
     let language = shared.clone();
     let complete = Closure::<dyn Fn(String, u32) -> JsValue>::new(move |text: String, caret| {
-        to_script(&current(&language).complete(&text, offsets::byte_after(&text, caret)))
+        to_object(&current(&language).complete(&text, offsets::byte_after(&text, caret)))
     });
     set(&object, "complete", complete.into_js_value());
     let language = shared.clone();
@@ -95,9 +94,9 @@ fn for_script(shared: &Shared, on_line: Callback<u32>) -> Object {
     object
 }
 
-fn to_script(data: &impl Serialize) -> JsValue {
-    // Numbers, texts and lists can always be converted.
-    serde_wasm_bindgen::to_value(data).unwrap_or_default()
+fn set(object: &Object, key: &str, value: JsValue) {
+    // Setting a property of a plain object or an element never fails.
+    let _ = Reflect::set(object, &key.into(), &value);
 }
 
 impl Editor {
@@ -129,18 +128,18 @@ impl Editor {
         let _ = field.set_selection_range(start, start);
         let _ = field.focus();
         let _ = field.set_selection_range(start, end);
-        tell(&self.host, "fencelab-editor-select", &JsValue::NULL);
+        PageEvent::EditorSelect.send_from(&self.host);
     }
 
     /// Undoes the last change, in an editor that has its own history.
     pub fn undo(&self) {
-        tell(&self.host, "fencelab-editor-undo", &JsValue::NULL);
+        PageEvent::EditorUndo.send_from(&self.host);
     }
 
     fn show(&self, language: &dyn Language) {
         if self.host.get().is_some() {
             self.put(language.text());
-            tell(&self.host, "fencelab-editor-update", &JsValue::NULL);
+            PageEvent::EditorUpdate.send_from(&self.host);
         }
     }
 

@@ -1,11 +1,9 @@
 //! What an answer relies on. Each assumption is a switch: without it, a safe design may fail.
 
 use super::{explored::Explored, words};
-use crate::ui::{list::each, share::set, spans::with_code};
+use crate::ui::{list::each, spans::with_code};
 use fencelab::{explore::FaultKind, wording::Lang};
-use js_sys::{Array, Object};
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::JsValue;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -21,12 +19,15 @@ pub struct Start {
     pub only_clients_fail: bool,
 }
 
-#[derive(Clone, PartialEq, Debug)]
+/// Its JSON has the options of `explore` in JavaScript.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Assumptions {
     pub short_pauses: bool,
     clocks_agree: bool,
     in_order: bool,
     faults: u8,
+    #[serde(rename = "faultKinds", skip_serializing_if = "Vec::is_empty")]
     kinds: Vec<FaultKind>,
 }
 
@@ -41,18 +42,10 @@ impl From<Start> for Assumptions {
 }
 
 impl Assumptions {
-    /// As the options of `explore` in JavaScript.
-    pub fn options(&self) -> Object {
-        let options = Object::new();
-        set(&options, "shortPauses", self.short_pauses.into());
-        set(&options, "clocksAgree", self.clocks_agree.into());
-        set(&options, "inOrder", self.in_order.into());
-        if !self.kinds.is_empty() {
-            let kinds = self.kinds.iter().map(|kind| JsValue::from(kind.as_text()));
-            set(&options, "faults", self.faults.into());
-            set(&options, "faultKinds", kinds.collect::<Array>().into());
-        }
-        options
+    /// Without any kind of fault, there are none.
+    pub fn to_explore(&self) -> Self {
+        let faults = if self.kinds.is_empty() { 0 } else { self.faults };
+        Self { faults, ..self.clone() }
     }
 
     /// What limits a proof most.

@@ -2,16 +2,18 @@
 //! (web/loader/explore/explore.ts).
 
 use super::{Example, Explorer, Host, Request, Start};
-use crate::ui::{
-    props::language_tag,
-    share::{set, tell},
-    spans::with_code,
-    translatable::translatable,
+use crate::{
+    figures::FigureProps,
+    ui::{
+        events::PageEvent,
+        props::{language_tag, to_json},
+        spans::with_code,
+        translatable::translatable,
+    },
 };
 use fencelab::wording::Lang;
-use js_sys::{Array, JSON, Object};
+use fencelab_diagram::controls::Setup;
 use serde::Deserialize;
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// What the page knows about the figure.
@@ -24,6 +26,8 @@ pub struct ExplorerData {
     pub text: String,
     names: Option<Vec<(String, String)>>,
     is_in_question: bool,
+    /// The figure of the guess that it stands in.
+    guess: Option<FigureProps>,
 }
 
 /// The properties of the explorer below a figure.
@@ -45,11 +49,11 @@ pub fn ExplorerIsland(ExplorerIslandProps { data }: &ExplorerIslandProps) -> Htm
         Request::Proved => {}
         Request::Show(example) => {
             setter.set(Some((example, true)));
-            tell(&page, "fencelab-explorer-show", &JsValue::NULL);
+            PageEvent::ExplorerShow.send_from(&page);
         }
-        Request::Fix(text) => tell(&page, "fencelab-explorer-fix", &text.into()),
-        Request::OpenProgram(text) => tell(&page, "fencelab-open", &text.into()),
-        Request::Close => tell(&page, "fencelab-explorer-close", &JsValue::NULL),
+        Request::Fix(text) => PageEvent::ExplorerFix(text).send_from(&page),
+        Request::OpenProgram(text) => PageEvent::Open(Some(text)).send_from(&page),
+        Request::Close => PageEvent::ExplorerClose.send_from(&page),
     });
     let host = if data.is_in_question { Host::Question } else { Host::Figure };
     let picture = shown.as_ref().map(|(example, has_title)| figure(data, example, *has_title));
@@ -63,16 +67,11 @@ pub fn ExplorerIsland(ExplorerIslandProps { data }: &ExplorerIslandProps) -> Htm
 
 /// A figure that the page's script brings alive. Another example needs another element.
 fn figure(data: &ExplorerData, example: &Example, has_title: bool) -> Html {
-    let props = Object::new();
-    set(&props, "lang", data.lang.as_tag().into());
-    set(&props, "lesson", "explored".into());
-    set(&props, "name", "example".into());
-    set(&props, "example", true.into());
-    set(&props, "text", example.text.as_str().into());
-    let names = data.names.iter().flatten();
-    let names: Array = names.map(|(old, new)| Array::of2(&old.into(), &new.into())).collect();
-    set(&props, "names", names.into());
-    let props = JSON::stringify(&props).map(String::from).unwrap_or_default();
+    let setup =
+        FigureProps::example_setup(data.names.as_deref().unwrap_or_default(), data.guess.as_ref());
+    // The author's sentences aren't about the explorer's examples.
+    let setup = Setup { sentences: Vec::new(), ..setup };
+    let props = to_json(&FigureProps::new("explored", "example", &example.text, setup, data.lang));
     html! {
         <figure key={example.text.clone()}>
             <figcaption hidden={!has_title}>{ with_code(&example.title) }</figcaption>

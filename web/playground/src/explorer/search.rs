@@ -5,12 +5,12 @@ use super::{
     explored::{Explored, Sentence},
 };
 use crate::ui::{
-    props::read,
-    share::{set, tell_window},
+    events::PageEvent,
+    props::{read, to_object},
 };
 use gloo_timers::callback::Timeout;
 use js_sys::Object;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::{cell::Cell, rc::Rc};
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::prelude::*;
@@ -164,6 +164,25 @@ pub fn use_search(question: Question) -> Search {
     }
 }
 
+#[derive(Serialize)]
+struct Asked<'a> {
+    text: &'a str,
+    options: Options,
+    #[serde(with = "serde_wasm_bindgen::preserve")]
+    hear: JsValue,
+}
+
+/// The options of `explore` in JavaScript.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Options {
+    #[serde(flatten)]
+    assumptions: Assumptions,
+    fix: bool,
+    policies: bool,
+    states_max: u32,
+}
+
 /// Returns what to call once the answer is no longer wanted.
 fn ask(owner: &Object, question: &Question, act: Callback<Act>) -> impl FnOnce() + use<> {
     act.emit(Act::Ask);
@@ -174,15 +193,14 @@ fn ask(owner: &Object, question: &Question, act: Callback<Act>) -> impl FnOnce()
             on_reply.emit(Act::Hear(Box::new(read(&reply).unwrap_or_default())));
         }
     });
-    let options = question.assumptions.options();
-    set(&options, "fix", question.wants_fix.into());
-    set(&options, "policies", question.wants_table.into());
-    set(&options, "statesMax", STATES_MAX.into());
-    let asked = Object::new();
-    set(&asked, "text", question.text.as_str().into());
-    set(&asked, "options", options.into());
-    set(&asked, "hear", hear.into_js_value());
-    tell_page(owner, asked.into());
+    let options = Options {
+        assumptions: question.assumptions.to_explore(),
+        fix: question.wants_fix,
+        policies: question.wants_table,
+        states_max: STATES_MAX,
+    };
+    let asked = Asked { text: &question.text, options, hear: hear.into_js_value() };
+    PageEvent::Search { owner: owner.into(), asked: to_object(&asked) }.send_to_window();
     let timer = Timeout::new(SLOW_MS, move || act.emit(Act::Slow));
     move || {
         is_wanted.set(false);
@@ -192,13 +210,6 @@ fn ask(owner: &Object, question: &Question, act: Callback<Act>) -> impl FnOnce()
 
 fn end(owner: Option<&Object>) {
     if let Some(owner) = owner {
-        tell_page(owner, JsValue::UNDEFINED);
+        PageEvent::Search { owner: owner.into(), asked: JsValue::UNDEFINED }.send_to_window();
     }
-}
-
-fn tell_page(owner: &Object, asked: JsValue) {
-    let detail = Object::new();
-    set(&detail, "owner", owner.into());
-    set(&detail, "asked", asked);
-    tell_window("fencelab-search", &detail);
 }

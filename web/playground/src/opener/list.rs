@@ -1,9 +1,8 @@
 //! The dialog with the list.
 
-use super::shelf::way;
 use super::{
     Act, Shelf, drafts, retry,
-    shelf::{LabPage, ShelfEntry, ShelfSection},
+    shelf::{LabPage, ShelfEntry, ShelfSection, way},
     words,
 };
 use crate::ui::{list::each, translatable::translatable};

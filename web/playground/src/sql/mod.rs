@@ -14,14 +14,10 @@ pub mod words;
 
 use crate::{
     editor::Editor,
-    ui::{
-        props::read,
-        share::{set, tell},
-    },
+    ui::{events::PageEvent, props::read},
 };
 use check::{Check, CheckAct, Progress};
 use fencelab::wording::Lang;
-use js_sys::Object;
 use std::rc::Rc;
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::prelude::*;
@@ -42,16 +38,9 @@ impl SqlParts<'_> {
         html! { <button type="button" {name} disabled={self.is_still} {onclick}>{ label }</button> }
     }
 
-    /// A button that hands a text to the page.
-    pub fn asking(
-        &self,
-        name: &'static str,
-        label: String,
-        event: &'static str,
-        text: String,
-    ) -> Html {
-        let root = self.root.clone();
-        self.button(name, label, (move |_| tell(&root, event, &text.as_str().into())).into())
+    /// A button that asks the page for something.
+    pub fn asking(&self, name: &'static str, label: String, event: PageEvent) -> Html {
+        self.button(name, label, event.on_click(&self.root))
     }
 
     /// Starts a check, or stops the one that's running.
@@ -82,13 +71,10 @@ fn ask(root: &NodeRef, script: &str, act: Callback<CheckAct>) {
     let hear = Closure::once_into_js(move |reply: JsValue| {
         act.emit(read(&reply).map_or(CheckAct::Stop, |reply| CheckAct::Hear(Rc::new(reply))));
     });
-    let detail = Object::new();
-    set(&detail, "script", script.into());
-    set(&detail, "hear", hear);
-    tell(root, "fencelab-sql-check", &detail);
+    PageEvent::SqlCheck { script: script.to_owned(), hear }.send_from(root);
 }
 
 /// Tells the page that there's something to bring into view, and that no check is running.
 pub fn announce_news(root: &NodeRef) {
-    tell(root, "fencelab-sql-news", &JsValue::NULL);
+    PageEvent::SqlNews.send_from(root);
 }

@@ -1,5 +1,6 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
+pub mod events;
 pub mod hooks;
 pub mod list;
 pub mod listing;

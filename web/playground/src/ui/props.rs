@@ -6,6 +6,7 @@ use serde::{
     Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, Error},
 };
+use serde_wasm_bindgen::Serializer;
 use std::rc::Rc;
 use wasm_bindgen::{JsError, JsValue};
 use yew::prelude::*;
@@ -23,6 +24,12 @@ impl<Data> PartialEq for IslandProps<Data> {
     }
 }
 
+impl<Data> From<Data> for IslandProps<Data> {
+    fn from(data: Data) -> Self {
+        Self { data: Rc::new(data) }
+    }
+}
+
 /// Reads a plain JavaScript object. An error names the field that is missing or wrong.
 pub fn read<Data: DeserializeOwned>(object: &JsValue) -> Result<Data, JsError> {
     let deserializer = serde_wasm_bindgen::Deserializer::from(object.clone());
@@ -37,7 +44,7 @@ pub fn from_json<Data: DeserializeOwned>(json: &str) -> Option<Data> {
 
 /// Makes a plain JavaScript object. It fails only for maps with odd keys and 64-bit numbers, which no island sends.
 pub fn to_object(data: &impl Serialize) -> JsValue {
-    serde_wasm_bindgen::to_value(data).unwrap_or_default()
+    data.serialize(&Serializer::new().serialize_maps_as_objects(true)).unwrap_or_default()
 }
 
 /// The same as JSON.

@@ -7,19 +7,8 @@ use yew::LocalServerRenderer;
 
 /// Its HTML, with all controls.
 pub fn opened(text: &str, lang: Lang) -> String {
-    let props = LabProps {
-        lang,
-        lesson: "test".to_owned(),
-        name: "heavy".to_owned(),
-        text: String::new(),
-        opened: Some(Opened { text: text.to_owned(), pinned: None, at: None }),
-        given: None,
-        figure: None,
-        syntax: None,
-        cases: None,
-        short_pauses: false,
-        still: false,
-    };
+    let opened = Some(Opened { text: text.to_owned(), pinned: None, at: None });
+    let props = LabProps { opened, ..LabProps::new("test", "heavy", "", lang) };
     let island = LocalServerRenderer::<LabIsland>::with_props(props).hydratable(false);
     let runtime = Builder::new_current_thread().build().expect("it runs");
     LocalSet::new().block_on(&runtime, island.render())

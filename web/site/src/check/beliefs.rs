@@ -9,7 +9,10 @@ use crate::{
         spot,
     },
 };
-use fencelab_lesson::{Item, Words, bilingual};
+use fencelab_lesson::{
+    Words, bilingual,
+    question::{Kind, Question},
+};
 use std::{collections::BTreeSet, path::Path};
 
 /// The least number of questions for a belief, so that a missed one comes back as a new question.
@@ -75,8 +78,9 @@ fn references(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
 fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     let items = || book.lessons.iter().flat_map(Lesson::items);
     let needs_option = book.author == Author::Project && !belief.retired;
-    let counts =
-        |item: &&Item| item.offers(&belief.id) || !needs_option && item.misconception == belief.id;
+    let counts = |item: &&Question| {
+        item.offers(&belief.id) || !needs_option && item.misconception == belief.id
+    };
     let asked = items().filter(|item| !item.is_retired).filter(counts).count();
     if asked < QUESTIONS_MIN {
         report.warning(
@@ -90,9 +94,8 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
 
     for option in &belief.stated_by {
         let (question, id) = option.split_once('/').unwrap_or_default();
-        let view = items().find(|item| item.id == question).map(|item| item.in_lang(book.langs[0]));
-        let is_wrong = view.is_some_and(|view| {
-            view.choices.iter().any(|choice| choice.id == id && !view.is_right(choice))
+        let is_wrong = items().find(|item| item.id == question).is_some_and(|item| {
+            item.choices().into_iter().any(|choice| choice.id == id && !item.is_right(choice))
         });
         if !is_wrong {
             report.problem(
@@ -106,25 +109,24 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     }
 }
 
-fn options(item: &Item, page: &Lesson, book: &Book, report: &mut Report) {
-    let figures: BTreeSet<_> = item.figures().collect();
+fn options(item: &Question, page: &Lesson, book: &Book, report: &mut Report) {
+    let figures: BTreeSet<_> = item.figures().into_iter().collect();
     for figure in figures.into_iter().filter(|figure| book.figure(figure).is_none()) {
         report.problem(spot::of(&page.file, &item.id), no_figure(figure));
     }
 
-    let view = item.in_lang(book.langs[0]);
-    for choice in &view.choices {
+    for choice in item.choices() {
         let place = || spot::of(&page.file, &format!("{}/{}", item.id, choice.id));
         match &choice.belief {
             Some(id) if book.belief(id).is_none() => report.problem(place(), no_belief(id)),
-            Some(_) if view.is_right(choice) => report.problem(
+            Some(_) if item.is_right(choice) => report.problem(
                 place(),
                 bilingual!(
                     zh: "这是正确选项，不该带误区：删掉belief",
                     en: "this is the right answer, so it states no misconception: take out its `belief`",
                 ),
             ),
-            None if item.claim.is_some() && !view.is_right(choice) => report.warning(
+            None if matches!(item.kind, Kind::Claim(_)) && !item.is_right(choice) => report.warning(
                 place(),
                 bilingual!(
                     zh: "选这一项的人信了哪个误区？请写上belief",

@@ -13,7 +13,10 @@ use fencelab::{
     program::Document,
     timeline::Severity,
 };
-use fencelab_lesson::{MARKED_RIGHT, Proof, Words, bilingual, holds, level};
+use fencelab_lesson::{
+    Words, bilingual, holds, level,
+    question::{Kind, Proof},
+};
 use fencelab_sql::{Exercise, Hint, Settings, Sqlite, wording};
 use std::{ops::ControlFlow, path::Path};
 
@@ -21,7 +24,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     let path = lesson.file.with_file_name("");
     let folder = Folder { path, root: &book.root, langs: &book.langs };
     for item in lesson.items() {
-        let Some(claim) = &item.claim else { continue };
+        let Kind::Claim(claim) = &item.kind else { continue };
         report.counts.add("claims", 1);
         let place = |name: &str| spot::of(&lesson.file, &format!("{}/{name}", item.id));
 
@@ -34,9 +37,9 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                 continue;
             }
         };
-        for key in item.choices().iter().filter(|choice| choice.claim == MARKED_RIGHT) {
-            if key.agrees != Some(is_true) {
-                report.problem(place(&key.id), contradiction(&file, is_true));
+        for key in claim.options.iter().filter(|option| option.is_right) {
+            if key.agrees != is_true {
+                report.problem(place(&key.choice.id), contradiction(&file, is_true));
             }
         }
         if claim.figure.is_none() {

@@ -7,7 +7,7 @@ use crate::{
 };
 use fencelab::{Run, timeline::parse, wording::Lang};
 use fencelab_diagram::controls::{Setup, sweep};
-use fencelab_lesson::{Task, bilingual, denied_writes};
+use fencelab_lesson::{bilingual, denied_writes, question::Kind};
 
 /// Sweeps every figure of the site.
 pub fn check(book: &Book, report: &mut Report) {
@@ -43,17 +43,14 @@ pub fn check(book: &Book, report: &mut Report) {
 /// The figures of questions: refutations, and those predictions that aren't a figure of the lesson anyway.
 fn shown_after_answers(lesson: &Lesson) -> Vec<(String, &String)> {
     let mut all = Vec::new();
-    for item in lesson.predictions.values() {
-        if !lesson.timelines.values().any(|text| *text == item.timeline) {
-            all.push((item.id.clone(), &item.timeline));
-        }
-    }
-    for item in lesson.items() {
-        let Task::Choose(_, choices) = &item.task else { continue };
-        for choice in choices {
-            all.extend(
-                choice.refute.iter().map(|text| (format!("{}/{}", item.id, choice.id), text)),
-            );
+    for item in lesson.items_and_guesses() {
+        let Kind::Choose(choose) = &item.kind else { continue };
+        let is_figure = |text: &&String| lesson.timelines.values().any(|own| own == *text);
+        let guessed = item.predicted_timeline().filter(|text| !is_figure(text));
+        all.extend(guessed.map(|text| (item.id.clone(), text)));
+        for option in &choose.options {
+            let name = format!("{}/{}", item.id, option.choice.id);
+            all.extend(option.refute.as_ref().map(|text| (name, text)));
         }
     }
     all

@@ -5,27 +5,29 @@ use crate::{
     content::{book::Book, spot},
 };
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_lesson::{ItemView, Task, Version, bilingual, denied_writes};
+use fencelab_lesson::{
+    bilingual, denied_writes,
+    question::{Change, Kind, Version},
+};
 
 /// Tries every exercise of the site.
 pub fn check(book: &Book, report: &mut Report) {
     for lesson in &book.lessons {
         for item in lesson.items() {
-            let (place, view) = (spot::of(&lesson.file, &item.id), item.in_lang(Lang::En));
-            match item.task {
-                Task::Choose(..) => {}
-                Task::Change(..) => exercise(&place, &view, report),
-                Task::Order(_) => {
-                    let states: Vec<_> =
-                        view.orders().iter().map(|it| view.shown_in_order(it)).collect();
-                    denials(&place, &states, report);
+            let place = spot::of(&lesson.file, &item.id);
+            match &item.kind {
+                Kind::Choose(_) | Kind::Claim(_) => {}
+                Kind::Change(change) => exercise(&place, &change.in_lang(Lang::En), report),
+                Kind::Order(order) => {
+                    let states = order.orders().into_iter().map(|own| order.shown_timeline(&own));
+                    denials(&place, &states.collect::<Vec<_>>(), report);
                 }
             }
         }
     }
 }
 
-fn exercise(place: &str, item: &ItemView, report: &mut Report) {
+fn exercise(place: &str, item: &Change<String>, report: &mut Report) {
     let versions = &item.controls.versions;
     let is_right = |text: &String| item.grade(text, Lang::En).is_right();
     let states: Vec<String> = versions.iter().flat_map(Version::timelines).collect();
@@ -101,20 +103,21 @@ mod tests {
     use crate::content::book::Author;
     use std::path::Path;
 
-    fn old_exercises() -> Vec<ItemView> {
+    fn old_exercises() -> Vec<Change<String>> {
         let folder =
             Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/b0b87db/lessons");
         let book = Book::read(&folder, Author::Anybody).expect("the lessons");
         let items = book.lessons.iter().flat_map(|lesson| lesson.items());
-        items
-            .filter(|it| matches!(it.task, Task::Change(..)))
-            .map(|it| it.in_lang(Lang::En))
-            .collect()
+        let exercises = items.filter_map(|item| match &item.kind {
+            Kind::Change(change) => Some(change.in_lang(Lang::En)),
+            _ => None,
+        });
+        exercises.collect()
     }
 
     #[test]
     fn exercises_of_an_earlier_release_are_solved_with_controls() {
-        let is_solved = |item: &ItemView| {
+        let is_solved = |item: &Change<String>| {
             let mut states = item.controls.versions.iter().flat_map(Version::timelines);
             states.any(|text| item.grade(&text, Lang::En).is_right())
         };

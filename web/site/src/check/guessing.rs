@@ -5,7 +5,10 @@ use crate::{
     content::{book::Book, lesson::Lesson},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{ChoiceView, Item, ItemView, Words, bilingual};
+use fencelab_lesson::{
+    Words, bilingual,
+    question::{Change, Choice, Kind, Question},
+};
 use std::{collections::BTreeMap, path::Path};
 
 /// By how many points of 100 a strategy may beat chance.
@@ -90,11 +93,10 @@ fn groups<'b>(
 ) -> BTreeMap<&'b str, Vec<Vec<Offer>>> {
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for lesson in &book.lessons {
-        let items = questions(lesson).map(|(group, item)| (group, item.in_lang(lang)));
-        for (group, item) in items.filter(|it| !it.1.choices.is_empty()) {
+        for (group, item) in questions(lesson).filter(|(_, item)| item.has_options()) {
             let gloomiest = labels.get(&lesson.id).and_then(|it| it.get(&item.id));
-            let offers = offers(&item, gloomiest.map_or(&[], Vec::as_slice));
-            if item.claim.is_none() && !offers.iter().any(|it| it.is_gloomiest) {
+            let offers = offers(item, gloomiest.map_or(&[], Vec::as_slice), lang);
+            if !is_claim(item) && !offers.iter().any(|it| it.is_gloomiest) {
                 report.problem(
                     format!("{LABELS}: {}: {}", lesson.id, item.id),
                     bilingual!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
@@ -102,16 +104,19 @@ fn groups<'b>(
             }
             groups.entry(group).or_default().push(offers);
         }
-        let exercises =
-            lesson.items().map(|item| item.in_lang(lang)).filter(|it| it.controls.is_choice());
-        groups.entry("exercises").or_default().extend(exercises.map(|item| changes(&item, lang)));
+        let exercises = groups.entry("exercises").or_default();
+        for item in lesson.items().filter(|item| item.has_one_try()) {
+            if let Kind::Change(change) = &item.kind {
+                exercises.push(changes(&change.in_lang(lang), lang));
+            }
+        }
     }
     groups
 }
 
-fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Item)> {
+fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Question)> {
     let current = || lesson.items().filter(|item| !item.is_retired && !lesson.is_self_test);
-    let claims = current().filter(|item| item.claim.is_some()).map(|item| ("claims", item));
+    let claims = current().filter(|item| is_claim(item)).map(|item| ("claims", item));
     let page = if lesson.is_self_test { &lesson.id } else { "questions on the pages" };
     let on_page = lesson.asked().map(move |item| (page, item));
     let asked =
@@ -122,19 +127,28 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = (&str, &Item)> {
     asked.chain(predictions.map(|item| ("predict", item))).chain(shown)
 }
 
-fn offers(item: &ItemView, gloomiest: &[String]) -> Vec<Offer> {
-    let offer = |choice: &ChoiceView| Offer {
-        length: choice.text.chars().count(),
+fn is_claim(item: &Question) -> bool {
+    matches!(item.kind, Kind::Claim(_))
+}
+
+fn offers(item: &Question, gloomiest: &[String], lang: Lang) -> Vec<Offer> {
+    let choices = item.choices();
+    let agrees = |choice: &Choice| match &item.kind {
+        Kind::Claim(claim) => claim.option(choice).map(|option| option.agrees),
+        _ => None,
+    };
+    let offers = choices.iter().map(|choice| Offer {
+        length: choice.text.in_lang(lang).chars().count(),
         is_gloomiest: gloomiest.contains(&choice.id),
         is_right: item.is_right(choice),
-        agrees: choice.agrees,
-        same_verdict: item.choices.iter().filter(|other| other.agrees == choice.agrees).count(),
-    };
-    item.choices.iter().map(offer).collect()
+        agrees: agrees(choice),
+        same_verdict: choices.iter().filter(|other| agrees(other) == agrees(choice)).count(),
+    });
+    offers.collect()
 }
 
 /// The options of an exercise. They name changes, so none is gloomier than another.
-fn changes(item: &ItemView, lang: Lang) -> Vec<Offer> {
+fn changes(item: &Change<String>, lang: Lang) -> Vec<Offer> {
     let offers = item.controls.versions.iter().skip(1).map(|version| Offer {
         length: version.text.chars().count(),
         is_right: item.grade(&version.timeline, lang).is_right(),

@@ -5,7 +5,7 @@ use crate::{
     content::{book::Book, files::name_of, lesson::Lesson, spot},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Quiz, Words, bilingual};
+use fencelab_lesson::{Words, bilingual, question::Quiz};
 
 /// The quiz for questions that aren't on the page: for reviews, and for attempts that began with them.
 const SPARE_QUIZ: &str = "again";

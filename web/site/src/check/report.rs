@@ -50,7 +50,7 @@ impl Report {
     }
 
     /// Adds a problem of a question.
-    pub fn question(&mut self, place: impl Display, found: fencelab_lesson::Problem) {
+    pub fn question(&mut self, place: impl Display, found: fencelab_lesson::question::Problem) {
         self.problems
             .push(Problem::from(found.message).warning_if(found.code.is_style()).at(place));
     }

@@ -4,7 +4,7 @@ use crate::{
     check::report::Report,
     content::{book::Book, lesson::Lesson, spot},
 };
-use fencelab_lesson::{Item, bilingual};
+use fencelab_lesson::{bilingual, question::Question};
 use std::collections::BTreeSet;
 
 pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
@@ -58,7 +58,7 @@ fn follows(id: &str, page: &Lesson, book: &Book, report: &mut Report) {
         );
     };
 
-    let offered = first.asked().flat_map(Item::choices).flat_map(|choice| &choice.belief);
+    let offered = first.asked().flat_map(Question::choices).flat_map(|choice| &choice.belief);
     let missing: BTreeSet<_> =
         offered.filter(|belief| !page.asked().any(|item| item.offers(belief))).collect();
     for belief in missing {

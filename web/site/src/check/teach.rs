@@ -2,10 +2,13 @@
 
 use crate::{
     check::{explored::executed, report::Report},
-    content::{book::Book, class, lesson::Lesson, variants::Variants},
+    content::{book::Book, class, lesson::Lesson, questions::timelines, variants::Variants},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{Quiz, bilingual, check as problems};
+use fencelab_lesson::{
+    bilingual,
+    question::{Quiz, check as problems},
+};
 
 /// Checks both.
 pub fn check(book: &Book, report: &mut Report) {
@@ -74,8 +77,8 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
                     );
                 }
                 Ok(item) => {
-                    executed(&place, &item.timeline, report);
-                    let timeline = item.timeline.clone();
+                    let timeline = timelines(&item).swap_remove(0);
+                    executed(&place, &timeline, report);
                     for problem in
                         problems(&Quiz { id: "teach".to_owned(), items: vec![item] }, langs)
                     {

@@ -75,7 +75,7 @@ fn texts(lesson: &Lesson) -> Vec<(String, &Words)> {
         all.extend(figure.words().map(|words| (format!("connections.{name}"), words)));
     }
     for item in lesson.items() {
-        all.extend(item.names.iter().map(|(_, words)| (item.id.clone(), words)));
+        all.extend(item.names().iter().map(|(_, words)| (item.id.clone(), words)));
     }
     let interview = lesson.interview.iter().flat_map(|interview| interview.words());
     all.extend(interview.map(|words| ("interview".to_owned(), words)));

@@ -2,8 +2,7 @@
 //! without scripts, nothing shuffles the choices.
 
 use crate::content::lesson::Lesson;
-use fencelab::wording::Lang;
-use fencelab_lesson::{Item, Task};
+use fencelab_lesson::question::{Kind, Question};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
@@ -30,25 +29,27 @@ pub fn balance(lessons: &mut [Lesson]) {
 
 /// Among questions with as many choices, each position is right once before any is right again. The question's id
 /// picks one of those that are left, so that they don't simply take turns.
-fn deal<'a>(items: impl Iterator<Item = &'a mut Item>) {
+fn deal<'a>(items: impl Iterator<Item = &'a mut Question>) {
     let mut left = BTreeMap::<usize, Vec<usize>>::new();
     for item in items {
-        let (Some(right), Task::Choose(_, choices)) = (right(item), &mut item.task) else {
-            continue;
-        };
-        let places = left.entry(choices.len()).or_default();
+        let Some(right) = right(item) else { continue };
+        let count = item.choices().len();
+        let places = left.entry(count).or_default();
         if places.is_empty() {
-            places.extend(0..choices.len());
+            places.extend(0..count);
         }
         let place = places.remove(usize::from(Sha256::digest(&item.id)[0]) % places.len());
-        choices.swap(right, place);
+        match &mut item.kind {
+            Kind::Choose(choose) => choose.options.swap(right, place),
+            Kind::Claim(claim) => claim.options.swap(right, place),
+            Kind::Change(_) | Kind::Order(_) => {}
+        }
     }
 }
 
 /// The position of the right choice.
-fn right(item: &Item) -> Option<usize> {
-    let view = item.in_lang(Lang::En);
-    view.choices.iter().position(|choice| view.is_right(choice))
+fn right(item: &Question) -> Option<usize> {
+    item.choices().into_iter().position(|choice| item.is_right(choice))
 }
 
 #[cfg(test)]
@@ -57,7 +58,7 @@ mod tests {
     use crate::content::book::{Author, Book};
     use std::path::Path;
 
-    fn on_page(lesson: &Lesson) -> impl Iterator<Item = &Item> {
+    fn on_page(lesson: &Lesson) -> impl Iterator<Item = &Question> {
         let guesses = lesson.predictions.values();
         guesses.filter(|item| !lesson.former_predictions.contains(&item.id)).chain(lesson.asked())
     }
@@ -67,13 +68,13 @@ mod tests {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
         let book = Book::read(&folder, Author::Project).expect("the lessons");
         let lessons = || book.lessons.iter();
-        let groups: [(&str, Vec<&Item>); 3] = [
+        let groups: [(&str, Vec<&Question>); 3] = [
             ("guesses", lessons().flat_map(|it| it.predictions.values()).collect()),
             ("questions on pages", lessons().flat_map(on_page).collect()),
             ("all quizzes", lessons().flat_map(Lesson::items).collect()),
         ];
         for (name, items) in groups {
-            let key = |it: &Item| Some((right(it)?, it.in_lang(Lang::En).choices.len()));
+            let key = |it: &Question| Some((right(it)?, it.choices().len()));
             let keys: Vec<(usize, usize)> = items.into_iter().filter_map(key).collect();
             assert!(keys.len() >= 10, "{name}");
             let chance: usize = keys.iter().map(|(_, count)| 100 / count).sum();

@@ -4,7 +4,7 @@ use crate::{
     content::{files::Root, lesson::Lesson},
     problem::Problem,
 };
-use fencelab_lesson::{Task, Words};
+use fencelab_lesson::Words;
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 
@@ -69,9 +69,9 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Vec<Belief>, Problem> {
 /// Names each belief on the options in its `stated_by`.
 pub fn label_options(beliefs: &[Belief], lessons: &mut [Lesson]) {
     for item in lessons.iter_mut().flat_map(Lesson::items_mut) {
-        let Task::Choose(_, choices) = &mut item.task else { continue };
-        for choice in choices.iter_mut().filter(|choice| choice.belief.is_none()) {
-            let option = format!("{}/{}", item.id, choice.id);
+        let id = item.id.clone();
+        for choice in item.choices_mut().into_iter().filter(|choice| choice.belief.is_none()) {
+            let option = format!("{id}/{}", choice.id);
             let stated = beliefs.iter().find(|belief| belief.stated_by.contains(&option));
             choice.belief = stated.map(|belief| belief.id.clone());
         }

@@ -14,7 +14,7 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Words, bilingual};
+use fencelab_lesson::{Words, bilingual, question::Question};
 use pulldown_cmark::{Event, Tag};
 use std::{collections::BTreeSet, path::Path};
 
@@ -114,7 +114,7 @@ fn beliefs(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem
 fn figures(book: &mut Book, course: &Root) -> Result<(), Problem> {
     let items = book.prose().flat_map(|(_, page)| page.items());
     let beliefs = book.beliefs.iter().chain(&book.borrowed_beliefs);
-    let named = items.flat_map(Item::figures).chain(beliefs.flat_map(|belief| &belief.figure));
+    let named = items.flat_map(Question::figures).chain(beliefs.flat_map(|belief| &belief.figure));
     let missing = named.filter(|figure| book.figure(figure).is_none());
     let ids: BTreeSet<String> =
         missing.filter_map(|figure| Some(figure.split_once('/')?.0.to_owned())).collect();

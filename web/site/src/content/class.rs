@@ -2,7 +2,7 @@
 
 use crate::content::{lesson::Lesson, prose::Heading};
 use fencelab::wording::Lang;
-use fencelab_lesson::Item;
+use fencelab_lesson::question::Question;
 use pulldown_cmark::HeadingLevel;
 
 /// Adds what the prose takes from the lessons: `{{timeline 02-timeline/seed}}`.
@@ -15,18 +15,21 @@ pub fn borrow(class: &mut Lesson, lessons: &[Lesson]) {
         let Some(lesson) = lessons.iter().find(|lesson| lesson.id == id) else { continue };
         let predicted = lesson.predictions.get(name);
         if let Some(item) = predicted {
-            let item = Item { id: place.replace('/', "-"), ..item.clone() };
+            let item = Question { id: place.replace('/', "-"), ..item.clone() };
             class.predictions.insert(place.clone(), item);
         }
         let embedded = lesson.embedded_predictions.get(name);
         if let Some(item) = embedded {
-            let item = Item { id: place.replace('/', "-"), ..item.clone() };
+            let item = Question { id: place.replace('/', "-"), ..item.clone() };
             class.embedded_predictions.insert(place.clone(), item);
         }
         for (own, text) in &lesson.timelines {
             // Once a prediction is answered, its timeline is a figure.
             if own == name
-                || predicted.into_iter().chain(embedded).any(|item| item.timeline == *text)
+                || predicted
+                    .into_iter()
+                    .chain(embedded)
+                    .any(|item| item.predicted_timeline() == Some(text))
             {
                 let (figure, own) = (lesson.figures.get(own).cloned(), format!("{id}/{own}"));
                 class.figures.extend(figure.map(|figure| (own.clone(), figure)));

@@ -14,7 +14,10 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Quiz, Words, bilingual, question::interview::Interview};
+use fencelab_lesson::{
+    Words, bilingual,
+    question::{Question, Quiz, interview::Interview},
+};
 
 /// What a directive stands for.
 pub enum Shown<'a> {
@@ -22,7 +25,7 @@ pub enum Shown<'a> {
         name: &'a str,
         text: &'a str,
     },
-    Prediction(&'a Item),
+    Prediction(&'a Question),
     Quiz(&'a Quiz),
     Level(&'a Filed),
     Interview(&'a Interview<Words>),

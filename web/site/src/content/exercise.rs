@@ -8,13 +8,16 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::{Item, Task, bilingual};
+use fencelab_lesson::{
+    bilingual,
+    question::{Change, Kind},
+};
 use std::path::Path;
 
 /// The `break`, `fix` or `place` question at `LESSON/ID`, or the only one of `LESSON`. `None` if the path is no such
 /// thing, but may be a file.
 #[must_use]
-pub fn exercise(path: &Path) -> Option<Result<Item, Problem>> {
+pub fn exercise(path: &Path) -> Option<Result<Change, Problem>> {
     let parent = path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new("."));
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let is_lesson = |folder: &Path| folder.join("lesson.toml").is_file();
@@ -33,7 +36,7 @@ pub fn exercise(path: &Path) -> Option<Result<Item, Problem>> {
     }
 }
 
-fn find(folder: &Path, id: Option<&str>) -> Result<Item, Problem> {
+fn find(folder: &Path, id: Option<&str>) -> Result<Change, Problem> {
     let real = folder.canonicalize().map_err(|error| unreadable(folder, &error))?;
     let lessons = real.parent().unwrap_or(&real);
     let root = match Author::of(lessons) {
@@ -45,12 +48,17 @@ fn find(folder: &Path, id: Option<&str>) -> Result<Item, Problem> {
         return Err(layout::no_prose(folder, None, &root));
     }
     let lesson = lesson::read(real.clone(), &root, &langs)?;
-    let all: Vec<_> = lesson.items().filter(|it| matches!(it.task, Task::Change(..))).collect();
-    let mut named = all.iter().filter(|it| id.is_none_or(|id| it.id == id));
-    if let (Some(item), None) = (named.next(), named.next()) {
-        return Ok((*item).clone());
+    let mut all = Vec::new();
+    for question in lesson.items() {
+        if let Kind::Change(change) = &question.kind {
+            all.push((question.id.as_str(), change));
+        }
     }
-    let paths = all.iter().map(|it| format!("\n  {}", folder.join(&it.id).display()));
+    let mut named = all.iter().filter(|(own, _)| id.is_none_or(|id| *own == id));
+    if let (Some((_, change)), None) = (named.next(), named.next()) {
+        return Ok((*change).clone());
+    }
+    let paths = all.iter().map(|(id, _)| format!("\n  {}", folder.join(id).display()));
     let problem = match paths.collect::<String>() {
         paths if paths.is_empty() => Problem::new(bilingual!(
             zh: "这一课没有break、fix或place题，只有这三种题能评分",

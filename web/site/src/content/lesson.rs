@@ -17,7 +17,10 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
-use fencelab_lesson::{Item, Quiz, Task, Words, bilingual, question::interview::Interview};
+use fencelab_lesson::{
+    Words, bilingual,
+    question::{Kind, Question, Quiz, interview::Interview},
+};
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
 use std::{
@@ -50,9 +53,9 @@ pub struct Lesson {
     /// What its author chose for their figures, by name.
     pub figures: BTreeMap<String, Figure>,
     /// Predictions: questions that are asked before a timeline is run, by name.
-    pub predictions: BTreeMap<String, Item>,
+    pub predictions: BTreeMap<String, Question>,
     /// Those of them that other sites embed with another timeline, as they're embedded.
-    pub embedded_predictions: BTreeMap<String, Item>,
+    pub embedded_predictions: BTreeMap<String, Question>,
     /// For a prediction that covers whole sections, the name of the first one that it leaves open.
     pub covers_until: BTreeMap<String, String>,
     /// Its quizzes, by name.
@@ -129,34 +132,39 @@ impl Lesson {
     }
 
     /// All its questions.
-    pub fn items(&self) -> impl Iterator<Item = &Item> {
+    pub fn items(&self) -> impl Iterator<Item = &Question> {
         self.quizzes.values().flat_map(|quiz| &quiz.items)
     }
 
-    pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
+    pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Question> {
         self.quizzes.values_mut().flat_map(|quiz| &mut quiz.items)
     }
 
     /// All its questions, and then its guesses.
-    pub fn items_and_guesses(&self) -> impl Iterator<Item = &Item> {
+    pub fn items_and_guesses(&self) -> impl Iterator<Item = &Question> {
         self.items().chain(self.predictions.values())
     }
 
     /// Turns `figure = "NAME"` into `PAGE/NAME`, because the review shows a question away from its page.
     pub fn qualify_figures(&mut self) {
         let page = self.id.clone();
-        for item in self.items_mut() {
-            let Task::Choose(_, choices) = &mut item.task else { continue };
-            let of_claim = item.claim.iter_mut().flat_map(|claim| &mut claim.figure);
-            let names = choices.iter_mut().flat_map(|choice| &mut choice.figure).chain(of_claim);
-            for name in names.filter(|name| !name.contains('/')) {
+        let qualify = |figure: &mut Option<String>| {
+            if let Some(name) = figure.as_mut().filter(|name| !name.contains('/')) {
                 *name = format!("{page}/{name}");
+            }
+        };
+        for item in self.items_mut() {
+            for choice in item.choices_mut() {
+                qualify(&mut choice.figure);
+            }
+            if let Kind::Claim(claim) = &mut item.kind {
+                qualify(&mut claim.figure);
             }
         }
     }
 
     /// The questions on its page. The others are for reviews.
-    pub fn asked(&self) -> impl Iterator<Item = &Item> {
+    pub fn asked(&self) -> impl Iterator<Item = &Question> {
         let is_shown = |id: &str| self.prose.iter().any(|it| it.shown("quiz").any(|it| it == id));
         let asked = self.quizzes.values().filter(move |quiz| is_shown(&quiz.id));
         asked.flat_map(|quiz| &quiz.items)
@@ -248,7 +256,7 @@ pub enum Embed<'a> {
     Figure(&'a str),
     /// The timeline or the connections with this name, and their steps.
     Case(&'a str),
-    Question(&'a Item),
+    Question(&'a Question),
 }
 
 /// The name of the page that shows a figure with its steps in a frame.

@@ -2,7 +2,7 @@
 //! its claims and its words. A variant counts only if it runs just as the original does.
 
 use fencelab::{Run, sim::Event, time::Ms, timeline::parse};
-use fencelab_lesson::ItemView;
+use fencelab_lesson::question::{ChooseOption, Key, Kind, Question};
 use std::mem::discriminant;
 
 const FACTORS: [u32; 5] = [2, 5, 3, 6, 4];
@@ -34,30 +34,29 @@ const SPELLED: &str = "a an one two three four five six seven eight nine ten twe
 
 /// The variants of a question with choices. There may be none: without a timeline, nothing would show that its key
 /// stays right.
-pub fn variants(item: &ItemView) -> Vec<ItemView> {
-    FACTORS
-        .into_iter()
-        .filter(|_| !item.choices.is_empty() && !item.is_concept() && !item.is_retired)
-        .filter_map(|factor| variant(item, factor))
-        .collect()
+pub fn variants(item: &Question<String>) -> Vec<Question<String>> {
+    FACTORS.into_iter().filter_map(|factor| variant(item, factor)).collect()
 }
 
-fn variant(item: &ItemView, factor: u32) -> Option<ItemView> {
+fn variant(item: &Question<String>, factor: u32) -> Option<Question<String>> {
     let mut new = item.clone();
-    let (mut words, mut timelines) =
-        (vec![&mut new.stem, &mut new.setting, &mut new.explain], vec![&mut new.timeline]);
-    for choice in &mut new.choices {
+    let Kind::Choose(choose) = &mut new.kind else { return None };
+    if choose.is_marked() || item.is_retired {
+        return None;
+    }
+
+    let mut words = vec![&mut new.stem, &mut choose.facts, &mut new.explain];
+    let mut timelines = Vec::from_iter(&mut choose.timeline);
+    for ChooseOption { choice, key, timeline, facts, refute } in &mut choose.options {
         // A figure of the course keeps its times, so the feedback on it can't have others.
         if choice.figure.is_some() && scaled(&choice.feedback, factor)? != choice.feedback {
             return None;
         }
-        words.extend([
-            &mut choice.text,
-            &mut choice.setting,
-            &mut choice.feedback,
-            &mut choice.claim,
-        ]);
-        timelines.extend(choice.timeline.iter_mut().chain(&mut choice.refute));
+        words.extend([&mut choice.text, facts, &mut choice.feedback]);
+        if let Key::Expects(lines) = key {
+            words.push(lines);
+        }
+        timelines.extend(timeline.iter_mut().chain(refute));
     }
     for text in timelines {
         let before = run(text)?;
@@ -81,8 +80,9 @@ fn variant(item: &ItemView, factor: u32) -> Option<ItemView> {
     for text in words {
         *text = scaled(text, factor).filter(|it| !spells_a_time(it))?;
     }
-    let key =
-        |it: &ItemView| it.choices.iter().map(|choice| it.is_right(choice)).collect::<Vec<_>>();
+    let key = |question: &Question<String>| -> Vec<bool> {
+        question.choices().into_iter().map(|choice| question.is_right(choice)).collect()
+    };
     (key(&new) == key(item)).then_some(new)
 }
 

@@ -17,8 +17,8 @@ impl Lesson {
         match directive.name.as_str() {
             "timeline" => self.timelines.get_key_value(&directive.argument),
             "predict" => {
-                let prediction = self.predictions.get(&directive.argument)?;
-                self.timelines.iter().find(|(_, text)| **text == prediction.timeline)
+                let predicted = self.predictions.get(&directive.argument)?.predicted_timeline()?;
+                self.timelines.iter().find(|(_, text)| *text == predicted)
             }
             _ => None,
         }

@@ -1,7 +1,7 @@
 //! What the review keeps track of, and on which page to read it again. The front page names the same lessons.
 
 use crate::content::{belief::Belief, book::Book, lesson::Lesson, level::Filed};
-use fencelab_lesson::{Item, Words, record::pick_id, review::TopicView};
+use fencelab_lesson::{Words, question::Question, record::pick_id, review::TopicView};
 use std::collections::BTreeSet;
 
 /// What one or more questions are about.
@@ -17,7 +17,7 @@ pub struct Topic<'a> {
 
 /// The questions that the review has. Asking those of a self-test would spoil it, so they're only there for topics that
 /// have no others.
-pub fn questions(book: &Book) -> impl Iterator<Item = &Item> {
+pub fn questions(book: &Book) -> impl Iterator<Item = &Question> {
     let ordinary =
         || book.prose().filter(|(_, page)| !page.is_self_test).flat_map(|(_, page)| page.items());
     let covered: BTreeSet<_> =
@@ -26,8 +26,8 @@ pub fn questions(book: &Book) -> impl Iterator<Item = &Item> {
     ordinary().chain(of_tests.filter(move |item| touched_by(item).any(|id| !covered.contains(id))))
 }
 
-fn touched_by(item: &Item) -> impl Iterator<Item = &String> {
-    item.choices().iter().flat_map(|choice| &choice.belief).chain([&item.misconception])
+fn touched_by(item: &Question) -> impl Iterator<Item = &String> {
+    item.choices().into_iter().flat_map(|choice| &choice.belief).chain([&item.misconception])
 }
 
 /// All topics, in the order of their first questions. Beliefs that only options state come last.
@@ -37,7 +37,7 @@ pub fn all(book: &Book) -> Vec<Topic<'_>> {
     for (_, page) in book.prose() {
         for item in page.items() {
             own.push((item.misconception.as_str(), item, page));
-            let beliefs = item.choices().iter().filter_map(|choice| choice.belief.as_deref());
+            let beliefs = item.choices().into_iter().filter_map(|choice| choice.belief.as_deref());
             offered.extend(beliefs.map(|id| (id, item, page)));
         }
     }
@@ -90,7 +90,8 @@ pub fn view(id: &str, book: &Book) -> TopicView {
 
     let mut stated_by = Vec::new();
     for item in book.prose().flat_map(|(_, page)| page.items_and_guesses()) {
-        let stating = item.choices().iter().filter(|choice| choice.belief.as_deref() == Some(id));
+        let stating =
+            item.choices().into_iter().filter(|choice| choice.belief.as_deref() == Some(id));
         stated_by.extend(stating.map(|choice| pick_id(&item.id, &choice.id)));
     }
 

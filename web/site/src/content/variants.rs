@@ -2,7 +2,10 @@
 //! makes the questions, and `--check` makes them all.
 
 use fencelab::wording::Lang;
-use fencelab_lesson::{Choice, ChooseKind, Item, Task, Words};
+use fencelab_lesson::{
+    Words,
+    question::{Choice, Choose, ChooseOption, Key, Kind, Question},
+};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -95,7 +98,7 @@ impl Idea {
     ///
     /// # Errors
     /// When a name stands for nothing: gives the place, `{name}…`.
-    pub fn question(&self, scene: &Scene, combination: usize) -> Result<Item, String> {
+    pub fn question(&self, scene: &Scene, combination: usize) -> Result<Question, String> {
         let mut left = combination;
         let chosen = self.values.iter().map(|(name, list)| {
             let value = list.get(left % list.len().max(1)).unwrap_or(&Value::Null);
@@ -109,22 +112,22 @@ impl Idea {
         let story = in_both(&scene.story, &names, &Words::default())?;
         let fill = |words: &Words| in_both(words, &names, &story);
         let timeline = filled(&self.timeline, &names)?;
-        let choice = |answer: &Answer| {
-            Ok(Choice {
+        let option = |answer: &Answer| {
+            let choice = Choice {
                 id: answer.id.clone(),
                 text: fill(&answer.text)?,
-                claim: filled(&answer.claim, &names)?,
                 feedback: answer.belief.clone(),
-                refute: Some(timeline.clone()),
                 ..Choice::default()
-            })
+            };
+            let key = Key::Expects(filled(&answer.claim, &names)?);
+            Ok(ChooseOption { refute: Some(timeline.clone()), ..ChooseOption::new(choice, key) })
         };
-        let choices = self.answers.iter().map(choice).collect::<Result<_, String>>()?;
-        Ok(Item {
+        let options = self.answers.iter().map(option).collect::<Result<_, String>>()?;
+        let choose = Choose { timeline: Some(timeline), options, ..Choose::default() };
+        Ok(Question {
             stem: fill(&self.stem)?,
-            timeline: timeline.clone(),
             explain: fill(&self.explain)?,
-            ..Item::new(self.id.clone(), Task::Choose(ChooseKind::Answer, choices))
+            ..Question::new(&self.id, Kind::Choose(choose))
         })
     }
 

@@ -16,7 +16,7 @@ use crate::{
         course::{self, Position},
         embed, guide,
         indexes::{self, Index},
-        island, lab, level_pages, lists, note, notices,
+        island_data, lab, level_pages, lists, note, notices,
         package::{Attempts, Medium},
         page::{self, Page, Site},
         place::{self, Place},
@@ -27,6 +27,7 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use maud::{Markup, html};
+use serde_json::json;
 use std::path::PathBuf;
 
 /// What a site is built from, besides its lessons.
@@ -239,9 +240,9 @@ impl<'a> Lister<'a> {
         path: &str,
         class: &'static str,
         about: About<'_>,
-        body: impl Fn() -> Markup + 'a,
+        body: impl Fn() -> Result<Markup, Problem> + 'a,
     ) {
-        self.framed(self.frame(path, class, about), move || Ok(body()));
+        self.framed(self.frame(path, class, about), body);
     }
 
     /// A page for frames in other sites.
@@ -292,7 +293,7 @@ impl<'a> Lister<'a> {
     /// A lesson's attachments and the data of its questions, next to a page that has them.
     fn data(&mut self, lesson: &'a Lesson, path: &str) {
         let Self { book, lang, .. } = *self;
-        for file in island::files(lesson, book, lang) {
+        for file in island_data::files(lesson, book, lang) {
             self.file(&format!("{path}{}", file.name()), move || file.json(lesson, book, lang));
         }
         for (name, attachment) in lesson.attachments_in(lang) {
@@ -307,7 +308,7 @@ impl<'a> Lister<'a> {
             self.page(&note.path(), "lesson", about, move || note::body(note, lang));
         }
         for Index { path, class, about, body } in indexes::all(book, lang) {
-            self.page(path, class, about, body);
+            self.page(path, class, about, move || Ok(body()));
         }
     }
 
@@ -331,12 +332,12 @@ impl<'a> Lister<'a> {
             return;
         }
         self.page("levels/", "list", level_pages::about(lang), move || {
-            level_pages::list(book, lang)
+            Ok(level_pages::list(book, lang))
         });
         for filed in &book.levels {
             let about = (filed.title().in_lang(lang), filed.story().in_lang(lang));
             self.page(&filed.path(), "level", about, move || level_pages::page(filed, book, lang));
-            self.embed(&filed.path(), about, move || Ok(embed::level(filed, book, lang)));
+            self.embed(&filed.path(), about, move || embed::level(filed, book, lang));
         }
     }
 
@@ -366,7 +367,9 @@ impl<'a> Lister<'a> {
     fn teach(&mut self) {
         let Self { book, lang, .. } = *self;
         if book.has_teach() {
-            self.page("teach/", "teach", teach::about(book, lang), move || teach::body(book, lang));
+            self.page("teach/", "teach", teach::about(book, lang), move || {
+                Ok(teach::body(book, lang))
+            });
         }
         if let Some(class) = &book.class {
             let frame = self.frame("teach/slides/", "slides", self.about(class));
@@ -382,9 +385,11 @@ impl<'a> Lister<'a> {
     fn tools(&mut self) {
         let Self { book, lang, .. } = *self;
         self.page("review/", "quiz-page", review::about(lang), move || review::body(book, lang));
-        self.file("review/review.json", move || Ok(review::questions(book, lang)?.to_string()));
+        self.file("review/review.json", move || {
+            Ok(json!(review::questions(book, lang)?).to_string())
+        });
         self.file("review/cards.tsv", move || Ok(review::cards(book, lang)));
-        self.page(search::PATH, "tool", search::about(lang), move || search::body(lang));
+        self.page(search::PATH, "tool", search::about(lang), move || Ok(search::body(lang)));
         self.file("search/search.json", move || {
             let entries = serde_json::to_string(&search::entries(book, lang));
             Ok(entries.map_err(|error| error.to_string())?)
@@ -394,7 +399,7 @@ impl<'a> Lister<'a> {
     fn takeaway(&mut self) {
         let Self { book, lang, .. } = *self;
         let Some(card) = &book.takeaway else { return };
-        let body = move || takeaway::body(card, book, lang);
+        let body = move || Ok(takeaway::body(card, book, lang));
         self.page(TAKEAWAY_PATH, "tool", takeaway::about(lang), body);
         let file = format!("{TAKEAWAY_PATH}{}", takeaway::CHALLENGE_FILE);
         self.file(&file, move || Ok(takeaway::challenge(book, lang).to_string()));
@@ -406,7 +411,7 @@ impl<'a> Lister<'a> {
         self.page(lab::PATH, lab::CLASS, lab::about(lang), move || lab::body(book, shelf, lang));
         let body = move || check_sql::body(lang);
         self.page(check_sql::PATH, lab::CLASS, check_sql::about(lang), body);
-        let examples = move || Ok(serde_json::json!(lab::examples(book, shelf, lang)).to_string());
+        let examples = move || Ok(json!(lab::examples(book, shelf, lang)).to_string());
         self.file("lab/examples.json", examples);
         self.file("lab/shelf.json", move || Ok(shelf::texts(shelf, lang).to_string()));
     }

@@ -8,7 +8,7 @@ use crate::{
     },
     output::bundle::{Bundle, Part},
     problem::Problem,
-    render::{island, notices, package::manifest},
+    render::{island_data, notices, package::manifest},
 };
 use fencelab::wording::Lang;
 use std::io::{Cursor, Seek, Write};
@@ -23,7 +23,7 @@ pub fn package(
     lang: Lang,
 ) -> Result<Vec<u8>, Problem> {
     let mut files = vec![("index.html".to_owned(), page.as_bytes().to_vec())];
-    for file in island::files(lesson, book, lang) {
+    for file in island_data::files(lesson, book, lang) {
         files.push((file.name(), file.json(lesson, book, lang)?.into_bytes()));
     }
     files

@@ -11,7 +11,7 @@ use crate::{
     problem::Problem,
     render::{
         asides::Asides,
-        code, comparison, connections, course, island, lesson_list, lists,
+        code, comparison, connections, course, island, island_data, lesson_list, lists,
         markdown::{Markdown, in_phrases},
         package::{self, Medium},
         page::link,
@@ -20,7 +20,7 @@ use crate::{
     },
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_playground::CaseStep;
+use fencelab_playground::{CaseStep, FigureProps};
 use maud::{Markup, html};
 
 /// Title, short version, prose and islands, sources.
@@ -93,7 +93,7 @@ pub fn body(
         (joined(&sections))
         (moved_levels(lesson, book, medium, lang))
         (moved_questions(lesson, book, medium, lang))
-        (island::spare_questions(lesson, book, lang))
+        (island_data::spare_questions(lesson, book, lang))
         @if !footnotes.is_empty() { (markdown.footnotes(&footnotes)) }
         (asides.lists(lang))
         @if !lesson.sources.is_empty() {
@@ -251,13 +251,13 @@ pub fn directive(
     let id = &lesson.id;
     Ok(match shown {
         Shown::Timeline { name, text } => {
-            let setup = island::placed(lesson.setup(name, text, lang)?, lesson, book);
-            island::case(id, name, text, setup, steps, lang)
+            let setup = island_data::placed(lesson.setup(name, text, lang)?, lesson, book);
+            island::figure(FigureProps::new(id, name, text, setup, lang).with_steps(steps))?
         }
-        Shown::Prediction(item) => island::prediction(lesson, item, &steps, lang)?,
-        Shown::Quiz(quiz) => island::quiz(lesson, quiz, lang),
-        Shown::Level(filed) => island::level(Some(id), filed, book, lang),
-        Shown::Interview(interview) => island::interview(id, interview, lang),
+        Shown::Prediction(item) => island::prediction(lesson, item, &steps, book, lang)?,
+        Shown::Quiz(quiz) => island::quiz(lesson, quiz, book, lang)?,
+        Shown::Level(filed) => island::level(Some(id), filed, book, lang)?,
+        Shown::Interview(interview) => island::interview(id, interview, lang)?,
         Shown::Sql(executed) => statement::to_try(executed, directive.line, lang),
         Shown::Connections(figure) => {
             let story = lesson.story(directive, lang)?.choices;
@@ -268,7 +268,7 @@ pub fn directive(
                 steps,
                 lang,
             );
-            island::connections(&directive.argument, data, lang)
+            island::connections(&directive.argument, data, lang)?
         }
         Shown::Recipe(recipe) => recipe::text(&recipe, medium, lang),
         Shown::Results(results) => recipe::results(&results, lang),

@@ -2,7 +2,7 @@
 
 pub mod samples;
 
-use crate::render::island;
+use crate::{problem::Problem, render::island};
 use fencelab::{pick, wording::Lang};
 use fencelab_playground::CheckSqlData;
 use maud::{Markup, html};
@@ -30,12 +30,12 @@ pub fn search_words(lang: Lang) -> &'static str {
 }
 
 /// The content of the page.
-pub fn body(lang: Lang) -> Markup {
+pub fn body(lang: Lang) -> Result<Markup, Problem> {
     let samples = samples::all(lang).map(|sample| sample.text).into();
-    html! {
+    Ok(html! {
         h1.fl-said { (about(lang).0) }
-        (island::check_sql(CheckSqlData::still(samples, format(lang), lang), lang))
-    }
+        (island::check_sql(CheckSqlData::still(samples, format(lang), lang), lang)?)
+    })
 }
 
 /// How to write a script: pieces of one, each with its meaning.

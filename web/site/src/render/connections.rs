@@ -2,9 +2,9 @@
 
 use crate::content::connections::{Connections, ScheduledScript};
 use fencelab::{printable::visible, say, verdict::Impact, wording::Lang};
-use fencelab_lesson::{
-    sql::challenge::Table,
-    sql::connections::{Connection, LogEntry, ScriptView, StateView, Turn},
+use fencelab_lesson::sql::{
+    challenge::Table,
+    connections::{Connection, LogEntry, ScriptView, StateView, Turn},
 };
 use fencelab_playground::{CaseStep, ConnectionsData};
 use fencelab_sql::{

@@ -11,12 +11,13 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::Setup;
+use fencelab_playground::FigureProps;
 use maud::{Markup, html};
 
 /// The figure or question of a lesson that has this name. `path` is that of the lesson, below the root of the language.
 ///
 /// # Errors
-/// As [`island::embedded`].
+/// When a timeline lacks what its author chose, or the part can't be drawn.
 pub fn part(
     lesson: &Lesson,
     path: &str,
@@ -26,7 +27,10 @@ pub fn part(
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let part = match embed {
-        Embed::Figure(text) => island::embedded(lesson, name, text, lang)?,
+        Embed::Figure(text) => {
+            let setup = lesson.embedded_setup(name, text, lang)?;
+            island::figure(FigureProps::new(&lesson.id, name, text, setup, lang))?
+        }
         Embed::Case(figure) => case(lesson, figure, lang)?,
         Embed::Question(item) => island::question(lesson, item, book, lang)?,
     };
@@ -46,18 +50,18 @@ fn case(lesson: &Lesson, name: &str, lang: Lang) -> Result<Markup, Problem> {
     }
     if let Some(figure) = lesson.connections.get(name) {
         let data = connections::data(figure, "fl-connections".to_owned(), story, steps, lang);
-        return Ok(island::connections(name, data, lang));
+        return island::connections(name, data, lang);
     }
 
     let text = &lesson.timelines[name];
     let setup = Setup { is_folded: true, ..lesson.setup(name, text, lang)? };
-    Ok(island::case(&lesson.id, name, text, setup, steps, lang))
+    island::figure(FigureProps::new(&lesson.id, name, text, setup, lang).with_steps(steps))
 }
 
 /// A level.
-pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Markup {
+pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let from = back(&format!("../../../{}", filed.path()), filed.title().in_lang(lang));
-    html! { (island::level(None, filed, book, lang)) (from) }
+    Ok(html! { (island::level(None, filed, book, lang)?) (from) })
 }
 
 /// The place for a timeline whose text comes with the address, and what to do if there is none.

@@ -3,77 +3,72 @@
 use crate::{
     content::{belief::Belief, book::Book, figure, folder, lesson::Lesson, reading_time, topic},
     problem::Problem,
-    render::{connections, figure_data::figure_data},
+    render::connections,
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{
-    Item, Kind,
+    question::{Choice, Kind, Question},
     review::{BeliefView, FigureView, Section},
 };
-use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use fencelab_playground::{FigureProps, QuizData};
+use serde_json::json;
+use std::collections::BTreeSet;
 
-/// A quiz's data with `topics`, `beliefs` and `figures` for these questions.
+/// Adds the `topics`, `beliefs` and `figures` for a quiz's questions.
 ///
 /// # Errors
 /// When a timeline can't be read, or lacks what its author chose for its figure.
-pub fn added_to<'a>(
-    mut data: Value,
-    items: impl IntoIterator<Item = &'a Item>,
-    book: &Book,
-    lang: Lang,
-) -> Result<Value, Problem> {
+pub fn add_to(data: &mut QuizData, book: &Book) -> Result<(), Problem> {
     let mut belief_ids = BTreeSet::new();
     let mut names = BTreeSet::new();
-    for item in items {
-        belief_ids.insert(&item.misconception);
-        names.extend(item.figures().cloned());
-        for choice in item.choices() {
+    for question in &data.quiz.items {
+        belief_ids.insert(&question.misconception);
+        names.extend(question.figures().into_iter().cloned());
+        for choice in question.choices() {
             belief_ids.extend(&choice.belief);
-            if item.kind() != Kind::Predict && choice.figure.is_none() && choice.refute.is_none() {
+            if !has_own_picture(question, choice) {
                 names.extend(choice.belief.as_ref().and_then(|id| figure_name(book.belief(id)?)));
             }
         }
     }
 
-    data["topics"] = json!(topic::views(&belief_ids, book));
-    let beliefs = belief_ids.into_iter().filter_map(|id| book.belief(id));
-    let beliefs: BTreeMap<_, _> =
-        beliefs.map(|belief| (&belief.id, belief_view(belief, book, lang))).collect();
-    let mut figures = BTreeMap::new();
-    for name in names {
-        if let Some(figure) = figure_view(&name, book, lang)? {
-            figures.insert(name, figure);
-        }
+    data.topics = topic::views(&belief_ids, book);
+    for belief in belief_ids.into_iter().filter_map(|id| book.belief(id)) {
+        data.beliefs.insert(belief.id.clone(), belief_view(belief, book, data.lang));
     }
-    data["beliefs"] = json!(beliefs);
-    data["figures"] = json!(figures);
-    Ok(data)
+    add_figures(data, names, book)
 }
 
-/// Adds the figure of each of these beliefs, also where every option has one of its own.
+fn has_own_picture(question: &Question<String>, choice: &Choice<String>) -> bool {
+    let is_refuted = match &question.kind {
+        Kind::Choose(choose) => choose.option(choice).is_some_and(|own| own.refute.is_some()),
+        _ => false,
+    };
+    is_refuted || choice.figure.is_some() || question.is_prediction()
+}
+
+/// Adds the figures with these names.
 ///
 /// # Errors
-/// As [`added_to`].
-pub fn add_figures<'a>(
-    data: &mut Value,
-    beliefs: impl Iterator<Item = &'a Belief>,
+/// As [`add_to`].
+pub fn add_figures(
+    data: &mut QuizData,
+    names: impl IntoIterator<Item = String>,
     book: &Book,
-    lang: Lang,
 ) -> Result<(), Problem> {
-    for name in beliefs.filter_map(figure_name) {
-        if data["figures"].get(&name).is_none()
-            && let Some(figure) = figure_view(&name, book, lang)?
+    for name in names {
+        if !data.figures.contains_key(&name)
+            && let Some(figure) = figure_view(&name, book, data.lang)?
         {
-            data["figures"][name] = json!(figure);
+            data.figures.insert(name, figure);
         }
     }
     Ok(())
 }
 
 /// A belief's bare `timeline` goes by the belief's id.
-fn figure_name(belief: &Belief) -> Option<String> {
+pub fn figure_name(belief: &Belief) -> Option<String> {
     belief.figure.clone().or_else(|| belief.timeline.as_ref().map(|_| belief.id.clone()))
 }
 
@@ -137,5 +132,5 @@ fn of_page(page: &Lesson, name: &str, lang: Lang) -> Result<FigureView, Problem>
 /// The figure keeps its controls, but not the instruction that belongs to its own page. The quiz gives it a name.
 fn timeline(text: &str, setup: Setup, lang: Lang) -> FigureView {
     let setup = Setup { say: String::new(), ask: String::new(), is_folded: true, ..setup };
-    FigureView::Timeline(figure_data(&setup, "", "", text, lang).to_string())
+    FigureView::Timeline(json!(FigureProps::new("", "", text, setup, lang)).to_string())
 }

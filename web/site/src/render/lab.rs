@@ -6,6 +6,7 @@ use crate::{
         cases::{Case, Design, Number, Numbers, Unit},
         shelf::{self, Section, Shelf},
     },
+    problem::Problem,
     render::{check_sql, island, lang::other},
 };
 use fencelab::{pick, wording::Lang};
@@ -32,17 +33,17 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, shelf: &Shelf, lang: Lang) -> Markup {
+pub fn body(book: &Book, shelf: &Shelf, lang: Lang) -> Result<Markup, Problem> {
     let cases = book.cases.iter().map(|case| for_island(case, lang)).collect();
-    html! {
+    Ok(html! {
         h1.fl-said { (about(lang).0) }
-        (island::lab(shelf.start.in_lang(lang), cases, lang))
+        (island::lab(shelf.start.in_lang(lang), cases, lang)?)
         noscript {
             section.shelf #shelf {
                 @for section in examples(book, shelf, lang) { (listed(&section)) }
             }
         }
-    }
+    })
 }
 
 /// Without scripts nothing can be opened, but a link to an example still leads to what it's about.

@@ -5,6 +5,7 @@ use crate::{
         book::Book,
         level::{self, Filed},
     },
+    problem::Problem,
     render::{code, island, markdown::in_phrases},
 };
 use fencelab::{pick, say, wording::Lang};
@@ -83,19 +84,19 @@ fn chapter(levels: &[(usize, &Filed)], lang: Lang) -> Markup {
 }
 
 /// The content of a level's page.
-pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Markup {
+pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Result<Markup, Problem> {
     let shows =
         |lesson| level::shown_in(lesson, &book.levels, lang).any(|it| it.file == filed.file);
-    html! {
+    Ok(html! {
         h1 { (filed.title().in_lang(lang)) }
-        (island::level(None, filed, book, lang))
+        (island::level(None, filed, book, lang)?)
         nav.steps aria-label=(pick!(lang, zh: "其他页面", en: "Other pages")) {
             a href="../" { (pick!(lang, zh: "← 全部关卡", en: "← All levels")) }
             @if let Some(lesson) = book.lessons.iter().find(|it| !it.is_front() && shows(it)) {
                 a href={ "../../" (lesson.id) "/" } { (pick!(lang, zh: "对应的课程", en: "The lesson on this")) }
             }
         }
-    }
+    })
 }
 
 /// Links to the levels of the question page at this path. Nothing for other pages.

@@ -2,9 +2,11 @@
 
 use crate::{
     content::{field::Note, figure::complete},
+    problem::Problem,
     render::{island, package::Medium, page},
 };
 use fencelab::{pick, wording::Lang};
+use fencelab_playground::FigureProps;
 use maud::{Markup, html};
 
 /// The title of the page.
@@ -13,8 +15,8 @@ pub fn title(note: &Note, lang: Lang) -> String {
 }
 
 /// The content of the page.
-pub fn body(note: &Note, lang: Lang) -> Markup {
-    html! {
+pub fn body(note: &Note, lang: Lang) -> Result<Markup, Problem> {
+    Ok(html! {
         h1 { (note.name.in_lang(lang)) }
         div.short { p { (note.lead.in_lang(lang)) } }
         p { (pick!(lang,
@@ -25,14 +27,14 @@ pub fn body(note: &Note, lang: Lang) -> Markup {
             // The check has reported any mistake in it.
             @let setup = complete(text, note.setup(text, lang).unwrap_or_default());
             h2 { (pick!(lang, zh: "看看怎样出错", en: "See it go wrong")) }
-            (island::figure(&format!("field-{}", note.id), "mistake", text, setup, lang))
+            (island::figure(FigureProps::new(&format!("field-{}", note.id), "mistake", text, setup, lang))?)
         }
         h2 { (pick!(lang, zh: "资料", en: "Sources")) }
         ul { @for link in &note.links { li { (page::link(&link.url, &link.name, Medium::Site)) } } }
         nav.steps aria-label=(pick!(lang, zh: "返回", en: "Back")) {
             a href="../" { (pick!(lang, zh: "← 全部系统", en: "← All systems")) }
         }
-    }
+    })
 }
 
 fn table(note: &Note, lang: Lang) -> Markup {

@@ -11,13 +11,12 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{
-    ItemView,
+    question::{Question, Quiz},
     record::missed_point,
     review::{DAYS_MAX, ListedTopic},
 };
-use fencelab_playground::ReviewData;
+use fencelab_playground::QuizData;
 use maud::{Markup, html};
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The title and description of the page.
@@ -31,12 +30,16 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, lang: Lang) -> Markup {
-    let topics = topic::all(book).iter().map(|topic| topic::view(topic.id, book)).collect();
-    let review = ReviewData { listed: listed(book, lang), is_practice: false };
-    html! {
+pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
+    // The first picture is that of a reader without cards.
+    let data = QuizData {
+        topics: topic::all(book).iter().map(|topic| topic::view(topic.id, book)).collect(),
+        home: Some("../".to_owned()),
+        ..review_of(Vec::new(), book, lang)
+    };
+    Ok(html! {
         h1 { (about(lang).0) }
-        (island::review(review, topics, lang))
+        (island::review(data)?)
         details.fl-folded-list.schedule {
             summary { (pick!(lang, zh: "多久复习一次", en: "When questions come back")) }
             p {
@@ -57,7 +60,12 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
                 (pick!(lang, zh: "下载记忆卡片（可导入Anki）", en: "Download the cards for Anki"))
             }
         }
-    }
+    })
+}
+
+fn review_of(items: Vec<Question<String>>, book: &Book, lang: Lang) -> QuizData {
+    let data = QuizData::new("review", Quiz { id: "review".to_owned(), items }, lang);
+    QuizData { review: true, listed: Some(listed(book, lang)), ..data }
 }
 
 fn listed(book: &Book, lang: Lang) -> BTreeMap<String, ListedTopic> {
@@ -83,23 +91,15 @@ fn listed(book: &Book, lang: Lang) -> BTreeMap<String, ListedTopic> {
 }
 
 /// The questions and their variants, for the page to choose from.
-pub fn questions(book: &Book, lang: Lang) -> Result<Value, Problem> {
-    let items: Vec<ItemView> = topic::questions(book).map(|item| item.in_lang(lang)).collect();
-    let data = json!({
-        "lang": lang,
-        "lesson": "review",
-        "review": true,
-        "quiz": { "id": "review", "items": items },
-        "variants": items.iter().flat_map(practice::variants).collect::<Vec<_>>(),
-    });
-    let mut data = feedback::added_to(data, topic::questions(book), book, lang)?;
-    feedback::add_figures(
-        &mut data,
-        topic::all(book).iter().filter_map(|topic| topic.belief),
-        book,
-        lang,
-    )?;
-    data["listed"] = json!(listed(book, lang));
+pub fn questions(book: &Book, lang: Lang) -> Result<QuizData, Problem> {
+    let items = topic::questions(book).map(|item| item.in_lang(lang)).collect();
+    let mut data = review_of(items, book, lang);
+    data.variants = Some(data.quiz.items.iter().flat_map(practice::variants).collect());
+    feedback::add_to(&mut data, book)?;
+
+    // The result shows a belief's figure, also where every option has one of its own.
+    let beliefs = topic::all(book).into_iter().filter_map(|topic| topic.belief);
+    feedback::add_figures(&mut data, beliefs.filter_map(feedback::figure_name), book)?;
     Ok(data)
 }
 

@@ -5,15 +5,14 @@ use crate::{
     render::{code, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::ItemView;
+use fencelab_lesson::question::Question;
+use fencelab_playground::{Onward, SelfTestData};
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
-/// What the quiz reads as its `SelfTestData`.
-pub fn data(test: &Lesson, book: &Book, lang: Lang) -> Value {
+pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
     let label = pick!(lang, zh: "去闯关，在代码里找bug →", en: "Find the bugs in the levels →");
-    let onward = (!book.levels.is_empty()).then(|| json!({ "path": "levels/", "label": label }));
-    json!({ "follows": test.follows, "onward": onward })
+    let onward = (!book.levels.is_empty()).then(|| Onward::to("levels/", label));
+    SelfTestData { follows: test.follows.clone(), onward, is_guest: false }
 }
 
 /// Follows the prose on the site. A package has no key, and says by itself which answers score.
@@ -28,9 +27,9 @@ pub fn ending(test: &Lesson, book: &Book, lang: Lang) -> Markup {
     }
 }
 
-fn key(item: &ItemView, book: &Book, lang: Lang) -> Markup {
+fn key(item: &Question<String>, book: &Book, lang: Lang) -> Markup {
     let (right, wrong): (Vec<_>, Vec<_>) =
-        ('A'..).zip(&item.choices).partition(|(_, choice)| item.is_right(choice));
+        ('A'..).zip(item.choices()).partition(|(_, choice)| item.is_right(choice));
     html! {
         li {
             @for (letter, _) in right { b { (letter) ". " } }

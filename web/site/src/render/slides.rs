@@ -142,12 +142,11 @@ fn printed(
     if let Some(figure) = class.connections_of(directive) {
         let id = format!("fl-printed-{}", directive.line);
         let story = class.story(directive, lang)?.choices;
-        return Ok(Some(island::printed_connections(connections::data(
-            figure, id, story, steps, lang,
-        ))));
+        return island::printed_connections(connections::data(figure, id, story, steps, lang))
+            .map(Some);
     }
     let Some((name, text)) = class.timeline_of(directive) else { return Ok(None) };
-    Ok(Some(island::printed_case(name, text, class.setup(name, text, lang)?, steps, lang)))
+    island::printed_case(name, text, class.setup(name, text, lang)?, steps, lang).map(Some)
 }
 
 /// A prediction's question again, with the right answer and the letter that the room knows it by.
@@ -156,7 +155,7 @@ fn vote(directive: &Directive, class: &Lesson, lang: Lang) -> Option<Markup> {
         class.predictions.get(&directive.argument).filter(|_| directive.name == "predict")?;
     let question = item.in_lang(lang);
     let (letter, right) =
-        ('a'..='z').zip(&question.choices).find(|(_, choice)| question.is_right(choice))?;
+        ('a'..='z').zip(question.choices()).find(|(_, choice)| question.is_right(choice))?;
     Some(html! {
         p.vote {
             // For paper. On the screen, the quiz shows its own question.

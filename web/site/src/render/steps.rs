@@ -9,9 +9,10 @@ use crate::{
     render::{markdown::Markdown, workers::Workers},
 };
 use fencelab::wording::Lang;
-use fencelab_playground::{CaseStep, Html};
+use fencelab_playground::CaseStep;
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
+use yew::Html;
 
 /// The steps of a directive on its lesson's page. `next` is the block after it.
 ///

@@ -6,11 +6,11 @@ mod self_test;
 
 use crate::{
     content::book::Book,
-    render::{island, review},
+    render::{island_data, review},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    ItemView, QuizView,
+    question::{Question, Quiz},
     record::MapStore,
     review::{CheckedAnswer, Memory, TopicView},
 };
@@ -21,7 +21,7 @@ const DAY: u32 = 24 * 60;
 /// The data of a quiz, a guess or the review.
 #[derive(Deserialize)]
 struct QuizFile {
-    quiz: QuizView,
+    quiz: Quiz<String>,
     topics: Vec<TopicView>,
     #[serde(default)]
     review: bool,
@@ -38,18 +38,19 @@ impl Site {
     fn of(book: &Book) -> Self {
         let mut pages = Vec::new();
         for (_, page) in book.prose() {
-            let files = island::files(page, book, Lang::En);
-            for file in files.iter().filter(|file| !matches!(file, island::DataFile::Level(_))) {
+            let files = island_data::files(page, book, Lang::En);
+            for file in files.iter().filter(|file| !matches!(file, island_data::DataFile::Level(_)))
+            {
                 let json = file.json(page, book, Lang::En).expect("its figures are good");
                 pages.push(serde_json::from_str(&json).expect("a quiz"));
             }
         }
         let review = review::questions(book, Lang::En).expect("its figures are good");
-        Self { pages, review: serde_json::from_value(review).expect("a quiz") }
+        Self { pages, review: serde_json::from_value(serde_json::json!(review)).expect("a quiz") }
     }
 
     /// Each question and guess outside the review and the self-tests.
-    fn questions(&self) -> impl Iterator<Item = (&QuizFile, &ItemView)> {
+    fn questions(&self) -> impl Iterator<Item = (&QuizFile, &Question<String>)> {
         self.pages
             .iter()
             .filter(|file| file.self_test.is_none())
@@ -76,7 +77,7 @@ impl<'a> Reader<'a> {
         Self { site, memory: Memory { store: MapStore::default(), now: 30_000_000 } }
     }
 
-    fn reply(&mut self, file: &QuizFile, item: &ItemView, reply: Reply<'_>) {
+    fn reply(&mut self, file: &QuizFile, item: &Question<String>, reply: Reply<'_>) {
         let answer = CheckedAnswer {
             item,
             option: if let Reply::Wrong(option) = reply { Some(option) } else { None },
@@ -87,12 +88,12 @@ impl<'a> Reader<'a> {
         self.memory.answered(answer, &file.topics);
     }
 
-    fn due_tomorrow(&mut self) -> Vec<&'a ItemView> {
+    fn due_tomorrow(&mut self) -> Vec<&'a Question<String>> {
         self.memory.now += DAY;
         self.memory.due(&self.site.review.quiz.items, &self.site.review.topics)
     }
 
-    fn practice(&self, round: usize) -> Vec<&'a ItemView> {
+    fn practice(&self, round: usize) -> Vec<&'a Question<String>> {
         self.memory.practice(&self.site.review.quiz.items, &self.site.review.topics, round)
     }
 

@@ -64,7 +64,7 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
     assert_eq!(told(&folder), "");
     let book = Book::read(&folder.join("lessons"), Author::Anybody).expect("it was checked");
     let item = book.lessons[0].items().next().expect("a question").in_lang(book.langs[0]);
-    assert!(item.choices.iter().all(|it| item.is_right(it) == (it.id == "a")));
+    assert!(item.choices().iter().all(|own| item.is_right(own) == (own.id == "a")));
     let site = built(&folder);
     let page = &site["en/01-first/index.html"];
     assert!(
@@ -141,7 +141,7 @@ fn the_courses_chinese_questions_draw_no_english_words() {
     let book = Book::read(&folder, Author::Project).expect("the lessons");
     let mut english = Vec::new();
     for item in book.lessons.iter().flat_map(Lesson::items) {
-        let names = item.in_lang(Lang::Zh).names;
+        let names = item.in_lang(Lang::Zh).names().to_vec();
         for text in questions::timelines(item) {
             let mut cast = parse(&text).timeline.cast;
             fencelab_lesson::rename(&mut cast, &names);

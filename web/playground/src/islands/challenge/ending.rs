@@ -3,7 +3,7 @@
 use super::{ChallengeData, ChallengeScreen, state::Stage, words};
 use crate::{
     sql::{highlight, reply::Reply, verdict},
-    ui::{list::each, spans::with_code, win::Win},
+    ui::{events::PageEvent, list::each, spans::with_code, win::Win},
 };
 use fencelab_lesson::record::{Move, Stars};
 use fencelab_sql_json::Topic;
@@ -42,7 +42,7 @@ pub fn buttons(parts: &ChallengeScreen) -> Html {
     let verdict = state.check.verdict.as_ref();
     let text = verdict.and_then(|verdict| copied(data, verdict));
     let label = words::copy_script(lang);
-    parts.sql.asking("copy", label, "fencelab-level-copy", text.unwrap_or_default())
+    parts.sql.asking("copy", label, PageEvent::LevelCopy(text.unwrap_or_default()))
 }
 
 /// Why it works, what the reader's own code has to do, and the fixes that the reader hasn't written.

@@ -12,10 +12,10 @@ mod words;
 use crate::{
     sql::{self, SqlParts, highlight, use_check},
     ui::{
+        events::{AnswerDetail, PageEvent},
         note::unsaved_warning,
         onward::Onward,
         props::{IslandProps, language_tag},
-        share::announce_answer,
         spans::with_code,
         stars,
         storage::{Area, memory},
@@ -29,46 +29,33 @@ use fencelab_lesson::{
     sql::challenge::ChallengeView,
 };
 use fencelab_sql_json::Topic;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use state::{Act, Stage, State};
 use yew::prelude::*;
 
 /// A challenge, and where it's shown.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 pub struct ChallengeData {
+    /// The language.
     #[serde(deserialize_with = "language_tag")]
-    lang: Lang,
+    pub lang: Lang,
     /// The lesson whose score it counts for.
-    lesson: String,
-    challenge: ChallengeView,
+    pub lesson: String,
+    /// The challenge.
+    pub challenge: ChallengeView,
     /// The topic that a wrong answer makes due for review.
-    misconception: Option<String>,
+    pub misconception: Option<String>,
     /// Where a win leads.
-    onward: Onward,
+    pub onward: Onward,
     /// The address of the site's pages in this language. A package may not know it.
-    home: Option<String>,
+    #[serde(skip_serializing)]
+    pub home: Option<String>,
     /// The script in the page's address.
-    linked: Option<String>,
+    #[serde(skip_serializing)]
+    pub linked: Option<String>,
     /// Whether to render static HTML, without working controls.
     #[serde(skip)]
-    still: bool,
-}
-
-impl ChallengeData {
-    /// For static HTML.
-    #[must_use]
-    pub fn still(challenge: ChallengeView, lang: Lang) -> Self {
-        Self {
-            lang,
-            lesson: String::new(),
-            challenge,
-            misconception: None,
-            onward: Onward::default(),
-            home: None,
-            linked: None,
-            still: true,
-        }
-    }
+    pub still: bool,
 }
 
 /// The properties of a challenge.
@@ -180,8 +167,16 @@ fn use_effects(
         {
             memory().missed(topic, None);
         }
-        if let Some(is_right) = state.answer {
-            announce_answer(lesson, &question_id(&challenge.id), "challenge", is_right, "", None);
+        if let Some(correct) = state.answer {
+            let question = question_id(&challenge.id);
+            let answer = AnswerDetail {
+                lesson: lesson.clone(),
+                question,
+                kind: "challenge",
+                correct,
+                ..Default::default()
+            };
+            PageEvent::Answer(answer).send_to_window();
         }
         if state.has_news {
             sql::announce_news(&root);
@@ -204,7 +199,7 @@ fn foot(parts: &ChallengeScreen) -> Html {
     };
     let label = words::share_script(lang);
     let share =
-        parts.sql.asking("share", label, "fencelab-challenge-share", state.check.script.clone());
+        parts.sql.asking("share", label, PageEvent::ChallengeShare(state.check.script.clone()));
     html! {
         <div class="fl-level-foot">
             <p>{ with_code(&words::about_token(lang)) }</p>

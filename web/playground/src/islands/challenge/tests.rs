@@ -4,13 +4,15 @@ use super::{
     ChallengeData, ending,
     state::{Act, Stage, State},
 };
-use crate::sql::{
-    check::CheckAct,
-    reply::{Reply, tests::checked},
+use crate::{
+    sql::{
+        check::CheckAct,
+        reply::{Reply, tests::checked},
+    },
+    ui::onward::Onward,
 };
 use fencelab::{explore::Answer, wording::Lang};
-use fencelab_lesson::record::ChallengeProgress;
-use fencelab_lesson::sql::challenge::ChallengeView;
+use fencelab_lesson::{record::ChallengeProgress, sql::challenge::ChallengeView};
 use fencelab_sql_json::Unreadable;
 use std::rc::Rc;
 use yew::Reducible;
@@ -20,7 +22,16 @@ const START: Act = Act::Check(CheckAct::Start);
 fn data() -> ChallengeData {
     let challenge =
         ChallengeView { title: "Two\nlines".into(), script: "given".into(), ..Default::default() };
-    ChallengeData::still(challenge, Lang::En)
+    ChallengeData {
+        lang: Lang::En,
+        lesson: String::new(),
+        challenge,
+        misconception: None,
+        onward: Onward::default(),
+        home: None,
+        linked: None,
+        still: true,
+    }
 }
 
 fn after(state: State, acts: impl IntoIterator<Item = Act>) -> State {

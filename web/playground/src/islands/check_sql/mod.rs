@@ -14,11 +14,11 @@ use crate::{
     },
     sql::{self, SqlParts, editor, replay::Replay, use_check, verdict},
     ui::{
+        events::PageEvent,
         list::each,
         menu::drop_down,
         note::unsaved_warning,
-        props::{IslandProps, from_json, language_tag, to_object},
-        share::{set, tell},
+        props::{IslandProps, from_json, language_tag},
         spans::with_code,
         translatable::translatable,
         words as common_words,
@@ -140,12 +140,11 @@ fn bar(CheckSqlView { lang, act, sql, .. }: &CheckSqlView) -> Html {
     });
     let editor = sql.editor.clone();
     let undo = sql.button("undo", labels.undo.to_owned(), Callback::from(move |_| editor.undo()));
-    let link = sql.asking("link", labels.link.to_owned(), "fencelab-sql-link", String::new());
+    let link = sql.asking("link", labels.link.to_owned(), PageEvent::SqlLink);
     let file = sql.asking(
         "save",
         words::download(server::FILE, lang),
-        "fencelab-sql-download",
-        server::FILE.to_owned(),
+        PageEvent::SqlDownload(server::FILE),
     );
     let share = html! {
         <div class="fl-share">
@@ -186,10 +185,8 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
         if let Some(change) = state.change {
             let is_saved = autosave::save(&state, change, &mut writer.borrow_mut());
             set_safe.set(store_waiting() && is_saved);
-            let detail = to_object(&state.draft()).into();
-            set(&detail, "change", change.as_text().into());
-            set(&detail, "isSaved", is_saved.into());
-            tell(&root, "fencelab-sql-draft", &detail);
+            let change = change.as_text();
+            PageEvent::SqlDraft { draft: state.draft(), change, is_saved }.send_from(&root);
         }
         if state.has_news {
             sql::announce_news(&root);
@@ -201,12 +198,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
 /// Says that the script isn't the reader's draft, and leads back to that or to its figure.
 fn origin(CheckSqlView { state, lang, act, sql }: &CheckSqlView) -> Option<Html> {
     if state.data.is_from_figure && state.origin == Origin::Link {
-        let back = sql.asking(
-            "to-figure",
-            words::back_to_figure(*lang),
-            "fencelab-sql-back",
-            String::new(),
-        );
+        let back = sql.asking("to-figure", words::back_to_figure(*lang), PageEvent::SqlBack);
         return Some(html! { <><p>{ words::script_is_of_figure(*lang) }</p>{ back }</> });
     }
 

@@ -1,7 +1,7 @@
 //! The way on when SQLite can't decide: the script as a file, and the command that checks it on the reader's own server.
 
 use super::{CheckSqlView, state::Assumptions, words};
-use crate::ui::{list::each, spans::with_code};
+use crate::ui::{events::PageEvent, list::each, spans::with_code};
 use fencelab::wording::Lang;
 use yew::prelude::*;
 
@@ -17,10 +17,10 @@ pub fn offer(CheckSqlView { state, lang, sql, .. }: &CheckSqlView) -> Option<Htm
     let lang = *lang;
     state.check.current_verdict().filter(|verdict| verdict.needs_server())?;
     let download = words::download(FILE, lang);
-    let download = sql.asking("download", download, "fencelab-sql-download", FILE.to_owned());
+    let download = sql.asking("download", download, PageEvent::SqlDownload(FILE));
     let commands = SERVERS.into_iter().map(|(server, address)| {
         let command = command(address, state.assumptions, lang);
-        let copy = sql.asking("copy", words::copy(lang), "fencelab-sql-copy", command.clone());
+        let copy = sql.asking("copy", words::copy(lang), PageEvent::SqlCopy(command.clone()));
         let pieces = pieces(&command).map(|piece| html! { <span>{ piece }</span> });
         html! {
             <div class="fl-sql-command" role="group" aria-label={server}>

@@ -5,42 +5,17 @@ mod rows;
 mod schedule;
 
 use crate::{
+    figures::ConnectionsData,
     sql::log::{self, Card},
     ui::{
-        list::each,
-        phrases::in_phrases,
-        props::IslandProps,
-        share::tell,
-        step_list::{CaseStep, StepList},
-        translatable::translatable,
+        events::PageEvent, list::each, phrases::in_phrases, props::IslandProps,
+        step_list::StepList, translatable::translatable,
     },
 };
-use fencelab::{say, wording::Lang};
+use fencelab::say;
 use fencelab_lesson::sql::connections::{Connection, LogEntry, ScriptView, Turn};
 use schedule::Schedule;
-use serde::{Deserialize, Serialize};
 use yew::prelude::*;
-
-/// The content of a figure of connections.
-#[derive(Serialize, Deserialize)]
-pub struct ConnectionsData {
-    /// The language.
-    pub lang: Lang,
-    /// Unique on its page.
-    pub id: String,
-    /// What to find out.
-    pub ask: String,
-    /// There's at least one. Several get a button each.
-    pub scripts: Vec<ScriptView>,
-    /// The order that the steps tell: for each turn, its place among the first script's choices.
-    pub story: Vec<usize>,
-    /// The page's script reads these from the static list.
-    #[serde(skip_serializing)]
-    pub steps: Vec<CaseStep>,
-    /// Whether to render static HTML, without working controls.
-    #[serde(skip)]
-    pub still: bool,
-}
 
 /// The properties of a figure of connections.
 pub type ConnectionsProps = IslandProps<ConnectionsData>;
@@ -201,10 +176,7 @@ impl<'a> ConnectionsView<'a> {
         let lang = self.data.lang;
         let undone = self.schedule.undone();
         let start = undone.as_ref().map(|_| Schedule::start_of(self.schedule.script));
-        let text = self.script().text.clone();
-        let on_edit = Callback::from(move |_: MouseEvent| {
-            tell(&root, "fencelab-sql-edit", &text.as_str().into())
-        });
+        let on_edit = PageEvent::SqlEdit(self.script().text.clone()).on_click(&root);
         html! {
             <div class="fl-foot">
                 { self.button("fl-restart", &say!(lang, zh: "重置", en: "Reset"), start) }

@@ -1,10 +1,13 @@
 //! The row of buttons below a figure.
 
-use super::{props::FigureProps, step_list::step_list};
-use crate::ui::{
-    hooks::wants_less_motion,
-    share::{set, tell},
-    storage::Area,
+use super::step_list::step_list;
+use crate::{
+    figures::FigureProps,
+    ui::{
+        events::{FigureState, PageEvent},
+        hooks::wants_less_motion,
+        storage::Area,
+    },
 };
 use fencelab_diagram::{
     controls::{Act, Figure},
@@ -12,7 +15,6 @@ use fencelab_diagram::{
     words::words,
 };
 use fencelab_lesson::record::{Store, key};
-use js_sys::{Array, Object};
 use yew::prelude::*;
 
 pub(super) fn view(
@@ -61,39 +63,22 @@ pub(super) fn view(
 
 /// Asks the page for the editor, with the figure as it is now. `web/styles/figure-editor.css` says which pages hide it.
 fn edit_button(props: &FigureProps, figure: &Figure, root: &NodeRef) -> Html {
-    let root = root.clone();
-    let story = figure.story.clone();
-    let slider = figure.slider.handle();
-    let is_retold = figure.is_retold();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let state = Object::new();
-        set(&state, "text", story.parsed.text().into());
-        set(&state, "isRetold", is_retold.into());
-        if let Some(slider) = slider {
-            set(
-                &state,
-                "slider",
-                Array::of2(&slider.kind.as_text().into(), &slider.line.into()).into(),
-            );
-        }
-        tell(&root, "fencelab-edit", &state);
-    });
+    let state = FigureState {
+        text: figure.story.parsed.text().to_owned(),
+        is_retold: figure.is_retold(),
+        slider: figure.slider.handle().map(|slider| (slider.kind, slider.line)),
+        typed: None,
+    };
+    let onclick = PageEvent::Edit(state).on_click(root);
     button(words(props.lang).edit, "fl-edit", props.still, onclick)
 }
 
 /// The button to the reader's last version, and those to the explorer and the lab.
 fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
     let (words, still) = (words(props.lang), props.still);
-    // The page opens it: with this text or, without one, with the reader's last version.
-    let open = |text: Option<String>| {
-        let root = root.clone();
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-open", &text.clone().into()))
-    };
+    let open = |text| PageEvent::Open(text).on_click(root);
     let key = key::edit(&props.lesson, &props.name);
-    let on_explore = {
-        let (root, text) = (root.clone(), figure.text().to_owned());
-        Callback::from(move |_: MouseEvent| tell(&root, "fencelab-explore", &text.as_str().into()))
-    };
+    let on_explore = PageEvent::Explore(figure.text().to_owned()).on_click(root);
     let has_own = !still && Area::Browser.load(&key).is_some_and(|own| own != figure.text());
     let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
     let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };

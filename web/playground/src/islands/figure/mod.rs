@@ -1,17 +1,13 @@
 //! A figure: one timeline with one thing to drag, one switch, its outcome, and ways to edit it.
 
 mod foot;
-#[cfg(feature = "csr")]
-pub mod page_data;
-mod props;
 mod rules;
 mod step_list;
 #[cfg(feature = "csr")]
 pub mod warm_up;
 
-pub use props::FigureProps;
-
 use crate::{
+    figures::FigureProps,
     surface::{self, use_surface, viewport::use_view},
     ui::{
         hooks::{use_said, use_still_page, wants_less_motion},

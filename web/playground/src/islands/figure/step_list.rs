@@ -1,7 +1,9 @@
 //! Connects the list of a case's steps to its figure.
 
-use super::props::FigureProps;
-use crate::ui::{hooks::wants_less_motion, step_list::StepList};
+use crate::{
+    figures::FigureProps,
+    ui::{hooks::wants_less_motion, step_list::StepList},
+};
 use fencelab_diagram::controls::{Act, Figure, steps};
 use yew::prelude::*;
 

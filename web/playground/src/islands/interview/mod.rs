@@ -4,10 +4,10 @@
 mod words;
 
 use crate::ui::{
+    events::PageEvent,
     list::each,
     note::unsaved_warning,
     props::{IslandProps, language_tag},
-    share::tell,
     spans::with_code,
     storage::{Area, memory},
     translatable::translatable,
@@ -18,8 +18,7 @@ use fencelab_lesson::{
     record::{InterviewAnswer, InterviewStage as Stage, missed_point},
 };
 use gloo_timers::callback::Interval;
-use serde::Deserialize;
-use wasm_bindgen::JsValue;
+use serde::{Deserialize, Serialize};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -27,7 +26,7 @@ use yew::prelude::*;
 const SECONDS: u32 = 30;
 
 /// An interview question, and where it's shown.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 pub struct InterviewData {
     /// The language.
     #[serde(deserialize_with = "language_tag")]
@@ -98,7 +97,7 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
             apply(act.clone(), &mut next);
             is_saved.set(save(&next, &act, &data));
             if matches!(act, Act::Go(_)) {
-                tell(&root, "fencelab-interview-screen", &JsValue::NULL);
+                PageEvent::InterviewScreen.send_from(&root);
             }
             state.set(next);
         })

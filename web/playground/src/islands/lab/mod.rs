@@ -17,13 +17,13 @@ mod moment;
 mod more;
 mod names;
 mod picture;
-#[cfg(feature = "csr")]
-pub mod props;
+mod props;
 mod share;
 mod text;
 mod trace;
 
-pub use figure_editor::figure_story::{EditedFigure, FigureState};
+pub use figure_editor::figure_story::EditedFigure;
+pub use props::LabProps;
 pub use share::{Given, Opened};
 
 use crate::{
@@ -42,10 +42,10 @@ use crate::{
 };
 use action::Action;
 use autosave::{Autosave, first_model, use_autosave};
-use cases::{Case, Recognised};
+use cases::Recognised;
 use change::denied;
 use context::Context;
-use fencelab::{store::Policy, wording::Lang};
+use fencelab::store::Policy;
 use fencelab_diagram::{
     layout::{Layout, View},
     words::diagram_name,
@@ -56,40 +56,6 @@ use picture::{compare, low_window};
 use std::rc::Rc;
 use trace::Trace;
 use yew::prelude::*;
-
-/// The properties of the lab.
-#[derive(Clone, PartialEq, Properties)]
-pub struct LabProps {
-    /// The language.
-    pub lang: Lang,
-    /// The id of the lesson.
-    pub lesson: String,
-    /// The name of the timeline within the lesson. Both are part of the storage key.
-    pub name: String,
-    /// The text that the page has.
-    pub text: String,
-    /// The content of a permalink. Such a timeline is saved in the address, and its edits also as a draft.
-    #[prop_or_default]
-    pub opened: Option<Opened>,
-    /// The last text that the page passed in.
-    #[prop_or_default]
-    pub given: Option<Given>,
-    /// The figure whose "Edit" has opened it. The lab then shows only what's needed to change that story.
-    #[prop_or_default]
-    pub figure: Option<EditedFigure>,
-    /// The address of the syntax reference, if the site has one.
-    #[prop_or_default]
-    pub syntax: Option<AttrValue>,
-    /// The cases of "What happened to you?". Only the lab's own page has these, and a list of things to open.
-    #[prop_or_default]
-    pub cases: Option<Rc<Vec<Case>>>,
-    /// Whether "Try every order" assumes that no pause outlasts a lease, as a level's program may need.
-    #[prop_or_default]
-    pub short_pauses: bool,
-    /// Whether to render static HTML, without working controls.
-    #[prop_or_default]
-    pub still: bool,
-}
 
 fencelab::words! {
     /// What a narrow lab shows below its picture.

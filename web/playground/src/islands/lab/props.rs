@@ -1,60 +1,67 @@
-//! Reads the props of the lab from a plain JavaScript object.
+//! What a page tells the lab.
 
-use super::{EditedFigure, FigureState, LabProps, Opened, cases::Case};
-use crate::ui::props::{self, language_tag};
+use super::{
+    cases::Case,
+    figure_editor::figure_story::EditedFigure,
+    share::{Given, Opened},
+};
+use crate::ui::props::language_tag;
 use fencelab::wording::Lang;
-use serde::Deserialize;
-use wasm_bindgen::{JsError, JsValue};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+use yew::prelude::*;
 
-/// What a page chooses of [`LabProps`].
-#[derive(Deserialize)]
+/// The properties of the lab.
+#[derive(Clone, PartialEq, Properties, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct PageData {
+pub struct LabProps {
+    /// The language.
     #[serde(deserialize_with = "language_tag")]
-    lang: Lang,
-    lesson: String,
-    name: String,
-    text: String,
-    opened: Option<Opened>,
-    editing: Option<FigureState>,
-    section: Option<String>,
-    names: Option<Vec<(String, String)>>,
-    syntax: Option<String>,
-    cases: Option<Vec<Case>>,
-    #[serde(default)]
-    short_pauses: bool,
+    pub lang: Lang,
+    /// The id of the lesson.
+    pub lesson: String,
+    /// The name of the timeline within the lesson. Both are part of the storage key.
+    pub name: String,
+    /// The text that the page has.
+    pub text: String,
+    /// The content of a permalink. Such a timeline is saved in the address, and its edits also as a draft.
+    #[serde(skip_serializing)]
+    pub opened: Option<Opened>,
+    /// The last text that the page passed in.
+    #[serde(skip)]
+    pub given: Option<Given>,
+    /// The figure whose "Edit" has opened it. The lab then shows only what's needed to change that story.
+    #[serde(skip_serializing, rename = "editing")]
+    pub figure: Option<EditedFigure>,
+    /// The address of the syntax reference, if the site has one.
+    #[serde(skip_serializing)]
+    pub syntax: Option<String>,
+    /// The cases of "What happened to you?". Only the lab's own page has these, and a list of things to open.
+    pub cases: Option<Rc<Vec<Case>>>,
+    /// Whether "Try every order" assumes that no pause outlasts a lease, as a level's program may need.
+    #[serde(default, skip_serializing)]
+    pub short_pauses: bool,
+    /// Whether to render static HTML, without working controls.
+    #[serde(skip)]
+    pub still: bool,
 }
 
-pub fn read(object: &JsValue) -> Result<LabProps, JsError> {
-    let PageData {
-        lang,
-        lesson,
-        name,
-        text,
-        opened,
-        editing,
-        section,
-        names,
-        syntax,
-        cases,
-        short_pauses,
-    } = props::read(object)?;
-    let (syntax, cases) = (syntax.map(Into::into), cases.map(Into::into));
-    Ok(LabProps {
-        lang,
-        lesson,
-        name,
-        text,
-        opened,
-        given: None,
-        figure: editing.map(|state| EditedFigure {
-            state,
-            section: section.unwrap_or_default(),
-            names: names.unwrap_or_default(),
-        }),
-        syntax,
-        cases,
-        short_pauses,
-        still: false,
-    })
+impl LabProps {
+    /// The lab with this text, and nothing that a link or the page's script adds.
+    #[must_use]
+    pub fn new(lesson: &str, name: &str, text: &str, lang: Lang) -> Self {
+        Self {
+            lang,
+            lesson: lesson.to_owned(),
+            name: name.to_owned(),
+            text: text.to_owned(),
+            opened: None,
+            given: None,
+            figure: None,
+            syntax: None,
+            cases: None,
+            short_pauses: false,
+            still: false,
+        }
+    }
 }

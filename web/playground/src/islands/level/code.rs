@@ -8,8 +8,11 @@ use crate::ui::{
 };
 use fencelab::ids::ClientId;
 use fencelab_diagram::paint::colour;
-use fencelab_lesson::record::{Store, key};
-use fencelab_lesson::{Colours, level::Language};
+use fencelab_lesson::{
+    Colours,
+    level::Language,
+    record::{Store, key},
+};
 use yew::prelude::*;
 
 fn name(language: Language) -> &'static str {

@@ -6,10 +6,10 @@ use crate::ui::{
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{Colours, level::Level};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// A level, and where it's shown.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LevelData {
     /// The language.
@@ -31,12 +31,28 @@ pub struct LevelData {
     #[serde(default)]
     pub is_run: bool,
     /// The address of the site's pages in this language. A package may not know it.
+    #[serde(skip_serializing)]
     pub home: Option<String>,
     /// The `#…` of the address, which may have a schedule.
+    #[serde(skip_serializing)]
     pub hash: String,
     /// Whether to render static HTML: the review, without working controls.
     #[serde(skip)]
     pub still: bool,
+}
+
+#[cfg(feature = "csr")]
+impl LevelData {
+    /// Whether each version has a game and a listing, and each line of its diffs has a sign.
+    pub(crate) fn can_be_played(&self) -> bool {
+        let is_whole = |version: &fencelab_lesson::level::Version| {
+            let mut diff_lines = version.listings.iter().flat_map(|listing| listing.diff.lines());
+            !version.listings.is_empty()
+                && diff_lines.all(|line| line.starts_with(['+', '-', ' ']))
+                && self.level.game(version).is_some()
+        };
+        !self.level.versions.is_empty() && self.level.versions.iter().all(is_whole)
+    }
 }
 
 /// The properties of a level.

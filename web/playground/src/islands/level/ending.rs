@@ -1,7 +1,7 @@
 //! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/islands/level.ts).
 
 use super::{copied, link, state::Act, view::LevelView, words};
-use crate::ui::{listing::whole, share::tell, win::Win};
+use crate::ui::{events::PageEvent, listing::whole, win::Win};
 use fencelab_lesson::record::Move;
 use yew::prelude::*;
 
@@ -46,8 +46,8 @@ pub fn view(parts: &LevelView) -> Html {
     html! {
         <>
             <div class="fl-level-buttons">
-                { asking(parts, "copy", words::copy_code(lang), "fencelab-level-copy", code) }
-                { asking(parts, "lab", words::open_in_lab(lang), "fencelab-level-lab", program) }
+                { asking(parts, "copy", words::copy_code(lang), PageEvent::LevelCopy(code)) }
+                { asking(parts, "lab", words::open_in_lab(lang), PageEvent::LevelLab(program)) }
                 { share(parts) }
                 { parts.button("again", words::play_again(lang), Act::Again) }
             </div>
@@ -67,18 +67,10 @@ pub fn share(parts: &LevelView) -> Html {
         return html! { <span /> };
     };
     let link = format!("{home}levels/{}/{}", data.level.id, link::to_link(schedule));
-    asking(parts, "share", words::share_steps(lang), "fencelab-level-copy", link)
+    asking(parts, "share", words::share_steps(lang), PageEvent::LevelCopy(link))
 }
 
-/// A button that hands a text to the page.
-fn asking(
-    parts: &LevelView,
-    name: &'static str,
-    label: String,
-    event: &'static str,
-    text: String,
-) -> Html {
-    let root = parts.root.clone();
-    let onclick = Callback::from(move |_| tell(&root, event, &text.as_str().into()));
-    html! { <button type="button" {name} {onclick}>{ label }</button> }
+/// A button that asks the page for something.
+fn asking(parts: &LevelView, name: &'static str, label: String, event: PageEvent) -> Html {
+    html! { <button type="button" {name} onclick={event.on_click(parts.root)}>{ label }</button> }
 }

@@ -8,8 +8,6 @@ mod ending;
 mod harm;
 mod link;
 mod patches;
-#[cfg(feature = "csr")]
-pub mod props;
 mod stages;
 mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -25,9 +23,9 @@ use crate::{
         viewport::{WIDTH, use_view},
     },
     ui::{
+        events::{AnswerDetail, PageEvent},
         list::each,
         note::note,
-        share::{announce_answer, tell},
         storage::{Area, memory},
         translatable::translatable,
     },
@@ -40,7 +38,6 @@ use fencelab_diagram::{
 use fencelab_lesson::record::{LevelProgress, LevelStage, Stars};
 use state::{State, has_tokens};
 use view::LevelView;
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// A level.
@@ -112,11 +109,19 @@ fn use_effects(
         {
             memory().missed(topic, None);
         }
-        if let Some(is_right) = state.answer {
-            announce_answer(lesson, &level.question_id(), "level", is_right, "", None);
+        if let Some(correct) = state.answer {
+            let question = level.question_id();
+            let answer = AnswerDetail {
+                lesson: lesson.clone(),
+                question,
+                kind: "level",
+                correct,
+                ..Default::default()
+            };
+            PageEvent::Answer(answer).send_to_window();
         }
         if state.is_new_screen {
-            tell(&root, "fencelab-level-screen", &JsValue::NULL);
+            PageEvent::LevelScreen.send_from(&root);
         }
     });
     *is_saved

@@ -8,8 +8,7 @@ use super::{
 };
 use crate::ui::stars;
 use fencelab::explore::game::Position;
-use fencelab_lesson::level::Verdict;
-use fencelab_lesson::record::LevelStage;
+use fencelab_lesson::{level::Verdict, record::LevelStage};
 use yew::prelude::*;
 
 /// Above the code: the pull request, the verdict on a patch, or the win.

@@ -8,9 +8,9 @@ use fencelab::{
     timeline::ast::ClientSpec,
     wording::Lang,
 };
-use fencelab_lesson::record::{LevelProgress, LevelStage, Move, Store, key};
 use fencelab_lesson::{
     level::{Language, Listing, Verdict, Version},
+    record::{LevelProgress, LevelStage, Move, Store, key},
     rename,
 };
 use std::rc::Rc;

@@ -12,8 +12,10 @@ use fencelab::{
     explore::game::{Action, Fault, schedule_from_text, schedule_to_text},
     wording::Lang,
 };
-use fencelab_lesson::level::{Language, Level, LevelFile, Verdict};
-use fencelab_lesson::record::{LevelStage, MapStore, Move};
+use fencelab_lesson::{
+    level::{Language, Level, LevelFile, Verdict},
+    record::{LevelStage, MapStore, Move},
+};
 use std::{
     fs,
     path::{Path, PathBuf},

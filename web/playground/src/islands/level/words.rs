@@ -13,8 +13,10 @@ use fencelab::{
     say,
     wording::Lang,
 };
-use fencelab_lesson::level::{Level, Pause, Verdict};
-use fencelab_lesson::record::LevelStage;
+use fencelab_lesson::{
+    level::{Level, Pause, Verdict},
+    record::LevelStage,
+};
 
 pub fn name(state: &State, worker: usize) -> String {
     state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()

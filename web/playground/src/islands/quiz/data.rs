@@ -1,94 +1,132 @@
 //! What a page tells a quiz.
 
-use crate::ui::{onward::Onward, props::IslandProps, storage::Area};
+use crate::{
+    figures::FigureProps,
+    ui::{
+        onward::Onward,
+        props::{IslandProps, language_tag},
+    },
+};
 use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
-use fencelab_lesson::record::StoredAnswer;
 use fencelab_lesson::{
-    ItemView,
-    review::TopicView,
-    review::{BeliefView, FigureView, ListedTopic},
+    question::{Question, Quiz},
+    review::{BeliefView, FigureView, ListedTopic, TopicView},
 };
-use serde::Deserialize;
-use std::{collections::BTreeMap, rc::Rc};
-
-/// What a quiz is for.
-pub enum QuizPurpose {
-    /// Each answer is stored, and gets its feedback at once.
-    Lesson,
-    /// The feedback comes after the last answer.
-    SelfTest(Rc<SelfTestData>),
-    /// The reader's cards choose the questions, which start without an answer.
-    Review(Rc<ReviewData>),
-}
-
-/// What a self-test has besides its questions.
-#[derive(Default, PartialEq, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-pub struct SelfTestData {
-    /// The id of the self-test that the result is compared with.
-    pub(super) follows: Option<String>,
-    /// Where a reader goes who has nothing to read up on.
-    pub(super) onward: Option<Onward>,
-    /// Whether the page is in a frame or a package, so that another site gets the answers.
-    pub(super) is_guest: bool,
-}
-
-/// What a review has besides its questions.
-#[derive(PartialEq)]
-pub struct ReviewData {
-    /// All topics, by id.
-    pub listed: BTreeMap<String, ListedTopic>,
-    /// Whether the reader has just asked for these questions. Otherwise they're the ones that are due.
-    pub is_practice: bool,
-}
+use serde::{Deserialize, Serialize};
+use std::{collections::BTreeMap, ops::Not};
 
 /// The content of a quiz.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct QuizData {
     /// The language.
+    #[serde(deserialize_with = "language_tag")]
     pub lang: Lang,
     /// The id of the lesson.
     pub lesson: String,
     /// The questions, with their answers.
-    pub items: Vec<Rc<ItemView>>,
+    pub quiz: Quiz<String>,
     /// The beliefs that the questions are about, by id.
+    #[serde(default)]
     pub beliefs: BTreeMap<String, BeliefView>,
     /// The figures that follow answers, by name.
+    #[serde(default)]
     pub figures: BTreeMap<String, FigureView>,
     /// The topics whose cards an answer can move.
+    #[serde(default)]
     pub topics: Vec<TopicView>,
+    /// For a guess, the figure that answers it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub figure: Option<FigureProps>,
+    /// The axis of that figure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub axis: Option<FigureAxis>,
+    /// Makes it a self-test.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub self_test: Option<SelfTestData>,
+    /// Makes it the review.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub review: bool,
+    /// For the review, all topics by id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub listed: Option<BTreeMap<String, ListedTopic>>,
+    /// For the review, questions with other numbers. web/loader/course/practice.ts picks among them.
+    #[serde(skip_serializing_if = "Option::is_none", skip_deserializing)]
+    pub variants: Option<Vec<Question<String>>>,
+    /// In the review, the number of a round of practice. Without one, it asks what is due.
+    #[serde(skip_serializing)]
+    pub round: Option<usize>,
     /// The address of the site's pages in this language. A package may not know it.
+    #[serde(skip_serializing)]
     pub home: Option<String>,
-    /// For a prediction: the axis of the figure that answers it.
-    pub axis: FigureAxis,
-    /// What the questions are asked for.
-    pub purpose: QuizPurpose,
     /// Whether exercises start with their timeline's text unfolded.
+    #[serde(default, skip_serializing)]
     pub shows_text: bool,
     /// Whether to render static HTML: questions and answers, without controls.
+    #[serde(skip)]
     pub still: bool,
 }
 
+/// What a self-test has besides its questions.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct SelfTestData {
+    /// The id of the self-test that the result is compared with.
+    pub follows: Option<String>,
+    /// Where a reader goes who has nothing to read up on.
+    pub onward: Option<Onward>,
+    /// Whether the page is in a frame or a package, so that another site gets the answers.
+    #[serde(skip_serializing)]
+    pub is_guest: bool,
+}
+
+/// What the questions are asked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    /// Each answer is stored, and gets its feedback at once.
+    Lesson,
+    /// The feedback comes after the last answer.
+    SelfTest,
+    /// The reader's cards choose the questions, which start without an answer.
+    Review,
+}
+
 impl QuizData {
-    pub(super) fn is_review(&self) -> bool {
-        matches!(self.purpose, QuizPurpose::Review(_))
+    /// A lesson's quiz, without what follows its answers.
+    #[must_use]
+    pub fn new(lesson: &str, quiz: Quiz<String>, lang: Lang) -> Self {
+        Self {
+            lang,
+            lesson: lesson.to_owned(),
+            quiz,
+            beliefs: BTreeMap::new(),
+            figures: BTreeMap::new(),
+            topics: Vec::new(),
+            figure: None,
+            axis: None,
+            self_test: None,
+            review: false,
+            listed: None,
+            variants: None,
+            round: None,
+            home: None,
+            shows_text: false,
+            still: false,
+        }
     }
 
-    pub(super) fn is_self_test(&self) -> bool {
-        matches!(self.purpose, QuizPurpose::SelfTest(_))
+    pub(super) fn mode(&self) -> Mode {
+        match self.self_test {
+            Some(_) => Mode::SelfTest,
+            None if self.review => Mode::Review,
+            None => Mode::Lesson,
+        }
     }
 
     /// Where a page of the site is, if that's known. `path` is below the root of a language.
     pub(super) fn address(&self, path: &str) -> Option<String> {
         Some(format!("{}{path}", self.home.as_ref()?))
-    }
-
-    /// Where a reader goes on.
-    pub(super) fn first_unanswered(&self) -> usize {
-        let is_open = |item: &Rc<ItemView>| {
-            StoredAnswer::load(&Area::Browser, &self.lesson, &item.id).is_none()
-        };
-        self.items.iter().position(is_open).unwrap_or(0)
     }
 }
 

@@ -1,55 +1,29 @@
 //! Quizzes: you answer by choosing, changing or ordering, and a run checks the answer.
+//!
+//! `kinds` has the view of a question, which needs nothing of the site. `modes` asks the questions of a page, and
+//! connects them to its storage and its scripts.
 
-mod answer;
-#[cfg_attr(not(feature = "csr"), expect(dead_code, reason = "only a browser reviews"))]
-mod cards;
-mod change;
-mod choose;
-mod claim;
 mod data;
-mod deciding;
-mod feedback;
-mod list;
-mod order;
-mod picture;
-#[cfg(feature = "csr")]
-pub mod props;
-mod question;
-mod question_props;
-mod result;
-mod review;
-mod self_test;
-mod setting;
-mod shown;
-mod words;
+mod kinds;
+mod modes;
 
 use crate::ui::translatable::translatable;
-use list::questions;
-use review::Review;
-use self_test::SelfTest;
+use data::{Mode, QuizProps};
+use modes::{LessonQuiz, Review, SelfTest};
 use yew::prelude::*;
 
-pub use data::{QuizData, QuizProps, QuizPurpose, ReviewData, SelfTestData};
-pub use picture::question_svg;
+pub use data::{QuizData, SelfTestData};
+pub use kinds::{
+    Draft, Graded, Host, QuestionProps, QuestionView, QuizContext, Timeline, question_svg,
+};
 
 /// A quiz. The screen shows one question at a time, and paper all of them.
 #[component]
-pub fn QuizIsland(props: &QuizProps) -> Html {
-    let quiz = QuizProps { data: props.data.clone() };
-    translatable(match &props.data.purpose {
-        QuizPurpose::Lesson => html! { <LessonQuiz ..quiz /> },
-        QuizPurpose::SelfTest(test) => html! { <SelfTest {quiz} test={test.clone()} /> },
-        QuizPurpose::Review(review) => html! { <Review {quiz} review={review.clone()} /> },
+pub fn QuizIsland(QuizProps { data }: &QuizProps) -> Html {
+    let data = data.clone();
+    translatable(match data.mode() {
+        Mode::Lesson => html! { <LessonQuiz {data} /> },
+        Mode::SelfTest => html! { <SelfTest {data} /> },
+        Mode::Review => html! { <Review {data} /> },
     })
-}
-
-#[component]
-fn LessonQuiz(props: &QuizProps) -> Html {
-    let data = &props.data;
-    let current = use_state_eq(|| data.first_unanswered());
-    let setter = current.setter();
-    let show = Callback::from(move |place| setter.set(place));
-    translatable(
-        html! { <div class="fl fl-quiz" lang={data.lang.as_tag()}>{ questions(data, *current, &show) }</div> },
-    )
 }

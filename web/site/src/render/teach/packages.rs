@@ -5,7 +5,6 @@ use crate::{
     render::{course, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::Kind;
 use maud::{Markup, html};
 
 pub fn section(book: &Book, lang: Lang) -> Markup {
@@ -88,6 +87,6 @@ pub fn numbered_title(lesson: &Lesson, book: &Book, lang: Lang) -> String {
 
 /// How many questions and levels a new attempt is scored on.
 pub fn scored_count(lesson: &Lesson, book: &Book, lang: Lang) -> usize {
-    let questions = lesson.asked().filter(|item| item.kind() != Kind::Predict);
+    let questions = lesson.asked().filter(|item| !item.is_prediction());
     questions.count() + level::shown_in(lesson, &book.levels, lang).count()
 }

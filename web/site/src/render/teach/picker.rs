@@ -12,7 +12,7 @@ use crate::{
     },
 };
 use fencelab::{pick, say, wording::Lang};
-use fencelab_lesson::{Item, Kind};
+use fencelab_lesson::question::{Kind, Question};
 use maud::{Markup, html};
 
 /// A lesson's embeds, the self-tests, or the levels.
@@ -128,15 +128,18 @@ fn questions(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
     for (place, item) in (1..).zip(quizzes.flat_map(|quiz| &quiz.items)) {
         let path = format!("{}/{}", lesson.id, item.id);
         let kind = say!(lang, zh: "题{number}.{place}", en: "Question {number}.{place}");
-        let is_scored = item.kind() != Kind::Predict;
+        let is_scored = !item.is_prediction();
         offers.push(Offer::new(path, &kind, &opening(item, lang), is_scored, lang));
     }
     offers
 }
 
 /// The start of a question, or of its claim.
-fn opening(item: &Item, lang: Lang) -> String {
-    let words = item.claim.as_ref().map_or(&item.stem, |claim| &claim.says);
+fn opening(item: &Question, lang: Lang) -> String {
+    let words = match &item.kind {
+        Kind::Claim(claim) => &claim.says,
+        _ => &item.stem,
+    };
     let text = words.in_lang(lang).replace('`', "");
     let most = match lang {
         Lang::Zh => 36,

@@ -2,7 +2,10 @@
 
 use super::{QuizFile, Reader, Reply, Site};
 use crate::{Author, content::book::Book};
-use fencelab_lesson::{ItemView, review::TopicView};
+use fencelab_lesson::{
+    question::{Kind, Question},
+    review::TopicView,
+};
 use std::{
     collections::{BTreeMap, BTreeSet},
     hash::{DefaultHasher, Hash, Hasher},
@@ -28,8 +31,14 @@ fn random(seed: impl Hash) -> u64 {
 }
 
 /// Picks the belief's option wherever it's offered, and sometimes tries again after the feedback.
-fn believe(reader: &mut Reader<'_>, belief: &str, (file, item): (&QuizFile, &ItemView), seed: u64) {
-    let Some(option) = item.choices.iter().find(|choice| choice.belief.as_deref() == Some(belief))
+fn believe(
+    reader: &mut Reader<'_>,
+    belief: &str,
+    (file, item): (&QuizFile, &Question<String>),
+    seed: u64,
+) {
+    let Some(option) =
+        item.choices().into_iter().find(|choice| choice.belief.as_deref() == Some(belief))
     else {
         return reader.reply(file, item, Reply::Right);
     };
@@ -146,11 +155,13 @@ fn the_beliefs_that_6db2e749_has_named_stay_named_until_they_are_put_right() {
 #[test]
 fn a_question_that_has_named_a_belief_neither_clears_it_nor_comes_before_the_others() {
     let mut reader = Reader::new(&COURSE);
-    let offering =
-        COURSE.questions().filter(|(_, item)| item.claim.is_some() && item.offers("expiry"));
+    let offering = COURSE
+        .questions()
+        .filter(|(_, item)| matches!(item.kind, Kind::Claim(_)) && item.offers("expiry"));
     let missed: Vec<_> = offering.take(2).collect();
     for (file, item) in &missed {
-        let option = item.choices.iter().find(|choice| choice.belief.as_deref() == Some("expiry"));
+        let option =
+            item.choices().into_iter().find(|choice| choice.belief.as_deref() == Some("expiry"));
         reader.reply(file, item, Reply::Wrong(&option.expect("it's offered").id));
     }
     let [next] = reader.due_tomorrow().try_into().expect("one question");

@@ -103,7 +103,7 @@ fn another_mistake_makes_the_topic_due_until_the_review_clears_it() {
 fn only_knowing_another_question_that_offers_a_named_belief_clears_it() {
     let mut today = Reader::new(&SITE);
     today.on_page("first", Reply::Wrong("myth"));
-    let mut earlier = Reader::new(&SITE);
+    let earlier = Reader::new(&SITE);
     earlier.memory.store.save("fencelab:1:card:stops", "1\t0\t0\tfirst\t0\tmyth");
 
     for mut reader in [today, earlier] {

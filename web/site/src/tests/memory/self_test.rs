@@ -1,7 +1,7 @@
 //! What the two forms of this project's self-test do to a reader's cards.
 
 use super::{QuizFile, Reader, course::COURSE};
-use fencelab_lesson::review::CheckedAnswer;
+use fencelab_lesson::{question::Kind, review::CheckedAnswer};
 
 fn forms() -> [&'static QuizFile; 2] {
     let mut forms = COURSE.pages.iter().filter(|file| file.self_test.is_some());
@@ -28,7 +28,7 @@ fn each_wrong_option_names_a_belief_that_only_the_other_form_clears() {
     let [first, second] = forms();
     for (form, other) in [(first, second), (second, first)] {
         for item in &form.quiz.items {
-            for choice in item.choices.iter().filter(|choice| !item.is_right(choice)) {
+            for choice in item.choices().into_iter().filter(|choice| !item.is_right(choice)) {
                 let belief = choice.belief.as_ref().expect("a belief");
                 let mut reader = Reader::new(&COURSE);
                 take(&mut reader, form, Some((&item.id, Some(&choice.id))));
@@ -73,8 +73,8 @@ fn each_form_has_ten_claims_on_the_commonest_beliefs_without_the_words_of_the_co
             assert!(items.iter().any(|item| item.offers(belief)), "{belief}");
         }
         for item in items {
-            let claim = item.claim.as_ref().expect("a claim");
-            let options = item.choices.iter().map(|choice| &choice.text);
+            let Kind::Claim(claim) = &item.kind else { unreachable!("{} is no claim", item.id) };
+            let options = item.choices().into_iter().map(|choice| &choice.text);
             for text in options.chain([&item.stem, &claim.says, &claim.code]) {
                 assert!(!text.contains("token") && !text.contains("watermark"), "{text}");
             }

@@ -12,14 +12,9 @@ use crate::{
         context::Context,
         names::{Renames, renamed, renamed_in_prose},
     },
-    ui::{
-        list::each,
-        share::{set, tell_window},
-        translatable::translatable,
-        words::out_of_range,
-    },
+    ui::{events::PageEvent, list::each, translatable::translatable, words::out_of_range},
 };
-use js_sys::Object;
+use fencelab_lesson::record::SqlDraft;
 use std::{collections::BTreeMap, rc::Rc};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -152,12 +147,7 @@ fn field(
 fn sql_button(design: &Design, numbers: &BTreeMap<String, f64>, context: &Context) -> Option<Html> {
     let values = Values { numbers: numbers.clone(), rule: None };
     let (script, start) = (template::filled(design.sql.as_ref()?, &values), design.start);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let draft = Object::new();
-        set(&draft, "text", script.as_str().into());
-        set(&draft, "faults", start.faults.into());
-        set(&draft, "shortPauses", start.short_pauses.into());
-        tell_window("fencelab-sql-open", &draft);
-    });
+    let draft = SqlDraft { text: script, faults: start.faults, short_pauses: start.short_pauses };
+    let onclick = Callback::from(move |_| PageEvent::SqlOpen(draft.clone()).send_to_window());
     Some(html! { <button type="button" name="sql" {onclick}>{ context.words().see_sql }</button> })
 }

@@ -1,8 +1,10 @@
 //! The text that "Edit" shows for a figure, and the text that the figure gets back.
 
-use crate::islands::lab::{model::Model, names::renamed};
+use crate::{
+    islands::lab::{model::Model, names::renamed},
+    ui::events::FigureState,
+};
 use fencelab::{
-    edit::drag::HandleKind,
     ids::Cast,
     run::without_expectations,
     timeline::{Edit, Parsed, PieceKind, ast::Span, parse, spell_name},
@@ -11,22 +13,9 @@ use fencelab_diagram::story::{HandleId, Story, without_article};
 use fencelab_lesson::rename;
 use serde::Deserialize;
 
-/// A figure, at the moment when its editor is opened or closed.
-#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-pub struct FigureState {
-    /// The text of its timeline.
-    pub text: String,
-    /// Whether the reader has edited that text, and not only used the figure's controls.
-    pub is_retold: bool,
-    /// The kind and the line of the slider's number.
-    pub slider: Option<(HandleKind, u32)>,
-    /// What the last editor had when it was closed, if a figure can't show that.
-    pub typed: Option<String>,
-}
-
 /// The figure whose place an editor has taken.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Default, Deserialize)]
+#[serde(default)]
 pub struct EditedFigure {
     /// The figure as the reader left it.
     pub state: FigureState,
@@ -155,6 +144,7 @@ fn renames(cast: &Cast, names: &[(String, String)]) -> Vec<(String, String)> {
 mod tests {
     use super::*;
     use crate::islands::lab::action::Action;
+    use fencelab::edit::drag::HandleKind;
     use std::rc::Rc;
     use yew::Reducible;
 

@@ -11,9 +11,9 @@ use super::{
     head, menu, text,
 };
 use crate::ui::{
+    events::{FigureState, PageEvent},
     list::each,
     note::unsaved_warning,
-    share::{set, tell},
     storage::Area,
 };
 use fencelab::{
@@ -26,7 +26,6 @@ use fencelab::{
 use fencelab_diagram::story::{HandleId, Story, names_with_articles};
 use fencelab_lesson::record::Store;
 use figure_story::EditedFigure;
-use js_sys::Object;
 use yew::prelude::*;
 
 /// This many fields fit side by side on a phone. Any other number has the slider and the text.
@@ -156,12 +155,7 @@ fn close(parts: &LabView, figure: &EditedFigure, root: &NodeRef) -> Callback<Mou
     let root = root.clone();
     Callback::from(move |_| {
         let state = figure.after(&model, &original);
-        let detail = Object::new();
-        set(&detail, "text", state.text.into());
-        set(&detail, "isRetold", state.is_retold.into());
-        if !model.takes_statements() {
-            set(&detail, "typed", model.text.as_str().into());
-        }
-        tell(&root, "fencelab-edit-done", &detail);
+        let typed = (!model.takes_statements()).then(|| model.text.clone());
+        PageEvent::EditDone(FigureState { slider: None, typed, ..state }).send_from(&root);
     })
 }

@@ -4,12 +4,12 @@ mod slider_mark;
 
 use super::{LabView, action::Action, model::Model};
 use crate::ui::{
+    events::{ExportRequest, PageEvent, SharedState},
     menu::drop_down,
-    share::{buttons, named, set, tell},
+    share::buttons,
 };
 use fencelab::{program::Instruction, time::Ms, wording};
 use fencelab_diagram::story::one_run_comment;
-use js_sys::Object;
 use serde::Deserialize;
 use yew::prelude::*;
 
@@ -66,38 +66,39 @@ pub fn use_changes(root: &NodeRef, name: &str, model: &UseReducerHandle<Model>) 
     let state = (model.text.clone(), pinned, stand, model.drag.is_none());
     use_effect_with(state, move |(.., settled)| {
         if *settled {
-            tell(&root, "fencelab-change", &detail(&name, &now));
+            PageEvent::LabChange(shared_state(&name, &now)).send_from(&root);
         }
     });
 }
 
 /// The menu "Share". The page shows the result below its buttons.
 pub(super) fn menu(parts: &LabView) -> Html {
-    let (name, now, lang) = (parts.props.name.clone(), parts.model.clone(), parts.context.lang);
-    let detail_of = move |format: &str| {
-        let detail = detail(&name, &now);
-        if now.is_current() {
-            let slider = now.slider.handle();
-            let figure = slider_mark::for_figures(&figure_text(&now, lang), slider);
-            match (format, slider) {
-                ("link", Some(slider)) => {
-                    set(&detail, "text", slider_mark::for_lab(&now.story, slider).into())
-                }
-                ("tl", Some(_)) => set(&detail, "text", figure.as_str().into()),
-                _ => {}
-            }
-            set(&detail, "figure", figure.into());
-        }
-        // The trace is long, and no other format needs it.
-        if format == "trace" && now.is_current() {
-            set(&detail, "trace", lines(&now, lang).into());
-        }
-        detail
-    };
+    let name = parts.props.name.clone();
+    let model = parts.model.clone();
+    let lang = parts.context.lang;
+    let request = move |format| export_request(format, &name, &model, lang);
     let words = parts.context.words();
-    let buttons = (!parts.props.still).then(|| buttons(&words.formats, Box::new(detail_of)));
+    let buttons = (!parts.props.still).then(|| buttons(&words.formats, Box::new(request)));
     let note = html! { <p hidden={parts.model.example.is_none()}>{ words.shares_example }</p> };
     drop_down(words.share, html! { <>{ note }{ buttons.unwrap_or_default() }</> })
+}
+
+fn export_request(format: String, name: &str, model: &Model, lang: wording::Lang) -> ExportRequest {
+    let mut state = shared_state(name, model);
+    if !model.is_current() {
+        return ExportRequest { state, format, ..ExportRequest::default() };
+    }
+
+    let slider = model.slider.handle();
+    let figure = slider_mark::for_figures(&figure_text(model, lang), slider);
+    match (format.as_str(), slider) {
+        ("link", Some(slider)) => state.text = slider_mark::for_lab(&model.story, slider),
+        ("tl", Some(_)) => state.text.clone_from(&figure),
+        _ => {}
+    }
+    // The trace is long, and no other format needs it.
+    let trace = (format == "trace").then(|| lines(model, lang));
+    ExportRequest { state, figure: Some(figure), trace, format }
 }
 
 /// A figure can't show a program, so others get the run that's in the picture.
@@ -121,15 +122,13 @@ fn lines(model: &Model, lang: wording::Lang) -> String {
     lines
 }
 
-fn detail(name: &str, model: &Model) -> Object {
-    let detail = named(name, &model.text);
-    if let Some(pinned) = &model.pinned {
-        set(&detail, "pinned", pinned.story.source().text().into());
+fn shared_state(name: &str, model: &Model) -> SharedState {
+    SharedState {
+        name: name.to_owned(),
+        text: model.text.clone(),
+        pinned: model.pinned.as_ref().map(|pinned| pinned.story.source().text().to_owned()),
+        at: model.stand.map(|stand| stand.at),
     }
-    if let Some(stand) = model.stand {
-        set(&detail, "at", stand.at.0.into());
-    }
-    detail
 }
 
 #[cfg(test)]

@@ -1,0 +1,15 @@
+//! Exercises: a timeline to change until it meets a goal.
+
+mod controls;
+mod exercise;
+mod grade;
+mod hint;
+mod plan;
+#[cfg(test)]
+mod tests;
+
+pub use controls::{Controls, Drag, Version, axis_end};
+pub use exercise::{Change, ChangeKind};
+pub use grade::Grade;
+pub use hint::Hint;
+pub use plan::{Dragged, Offer, plan};

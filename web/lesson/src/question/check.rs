@@ -1,0 +1,281 @@
+//! Checks a quiz by running it: exactly one right answer, and a timeline that refutes each wrong
+//! one.
+
+mod problem;
+#[cfg(test)]
+mod tests;
+
+pub use problem::{Problem, ProblemCode};
+
+use super::{
+    change::Change,
+    choose::{Choose, ChooseKind, ChooseOption},
+    order::Order,
+    quiz::{Kind, Question, Quiz},
+};
+use crate::{
+    grader::{
+        Objection,
+        orders::{Unproved, unproved},
+    },
+    text::Words,
+    timeline::{
+        expect::{final_claims, holds},
+        lines::lines,
+    },
+};
+use fencelab::{
+    explore::{Explorer, Options},
+    timeline::parse,
+    wording::{self, Lang},
+};
+use problem::{STEPS, WRONG_MAX, message};
+
+/// Finds all problems of a quiz in a site with these languages.
+#[must_use]
+pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
+    let mut problems = Problems { langs, found: Vec::new() };
+    problems.ids(&quiz.id, quiz.items.iter().map(|question| question.id.as_str()));
+    for question in &quiz.items {
+        let path = format!("{}/{}", quiz.id, question.id);
+        problems.words(&path, question);
+        problems.ids(&path, question.choices().iter().map(|choice| choice.id.as_str()));
+        problems.lengths(&path, question);
+        match &question.kind {
+            Kind::Choose(choose) if choose.is_marked() => {
+                let marks = choose.options.iter().map(|option| choose.is_right(option)).collect();
+                problems.marks(&path, marks, ProblemCode::NotOneMarked);
+            }
+            Kind::Choose(choose) => problems.choose(&path, choose),
+            Kind::Claim(claim) => {
+                let marks = claim.options.iter().map(|option| option.is_right).collect();
+                problems.marks(&path, marks, ProblemCode::NotOneVerdict);
+            }
+            Kind::Change(change) => problems.change(&path, change),
+            Kind::Order(order) => problems.order(&path, order),
+        }
+    }
+    problems.found
+}
+
+/// The texts of a question, by what is asked of them.
+#[derive(Default)]
+struct Texts<'a> {
+    needed: Vec<&'a Words>,
+    /// Needed, and each has to stand by itself.
+    options: Vec<&'a Words>,
+    /// Leaving one out is bad style.
+    reasons: Vec<&'a Words>,
+    optional: Vec<&'a Words>,
+}
+
+impl<'a> Texts<'a> {
+    fn of(question: &'a Question) -> Self {
+        let mut texts = Self { needed: vec![&question.stem], ..Self::default() };
+        let choices = question.choices();
+        texts.options.extend(choices.iter().map(|choice| &choice.text));
+        // A prediction is answered by the run.
+        if question.is_prediction() {
+            texts.optional.extend(choices.iter().map(|choice| &choice.feedback));
+            return texts;
+        }
+
+        texts.reasons.push(&question.explain);
+        match &question.kind {
+            Kind::Choose(_) => texts.reasons.extend(choices.iter().map(|choice| &choice.feedback)),
+            Kind::Claim(claim) => {
+                texts.needed.push(&claim.says);
+                for option in &claim.options {
+                    // After the right answer, the question's `explain` is enough.
+                    let list =
+                        if option.is_right { &mut texts.optional } else { &mut texts.reasons };
+                    list.push(&option.choice.feedback);
+                }
+            }
+            Kind::Change(change) => {
+                texts.reasons.push(&change.smallest);
+                for option in change.controls.versions.iter().skip(1) {
+                    texts.options.push(&option.text);
+                    texts.optional.push(&option.feedback);
+                }
+            }
+            Kind::Order(order) => {
+                texts.needed.extend(order.steps.iter().map(|step| &step.text));
+                texts.optional.push(&order.hint);
+            }
+        }
+        texts
+    }
+}
+
+struct Problems<'a> {
+    langs: &'a [Lang],
+    found: Vec<Problem>,
+}
+
+impl Problems<'_> {
+    fn add(&mut self, code: ProblemCode, path: &str, detail: &Words) {
+        let message = Words::of(|lang| message(code, detail.in_lang(lang), lang));
+        self.found.push(Problem { code, path: path.to_owned(), message });
+    }
+
+    fn add_if(&mut self, is_so: bool, code: ProblemCode, path: &str) {
+        if is_so {
+            self.add(code, path, &Words::default());
+        }
+    }
+
+    fn ids<'a>(&mut self, path: &str, ids: impl Iterator<Item = &'a str>) {
+        let mut seen = Vec::new();
+        for id in ids {
+            self.add_if(seen.contains(&id), ProblemCode::SameId, &format!("{path}/{id}"));
+            seen.push(id);
+        }
+    }
+
+    fn words(&mut self, path: &str, question: &Question) {
+        let Texts { needed, options, reasons, optional } = Texts::of(question);
+        let left_out = Words::default();
+        let given = reasons.iter().chain(&optional).filter(|words| ***words != left_out);
+        let mut all = needed.iter().chain(&options).chain(given);
+        let is_missing = all.any(|words| words.missing(self.langs).is_some());
+
+        self.add_if(reasons.contains(&&left_out), ProblemCode::NoFeedback, path);
+        self.add_if(is_missing, ProblemCode::MissingWords, path);
+        self.add_if(
+            options.into_iter().any(is_about_the_others),
+            ProblemCode::AboutTheOthers,
+            path,
+        );
+        self.add_if(asks_for_not(&question.stem), ProblemCode::AsksForNot, path);
+    }
+
+    fn lengths(&mut self, path: &str, question: &Question) {
+        let choices = question.choices();
+        for lang in self.langs {
+            let lengths = choices.iter().map(|choice| choice.text.in_lang(*lang).chars().count());
+            let differ = lengths.clone().max().unwrap_or(0) > 2 * lengths.min().unwrap_or(0);
+            self.add_if(differ, ProblemCode::LengthsDiffer, &format!("{path} ({})", lang.as_tag()));
+        }
+    }
+
+    /// `marks` says of each option whether its author has marked it as right.
+    fn marks(&mut self, path: &str, marks: Vec<bool>, not_one: ProblemCode) {
+        self.add_if(marks.iter().filter(|is_right| **is_right).count() != 1, not_one, path);
+        self.add_if(marks.len() < 2, ProblemCode::OneAnswer, path);
+    }
+
+    fn choose(&mut self, path: &str, choose: &Choose) {
+        let mut right = 0;
+        let mut wrong = 0;
+        for option in &choose.options {
+            let path = format!("{path}/{}", option.choice.id);
+            let timeline = choose.timeline_of(option);
+            match holds(timeline, option.key.expects()) {
+                Err(error) => self.add(ProblemCode::Unreadable, &path, &error.message),
+                Ok(true) => {
+                    right += 1;
+                    // The other kinds are about one run.
+                    if choose.kind == ChooseKind::Answer {
+                        self.orders(&path, timeline, option.key.expects());
+                    }
+                }
+                Ok(false) => {
+                    wrong += 1;
+                    // A prediction's own run is shown next.
+                    if choose.kind != ChooseKind::Predict {
+                        self.refutation(&path, option);
+                    }
+                }
+            }
+        }
+        self.add_if(wrong == choose.options.len(), ProblemCode::NoRightAnswer, path);
+        self.add_if(right > 1, ProblemCode::SeveralRightAnswers, path);
+        self.add_if(choose.options.len() < 2, ProblemCode::OneAnswer, path);
+        self.add_if(wrong > WRONG_MAX, ProblemCode::TooManyWrongAnswers, path);
+    }
+
+    fn refutation(&mut self, path: &str, option: &ChooseOption) {
+        let Some(timeline) = &option.refute else {
+            return self.add(ProblemCode::NoRefutation, path, &Words::default());
+        };
+        match holds(timeline, option.key.expects()) {
+            // It has to parse on its own, because a learner can open it.
+            Ok(false) => self.add_if(!parse(timeline).is_readable(), ProblemCode::Unreadable, path),
+            Ok(true) => self.add(ProblemCode::RefutesNothing, path, &Words::default()),
+            Err(error) => self.add(ProblemCode::Unreadable, path, &error.message),
+        }
+    }
+
+    fn change(&mut self, path: &str, change: &Change) {
+        let is_met_already = match holds(&change.timeline, &change.goal) {
+            Ok(is_met) => is_met,
+            Err(error) => return self.add(ProblemCode::Unreadable, path, &error.message),
+        };
+        for version in &change.controls.versions {
+            if let Err(error) = holds(&version.timeline, &change.goal) {
+                self.add(ProblemCode::Unreadable, path, &error.message);
+            }
+        }
+
+        let start = lines(&change.timeline);
+        let is_there = |begin: &String| start.iter().any(|line| line.begins(begin));
+        let grade = change.in_lang(Lang::En).grade(&change.solution, Lang::En);
+        // `orders` says more about a solution that isn't proved.
+        let is_solved =
+            grade.is_met() && matches!(grade.objection, None | Some(Objection::Unproved(_)));
+        self.add_if(is_met_already, ProblemCode::ThereAlready, path);
+        self.add_if(!change.keep.iter().all(is_there), ProblemCode::KeepsNothing, path);
+        self.add_if(!is_solved, ProblemCode::NoSolution, path);
+        self.orders(path, &change.solution, &change.goal);
+    }
+
+    fn orders(&mut self, path: &str, timeline: &str, expects: &str) {
+        let explorer = Explorer::new(Options::default());
+        let Some(found) = unproved(timeline, &final_claims(timeline, expects), explorer) else {
+            return;
+        };
+        let code = match found {
+            Unproved::Happens(_) => ProblemCode::InOneOrderOnly,
+            Unproved::Stopped(..) => ProblemCode::Unexplored,
+        };
+        let harm = Words::of(|lang| wording::property(found.property(), lang).to_owned());
+        self.add(code, path, &harm);
+    }
+
+    fn order(&mut self, path: &str, order: &Order) {
+        self.ids(path, order.steps.iter().map(|step| step.id.as_str()));
+        if !STEPS.contains(&order.steps.len()) {
+            return self.add(ProblemCode::StepCount, path, &Words::default());
+        }
+        match holds(&order.timeline_of(&order.listed()), &order.goal) {
+            Ok(is_met) => self.add_if(is_met, ProblemCode::ThereAlready, path),
+            Err(error) => return self.add(ProblemCode::Unreadable, path, &error.message),
+        }
+        let has_solution = order.orders().iter().any(|places| order.is_right(places));
+        self.add_if(!has_solution, ProblemCode::NoSolution, path);
+    }
+}
+
+/// "All of the above": learners can guess that without knowing anything.
+fn is_about_the_others(words: &Words) -> bool {
+    let en = ["of the above", "of these", "both are right", "both are true", "neither of"];
+    has_any(&words.en.to_lowercase(), &en)
+        || has_any(words.in_lang(Lang::Zh), &["以上", "都对", "都不对", "都错"])
+}
+
+/// "Which of these is not …?"
+fn asks_for_not(stem: &Words) -> bool {
+    let en = stem.en.to_lowercase();
+    let mut sentences = en.split_inclusive(['.', '?', ':']).map(str::trim_start);
+    let is_negative = sentences.any(|sentence| {
+        let asks_which = sentence.starts_with("which") || sentence.starts_with("what");
+        asks_which && sentence.ends_with('?') && has_any(sentence, &[" not ", "n't ", " except "])
+    });
+    is_negative
+        || has_any(stem.in_lang(Lang::Zh), &["哪个不", "哪项不", "哪一项不", "哪一个不", "哪种不"])
+}
+
+fn has_any(text: &str, phrases: &[&str]) -> bool {
+    phrases.iter().any(|phrase| text.contains(phrase))
+}

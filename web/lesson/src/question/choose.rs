@@ -1,0 +1,176 @@
+//! A question with options, of which a run or the author picks the right one.
+
+use super::choice::Choice;
+use crate::{
+    text::Words,
+    timeline::{
+        expect::holds,
+        names::names_in,
+        setting::{facts_of, only_deciding},
+    },
+};
+use fencelab::{pick, timeline::parse, wording::Lang};
+
+fencelab::words! {
+    /// What the options of a question are.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+    pub enum ChooseKind;
+
+    /// Answers to a question in words.
+    #[default]
+    Answer = "choice",
+    /// What happens in a picture.
+    Happened = "happened",
+    /// Timelines, of which one meets a goal.
+    Schedule = "schedule",
+    /// What will happen: asked before a timeline is shown, and answered by its run.
+    Predict = "predict",
+}
+
+/// Options to choose from.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Choose<Text = Words> {
+    /// What they are.
+    pub kind: ChooseKind,
+    /// The timeline that all options are about, without `expect` lines that would give the answer away.
+    pub timeline: Option<String>,
+    /// Names in the timelines, and what they are called here.
+    pub names: Vec<(String, Text)>,
+    /// What decides the answer, but isn't in the picture.
+    pub facts: Text,
+    /// Whether the picture waits for the answer, because it would tell.
+    pub hides_picture: bool,
+    /// One of them is right.
+    pub options: Vec<ChooseOption<Text>>,
+}
+
+/// An option, with what makes it right or wrong.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ChooseOption<Text = Words> {
+    /// What the reader sees.
+    pub choice: Choice<Text>,
+    /// Whether it's right.
+    pub key: Key,
+    /// The timeline that it proposes.
+    pub timeline: Option<String>,
+    /// How that timeline differs from the others, where its picture doesn't show it.
+    pub facts: Text,
+    /// For a wrong option, a timeline in which it fails.
+    pub refute: Option<String>,
+}
+
+/// What decides whether an option is right.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Key {
+    /// These `expect` lines are true of its timeline, or of the question's.
+    Expects(String),
+    /// There's no timeline, and the author says so.
+    Marked(bool),
+}
+
+impl Key {
+    /// The `expect` lines, if it has any.
+    #[must_use]
+    pub fn expects(&self) -> &str {
+        match self {
+            Self::Expects(lines) => lines,
+            Self::Marked(_) => "",
+        }
+    }
+}
+
+impl<Text: Default> ChooseOption<Text> {
+    /// An option without a timeline of its own.
+    pub fn new(choice: Choice<Text>, key: Key) -> Self {
+        Self { choice, key, timeline: None, facts: Text::default(), refute: None }
+    }
+}
+
+impl<Text> Choose<Text> {
+    /// The option with this choice.
+    pub fn option(&self, choice: &Choice<Text>) -> Option<&ChooseOption<Text>> {
+        self.options.iter().find(|option| option.choice.id == choice.id)
+    }
+
+    /// The timeline that an option is judged by.
+    pub fn timeline_of<'a>(&'a self, option: &'a ChooseOption<Text>) -> &'a str {
+        option.timeline.as_deref().or(self.timeline.as_deref()).unwrap_or_default()
+    }
+
+    /// Runs the option's timeline, if there is one.
+    pub fn is_right(&self, option: &ChooseOption<Text>) -> bool {
+        match &option.key {
+            Key::Expects(lines) => holds(self.timeline_of(option), lines) == Ok(true),
+            Key::Marked(is_right) => *is_right,
+        }
+    }
+
+    /// Whether its author says which option is right, and nothing is run.
+    pub fn is_marked(&self) -> bool {
+        self.timeline.is_none() && self.kind != ChooseKind::Schedule
+    }
+
+    /// The timelines that it's about.
+    pub fn timelines(&self) -> impl Iterator<Item = &String> {
+        self.options.iter().flat_map(|option| &option.timeline).chain(&self.timeline)
+    }
+
+    /// The `expect` lines of all options.
+    pub fn all_expects(&self) -> String {
+        self.options.iter().map(|option| option.key.expects()).collect::<Vec<_>>().join("\n")
+    }
+}
+
+impl Choose {
+    /// Gives the question the facts that all its timelines share and that decide its answer, and each option the rest
+    /// of its own. The build does this, so that pages don't have to download the code for it.
+    pub fn list_facts(&mut self) {
+        let expects = self.all_expects();
+        let simplest: Vec<_> = self.timelines().map(|text| only_deciding(text, &expects)).collect();
+        let facts = |text: &String, lang| {
+            facts_of(parse(text).timeline, &names_in(&self.names, lang), lang)
+        };
+        let is_shared =
+            |fact: &String, lang| self.timelines().all(|text| facts(text, lang).contains(fact));
+        let sentences = |facts: Vec<String>, lang: Lang| facts.join(pick!(lang, zh: "", en: " "));
+
+        let shared = Words::of(|lang| {
+            let names = names_in(&self.names, lang);
+            let deciding = simplest.iter().flat_map(|own| facts_of(own.clone(), &names, lang));
+            let deciding: Vec<_> = deciding.collect();
+            let first = self.timelines().take(1).flat_map(|text| facts(text, lang));
+            let told = first.filter(|fact| deciding.contains(fact) && is_shared(fact, lang));
+            sentences(told.collect(), lang)
+        });
+        let of_option = |option: &ChooseOption| {
+            Words::of(|lang| {
+                let own = option.timeline.iter().flat_map(|text| facts(text, lang));
+                sentences(own.filter(|fact| !is_shared(fact, lang)).collect(), lang)
+            })
+        };
+        let of_options: Vec<_> = self.options.iter().map(of_option).collect();
+
+        self.facts = shared;
+        for (option, facts) in self.options.iter_mut().zip(of_options) {
+            option.facts = facts;
+        }
+    }
+
+    pub(super) fn in_lang(&self, lang: Lang) -> Choose<String> {
+        let options = self.options.iter().map(|option| ChooseOption {
+            choice: option.choice.in_lang(lang),
+            key: option.key.clone(),
+            timeline: option.timeline.clone(),
+            facts: option.facts.to_lang(lang),
+            refute: option.refute.clone(),
+        });
+        Choose {
+            kind: self.kind,
+            timeline: self.timeline.clone(),
+            names: names_in(&self.names, lang),
+            facts: self.facts.to_lang(lang),
+            hides_picture: self.hides_picture,
+            options: options.collect(),
+        }
+    }
+}

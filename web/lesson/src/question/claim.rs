@@ -1,0 +1,87 @@
+//! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
+
+use super::choice::Choice;
+use crate::text::{Colours, Words};
+use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
+
+/// What a colleague says about some code. A page gets each field that isn't skipped.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Claim<Text = Words> {
+    /// The colleague's words.
+    pub says: Text,
+    /// The listing. It may be empty.
+    pub code: Text,
+    /// The colours of the listing, in both languages.
+    pub colours: Colours,
+    /// Whether the listing is anything but the SQL that ran.
+    pub is_pseudocode: bool,
+    /// The figure that follows the right answer, as `PAGE/NAME`.
+    pub figure: Option<String>,
+    /// What decides whether the colleague is right. Only the build has it.
+    #[serde(skip)]
+    pub proof: Proof,
+    /// One of them is right. In a page's data, they're the question's `choices`.
+    #[serde(skip)]
+    pub options: Vec<ClaimOption<Text>>,
+}
+
+/// A verdict on a claim, with its reason.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ClaimOption<Text = Words> {
+    /// The reason.
+    pub choice: Choice<Text>,
+    /// Whether it says that the colleague is right.
+    pub agrees: bool,
+    /// Whether the author has marked it.
+    pub is_right: bool,
+}
+
+/// A text that the build tries in every order.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Proof {
+    /// The file, as the author named it.
+    pub file: String,
+    /// A timeline, a program or an SQL script.
+    pub text: String,
+    /// Whether it's an SQL script.
+    pub is_sql: bool,
+    /// The harm that the claim denies. Without one, the text's goals or the script's verdict decide.
+    pub property: Option<String>,
+    /// Whether no pause outlasts a lease.
+    pub short_pauses: bool,
+    /// One of these may happen, once.
+    pub faults: Vec<String>,
+}
+
+impl<Text> Claim<Text> {
+    /// The option with this choice.
+    pub fn option(&self, choice: &Choice<Text>) -> Option<&ClaimOption<Text>> {
+        self.options.iter().find(|option| option.choice.id == choice.id)
+    }
+
+    /// Whether this choice has the yes or no of the right option, whatever its reason.
+    pub fn has_right_verdict(&self, choice: &Choice<Text>) -> bool {
+        let key = self.options.iter().find(|option| option.is_right);
+        self.option(choice).zip(key).is_some_and(|(own, key)| own.agrees == key.agrees)
+    }
+}
+
+impl Claim {
+    pub(super) fn in_lang(&self, lang: Lang) -> Claim<String> {
+        let options = self.options.iter().map(|option| ClaimOption {
+            choice: option.choice.in_lang(lang),
+            agrees: option.agrees,
+            is_right: option.is_right,
+        });
+        Claim {
+            says: self.says.to_lang(lang),
+            code: self.code.in_lang(lang).trim_end().to_owned(),
+            colours: self.colours.clone(),
+            is_pseudocode: self.is_pseudocode,
+            figure: self.figure.clone(),
+            proof: self.proof.clone(),
+            options: options.collect(),
+        }
+    }
+}

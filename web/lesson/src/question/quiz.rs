@@ -1,0 +1,230 @@
+//! What all kinds of questions have in common.
+
+use super::{
+    change::Change,
+    choice::Choice,
+    choose::{Choose, ChooseKind},
+    claim::Claim,
+    order::Order,
+};
+use crate::text::Words;
+use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
+
+/// A group of questions.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(bound(serialize = "Question<Text>: Serialize"))]
+#[serde(bound(deserialize = "Question<Text>: Deserialize<'de>"))]
+pub struct Quiz<Text = Words> {
+    /// Its id within the lesson. A quiz that the page's script has put together has none.
+    #[serde(default)]
+    pub id: String,
+    /// The questions.
+    pub items: Vec<Question<Text>>,
+}
+
+/// One question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Question<Text = Words> {
+    /// Answers are stored under it.
+    pub id: String,
+    /// The id of the misconception that it tests.
+    pub misconception: String,
+    /// The question.
+    pub stem: Text,
+    /// Why the right answer is right.
+    pub explain: Text,
+    /// Whether the review has stopped asking it. Embeds and started attempts still do.
+    pub is_retired: bool,
+    /// What the reader does.
+    pub kind: Kind<Text>,
+}
+
+/// What a reader does with a question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Kind<Text = Words> {
+    /// Chooses an option.
+    Choose(Choose<Text>),
+    /// Says whether a colleague is right, and why.
+    Claim(Claim<Text>),
+    /// Changes a timeline until it shows what is asked for.
+    Change(Change<Text>),
+    /// Puts steps in order.
+    Order(Order<Text>),
+}
+
+/// What a reader answers.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub enum Answer {
+    /// None yet, "I don't know", or a guess that was skipped.
+    #[default]
+    Nothing,
+    /// The id of an option.
+    Chosen(String),
+    /// The changed timeline.
+    Changed(String),
+    /// The places of steps.
+    Ordered(Vec<usize>),
+}
+
+impl Quiz {
+    /// The quiz in one language.
+    #[must_use]
+    pub fn in_lang(&self, lang: Lang) -> Quiz<String> {
+        let items = self.items.iter().map(|question| question.in_lang(lang)).collect();
+        Quiz { id: self.id.clone(), items }
+    }
+}
+
+impl Question {
+    /// The question in one language.
+    #[must_use]
+    pub fn in_lang(&self, lang: Lang) -> Question<String> {
+        Question {
+            id: self.id.clone(),
+            misconception: self.misconception.clone(),
+            stem: self.stem.to_lang(lang),
+            explain: self.explain.to_lang(lang),
+            is_retired: self.is_retired,
+            kind: match &self.kind {
+                Kind::Choose(choose) => Kind::Choose(choose.in_lang(lang)),
+                Kind::Claim(claim) => Kind::Claim(claim.in_lang(lang)),
+                Kind::Change(change) => Kind::Change(change.in_lang(lang)),
+                Kind::Order(order) => Kind::Order(order.in_lang(lang)),
+            },
+        }
+    }
+}
+
+impl Question<String> {
+    /// Grades an answer. One of another kind is wrong.
+    #[must_use]
+    pub fn is_solved_by(&self, answer: &Answer) -> bool {
+        match (&self.kind, answer) {
+            (Kind::Change(change), Answer::Changed(text)) => {
+                change.grade(text, Lang::En).is_right()
+            }
+            (Kind::Order(order), Answer::Ordered(places)) => order.is_right(places),
+            _ => self.chosen(answer).is_some_and(|choice| self.is_right(choice)),
+        }
+    }
+}
+
+impl<Text> Question<Text> {
+    /// A question with an id, no topic and no texts.
+    pub fn new(id: &str, kind: Kind<Text>) -> Self
+    where
+        Text: Default,
+    {
+        Self {
+            id: id.to_owned(),
+            misconception: String::new(),
+            stem: Text::default(),
+            explain: Text::default(),
+            is_retired: false,
+            kind,
+        }
+    }
+
+    /// What pages and events call its kind. To a host, a claim is a `choice`.
+    pub fn published_kind(&self) -> &'static str {
+        match &self.kind {
+            Kind::Choose(choose) => choose.kind.as_text(),
+            Kind::Claim(_) => ChooseKind::Answer.as_text(),
+            Kind::Change(change) => change.kind.as_text(),
+            Kind::Order(_) => "order",
+        }
+    }
+
+    /// Whether it's a guess, which is asked before a timeline is run, and has no score.
+    pub fn is_prediction(&self) -> bool {
+        self.predicted_timeline().is_some()
+    }
+
+    /// The timeline of a guess.
+    pub fn predicted_timeline(&self) -> Option<&String> {
+        match &self.kind {
+            Kind::Choose(Choose { kind: ChooseKind::Predict, timeline, .. }) => timeline.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// Whether it has [`choices`](Self::choices).
+    pub fn has_options(&self) -> bool {
+        match self.kind {
+            Kind::Choose(_) | Kind::Claim(_) => true,
+            Kind::Change(_) | Kind::Order(_) => false,
+        }
+    }
+
+    /// Whether it has a single try where only first answers score. What is dragged or ordered is solved by trying.
+    pub fn has_one_try(&self) -> bool {
+        match &self.kind {
+            Kind::Choose(_) | Kind::Claim(_) => !self.is_prediction(),
+            Kind::Change(change) => change.controls.is_choice(),
+            Kind::Order(_) => false,
+        }
+    }
+
+    /// The options to choose from.
+    pub fn choices(&self) -> Vec<&Choice<Text>> {
+        match &self.kind {
+            Kind::Choose(choose) => choose.options.iter().map(|option| &option.choice).collect(),
+            Kind::Claim(claim) => claim.options.iter().map(|option| &option.choice).collect(),
+            Kind::Change(_) | Kind::Order(_) => Vec::new(),
+        }
+    }
+
+    /// The same, to be changed.
+    pub fn choices_mut(&mut self) -> Vec<&mut Choice<Text>> {
+        match &mut self.kind {
+            Kind::Choose(choose) => choose.options.iter_mut().map(|own| &mut own.choice).collect(),
+            Kind::Claim(claim) => claim.options.iter_mut().map(|own| &mut own.choice).collect(),
+            Kind::Change(_) | Kind::Order(_) => Vec::new(),
+        }
+    }
+
+    /// The option that an answer has chosen.
+    pub fn chosen(&self, answer: &Answer) -> Option<&Choice<Text>> {
+        let Answer::Chosen(id) = answer else { return None };
+        self.choices().into_iter().find(|choice| choice.id == *id)
+    }
+
+    /// Whether this is its right option.
+    pub fn is_right(&self, choice: &Choice<Text>) -> bool {
+        match &self.kind {
+            Kind::Choose(choose) => choose.option(choice).is_some_and(|own| choose.is_right(own)),
+            Kind::Claim(claim) => claim.option(choice).is_some_and(|own| own.is_right),
+            Kind::Change(_) | Kind::Order(_) => false,
+        }
+    }
+
+    /// The right option.
+    pub fn key(&self) -> Option<&Choice<Text>> {
+        self.choices().into_iter().find(|choice| self.is_right(choice))
+    }
+
+    /// Whether one of its options states this belief.
+    pub fn offers(&self, belief: &str) -> bool {
+        self.choices().iter().any(|choice| choice.belief.as_deref() == Some(belief))
+    }
+
+    /// The figures that it and its options name.
+    pub fn figures(&self) -> Vec<&String> {
+        let mut figures: Vec<_> = self.choices().into_iter().flat_map(|own| &own.figure).collect();
+        if let Kind::Claim(claim) = &self.kind {
+            figures.extend(&claim.figure);
+        }
+        figures
+    }
+
+    /// Names in its timelines, and what they are called in its pictures and its facts.
+    pub fn names(&self) -> &[(String, Text)] {
+        match &self.kind {
+            Kind::Choose(Choose { names, .. })
+            | Kind::Change(Change { names, .. })
+            | Kind::Order(Order { names, .. }) => names,
+            Kind::Claim(_) => &[],
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Exercises: questions that ask you to change a timeline until it shows something. They notice by themselves when it does.
+
+mod draft;
+mod progress;
+mod result;
+mod state;
+mod text;
+
+use super::{
+    props::QuestionProps,
+    stage::{Editable, goals, use_stage},
+};
+use crate::ui::{
+    list::each, note::unsaved_warning, share::use_changes, spans::with_code,
+    translatable::translatable,
+};
+use fencelab_lesson::question::Change;
+use state::{Act, ExerciseState};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ExerciseProps {
+    pub question: QuestionProps,
+    pub change: Rc<Change<String>>,
+}
+
+/// The goals, the picture, the result, and the options. Whatever appears later is below them, so nothing moves under the
+/// reader's hand.
+#[component]
+pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Html {
+    let lang = props.quiz.lang;
+    let words = props.words();
+    let draft = draft::use_draft(props, change);
+    let state = &*draft.state;
+    let dispatcher = draft.state.dispatcher();
+    let act = use_callback((), move |act: Act, ()| dispatcher.dispatch(act));
+
+    let text = state.text();
+    // Grading a typed repair tries its other orders.
+    let grade = use_memo(text.to_owned(), |text| change.grade(text, lang));
+    let progress = progress::use_progress(props, state, grade.is_right());
+    let is_right = progress.is_right;
+    let solution = change.solution.clone();
+    let give_up = progress.give_up.clone();
+    let solve = act.reform(move |_| {
+        give_up.emit(());
+        Act::Open(solution.clone())
+    });
+
+    let slider = state.grip(lang).map(|grip| (grip, act.reform(Act::Grip)));
+    let stage = use_stage(&props.quiz, &state.story, change.controls.end, slider);
+    let root = use_node_ref();
+    use_changes(&root, text, state.story.headline.as_text(), state.grab.is_some());
+
+    let [verdict, reason] = if is_right {
+        let is_given = progress.has_given_up && text == change.solution;
+        [if is_given { words.solution } else { words.right }.to_owned(), state.outcome(lang)]
+    } else {
+        result::unsolved(state, &grade, lang)
+    };
+    let smaller = if grade.is_smallest { "" } else { words.smaller };
+    let buttons = fencelab_diagram::words::words(lang);
+    translatable(html! {
+        <div class="fl-change" ref={root} data-key={draft.key}>
+            <div class="fl-aim"><strong>{ words.goal }</strong>{ goals(&grade.goals) }</div>
+            { stage }
+            <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
+                <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
+            </p>
+            <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
+            { options(props, state, &act) }
+            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ with_code(&props.question().explain) }</p>
+            <div class="fl-foot">
+                <button type="button" name="reset" disabled={!state.is_changed()} onclick={open(&act, &change.timeline)}>{ buttons.reset }</button>
+                <button type="button" class={hidden(state.replaced.is_none())}
+                    onclick={state.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
+                <button type="button" class={hidden(!progress.needs_help)} onclick={solve}>{ words.solve }</button>
+            </div>
+            <div>{ is_right.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> }) }</div>
+            { text::view(props, state, &act, progress.needs_help) }
+            { unsaved_warning(draft.is_saved && progress.is_saved, lang) }
+        </div>
+    })
+}
+
+fn hidden(is_hidden: bool) -> Option<&'static str> {
+    is_hidden.then_some("fl-hidden")
+}
+
+fn open(act: &Callback<Act>, text: &str) -> Callback<MouseEvent> {
+    let text = text.to_owned();
+    act.reform(move |_| Act::Open(text.clone()))
+}
+
+/// Buttons, since arrow keys would try each radio button on the way. The chosen one leads back to the start.
+fn options(props: &QuestionProps, state: &ExerciseState, act: &Callback<Act>) -> Html {
+    let Change { controls, timeline, .. } = &*state.change;
+    let buttons = controls.versions.iter().enumerate().skip(1).map(|(place, version)| {
+        let is_on = state.chosen() == Some(place);
+        let onclick = open(act, if is_on { timeline } else { &version.timeline });
+        html! {
+            <button key={place} type="button" aria-pressed={is_on.to_string()} disabled={props.quiz.is_still}
+                {onclick}>{ with_code(&version.text) }</button>
+        }
+    });
+    html! { <div class="fl-offers">{ each(buttons) }</div> }
+}

@@ -1,0 +1,48 @@
+//! The text of an exercise's timeline, for readers who want to see or type it.
+
+use super::state::{Act, ExerciseState};
+use crate::{islands::quiz::kinds::props::QuestionProps, ui::words::words};
+use fencelab_lesson::question::Hint;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// Folded, unless the page asks for it or there's no other way to solve the exercise.
+pub fn view(
+    props: &QuestionProps,
+    state: &ExerciseState,
+    act: &Callback<Act>,
+    needs_hint: bool,
+) -> Html {
+    let quiz = &props.quiz;
+    let change = &state.change;
+    let oninput = act.reform(|event: InputEvent| {
+        Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let rows = (change.timeline.lines().count() + 2).to_string();
+    html! {
+        <details class="fl-typed" open={quiz.shows_text || change.controls.is_empty()}>
+            <summary>{ props.words().as_text }</summary>
+            <pre translate="no">{ change.timeline.trim_end() }</pre>
+            if !quiz.is_still {
+                // The page's script compares value and default value to find the reader's own text.
+                <textarea aria-label={words(quiz.lang).text} aria-invalid={(!state.parsed.is_readable()).then_some("true")} {rows}
+                    wrap="off" spellcheck="false" autocapitalize="off" translate="no"
+                    defaultvalue={change.timeline.clone()} value={state.text().to_owned()} {oninput} />
+                { quiz.host.link_button(state.text()) }
+            }
+            <div>{ needs_hint.then(|| hint(props, change.hint())) }</div>
+        </details>
+    }
+}
+
+/// Where the solution differs.
+fn hint(props: &QuestionProps, Hint { line, part }: Hint) -> Html {
+    let label = if part.is_empty() { props.words().hint_new } else { props.words().hint };
+    let (before, after) = line.split_once(&part).unwrap_or((&line, ""));
+    html! {
+        <p class="fl-keep">
+            { label }{ " " }
+            <code translate="no">{ before }<mark>{ &part }</mark>{ after }</code>
+        </p>
+    }
+}

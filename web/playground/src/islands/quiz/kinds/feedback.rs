@@ -1,0 +1,151 @@
+//! What follows a chosen option, in a question, a guess or the review: its belief, one picture, and one link.
+
+use super::{
+    checking::AnswerState,
+    choose::QuestionPicture,
+    host::Timeline,
+    options,
+    props::{QuestionProps, QuizContext},
+    words::words,
+};
+use crate::ui::spans::with_code;
+use fencelab::sim::EventId;
+use fencelab_lesson::{
+    question::{Answer, Choice, Kind},
+    review::{BeliefView, Section},
+};
+use yew::prelude::*;
+
+/// Why the answer is right or wrong. A guess is explained only after its picture.
+pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
+    let question = props.question();
+    let is_right = question.is_solved_by(answer);
+    let is_prediction = question.is_prediction();
+    let content = match question.chosen(answer) {
+        None if is_prediction => Html::default(),
+        None => solution(props),
+        Some(choice) => {
+            let belief = stated_belief(props, choice);
+            let reason = match belief {
+                Some(belief) if choice.feedback.is_empty() => &belief.answer,
+                _ => &choice.feedback,
+            };
+            html! {
+                <>
+                    // The option shows this mark, but only this part is read out when it changes.
+                    <p class="fl-said">{ options::mark(props, choice) }</p>
+                    if let Some(BeliefView { belief, .. }) = belief {
+                        <p class="fl-named-belief">
+                            { props.words().points_to }<strong>{ with_code(&format!("“{belief}”")) }</strong>
+                        </p>
+                    }
+                    { paragraph(reason) }
+                    if is_right && !is_prediction { { paragraph(&question.explain) } }
+                </>
+            }
+        }
+    };
+    html! { <div class="fl-feedback" data-right={(!is_prediction).then(|| is_right.to_string())}>{ content }</div> }
+}
+
+pub(super) fn below_reason(props: &QuestionProps, state: &AnswerState) -> Option<Html> {
+    // Without JavaScript, the outcome of a guess is folded away.
+    if props.quiz.is_still && props.question().is_prediction() {
+        return Some(html! {
+            <details class="fl-outcome">
+                <summary>{ props.words().run_it }</summary>
+                { solution(props) }
+                { picture(props, &state.answer, true) }
+            </details>
+        });
+    }
+    state.is_checked.then(|| picture_and_link(props, &state.answer, state.is_stored))
+}
+
+/// The right answer, and why.
+pub fn solution(props: &QuestionProps) -> Html {
+    let question = props.question();
+    html! {
+        <div class="fl-solution">
+            if let Some(key) = question.key() {
+                <p>{ props.words().comes_out }{ "“" }{ options::text(props, key) }{ "”" }</p>
+            }
+            { paragraph(&question.explain) }
+        </div>
+    }
+}
+
+/// `is_stored` as in [`picture`].
+pub fn picture_and_link(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Html {
+    let question = props.question();
+    html! {
+        <>
+            <div class="fl-alive">{ picture(props, answer, is_stored) }</div>
+            <div class="fl-after-picture">
+                if question.is_prediction() {
+                    <div data-right={question.is_solved_by(answer).to_string()}>{ solution(props) }</div>
+                }
+                { link(props, answer) }
+            </div>
+        </>
+    }
+}
+
+pub fn paragraph(text: &str) -> Option<Html> {
+    (!text.is_empty()).then(|| html! { <p>{ with_code(text) }</p> })
+}
+
+fn stated_belief<'a>(props: &'a QuestionProps, choice: &Choice<String>) -> Option<&'a BeliefView> {
+    props.quiz.host.belief(choice.belief.as_ref()?)
+}
+
+/// The picture that's closest to the answer: its own, its belief's, or the question's. That of a guess plays on from the
+/// question's picture, unless the answer `is_stored` from an earlier visit.
+pub fn picture(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Option<Html> {
+    let question = props.question();
+    if let Kind::Choose(choose) = &question.kind
+        && question.is_prediction()
+    {
+        let deciding = (!is_stored).then(|| QuestionPicture::of(choose).deciding);
+        return Some(timeline(props, &question.id, choose.timeline.as_ref()?, deciding));
+    }
+
+    let choice = question.chosen(answer).or_else(|| question.key())?;
+    // A reader's edits are stored under this name.
+    let name = if question.is_right(choice) {
+        props.picture_name()
+    } else {
+        format!("{}-{}", question.id, choice.id)
+    };
+    let of_figure = |figure: &Option<String>| props.quiz.host.figure(figure.as_ref()?, &name);
+    let of_text = |text: &Option<String>| Some(timeline(props, &name, text.as_ref()?, None));
+    let of_belief = || of_figure(&stated_belief(props, choice)?.figure);
+
+    of_figure(&choice.figure).or_else(|| match &question.kind {
+        Kind::Choose(choose) => of_text(&choose.option(choice)?.refute)
+            .or_else(of_belief)
+            .or_else(|| of_text(&choose.timeline)),
+        Kind::Claim(claim) => of_belief().or_else(|| of_figure(&claim.figure)),
+        Kind::Change(_) | Kind::Order(_) => None,
+    })
+}
+
+fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<EventId>) -> Html {
+    let names = props.question().names();
+    props.quiz.host.timeline(Timeline { name, text, names, deciding, opens_editor: false })
+}
+
+/// Leads to the section about the answer's belief, or else about the question's topic.
+pub fn link(props: &QuestionProps, answer: &Answer) -> Option<Html> {
+    let question = props.question();
+    let stated = question.chosen(answer).and_then(|choice| stated_belief(props, choice));
+    let belief = stated.or_else(|| props.quiz.host.belief(&question.misconception))?;
+    read_why(&props.quiz, belief.section.as_ref()?)
+}
+
+pub fn read_why(quiz: &QuizContext, section: &Section) -> Option<Html> {
+    let href = quiz.host.address(&section.address)?;
+    Some(html! {
+        <p class="fl-read-why">{ words(quiz.lang).read_why }<a {href}>{ with_code(&section.title) }</a></p>
+    })
+}

@@ -1,0 +1,90 @@
+//! The view of a question, with a module for each kind. It reaches the page only through a [`Host`].
+
+mod change;
+mod checking;
+mod choose;
+pub mod claim;
+pub mod feedback;
+mod host;
+pub mod options;
+mod order;
+mod props;
+mod stage;
+pub mod words;
+
+pub use checking::single_click;
+pub use choose::question_svg;
+pub use host::{Draft, Graded, Host, Timeline};
+pub use props::{QuestionProps, QuizContext};
+
+use crate::ui::{spans::with_code, translatable::translatable};
+use change::Exercise;
+use checking::{AnswerState, CheckedParts};
+use fencelab_lesson::question::{Answer, Kind};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A question that gives its feedback at once.
+#[component]
+pub fn QuestionView(props: &QuestionProps) -> Html {
+    let state = use_state_eq(|| AnswerState::stored(props));
+    let pick = checking::pick(&state);
+    let to_answer = match &props.question().kind {
+        Kind::Choose(_) | Kind::Claim(_) => {
+            let is_disabled = props.quiz.is_still || state.is_checked;
+            let parts = CheckedParts {
+                input: options::view(props, &state.answer, state.is_checked, is_disabled, &pick),
+                is_whole: state.answer != Answer::Nothing,
+                can_skip: true,
+                said: state.is_checked.then(|| feedback::reason(props, &state.answer)),
+                shown: feedback::below_reason(props, &state),
+            };
+            checking::view(props, &state, parts)
+        }
+        Kind::Order(order) => {
+            checking::view(props, &state, order::parts(props, order, &state, &pick))
+        }
+        Kind::Change(change) => html! {
+            <>
+                <Exercise question={props.clone()} change={Rc::new(change.clone())} />
+                <div class="fl-to-next">{ checking::next_button(props, "") }</div>
+            </>
+        },
+    };
+    translatable(form(props, &state.answer, state.is_checked, to_answer))
+}
+
+/// A question's title, text and facts, above the means to answer it.
+pub fn form(props: &QuestionProps, answer: &Answer, is_checked: bool, to_answer: Html) -> Html {
+    let question = props.question();
+    let facts = match &question.kind {
+        Kind::Choose(choose) => choose::facts(props, choose, answer),
+        Kind::Claim(claim) => Some(claim::view(props, claim)),
+        // An exercise shows by itself what it's about.
+        Kind::Change(_) | Kind::Order(_) => None,
+    };
+    let result = (is_checked && question.has_options()).then(|| options::result(question, answer));
+    // A sandboxed frame without `allow-forms` blocks the submit event, so a button's click checks the answer.
+    let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
+    html! {
+        <form class={classes!("fl-question", (!props.is_current).then_some("fl-other-question"))} {onsubmit}
+            data-guessed={(is_checked && question.is_prediction()).then_some("")} data-chosen={result}
+            data-item={question.id.clone()} data-kind={question.published_kind()}>
+            <@{props.quiz.heading} class="fl-title">{ title(props) }</@>
+            <p class="fl-stem" id={props.stem_id()}>{ with_code(&question.stem) }</p>
+            <div class="fl-facts">{ facts.unwrap_or_else(|| html! { <span /> }) }</div>
+            { to_answer }
+        </form>
+    }
+}
+
+fn title(props: &QuestionProps) -> String {
+    let number = props.place + 1;
+    let count = props.quiz.questions.len();
+    match props.question().kind {
+        Kind::Claim(_) => words::claim_title(number, count, props.quiz.lang),
+        _ if props.question().is_prediction() => props.words().predict.to_owned(),
+        _ if count == 1 => props.words().question.to_owned(),
+        _ => words::question_number(number, count, props.quiz.lang),
+    }
+}

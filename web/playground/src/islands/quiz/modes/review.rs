@@ -1,0 +1,153 @@
+//! The review page: what the reader's cards say, and behind one button, the questions.
+
+use super::{
+    list::questions,
+    result::{self, folded_list, use_screen},
+    site::quiz_context,
+    words::{self, words},
+};
+use crate::{
+    islands::quiz::{
+        data::{QuizData, QuizProps},
+        kinds::{QuizContext, feedback},
+    },
+    ui::{hooks::use_window_event, spans::with_code, storage::memory, translatable::translatable},
+};
+use fencelab_lesson::{question::Question, review::BeliefView};
+use yew::prelude::*;
+
+/// A longer list of right answers is folded.
+const OPEN_ROWS_MAX: usize = 2;
+
+/// The questions for a round of practice or, without one, those that are due.
+fn chosen_questions(data: &QuizData) -> Vec<Question<String>> {
+    let chosen = match data.round {
+        _ if data.still => Vec::new(),
+        Some(round) => memory().practice(&data.quiz.items, &data.topics, round),
+        None => memory().due(&data.quiz.items, &data.topics),
+    };
+    chosen.into_iter().cloned().collect()
+}
+
+/// The result would give the answers away, so it's a screen of its own, in the place after the last question.
+#[component]
+pub fn Review(QuizProps { data }: &QuizProps) -> Html {
+    let quiz = use_memo((), |()| quiz_context(data, chosen_questions(data)));
+    let count = quiz.questions.len();
+    let current = use_state_eq(|| if data.round.is_some() { 0 } else { count });
+    let has_begun = use_state_eq(|| data.round.is_some());
+    let shows_result = *current == count;
+    let root = use_screen(usize::from(shows_result));
+
+    // Another tab may have moved cards, or the page from which the reader has come back.
+    let redraw = use_force_update();
+    let redraw = Callback::from(move |_| redraw.force_update());
+    use_window_event("storage", redraw.clone());
+    use_window_event("pageshow", redraw);
+
+    let set_current = current.setter();
+    let set_begun = has_begun.setter();
+    let show = Callback::from(move |place| {
+        set_current.set(place);
+        set_begun.set(true);
+    });
+    let button = if count > 0 && !*has_begun {
+        html! { <button key="due" type="button" name="due" class="fl-main" onclick={show.reform(|_| 0)}>{ words::answer_due(count, data.lang) }</button> }
+    } else {
+        // The page's script answers this button, since it chooses other numbers and another order.
+        html! { <button key="practice" type="button" name="practice" class="fl-main" disabled={data.still} hidden={data.topics.is_empty()}>{ words(data.lang).practice }</button> }
+    };
+    translatable(html! {
+        <div class="fl fl-quiz fl-whole-page" lang={data.lang.as_tag()} ref={root}>
+            { questions(&quiz, *current, &show, true) }
+            <div class="fl-quiz-result">if shows_result { { view(data, &quiz, button) } }</div>
+        </div>
+    })
+}
+
+/// The rows of all topics, by what their cards say.
+#[derive(Default)]
+struct Rows<'a> {
+    named: Vec<(&'a BeliefView, Html)>,
+    missed: Vec<Html>,
+    known: Vec<Html>,
+    untried: Vec<Html>,
+}
+
+fn rows<'a>(data: &'a QuizData, quiz: &QuizContext) -> Rows<'a> {
+    let memory = (!data.still).then(memory);
+    let mut rows = Rows::default();
+    for topic in &data.topics {
+        let Some(listed) = data.listed.as_ref().and_then(|all| all.get(&topic.id)) else {
+            continue;
+        };
+        let card = memory.as_ref().and_then(|memory| memory.card(&topic.id));
+        let is_named = memory.as_ref().is_some_and(|memory| !memory.named_by(topic).is_empty());
+        let belief = data.beliefs.get(&topic.id).filter(|_| is_named);
+        let point = card.as_ref().and_then(|card| listed.points.get(card.mistake.as_ref()?));
+        let section = belief.and_then(|belief| belief.section.as_ref()).or(listed.page.as_ref());
+
+        let row = html! {
+            <li key={topic.id.clone()} data-belief={topic.id.clone()}>
+                if let Some(belief) = belief {
+                    { result::belief(data, belief, picture(quiz, &topic.id, belief), None) }
+                } else {
+                    <p>{ with_code(&listed.name) }</p>
+                }
+                if let Some(point) = point {
+                    <p data-missed="">{ words(data.lang).left_out }{ result::quoted(point) }</p>
+                }
+                { section.and_then(|section| feedback::read_why(quiz, section)) }
+            </li>
+        };
+        match (belief, card) {
+            (Some(belief), _) => rows.named.push((belief, row)),
+            (None, Some(card)) if card.is_known => rows.known.push(row),
+            (None, Some(_)) => rows.missed.push(row),
+            (None, None) if topic.is_retired => {}
+            (None, None) => rows.untried.push(row),
+        }
+    }
+    rows
+}
+
+fn picture(quiz: &QuizContext, id: &str, belief: &BeliefView) -> Option<Html> {
+    let figure = quiz.host.figure(belief.figure.as_ref()?, &format!("{id}.belief"))?;
+    Some(html! { <div class="fl-alive">{ figure }</div> })
+}
+
+fn view(data: &QuizData, quiz: &QuizContext, button: Html) -> Html {
+    let lang = data.lang;
+    let rows = rows(data, quiz);
+    let head = head(data, &rows);
+    let Rows { named, missed, known, untried } = rows;
+    let has_beliefs = !named.is_empty();
+    html! {
+        <>
+            { head }
+            <ul class="fl-beliefs" data-ideas="held">{ for named.into_iter().map(|(_, row)| row) }</ul>
+            <div class="fl-result-buttons">{ button }</div>
+            { folded_list("held", &words::missed_or_guessed(missed.len(), lang), !has_beliefs, missed) }
+            { folded_list("known", &words::got_right(known.len(), lang), known.len() <= OPEN_ROWS_MAX, known) }
+            { folded_list("new", &words::not_tried(untried.len(), lang), false, untried) }
+        </>
+    }
+}
+
+fn head(data: &QuizData, Rows { named, missed, known, .. }: &Rows<'_>) -> Html {
+    let lang = data.lang;
+    let tried = named.len() + missed.len() + known.len();
+    if tried == 0 {
+        return result::head("", words(lang).nothing_yet, words(lang).how_it_works);
+    }
+
+    let headline = if !named.is_empty() {
+        words::beliefs_found(named.len(), lang)
+    } else if !missed.is_empty() {
+        words::ideas_to_practice(missed.len(), lang)
+    } else {
+        words(lang).nothing_missed.to_owned()
+    };
+    let advice = result::reading_time(data, named.iter().map(|(belief, _)| *belief));
+    result::head(&words::ideas_right(known.len(), tried, lang), &headline, &advice)
+}

@@ -1,0 +1,110 @@
+//! A self-test asks one question at a time. Feedback would teach the next answers, so it comes at the end.
+
+mod findings;
+mod state;
+
+use super::{
+    result::use_screen,
+    site::{announce, quiz_context},
+    words::words,
+};
+use crate::{
+    islands::quiz::{
+        data::{QuizData, QuizProps},
+        kinds::{QuestionProps, form, options, single_click},
+    },
+    ui::{self, hooks::use_window_event, list::each, note::note, translatable::translatable},
+};
+use fencelab_lesson::question::Answer;
+use state::TestState;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
+    let quiz = use_memo((), |()| quiz_context(data, data.quiz.items.clone()));
+    let state = use_state_eq(|| TestState::load(data));
+    let current = state.current();
+    let count = quiz.questions.len();
+    let root = use_screen(current);
+    let follow_other_tab = {
+        let data = data.clone();
+        let state = state.setter();
+        Callback::from(move |event: Event| {
+            if state::is_changed_by(&event, &data) {
+                state.set(TestState::load(&data));
+            }
+        })
+    };
+    use_window_event("storage", follow_other_tab);
+
+    let questions: Vec<_> = (0..count)
+        .map(|place| QuestionProps {
+            quiz: quiz.clone(),
+            place,
+            is_current: place == current,
+            next: None,
+        })
+        .collect();
+    let retake = {
+        let data = data.clone();
+        let state = state.setter();
+        Callback::from(move |()| state.set(TestState::restart(&data)))
+    };
+
+    let lang = data.lang;
+    let is_finished = current == count;
+    let is_guest = data.self_test.as_ref().is_some_and(|test| test.is_guest);
+    translatable(html! {
+        <div class="fl fl-quiz fl-whole-page fl-self-test" lang={lang.as_tag()} ref={root} data-begun={(current > 0).then_some("")}>
+            <progress max={count.to_string()} value={(current + 1).to_string()} hidden={is_finished} aria-hidden="true" />
+            { each(questions.iter().map(|props| question(props, data, &state))) }
+            <p class="fl-small-print" hidden={!is_guest}>{ words(lang).goes_to_host }</p>
+            <div class="fl-quiz-result">if is_finished { { findings::view(data, &questions, &state, is_guest) } }</div>
+            { note(if state.is_lost { ui::words::words(lang).not_saved } else { "" }) }
+            <div class="fl-test-foot" hidden={!is_finished}>
+                <button type="button" name="retake" onclick={single_click(retake)}>{ words(lang).retake }</button>
+            </div>
+        </div>
+    })
+}
+
+fn question(props: &QuestionProps, data: &Rc<QuizData>, state: &UseStateHandle<TestState>) -> Html {
+    let picked = if props.is_current { state.picked.clone() } else { Answer::Nothing };
+    let pick = {
+        let state = state.clone();
+        Callback::from(move |picked| state.set(TestState { picked, ..(*state).clone() }))
+    };
+    let submit = {
+        let place = props.place;
+        let data = data.clone();
+        let state = state.clone();
+        Callback::from(move |answer| {
+            let next = state.answered(place, answer, &data);
+            if let Some(graded) = &next.answers[place] {
+                announce(&data.lesson, &data.quiz.items[place], graded);
+            }
+            state.set(next);
+        })
+    };
+    let onskip = single_click(submit.reform(|()| Answer::Nothing));
+    let given = picked.clone();
+    let onnext = submit.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        given.clone()
+    });
+
+    // The options are never disabled: the page's script keeps a tap from before the quiz is awake.
+    let to_answer = html! {
+        <>
+            <div class="fl-answer-part">{ options::view(props, &picked, false, false, &pick) }</div>
+            <div class="fl-test-buttons">
+                <button type="submit" name="next" class="fl-main" disabled={picked == Answer::Nothing} onclick={onnext}>
+                    { props.next_label() }
+                </button>
+                <button type="button" name="skip" disabled={data.still} onclick={onskip}>{ props.words().dont_know }</button>
+            </div>
+        </>
+    };
+    form(props, &picked, false, to_answer)
+}

@@ -1,0 +1,109 @@
+//! A reader's way through a self-test, and what is stored of it.
+
+use crate::{
+    islands::quiz::{data::QuizData, kinds::Graded},
+    ui::storage::{Area, memory},
+};
+use fencelab_lesson::{
+    question::{Answer, Question},
+    record::{StoredAnswer, earlier_beliefs, key, save_earlier_beliefs},
+    review::{CheckedAnswer, TopicView},
+};
+use wasm_bindgen::JsCast;
+use web_sys::{Event, StorageEvent};
+
+#[derive(Clone, PartialEq, Default)]
+pub struct TestState {
+    /// For each question, the answer that the reader has given.
+    pub answers: Vec<Option<Graded>>,
+    /// The option that's chosen on the screen, and not yet given.
+    pub picked: Answer,
+    /// In a finished test that follows another, the ids of the beliefs that the reader held before.
+    pub earlier_beliefs: Vec<String>,
+    /// Whether saving has failed.
+    pub is_lost: bool,
+}
+
+impl TestState {
+    pub fn load(data: &QuizData) -> Self {
+        let load_answer = |question: &Question<String>| {
+            let stored = StoredAnswer::load(&Area::Browser, &data.lesson, &question.id)?;
+            let is_guess = stored.is_guess;
+            Some(Graded::new(question, stored.answer_to(question)?, is_guess))
+        };
+        Self {
+            answers: data.quiz.items.iter().map(load_answer).collect(),
+            earlier_beliefs: earlier_beliefs(&Area::Browser, &data.lesson),
+            ..Self::default()
+        }
+    }
+
+    /// Forgets the answers. The cards stay, and so does a host's score.
+    pub fn restart(data: &QuizData) -> Self {
+        for question in &data.quiz.items {
+            StoredAnswer::forget(&Area::Browser, &data.lesson, &question.id);
+        }
+        Self { answers: vec![None; data.quiz.items.len()], ..Self::default() }
+    }
+
+    /// The place of the first open question or, at the end, the number of questions.
+    pub fn current(&self) -> usize {
+        self.answers.iter().take_while(|answer| answer.is_some()).count()
+    }
+
+    /// Stores an answer, and after the last one, moves the cards.
+    pub fn answered(&self, place: usize, answer: Answer, data: &QuizData) -> Self {
+        // "Back" can bring a page that hasn't heard of later answers.
+        let stored = Self::load(data);
+        if stored.answers[place].is_some() {
+            return stored;
+        }
+
+        let question = &data.quiz.items[place];
+        let stored = StoredAnswer::new(question, &answer, false);
+        let mut next = Self { picked: Answer::Nothing, ..self.clone() };
+        next.is_lost |= !stored.save(&Area::Browser, &data.lesson, &question.id);
+        next.answers[place] = Some(Graded::new(question, answer, false));
+        if next.current() == data.quiz.items.len() {
+            next.finish(data);
+        }
+        next
+    }
+
+    fn finish(&mut self, data: &QuizData) {
+        let memory = memory();
+        // The cards are about to forget what this test clears, and the lessons may have cleared the first test's.
+        if let Some(first_test) = data.self_test.as_ref().and_then(|test| test.follows.as_ref()) {
+            let held = data.topics.iter().filter(|topic| {
+                was_picked_in(first_test, topic) || !memory.named_by(topic).is_empty()
+            });
+            self.earlier_beliefs = held.map(|topic| topic.id.clone()).collect();
+            self.is_lost |=
+                !save_earlier_beliefs(&Area::Browser, &data.lesson, &self.earlier_beliefs);
+        }
+
+        let answers = data.quiz.items.iter().zip(self.answers.iter().flatten());
+        let answers = answers.map(|(item, graded)| CheckedAnswer {
+            item,
+            option: item.chosen(&graded.answer).map(|choice| choice.id.as_str()),
+            is_right: graded.is_right,
+            is_lucky: graded.is_lucky,
+            is_in_review: false,
+        });
+        self.is_lost |= !memory.finished_test(&answers.collect::<Vec<_>>(), &data.topics);
+    }
+}
+
+/// Whether a `storage` event says that another tab has gone on with this test.
+pub fn is_changed_by(event: &Event, data: &QuizData) -> bool {
+    let key = event.dyn_ref::<StorageEvent>().and_then(StorageEvent::key);
+    key.is_some_and(|key| key::is_answer_in(&data.lesson, &key))
+}
+
+fn was_picked_in(test: &str, topic: &TopicView) -> bool {
+    let mut options = topic.stated_by.iter().filter_map(|pick| pick.split_once('/'));
+    options.any(|(question, option)| {
+        StoredAnswer::load(&Area::Browser, test, question)
+            .is_some_and(|stored| stored.given == option)
+    })
+}

@@ -1,0 +1,191 @@
+//! The site as the host of a question: the browser's storage, the reader's cards, and the page's scripts.
+
+use crate::{
+    figures::{ConnectionsData, FigureProps},
+    islands::quiz::{
+        data::{Mode, QuizData},
+        kinds::{Draft, Graded, Host, QuizContext, Timeline},
+    },
+    opener::{LabPage, put_away},
+    surface::static_view,
+    ui::{
+        events::{AnswerDetail, PageEvent},
+        props::{from_json, to_json},
+        share,
+        storage::{Area, memory},
+        words::words,
+    },
+};
+use fencelab_diagram::paint::drawing;
+use fencelab_lesson::{
+    question::{Answer, Question},
+    record::{KeptText, Store, StoredAnswer, key},
+    review::{BeliefView, CheckedAnswer, FigureView},
+};
+use gloo_events::EventListener;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::StorageEvent;
+use yew::prelude::*;
+
+/// The width of a diagram without controls, in pixels.
+const STILL_WIDTH: u32 = 640;
+
+/// These questions, on the page that has this data.
+pub fn quiz_context(data: &Rc<QuizData>, questions: Vec<Question<String>>) -> QuizContext {
+    QuizContext {
+        lang: data.lang,
+        name: data.lesson.clone(),
+        questions,
+        heading: if data.mode() == Mode::Lesson { "h3" } else { "h2" },
+        axis: data.axis.unwrap_or_default(),
+        shows_text: data.shows_text,
+        is_still: data.still,
+        host: Box::new(Site { data: data.clone() }),
+    }
+}
+
+/// Tells the page about an answer: it may have to report a score.
+pub fn announce(lesson: &str, question: &Question<String>, graded: &Graded) {
+    let chosen = question.chosen(&graded.answer);
+    let detail = AnswerDetail {
+        lesson: lesson.to_owned(),
+        question: question.id.clone(),
+        kind: question.published_kind(),
+        correct: graded.is_right,
+        confidence: if graded.is_guess { "guess" } else { "" },
+        option: chosen.map(|choice| choice.id.clone()),
+        belief: chosen.and_then(|choice| choice.belief.clone()),
+    };
+    PageEvent::Answer(detail).send_to_window();
+}
+
+struct Site {
+    data: Rc<QuizData>,
+}
+
+impl Site {
+    /// The review asks each question anew.
+    fn keeps_answers(&self) -> bool {
+        !self.data.still && self.data.mode() != Mode::Review
+    }
+}
+
+/// A figure is an element that the page's script brings alive, as it does with those of a lesson.
+impl Host for Site {
+    fn timeline(
+        &self,
+        Timeline { name, text, names, deciding, opens_editor }: Timeline<'_>,
+    ) -> Html {
+        let QuizData { lang, lesson, figure, .. } = &*self.data;
+        if cfg!(feature = "ssr") && self.data.still {
+            let drawing = static_view(&drawing(text, *lang, STILL_WIDTH, false));
+            return html! { <div class="fl-drawing" tabindex="0">{ drawing }</div> };
+        }
+
+        let setup = FigureProps::example_setup(names, figure.as_ref());
+        let props = FigureProps { deciding, ..FigureProps::new(lesson, name, text, setup, *lang) };
+        html! {
+            <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={to_json(&props)}
+                data-edit={opens_editor.then_some("")} />
+        }
+    }
+
+    fn figure(&self, figure: &str, name: &str) -> Option<Html> {
+        let lang = self.data.lang.as_tag();
+        let name = name.to_owned();
+        Some(match self.data.figures.get(figure)? {
+            FigureView::Timeline(json) => {
+                let lesson = self.data.lesson.clone();
+                let props = FigureProps { lesson, name: name.clone(), ..from_json(json)? };
+                html! { <fencelab-timeline {lang} {name} data-props={to_json(&props)} /> }
+            }
+            FigureView::Connections(json) => {
+                let data = ConnectionsData { id: name.clone(), ..from_json(json)? };
+                html! { <fencelab-connections {lang} {name} data-props={to_json(&data)} /> }
+            }
+        })
+    }
+
+    fn belief(&self, id: &str) -> Option<&BeliefView> {
+        self.data.beliefs.get(id)
+    }
+
+    fn address(&self, path: &str) -> Option<String> {
+        self.data.address(path)
+    }
+
+    fn link_button(&self, text: &str) -> Html {
+        share::link_to(text, words(self.data.lang).link)
+    }
+
+    fn stored_answer(&self, question: &Question<String>) -> Option<Answer> {
+        let stored = StoredAnswer::load(&Area::Browser, &self.data.lesson, &question.id);
+        stored.filter(|_| self.keeps_answers())?.answer_to(question)
+    }
+
+    fn save_answer(&self, question: &Question<String>, answer: &Answer, is_guess: bool) -> bool {
+        let stored = StoredAnswer::new(question, answer, is_guess);
+        !self.keeps_answers() || stored.save(&Area::Browser, &self.data.lesson, &question.id)
+    }
+
+    fn forget_answer(&self, question: &Question<String>) {
+        if self.keeps_answers() {
+            StoredAnswer::forget(&Area::Browser, &self.data.lesson, &question.id);
+        }
+    }
+
+    fn report(&self, question: &Question<String>, graded: &Graded) -> bool {
+        let answer = CheckedAnswer {
+            item: question,
+            option: question.chosen(&graded.answer).map(|choice| choice.id.as_str()),
+            is_right: graded.is_right,
+            is_lucky: graded.is_lucky,
+            is_in_review: self.data.mode() == Mode::Review,
+        };
+        let is_saved = memory().answered(answer, &self.data.topics);
+        announce(&self.data.lesson, question, graded);
+        is_saved
+    }
+
+    fn draft(&self, question: &Question<String>) -> Option<Box<dyn Draft>> {
+        let key = key::edit(&self.data.lesson, &question.id);
+        self.keeps_answers().then(|| Box::new(StoredDraft { key }) as _)
+    }
+}
+
+/// The text of an exercise, under the same keys as an edited figure.
+struct StoredDraft {
+    key: String,
+}
+
+impl Draft for StoredDraft {
+    fn key(&self) -> String {
+        self.key.clone()
+    }
+
+    fn load(&self) -> KeptText {
+        KeptText::load(&Area::Browser, &self.key)
+    }
+
+    /// A stored text is overwritten only once it has another place.
+    fn save(&self, kept: &KeptText, shown: &str) -> bool {
+        let displaced = self.load().replaced;
+        let displaced = displaced.filter(|old| old != shown && Some(old) != kept.replaced.as_ref());
+        let save_replaced = |text: &String| Area::Browser.save(&key::replaced(&self.key), text);
+
+        displaced.is_none_or(|old| put_away(LabPage::Timeline, &old))
+            && kept.replaced.as_ref().is_none_or(save_replaced)
+            && kept.save(&Area::Browser, &self.key)
+    }
+
+    fn follow(&self, on_text: Callback<Option<String>>) -> Option<EventListener> {
+        let key = self.key();
+        Some(EventListener::new(&web_sys::window()?.into(), "storage", move |event| {
+            let event: &StorageEvent = event.unchecked_ref();
+            if event.key().as_ref() == Some(&key) {
+                on_text.emit(event.new_value());
+            }
+        }))
+    }
+}

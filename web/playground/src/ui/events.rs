@@ -1,0 +1,187 @@
+//! The events that islands send to their page. web/loader/events.d.ts declares them for its scripts.
+
+use super::props::to_object;
+use fencelab::{edit::drag::HandleKind, time::Ms};
+use fencelab_lesson::record::SqlDraft;
+use js_sys::Reflect;
+use serde::{Deserialize, Serialize};
+use serde_wasm_bindgen::preserve;
+use wasm_bindgen::JsValue;
+use web_sys::{CustomEvent, CustomEventInit, Element, EventTarget};
+use yew::prelude::*;
+
+/// An event's name, with its `detail`.
+#[derive(Clone, Serialize)]
+#[serde(tag = "name", content = "detail", rename_all_fields = "camelCase")]
+pub enum PageEvent {
+    /// Anything that counts as a question has been answered.
+    #[serde(rename = "fencelab-answer")]
+    Answer(AnswerDetail),
+    /// The reader has changed a figure or an exercise.
+    #[serde(rename = "fencelab-change")]
+    FigureChange { text: String, outcome: &'static str },
+    #[serde(rename = "fencelab-change")]
+    LabChange(SharedState),
+    #[serde(rename = "fencelab-export")]
+    Export(ExportRequest),
+    /// Asks for the lab, with this text or else the reader's last version.
+    #[serde(rename = "fencelab-open")]
+    Open(Option<String>),
+    #[serde(rename = "fencelab-edit")]
+    Edit(FigureState),
+    #[serde(rename = "fencelab-edit-done")]
+    EditDone(FigureState),
+    #[serde(rename = "fencelab-editor-select")]
+    EditorSelect,
+    #[serde(rename = "fencelab-editor-undo")]
+    EditorUndo,
+    #[serde(rename = "fencelab-editor-update")]
+    EditorUpdate,
+    #[serde(rename = "fencelab-explore")]
+    Explore(String),
+    /// Starts the search of `owner` or, without `asked`, ends it.
+    #[serde(rename = "fencelab-search")]
+    Search {
+        #[serde(with = "preserve")]
+        owner: JsValue,
+        #[serde(with = "preserve")]
+        asked: JsValue,
+    },
+    #[serde(rename = "fencelab-explorer-show")]
+    ExplorerShow,
+    #[serde(rename = "fencelab-explorer-fix")]
+    ExplorerFix(String),
+    #[serde(rename = "fencelab-explorer-close")]
+    ExplorerClose,
+    #[serde(rename = "fencelab-quiz-screen")]
+    QuizScreen,
+    #[serde(rename = "fencelab-interview-screen")]
+    InterviewScreen,
+    #[serde(rename = "fencelab-level-screen")]
+    LevelScreen,
+    #[serde(rename = "fencelab-level-copy")]
+    LevelCopy(String),
+    #[serde(rename = "fencelab-level-lab")]
+    LevelLab(String),
+    #[serde(rename = "fencelab-challenge-share")]
+    ChallengeShare(String),
+    /// The page calls `hear` with the verdict.
+    #[serde(rename = "fencelab-sql-check")]
+    SqlCheck {
+        script: String,
+        #[serde(with = "preserve")]
+        hear: JsValue,
+    },
+    #[serde(rename = "fencelab-sql-news")]
+    SqlNews,
+    #[serde(rename = "fencelab-sql-draft")]
+    SqlDraft {
+        #[serde(flatten)]
+        draft: SqlDraft,
+        change: &'static str,
+        is_saved: bool,
+    },
+    #[serde(rename = "fencelab-sql-open")]
+    SqlOpen(SqlDraft),
+    #[serde(rename = "fencelab-sql-edit")]
+    SqlEdit(String),
+    #[serde(rename = "fencelab-sql-link")]
+    SqlLink,
+    #[serde(rename = "fencelab-sql-back")]
+    SqlBack,
+    /// With the name of the file.
+    #[serde(rename = "fencelab-sql-download")]
+    SqlDownload(&'static str),
+    #[serde(rename = "fencelab-sql-copy")]
+    SqlCopy(String),
+}
+
+/// A checked answer. docs/embedding.md describes the fields.
+#[derive(Clone, Default, Serialize)]
+pub struct AnswerDetail {
+    pub lesson: String,
+    pub question: String,
+    pub kind: &'static str,
+    pub correct: bool,
+    pub confidence: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub option: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub belief: Option<String>,
+}
+
+/// What a link to the lab keeps.
+#[derive(Clone, Default, Serialize)]
+pub struct SharedState {
+    pub name: String,
+    pub text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pinned: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub at: Option<Ms>,
+}
+
+/// Asks for a link, a snippet or a file.
+#[derive(Clone, Default, Serialize)]
+pub struct ExportRequest {
+    #[serde(flatten)]
+    pub state: SharedState,
+    /// The text for a figure, unless the lab's has a mistake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub figure: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trace: Option<String>,
+    pub format: String,
+}
+
+/// A figure, at the moment when its editor is opened or closed.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct FigureState {
+    /// The text of its timeline.
+    pub text: String,
+    /// Whether the reader has edited that text, and not only used the figure's controls.
+    pub is_retold: bool,
+    /// The kind and the line of the slider's number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slider: Option<(HandleKind, u32)>,
+    /// What the last editor had when it was closed, if a figure can't show that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub typed: Option<String>,
+}
+
+impl PageEvent {
+    /// The event bubbles up from this element.
+    pub fn send_from(&self, root: &NodeRef) {
+        if let Some(root) = root.cast::<Element>() {
+            self.dispatch(&root, true);
+        }
+    }
+
+    /// For what doesn't depend on the island's place.
+    pub fn send_to_window(&self) {
+        if let Some(window) = web_sys::window() {
+            self.dispatch(&window, false);
+        }
+    }
+
+    /// A button's listener that sends the event.
+    pub fn on_click(self, root: &NodeRef) -> Callback<MouseEvent> {
+        let root = root.clone();
+        Callback::from(move |_| self.send_from(&root))
+    }
+
+    fn dispatch(&self, target: &EventTarget, bubbles: bool) {
+        let tagged = to_object(self);
+        let field = |name: &str| Reflect::get(&tagged, &name.into()).unwrap_or_default();
+        let name = field("name").as_string().unwrap_or_default();
+
+        let init = CustomEventInit::new();
+        init.set_bubbles(bubbles);
+        init.set_detail(&field("detail"));
+        if let Ok(event) = CustomEvent::new_with_event_init_dict(&name, &init) {
+            // This fails only for an event that is already being dispatched, and this one is new.
+            let _ = target.dispatch_event(&event);
+        }
+    }
+}
