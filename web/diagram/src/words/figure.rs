@@ -11,74 +11,27 @@ use fencelab::{
     wording::{self, Lang},
 };
 
-/// Texts that are the same in each figure.
-#[expect(missing_docs, reason = "each field is explained by its English text below")]
-pub struct Words {
-    pub play: &'static str,
-    pub pause: &'static str,
-    pub step: &'static str,
-    pub stop: &'static str,
-    pub reset: &'static str,
-    pub edit: &'static str,
-    pub retold: &'static str,
-    pub lab: &'static str,
-    pub explore: &'static str,
-    pub own: &'static str,
-    pub more: &'static str,
-    pub older: &'static str,
-    pub unfixed: &'static str,
-    pub when: &'static str,
-    pub same: &'static str,
-    pub no_better: &'static str,
-    pub watch: &'static str,
-}
+fencelab_lesson::texts! {
+    /// Texts that are the same in each figure.
+    pub fn words() -> Words;
 
-const ZH: Words = Words {
-    play: "播放",
-    pause: "暂停",
-    step: "单步",
-    stop: "停止",
-    reset: "重置",
-    edit: "编辑",
-    retold: "这是你改过的故事。",
-    lab: "在演练场中打开",
-    explore: "试着让它出错",
-    own: "你上次的版本",
-    more: "更多",
-    older: "拒绝过时令牌",
-    unfixed: "原来的做法",
-    when: "到哪里结果会变？",
-    same: "拖到哪里，结果都一样。",
-    no_better: "结果不会更好，也不会更坏。",
-    watch: "播放，看每一步。",
-};
-
-const EN: Words = Words {
-    play: "Play",
-    pause: "Pause",
-    step: "Step",
-    stop: "Stop",
-    reset: "Reset",
-    edit: "Edit",
-    retold: "You've edited this story.",
-    lab: "Open in the lab",
-    explore: "Try to break it",
-    own: "Your last version",
-    more: "More",
-    older: "reject older tokens",
-    unfixed: "as it was",
-    when: "When does the outcome change?",
-    same: "The outcome stays the same.",
-    no_better: "The story ends no better and no worse.",
-    watch: "Play it, and watch each step.",
-};
-
-/// The texts in a language.
-pub fn words(lang: Lang) -> &'static Words {
-    match lang {
-        Lang::Zh => &ZH,
-        Lang::En => &EN,
-    }
+    play = { zh: "播放", en: "Play" },
+    pause = { zh: "暂停", en: "Pause" },
+    step = { zh: "单步", en: "Step" },
+    stop = { zh: "停止", en: "Stop" },
+    reset = { zh: "重置", en: "Reset" },
+    edit = { zh: "编辑", en: "Edit" },
+    retold = { zh: "这是你改过的故事。", en: "You've edited this story." },
+    lab = { zh: "在演练场中打开", en: "Open in the lab" },
+    explore = { zh: "试着让它出错", en: "Try to break it" },
+    own = { zh: "你上次的版本", en: "Your last version" },
+    more = { zh: "更多", en: "More" },
+    older = { zh: "拒绝过时令牌", en: "reject older tokens" },
+    unfixed = { zh: "原来的做法", en: "as it was" },
+    when = { zh: "到哪里结果会变？", en: "When does the outcome change?" },
+    same = { zh: "拖到哪里，结果都一样。", en: "The outcome stays the same." },
+    no_better = { zh: "结果不会更好，也不会更坏。", en: "The story ends no better and no worse." },
+    watch = { zh: "播放，看每一步。", en: "Play it, and watch each step." },
 }
 
 /// What to drag.

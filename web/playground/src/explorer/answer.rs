@@ -3,7 +3,7 @@
 use super::{
     Example, ExplorerProps, Host, Request, button,
     explored::{Change, Explored, Finding, PolicyRow},
-    words,
+    words::{self, words},
 };
 use crate::ui::{list::each, spans::with_code};
 use fencelab::{program::is_program, wording::Lang};
@@ -35,7 +35,7 @@ pub fn shown(finding: &Finding, policy: Option<&str>, lang: Lang) -> Example {
     let title = match policy {
         Some(policy) => words::under(policy, problem, lang),
         // The headline below the title says which goal is missed.
-        None if finding.is_missed_goal() => words::shortest_wrong(lang),
+        None if finding.is_missed_goal() => words(lang).shortest_wrong.to_owned(),
         None => words::shortest(problem, lang),
     };
     Example { text: finding.text.clone(), title }
@@ -54,20 +54,20 @@ fn offers(AnswerView { props, explored, taken_fix, .. }: &AnswerView) -> Html {
             if needs_lab { Request::OpenProgram(text.clone()) } else { Request::Fix(text.clone()) }
         });
         let label =
-            if explored.fix.is_some() { words::change(lang) } else { words::try_from_read(lang) };
+            if explored.fix.is_some() { words(lang).change } else { words(lang).try_from_read };
         offers.push(offer(advice, button(label, onclick), lang));
     } else if let Some(taken) = &***taken_fix
         && taken.text == *props.text
         && explored.answer != "broken"
     {
-        offers.push(offer(taken, words::changed(lang).into(), lang));
+        offers.push(offer(taken, words(lang).changed.into(), lang));
     } else if props.points_to_cases && explored.answer == "broken" {
-        offers.push(html! { <p>{ words::no_fix(lang) }</p> });
+        offers.push(html! { <p>{ words(lang).no_fix }</p> });
     }
     if let Some(program) = &explored.program {
         let text = program.text.clone();
         let onclick = props.request.reform(move |_| Request::OpenProgram(text.clone()));
-        offers.push(offer(program, button(words::as_program(lang), onclick), lang));
+        offers.push(offer(program, button(words(lang).as_program, onclick), lang));
     }
     each(offers.into_iter())
 }
@@ -87,29 +87,29 @@ fn other_orders(AnswerView { props, explored, .. }: &AnswerView) -> Html {
         let example =
             Example { text: near.text.clone(), title: near.sentence.in_lang(lang).to_owned() };
         let onclick = props.request.reform(move |_| Request::Show(example.clone()));
-        html! { <p class="fl-tried-list">{ button(words::near(lang), onclick) }</p> }
+        html! { <p class="fl-tried-list">{ button(words(lang).near, onclick) }</p> }
     });
     let causes = (!explored.possible.is_empty()).then(|| {
         let causes = explored.possible.iter().map(|finding| choice(props, finding, None));
-        html! { <p class="fl-tried-list">{ words::causes(lang) }{ " " }{ each(causes) }</p> }
+        html! { <p class="fl-tried-list">{ words(lang).causes }{ " " }{ each(causes) }</p> }
     });
     // "Safe" is about the goals only, so other harm stays in sight.
     let (in_sight, folded) = match (count, has_first) {
         (0, _) => (None, None),
         (_, false) => (
             Some(
-                html! { <p class="fl-tried-list">{ words::other_harm(lang) }{ " " }{ harmful }</p> },
+                html! { <p class="fl-tried-list">{ words(lang).other_harm }{ " " }{ harmful }</p> },
             ),
             None,
         ),
         (_, true) => (
             None,
-            Some(html! { <p class="fl-tried-list">{ words::harm(lang) }{ " " }{ harmful }</p> }),
+            Some(html! { <p class="fl-tried-list">{ words(lang).harm }{ " " }{ harmful }</p> }),
         ),
     };
     let folded: Vec<Html> = folded.into_iter().chain(near).chain(causes).collect();
     let folded = (!folded.is_empty()).then(|| {
-        html! { <details><summary>{ words::other_orders(lang) }</summary>{ each(folded.into_iter()) }</details> }
+        html! { <details><summary>{ words(lang).other_orders }</summary>{ each(folded.into_iter()) }</details> }
     });
     each(in_sight.into_iter().chain(folded))
 }
@@ -117,7 +117,7 @@ fn other_orders(AnswerView { props, explored, .. }: &AnswerView) -> Html {
 fn choice(props: &ExplorerProps, finding: &Finding, policy: Option<&str>) -> Html {
     let example = shown(finding, policy, props.lang);
     let onclick = props.request.reform(move |_| Request::Show(example.clone()));
-    button(finding.name.in_lang(props.lang).to_owned(), onclick)
+    button(finding.name.in_lang(props.lang), onclick)
 }
 
 /// What can go wrong under each policy. It's found out when somebody wants to know.
@@ -131,10 +131,10 @@ fn table(AnswerView { props, explored, is_table_open, .. }: &AnswerView) -> Html
         let given = props.names.iter().find(|(name, _)| *name == row.store);
         words::of_store(given.map_or(&row.store, |(_, given)| given), lang)
     });
-    let caption = caption.or_else(|| explored.has_table.then(|| words::no_store(lang)));
+    let caption = caption.or_else(|| explored.has_table.then(|| words(lang).no_store.to_owned()));
     html! {
         <details open={***is_table_open} {ontoggle}>
-            <summary>{ words::table(lang) }</summary>
+            <summary>{ words(lang).table }</summary>
             <table>
                 <caption>{ caption.unwrap_or_default() }</caption>
                 <tbody>{ each(explored.policies.iter().map(|row| self::row(props, row))) }</tbody>
@@ -147,7 +147,7 @@ fn row(props: &ExplorerProps, row: &PolicyRow) -> Html {
     let lang = props.lang;
     let (name, is_current) = (row.name.in_lang(lang), row.text == *props.text);
     let said = if !row.fits {
-        words::unfit(lang).into()
+        words(lang).unfit.into()
     } else if row.answer == "broken" {
         each(row.broken.iter().map(|finding| choice(props, finding, Some(name))))
     } else {

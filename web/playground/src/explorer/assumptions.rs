@@ -1,6 +1,9 @@
 //! What an answer relies on. Each assumption is a switch: without it, a safe design may fail.
 
-use super::{explored::Explored, words};
+use super::{
+    explored::Explored,
+    words::{self, words},
+};
 use crate::ui::{list::each, spans::with_code};
 use fencelab::{explore::FaultKind, wording::Lang};
 use serde::{Deserialize, Serialize};
@@ -94,7 +97,7 @@ pub fn view(switches: &Switches, explored: Option<&Explored>, lang: Lang) -> Htm
         kinds.retain(|other| now.kinds.contains(other) != (*other == kind));
         switch(
             switches,
-            words::fault_kind(kind, lang),
+            &words::fault_kind(kind, lang),
             is_tried,
             Assumptions { kinds, ..now.clone() },
         )
@@ -107,15 +110,15 @@ pub fn view(switches: &Switches, explored: Option<&Explored>, lang: Lang) -> Htm
         <details>
             <summary>{ words::assumptions(&now.summary(lang), lang) }</summary>
             <fieldset class="fl-assumptions">
-                <legend>{ words::assume(lang) }</legend>
-                { switch(switches, words::pauses(true, lang), now.short_pauses, short_pauses) }
+                <legend>{ words(lang).assume }</legend>
+                { switch(switches, &words::pauses(true, lang), now.short_pauses, short_pauses) }
                 // Where pauses can be of any length, clocks make no difference.
-                <span hidden={!now.short_pauses}>{ switch(switches, words::clocks_agree(lang), now.clocks_agree, clocks_agree) }</span>
-                { switch(switches, words::in_order(lang), now.in_order, in_order) }
+                <span hidden={!now.short_pauses}>{ switch(switches, words(lang).clocks_agree, now.clocks_agree, clocks_agree) }</span>
+                { switch(switches, words(lang).in_order, now.in_order, in_order) }
                 { faults(switches, lang) }
             </fieldset>
             <fieldset class="fl-assumptions" hidden={now.faults == 0}>
-                <legend>{ words::kinds_of_fault(lang) }</legend>
+                <legend>{ words(lang).kinds_of_fault }</legend>
                 { each(kinds) }
             </fieldset>
             <p class="fl-assumed">{ with_code(&rules.unwrap_or_default()) }</p>
@@ -124,7 +127,7 @@ pub fn view(switches: &Switches, explored: Option<&Explored>, lang: Lang) -> Htm
 }
 
 /// A checkbox that leads to the `other` assumptions.
-fn switch(switches: &Switches, label: String, checked: bool, other: Assumptions) -> Html {
+fn switch(switches: &Switches, label: &str, checked: bool, other: Assumptions) -> Html {
     let onchange = switches.change.reform(move |_: Event| other.clone());
     html! { <label><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
@@ -141,5 +144,5 @@ fn faults(switches: &Switches, lang: Lang) -> Html {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         Assumptions { faults: u8::try_from(place).unwrap_or(0), ..now.clone() }
     });
-    html! { <label>{ words::besides(lang) }<span><select {key} {onchange}>{ options }</select></span></label> }
+    html! { <label>{ words(lang).besides }<span><select {key} {onchange}>{ options }</select></span></label> }
 }

@@ -20,6 +20,7 @@ use assumptions::use_assumptions;
 use explored::Change;
 use fencelab::wording::Lang;
 use search::{Progress, Question, Search, use_search};
+use words::words;
 use yew::prelude::*;
 
 /// Where the explorer is shown.
@@ -94,8 +95,8 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
     let (look, said) = sentence(props, &search);
     let on_close = props.request.reform(|_| Request::Close);
     translatable(html! {
-        <section class="fl-explored" aria-label={words::title(lang)} tabindex="-1">
-            <button type="button" class="fl-explored-close" aria-label={words::close(lang)} onclick={on_close}>{ "✕" }</button>
+        <section class="fl-explored" aria-label={words(lang).title} tabindex="-1">
+            <button type="button" class="fl-explored-close" aria-label={words(lang).close} onclick={on_close}>{ "✕" }</button>
             <p class="fl-tried" role="status" tabindex="-1" data-answer={look} aria-busy={search.is_waiting.then_some("true")}>{ said }</p>
             <p class="fl-reassumed" role="status">{ assumptions.notice.clone() }</p>
             <div class="fl-tried-more" inert={!search.is_about_text}>
@@ -150,7 +151,7 @@ fn sentence(props: &ExplorerProps, search: &Search) -> (Option<String>, Html) {
         }
         (Progress::Asked | Progress::Answered, _) => return (None, html! { <span /> }),
         (Progress::Slow(states), _) => {
-            let stop = button(words::stop(lang), search.stop.reform(|_| ()));
+            let stop = button(words(lang).stop, search.stop.reform(|_| ()));
             ("trying", html! { <>{ words::trying(count(*states), lang) }{ " " }{ stop }</> })
         }
         (Progress::Stopped(states), _) => ("stopped", words::stopped(count(*states), lang).into()),
@@ -158,13 +159,13 @@ fn sentence(props: &ExplorerProps, search: &Search) -> (Option<String>, Html) {
             ("unread", each(lines.iter().map(|line| html! { <>{ line.in_lang(lang) }<br /></> })))
         }
         (Progress::Failed, _) => {
-            let again = button(words::again(lang), search.retry.reform(|_| ()));
-            ("failed", html! { <>{ words::failed(lang) }{ " " }{ again }</> })
+            let again = button(words(lang).again, search.retry.reform(|_| ()));
+            ("failed", html! { <>{ words(lang).failed }{ " " }{ again }</> })
         }
     };
     (Some(look.to_owned()), said)
 }
 
-fn button(label: String, onclick: Callback<MouseEvent>) -> Html {
+fn button(label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" {onclick}>{ label }</button> }
 }

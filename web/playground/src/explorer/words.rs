@@ -2,98 +2,43 @@
 
 use fencelab::{explore::FaultKind, say, wording::Lang};
 
-pub fn title(lang: Lang) -> String {
-    say!(lang, zh: "所有顺序", en: "Every order")
-}
+fencelab_lesson::texts! {
+    /// The texts that have no values in them.
+    pub fn words() -> Words;
 
-pub fn close(lang: Lang) -> String {
-    say!(lang, zh: "关闭", en: "Close")
-}
-
-pub fn stop(lang: Lang) -> String {
-    say!(lang, zh: "停止", en: "Stop")
-}
-
-pub fn failed(lang: Lang) -> String {
-    say!(lang, zh: "没有试成：需要的文件没能加载。请检查网络。", en: "This couldn't be tried, because a file didn't load. Check your connection.")
-}
-
-pub fn again(lang: Lang) -> String {
-    say!(lang, zh: "再试一次", en: "Try again")
-}
-
-pub fn try_from_read(lang: Lang) -> String {
-    say!(lang, zh: "加上再检查", en: "Add it and check again")
-}
-
-pub fn no_fix(lang: Lang) -> String {
-    say!(lang,
+    title = { zh: "所有顺序", en: "Every order" },
+    close = { zh: "关闭", en: "Close" },
+    stop = { zh: "停止", en: "Stop" },
+    failed = {
+        zh: "没有试成：需要的文件没能加载。请检查网络。",
+        en: "This couldn't be tried, because a file didn't load. Check your connection.",
+    },
+    again = { zh: "再试一次", en: "Try again" },
+    try_from_read = { zh: "加上再检查", en: "Add it and check again" },
+    no_fix = {
         zh: "没有找到能防住它的小改动。“打开”里的“你遇到了什么情况？”有常见的事故，每个都带修法。",
-        en: "No small change was found that prevents this. Under “Open”, “What happened to you?” has common accidents, each with its fixes.")
-}
-
-pub fn change(lang: Lang) -> String {
-    say!(lang, zh: "就这样改", en: "Apply this fix")
-}
-
-pub fn changed(lang: Lang) -> String {
-    say!(lang, zh: "已改。", en: "Done.")
-}
-
-pub fn as_program(lang: Lang) -> String {
-    say!(lang, zh: "作为程序打开", en: "Open as a program")
-}
-
-pub fn other_orders(lang: Lang) -> String {
-    say!(lang, zh: "看其他顺序", en: "See other orders")
-}
-
-pub fn harm(lang: Lang) -> String {
-    say!(lang, zh: "会出的错：", en: "What can go wrong:")
-}
-
-pub fn other_harm(lang: Lang) -> String {
-    say!(lang, zh: "不过，下面的问题仍可能发生：", en: "But this can still go wrong:")
-}
-
-pub fn near(lang: Lang) -> String {
-    say!(lang, zh: "最接近的不出错的顺序", en: "The closest order that works")
-}
-
-pub fn causes(lang: Lang) -> String {
-    say!(lang, zh: "还可能发生，但本身不造成损失：", en: "Also possible, but harmless by itself:")
-}
-
-pub fn table(lang: Lang) -> String {
-    say!(lang, zh: "换一种检查会怎样？", en: "What would another check do?")
-}
-
-pub fn no_store(lang: Lang) -> String {
-    say!(lang, zh: "这里没有存储，也就没有检查可换。", en: "There's no store here that could check anything.")
-}
-
-pub fn unfit(lang: Lang) -> String {
-    say!(lang, zh: "不适用：这里的写入没带它要比较的令牌、版本或键", en: "Doesn't apply: it compares a token, a version or a key that some write here lacks.")
-}
-
-pub fn assume(lang: Lang) -> String {
-    say!(lang, zh: "假定", en: "Assume that")
-}
-
-pub fn clocks_agree(lang: Lang) -> String {
-    say!(lang, zh: "时钟一致", en: "clocks agree")
-}
-
-pub fn in_order(lang: Lang) -> String {
-    say!(lang, zh: "消息按顺序到达", en: "messages arrive in order")
-}
-
-pub fn besides(lang: Lang) -> String {
-    say!(lang, zh: "额外故障：", en: "Extra faults:")
-}
-
-pub fn kinds_of_fault(lang: Lang) -> String {
-    say!(lang, zh: "故障的种类", en: "Kinds of fault")
+        en: "No small change was found that prevents this. Under “Open”, “What happened to you?” has common accidents, each with its fixes.",
+    },
+    change = { zh: "就这样改", en: "Apply this fix" },
+    changed = { zh: "已改。", en: "Done." },
+    as_program = { zh: "作为程序打开", en: "Open as a program" },
+    other_orders = { zh: "看其他顺序", en: "See other orders" },
+    harm = { zh: "会出的错：", en: "What can go wrong:" },
+    other_harm = { zh: "不过，下面的问题仍可能发生：", en: "But this can still go wrong:" },
+    near = { zh: "最接近的不出错的顺序", en: "The closest order that works" },
+    causes = { zh: "还可能发生，但本身不造成损失：", en: "Also possible, but harmless by itself:" },
+    table = { zh: "换一种检查会怎样？", en: "What would another check do?" },
+    no_store = { zh: "这里没有存储，也就没有检查可换。", en: "There's no store here that could check anything." },
+    unfit = {
+        zh: "不适用：这里的写入没带它要比较的令牌、版本或键",
+        en: "Doesn't apply: it compares a token, a version or a key that some write here lacks.",
+    },
+    assume = { zh: "假定", en: "Assume that" },
+    clocks_agree = { zh: "时钟一致", en: "clocks agree" },
+    in_order = { zh: "消息按顺序到达", en: "messages arrive in order" },
+    besides = { zh: "额外故障：", en: "Extra faults:" },
+    kinds_of_fault = { zh: "故障的种类", en: "Kinds of fault" },
+    shortest_wrong = { zh: "会出错的最短顺序", en: "The shortest order that goes wrong" },
 }
 
 pub fn trying(states: Option<u32>, lang: Lang) -> String {
@@ -116,10 +61,6 @@ pub fn stopped(states: Option<u32>, lang: Lang) -> String {
 
 pub fn shortest(problem: &str, lang: Lang) -> String {
     say!(lang, zh: "最短的例子：{problem}", en: "The shortest example: {problem}")
-}
-
-pub fn shortest_wrong(lang: Lang) -> String {
-    say!(lang, zh: "会出错的最短顺序", en: "The shortest order that goes wrong")
 }
 
 pub fn overtaken(worker: &str, lang: Lang) -> String {

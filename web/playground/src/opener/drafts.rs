@@ -2,7 +2,7 @@
 
 use super::{
     shelf::{LabPage, ShelfEntry},
-    words,
+    words::{self, words},
 };
 use crate::ui::{props::from_json, storage::Area};
 use fencelab::wording::Lang;
@@ -180,7 +180,7 @@ fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntr
 fn edit(key: &str, text: &str, lang: Lang) -> Option<ShelfEntry> {
     let (lesson, name) = key::parts_of_edit(key)?;
     let anchor = format!("start=edited/{lesson}/{name}");
-    Some(entry(anchor, format!("{lesson} · {name}"), words::edited(lang), text))
+    Some(entry(anchor, format!("{lesson} · {name}"), words(lang).edited.to_owned(), text))
 }
 
 fn entry(anchor: String, title: String, note: String, text: &str) -> ShelfEntry {

@@ -3,7 +3,7 @@
 use super::{
     Act, Shelf, drafts, retry,
     shelf::{LabPage, ShelfEntry, ShelfSection, way},
-    words,
+    words::{self, words},
 };
 use crate::ui::{list::each, translatable::translatable};
 use fencelab::wording::Lang;
@@ -34,7 +34,7 @@ pub fn List(props: &ListProps) -> Html {
     let own = use_state(|| drafts::listed(lang));
     let yours = ShelfSection {
         id: OWN_ID.to_owned(),
-        title: words::yours(lang),
+        title: words(lang).yours.to_owned(),
         note: String::new(),
         is_folded: false,
         entries: (*own).clone(),
@@ -42,8 +42,8 @@ pub fn List(props: &ListProps) -> Html {
     let examples = if let Shelf::Loaded(sections) = &props.shelf { &sections[..] } else { &[] };
     let sections = || std::iter::once(&yours).chain(examples);
     let status = match &props.shelf {
-        Shelf::Unasked | Shelf::Loading => words::loading(lang).into(),
-        Shelf::Failed => html! { <>{ words::failed(lang) }{ " " }{ retry(&props.act, lang) }</> },
+        Shelf::Unasked | Shelf::Loading => words(lang).loading.into(),
+        Shelf::Failed => html! { <>{ words(lang).failed }{ " " }{ retry(&props.act, lang) }</> },
         Shelf::Loaded(_) if search.trim().is_empty() => html! { <span /> },
         Shelf::Loaded(_) => {
             let entries = sections().flat_map(|section| &section.entries);
@@ -66,11 +66,11 @@ pub fn List(props: &ListProps) -> Html {
         }
     });
     translatable(html! {
-        <dialog class="fl-shelf" ref={dialog.clone()} aria-label={words::title(lang)} {onclick}
+        <dialog class="fl-shelf" ref={dialog.clone()} aria-label={words(lang).title} {onclick}
             onclose={props.act.reform(|_| Act::CloseList)}>
             <header>
-                <input type="search" aria-label={words::search(lang)} placeholder={words::search_hint(lang)} {oninput} />
-                <button type="button" name="close" aria-label={words::close(lang)}>{ "✕" }</button>
+                <input type="search" aria-label={words(lang).search} placeholder={words(lang).search_hint} {oninput} />
+                <button type="button" name="close" aria-label={words(lang).close}>{ "✕" }</button>
             </header>
             <div>
                 <div class="ways fl-scroll">{ each(sections().filter_map(|it| section_link(&parts, it))) }</div>
@@ -186,6 +186,6 @@ fn delete_button(parts: &ListView, entry: &ShelfEntry) -> Option<Html> {
     });
     let label = words::delete_draft(&entry.title, lang);
     Some(
-        html! { <button type="button" aria-label={label} {onclick}>{ words::delete(lang) }</button> },
+        html! { <button type="button" aria-label={label} {onclick}>{ words(lang).delete }</button> },
     )
 }

@@ -18,6 +18,7 @@ use fencelab::wording::Lang;
 use gloo_timers::callback::Timeout;
 use list::List;
 use std::rc::Rc;
+use words::words;
 use yew::{platform::spawn_local, prelude::*};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -124,7 +125,7 @@ pub fn Opener(props: &OpenerProps) -> Html {
     translatable(html! {
         <div class="fl-opener">
             <button type="button" name="open" aria-haspopup="dialog" disabled={props.is_still}
-                onclick={act.reform(|_| Act::OpenList)}>{ words::open(lang) }</button>
+                onclick={act.reform(|_| Act::OpenList)}>{ words(lang).open }</button>
             <div role="status">{ note(&state, &act, lang) }</div>
             <div>{ list }</div>
         </div>
@@ -199,14 +200,14 @@ fn note(state: &State, act: &Callback<Act>, lang: Lang) -> Option<Html> {
     let lacks_entry = state.wanted.as_deref().is_some_and(address::names_entry);
     let (said, retry) = match state.note {
         _ if lacks_entry && state.shelf == Shelf::Failed => {
-            (words::failed(lang), Some(retry(act, lang)))
+            (words(lang).failed, Some(retry(act, lang)))
         }
-        Some(Note::Unknown) => (words::unknown(lang), None),
-        Some(Note::PutAway) => (words::put_away(lang), None),
+        Some(Note::Unknown) => (words(lang).unknown, None),
+        Some(Note::PutAway) => (words(lang).put_away, None),
         None => return None,
     };
     let close = html! {
-        <button type="button" aria-label={words::close(lang)} onclick={act.reform(|_| Act::Done(None))}>{ "✕" }</button>
+        <button type="button" aria-label={words(lang).close} onclick={act.reform(|_| Act::Done(None))}>{ "✕" }</button>
     };
     Some(html! {
         <div class="fl-note fl-note-start">
@@ -218,5 +219,5 @@ fn note(state: &State, act: &Callback<Act>, lang: Lang) -> Option<Html> {
 }
 
 fn retry(act: &Callback<Act>, lang: Lang) -> Html {
-    html! { <button type="button" onclick={act.reform(|_| Act::Load)}>{ words::again(lang) }</button> }
+    html! { <button type="button" onclick={act.reform(|_| Act::Load)}>{ words(lang).again }</button> }
 }

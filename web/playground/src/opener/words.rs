@@ -2,56 +2,23 @@
 
 use fencelab::{say, wording::Lang};
 
-pub fn open(lang: Lang) -> String {
-    say!(lang, zh: "打开", en: "Open")
-}
+fencelab_lesson::texts! {
+    /// The texts that have no values in them.
+    pub fn words() -> Words;
 
-pub fn title(lang: Lang) -> String {
-    say!(lang, zh: "打开草稿或示例", en: "Open a draft or an example")
-}
-
-pub fn close(lang: Lang) -> String {
-    say!(lang, zh: "关闭", en: "Close")
-}
-
-pub fn search(lang: Lang) -> String {
-    say!(lang, zh: "搜索示例", en: "Search the examples")
-}
-
-pub fn search_hint(lang: Lang) -> String {
-    say!(lang, zh: "搜索：看门狗、SKIP LOCKED、Kafka……", en: "Search: watchdog, SKIP LOCKED, Kafka …")
-}
-
-pub fn yours(lang: Lang) -> String {
-    say!(lang, zh: "你的", en: "Yours")
-}
-
-pub fn loading(lang: Lang) -> String {
-    say!(lang, zh: "正在加载……", en: "Loading …")
-}
-
-pub fn failed(lang: Lang) -> String {
-    say!(lang, zh: "示例没能加载。", en: "The examples could not be loaded.")
-}
-
-pub fn again(lang: Lang) -> String {
-    say!(lang, zh: "再试一次", en: "Try again")
-}
-
-pub fn unknown(lang: Lang) -> String {
-    say!(lang, zh: "这里没有链接指向的示例。", en: "The example that this link opens is not here.")
-}
-
-pub fn put_away(lang: Lang) -> String {
-    say!(lang, zh: "你刚才的文本没有丢，在“打开”里。", en: "Your text isn't lost: it's under “Open”.")
-}
-
-pub fn edited(lang: Lang) -> String {
-    say!(lang, zh: "你在课文里改过的图", en: "A figure that you edited in a lesson")
-}
-
-pub fn delete(lang: Lang) -> String {
-    say!(lang, zh: "删除", en: "Delete")
+    open = { zh: "打开", en: "Open" },
+    title = { zh: "打开草稿或示例", en: "Open a draft or an example" },
+    close = { zh: "关闭", en: "Close" },
+    search = { zh: "搜索示例", en: "Search the examples" },
+    search_hint = { zh: "搜索：看门狗、SKIP LOCKED、Kafka……", en: "Search: watchdog, SKIP LOCKED, Kafka …" },
+    yours = { zh: "你的", en: "Yours" },
+    loading = { zh: "正在加载……", en: "Loading …" },
+    failed = { zh: "示例没能加载。", en: "The examples could not be loaded." },
+    again = { zh: "再试一次", en: "Try again" },
+    unknown = { zh: "这里没有链接指向的示例。", en: "The example that this link opens is not here." },
+    put_away = { zh: "你刚才的文本没有丢，在“打开”里。", en: "Your text isn't lost: it's under “Open”." },
+    edited = { zh: "你在课文里改过的图", en: "A figure that you edited in a lesson" },
+    delete = { zh: "删除", en: "Delete" },
 }
 
 pub fn found(count: usize, lang: Lang) -> String {

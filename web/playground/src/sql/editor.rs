@@ -5,7 +5,7 @@ use super::{
     check::{Check, CheckAct},
     language::SqlLanguage,
     replay::Replay,
-    words,
+    words::words,
 };
 use crate::editor::{self, Editor, Field, Language, use_editor};
 use fencelab::wording::Lang;
@@ -37,7 +37,7 @@ pub fn view(parts: &SqlParts, id: Option<&'static str>) -> Html {
     }
     parts.editor.view(Field {
         id: id.map(Into::into),
-        label: words::script_field(parts.lang).into(),
+        label: words(parts.lang).script_field.into(),
         has_history: true,
         on_input: parts.act.reform(CheckAct::Edit),
         ..Field::default()

@@ -20,6 +20,7 @@ use check::{Check, CheckAct, Progress};
 use fencelab::wording::Lang;
 use std::rc::Rc;
 use wasm_bindgen::{JsValue, closure::Closure};
+use words::words;
 use yew::prelude::*;
 
 /// What each of these views needs.
@@ -34,21 +35,21 @@ pub struct SqlParts<'a> {
 }
 
 impl SqlParts<'_> {
-    pub fn button(&self, name: &'static str, label: String, onclick: Callback<MouseEvent>) -> Html {
+    pub fn button(&self, name: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
         html! { <button type="button" {name} disabled={self.is_still} {onclick}>{ label }</button> }
     }
 
     /// A button that asks the page for something.
-    pub fn asking(&self, name: &'static str, label: String, event: PageEvent) -> Html {
+    pub fn asking(&self, name: &'static str, label: &str, event: PageEvent) -> Html {
         self.button(name, label, event.on_click(&self.root))
     }
 
     /// Starts a check, or stops the one that's running.
     pub fn check_button(&self) -> Html {
         if self.check.progress == Progress::Running {
-            self.button("stop", words::stop(self.lang), self.act.reform(|_| CheckAct::Stop))
+            self.button("stop", words(self.lang).stop, self.act.reform(|_| CheckAct::Stop))
         } else {
-            let label = words::try_every_order(self.lang);
+            let label = words(self.lang).try_every_order;
             self.button("check", label, self.act.reform(|_| CheckAct::Start))
         }
     }

@@ -6,7 +6,7 @@ use super::{
     highlight,
     log::{self, Card},
     tables::{self, marker},
-    words,
+    words::{self, words},
 };
 use crate::ui::{list::each, listing::line, spans::with_code};
 use fencelab::wording::Lang;
@@ -71,18 +71,18 @@ impl<'a> Replay<'a> {
     pub fn buttons(self, parts: &SqlParts) -> Html {
         let shown = self.so_far.len();
         let all = self.example.events.len();
-        let back = words::back(parts.lang);
+        let back = words(parts.lang).back;
         let next = words::next(shown, all, parts.lang);
         html! {
             <>
                 { self.button(parts, "back", back, shown.saturating_sub(1)) }
-                { self.button(parts, "next", next, all.min(shown + 1)) }
+                { self.button(parts, "next", &next, all.min(shown + 1)) }
             </>
         }
     }
 
     /// A button that shows this many events.
-    fn button(self, parts: &SqlParts, name: &'static str, label: String, shown: usize) -> Html {
+    fn button(self, parts: &SqlParts, name: &'static str, label: &str, shown: usize) -> Html {
         // Unlike `disabled`, it keeps the focus.
         let is_pointless = (shown == self.so_far.len()).then_some("true");
         let onclick = parts.act.reform(move |_| CheckAct::Replay(shown));
@@ -92,7 +92,7 @@ impl<'a> Replay<'a> {
     /// The event that has just happened.
     pub fn current_event(self, lang: Lang) -> Html {
         let now = self.so_far.last().map(|event| self.told(event));
-        let now = now.unwrap_or_else(|| words::press_next(lang).into());
+        let now = now.unwrap_or_else(|| words(lang).press_next.into());
         let is_over = (self.so_far.len() == self.example.events.len()).then_some("");
         html! { <p class="fl-level-said" role="status" data-over={is_over}>{ now }</p> }
     }

@@ -1,6 +1,6 @@
 //! The reply of the checker's worker (web/loader/sql/sql-worker.ts), and what a page makes of it.
 
-use super::words;
+use super::words::{self, words};
 use fencelab::{explore::Answer, wording::Lang};
 use fencelab_sql_json::{Diagnostic, Doubt, Example, Point, Report, Topic, Unreadable};
 use serde::Deserialize;
@@ -95,7 +95,11 @@ impl Reply {
             }
             Self::Unreadable(unreadable) => remarks_on(&unreadable.diagnostics, lang),
             Self::Failed => {
-                vec![Remark { says: words::failed(lang), help: String::new(), line: None }]
+                vec![Remark {
+                    says: words(lang).failed.to_owned(),
+                    help: String::new(),
+                    line: None,
+                }]
             }
         }
     }
@@ -111,7 +115,7 @@ fn remarks_on(mistakes: &[Diagnostic], lang: Lang) -> Vec<Remark> {
         } else if remarks.is_empty() {
             // The reader can't see the exercise's lines. They fail because the answer has changed the tables.
             let says = words::no_result(&mistake.message, lang);
-            remarks.push(Remark { says, help: words::keep_tables(lang), line: None });
+            remarks.push(Remark { says, help: words(lang).keep_tables.to_owned(), line: None });
         }
     }
 

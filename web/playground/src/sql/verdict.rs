@@ -5,7 +5,7 @@ use super::{
     check::Progress,
     editor,
     reply::{Remark, Reply},
-    words,
+    words::{self, words},
 };
 use crate::ui::{list::each, spans::with_code};
 use fencelab_sql_json::Topic;
@@ -18,14 +18,14 @@ pub fn view(parts: &SqlParts, hidden: &[Topic]) -> Option<Html> {
     let Some(verdict) = &check.verdict else {
         let sentence = match check.progress {
             Progress::Idle => return None,
-            Progress::Running => headline("checking", &words::checking(lang)),
-            Progress::Stopped => headline("stopped", &words::stopped(lang)),
+            Progress::Running => headline("checking", words(lang).checking),
+            Progress::Stopped => headline("stopped", words(lang).stopped),
         };
         return Some(html! { <div>{ sentence }</div> });
     };
-    let mut when = check.is_outdated.then(|| words::before_change(lang));
+    let mut when = check.is_outdated.then(|| words(lang).before_change);
     let remarks = verdict.remarks(lang).into_iter().map(|remark| {
-        let says = when.take().unwrap_or_default() + &remark.says;
+        let says = format!("{}{}", when.take().unwrap_or_default(), remark.says);
         html! { <>{ headline(verdict.look(), &says) }{ list(verdict, hidden) }{ way_out(parts, &remark) }</> }
     });
     Some(html! { <div data-outdated={check.is_outdated.then_some("")}>{ each(remarks) }</div> })
@@ -50,7 +50,7 @@ fn way_out(parts: &SqlParts, remark: &Remark) -> Html {
     let button = remark.line.filter(|_| !parts.check.is_outdated).map(|line| {
         let field = parts.editor.clone();
         let onclick = Callback::from(move |_| editor::select_line(&field, line));
-        parts.button("line", words::go_to_line(line + 1, parts.lang), onclick)
+        parts.button("line", &words::go_to_line(line + 1, parts.lang), onclick)
     });
     html! { <div class="fl-sql-help">{ each(help.into_iter().chain(button)) }</div> }
 }

@@ -1,6 +1,6 @@
 //! The field for the script, its keys, and the buttons and hints beside it.
 
-use super::{ChallengeScreen, state::Act, words};
+use super::{ChallengeScreen, state::Act, words::words};
 use crate::{
     sql::{editor, highlight},
     ui::{list::each, spans::with_code},
@@ -20,7 +20,7 @@ pub fn view(ChallengeScreen { data, lang, sql, .. }: &ChallengeScreen) -> Html {
     html! {
         <div class="fl-sql-editor" translate="no">
             { editor::view(sql, None) }
-            <div class="fl-sql-keys" role="toolbar" aria-label={words::insert_keys(*lang)}>
+            <div class="fl-sql-keys" role="toolbar" aria-label={words(*lang).insert_keys}>
                 { keys(&data.challenge.names, true) }{ keys(&data.challenge.keywords, false) }
             </div>
         </div>
@@ -30,9 +30,9 @@ pub fn view(ChallengeScreen { data, lang, sql, .. }: &ChallengeScreen) -> Html {
 pub fn buttons(parts: &ChallengeScreen) -> Html {
     let ChallengeScreen { state, data, lang, .. } = *parts;
     let hint = match state.hints.cmp(&data.challenge.hints.len()) {
-        Ordering::Less => words::hint(lang),
-        Ordering::Equal => words::show_solution(lang),
-        Ordering::Greater => words::hide_hints(lang),
+        Ordering::Less => words(lang).hint,
+        Ordering::Equal => words(lang).show_solution,
+        Ordering::Greater => words(lang).hide_hints,
     };
     html! { <>{ parts.sql.check_button() }{ parts.button("hint", hint, Act::Hint) }</> }
 }

@@ -1,6 +1,10 @@
 //! The win, and what a reader takes along.
 
-use super::{ChallengeData, ChallengeScreen, state::Stage, words};
+use super::{
+    ChallengeData, ChallengeScreen,
+    state::Stage,
+    words::{self, words},
+};
 use crate::{
     sql::{highlight, reply::Reply, verdict},
     ui::{events::PageEvent, list::each, spans::with_code, win::Win},
@@ -17,7 +21,7 @@ pub fn win(parts: &ChallengeScreen, stars: &Stars) -> Html {
         verdict::view(&parts.sql, &[Topic::Guard, Topic::Tried, Topic::NotTried])
             .unwrap_or_default()
     } else {
-        html! { <p>{ words::solved_earlier(lang) }</p> }
+        html! { <p>{ words(lang).solved_earlier }</p> }
     };
     let guard = state
         .check
@@ -41,7 +45,7 @@ pub fn buttons(parts: &ChallengeScreen) -> Html {
     let ChallengeScreen { state, data, lang, .. } = *parts;
     let verdict = state.check.verdict.as_ref();
     let text = verdict.and_then(|verdict| copied(data, verdict));
-    let label = words::copy_script(lang);
+    let label = words(lang).copy_script;
     parts.sql.asking("copy", label, PageEvent::LevelCopy(text.unwrap_or_default()))
 }
 
@@ -56,7 +60,7 @@ pub fn lesson(ChallengeScreen { state, data, lang, .. }: &ChallengeScreen) -> Ht
     html! {
         <>
             <p>{ with_code(&data.challenge.explain) }</p>
-            <p class="fl-sql-counts">{ with_code(&words::row_counts(*lang)) }</p>
+            <p class="fl-sql-counts">{ with_code(words(*lang).row_counts) }</p>
             <ul class="fl-sql-fixes">{ each(fixes) }</ul>
         </>
     }
@@ -82,7 +86,7 @@ pub fn copied(
     let mut comment = vec![words::from_level(&challenge.title, *lang)];
     comment.push(report.verdict.clone());
     comment.extend(verdict.sentences(Topic::Warning).map(str::to_owned));
-    comment.extend([words::row_counts(*lang), words::assumes_defaults(*lang)]);
+    comment.extend([words(*lang).row_counts, words(*lang).assumes_defaults].map(str::to_owned));
     let mut text = String::new();
     // An author's title may have several lines, and each has to be a comment.
     for line in comment.iter().flat_map(|sentence| sentence.split(['\n', '\r'])) {
@@ -91,7 +95,7 @@ pub fn copied(
     text.push('\n');
     for (number, line) in (0..).zip(runnable.split('\n')) {
         if report.guards.contains(&number) {
-            text += &format!("-- {}\n", words::guard(*lang));
+            text += &format!("-- {}\n", words(*lang).guard);
         }
         text += &format!("{line}\n");
     }

@@ -31,6 +31,7 @@ use fencelab_lesson::{
 use fencelab_sql_json::Topic;
 use serde::{Deserialize, Serialize};
 use state::{Act, Stage, State};
+use words::words;
 use yew::prelude::*;
 
 /// A challenge, and where it's shown.
@@ -71,7 +72,7 @@ struct ChallengeScreen<'a> {
 }
 
 impl ChallengeScreen<'_> {
-    fn button(&self, name: &'static str, label: String, act: Act) -> Html {
+    fn button(&self, name: &'static str, label: &str, act: Act) -> Html {
         self.sql.button(name, label, self.act.reform(move |_| act.clone()))
     }
 }
@@ -113,7 +114,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
         <section class="fl fl-level fl-sql fl-challenge" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={challenge.title.clone()}
             data-item={question_id(&challenge.id)} data-kind="challenge" data-stage={state.stage.as_text()}>
             <p class="fl-level-lead"><b class="fl-level-title">{ &challenge.title }</b>{ with_code(&challenge.story) }</p>
-            <p class="fl-must"><b>{ words::must_hold(*lang) }</b>{ with_code(&challenge.must) }</p>
+            <p class="fl-must"><b>{ words(*lang).must_hold }</b>{ with_code(&challenge.must) }</p>
             <div class="fl-level-main">
                 <div class="fl-level-code">
                     { replay::at_hand(&parts) }
@@ -137,7 +138,7 @@ pub fn ChallengeIsland(props: &ChallengeProps) -> Html {
 /// The verdict, or what stands in its place.
 fn verdict(parts: &ChallengeScreen) -> Html {
     sql::verdict::view(&parts.sql, &[Topic::Tried, Topic::NotTried]).unwrap_or_else(|| {
-        let about = parts.state.own_script.is_some().then(|| words::script_is_linked(parts.lang));
+        let about = parts.state.own_script.is_some().then(|| words(parts.lang).script_is_linked);
         html! { <p>{ about.unwrap_or_default() }</p> }
     })
 }
@@ -190,22 +191,22 @@ fn foot(parts: &ChallengeScreen) -> Html {
     let ChallengeScreen { state, data, lang, .. } = *parts;
     let can_reset = state.is_solved || state.check.script != data.challenge.script;
     let back = if state.own_script.is_some() {
-        let label = sql::words::back_to_draft(lang);
+        let label = sql::words::words(lang).back_to_draft;
         Some(parts.button("leave", label, Act::LeaveLink))
     } else if state.discarded.is_some() {
-        Some(parts.button("restart", words::undo_restart(lang), Act::Restart))
+        Some(parts.button("restart", words(lang).undo_restart, Act::Restart))
     } else {
-        can_reset.then(|| parts.button("restart", words::restart(lang), Act::Restart))
+        can_reset.then(|| parts.button("restart", words(lang).restart, Act::Restart))
     };
-    let label = words::share_script(lang);
+    let label = words(lang).share_script;
     let share =
         parts.sql.asking("share", label, PageEvent::ChallengeShare(state.check.script.clone()));
     html! {
         <div class="fl-level-foot">
-            <p>{ with_code(&words::about_token(lang)) }</p>
+            <p>{ with_code(words(lang).about_token) }</p>
             <details class="fl-helpers">
-                <summary>{ words::small_print(lang) }</summary>
-                <p>{ words::rules(lang) }</p>
+                <summary>{ words(lang).small_print }</summary>
+                <p>{ words(lang).rules }</p>
                 { highlight::whole(&data.challenge.setup) }
             </details>
             <div class="fl-level-buttons">{ share }{ back }</div>

@@ -3,7 +3,7 @@
 use super::{
     ChallengeScreen,
     state::{Act, Stage},
-    words,
+    words::words,
 };
 use crate::sql::{replay::Replay, tables};
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub fn at_hand(parts: &ChallengeScreen) -> Html {
     let challenge = &parts.data.challenge;
     let replay = replay(parts);
     let about = replay.filter(|replay| replay.example.further_data.is_some()).map(|_| {
-        html! { <p class="fl-further">{ words::further_data(parts.lang) }</p> }
+        html! { <p class="fl-further">{ words(parts.lang).further_data }</p> }
     });
     let rows = match replay {
         Some(replay) => replay.at_hand(),
@@ -33,7 +33,7 @@ pub fn listing(parts: &ChallengeScreen) -> Html {
 
 pub fn buttons(parts: &ChallengeScreen) -> Html {
     let steps = replay(parts).map(|replay| replay.buttons(&parts.sql));
-    let edit = parts.button("edit", words::edit_script(parts.lang), Act::EndReplay);
+    let edit = parts.button("edit", words(parts.lang).edit_script, Act::EndReplay);
     html! { <>{ steps }{ edit }</> }
 }
 
@@ -41,7 +41,7 @@ pub fn buttons(parts: &ChallengeScreen) -> Html {
 pub fn order(parts: &ChallengeScreen) -> Html {
     let lang = parts.lang;
     let Some(replay) = replay(parts) else { return html! { <span /> } };
-    let results = replay.results([words::result(lang), words::right_result(lang)]);
+    let results = replay.results([words(lang).result, words(lang).right_result].map(str::to_owned));
     html! {
         <>
             { replay.current_event(lang) }

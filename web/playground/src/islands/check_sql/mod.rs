@@ -28,6 +28,7 @@ use fencelab::wording::Lang;
 use fencelab_lesson::record::SqlDraft;
 use serde::{Deserialize, Serialize};
 use state::{Act, Assumptions, Origin, State};
+use words::words;
 use yew::prelude::*;
 
 /// What the page starts with.
@@ -107,7 +108,7 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
     let rules =
         state.check.current_verdict().and_then(|verdict| verdict.rules()).unwrap_or_default();
     translatable(html! {
-        <section class="fl fl-lab fl-level fl-sql fl-check-sql" ref={root} lang={lang.as_tag()} aria-label={words::title(lang)}>
+        <section class="fl fl-lab fl-level fl-sql fl-check-sql" ref={root} lang={lang.as_tag()} aria-label={words(lang).title}>
             <div class="fl-lab-grid">
                 { bar(&parts) }
                 <div class="fl-lab-main">{ parts.sql.check_button() }</div>
@@ -117,7 +118,7 @@ pub fn CheckSqlIsland(props: &CheckSqlProps) -> Html {
                 </div>
                 <div class="fl-level-side">
                     <div class="sql-said" role="status"></div>
-                    <p class="fl-sql-format" hidden={verdict.is_some()}>{ with_code(&words::format(lang)) }</p>
+                    <p class="fl-sql-format" hidden={verdict.is_some()}>{ with_code(words(lang).format) }</p>
                     <div class="sql-verdict" role="status">{ verdict }</div>
                     <div>{ server::offer(&parts) }</div>
                     <div>{ Replay::of(&state.check).map(|shown| replay(&parts, shown)) }</div>
@@ -139,11 +140,11 @@ fn bar(CheckSqlView { lang, act, sql, .. }: &CheckSqlView) -> Html {
         draft.map_or(Act::OpenSample(entry.text), Act::OpenDraft)
     });
     let editor = sql.editor.clone();
-    let undo = sql.button("undo", labels.undo.to_owned(), Callback::from(move |_| editor.undo()));
-    let link = sql.asking("link", labels.link.to_owned(), PageEvent::SqlLink);
+    let undo = sql.button("undo", labels.undo, Callback::from(move |_| editor.undo()));
+    let link = sql.asking("link", labels.link, PageEvent::SqlLink);
     let file = sql.asking(
         "save",
-        words::download(server::FILE, lang),
+        &words::download(server::FILE, lang),
         PageEvent::SqlDownload(server::FILE),
     );
     let share = html! {
@@ -167,7 +168,7 @@ fn reference(CheckSqlView { state, lang, .. }: &CheckSqlView) -> Html {
     });
     html! {
         <details class="fl-sql-reference">
-            <summary>{ words::how_to_write(*lang) }</summary>
+            <summary>{ words(*lang).how_to_write }</summary>
             <ul>{ each(rows) }</ul>
         </details>
     }
@@ -198,17 +199,18 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
 /// Says that the script isn't the reader's draft, and leads back to that or to its figure.
 fn origin(CheckSqlView { state, lang, act, sql }: &CheckSqlView) -> Option<Html> {
     if state.data.is_from_figure && state.origin == Origin::Link {
-        let back = sql.asking("to-figure", words::back_to_figure(*lang), PageEvent::SqlBack);
-        return Some(html! { <><p>{ words::script_is_of_figure(*lang) }</p>{ back }</> });
+        let back = sql.asking("to-figure", words(*lang).back_to_figure, PageEvent::SqlBack);
+        return Some(html! { <><p>{ words(*lang).script_is_of_figure }</p>{ back }</> });
     }
 
     state.own.as_ref()?;
     let about = match state.origin {
         Origin::Draft => return None,
-        Origin::Link => words::script_is_linked(*lang),
-        Origin::Sample => words::script_is_sample(*lang),
+        Origin::Link => words(*lang).script_is_linked,
+        Origin::Sample => words(*lang).script_is_sample,
     };
-    let back = sql.button("leave", sql::words::back_to_draft(*lang), act.reform(|_| Act::Leave));
+    let back =
+        sql.button("leave", sql::words::words(*lang).back_to_draft, act.reform(|_| Act::Leave));
     Some(html! { <><p>{ about }</p>{ back }</> })
 }
 
@@ -218,8 +220,8 @@ fn assumptions(parts: &CheckSqlView) -> Html {
     let pauses = Assumptions { short_pauses: !now.short_pauses, ..now };
     html! {
         <div class="fl-sql-assumptions">
-            { switch(parts, "faults", words::one_fault(parts.lang), now.has_fault, faults) }
-            { switch(parts, "short-pauses", words::short_pauses(parts.lang), now.short_pauses, pauses) }
+            { switch(parts, "faults", words(parts.lang).one_fault, now.has_fault, faults) }
+            { switch(parts, "short-pauses", words(parts.lang).short_pauses, now.short_pauses, pauses) }
         </div>
     }
 }
@@ -228,7 +230,7 @@ fn assumptions(parts: &CheckSqlView) -> Html {
 fn switch(
     parts: &CheckSqlView,
     name: &'static str,
-    label: String,
+    label: &str,
     checked: bool,
     other: Assumptions,
 ) -> Html {
@@ -245,13 +247,13 @@ fn switch(
 fn replay(parts: &CheckSqlView, replay: Replay) -> Html {
     let lang = parts.lang;
     let results = replay.example.titles.clone().and_then(|titles| replay.results(titles));
-    let results = results.map(|results| scrolling(words::results(lang), results));
+    let results = results.map(|results| scrolling(words(lang).results, results));
     let steps = (!replay.example.events.is_empty()).then(|| {
         html! {
             <>
                 <div class="fl-level-buttons">{ replay.buttons(&parts.sql) }</div>
                 { replay.current_event(lang) }
-                { scrolling(words::rows(lang), replay.at_hand()) }
+                { scrolling(words(lang).rows, replay.at_hand()) }
                 { replay.order(lang) }
             </>
         }
@@ -264,6 +266,6 @@ fn replay(parts: &CheckSqlView, replay: Replay) -> Html {
     }
 }
 
-fn scrolling(label: String, tables: Html) -> Html {
+fn scrolling(label: &'static str, tables: Html) -> Html {
     html! { <div class="fl-sql-scroll" role="group" tabindex="0" aria-label={label}>{ tables }</div> }
 }

@@ -1,6 +1,10 @@
 //! The way on when SQLite can't decide: the script as a file, and the command that checks it on the reader's own server.
 
-use super::{CheckSqlView, state::Assumptions, words};
+use super::{
+    CheckSqlView,
+    state::Assumptions,
+    words::{self, words},
+};
 use crate::ui::{events::PageEvent, list::each, spans::with_code};
 use fencelab::wording::Lang;
 use yew::prelude::*;
@@ -17,10 +21,10 @@ pub fn offer(CheckSqlView { state, lang, sql, .. }: &CheckSqlView) -> Option<Htm
     let lang = *lang;
     state.check.current_verdict().filter(|verdict| verdict.needs_server())?;
     let download = words::download(FILE, lang);
-    let download = sql.asking("download", download, PageEvent::SqlDownload(FILE));
+    let download = sql.asking("download", &download, PageEvent::SqlDownload(FILE));
     let commands = SERVERS.into_iter().map(|(server, address)| {
         let command = command(address, state.assumptions, lang);
-        let copy = sql.asking("copy", words::copy(lang), PageEvent::SqlCopy(command.clone()));
+        let copy = sql.asking("copy", words(lang).copy, PageEvent::SqlCopy(command.clone()));
         let pieces = pieces(&command).map(|piece| html! { <span>{ piece }</span> });
         html! {
             <div class="fl-sql-command" role="group" aria-label={server}>
@@ -32,12 +36,12 @@ pub fn offer(CheckSqlView { state, lang, sql, .. }: &CheckSqlView) -> Option<Htm
     });
     Some(html! {
         <div class="fl-sql-server">
-            <h2>{ words::ask_server(lang) }</h2>
-            <p>{ with_code(&words::about_server(lang)) }</p>
+            <h2>{ words(lang).ask_server }</h2>
+            <p>{ with_code(words(lang).about_server) }</p>
             { download }
             { each(commands) }
             <div class="fl-level-copied" role="status"></div>
-            <p class="fl-sql-rules">{ words::use_test_server(lang) }</p>
+            <p class="fl-sql-rules">{ words(lang).use_test_server }</p>
         </div>
     })
 }

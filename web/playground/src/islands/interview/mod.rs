@@ -20,6 +20,7 @@ use fencelab_lesson::{
 use gloo_timers::callback::Interval;
 use serde::{Deserialize, Serialize};
 use web_sys::HtmlTextAreaElement;
+use words::words;
 use yew::prelude::*;
 
 /// How long an answer should take.
@@ -70,7 +71,7 @@ struct InterviewView<'a> {
 }
 
 impl InterviewView<'_> {
-    fn button(&self, class: &'static str, label: String, stage: Stage) -> Html {
+    fn button(&self, class: &'static str, label: &str, stage: Stage) -> Html {
         html! {
             <button type="button" {class} name={stage.as_text()} disabled={self.data.still}
                 onclick={self.act.reform(move |_| Act::Go(stage))}>{ label }</button>
@@ -155,7 +156,7 @@ fn ask(parts: &InterviewView) -> Html {
     let folded = (cfg!(feature = "ssr") && data.still).then(|| {
         html! {
             <details class="fl-interview-still">
-                <summary>{ words::answer_and_follow_ups(lang) }</summary>
+                <summary>{ words(lang).answer_and_follow_ups }</summary>
                 <p>{ with_code(answer) }</p>
                 { each(points.iter().map(card)) }
             </details>
@@ -164,7 +165,7 @@ fn ask(parts: &InterviewView) -> Html {
     html! {
         <>
             <p>{ words::instructions(lang) }</p>
-            { parts.button("fl-main", words::start(lang), Stage::Answer) }
+            { parts.button("fl-main", words(lang).start, Stage::Answer) }
             <div>{ folded }</div>
         </>
     }
@@ -176,15 +177,15 @@ fn answer(parts: &InterviewView, seconds_left: u32) -> Html {
     let oninput = parts.act.reform(|event: InputEvent| {
         Act::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
-    let time_up = if seconds_left == 0 { words::time_is_up(lang) } else { String::new() };
+    let time_up = if seconds_left == 0 { words(lang).time_is_up } else { "" };
     html! {
         <>
             <p><b role="timer">{ format!("0:{seconds_left:02}") }</b><span role="status">{ time_up }</span></p>
             <label>
-                { words::say_or_type(lang) }
+                { words(lang).say_or_type }
                 <textarea rows="5" value={state.typed.clone()} {oninput} />
             </label>
-            { parts.button("fl-main", words::done(lang), Stage::Tick) }
+            { parts.button("fl-main", words(lang).done, Stage::Tick) }
         </>
     }
 }
@@ -205,10 +206,10 @@ fn tick(parts: &InterviewView) -> Html {
         <>
             <p class="fl-interview-typed">{ &state.typed }</p>
             <fieldset class="fl-choices">
-                <legend>{ words::which_points(lang) }</legend>
+                <legend>{ words(lang).which_points }</legend>
                 { each(points) }
             </fieldset>
-            { parts.button("fl-main", words::hear_follow_up(lang), Stage::FollowUp) }
+            { parts.button("fl-main", words(lang).hear_follow_up, Stage::FollowUp) }
         </>
     }
 }
@@ -219,16 +220,16 @@ fn follow_up(parts: &InterviewView) -> Html {
     let all = points.len();
     let made = all - state.missed(points).len();
     let summary = if made == all {
-        words::all_points_made(lang)
+        words(lang).all_points_made.to_owned()
     } else {
         words::points_made(made, all, lang)
     };
     html! {
         <>
-            <p><b>{ words::good_answer(lang) }</b>{ with_code(answer) }</p>
+            <p><b>{ words(lang).good_answer }</b>{ with_code(answer) }</p>
             <p>{ summary }</p>
             <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
-            { parts.button("", words::answer_again(lang), Stage::Answer) }
+            { parts.button("", words(lang).answer_again, Stage::Answer) }
         </>
     }
 }

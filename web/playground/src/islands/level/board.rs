@@ -3,7 +3,7 @@
 use super::{
     state::{Act, Notice, has_tokens, named},
     view::LevelView,
-    words,
+    words::{self, words},
 };
 use crate::ui::{list::each, listing::marker};
 use fencelab::{
@@ -82,7 +82,7 @@ fn values(LevelView { state, lang, .. }: &LevelView, worker: &WorkerState) -> St
     for (step, value) in &worker.reads {
         let Some(value) = value.map(|it| game.scene().cast.value(it)) else { continue };
         let line = listing.line_of(*step).and_then(|it| listing.code.lines().nth(it));
-        let name = line.and_then(variable).map_or_else(|| words::value_read(*lang), str::to_owned);
+        let name = line.and_then(variable).unwrap_or(words(*lang).value_read).to_owned();
         all.retain(|it| it.0 != name);
         all.push((name, value));
     }
@@ -101,7 +101,7 @@ fn rows(LevelView { state, lang, .. }: &LevelView, position: &Position) -> Vec<S
     let holder = |holder: ClientId| cast.client(holder);
     let lock = scene.locks.first().map(|_| match position.grant.map(|it| holder(it.holder)) {
         Some(holder) => words::lock_held_by(&holder.to_string(), *lang),
-        None => words::lock_free(*lang),
+        None => words(*lang).lock_free.to_owned(),
     });
     let rows = position.rows.iter().map(|(store, row, kept)| {
         let mut name = cast.store(*store).to_string();

@@ -1,6 +1,10 @@
 //! One listing, with a marker at each worker's line.
 
-use super::{state::Act, view::LevelView, words};
+use super::{
+    state::Act,
+    view::LevelView,
+    words::{self, words},
+};
 use crate::ui::{
     list::each,
     listing::{content, line, marker},
@@ -35,7 +39,7 @@ pub fn languages(LevelView { state, data, lang, act, .. }: &LevelView) -> Html {
             <button type="button" disabled={data.still} aria-pressed={(language == now).to_string()} {onclick}>{ name(language) }</button>
         }
     });
-    html! { <div class="fl-languages" role="group" aria-label={words::code_language(*lang)}>{ each(buttons) }</div> }
+    html! { <div class="fl-languages" role="group" aria-label={words(*lang).code_language}>{ each(buttons) }</div> }
 }
 
 /// The listing of the version that's shown. While the reader chooses a line, each is a button.
@@ -79,11 +83,11 @@ pub fn checked(LevelView { state, data, lang, .. }: &LevelView) -> Html {
     if listing.source.starts_with("https://") {
         html! {
             <a href={listing.source.clone()} target="_blank" rel="noopener">
-                { words::read_not_run(*lang) }
+                { words(*lang).read_not_run }
             </a>
         }
     } else if data.is_run && listing.language == Language::Python {
-        html! { <span>{ words::is_run(*lang) }</span> }
+        html! { <span>{ words(*lang).is_run }</span> }
     } else {
         html! { <span /> }
     }

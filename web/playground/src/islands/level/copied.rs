@@ -1,6 +1,10 @@
 //! What "Copy the code" hands out: the code and its helpers, below a comment on what was checked and what it assumes.
 
-use super::{data::LevelData, state::compares_tokens, words};
+use super::{
+    data::LevelData,
+    state::compares_tokens,
+    words::{self, words},
+};
 use fencelab_lesson::level::{Language, Listing, Version};
 
 pub fn text(data: &LevelData, version: &Version, listing: &Listing) -> String {
@@ -34,17 +38,17 @@ fn checked(data: &LevelData, listing: &Listing) -> Vec<String> {
     if !source.is_empty() {
         lines.push(words::read_against(source, *lang));
     } else if data.is_run && listing.language == Language::Python {
-        lines.push(words::is_run(*lang));
+        lines.push(words(*lang).is_run.to_owned());
     }
     lines
 }
 
 fn assumed(data: &LevelData, version: &Version, listing: &Listing) -> Vec<String> {
     let LevelData { lang, level, .. } = data;
-    let mut items = vec![words::assumes_autocommit(*lang)];
+    let mut items = vec![words(*lang).assumes_autocommit];
     if level.game(version).as_ref().is_some_and(compares_tokens) {
-        items.push(words::assumes_token_counter(*lang));
+        items.push(words(*lang).assumes_token_counter);
     }
-    items.extend(listing.notes.iter().map(|note| note.in_lang(*lang).to_owned()));
+    items.extend(listing.notes.iter().map(|note| note.in_lang(*lang)));
     items.iter().map(|item| format!("- {item}")).collect()
 }

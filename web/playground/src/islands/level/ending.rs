@@ -1,6 +1,11 @@
 //! The win, and what a reader takes along. The page does the copying, and makes the lab's link (web/loader/islands/level.ts).
 
-use super::{copied, link, state::Act, view::LevelView, words};
+use super::{
+    copied, link,
+    state::Act,
+    view::LevelView,
+    words::{self, words},
+};
 use crate::ui::{events::PageEvent, listing::whole, win::Win};
 use fencelab_lesson::record::Move;
 use yew::prelude::*;
@@ -21,7 +26,7 @@ pub fn win(parts: &LevelView) -> Html {
     let home = data.home.as_deref();
     let onward = match &version.pause {
         Some(pause) => html! {
-            <>{ parts.button("pause", words::if_paused(pause, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
+            <>{ parts.button("pause", &words::if_paused(pause, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
         },
         None => data.onward.view(home, "fl-onward"),
     };
@@ -46,13 +51,13 @@ pub fn view(parts: &LevelView) -> Html {
     html! {
         <>
             <div class="fl-level-buttons">
-                { asking(parts, "copy", words::copy_code(lang), PageEvent::LevelCopy(code)) }
-                { asking(parts, "lab", words::open_in_lab(lang), PageEvent::LevelLab(program)) }
+                { asking(parts, "copy", words(lang).copy_code, PageEvent::LevelCopy(code)) }
+                { asking(parts, "lab", words(lang).open_in_lab, PageEvent::LevelLab(program)) }
                 { share(parts) }
-                { parts.button("again", words::play_again(lang), Act::Again) }
+                { parts.button("again", words(lang).play_again, Act::Again) }
             </div>
             <details class={if listing.helpers.is_empty() { "fl-hidden" } else { "fl-helpers" }}>
-                <summary>{ words::helper_functions(lang) }</summary>
+                <summary>{ words(lang).helper_functions }</summary>
                 { whole(&listing.helpers, &data.colours) }
             </details>
         </>
@@ -67,10 +72,10 @@ pub fn share(parts: &LevelView) -> Html {
         return html! { <span /> };
     };
     let link = format!("{home}levels/{}/{}", data.level.id, link::to_link(schedule));
-    asking(parts, "share", words::share_steps(lang), PageEvent::LevelCopy(link))
+    asking(parts, "share", words(lang).share_steps, PageEvent::LevelCopy(link))
 }
 
 /// A button that asks the page for something.
-fn asking(parts: &LevelView, name: &'static str, label: String, event: PageEvent) -> Html {
+fn asking(parts: &LevelView, name: &'static str, label: &str, event: PageEvent) -> Html {
     html! { <button type="button" {name} onclick={event.on_click(parts.root)}>{ label }</button> }
 }

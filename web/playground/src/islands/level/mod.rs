@@ -38,6 +38,7 @@ use fencelab_diagram::{
 use fencelab_lesson::record::{LevelProgress, LevelStage, Stars};
 use state::{State, has_tokens};
 use view::LevelView;
+use words::words;
 use yew::prelude::*;
 
 /// A level.
@@ -68,7 +69,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
             <p class={if state.stage_name() == "done" { "fl-hidden" } else { "fl-must" }} data-broken={state.is_broken().then_some("")}>
-                <b>{ words::must_hold(lang) }</b>{ level.must.in_lang(lang) }
+                <b>{ words(lang).must_hold }</b>{ level.must.in_lang(lang) }
             </p>
             <div class="fl-level-main">
                 <div class="fl-level-code">{ code::view(&parts) }</div>
@@ -129,9 +130,9 @@ fn use_effects(
 
 fn progress_bar(LevelView { state, lang, .. }: &LevelView) -> Html {
     let stages = [
-        (LevelStage::Review, words::stage_review(*lang)),
-        (LevelStage::Break, words::stage_break(*lang)),
-        (LevelStage::Fix, words::stage_fix(*lang)),
+        (LevelStage::Review, words(*lang).stage_review),
+        (LevelStage::Break, words(*lang).stage_break),
+        (LevelStage::Fix, words(*lang).stage_fix),
     ];
     let items = stages.into_iter().map(|(stage, name)| {
         let is_now = state.shared.is_none() && state.progress.stage == stage;

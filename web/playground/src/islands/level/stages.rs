@@ -4,7 +4,7 @@ use super::{
     board, code, ending, patches,
     state::{Act, Notice},
     view::LevelView,
-    words,
+    words::{self, words},
 };
 use crate::ui::stars;
 use fencelab::explore::game::Position;
@@ -16,24 +16,24 @@ pub fn lead(parts: &LevelView) -> Html {
     let LevelView { state, data, lang, .. } = parts;
     let (level, version) = (&data.level, state.version());
     if state.shared.is_some() {
-        return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }{ " " }{ words::order_is_shared(*lang) }</p> };
+        return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }{ " " }{ words(*lang).order_is_shared }</p> };
     }
     if state.is_pointing {
-        return html! { <p class="fl-level-where">{ words::which_line(*lang) }</p> };
+        return html! { <p class="fl-level-where">{ words(*lang).which_line }</p> };
     }
     if state.progress.stage == LevelStage::Review {
         return html! { <p><b class="fl-level-title">{ level.title.in_lang(*lang) }</b>{ level.story.in_lang(*lang) }</p> };
     }
     if let Some(pause) = version.pause.as_ref().filter(|_| state.is_paused) {
-        let same = words::same_code_paused(*lang);
+        let same = words(*lang).same_code_paused;
         return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
     }
     let verdict = match version.verdict {
         Verdict::Safe if state.progress.stage == LevelStage::Done => return ending::win(parts),
         Verdict::Safe => return html! { <span /> },
         Verdict::Broken if version.id.is_empty() => return html! { <span /> },
-        Verdict::Broken => words::still_breaks(*lang),
-        Verdict::Idle => words::nothing_gets_done(*lang),
+        Verdict::Broken => words(*lang).still_breaks,
+        Verdict::Idle => words(*lang).nothing_gets_done,
     };
     html! { <p class="fl-level-verdict" data-right="false"><b>{ verdict }</b>{ version.why.in_lang(*lang) }</p> }
 }
@@ -48,17 +48,17 @@ pub fn controls(parts: &LevelView) -> Html {
         (None, _, LevelStage::Done) => ending::view(parts),
         (None, _, LevelStage::Review | LevelStage::Break) if state.is_pointing => html! {
             <div class="fl-level-buttons">
-                { parts.button("cancel", words::back_to_review(lang), Act::Reject) }
+                { parts.button("cancel", words(lang).back_to_review, Act::Reject) }
             </div>
         },
         (None, _, LevelStage::Review | LevelStage::Break) => html! {
             <>
                 <div class="fl-level-buttons fl-review">
-                    { parts.button("approve", words::approve(lang), Act::Approve) }
-                    { parts.button("reject", words::request_changes(lang), Act::Reject) }
+                    { parts.button("approve", words(lang).approve, Act::Approve) }
+                    { parts.button("reject", words(lang).request_changes, Act::Reject) }
                 </div>
                 { stars::view(parts.stars, false, lang) }
-                <p class="fl-first-counts">{ words::first_counts(lang) }</p>
+                <p class="fl-first-counts">{ words(lang).first_counts }</p>
             </>
         },
     }
@@ -67,18 +67,18 @@ pub fn controls(parts: &LevelView) -> Html {
 fn breaking(parts: &LevelView, position: &Position) -> Html {
     let LevelView { state, lang, .. } = *parts;
     let last = match (position.is_broken, state.notice) {
-        (true, _) => parts.button("fix", words::now_fix_it(lang), Act::Patch(0)),
-        (_, Some(Notice::Unbreakable)) => parts.button("fix", words::approve(lang), Act::Approve),
-        _ if state.has_idea => parts.button("hint", words::show_move(lang), Act::Hint),
-        _ => parts.button("hint", words::hint(lang), Act::Hint),
+        (true, _) => parts.button("fix", words(lang).now_fix_it, Act::Patch(0)),
+        (_, Some(Notice::Unbreakable)) => parts.button("fix", words(lang).approve, Act::Approve),
+        _ if state.has_idea => parts.button("hint", words(lang).show_move, Act::Hint),
+        _ => parts.button("hint", words(lang).hint, Act::Hint),
     };
     html! {
         <>
             { board::view(parts, position, true) }
             <div class="fl-level-buttons">
-                { parts.button("undo", words::undo(lang), Act::Undo) }
+                { parts.button("undo", words(lang).undo, Act::Undo) }
                 { last }
-                { parts.button("restart", words::restart(lang), Act::Restart) }
+                { parts.button("restart", words(lang).restart, Act::Restart) }
             </div>
         </>
     }
@@ -87,11 +87,11 @@ fn breaking(parts: &LevelView, position: &Position) -> Html {
 fn replaying(parts: &LevelView, position: &Position, all: usize) -> Html {
     let (lang, shown) = (parts.lang, parts.state.replayed);
     let leave = if parts.state.shared.is_some() {
-        parts.button("leave", words::back_to_own(lang), Act::Leave)
+        parts.button("leave", words(lang).back_to_own, Act::Leave)
     } else if parts.state.is_paused {
-        parts.button("leave", words::back_to_code(lang), Act::Leave)
+        parts.button("leave", words(lang).back_to_code, Act::Leave)
     } else {
-        parts.button("leave", words::other_patches(lang), Act::Patch(0))
+        parts.button("leave", words(lang).other_patches, Act::Patch(0))
     };
     let is_over = parts.state.is_paused && position.is_broken;
     let onward = if is_over {
@@ -102,8 +102,8 @@ fn replaying(parts: &LevelView, position: &Position, all: usize) -> Html {
     html! {
         <>
             <div class="fl-level-buttons">
-                { parts.button("back", words::back(lang), Act::Replay(shown.saturating_sub(1))) }
-                { parts.button("next", words::next(shown, all, lang), Act::Replay(shown + 1)) }
+                { parts.button("back", words(lang).back, Act::Replay(shown.saturating_sub(1))) }
+                { parts.button("next", &words::next(shown, all, lang), Act::Replay(shown + 1)) }
                 { leave }
             </div>
             <div class={if is_over { "fl-level-buttons" } else { "fl-hidden" }}>{ onward }</div>
@@ -122,7 +122,7 @@ pub fn foot(parts: &LevelView) -> Html {
         (true, false) if state.knows_it_breaks || state.notice == Some(Notice::Unbreakable) => {
             html! { <span /> }
         }
-        (true, false) => parts.button("approve", words::approve_instead(lang), Act::Approve),
+        (true, false) => parts.button("approve", words(lang).approve_instead, Act::Approve),
         (false, _) => html! { <span /> },
     };
     // From then on, the assumptions are in the verdict.

@@ -19,7 +19,7 @@ pub struct LevelView<'a> {
 }
 
 impl LevelView<'_> {
-    pub fn button(&self, name: &'static str, label: String, act: Act) -> Html {
+    pub fn button(&self, name: &'static str, label: &str, act: Act) -> Html {
         // Unlike `disabled`, it keeps the focus.
         let is_pointless = self.state.is_pointless(act).then_some("true");
         html! {

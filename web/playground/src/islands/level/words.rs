@@ -18,6 +18,78 @@ use fencelab_lesson::{
     record::LevelStage,
 };
 
+fencelab_lesson::texts! {
+    /// The texts that have no values in them.
+    pub fn words() -> Words;
+
+    which_line = { zh: "哪一行有问题？点那一行。", en: "Which line is the problem? Tap it." },
+    /// How this project's Python listings are run.
+    is_run = {
+        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
+        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.",
+    },
+
+    // Around all stages.
+    must_hold = { zh: "必须保证：", en: "Must hold: " },
+    stage_review = { zh: "评审", en: "Review" },
+    stage_break = { zh: "复现", en: "Break" },
+    stage_fix = { zh: "修复", en: "Fix" },
+
+    // The stages.
+    order_is_shared = {
+        zh: "下面是别人分享的步骤，不影响你自己的进度。",
+        en: "Somebody shared this order of steps. Your own progress stays as it is.",
+    },
+    same_code_paused = {
+        zh: "还是刚才那段代码，只是这次暂停比租约长。",
+        en: " It's the same code, but now a pause outlasts the lease.",
+    },
+    still_breaks = { zh: "这个补丁还是会出错。", en: "This patch still breaks. " },
+    nothing_gets_done = { zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. " },
+    back_to_review = { zh: "先不打回", en: "Back to the review" },
+    approve = { zh: "批准", en: "Approve" },
+    request_changes = { zh: "有bug，打回", en: "Request changes" },
+    first_counts = {
+        zh: "评审和补丁都只有第一次选择计入成绩。",
+        en: "Only your first review and your first patch count for your score.",
+    },
+    now_fix_it = { zh: "去修复 →", en: "Now fix it →" },
+    show_move = { zh: "提示下一步", en: "Show a move" },
+    hint = { zh: "提示", en: "Hint" },
+    undo = { zh: "撤销", en: "Undo" },
+    restart = { zh: "重置", en: "Reset" },
+    back_to_own = { zh: "回到我的进度", en: "Back to my own" },
+    back_to_code = { zh: "回到代码", en: "Back to the code" },
+    other_patches = { zh: "换个补丁", en: "Other patches" },
+    back = { zh: "上一步", en: "Back" },
+    approve_instead = { zh: "复现不了？改为批准", en: "Can't break it? Approve" },
+
+    // The board.
+    value_read = { zh: "读到", en: "read" },
+    lock_free = { zh: "锁：空闲", en: "lock: free" },
+
+    // The listing.
+    code_language = { zh: "代码的语言", en: "Language of the code" },
+    read_not_run = { zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run" },
+
+    // After a win.
+    copy_code = { zh: "复制代码", en: "Copy the code" },
+    open_in_lab = { zh: "在演练场中打开", en: "Open in the lab" },
+    play_again = { zh: "再玩一次", en: "Play again" },
+    helper_functions = { zh: "辅助函数", en: "Helper functions" },
+    share_steps = { zh: "分享我的步骤", en: "Share my steps" },
+
+    // The comment above copied code.
+    assumes_autocommit = {
+        zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
+        en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.",
+    },
+    assumes_token_counter = {
+        zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
+        en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in.",
+    },
+}
+
 pub fn name(state: &State, worker: usize) -> String {
     state.game().and_then(|it| it.scene().cast.clients.get(worker).cloned()).unwrap_or_default()
 }
@@ -188,10 +260,6 @@ fn idea(level: &Level, lang: Lang) -> String {
     }
 }
 
-pub fn which_line(lang: Lang) -> String {
-    say!(lang, zh: "哪一行有问题？点那一行。", en: "Which line is the problem? Tap it.")
-}
-
 /// The label of an action's button.
 pub fn action(state: &State, action: Action) -> String {
     let lang = state.data.lang;
@@ -234,13 +302,6 @@ pub fn if_paused(Pause { worker, .. }: &Pause, lang: Lang) -> String {
     say!(lang, zh: "如果{worker}暂停了呢？", en: "And if {worker} is paused?")
 }
 
-/// How this project's Python listings are run.
-pub fn is_run(lang: Lang) -> String {
-    say!(lang,
-        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
-        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.")
-}
-
 /// What the level assumes.
 pub fn assumed(level: &Level, lang: Lang) -> String {
     if level.short_pauses || !level.faults.is_empty() {
@@ -252,37 +313,7 @@ pub fn assumed(level: &Level, lang: Lang) -> String {
         en: "Assumed: a worker can be paused at any line, for any time. Nothing else fails. ")
 }
 
-// Around all stages.
-
-pub fn must_hold(lang: Lang) -> String {
-    say!(lang, zh: "必须保证：", en: "Must hold: ")
-}
-
-pub fn stage_review(lang: Lang) -> String {
-    say!(lang, zh: "评审", en: "Review")
-}
-
-pub fn stage_break(lang: Lang) -> String {
-    say!(lang, zh: "复现", en: "Break")
-}
-
-pub fn stage_fix(lang: Lang) -> String {
-    say!(lang, zh: "修复", en: "Fix")
-}
-
 // The stages.
-
-pub fn order_is_shared(lang: Lang) -> String {
-    say!(lang,
-        zh: "下面是别人分享的步骤，不影响你自己的进度。",
-        en: "Somebody shared this order of steps. Your own progress stays as it is.")
-}
-
-pub fn same_code_paused(lang: Lang) -> String {
-    say!(lang,
-        zh: "还是刚才那段代码，只是这次暂停比租约长。",
-        en: " It's the same code, but now a pause outlasts the lease.")
-}
 
 pub fn right_as_long_as(condition: &str, lang: Lang) -> String {
     say!(lang,
@@ -296,88 +327,14 @@ pub fn fixed_as_long_as(condition: &str, lang: Lang) -> String {
         en: "Fixed as long as {condition}: no order breaks it. ")
 }
 
-pub fn still_breaks(lang: Lang) -> String {
-    say!(lang, zh: "这个补丁还是会出错。", en: "This patch still breaks. ")
-}
-
-pub fn nothing_gets_done(lang: Lang) -> String {
-    say!(lang, zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. ")
-}
-
-pub fn back_to_review(lang: Lang) -> String {
-    say!(lang, zh: "先不打回", en: "Back to the review")
-}
-
-pub fn approve(lang: Lang) -> String {
-    say!(lang, zh: "批准", en: "Approve")
-}
-
-pub fn request_changes(lang: Lang) -> String {
-    say!(lang, zh: "有bug，打回", en: "Request changes")
-}
-
-pub fn first_counts(lang: Lang) -> String {
-    say!(lang,
-        zh: "评审和补丁都只有第一次选择计入成绩。",
-        en: "Only your first review and your first patch count for your score.")
-}
-
-pub fn now_fix_it(lang: Lang) -> String {
-    say!(lang, zh: "去修复 →", en: "Now fix it →")
-}
-
-pub fn show_move(lang: Lang) -> String {
-    say!(lang, zh: "提示下一步", en: "Show a move")
-}
-
-pub fn hint(lang: Lang) -> String {
-    say!(lang, zh: "提示", en: "Hint")
-}
-
-pub fn undo(lang: Lang) -> String {
-    say!(lang, zh: "撤销", en: "Undo")
-}
-
-pub fn restart(lang: Lang) -> String {
-    say!(lang, zh: "重置", en: "Reset")
-}
-
-pub fn back_to_own(lang: Lang) -> String {
-    say!(lang, zh: "回到我的进度", en: "Back to my own")
-}
-
-pub fn back_to_code(lang: Lang) -> String {
-    say!(lang, zh: "回到代码", en: "Back to the code")
-}
-
-pub fn other_patches(lang: Lang) -> String {
-    say!(lang, zh: "换个补丁", en: "Other patches")
-}
-
-pub fn back(lang: Lang) -> String {
-    say!(lang, zh: "上一步", en: "Back")
-}
-
 pub fn next(shown: usize, all: usize, lang: Lang) -> String {
     say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}")
 }
 
-pub fn approve_instead(lang: Lang) -> String {
-    say!(lang, zh: "复现不了？改为批准", en: "Can't break it? Approve")
-}
-
 // The board.
-
-pub fn value_read(lang: Lang) -> String {
-    say!(lang, zh: "读到", en: "read")
-}
 
 pub fn lock_held_by(holder: &str, lang: Lang) -> String {
     say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}")
-}
-
-pub fn lock_free(lang: Lang) -> String {
-    say!(lang, zh: "锁：空闲", en: "lock: free")
 }
 
 pub fn watermark(token: &str, lang: Lang) -> String {
@@ -386,38 +343,6 @@ pub fn watermark(token: &str, lang: Lang) -> String {
 
 pub fn row_empty(name: &str, lang: Lang) -> String {
     say!(lang, zh: "{name}：空", en: "{name}: empty")
-}
-
-// The listing.
-
-pub fn code_language(lang: Lang) -> String {
-    say!(lang, zh: "代码的语言", en: "Language of the code")
-}
-
-pub fn read_not_run(lang: Lang) -> String {
-    say!(lang, zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run")
-}
-
-// After a win.
-
-pub fn copy_code(lang: Lang) -> String {
-    say!(lang, zh: "复制代码", en: "Copy the code")
-}
-
-pub fn open_in_lab(lang: Lang) -> String {
-    say!(lang, zh: "在演练场中打开", en: "Open in the lab")
-}
-
-pub fn play_again(lang: Lang) -> String {
-    say!(lang, zh: "再玩一次", en: "Play again")
-}
-
-pub fn helper_functions(lang: Lang) -> String {
-    say!(lang, zh: "辅助函数", en: "Helper functions")
-}
-
-pub fn share_steps(lang: Lang) -> String {
-    say!(lang, zh: "分享我的步骤", en: "Share my steps")
 }
 
 // The comment above copied code.
@@ -436,16 +361,4 @@ pub fn read_against(source: &str, lang: Lang) -> String {
     say!(lang,
         zh: "已对照库的源码核对，未实际运行：{source}",
         en: "Read against the library's source, not run: {source}")
-}
-
-pub fn assumes_autocommit(lang: Lang) -> String {
-    say!(lang,
-        zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
-        en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.")
-}
-
-pub fn assumes_token_counter(lang: Lang) -> String {
-    say!(lang,
-        zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
-        en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in.")
 }
