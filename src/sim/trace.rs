@@ -13,7 +13,7 @@ use crate::{
 
 /// Index of an event in the trace, from 0. Causes always have lower numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct EventId(pub u32);
 
 impl EventId {

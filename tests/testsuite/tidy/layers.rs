@@ -72,7 +72,8 @@ const LAYERS: [Folder; 15] = [
     Folder {
         path: "web/lesson/src",
         layers: &[
-            "bilingual",
+            // The macros, and the type that one of them makes.
+            "bilingual | texts | Words",
             "text",
             "timeline | sql",
             "level",
@@ -184,7 +185,8 @@ const LAYERS: [Folder; 15] = [
     Folder {
         path: "web/playground/src/islands/quiz/kinds",
         layers: &[
-            "ui/words | ui/list | ui/listing | ui/spans | ui/note | ui/translatable | ui/hooks | surface",
+            "ui/words | ui/list | ui/listing | ui/spans | ui/note | ui/translatable | ui/hooks",
+            "ui/share/use_changes | surface",
             "islands/quiz/kinds",
         ],
         imports_min: 50,

@@ -386,7 +386,7 @@ export class Island extends HTMLElement {
       const shortPauses = new URLSearchParams(location.search).has("short-pauses");
       const untold = document.body.classList.contains("fl-untold");
       const editing = this.#editing && { state: this.#editing, section: sectionOf(this), names: this.names ?? [] };
-      const edit = { editing, retold: this.#edited?.isRetold };
+      const edit = { editing, retold: this.isRetold };
       const app = mount(part, { steps: readSteps(this), ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;

@@ -1,4 +1,4 @@
-// What a self-test needs from its page: early taps, sharing and printing (web/playground/src/islands/quiz/self_test.rs).
+// What a self-test needs from its page: early taps, sharing and printing (web/playground/src/islands/quiz/modes/self_test/).
 
 import { type Lang, langOf } from "../page/notes";
 import { styled } from "../page/styled";

@@ -14,7 +14,7 @@ mod sql;
 mod surface;
 mod ui;
 
-pub use explorer::{ExplorerData, ExplorerIsland, ExplorerIslandProps, Start};
+pub use explorer::{ExplorerData, ExplorerIsland, Start};
 pub use figures::{ConnectionsData, FigureProps};
 #[cfg(feature = "csr")]
 pub use islands::figure::warm_up::warm_up;
@@ -31,4 +31,4 @@ pub use islands::{
 #[cfg(feature = "csr")]
 pub use mount::*;
 pub use opener::{LabPage, ShelfEntry, ShelfSection};
-pub use ui::{events::FigureState, onward::Onward, props::IslandProps, step_list::CaseStep, words};
+pub use ui::{onward::Onward, props::IslandProps, step_list::CaseStep};

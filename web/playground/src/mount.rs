@@ -1,14 +1,13 @@
 //! Mounts and destroys islands. The modules in `web/modules/` export these functions to the page's loader.
 
 use crate::{
-    ChallengeData, ChallengeIsland, CheckSqlData, CheckSqlIsland, ConnectionsData,
-    ConnectionsIsland, ExplorerIsland, ExplorerIslandProps, FigureIsland, FigureProps, Given,
-    InterviewData, InterviewIsland, LabIsland, LabProps, LevelData, LevelIsland, QuizData,
-    QuizIsland, ui::props::read,
+    ExplorerData, ExplorerIsland, FigureIsland, FigureProps, Given, LabIsland, LabProps, LevelData,
+    LevelIsland, surface::viewport::WIDTH, ui::props::read,
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::{Mistake, element_setup, element_warnings};
 use js_sys::Array;
+use serde::de::DeserializeOwned;
 use std::sync::Once;
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
@@ -62,7 +61,7 @@ impl Mounted for Lab {
 
 struct Explorer {
     app: AppHandle<ExplorerIsland>,
-    props: ExplorerIslandProps,
+    props: ExplorerData,
 }
 
 impl Mounted for Explorer {
@@ -71,9 +70,20 @@ impl Mounted for Explorer {
     }
 
     fn open(&mut self, text: String) {
-        self.props.data.text = text;
+        self.props.text = text;
         self.app.update(self.props.clone());
     }
+}
+
+/// Mounts an island in `element` and replaces its content.
+///
+/// # Errors
+/// If `props` lacks a field or has a wrong one: says which.
+pub fn mount<C>(element: Element, props: &JsValue) -> Result<Island, JsError>
+where
+    C: BaseComponent<Properties: DeserializeOwned>,
+{
+    Ok(Island(Box::new(start::<C>(element, read(props)?))))
 }
 
 /// Mounts a figure in `element` and replaces its content.
@@ -81,7 +91,13 @@ impl Mounted for Explorer {
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<FigureIsland>(element, read(props)?))))
+    let mut props: FigureProps = read(props)?;
+    // An element that isn't laid out has no width.
+    if props.width <= 0.0 {
+        props.width = WIDTH;
+    }
+    let steps = std::mem::take(&mut props.steps);
+    Ok(Island(Box::new(start::<FigureIsland>(element, props.with_steps(steps)))))
 }
 
 /// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes. `now` is
@@ -132,17 +148,9 @@ pub fn mount_lab(element: Element, props: &JsValue) -> Result<Island, JsError> {
 /// # Errors
 /// If `props` lacks a field or has a wrong one: says which.
 pub fn mount_explorer(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    let props = ExplorerIslandProps { data: read(props)? };
+    let props: ExplorerData = read(props)?;
     let app = start::<ExplorerIsland>(element, props.clone());
     Ok(Island(Box::new(Explorer { app, props })))
-}
-
-/// Mounts a quiz in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
-pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<QuizIsland>(element, read::<QuizData>(props)?.into()))))
 }
 
 /// Mounts a level in `element` and replaces its content.
@@ -155,41 +163,6 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
         return Err(JsError::new("the island was not given good data: level.versions"));
     }
     Ok(Island(Box::new(start::<LevelIsland>(element, data.into()))))
-}
-
-/// Mounts a challenge in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
-pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<ChallengeIsland>(element, read::<ChallengeData>(props)?.into()))))
-}
-
-/// Mounts "Check my SQL" in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
-pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<CheckSqlIsland>(element, read::<CheckSqlData>(props)?.into()))))
-}
-
-/// Mounts a figure of connections in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
-pub fn mount_connections(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<ConnectionsIsland>(
-        element,
-        read::<ConnectionsData>(props)?.into(),
-    ))))
-}
-
-/// Mounts the interview in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
-pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    Ok(Island(Box::new(start::<InterviewIsland>(element, read::<InterviewData>(props)?.into()))))
 }
 
 fn start<C: BaseComponent>(element: Element, props: C::Properties) -> AppHandle<C> {

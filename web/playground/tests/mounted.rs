@@ -7,7 +7,7 @@ use fencelab_lesson::question::{
     Change, Choice, Choose, ChooseOption, Claim, ClaimOption, Key, Kind, Order, Question, Step,
 };
 use fencelab_playground::{
-    LabIsland, LabProps, mount_quiz,
+    LabIsland, LabProps, QuizIsland, mount,
     quiz::{Host, QuestionProps, QuestionView, QuizContext, Timeline},
 };
 use std::rc::Rc;
@@ -420,7 +420,7 @@ async fn quiz_error(change: &str) -> Option<String> {
     );
     let data = js_sys::Function::new_no_args(&script).call0(&JsValue::NULL).expect("it runs");
     let root = place();
-    let mounted = mount_quiz(root.clone(), &data);
+    let mounted = mount::<QuizIsland>(root.clone(), &data);
     settle().await;
     let error = mounted.map(|island| island.destroy()).err();
     root.remove();

@@ -10,20 +10,25 @@ use fencelab::{
     Run, edit::drag::HandleKind, ids::StoreId, sim::EventId, store::Policy, time::Ms,
     timeline::parse_as_typed,
 };
-use std::rc::Rc;
+use serde::{Deserialize, Serialize};
+use std::{ops::Not, rc::Rc};
 
-/// What the author of a lesson chose. What is left out is found from the timeline.
-#[derive(Clone, PartialEq, Debug, Default)]
+/// What the author of a lesson chose. What is left out is found from the timeline. Its JSON is part of a page's data.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Setup {
     /// The number to drag.
     pub handle: Option<HandleId>,
     /// Its first and last position, if we chose it, and beyond those the story would make no sense.
+    #[serde(skip)]
     pub limits: Option<(Ms, Ms)>,
     /// Whether that number is shown although it isn't worth dragging.
+    #[serde(rename = "fallback")]
     pub is_fallback: bool,
     /// The store with the switch.
     pub store: Option<StoreId>,
     /// The policies to choose from. Empty for none.
+    #[serde(with = "policy_texts")]
     pub accepts: Option<Vec<Policy>>,
     /// What to do, in a sentence.
     pub say: String,
@@ -34,23 +39,46 @@ pub struct Setup {
     /// What prevents the problem, where that isn't a store's check.
     pub fix: Option<Fix>,
     /// Whether the controls that few learners need are folded away.
+    #[serde(rename = "folded")]
     pub is_folded: bool,
     /// Whether it's on somebody else's page, which has no lab and no explorer.
+    #[serde(skip)]
     pub is_standalone: bool,
     /// Whether it illustrates the answer of a question or of the explorer. No page describes the buttons of such a figure.
+    #[serde(rename = "example", skip_serializing_if = "Not::not")]
     pub is_example: bool,
     /// Whether its page hides the outcome, so that students find it out.
+    #[serde(rename = "untold", skip_serializing)]
     pub hides_outcome: bool,
     /// What the author says about an outcome, in place of our general sentence. Each is keyed by the outcome's word.
     pub sentences: Vec<(String, String)>,
     /// The event of each step, if the figure is a case.
+    #[serde(skip)]
     pub steps: Vec<EventId>,
     /// What each step says. A figure that nobody can change does without.
+    #[serde(skip)]
     pub step_texts: Vec<String>,
 }
 
+/// Policies as a timeline spells them. If one is unknown, the figure chooses its own.
+mod policy_texts {
+    use fencelab::store::Policy;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    pub fn serialize<S: Serializer>(all: &Option<Vec<Policy>>, to: S) -> Result<S::Ok, S::Error> {
+        all.as_ref().map(|all| Vec::from_iter(all.iter().map(ToString::to_string))).serialize(to)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Option<Vec<Policy>>, D::Error> {
+        let texts = Option::<Vec<String>>::deserialize(from)?;
+        Ok(texts.and_then(|all| all.iter().map(|text| text.parse().ok()).collect()))
+    }
+}
+
 /// The timeline with its problem solved. The switch shows one or the other.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Fix {
     /// What the switch is called.
     pub label: String,
@@ -59,6 +87,7 @@ pub struct Fix {
     /// The number to drag in it.
     pub handle: Option<HandleId>,
     /// Whether that number comes from its own `drag`. It may be another one than the problem's, so it keeps its value.
+    #[serde(rename = "marked")]
     pub has_own_slider: bool,
 }
 

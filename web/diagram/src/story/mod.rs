@@ -46,6 +46,7 @@ use fencelab::{
     wording::{self, Lang},
 };
 use fencelab_lesson::{has_tokens, rename};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use stops::stops;
 
@@ -367,12 +368,25 @@ const LONG: usize = 600;
 const LONG_TEXT: usize = 50_000;
 
 /// Identifies a handle: a line has at most one of each kind, whatever its numbers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(from = "(HandleKind, u32)", into = "(HandleKind, u32)")]
 pub struct HandleId {
     /// The number that it changes.
     pub kind: HandleKind,
     /// The line of the text, from 0.
     pub line: u32,
+}
+
+impl From<(HandleKind, u32)> for HandleId {
+    fn from((kind, line): (HandleKind, u32)) -> Self {
+        Self { kind, line }
+    }
+}
+
+impl From<HandleId> for (HandleKind, u32) {
+    fn from(HandleId { kind, line }: HandleId) -> Self {
+        (kind, line)
+    }
 }
 
 impl HandleId {

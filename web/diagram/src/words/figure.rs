@@ -13,25 +13,28 @@ use fencelab::{
 
 fencelab_lesson::texts! {
     /// Texts that are the same in each figure.
-    pub fn words() -> Words;
+    pub fn words() -> Words {
+        play = { zh: "播放", en: "Play" },
+        pause = { zh: "暂停", en: "Pause" },
+        step = { zh: "单步", en: "Step" },
+        stop = { zh: "停止", en: "Stop" },
+        reset = { zh: "重置", en: "Reset" },
+        edit = { zh: "编辑", en: "Edit" },
+        retold = { zh: "这是你改过的故事。", en: "You've edited this story." },
+        lab = { zh: "在演练场中打开", en: "Open in the lab" },
+        explore = { zh: "试着让它出错", en: "Try to break it" },
+        own = { zh: "你上次的版本", en: "Your last version" },
+        more = { zh: "更多", en: "More" },
+        older = { zh: "拒绝过时令牌", en: "reject older tokens" },
+        unfixed = { zh: "原来的做法", en: "as it was" },
+        when = { zh: "到哪里结果会变？", en: "When does the outcome change?" },
+        same = { zh: "拖到哪里，结果都一样。", en: "The outcome stays the same." },
+        no_better = { zh: "结果不会更好，也不会更坏。", en: "The story ends no better and no worse." },
+        watch = { zh: "播放，看每一步。", en: "Play it, and watch each step." },
+    }
 
-    play = { zh: "播放", en: "Play" },
-    pause = { zh: "暂停", en: "Pause" },
-    step = { zh: "单步", en: "Step" },
-    stop = { zh: "停止", en: "Stop" },
-    reset = { zh: "重置", en: "Reset" },
-    edit = { zh: "编辑", en: "Edit" },
-    retold = { zh: "这是你改过的故事。", en: "You've edited this story." },
-    lab = { zh: "在演练场中打开", en: "Open in the lab" },
-    explore = { zh: "试着让它出错", en: "Try to break it" },
-    own = { zh: "你上次的版本", en: "Your last version" },
-    more = { zh: "更多", en: "More" },
-    older = { zh: "拒绝过时令牌", en: "reject older tokens" },
-    unfixed = { zh: "原来的做法", en: "as it was" },
-    when = { zh: "到哪里结果会变？", en: "When does the outcome change?" },
-    same = { zh: "拖到哪里，结果都一样。", en: "The outcome stays the same." },
-    no_better = { zh: "结果不会更好，也不会更坏。", en: "The story ends no better and no worse." },
-    watch = { zh: "播放，看每一步。", en: "Play it, and watch each step." },
+    /// What a list of policies is about.
+    pub fn checks(store: &str) = { zh: "{store}检查什么", en: "What {store} checks" },
 }
 
 /// What to drag.
@@ -144,9 +147,4 @@ pub fn policy(policy: Policy, lang: Lang) -> &'static str {
         Policy::Greater | Policy::GreaterOrEqual => words(lang).older,
         _ => wording::policy(policy, lang),
     }
-}
-
-/// What a list of policies is about.
-pub fn checks(store: &str, lang: Lang) -> String {
-    say!(lang, zh: "{store}检查什么", en: "What {store} checks")
 }

@@ -2,9 +2,10 @@
 
 use crate::text::Words;
 use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
 
 /// An option to choose.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Choice<Text = Words> {
     /// Its id within the question.
     pub id: String,

@@ -44,11 +44,8 @@ struct QuestionJson {
 
 #[derive(Default, Serialize, Deserialize)]
 struct OptionJson {
-    id: String,
-    text: String,
-    feedback: String,
-    belief: Option<String>,
-    figure: Option<String>,
+    #[serde(flatten)]
+    choice: Choice<String>,
     claim: String,
     timeline: Option<String>,
     #[serde(default)]
@@ -67,6 +64,7 @@ impl Serialize for Question<String> {
             stem,
             explain,
             is_retired,
+            timeline: self.timeline().cloned().unwrap_or_default(),
             names: self.names().to_vec(),
             controls: Some(Controls::default()),
             ..QuestionJson::default()
@@ -92,8 +90,7 @@ impl<'de> Deserialize<'de> for Question<String> {
 impl QuestionJson {
     fn with(self, kind: Kind<String>) -> Self {
         match kind {
-            Kind::Choose(Choose { timeline, facts, hides_picture, options, .. }) => Self {
-                timeline: timeline.unwrap_or_default(),
+            Kind::Choose(Choose { facts, hides_picture, options, .. }) => Self {
                 setting: facts,
                 hides_picture,
                 choices: options.into_iter().map(OptionJson::of_choose).collect(),
@@ -104,12 +101,10 @@ impl QuestionJson {
                 claim: Some(claim),
                 ..self
             },
-            Kind::Change(Change { timeline, goal, keep, solution, smallest, controls, .. }) => {
-                Self { timeline, goal, keep, solution, smallest, controls: Some(controls), ..self }
+            Kind::Change(Change { goal, keep, solution, smallest, controls, .. }) => {
+                Self { goal, keep, solution, smallest, controls: Some(controls), ..self }
             }
-            Kind::Order(Order { timeline, goal, steps, hint, .. }) => {
-                Self { timeline, goal, steps, hint, ..self }
-            }
+            Kind::Order(Order { goal, steps, hint, .. }) => Self { goal, steps, hint, ..self },
         }
     }
 
@@ -141,9 +136,9 @@ impl QuestionJson {
 }
 
 impl OptionJson {
-    fn new(Choice { id, text, feedback, belief, figure }: Choice<String>, key: &Key) -> Self {
+    fn new(choice: Choice<String>, key: &Key) -> Self {
         let claim = if *key == Key::Marked(true) { MARKED } else { key.expects() }.to_owned();
-        Self { id, text, feedback, belief, figure, claim, ..Self::default() }
+        Self { choice, claim, ..Self::default() }
     }
 
     fn of_choose(
@@ -157,17 +152,14 @@ impl OptionJson {
     }
 
     fn into_choose(self, question_has_timeline: bool) -> ChooseOption<String> {
-        let Self { id, text, feedback, belief, figure, claim, timeline, setting, refute, .. } =
-            self;
+        let Self { choice, claim, timeline, setting, refute, .. } = self;
         let is_run = question_has_timeline || timeline.is_some();
         let key = if is_run { Key::Expects(claim) } else { Key::Marked(claim == MARKED) };
-        let choice = Choice { id, text, feedback, belief, figure };
         ChooseOption { choice, key, timeline, facts: setting, refute }
     }
 
     fn into_claim(self) -> ClaimOption<String> {
-        let Self { id, text, feedback, belief, figure, claim, agrees, .. } = self;
-        let choice = Choice { id, text, feedback, belief, figure };
+        let Self { choice, claim, agrees, .. } = self;
         ClaimOption { choice, agrees: agrees == Some(true), is_right: claim == MARKED }
     }
 }

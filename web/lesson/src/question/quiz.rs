@@ -138,14 +138,17 @@ impl<Text> Question<Text> {
 
     /// Whether it's a guess, which is asked before a timeline is run, and has no score.
     pub fn is_prediction(&self) -> bool {
-        self.predicted_timeline().is_some()
+        matches!(self.kind, Kind::Choose(Choose { kind: ChooseKind::Predict, .. }))
     }
 
-    /// The timeline of a guess.
-    pub fn predicted_timeline(&self) -> Option<&String> {
+    /// The timeline that it's about, or that the reader starts with.
+    pub fn timeline(&self) -> Option<&String> {
         match &self.kind {
-            Kind::Choose(Choose { kind: ChooseKind::Predict, timeline, .. }) => timeline.as_ref(),
-            _ => None,
+            Kind::Choose(choose) => choose.timeline.as_ref(),
+            Kind::Claim(_) => None,
+            Kind::Change(Change { timeline, .. }) | Kind::Order(Order { timeline, .. }) => {
+                Some(timeline)
+            }
         }
     }
 

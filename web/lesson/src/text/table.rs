@@ -1,16 +1,21 @@
 //! Tables of interface texts.
 
-/// Declares a struct with a field for each text, and a function that returns its texts in one language.
+/// Declares fixed texts as the fields of a struct, with a function that returns them in one language.
+/// A text with values in it is a function, which takes the language last.
 ///
 /// ```
+/// # use fencelab::wording::Lang;
 /// fencelab_lesson::texts! {
 ///     /// The texts of a door.
-///     pub fn words() -> Words;
+///     pub fn words() -> Words {
+///         push = { zh: "推", en: "Push" },
+///         sides: [&'static str; 2] = { zh: ["里", "外"], en: ["in", "out"] },
+///     }
 ///
-///     push = { zh: "推", en: "Push" },
-///     sides: [&'static str; 2] = { zh: ["里", "外"], en: ["in", "out"] },
+///     pub fn room(number: u32) = { zh: "{number}号房", en: "Room {number}" },
 /// }
-/// assert_eq!(words(fencelab::wording::Lang::En).push, "Push");
+/// assert_eq!(words(Lang::En).push, "Push");
+/// assert_eq!(room(4, Lang::Zh), "4号房");
 /// ```
 #[macro_export]
 macro_rules! texts {
@@ -18,8 +23,10 @@ macro_rules! texts {
     (@type $type:ty) => { $type };
     (
         $(#[$doc:meta])*
-        pub fn $function:ident() -> $table:ident;
-        $($(#[$note:meta])* $field:ident $(: $type:ty)? = { zh: $zh:expr, en: $en:expr $(,)? },)*
+        pub fn $function:ident() -> $table:ident {
+            $($(#[$note:meta])* $field:ident $(: $type:ty)? = { zh: $zh:expr, en: $en:expr $(,)? },)*
+        }
+        $($(#[$about:meta])* pub fn $sentence:ident($($value:ident: $kind:ty),+) = { $($formats:tt)* },)*
     ) => {
         $(#[$doc])*
         #[allow(missing_docs, reason = "the two texts of a field say what it is")]
@@ -35,5 +42,12 @@ macro_rules! texts {
                 fencelab::wording::Lang::En => &$table { $($field: $en,)* },
             }
         }
+
+        $(
+            $(#[$about])*
+            pub fn $sentence($($value: $kind,)+ lang: fencelab::wording::Lang) -> String {
+                fencelab::say!(lang, $($formats)*)
+            }
+        )*
     };
 }

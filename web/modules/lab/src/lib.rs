@@ -7,7 +7,9 @@ pub use fencelab_bindings::{explore, run};
 
 use fencelab::wording::Lang;
 use fencelab_diagram::svg::Theme;
-use fencelab_playground::Island;
+use fencelab_playground::{
+    ChallengeIsland, CheckSqlIsland, ConnectionsIsland, InterviewIsland, Island, QuizIsland, mount,
+};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
@@ -29,10 +31,10 @@ pub fn warm_up(step: u32) -> bool {
     fencelab_playground::warm_up(step)
 }
 
-/// See [`fencelab_playground::mount_quiz`].
+/// See [`mount`].
 #[wasm_bindgen]
 pub fn mount_quiz(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    fencelab_playground::mount_quiz(element, props)
+    mount::<QuizIsland>(element, props)
 }
 
 /// See [`fencelab_playground::mount_level`].
@@ -41,28 +43,28 @@ pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError>
     fencelab_playground::mount_level(element, props)
 }
 
-/// See [`fencelab_playground::mount_challenge`].
+/// See [`mount`].
 #[wasm_bindgen]
 pub fn mount_challenge(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    fencelab_playground::mount_challenge(element, props)
+    mount::<ChallengeIsland>(element, props)
 }
 
-/// See [`fencelab_playground::mount_check_sql`].
+/// See [`mount`].
 #[wasm_bindgen]
 pub fn mount_check_sql(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    fencelab_playground::mount_check_sql(element, props)
+    mount::<CheckSqlIsland>(element, props)
 }
 
-/// See [`fencelab_playground::mount_connections`].
+/// See [`mount`].
 #[wasm_bindgen]
 pub fn mount_connections(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    fencelab_playground::mount_connections(element, props)
+    mount::<ConnectionsIsland>(element, props)
 }
 
-/// See [`fencelab_playground::mount_interview`].
+/// See [`mount`].
 #[wasm_bindgen]
 pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
-    fencelab_playground::mount_interview(element, props)
+    mount::<InterviewIsland>(element, props)
 }
 
 /// See [`fencelab_playground::question_svg`].

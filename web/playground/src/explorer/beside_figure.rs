@@ -17,7 +17,7 @@ use serde::Deserialize;
 use yew::prelude::*;
 
 /// What the page knows about the figure.
-#[derive(Clone, PartialEq, Deserialize)]
+#[derive(Clone, PartialEq, Properties, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ExplorerData {
     #[serde(deserialize_with = "language_tag")]
@@ -30,16 +30,9 @@ pub struct ExplorerData {
     guess: Option<FigureProps>,
 }
 
-/// The properties of the explorer below a figure.
-#[derive(Clone, PartialEq, Properties)]
-pub struct ExplorerIslandProps {
-    /// The content.
-    pub data: ExplorerData,
-}
-
 /// The explorer below a figure.
 #[component]
-pub fn ExplorerIsland(ExplorerIslandProps { data }: &ExplorerIslandProps) -> Html {
+pub fn ExplorerIsland(data: &ExplorerData) -> Html {
     let root = use_node_ref();
     // The example, and whether the reader has chosen it. The answer's own needs no title.
     let shown = use_state_eq(|| None::<(Example, bool)>);

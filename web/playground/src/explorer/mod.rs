@@ -11,7 +11,7 @@ mod search;
 mod words;
 
 pub use assumptions::Start;
-pub use beside_figure::{ExplorerData, ExplorerIsland, ExplorerIslandProps};
+pub use beside_figure::{ExplorerData, ExplorerIsland};
 
 pub use example::Example;
 

@@ -3,42 +3,51 @@
 use fencelab::{explore::FaultKind, say, wording::Lang};
 
 fencelab_lesson::texts! {
-    /// The texts that have no values in them.
-    pub fn words() -> Words;
+    /// The fixed texts.
+    pub fn words() -> Words {
+        title = { zh: "所有顺序", en: "Every order" },
+        close = { zh: "关闭", en: "Close" },
+        stop = { zh: "停止", en: "Stop" },
+        failed = {
+            zh: "没有试成：需要的文件没能加载。请检查网络。",
+            en: "This couldn't be tried, because a file didn't load. Check your connection.",
+        },
+        again = { zh: "再试一次", en: "Try again" },
+        try_from_read = { zh: "加上再检查", en: "Add it and check again" },
+        no_fix = {
+            zh: "没有找到能防住它的小改动。“打开”里的“你遇到了什么情况？”有常见的事故，每个都带修法。",
+            en: "No small change was found that prevents this. Under “Open”, “What happened to you?” has common accidents, each with its fixes.",
+        },
+        change = { zh: "就这样改", en: "Apply this fix" },
+        changed = { zh: "已改。", en: "Done." },
+        as_program = { zh: "作为程序打开", en: "Open as a program" },
+        other_orders = { zh: "看其他顺序", en: "See other orders" },
+        harm = { zh: "会出的错：", en: "What can go wrong:" },
+        other_harm = { zh: "不过，下面的问题仍可能发生：", en: "But this can still go wrong:" },
+        near = { zh: "最接近的不出错的顺序", en: "The closest order that works" },
+        causes = { zh: "还可能发生，但本身不造成损失：", en: "Also possible, but harmless by itself:" },
+        table = { zh: "换一种检查会怎样？", en: "What would another check do?" },
+        no_store = { zh: "这里没有存储，也就没有检查可换。", en: "There's no store here that could check anything." },
+        unfit = {
+            zh: "不适用：这里的写入没带它要比较的令牌、版本或键",
+            en: "Doesn't apply: it compares a token, a version or a key that some write here lacks.",
+        },
+        assume = { zh: "假定", en: "Assume that" },
+        clocks_agree = { zh: "时钟一致", en: "clocks agree" },
+        in_order = { zh: "消息按顺序到达", en: "messages arrive in order" },
+        besides = { zh: "额外故障：", en: "Extra faults:" },
+        kinds_of_fault = { zh: "故障的种类", en: "Kinds of fault" },
+        shortest_wrong = { zh: "会出错的最短顺序", en: "The shortest order that goes wrong" },
+    }
 
-    title = { zh: "所有顺序", en: "Every order" },
-    close = { zh: "关闭", en: "Close" },
-    stop = { zh: "停止", en: "Stop" },
-    failed = {
-        zh: "没有试成：需要的文件没能加载。请检查网络。",
-        en: "This couldn't be tried, because a file didn't load. Check your connection.",
+    pub fn shortest(problem: &str) = { zh: "最短的例子：{problem}", en: "The shortest example: {problem}" },
+    pub fn overtaken(worker: &str) = {
+        zh: "例如：{worker}卡住后被抢先，写入被拒绝",
+        en: "For example, {worker} stalls, is overtaken, and has its write rejected",
     },
-    again = { zh: "再试一次", en: "Try again" },
-    try_from_read = { zh: "加上再检查", en: "Add it and check again" },
-    no_fix = {
-        zh: "没有找到能防住它的小改动。“打开”里的“你遇到了什么情况？”有常见的事故，每个都带修法。",
-        en: "No small change was found that prevents this. Under “Open”, “What happened to you?” has common accidents, each with its fixes.",
-    },
-    change = { zh: "就这样改", en: "Apply this fix" },
-    changed = { zh: "已改。", en: "Done." },
-    as_program = { zh: "作为程序打开", en: "Open as a program" },
-    other_orders = { zh: "看其他顺序", en: "See other orders" },
-    harm = { zh: "会出的错：", en: "What can go wrong:" },
-    other_harm = { zh: "不过，下面的问题仍可能发生：", en: "But this can still go wrong:" },
-    near = { zh: "最接近的不出错的顺序", en: "The closest order that works" },
-    causes = { zh: "还可能发生，但本身不造成损失：", en: "Also possible, but harmless by itself:" },
-    table = { zh: "换一种检查会怎样？", en: "What would another check do?" },
-    no_store = { zh: "这里没有存储，也就没有检查可换。", en: "There's no store here that could check anything." },
-    unfit = {
-        zh: "不适用：这里的写入没带它要比较的令牌、版本或键",
-        en: "Doesn't apply: it compares a token, a version or a key that some write here lacks.",
-    },
-    assume = { zh: "假定", en: "Assume that" },
-    clocks_agree = { zh: "时钟一致", en: "clocks agree" },
-    in_order = { zh: "消息按顺序到达", en: "messages arrive in order" },
-    besides = { zh: "额外故障：", en: "Extra faults:" },
-    kinds_of_fault = { zh: "故障的种类", en: "Kinds of fault" },
-    shortest_wrong = { zh: "会出错的最短顺序", en: "The shortest order that goes wrong" },
+    pub fn under(check: &str, problem: &str) = { zh: "换成{check}：{problem}", en: "With {check}: {problem}" },
+    pub fn of_store(store: &str) = { zh: "只换{store}的检查：", en: "With each check in {store}:" },
+    pub fn current(check: &str) = { zh: "{check}（现在的）", en: "{check} (now)" },
 }
 
 pub fn trying(states: Option<u32>, lang: Lang) -> String {
@@ -57,27 +66,6 @@ pub fn stopped(states: Option<u32>, lang: Lang) -> String {
     say!(lang,
         zh: "提前停止：{far}还没有出错。这不能证明它安全。",
         en: "Stopped early{far}. Nothing went wrong so far, but that's no proof.")
-}
-
-pub fn shortest(problem: &str, lang: Lang) -> String {
-    say!(lang, zh: "最短的例子：{problem}", en: "The shortest example: {problem}")
-}
-
-pub fn overtaken(worker: &str, lang: Lang) -> String {
-    say!(lang, zh: "例如：{worker}卡住后被抢先，写入被拒绝",
-        en: "For example, {worker} stalls, is overtaken, and has its write rejected")
-}
-
-pub fn under(check: &str, problem: &str, lang: Lang) -> String {
-    say!(lang, zh: "换成{check}：{problem}", en: "With {check}: {problem}")
-}
-
-pub fn of_store(store: &str, lang: Lang) -> String {
-    say!(lang, zh: "只换{store}的检查：", en: "With each check in {store}:")
-}
-
-pub fn current(check: &str, lang: Lang) -> String {
-    say!(lang, zh: "{check}（现在的）", en: "{check} (now)")
 }
 
 /// An answer other than `broken`, in the table of checks.

@@ -1,8 +1,9 @@
 //! The events that islands send to their page. web/loader/events.d.ts declares them for its scripts.
 
 use super::props::to_object;
-use fencelab::{edit::drag::HandleKind, time::Ms};
-use fencelab_lesson::record::SqlDraft;
+use fencelab::time::Ms;
+use fencelab_diagram::story::HandleId;
+use fencelab_lesson::{level::question_id, record::SqlDraft};
 use js_sys::Reflect;
 use serde::{Deserialize, Serialize};
 use serde_wasm_bindgen::preserve;
@@ -10,89 +11,69 @@ use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit, Element, EventTarget};
 use yew::prelude::*;
 
-/// An event's name, with its `detail`.
+/// An event, with its `detail`. The name of `SqlLink` is `fencelab-sql-link`, and so on.
 #[derive(Clone, Serialize)]
-#[serde(tag = "name", content = "detail", rename_all_fields = "camelCase")]
+#[serde(
+    tag = "name",
+    content = "detail",
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase"
+)]
 pub enum PageEvent {
     /// Anything that counts as a question has been answered.
-    #[serde(rename = "fencelab-answer")]
     Answer(AnswerDetail),
     /// The reader has changed a figure or an exercise.
-    #[serde(rename = "fencelab-change")]
-    FigureChange { text: String, outcome: &'static str },
-    #[serde(rename = "fencelab-change")]
+    #[serde(rename = "change")]
+    FigureChange {
+        text: String,
+        outcome: &'static str,
+    },
+    #[serde(rename = "change")]
     LabChange(SharedState),
-    #[serde(rename = "fencelab-export")]
     Export(ExportRequest),
     /// Asks for the lab, with this text or else the reader's last version.
-    #[serde(rename = "fencelab-open")]
     Open(Option<String>),
-    #[serde(rename = "fencelab-edit")]
     Edit(FigureState),
-    #[serde(rename = "fencelab-edit-done")]
     EditDone(FigureState),
-    #[serde(rename = "fencelab-editor-select")]
     EditorSelect,
-    #[serde(rename = "fencelab-editor-undo")]
     EditorUndo,
-    #[serde(rename = "fencelab-editor-update")]
     EditorUpdate,
-    #[serde(rename = "fencelab-explore")]
     Explore(String),
     /// Starts the search of `owner` or, without `asked`, ends it.
-    #[serde(rename = "fencelab-search")]
     Search {
         #[serde(with = "preserve")]
         owner: JsValue,
         #[serde(with = "preserve")]
         asked: JsValue,
     },
-    #[serde(rename = "fencelab-explorer-show")]
     ExplorerShow,
-    #[serde(rename = "fencelab-explorer-fix")]
     ExplorerFix(String),
-    #[serde(rename = "fencelab-explorer-close")]
     ExplorerClose,
-    #[serde(rename = "fencelab-quiz-screen")]
     QuizScreen,
-    #[serde(rename = "fencelab-interview-screen")]
     InterviewScreen,
-    #[serde(rename = "fencelab-level-screen")]
     LevelScreen,
-    #[serde(rename = "fencelab-level-copy")]
     LevelCopy(String),
-    #[serde(rename = "fencelab-level-lab")]
     LevelLab(String),
-    #[serde(rename = "fencelab-challenge-share")]
     ChallengeShare(String),
     /// The page calls `hear` with the verdict.
-    #[serde(rename = "fencelab-sql-check")]
     SqlCheck {
         script: String,
         #[serde(with = "preserve")]
         hear: JsValue,
     },
-    #[serde(rename = "fencelab-sql-news")]
     SqlNews,
-    #[serde(rename = "fencelab-sql-draft")]
     SqlDraft {
         #[serde(flatten)]
         draft: SqlDraft,
         change: &'static str,
         is_saved: bool,
     },
-    #[serde(rename = "fencelab-sql-open")]
     SqlOpen(SqlDraft),
-    #[serde(rename = "fencelab-sql-edit")]
     SqlEdit(String),
-    #[serde(rename = "fencelab-sql-link")]
     SqlLink,
-    #[serde(rename = "fencelab-sql-back")]
     SqlBack,
     /// With the name of the file.
-    #[serde(rename = "fencelab-sql-download")]
     SqlDownload(&'static str),
-    #[serde(rename = "fencelab-sql-copy")]
     SqlCopy(String),
 }
 
@@ -142,15 +123,22 @@ pub struct FigureState {
     pub text: String,
     /// Whether the reader has edited that text, and not only used the figure's controls.
     pub is_retold: bool,
-    /// The kind and the line of the slider's number.
+    /// The slider's number.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub slider: Option<(HandleKind, u32)>,
+    pub slider: Option<HandleId>,
     /// What the last editor had when it was closed, if a figure can't show that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub typed: Option<String>,
 }
 
 impl PageEvent {
+    /// The answer to a level or a challenge, which has no options.
+    pub fn level_answer(lesson: &str, id: &str, kind: &'static str, correct: bool) -> Self {
+        let lesson = lesson.to_owned();
+        let question = question_id(id);
+        Self::Answer(AnswerDetail { lesson, question, kind, correct, ..AnswerDetail::default() })
+    }
+
     /// The event bubbles up from this element.
     pub fn send_from(&self, root: &NodeRef) {
         if let Some(root) = root.cast::<Element>() {
@@ -174,7 +162,7 @@ impl PageEvent {
     fn dispatch(&self, target: &EventTarget, bubbles: bool) {
         let tagged = to_object(self);
         let field = |name: &str| Reflect::get(&tagged, &name.into()).unwrap_or_default();
-        let name = field("name").as_string().unwrap_or_default();
+        let name = format!("fencelab-{}", field("name").as_string().unwrap_or_default());
 
         let init = CustomEventInit::new();
         init.set_bubbles(bubbles);

@@ -12,7 +12,8 @@ use wasm_bindgen::{JsError, JsValue};
 use yew::prelude::*;
 
 /// The properties of an island that has only its content. They never change, so comparing pointers is enough.
-#[derive(Properties)]
+#[derive(Properties, Deserialize)]
+#[serde(transparent)]
 pub struct IslandProps<Data> {
     /// The content.
     pub data: Rc<Data>,

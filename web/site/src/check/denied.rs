@@ -46,7 +46,7 @@ fn shown_after_answers(lesson: &Lesson) -> Vec<(String, &String)> {
     for item in lesson.items_and_guesses() {
         let Kind::Choose(choose) = &item.kind else { continue };
         let is_figure = |text: &&String| lesson.timelines.values().any(|own| own == *text);
-        let guessed = item.predicted_timeline().filter(|text| !is_figure(text));
+        let guessed = item.timeline().filter(|text| item.is_prediction() && !is_figure(text));
         all.extend(guessed.map(|text| (item.id.clone(), text)));
         for option in &choose.options {
             let name = format!("{}/{}", item.id, option.choice.id);

@@ -2,7 +2,7 @@
 
 use crate::{
     check::{explored::executed, report::Report},
-    content::{book::Book, class, lesson::Lesson, questions::timelines, variants::Variants},
+    content::{book::Book, class, lesson::Lesson, variants::Variants},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
@@ -77,7 +77,7 @@ fn questions(variants: &Variants, langs: &[Lang], report: &mut Report) {
                     );
                 }
                 Ok(item) => {
-                    let timeline = timelines(&item).swap_remove(0);
+                    let timeline = item.timeline().cloned().unwrap_or_default();
                     executed(&place, &timeline, report);
                     for problem in
                         problems(&Quiz { id: "teach".to_owned(), items: vec![item] }, langs)

@@ -26,10 +26,7 @@ pub fn borrow(class: &mut Lesson, lessons: &[Lesson]) {
         for (own, text) in &lesson.timelines {
             // Once a prediction is answered, its timeline is a figure.
             if own == name
-                || predicted
-                    .into_iter()
-                    .chain(embedded)
-                    .any(|item| item.predicted_timeline() == Some(text))
+                || predicted.into_iter().chain(embedded).any(|item| item.timeline() == Some(text))
             {
                 let (figure, own) = (lesson.figures.get(own).cloned(), format!("{id}/{own}"));
                 class.figures.extend(figure.map(|figure| (own.clone(), figure)));

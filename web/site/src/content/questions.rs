@@ -125,7 +125,7 @@ fn question(
 ) -> Result<Question, Problem> {
     let own_names = file.names.clone();
     let lists_facts = file.facts != Some(false);
-    let (mut question, timeline) = file.read(folder)?;
+    let mut question = file.read(folder)?;
     let id = question.id.clone();
     let place = || spot::of(&folder.file(), &id);
 
@@ -149,6 +149,7 @@ fn question(
         choose.list_facts();
     }
 
+    let timeline = question.timeline().cloned().unwrap_or_default();
     let timelines = BTreeMap::from([("it".to_owned(), timeline)]);
     fill_in(&mut question, &timelines, folder.langs).map_err(|why| why.at(place()))?;
     Ok(question)

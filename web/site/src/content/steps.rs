@@ -17,7 +17,7 @@ impl Lesson {
         match directive.name.as_str() {
             "timeline" => self.timelines.get_key_value(&directive.argument),
             "predict" => {
-                let predicted = self.predictions.get(&directive.argument)?.predicted_timeline()?;
+                let predicted = self.predictions.get(&directive.argument)?.timeline()?;
                 self.timelines.iter().find(|(_, text)| *text == predicted)
             }
             _ => None,

@@ -12,7 +12,7 @@ mod words;
 use crate::{
     sql::{self, SqlParts, highlight, use_check},
     ui::{
-        events::{AnswerDetail, PageEvent},
+        events::PageEvent,
         note::unsaved_warning,
         onward::Onward,
         props::{IslandProps, language_tag},
@@ -169,15 +169,7 @@ fn use_effects(
             memory().missed(topic, None);
         }
         if let Some(correct) = state.answer {
-            let question = question_id(&challenge.id);
-            let answer = AnswerDetail {
-                lesson: lesson.clone(),
-                question,
-                kind: "challenge",
-                correct,
-                ..Default::default()
-            };
-            PageEvent::Answer(answer).send_to_window();
+            PageEvent::level_answer(lesson, &challenge.id, "challenge", correct).send_to_window();
         }
         if state.has_news {
             sql::announce_news(&root);

@@ -66,7 +66,7 @@ fn edit_button(props: &FigureProps, figure: &Figure, root: &NodeRef) -> Html {
     let state = FigureState {
         text: figure.story.parsed.text().to_owned(),
         is_retold: figure.is_retold(),
-        slider: figure.slider.handle().map(|slider| (slider.kind, slider.line)),
+        slider: figure.slider.handle(),
         typed: None,
     };
     let onclick = PageEvent::Edit(state).on_click(root);

@@ -26,7 +26,7 @@ pub fn win(parts: &LevelView) -> Html {
     let home = data.home.as_deref();
     let onward = match &version.pause {
         Some(pause) => html! {
-            <>{ parts.button("pause", &words::if_paused(pause, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
+            <>{ parts.button("pause", &words::if_paused(&pause.worker, lang), Act::Pause) }{ data.onward.view(home, "fl-aside") }</>
         },
         None => data.onward.view(home, "fl-onward"),
     };

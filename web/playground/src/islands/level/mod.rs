@@ -23,7 +23,7 @@ use crate::{
         viewport::{WIDTH, use_view},
     },
     ui::{
-        events::{AnswerDetail, PageEvent},
+        events::PageEvent,
         list::each,
         note::note,
         storage::{Area, memory},
@@ -111,15 +111,7 @@ fn use_effects(
             memory().missed(topic, None);
         }
         if let Some(correct) = state.answer {
-            let question = level.question_id();
-            let answer = AnswerDetail {
-                lesson: lesson.clone(),
-                question,
-                kind: "level",
-                correct,
-                ..Default::default()
-            };
-            PageEvent::Answer(answer).send_to_window();
+            PageEvent::level_answer(lesson, &level.id, "level", correct).send_to_window();
         }
         if state.is_new_screen {
             PageEvent::LevelScreen.send_from(&root);

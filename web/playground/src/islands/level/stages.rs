@@ -26,7 +26,7 @@ pub fn lead(parts: &LevelView) -> Html {
     }
     if let Some(pause) = version.pause.as_ref().filter(|_| state.is_paused) {
         let same = words(*lang).same_code_paused;
-        return html! { <p class="fl-level-verdict"><b>{ words::if_paused(pause, *lang) }</b>{ same }</p> };
+        return html! { <p class="fl-level-verdict"><b>{ words::if_paused(&pause.worker, *lang) }</b>{ same }</p> };
     }
     let verdict = match version.verdict {
         Verdict::Safe if state.progress.stage == LevelStage::Done => return ending::win(parts),

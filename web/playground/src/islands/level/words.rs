@@ -14,79 +14,103 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_lesson::{
-    level::{Level, Pause, Verdict},
+    level::{Level, Verdict},
     record::LevelStage,
 };
 
 fencelab_lesson::texts! {
-    /// The texts that have no values in them.
-    pub fn words() -> Words;
+    /// The fixed texts.
+    pub fn words() -> Words {
+        which_line = { zh: "哪一行有问题？点那一行。", en: "Which line is the problem? Tap it." },
+        /// How this project's Python listings are run.
+        is_run = {
+            zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
+            en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.",
+        },
 
-    which_line = { zh: "哪一行有问题？点那一行。", en: "Which line is the problem? Tap it." },
-    /// How this project's Python listings are run.
-    is_run = {
-        zh: "我们的测试在Redis和PostgreSQL上运行这段代码：r来自redis-py，db是自动提交的psycopg连接。",
-        en: "Our tests run this code on Redis and PostgreSQL: r is from redis-py, and db is a psycopg connection with autocommit.",
+        // Around all stages.
+        must_hold = { zh: "必须保证：", en: "Must hold: " },
+        stage_review = { zh: "评审", en: "Review" },
+        stage_break = { zh: "复现", en: "Break" },
+        stage_fix = { zh: "修复", en: "Fix" },
+
+        // The stages.
+        order_is_shared = {
+            zh: "下面是别人分享的步骤，不影响你自己的进度。",
+            en: "Somebody shared this order of steps. Your own progress stays as it is.",
+        },
+        same_code_paused = {
+            zh: "还是刚才那段代码，只是这次暂停比租约长。",
+            en: " It's the same code, but now a pause outlasts the lease.",
+        },
+        still_breaks = { zh: "这个补丁还是会出错。", en: "This patch still breaks. " },
+        nothing_gets_done = { zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. " },
+        back_to_review = { zh: "先不打回", en: "Back to the review" },
+        approve = { zh: "批准", en: "Approve" },
+        request_changes = { zh: "有bug，打回", en: "Request changes" },
+        first_counts = {
+            zh: "评审和补丁都只有第一次选择计入成绩。",
+            en: "Only your first review and your first patch count for your score.",
+        },
+        now_fix_it = { zh: "去修复 →", en: "Now fix it →" },
+        show_move = { zh: "提示下一步", en: "Show a move" },
+        hint = { zh: "提示", en: "Hint" },
+        undo = { zh: "撤销", en: "Undo" },
+        restart = { zh: "重置", en: "Reset" },
+        back_to_own = { zh: "回到我的进度", en: "Back to my own" },
+        back_to_code = { zh: "回到代码", en: "Back to the code" },
+        other_patches = { zh: "换个补丁", en: "Other patches" },
+        back = { zh: "上一步", en: "Back" },
+        approve_instead = { zh: "复现不了？改为批准", en: "Can't break it? Approve" },
+
+        // The board.
+        value_read = { zh: "读到", en: "read" },
+        lock_free = { zh: "锁：空闲", en: "lock: free" },
+
+        // The listing.
+        code_language = { zh: "代码的语言", en: "Language of the code" },
+        read_not_run = { zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run" },
+
+        // After a win.
+        copy_code = { zh: "复制代码", en: "Copy the code" },
+        open_in_lab = { zh: "在演练场中打开", en: "Open in the lab" },
+        play_again = { zh: "再玩一次", en: "Play again" },
+        helper_functions = { zh: "辅助函数", en: "Helper functions" },
+        share_steps = { zh: "分享我的步骤", en: "Share my steps" },
+
+        // The comment above copied code.
+        assumes_autocommit = {
+            zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
+            en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.",
+        },
+        assumes_token_counter = {
+            zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
+            en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in.",
+        },
+    }
+
+    /// The question that a fix under short pauses leaves open.
+    pub fn if_paused(worker: &str) = { zh: "如果{worker}暂停了呢？", en: "And if {worker} is paused?" },
+    pub fn right_as_long_as(condition: &str) = {
+        zh: "这段代码是对的，前提是{condition}。任何执行顺序都不会出错。",
+        en: "This code is right as long as {condition}: no order breaks it. ",
     },
-
-    // Around all stages.
-    must_hold = { zh: "必须保证：", en: "Must hold: " },
-    stage_review = { zh: "评审", en: "Review" },
-    stage_break = { zh: "复现", en: "Break" },
-    stage_fix = { zh: "修复", en: "Fix" },
-
-    // The stages.
-    order_is_shared = {
-        zh: "下面是别人分享的步骤，不影响你自己的进度。",
-        en: "Somebody shared this order of steps. Your own progress stays as it is.",
+    pub fn fixed_as_long_as(condition: &str) = {
+        zh: "修好了，前提是{condition}。任何执行顺序都不会出错。",
+        en: "Fixed as long as {condition}: no order breaks it. ",
     },
-    same_code_paused = {
-        zh: "还是刚才那段代码，只是这次暂停比租约长。",
-        en: " It's the same code, but now a pause outlasts the lease.",
+    pub fn next(shown: usize, all: usize) = { zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}" },
+    pub fn lock_held_by(holder: &str) = { zh: "锁：{holder}持有", en: "lock: held by {holder}" },
+    pub fn watermark(token: &str) = { zh: "，水位 = {token}", en: ", watermark = {token}" },
+    pub fn row_empty(name: &str) = { zh: "{name}：空", en: "{name}: empty" },
+    pub fn from_level(title: &str) = { zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”." },
+    pub fn checked_as_long_as(condition: &str, must: &str) = {
+        zh: "已检查两个客户端的所有执行顺序，前提是{condition}：{must}",
+        en: "Checked in every order of two workers' steps, as long as {condition}: {must}",
     },
-    still_breaks = { zh: "这个补丁还是会出错。", en: "This patch still breaks. " },
-    nothing_gets_done = { zh: "不出错了，可是事情也没做成。", en: "Nothing breaks, but nothing gets done. " },
-    back_to_review = { zh: "先不打回", en: "Back to the review" },
-    approve = { zh: "批准", en: "Approve" },
-    request_changes = { zh: "有bug，打回", en: "Request changes" },
-    first_counts = {
-        zh: "评审和补丁都只有第一次选择计入成绩。",
-        en: "Only your first review and your first patch count for your score.",
-    },
-    now_fix_it = { zh: "去修复 →", en: "Now fix it →" },
-    show_move = { zh: "提示下一步", en: "Show a move" },
-    hint = { zh: "提示", en: "Hint" },
-    undo = { zh: "撤销", en: "Undo" },
-    restart = { zh: "重置", en: "Reset" },
-    back_to_own = { zh: "回到我的进度", en: "Back to my own" },
-    back_to_code = { zh: "回到代码", en: "Back to the code" },
-    other_patches = { zh: "换个补丁", en: "Other patches" },
-    back = { zh: "上一步", en: "Back" },
-    approve_instead = { zh: "复现不了？改为批准", en: "Can't break it? Approve" },
-
-    // The board.
-    value_read = { zh: "读到", en: "read" },
-    lock_free = { zh: "锁：空闲", en: "lock: free" },
-
-    // The listing.
-    code_language = { zh: "代码的语言", en: "Language of the code" },
-    read_not_run = { zh: "代码已对照库的源码核对，未实际运行", en: "This code: read, not run" },
-
-    // After a win.
-    copy_code = { zh: "复制代码", en: "Copy the code" },
-    open_in_lab = { zh: "在演练场中打开", en: "Open in the lab" },
-    play_again = { zh: "再玩一次", en: "Play again" },
-    helper_functions = { zh: "辅助函数", en: "Helper functions" },
-    share_steps = { zh: "分享我的步骤", en: "Share my steps" },
-
-    // The comment above copied code.
-    assumes_autocommit = {
-        zh: "每个调用方用自己的数据库连接，自动提交，调用时没有开着的事务。",
-        en: "It assumes autocommit, and a connection for each caller: no transaction is open around the call.",
-    },
-    assumes_token_counter = {
-        zh: "Redis等锁服务不能丢失令牌计数器，否则新持有者会被拒绝，旧持有者反而可能写入。",
-        en: "The lock service, such as Redis, must not lose its token counter: new holders would be rejected, and an old one could get in.",
+    pub fn read_against(source: &str) = {
+        zh: "已对照库的源码核对，未实际运行：{source}",
+        en: "Read against the library's source, not run: {source}",
     },
 }
 
@@ -297,11 +321,6 @@ pub fn worker(
     (if is_played { action(state, Action::Step(place)) } else { name(state, place) }, doing)
 }
 
-/// The question that a fix under short pauses leaves open.
-pub fn if_paused(Pause { worker, .. }: &Pause, lang: Lang) -> String {
-    say!(lang, zh: "如果{worker}暂停了呢？", en: "And if {worker} is paused?")
-}
-
 /// What the level assumes.
 pub fn assumed(level: &Level, lang: Lang) -> String {
     if level.short_pauses || !level.faults.is_empty() {
@@ -311,54 +330,4 @@ pub fn assumed(level: &Level, lang: Lang) -> String {
     say!(lang,
         zh: "假设：客户端可以在任何一行暂停任意久。没有别的故障。",
         en: "Assumed: a worker can be paused at any line, for any time. Nothing else fails. ")
-}
-
-// The stages.
-
-pub fn right_as_long_as(condition: &str, lang: Lang) -> String {
-    say!(lang,
-        zh: "这段代码是对的，前提是{condition}。任何执行顺序都不会出错。",
-        en: "This code is right as long as {condition}: no order breaks it. ")
-}
-
-pub fn fixed_as_long_as(condition: &str, lang: Lang) -> String {
-    say!(lang,
-        zh: "修好了，前提是{condition}。任何执行顺序都不会出错。",
-        en: "Fixed as long as {condition}: no order breaks it. ")
-}
-
-pub fn next(shown: usize, all: usize, lang: Lang) -> String {
-    say!(lang, zh: "下一步 {shown}/{all}", en: "Next {shown}/{all}")
-}
-
-// The board.
-
-pub fn lock_held_by(holder: &str, lang: Lang) -> String {
-    say!(lang, zh: "锁：{holder}持有", en: "lock: held by {holder}")
-}
-
-pub fn watermark(token: &str, lang: Lang) -> String {
-    say!(lang, zh: "，水位 = {token}", en: ", watermark = {token}")
-}
-
-pub fn row_empty(name: &str, lang: Lang) -> String {
-    say!(lang, zh: "{name}：空", en: "{name}: empty")
-}
-
-// The comment above copied code.
-
-pub fn from_level(title: &str, lang: Lang) -> String {
-    say!(lang, zh: "来自Fencelab的关卡“{title}”。", en: "From the Fencelab level “{title}”.")
-}
-
-pub fn checked_as_long_as(condition: &str, must: &str, lang: Lang) -> String {
-    say!(lang,
-        zh: "已检查两个客户端的所有执行顺序，前提是{condition}：{must}",
-        en: "Checked in every order of two workers' steps, as long as {condition}: {must}")
-}
-
-pub fn read_against(source: &str, lang: Lang) -> String {
-    say!(lang,
-        zh: "已对照库的源码核对，未实际运行：{source}",
-        en: "Read against the library's source, not run: {source}")
 }

@@ -94,8 +94,8 @@ fn needed<T>(name: &'static str, value: Option<&T>, is_needed: bool) -> Field {
 }
 
 impl QuestionFile {
-    /// The question without its names and facts, and the text of its `timeline`.
-    pub fn read(mut self, folder: &Folder<'_>) -> Result<(Question, String), Problem> {
+    /// The question without its names and facts.
+    pub fn read(mut self, folder: &Folder<'_>) -> Result<Question, Problem> {
         let kind = self.checked_kind().map_err(|message| self.problem(folder, message))?;
         let timeline = self.timeline.as_ref().map(|name| folder.timeline(name)).transpose()?;
         let text = timeline.clone().unwrap_or_default();
@@ -106,7 +106,7 @@ impl QuestionFile {
             FileKind::Order => Kind::Order(self.order(&text)),
         };
 
-        let question = Question {
+        Ok(Question {
             // Without one, the question has a card of its own in the review.
             misconception: self.misconception.unwrap_or_else(|| self.id.clone()),
             id: self.id,
@@ -114,8 +114,7 @@ impl QuestionFile {
             explain: self.explain,
             is_retired: self.retired,
             kind,
-        };
-        Ok((question, text))
+        })
     }
 
     fn problem(&self, folder: &Folder<'_>, message: Words) -> Problem {

@@ -32,8 +32,7 @@ impl EditedFigure {
 
         // The story has other lines than the figure's text, but the same handles.
         let old = Story::with_names(&self.state.text, &[]).handles;
-        let place =
-            old.iter().position(|handle| Some((handle.kind, handle.line)) == self.state.slider);
+        let place = old.iter().position(|handle| Some(HandleId::of(handle)) == self.state.slider);
         let slider = place.and_then(|place| model.story.handles.get(place)).map(HandleId::of);
         model.of_figure(slider, self.state.typed.clone())
     }
@@ -157,7 +156,7 @@ mod tests {
             state: FigureState {
                 text: text.to_owned(),
                 is_retold: false,
-                slider: Some((HandleKind::Start, 7)),
+                slider: Some(HandleId { kind: HandleKind::Start, line: 7 }),
                 typed: None,
             },
             section: "A late write".to_owned(),

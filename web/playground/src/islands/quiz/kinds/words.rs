@@ -3,59 +3,57 @@
 use fencelab::{say, wording::Lang};
 
 fencelab_lesson::texts! {
-    /// The texts that have no values in them.
-    pub fn words() -> Words;
+    /// The fixed texts.
+    pub fn words() -> Words {
+        question = { zh: "问题", en: "Question" },
+        as_text = { zh: "用文字看这条时间线", en: "See this timeline as text" },
+        pick_to_see = { zh: "点一个答案，这里会画出它的经过。", en: "Choose an answer, and its picture appears here." },
+        first_counts = { zh: "这道题只有第一次作答计入成绩。", en: "Only your first answer counts for your score." },
+        predict = { zh: "先猜一猜", en: "Guess first" },
+        guess = { zh: "没把握，猜的", en: "I'm guessing" },
+        check = { zh: "检查", en: "Check" },
+        run_it = { zh: "运行", en: "Run it" },
+        skip = { zh: "跳过，直接看", en: "Skip and just look" },
+        again = { zh: "再试一次", en: "Try again" },
+        next = { zh: "下一题", en: "Next question" },
+        see_result = { zh: "看结果", en: "See the result" },
+        dont_know = { zh: "不知道", en: "I don't know" },
+        right = { zh: "答对了。", en: "Right." },
+        wrong = { zh: "没答对。", en: "Not quite." },
+        wrong_reason = { zh: "结论对，理由不对。", en: "Not quite: right verdict, wrong reason." },
+        you_said = { zh: "你选的是：", en: " You said:" },
+        yes = { zh: "对。", en: "Yes. " },
+        no = { zh: "不对。", en: "No. " },
+        pseudocode = { zh: "伪代码", en: "pseudocode" },
+        sql_that_ran = { zh: "实际运行过的SQL", en: "SQL that we ran" },
+        points_to = { zh: "这个答案背后是一个常见误区：", en: "Your answer points to a common belief: " },
+        comes_out = { zh: "答案是", en: "The answer is " },
+        read_why = { zh: "详细讲解：", en: "Read why: " },
+        choose_change = { zh: "选一种做法。目前：", en: "Choose one. So far:" },
+        edit_text = { zh: "修改下面的文本。", en: "Edit the text below." },
+        this_run = { zh: "这一次可以，但不算数。", en: "That works here, but doesn't count." },
+        not_offered = { zh: "这道题只认它提供的改法。", en: "This exercise only grades the changes that it offers." },
+        only_times = { zh: "只改时间，原来的次序仍可能发生。", en: "With other times, the old order is still possible." },
+        unproved = { zh: "换个次序，仍可能出现：", en: "Another order may still lead to: " },
+        goal = { zh: "目标：", en: "Goal:" },
+        not_kept = { zh: "这一行要保留：", en: "This line has to stay:" },
+        not_yet = { zh: "还不行。", en: "Not yet." },
+        solution = { zh: "这是一种解法。", en: "This is one solution." },
+        hint = { zh: "关键在这里：", en: "This is what matters:" },
+        hint_new = { zh: "还缺一行：", en: "One line is missing:" },
+        solve = { zh: "看解法", en: "Show a solution" },
+        smaller = { zh: "还有更小的改法：", en: "There's a smaller change:" },
+        put_in_order = { zh: "按先后依次点选，再点一次取消。", en: "Choose in order; choose again to undo." },
+        your_order = { zh: "按你的顺序运行：", en: "In your order:" },
+    }
 
-    question = { zh: "问题", en: "Question" },
-    as_text = { zh: "用文字看这条时间线", en: "See this timeline as text" },
-    pick_to_see = { zh: "点一个答案，这里会画出它的经过。", en: "Choose an answer, and its picture appears here." },
-    first_counts = { zh: "这道题只有第一次作答计入成绩。", en: "Only your first answer counts for your score." },
-    predict = { zh: "先猜一猜", en: "Guess first" },
-    guess = { zh: "没把握，猜的", en: "I'm guessing" },
-    check = { zh: "检查", en: "Check" },
-    run_it = { zh: "运行", en: "Run it" },
-    skip = { zh: "跳过，直接看", en: "Skip and just look" },
-    again = { zh: "再试一次", en: "Try again" },
-    next = { zh: "下一题", en: "Next question" },
-    see_result = { zh: "看结果", en: "See the result" },
-    dont_know = { zh: "不知道", en: "I don't know" },
-    right = { zh: "答对了。", en: "Right." },
-    wrong = { zh: "没答对。", en: "Not quite." },
-    wrong_reason = { zh: "结论对，理由不对。", en: "Not quite: right verdict, wrong reason." },
-    you_said = { zh: "你选的是：", en: " You said:" },
-    yes = { zh: "对。", en: "Yes. " },
-    no = { zh: "不对。", en: "No. " },
-    pseudocode = { zh: "伪代码", en: "pseudocode" },
-    sql_that_ran = { zh: "实际运行过的SQL", en: "SQL that we ran" },
-    points_to = { zh: "这个答案背后是一个常见误区：", en: "Your answer points to a common belief: " },
-    comes_out = { zh: "答案是", en: "The answer is " },
-    read_why = { zh: "详细讲解：", en: "Read why: " },
-    choose_change = { zh: "选一种做法。目前：", en: "Choose one. So far:" },
-    edit_text = { zh: "修改下面的文本。", en: "Edit the text below." },
-    this_run = { zh: "这一次可以，但不算数。", en: "That works here, but doesn't count." },
-    not_offered = { zh: "这道题只认它提供的改法。", en: "This exercise only grades the changes that it offers." },
-    only_times = { zh: "只改时间，原来的次序仍可能发生。", en: "With other times, the old order is still possible." },
-    unproved = { zh: "换个次序，仍可能出现：", en: "Another order may still lead to: " },
-    goal = { zh: "目标：", en: "Goal:" },
-    not_kept = { zh: "这一行要保留：", en: "This line has to stay:" },
-    not_yet = { zh: "还不行。", en: "Not yet." },
-    solution = { zh: "这是一种解法。", en: "This is one solution." },
-    hint = { zh: "关键在这里：", en: "This is what matters:" },
-    hint_new = { zh: "还缺一行：", en: "One line is missing:" },
-    solve = { zh: "看解法", en: "Show a solution" },
-    smaller = { zh: "还有更小的改法：", en: "There's a smaller change:" },
-    put_in_order = { zh: "按先后依次点选，再点一次取消。", en: "Choose in order; choose again to undo." },
-    your_order = { zh: "按你的顺序运行：", en: "In your order:" },
-}
-
-/// A mistake in the reader's text, with its line from 1.
-pub fn mistake_at(line: u32, what: &str, lang: Lang) -> String {
-    say!(lang, zh: "第{line}行：{what}", en: "Line {line}: {what}")
-}
-
-/// `number` counts from 1.
-pub fn question_number(number: usize, count: usize, lang: Lang) -> String {
-    say!(lang, zh: "第{number}题，共{count}题", en: "Question {number} of {count}")
+    /// A mistake in the reader's text, with its line from 1.
+    pub fn mistake_at(line: u32, what: &str) = { zh: "第{line}行：{what}", en: "Line {line}: {what}" },
+    /// `number` counts from 1.
+    pub fn question_number(number: usize, count: usize) = {
+        zh: "第{number}题，共{count}题",
+        en: "Question {number} of {count}",
+    },
 }
 
 pub fn claim_title(number: usize, count: usize, lang: Lang) -> String {

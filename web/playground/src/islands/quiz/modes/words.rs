@@ -3,44 +3,51 @@
 use fencelab::{say, wording::Lang};
 
 fencelab_lesson::texts! {
-    /// The texts that have no values in them.
-    pub fn words() -> Words;
+    /// The fixed texts.
+    pub fn words() -> Words {
+        watch_it_fail = { zh: "看它错在哪", en: "Watch it fail" },
+        watch_and_fix = { zh: "看它错在哪、怎么改", en: "Watch it fail, and see the fix" },
+        see_more = { zh: "展开", en: "See more" },
+        your_answers = { zh: "回看你的选择和正确答案：", en: "Compare your answer with the right one:" },
+        fix = { zh: "正确做法：", en: "The fix: " },
+        as_before = { zh: "你以前也这样选过", en: "You've chosen this before, too" },
+        all_right = { zh: "全部答对了", en: "You got them all right" },
+        after_all_right = { zh: "这里考的误区，你一个也没踩。", en: "None of these mistaken beliefs caught you." },
+        after_misses = { zh: "点开一道题，看答案和原因。", en: "Open a question to see its answer, and why." },
+        read_first = { zh: "读第一段讲解", en: "Read the first section" },
+        share = { zh: "发给同事", en: "Share the test" },
+        retake = { zh: "重新测一次", en: "Take it again" },
+        tomorrow = { zh: "明天，复习页会再考这些内容。", en: "The review page will ask about these again tomorrow." },
+        stays_here = { zh: "你的答案只保存在这个浏览器里。", en: "Your answers stay in this browser." },
+        goes_to_host = {
+            zh: "答案会交给嵌入本测试的平台，成绩只算第一次作答。",
+            en: "The site that shows this test gets your answers. Only your first ones score.",
+        },
+        nothing_yet = { zh: "看看你有哪些误区", en: "See which of your beliefs are mistaken" },
+        how_it_works = {
+            zh: "答题时踩到的误区会列在这里，换一道题答对就移走。",
+            en: "When an answer points to one, it's listed here until you get another question on it right.",
+        },
+        nothing_missed = { zh: "做过的都答对了", en: "You have nothing to put right" },
+        left_out = { zh: "面试题里，你漏了这一点：", en: "Your interview answer left this out: " },
+        practice = { zh: "现在就练", en: "Practice now" },
+    }
 
-    watch_it_fail = { zh: "看它错在哪", en: "Watch it fail" },
-    watch_and_fix = { zh: "看它错在哪、怎么改", en: "Watch it fail, and see the fix" },
-    see_more = { zh: "展开", en: "See more" },
-    your_answers = { zh: "回看你的选择和正确答案：", en: "Compare your answer with the right one:" },
-    fix = { zh: "正确做法：", en: "The fix: " },
-    as_before = { zh: "你以前也这样选过", en: "You've chosen this before, too" },
-    all_right = { zh: "全部答对了", en: "You got them all right" },
-    after_all_right = { zh: "这里考的误区，你一个也没踩。", en: "None of these mistaken beliefs caught you." },
-    after_misses = { zh: "点开一道题，看答案和原因。", en: "Open a question to see its answer, and why." },
-    read_first = { zh: "读第一段讲解", en: "Read the first section" },
-    share = { zh: "发给同事", en: "Share the test" },
-    retake = { zh: "重新测一次", en: "Take it again" },
-    tomorrow = { zh: "明天，复习页会再考这些内容。", en: "The review page will ask about these again tomorrow." },
-    stays_here = { zh: "你的答案只保存在这个浏览器里。", en: "Your answers stay in this browser." },
-    goes_to_host = {
-        zh: "答案会交给嵌入本测试的平台，成绩只算第一次作答。",
-        en: "The site that shows this test gets your answers. Only your first ones score.",
+    pub fn score(right: usize, count: usize) = { zh: "{count}题答对{right}题", en: "{right} of {count} right" },
+    pub fn not_known(count: usize) = { zh: "还不会的（{count}）", en: "{count} that you didn't know" },
+    pub fn missed_or_guessed(count: usize) = {
+        zh: "答错、猜对或漏讲的（{count}）",
+        en: "{count} that you missed or guessed",
     },
-    nothing_yet = { zh: "看看你有哪些误区", en: "See which of your beliefs are mistaken" },
-    how_it_works = {
-        zh: "答题时踩到的误区会列在这里，换一道题答对就移走。",
-        en: "When an answer points to one, it's listed here until you get another question on it right.",
-    },
-    nothing_missed = { zh: "做过的都答对了", en: "You have nothing to put right" },
-    left_out = { zh: "面试题里，你漏了这一点：", en: "Your interview answer left this out: " },
-    practice = { zh: "现在就练", en: "Practice now" },
+    pub fn got_right(count: usize) = { zh: "答对的（{count}）", en: "{count} that you got right" },
+    pub fn not_tried(count: usize) = { zh: "还没做过的（{count}）", en: "{count} not tried yet" },
+    /// Comes before a question's words. `number` counts from 1.
+    pub fn question_label(number: usize) = { zh: "第{number}题：", en: "Question {number}: " },
 }
 
 /// A number with its English noun: "1 idea", "2 ideas".
 fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
-pub fn score(right: usize, count: usize, lang: Lang) -> String {
-    say!(lang, zh: "{count}题答对{right}题", en: "{right} of {count} right")
 }
 
 pub fn ideas_right(right: usize, tried: usize, lang: Lang) -> String {
@@ -74,28 +81,7 @@ pub fn ideas_to_practice(count: usize, lang: Lang) -> String {
     say!(lang, zh: "有{count}个要点要再练", en: "You have {ideas} to practice")
 }
 
-pub fn not_known(count: usize, lang: Lang) -> String {
-    say!(lang, zh: "还不会的（{count}）", en: "{count} that you didn't know")
-}
-
-pub fn missed_or_guessed(count: usize, lang: Lang) -> String {
-    say!(lang, zh: "答错、猜对或漏讲的（{count}）", en: "{count} that you missed or guessed")
-}
-
-pub fn got_right(count: usize, lang: Lang) -> String {
-    say!(lang, zh: "答对的（{count}）", en: "{count} that you got right")
-}
-
-pub fn not_tried(count: usize, lang: Lang) -> String {
-    say!(lang, zh: "还没做过的（{count}）", en: "{count} not tried yet")
-}
-
 pub fn answer_due(count: usize, lang: Lang) -> String {
     let questions = counted(count, "question");
     say!(lang, zh: "做今天的{count}道题", en: "Answer today's {questions}")
-}
-
-/// Comes before a question's words. `number` counts from 1.
-pub fn question_label(number: usize, lang: Lang) -> String {
-    say!(lang, zh: "第{number}题：", en: "Question {number}: ")
 }

@@ -13,7 +13,10 @@ use crate::{
         data::{QuizData, QuizProps},
         kinds::{QuestionProps, form, options, single_click},
     },
-    ui::{self, hooks::use_window_event, list::each, note::note, translatable::translatable},
+    ui::{
+        hooks::use_window_event, list::each, note::note, translatable::translatable,
+        words as common_words,
+    },
 };
 use fencelab_lesson::question::Answer;
 use state::TestState;
@@ -61,7 +64,7 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
             { each(questions.iter().map(|props| question(props, data, &state))) }
             <p class="fl-small-print" hidden={!is_guest}>{ words(lang).goes_to_host }</p>
             <div class="fl-quiz-result">if is_finished { { findings::view(data, &questions, &state, is_guest) } }</div>
-            { note(if state.is_lost { ui::words::words(lang).not_saved } else { "" }) }
+            { note(if state.is_lost { common_words::words(lang).not_saved } else { "" }) }
             <div class="fl-test-foot" hidden={!is_finished}>
                 <button type="button" name="retake" onclick={single_click(retake)}>{ words(lang).retake }</button>
             </div>
