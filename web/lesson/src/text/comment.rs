@@ -10,7 +10,8 @@ pub fn comment_start(line: &str, language: &str) -> Option<usize> {
         | "c" | "cpp" | "csharp" => "//",
         _ => return None,
     };
-    let (mut quote, mut before) = (None, ' ');
+    let mut quote = None;
+    let mut before = ' ';
     for (at, letter) in line.char_indices() {
         match quote {
             Some(open) if letter == open && before != '\\' => quote = None,

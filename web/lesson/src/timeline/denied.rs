@@ -14,7 +14,7 @@ pub fn denied_writes(run: &Run) -> impl Iterator<Item = &Event> {
             false
         }
         EventKind::Granted { client, lock, .. } | EventKind::ToldWrongly { client, lock, .. } => {
-            denied.retain(|it| *it != (client, lock));
+            denied.retain(|pair| *pair != (client, lock));
             false
         }
         EventKind::WriteSent { request, .. } => denied.contains(&(request.client, request.lock)),

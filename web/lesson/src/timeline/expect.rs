@@ -34,14 +34,14 @@ pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
 
 /// The `expect` lines of a claim about a timeline, parsed.
 pub(crate) fn final_claims(timeline: &str, claim: &str) -> Vec<FinalClaim> {
-    let expects = parse(&[timeline, "\n", claim].concat()).timeline.expects.into_iter();
+    let expects = parse(&format!("{timeline}\n{claim}")).timeline.expects.into_iter();
     let own = expects.filter(|expect| expect.span.start as usize > timeline.len());
     own.map(|expect| expect.kind).collect()
 }
 
 /// Runs a timeline and checks each line of a claim about it.
 pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checked>), ClaimError> {
-    let text = [timeline.trim_end(), "\n", claim.trim()].concat();
+    let text = format!("{}\n{}", timeline.trim_end(), claim.trim());
     let parsed = parse(&text);
     if let Some(first) = parsed.diagnostics.iter().find(|_| !parsed.is_readable()) {
         let message = |lang| {
@@ -55,7 +55,7 @@ pub(crate) fn checked(timeline: &str, claim: &str) -> Result<(Parsed, Vec<Checke
     let first_line_of_claim =
         parsed.line_of(u32::try_from(timeline.trim_end().len()).unwrap_or(0)) + 1;
     let mut claims = fencelab::run(&parsed.timeline).expectations;
-    claims.retain(|it| it.line >= first_line_of_claim);
+    claims.retain(|result| result.line >= first_line_of_claim);
     if claims.is_empty() {
         let message = bilingual!(zh: "没有expect行", en: "there is no expect line");
         return Err(ClaimError { message });

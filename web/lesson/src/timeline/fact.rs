@@ -95,14 +95,15 @@ impl Asked<'_> {
             .filter(|line| line.begins(begin))
             .map(|line| line.number)
             .collect();
-        let [number] = *found else {
-            return Err(match found.is_empty() {
-                true => missing(begin),
-                false => bilingual!(
+        let number = match *found {
+            [] => return Err(missing(begin)),
+            [number] => number,
+            _ => {
+                return Err(bilingual!(
                     zh: "不止一行这样开头，多写几个词",
                     en: "more than one line begins so: write more of it",
-                ),
-            });
+                ));
+            }
         };
         let place = self.parsed.timeline.lines.iter().position(|line| line.number == number);
         place
@@ -118,7 +119,7 @@ impl Asked<'_> {
             // A no-break space keeps a number and its unit on one line.
             Lang::En => {
                 let unit = text.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(text.len());
-                [&text[..unit], "\u{a0}", &text[unit..]].concat()
+                format!("{}\u{a0}{}", &text[..unit], &text[unit..])
             }
         }
     }
@@ -135,7 +136,7 @@ impl Asked<'_> {
         let statement = &plain.timeline.lines[self.statement(line)?];
         let mut words = statement.span.of(plain.text()).split_whitespace();
         let length = words.find_map(|word| word.trim_start_matches('+').parse().ok());
-        length.map(|it| self.in_words(it)).ok_or_else(
+        length.map(|length| self.in_words(length)).ok_or_else(
             || bilingual!(zh: "这一行里没有时长", en: "no length is written in this line"),
         )
     }
@@ -165,7 +166,7 @@ impl Asked<'_> {
         let cast = &self.parsed.timeline.cast;
         let (store, row) = place.split_once('/').unwrap_or((place, ""));
         let find = |list: &[String], name: &str| {
-            list.iter().position(|it| it == name).and_then(|it| u32::try_from(it).ok())
+            u32::try_from(list.iter().position(|own| own == name)?).ok()
         };
         let store = find(&cast.stores, store).ok_or_else(|| missing(place))?;
         let row = match row {

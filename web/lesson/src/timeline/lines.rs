@@ -29,7 +29,7 @@ impl Bare {
         let is_label = |word: &str| {
             word.strip_prefix(['t', '+'])
                 .unwrap_or(word)
-                .starts_with(|it: char| it.is_ascii_digit())
+                .starts_with(|sign: char| sign.is_ascii_digit())
         };
         self.meaning
             .split_once(' ')
@@ -50,7 +50,8 @@ impl Bare {
             let rest = text.strip_prefix(with.as_str());
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', ',', ':']))
         };
-        let fits = |text: &str| begins(text) || text.split_once(' ').is_some_and(|it| begins(it.1));
+        let fits =
+            |text: &str| begins(text) || text.split_once(' ').is_some_and(|(_, rest)| begins(rest));
         !with.is_empty() && (fits(&self.text) || fits(&self.typed))
     }
 }
@@ -72,7 +73,8 @@ pub fn lines(text: &str) -> Vec<Bare> {
                 meaning.extend([gap, plain.timeline.cast.store(store).raw(), " accepts"]);
             }
         }
-        let (text, typed) = (spaced(pieces, plain.text()), spaced(typed_pieces, text));
+        let typed = spaced(typed_pieces, text);
+        let text = spaced(pieces, plain.text());
         all.extend((!meaning.is_empty() || arrow < pieces.len()).then_some(Bare {
             number,
             text,
@@ -113,7 +115,8 @@ pub fn lines_changed(before: &str, after: &str) -> usize {
 
 /// The lines of `before` that are gone, and the new ones of `after`.
 pub fn differing(before: &str, after: &str) -> [Vec<Bare>; 2] {
-    let (mut gone, mut added) = (lines(before), lines(after));
+    let mut gone = lines(before);
+    let mut added = lines(after);
     gone.retain(|line| {
         let there = added.iter().position(|other| other.meaning == line.meaning);
         there.map(|place| added.remove(place)).is_none()

@@ -57,10 +57,10 @@ pub fn facts_of(mut timeline: Timeline, names: &[(String, String)], lang: Lang) 
 #[must_use]
 pub fn has_tokens(timeline: &Timeline) -> bool {
     use Policy::{Greater, GreaterOrEqual, Holder, Keyed, Operation};
-    let looks = |it: &StoreSpec| {
-        matches!(it.policy.value, Greater | GreaterOrEqual | Operation | Keyed | Holder)
+    let looks = |store: &StoreSpec| {
+        matches!(store.policy.value, Greater | GreaterOrEqual | Operation | Keyed | Holder)
     };
-    timeline.locks.iter().any(|it| it.spans.tokens.start < it.spans.tokens.end)
+    timeline.locks.iter().any(|lock| lock.spans.tokens.start < lock.spans.tokens.end)
         || timeline.stores.iter().any(looks)
 }
 
@@ -82,8 +82,10 @@ impl Facts<'_> {
     }
 
     fn lock(&mut self, lock: LockId, spec: &LockSpec) {
-        let (name, lease, nodes) = (self.cast.lock(lock), spec.lease.value, spec.nodes);
-        match spec.half_of.map(|it| self.cast.lock(it)) {
+        let name = self.cast.lock(lock);
+        let lease = spec.lease.value;
+        let nodes = spec.nodes;
+        match spec.half_of.map(|whole| self.cast.lock(whole)) {
             Some(whole) => {
                 tell!(self, zh: "{name}是{whole}的另一半。", en: "{name} is the other half of {whole}.")
             }
@@ -97,13 +99,13 @@ impl Facts<'_> {
                 tell!(self, zh: "{name}的租约是{lease}。", en: "Leases on {name} last {lease}.")
             }
         }
-        if let Some(delay) = spec.lock_delay.map(|it| it.value) {
+        if let Some(delay) = spec.lock_delay.map(|delay| delay.value) {
             tell!(self, zh: "到期后{delay}内不授予锁。", en: "Lock delay after expiry: {delay}.");
         }
         if nodes > 0 {
             tell!(self, zh: "加锁要{nodes}个节点过半同意。", en: "A grant needs a majority of {nodes} nodes.");
         }
-        match spec.queue.map(|it| it.trusts_lapsed) {
+        match spec.queue.map(|queue| queue.trusts_lapsed) {
             Some(true) => {
                 tell!(self, zh: "申请要排队，轮到时不查资格。", en: "Clients queue, and aren't checked when it's their turn.")
             }
@@ -137,7 +139,7 @@ impl Facts<'_> {
                 tell!(self, zh: "令牌是客户端的时间。", en: "Tokens are the client's time.")
             }
         }
-        match spec.width.map(|it| (it.bits, it.at_end)) {
+        match spec.width.map(|width| (width.bits, width.at_end)) {
             Some((bits, AtEnd::Wrap)) => {
                 tell!(self, zh: "令牌有{bits}位，用完从0开始。", en: "They have {bits} bits, and wrap around.")
             }
@@ -217,25 +219,22 @@ impl Facts<'_> {
         if spec.volatile {
             tell!(self, zh: "水位只在内存里。", en: "The watermark is only in memory.");
         }
-        for row in spec.rows.iter().flatten().map(|it| self.cast.row(*it)) {
+        for row in spec.rows.iter().flatten().map(|row| self.cast.row(*row)) {
             tell!(self, zh: "{name}里有{row}这一行。", en: "{name} has the row {row}.");
         }
-        for value in spec.data.iter().map(|(_, it)| self.cast.value(*it)) {
+        for value in spec.data.iter().map(|(_, value)| self.cast.value(*value)) {
             tell!(self, zh: "{name}里原来存的是{value}。", en: "{name} starts with “{value}”.");
         }
-        if let Some(gap) = spec.gap.map(|it| it.value) {
+        if let Some(gap) = spec.gap.map(|gap| gap.value) {
             tell!(self, zh: "{name}先检查，{gap}后才写入。", en: "{name} checks first, and writes {gap} later.");
         }
         if let Some(forward) = &spec.forwards {
-            let (to, after) =
-                (self.cast.store(forward.to), forward.after.map_or(Ms::ZERO, |it| it.value));
-            match forward.in_order {
-                true => {
-                    tell!(self, zh: "{name}把请求逐个转给{to}，每个要{after}。", en: "{name} forwards to {to} in order, which takes {after}.")
-                }
-                false => {
-                    tell!(self, zh: "{name}把请求转给{to}，要{after}才到。", en: "{name} forwards to {to}, which takes {after}.")
-                }
+            let to = self.cast.store(forward.to);
+            let after = forward.after.map_or(Ms::ZERO, |after| after.value);
+            if forward.in_order {
+                tell!(self, zh: "{name}把请求逐个转给{to}，每个要{after}。", en: "{name} forwards to {to} in order, which takes {after}.");
+            } else {
+                tell!(self, zh: "{name}把请求转给{to}，要{after}才到。", en: "{name} forwards to {to}, which takes {after}.");
             }
         }
     }
@@ -253,8 +252,10 @@ impl Facts<'_> {
     }
 
     fn statement(&mut self, statement: &Statement) {
-        let name =
-            statement.subject().map(|it| self.cast.client(it).to_string()).unwrap_or_default();
+        let name = statement
+            .subject()
+            .map(|client| self.cast.client(client).to_string())
+            .unwrap_or_default();
         match statement {
             Statement::Do(_, action) => self.action(&name, action),
             Statement::ClientFault(_, ClientFault::Partition { from, .. }) => {
@@ -283,15 +284,15 @@ impl Facts<'_> {
     fn action(&mut self, name: &str, action: &Action) {
         let write = match action {
             Action::Write(write) => write,
-            Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => {
+            Action::CheckThenWrite(guarded) | Action::RenewThenWrite(guarded) => {
                 tell!(self, zh: "{name}先问锁服务，确认持锁才写。", en: "{name} writes only if the lock service says yes.");
-                &it.write
+                &guarded.write
             }
             Action::Ask(ask) => {
                 if ask.kind == AskKind::ReleaseUnchecked {
                     tell!(self, zh: "{name}释放时不核对持有者。", en: "{name} releases without checking the owner.");
                 }
-                if let Some(delay) = ask.reply_delay.map(|it| it.value) {
+                if let Some(delay) = ask.reply_delay.map(|delay| delay.value) {
                     tell!(self, zh: "给{name}的响应要{delay}才到。", en: "The reply to {name} takes {delay}.");
                 }
                 return self.travel(
@@ -306,7 +307,7 @@ impl Facts<'_> {
             Action::Work(job) => {
                 let length = job.length.value;
                 tell!(self, zh: "{name}的任务要{length}。", en: "{name}'s job takes {length}.");
-                if let Some(every) = job.renewing.map(|it| it.value) {
+                if let Some(every) = job.renewing.map(|every| every.value) {
                     tell!(self, zh: "{name}每{every}续期一次。", en: "{name} renews every {every}.");
                 }
                 if job.while_held {
@@ -333,17 +334,17 @@ impl Facts<'_> {
         if let Some(number) = write.operation {
             tell!(self, zh: "{what}是第{number}号操作。", en: "{what} is operation {number}.");
         }
-        if let Some(key) = write.key.map(|it| self.cast.key(it)) {
+        if let Some(key) = write.key.map(|key| self.cast.key(key)) {
             tell!(self, zh: "{what}以{key}为幂等键。", en: "{what} has the key {key}.");
         }
         self.travel(&what, &write.travel);
     }
 
     fn travel(&mut self, what: &str, travel: &Travel) {
-        if let Some(delay) = travel.delay.map(|it| it.value) {
+        if let Some(delay) = travel.delay.map(|delay| delay.value) {
             tell!(self, zh: "{what}要{delay}才到。", en: "{what} takes {delay} to arrive.");
         }
-        if let Some(after) = travel.copy.map(|it| it.value) {
+        if let Some(after) = travel.copy.map(|copy| copy.value) {
             tell!(self, zh: "{what}在{after}后再次送达。", en: "{what} arrives again {after} later.");
         }
         if travel.lost {

@@ -76,8 +76,9 @@ impl<T> Version<T> {
         let text = &self.timeline;
         let mut all = vec![text.clone()];
         let Some(drag) = self.drag else { return all };
-        for handle in
-            handles_of(text).iter().filter(|it| (it.kind, it.line) == (drag.kind, drag.line))
+        for handle in handles_of(text)
+            .iter()
+            .filter(|handle| (handle.kind, handle.line) == (drag.kind, drag.line))
         {
             let values = (drag.least().0..=drag.most.0).step_by(drag.step.0 as usize);
             all.extend(values.map(|value| handle.edit(text, Ms(value)).apply(text)));
@@ -90,13 +91,13 @@ impl<T> Controls<T> {
     /// Whether there's nothing to drag or choose.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.versions.len() < 2 && self.versions.iter().all(|it| it.drag.is_none())
+        self.versions.len() < 2 && self.versions.iter().all(|version| version.drag.is_none())
     }
 
     /// Whether it's solved by choosing alone, like a question with answers.
     #[must_use]
     pub fn is_choice(&self) -> bool {
-        self.versions.len() > 1 && self.versions.iter().all(|it| it.drag.is_none())
+        self.versions.len() > 1 && self.versions.iter().all(|version| version.drag.is_none())
     }
 
     /// Which version a text is, apart from spacing, comments, expectations and the dragged number; and that number's place in this text.

@@ -120,7 +120,9 @@ fn offered(start: &str, solution: &str, offer: Offer) -> Result<Version<Words>, 
 }
 
 fn start_of(text: &str, line: u32) -> Option<Handle> {
-    handles_of(text).into_iter().find(|it| it.line == line && it.kind == HandleKind::Start)
+    handles_of(text)
+        .into_iter()
+        .find(|handle| handle.line == line && handle.kind == HandleKind::Start)
 }
 
 fn added(text: &str, line: &str) -> Option<String> {
@@ -133,25 +135,25 @@ fn added(text: &str, line: &str) -> Option<String> {
 /// The number or the store's check that the solution changes. Any other change has to be typed.
 fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
     let [gone, _] = differing(start, solution);
-    let is_changed = |it: &Handle| matches!(&*gone, [line] if line.number == it.line);
+    let is_changed = |handle: &Handle| matches!(&*gone, [line] if line.number == handle.line);
     let handle = handles_of(start)
         .into_iter()
         .filter(is_changed)
-        .find(|it| solved_at(start, it, solution).is_some());
+        .find(|handle| solved_at(start, handle, solution).is_some());
     let drag = handle.map(|handle| range(start, &handle, solution));
     let mut versions = vec![Version { timeline: start.to_owned(), drag, ..Version::default() }];
     let parsed = parse(start);
     for (store, spec) in (0..).map(StoreId).zip(&parsed.timeline.stores) {
         let with = |policy| set_policy(&parsed, store, policy).map(|edit| edit.apply(start));
-        let others = Policy::ALL.into_iter().filter(|it| *it != spec.policy.value);
+        let others = Policy::ALL.into_iter().filter(|policy| *policy != spec.policy.value);
         let solves =
-            |it: &Policy| with(*it).is_some_and(|text| lines_changed(&text, solution) == 0);
+            |policy: &Policy| with(*policy).is_some_and(|text| lines_changed(&text, solution) == 0);
         let Some(right) = others.clone().find(solves) else { continue };
         let shown = [right, Policy::Any, Policy::Greater, Policy::KeyOnce, Policy::Version];
-        versions.extend(others.filter(|it| shown.contains(it)).filter_map(|policy| {
+        versions.extend(others.filter(|policy| shown.contains(policy)).filter_map(|policy| {
             let text = Words::of(|lang: Lang| {
-                let (name, check) =
-                    (parsed.timeline.cast.store(store), wording::policy(policy, lang));
+                let name = parsed.timeline.cast.store(store);
+                let check = wording::policy(policy, lang);
                 say!(lang, zh: "{name}：{check}", en: "{name}: {check}")
             });
             Some(Version { text, timeline: with(policy)?, ..Version::default() })
@@ -164,7 +166,8 @@ fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
 fn solved_at(text: &str, handle: &Handle, solution: &str) -> Option<Ms> {
     let [_, added] = differing(text, solution);
     let place = (handle.kind, added.first()?.number);
-    let value = handles_of(solution).into_iter().find(|it| (it.kind, it.line) == place)?.value;
+    let value =
+        handles_of(solution).into_iter().find(|handle| (handle.kind, handle.line) == place)?.value;
     // A dragged length has to be written, or `Controls::find` wouldn't know its line again.
     let is_known = handle.is_written() || handle.kind == HandleKind::Start;
     (is_known && lines_changed(&handle.edit(text, value).apply(text), solution) == 0)
@@ -181,13 +184,14 @@ fn range(text: &str, handle: &Handle, solution: &str) -> Drag {
     let solved = solved_at(text, handle, solution).unwrap_or(handle.value);
     let step = STEPS.into_iter().find(|step| end.0 / step <= POSITIONS).unwrap_or(end.0);
     // Finer steps, within reason: each is run when the site is built.
-    let mut finer = STEPS.into_iter().filter(|it| (step / 100..=step).contains(it));
-    let step = finer.rfind(|it| solved.0.is_multiple_of(*it)).unwrap_or(step);
+    let mut candidates = STEPS.into_iter().filter(|finer| (step / 100..=step).contains(finer));
+    let step = candidates.rfind(|finer| solved.0.is_multiple_of(*finer)).unwrap_or(step);
     // The end of a pause moves with its start.
-    let is_bar = |it: &Handle| {
-        (handle.kind, it.kind, it.line) == (HandleKind::Start, HandleKind::PauseEnd, handle.line)
+    let is_bar = |other: &Handle| {
+        (handle.kind, other.kind, other.line)
+            == (HandleKind::Start, HandleKind::PauseEnd, handle.line)
     };
-    let bar = handles_of(text).into_iter().find(is_bar).map_or(Ms::ZERO, |it| it.value);
+    let bar = handles_of(text).into_iter().find(is_bar).map_or(Ms::ZERO, |pause| pause.value);
     let most = end.minus(handle.anchor).minus(bar).max(handle.value).max(solved);
     let most = Ms(most.0.max(1).next_multiple_of(step));
     Drag { kind: handle.kind, line: handle.line, most, step: Ms(step) }

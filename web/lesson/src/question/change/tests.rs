@@ -124,21 +124,25 @@ fn a_line_to_move_may_stand_anywhere_but_says_the_same() -> Result<(), Words> {
     let item = exercise(ChangeKind::Place, ["1s A", "3s A"], drag, &[])?;
     let moved = with(["1s A pause 15s\n", ""]) + "20s A pause 15s";
     assert!(item.grade(&moved, Lang::En).is_right());
-    assert_eq!(item.controls.find(&moved).and_then(|it| it.1).map(|it| it.line), Some(6));
+    assert_eq!(item.controls.find(&moved).and_then(|(_, drag)| Some(drag?.line)), Some(6));
     assert_eq!(item.grade(&with(SHORTER), Lang::En).objection, Some(Objection::NotOffered));
     Ok(())
 }
 
 #[test]
 fn controls_are_derived_from_the_solution() -> Result<(), Words> {
-    let derived = |solution| exercise(ChangeKind::Place, solution, None, &[]).map(|it| it.controls);
+    let derived =
+        |solution| exercise(ChangeKind::Place, solution, None, &[]).map(|change| change.controls);
     let later = ["12s B", "17.3s B"];
     for (solution, kind) in
         [(SHORTER, Some(HandleKind::PauseEnd)), (later, Some(HandleKind::Start)), (FENCE, None)]
     {
         let Controls { versions, .. } = derived(solution)?;
-        assert_eq!(versions[0].drag.map(|it| it.kind), kind);
-        assert!(versions.iter().any(|it| it.timelines().contains(&with(solution))), "{solution:?}");
+        assert_eq!(versions[0].drag.map(|drag| drag.kind), kind);
+        assert!(
+            versions.iter().any(|version| version.timelines().contains(&with(solution))),
+            "{solution:?}"
+        );
     }
     assert!(derived(["A write", "A check then write"])?.is_empty());
     Ok(())

@@ -146,7 +146,8 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
             zh: "keep里有一项和起点的哪一行都对不上：照那一行的开头写",
             en: "an entry of `keep` fits no line of the timeline: write how the line begins"),
         ProblemCode::StepCount => {
-            let (least, most) = (STEPS.start(), STEPS.end());
+            let least = STEPS.start();
+            let most = STEPS.end();
             say!(lang,
                 zh: "排序题要有{least}到{most}步",
                 en: "{least} to {most} steps are needed to put in order")

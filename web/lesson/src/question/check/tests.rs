@@ -96,24 +96,24 @@ fn each_problem_of_a_choice_is_found() {
     let claims = |choices: &mut Vec<ChooseOption>, claim: &str| {
         choices.iter_mut().for_each(|choice| choice.key = key(claim));
     };
-    assert_eq!(spoilt(|it| it[0].choice.feedback.zh.clear()), [P::MissingWords]);
-    assert_eq!(spoilt(|it| it[1].choice.id = "refused".to_owned()), [P::SameId]);
-    assert_eq!(spoilt(|it| it[1].key = key("expect A explodes")), [P::Unreadable]);
-    assert_eq!(spoilt(|it| it[1].key = key("# nothing")), [P::Unreadable]);
-    assert_eq!(spoilt(|it| claims(it, "expect A rejected")), [P::SeveralRightAnswers]);
-    assert!(spoilt(|it| claims(it, "expect A accepted")).contains(&P::NoRightAnswer));
-    assert_eq!(spoilt(|it| it[1].refute = None), [P::NoRefutation]);
+    assert_eq!(spoilt(|all| all[0].choice.feedback.zh.clear()), [P::MissingWords]);
+    assert_eq!(spoilt(|all| all[1].choice.id = "refused".to_owned()), [P::SameId]);
+    assert_eq!(spoilt(|all| all[1].key = key("expect A explodes")), [P::Unreadable]);
+    assert_eq!(spoilt(|all| all[1].key = key("# nothing")), [P::Unreadable]);
+    assert_eq!(spoilt(|all| claims(all, "expect A rejected")), [P::SeveralRightAnswers]);
+    assert!(spoilt(|all| claims(all, "expect A accepted")).contains(&P::NoRightAnswer));
+    assert_eq!(spoilt(|all| all[1].refute = None), [P::NoRefutation]);
     let without_check = STALE.replace("token > seen", "any");
-    assert_eq!(spoilt(|it| it[1].refute = Some(without_check)), [P::RefutesNothing]);
-    assert_eq!(spoilt(|it| it[0].choice.text = words(&"long".repeat(9))), [P::LengthsDiffer; 2]);
-    let many = |it: &mut Vec<ChooseOption>| {
-        it.extend(["b", "c", "d"].map(|id| choice(id, "expect A accepted", Some(STALE))));
+    assert_eq!(spoilt(|all| all[1].refute = Some(without_check)), [P::RefutesNothing]);
+    assert_eq!(spoilt(|all| all[0].choice.text = words(&"long".repeat(9))), [P::LengthsDiffer; 2]);
+    let many = |all: &mut Vec<ChooseOption>| {
+        all.extend(["b", "c", "d"].map(|id| choice(id, "expect A accepted", Some(STALE))));
     };
     assert_eq!(spoilt(many), [P::TooManyWrongAnswers]);
-    assert_eq!(spoilt(|it| it.truncate(1)), [P::OneAnswer]);
-    assert_eq!(spoilt(|it| it[1].choice.text = words("all of the above")), [P::AboutTheOthers]);
+    assert_eq!(spoilt(|all| all.truncate(1)), [P::OneAnswer]);
+    assert_eq!(spoilt(|all| all[1].choice.text = words("all of the above")), [P::AboutTheOthers]);
     assert_eq!(
-        spoilt(|it| it[1].choice.text.zh = "以上都是这样的".to_owned()),
+        spoilt(|all| all[1].choice.text.zh = "以上都是这样的".to_owned()),
         [P::AboutTheOthers]
     );
 }
@@ -160,15 +160,15 @@ fn a_prediction_needs_no_refutation_and_no_feedback() {
 #[test]
 fn each_problem_of_a_change_is_found() {
     use ProblemCode as P;
-    assert_eq!(spoilt_change(|it| it.smallest.en.clear()), [P::MissingWords]);
+    assert_eq!(spoilt_change(|change| change.smallest.en.clear()), [P::MissingWords]);
     assert_eq!(
-        spoilt_change(|it| it.goal = "expect A rejected".to_owned()),
+        spoilt_change(|change| change.goal = "expect A rejected".to_owned()),
         [P::ThereAlready, P::NoSolution]
     );
-    assert_eq!(spoilt_change(|it| it.goal = "expect A flies".to_owned()), [P::Unreadable]);
-    assert_eq!(spoilt_change(|it| it.solution = STALE.to_owned()), [P::NoSolution]);
-    assert_eq!(spoilt_change(|it| it.keep = vec!["store S".to_owned()]), [P::NoSolution]);
-    assert_eq!(spoilt_change(|it| it.keep = vec!["C pause".to_owned()]), [P::KeepsNothing]);
+    assert_eq!(spoilt_change(|change| change.goal = "expect A flies".to_owned()), [P::Unreadable]);
+    assert_eq!(spoilt_change(|change| change.solution = STALE.to_owned()), [P::NoSolution]);
+    assert_eq!(spoilt_change(|change| change.keep = vec!["store S".to_owned()]), [P::NoSolution]);
+    assert_eq!(spoilt_change(|change| change.keep = vec!["C pause".to_owned()]), [P::KeepsNothing]);
 }
 
 #[test]

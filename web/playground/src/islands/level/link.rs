@@ -17,6 +17,7 @@ pub fn is_link(hash: &str) -> bool {
 
 /// `None` if the link is damaged, or isn't possible in this level.
 pub fn from_link(hash: &str, level: &Level) -> Option<Vec<Action>> {
-    let schedule = schedule_from_text(hash.split_once('-')?.1).filter(|it| to_link(it) == hash)?;
+    let schedule =
+        schedule_from_text(hash.split_once('-')?.1).filter(|steps| to_link(steps) == hash)?;
     level.game(&level.versions[0])?.position(&schedule).map(|_| schedule)
 }
