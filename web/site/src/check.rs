@@ -39,7 +39,7 @@ use fencelab::{timeline, wording::Lang};
 use fencelab_diagram::story::Story;
 use fencelab_lesson::{
     Words, bilingual,
-    question::{Kind, Question, Quiz, check},
+    question::{ChooseKind, Kind, Question, Quiz, check},
 };
 use report::Report;
 use std::{collections::BTreeMap, path::Path};
@@ -174,7 +174,7 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
         }
     }
     for item in lesson.items() {
-        let is_marked = matches!(&item.kind, Kind::Choose(choose) if choose.is_marked());
+        let is_marked = matches!(&item.kind, Kind::Choose(own) if own.kind == ChooseKind::Marked);
         if book.author == Author::Project && is_marked {
             let place = spot::of(&lesson.file, &item.id);
             report.problem(

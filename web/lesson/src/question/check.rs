@@ -12,6 +12,7 @@ use super::{
     choose::{Choose, ChooseKind, ChooseOption},
     order::Order,
     quiz::{Kind, Question, Quiz},
+    texts::Texts,
 };
 use crate::{
     grader::{
@@ -42,7 +43,7 @@ pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
         problems.ids(&path, question.choices().iter().map(|choice| choice.id.as_str()));
         problems.lengths(&path, question);
         match &question.kind {
-            Kind::Choose(choose) if choose.is_marked() => {
+            Kind::Choose(choose) if choose.kind == ChooseKind::Marked => {
                 let marks = choose.options.iter().map(|option| choose.is_right(option)).collect();
                 problems.marks(&path, marks, ProblemCode::NotOneMarked);
             }
@@ -56,17 +57,6 @@ pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
         }
     }
     problems.found
-}
-
-/// The texts of a question, by what is asked of them.
-#[derive(Default)]
-struct Texts<'a> {
-    needed: Vec<&'a Words>,
-    /// Needed, and each has to stand by itself.
-    options: Vec<&'a Words>,
-    /// Leaving one out is bad style.
-    reasons: Vec<&'a Words>,
-    optional: Vec<&'a Words>,
 }
 
 impl<'a> Texts<'a> {
@@ -83,15 +73,7 @@ impl<'a> Texts<'a> {
         texts.reasons.push(&question.explain);
         match &question.kind {
             Kind::Choose(_) => texts.reasons.extend(choices.iter().map(|choice| &choice.feedback)),
-            Kind::Claim(claim) => {
-                texts.needed.push(&claim.says);
-                for option in &claim.options {
-                    // After the right answer, the question's `explain` is enough.
-                    let list =
-                        if option.is_right { &mut texts.optional } else { &mut texts.reasons };
-                    list.push(&option.choice.feedback);
-                }
-            }
+            Kind::Claim(claim) => claim.list_texts(&mut texts),
             Kind::Change(change) => {
                 texts.reasons.push(&change.smallest);
                 for option in change.controls.versions.iter().skip(1) {

@@ -16,9 +16,11 @@ fencelab::words! {
     #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
     pub enum ChooseKind;
 
-    /// Answers to a question in words.
+    /// Answers to a question about a timeline.
     #[default]
     Answer = "choice",
+    /// The same without a timeline, so that nothing is run.
+    Marked = "choice",
     /// What happens in a picture.
     Happened = "happened",
     /// Timelines, of which one meets a goal.
@@ -103,11 +105,6 @@ impl<Text> Choose<Text> {
             Key::Expects(lines) => holds(self.timeline_of(option), lines) == Ok(true),
             Key::Marked(is_right) => *is_right,
         }
-    }
-
-    /// Whether its author says which option is right, and nothing is run.
-    pub fn is_marked(&self) -> bool {
-        self.timeline.is_none() && self.kind != ChooseKind::Schedule
     }
 
     /// The timelines that it's about.

@@ -1,6 +1,6 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::choice::Choice;
+use super::{choice::Choice, texts::Texts};
 use crate::text::{Colours, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -68,6 +68,19 @@ impl<Text> Claim<Text> {
 }
 
 impl Claim {
+    /// Hands its texts to the check for missing translations.
+    pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
+        // Without `..`, so that a new text isn't forgotten. A listing needs no translation.
+        let Self { says, options, code: _, colours: _, is_pseudocode: _, figure: _, proof: _ } =
+            self;
+        texts.needed.push(says);
+        for option in options {
+            // After the right answer, the question's `explain` is enough.
+            let list = if option.is_right { &mut texts.optional } else { &mut texts.reasons };
+            list.push(&option.choice.feedback);
+        }
+    }
+
     pub(super) fn in_lang(&self, lang: Lang) -> Claim<String> {
         let options = self.options.iter().map(|option| ClaimOption {
             choice: option.choice.in_lang(lang),

@@ -4,7 +4,7 @@
 use super::{
     change::{Change, Controls},
     choice::Choice,
-    choose::{Choose, ChooseOption, Key},
+    choose::{Choose, ChooseKind, ChooseOption, Key},
     claim::{Claim, ClaimOption},
     order::{Order, Step},
     quiz::{Kind, Question},
@@ -46,6 +46,7 @@ struct QuestionJson {
 struct OptionJson {
     #[serde(flatten)]
     choice: Choice<String>,
+    /// Its `expect` lines, or [`MARKED`].
     claim: String,
     timeline: Option<String>,
     #[serde(default)]
@@ -64,8 +65,6 @@ impl Serialize for Question<String> {
             stem,
             explain,
             is_retired,
-            timeline: self.timeline().cloned().unwrap_or_default(),
-            names: self.names().to_vec(),
             controls: Some(Controls::default()),
             ..QuestionJson::default()
         };
@@ -88,26 +87,31 @@ impl<'de> Deserialize<'de> for Question<String> {
 }
 
 impl QuestionJson {
+    /// Without `..` in the patterns, so that a kind's new field has to be written, too.
     fn with(self, kind: Kind<String>) -> Self {
         match kind {
-            Kind::Choose(Choose { facts, hides_picture, options, .. }) => Self {
-                setting: facts,
-                hides_picture,
-                choices: options.into_iter().map(OptionJson::of_choose).collect(),
-                ..self
-            },
-            Kind::Claim(claim) => Self {
-                choices: claim.options.iter().cloned().map(OptionJson::of_claim).collect(),
-                claim: Some(claim),
-                ..self
-            },
-            Kind::Change(Change { goal, keep, solution, smallest, controls, .. }) => {
-                Self { goal, keep, solution, smallest, controls: Some(controls), ..self }
+            Kind::Choose(Choose { kind: _, timeline, names, facts, hides_picture, options }) => {
+                let timeline = timeline.unwrap_or_default();
+                let choices = options.into_iter().map(OptionJson::of_choose).collect();
+                Self { timeline, names, setting: facts, hides_picture, choices, ..self }
             }
-            Kind::Order(Order { goal, steps, hint, .. }) => Self { goal, steps, hint, ..self },
+            Kind::Claim(claim) => {
+                let choices = claim.options.iter().cloned().map(OptionJson::of_claim).collect();
+                Self { choices, claim: Some(claim), ..self }
+            }
+            Kind::Change(change) => {
+                let Change { kind: _, timeline, names, goal, keep, solution, smallest, controls } =
+                    change;
+                let controls = Some(controls);
+                Self { timeline, names, goal, keep, solution, smallest, controls, ..self }
+            }
+            Kind::Order(Order { timeline, names, goal, steps, hint }) => {
+                Self { timeline, names, goal, steps, hint, ..self }
+            }
         }
     }
 
+    /// The format calls three kinds `choice`, so their other fields have to tell them apart.
     fn into_kind(self) -> Option<Kind<String>> {
         let Self { timeline, names, goal, keep, solution, smallest, steps, hint, .. } = self;
         if let Some(claim) = self.claim {
@@ -115,8 +119,10 @@ impl QuestionJson {
             return Some(Kind::Claim(Claim { options, ..claim }));
         }
         if let Ok(kind) = self.kind.parse() {
-            let timeline = Some(timeline).filter(|text| !text.is_empty());
-            let options = self.choices.into_iter().map(|own| own.into_choose(timeline.is_some()));
+            let is_marked = kind == ChooseKind::Answer && timeline.is_empty();
+            let kind = if is_marked { ChooseKind::Marked } else { kind };
+            let timeline = (!is_marked && kind != ChooseKind::Schedule).then_some(timeline);
+            let options = self.choices.into_iter().map(|option| option.into_choose(is_marked));
             return Some(Kind::Choose(Choose {
                 kind,
                 options: options.collect(),
@@ -151,10 +157,9 @@ impl OptionJson {
         Self { agrees: Some(agrees), ..Self::new(choice, &Key::Marked(is_right)) }
     }
 
-    fn into_choose(self, question_has_timeline: bool) -> ChooseOption<String> {
+    fn into_choose(self, is_marked: bool) -> ChooseOption<String> {
         let Self { choice, claim, timeline, setting, refute, .. } = self;
-        let is_run = question_has_timeline || timeline.is_some();
-        let key = if is_run { Key::Expects(claim) } else { Key::Marked(claim == MARKED) };
+        let key = if is_marked { Key::Marked(claim == MARKED) } else { Key::Expects(claim) };
         ChooseOption { choice, key, timeline, facts: setting, refute }
     }
 

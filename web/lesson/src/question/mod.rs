@@ -12,6 +12,7 @@ pub mod interview;
 mod json;
 mod order;
 mod quiz;
+mod texts;
 
 pub use change::{
     Change, ChangeKind, Controls, Drag, Dragged, Grade, Hint, Offer, Version, axis_end, plan,

@@ -56,7 +56,7 @@ pub enum Kind<Text = Words> {
 /// What a reader answers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum Answer {
-    /// None yet, "I don't know", or a guess that was skipped.
+    /// None yet, "I don't know", or a prediction that was skipped.
     #[default]
     Nothing,
     /// The id of an option.
@@ -136,7 +136,7 @@ impl<Text> Question<Text> {
         }
     }
 
-    /// Whether it's a guess, which is asked before a timeline is run, and has no score.
+    /// Whether it's a prediction, which is asked before a timeline is run, and has no score.
     pub fn is_prediction(&self) -> bool {
         matches!(self.kind, Kind::Choose(Choose { kind: ChooseKind::Predict, .. }))
     }
@@ -203,7 +203,7 @@ impl<Text> Question<Text> {
     }
 
     /// The right option.
-    pub fn key(&self) -> Option<&Choice<Text>> {
+    pub fn right_choice(&self) -> Option<&Choice<Text>> {
         self.choices().into_iter().find(|choice| self.is_right(choice))
     }
 

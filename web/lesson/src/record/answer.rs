@@ -3,7 +3,7 @@
 use super::{Store, key};
 use crate::question::{Answer, Kind, Question};
 
-/// The confidence of a guess. Earlier releases also stored 1 and 2, for answers that were none.
+/// The confidence of a guess. Earlier releases also stored 1 and 2, for answers that weren't guesses.
 const GUESS: &str = "0";
 
 /// An answer that was checked. It has ids, so that a question can be reordered and reworded.

@@ -34,6 +34,12 @@ pub fn pick_id(question: &str, option: &str) -> String {
     format!("{question}/{option}")
 }
 
+/// The question and the option in a [`pick_id`].
+#[must_use]
+pub fn parts_of_pick(pick: &str) -> Option<(&str, &str)> {
+    pick.split_once('/')
+}
+
 /// What a card has in place of a wrong option, after an interview answer that left out this point.
 #[must_use]
 pub fn missed_point(lesson: &str, point: &str) -> String {
@@ -88,6 +94,6 @@ impl StoredCard {
     /// The questions of the picks that are among `options`, oldest first.
     pub(crate) fn questions_among(&self, options: &[String]) -> Vec<String> {
         let picks = self.picks.iter().filter(|pick| options.contains(pick));
-        picks.filter_map(|pick| pick.split('/').next()).map(str::to_owned).collect()
+        picks.filter_map(|pick| Some(parts_of_pick(pick)?.0.to_owned())).collect()
     }
 }

@@ -13,7 +13,7 @@ mod tests;
 mod text;
 
 pub use answer::{StoredAnswer, earlier_beliefs, save_earlier_beliefs};
-pub use card::{Ladder, StoredCard, missed_point, pick_id};
+pub use card::{Ladder, StoredCard, missed_point, parts_of_pick, pick_id};
 pub use interview::{InterviewAnswer, InterviewStage};
 pub use level::{ChallengeProgress, LevelProgress, LevelStage};
 pub use stars::{Move, Star, Stars};

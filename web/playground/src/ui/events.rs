@@ -1,4 +1,4 @@
-//! The events that islands send to their page. web/loader/events.d.ts declares them for its scripts.
+//! The events that islands send to their page. The scripts in web/loader/ listen to them by name.
 
 use super::props::to_object;
 use fencelab::time::Ms;

@@ -12,6 +12,7 @@ use crate::{
 use fencelab_lesson::{
     Words, bilingual,
     question::{Kind, Question},
+    record::parts_of_pick,
 };
 use std::{collections::BTreeSet, path::Path};
 
@@ -93,7 +94,7 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
     }
 
     for option in &belief.stated_by {
-        let (question, id) = option.split_once('/').unwrap_or_default();
+        let (question, id) = parts_of_pick(option).unwrap_or_default();
         let is_wrong = items().find(|item| item.id == question).is_some_and(|item| {
             item.choices().into_iter().any(|choice| choice.id == id && !item.is_right(choice))
         });

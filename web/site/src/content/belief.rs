@@ -4,7 +4,7 @@ use crate::{
     content::{files::Root, lesson::Lesson},
     problem::Problem,
 };
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, record::pick_id};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 
@@ -71,7 +71,7 @@ pub fn label_options(beliefs: &[Belief], lessons: &mut [Lesson]) {
     for item in lessons.iter_mut().flat_map(Lesson::items_mut) {
         let id = item.id.clone();
         for choice in item.choices_mut().into_iter().filter(|choice| choice.belief.is_none()) {
-            let option = format!("{id}/{}", choice.id);
+            let option = pick_id(&id, &choice.id);
             let stated = beliefs.iter().find(|belief| belief.stated_by.contains(&option));
             choice.belief = stated.map(|belief| belief.id.clone());
         }

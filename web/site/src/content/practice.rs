@@ -2,7 +2,7 @@
 //! its claims and its words. A variant counts only if it runs just as the original does.
 
 use fencelab::{Run, sim::Event, time::Ms, timeline::parse};
-use fencelab_lesson::question::{ChooseOption, Key, Kind, Question};
+use fencelab_lesson::question::{ChooseKind, ChooseOption, Key, Kind, Question};
 use std::mem::discriminant;
 
 const FACTORS: [u32; 5] = [2, 5, 3, 6, 4];
@@ -41,7 +41,7 @@ pub fn variants(item: &Question<String>) -> Vec<Question<String>> {
 fn variant(item: &Question<String>, factor: u32) -> Option<Question<String>> {
     let mut new = item.clone();
     let Kind::Choose(choose) = &mut new.kind else { return None };
-    if choose.is_marked() || item.is_retired {
+    if choose.kind == ChooseKind::Marked || item.is_retired {
         return None;
     }
 

@@ -1,7 +1,5 @@
 //! Islands: a first picture, drawn at build time, and the data that the page's script needs to make
-//! it interactive. Both come from the same properties.
-//!
-//! Each function fails if an island can't be drawn, or a timeline lacks what its author chose for its figure.
+//! it interactive. Both come from the same properties. A picture that can't be drawn fails the build.
 
 use crate::{
     content::{book::Book, lesson::Lesson, level::Filed},
@@ -117,15 +115,15 @@ pub fn quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Mar
 /// shows only on paper and without scripts.
 pub fn prediction(
     lesson: &Lesson,
-    guess: &Question,
+    question: &Question,
     steps: &[CaseStep],
     book: &Book,
     lang: Lang,
 ) -> Result<Markup, Problem> {
-    let data = island_data::of_guess(lesson, guess, book, lang)?;
+    let data = island_data::of_prediction(lesson, question, book, lang)?;
     Ok(html! {
         div.predict data-case[!steps.is_empty()] {
-            (asked(data, &DataFile::Prediction(guess))?)
+            (asked(data, &DataFile::Prediction(question))?)
             @if !steps.is_empty() { (plain_list(steps)) }
         }
     })

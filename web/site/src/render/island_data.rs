@@ -34,7 +34,7 @@ pub fn of_quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> QuizDat
     }
 }
 
-/// The same for one question alone. `setup` is given the name and the text of the figure that answers a guess.
+/// The same for one question alone. `setup` is given the name and the text of the figure that answers a prediction.
 ///
 /// # Errors
 /// Those of `setup`.
@@ -55,18 +55,18 @@ pub fn of_question(
     Ok(data)
 }
 
-/// The same for a guess in its lesson.
+/// The same for a prediction in its lesson.
 ///
 /// # Errors
 /// When its timeline lacks what its author chose for its figure.
-pub fn of_guess(
+pub fn of_prediction(
     lesson: &Lesson,
-    guess: &Question,
+    question: &Question,
     book: &Book,
     lang: Lang,
 ) -> Result<QuizData, Problem> {
     let setup = |name: &str, text: &str| Ok(placed(lesson.setup(name, text, lang)?, lesson, book));
-    of_question(lesson, guess, setup, lang)
+    of_question(lesson, question, setup, lang)
 }
 
 /// The data of either kind of level.
@@ -119,7 +119,7 @@ impl DataFile<'_> {
     pub fn name(&self) -> String {
         match self {
             Self::Quiz(quiz) => format!("quiz-{}.json", quiz.id),
-            Self::Prediction(guess) => format!("predict-{}.json", guess.id),
+            Self::Prediction(question) => format!("predict-{}.json", question.id),
             Self::Level(filed) => format!("{}.json", filed.question_id()),
         }
     }
@@ -129,7 +129,7 @@ impl DataFile<'_> {
     pub fn json(&self, lesson: &Lesson, book: &Book, lang: Lang) -> Result<String, Problem> {
         let mut data = match self {
             Self::Quiz(quiz) => of_quiz(lesson, quiz, book, lang),
-            Self::Prediction(guess) => of_guess(lesson, guess, book, lang)?,
+            Self::Prediction(question) => of_prediction(lesson, question, book, lang)?,
             Self::Level(filed) => {
                 return Ok(json!(of_level(&lesson.id, filed, book, lang)).to_string());
             }

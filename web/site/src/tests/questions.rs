@@ -6,6 +6,7 @@ use crate::{
     content::{book::Book, lesson::Lesson, questions},
 };
 use fencelab::{ids::Cast, timeline::parse, wording::Lang};
+use fencelab_lesson::question::{Kind, Proof};
 use std::{fs, path::Path};
 
 const LESSON: &str = r#"
@@ -29,6 +30,7 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
     let first = folder.join("lessons/01-first");
     put(&first.join("en.md"), "{{quiz q}}\n");
     put(&first.join("a.tl"), "lock L\n");
+    put(&first.join("empty.tl"), "");
     for (piece, by, problem) in [
         (", right = true", "", "(q/concept): this question has no timeline: mark exactly one"),
         (
@@ -51,6 +53,7 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
             "A number that grows with each grant",
             "warning: one answer is more than twice as long",
         ),
+        ("explain =", "timeline = \"empty.tl\"\nexplain =", "this question's timeline is empty"),
         ("A `token`", "None of these", "warning: no “all of the above”"),
         ("explain = \"e\"", "", "warning: readers aren't told why"),
     ] {
@@ -60,7 +63,9 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
         assert_eq!(is_built, problem.starts_with("warning"), "{problem}");
     }
     put(&first.join("lesson.toml"), LESSON);
-    fs::remove_file(first.join("a.tl")).expect("removed");
+    for name in ["a.tl", "empty.tl"] {
+        fs::remove_file(first.join(name)).expect("removed");
+    }
     assert_eq!(told(&folder), "");
     let book = Book::read(&folder.join("lessons"), Author::Anybody).expect("it was checked");
     let item = book.lessons[0].items().next().expect("a question").in_lang(book.langs[0]);
@@ -133,6 +138,22 @@ fn a_question_has_its_own_names_and_those_of_its_quiz() {
     put(&first.join("lesson.toml"), NAMED);
     let page = &built(&folder)["en/01-first/index.html"];
     assert!(page.contains("The database accepts only") && page.contains("price 9"), "{page}");
+}
+
+#[test]
+fn a_page_reads_each_question_as_the_build_has_it() {
+    for folder in ["lessons", "tests/compat/346db866/lessons"] {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder);
+        let book = Book::read(&folder, Author::of(&folder)).expect("the lessons");
+        for item in book.lessons.iter().flat_map(Lesson::items_and_guesses) {
+            let mut built = item.in_lang(Lang::En);
+            let read = serde_json::from_value(serde_json::json!(built)).expect("a question");
+            if let Kind::Claim(claim) = &mut built.kind {
+                claim.proof = Proof::default();
+            }
+            assert_eq!(built, read);
+        }
+    }
 }
 
 #[test]

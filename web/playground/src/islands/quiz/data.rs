@@ -16,7 +16,7 @@ use fencelab_lesson::{
 use serde::{Deserialize, Serialize};
 use std::{collections::BTreeMap, ops::Not};
 
-/// The content of a quiz.
+/// The content of a quiz, as published pages have it. The fields `self_test` and `review` choose its [`Mode`].
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct QuizData {
@@ -36,7 +36,7 @@ pub struct QuizData {
     /// The topics whose cards an answer can move.
     #[serde(default)]
     pub topics: Vec<TopicView>,
-    /// For a guess, the figure that answers it.
+    /// For a prediction, the figure that answers it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub figure: Option<FigureProps>,
     /// The axis of that figure.

@@ -6,7 +6,7 @@ use crate::{
 };
 use fencelab_lesson::{
     Words, bilingual,
-    question::{Choice, ChooseOption, ClaimOption, Key},
+    question::{Choice, ChooseKind, ChooseOption, ClaimOption, Key},
 };
 use serde::Deserialize;
 
@@ -35,16 +35,16 @@ impl ChoiceFile {
         Ok(ClaimOption { agrees, is_right: self.right == Some(true), choice: self.into_choice() })
     }
 
-    /// An option of a question that may have a timeline, or else a `goal` for the timelines of its options.
+    /// An option of any other question. A schedule has a `goal` for the timelines of its options.
     pub fn of_choose(
         self,
         folder: &Folder<'_>,
         question: &str,
-        has_timeline: bool,
+        kind: ChooseKind,
         goal: Option<&str>,
     ) -> Result<ChooseOption, Problem> {
         let problem = |message| self.problem(folder, question, message);
-        let key = self.key(has_timeline, goal).map_err(problem)?;
+        let key = self.key(kind, goal).map_err(problem)?;
         if self.verdict.is_some() {
             return Err(problem(bilingual!(
                 zh: "只有claim题的选项才有verdict：删掉它，或者给题目写kind = \"claim\"",
@@ -73,8 +73,8 @@ impl ChoiceFile {
         self.timeline.is_some() || self.claim.is_some() || self.refute.is_some()
     }
 
-    fn key(&self, has_timeline: bool, goal: Option<&str>) -> Result<Key, Words> {
-        if !has_timeline && goal.is_none() {
+    fn key(&self, kind: ChooseKind, goal: Option<&str>) -> Result<Key, Words> {
+        if kind == ChooseKind::Marked {
             if self.is_about_a_run() {
                 return Err(bilingual!(
                     zh: "这道题没有timeline：要么加上，要么删掉claim和refute，给正确选项写right = true",

@@ -150,7 +150,7 @@ impl QuestionFile {
     }
 
     fn fields(&self, kind: FileKind) -> Vec<Field> {
-        // Without `..`, so that a new field has to be given its kinds here.
+        // Without `..`, so that a new field gets its row below. Without a row, every kind could have it.
         #[rustfmt::skip]
         let Self {
             id: _, misconception: _, kind: _, names: _, stem: _, facts: _, explain: _, retired: _,
@@ -196,9 +196,21 @@ impl QuestionFile {
         kind: ChooseKind,
         timeline: Option<String>,
     ) -> Result<Choose, Problem> {
+        let kind = match (kind, timeline.as_deref()) {
+            (ChooseKind::Answer, None) => ChooseKind::Marked,
+            // A page's data couldn't tell it from none.
+            (ChooseKind::Answer, Some("")) => {
+                let message = bilingual!(
+                    zh: "这道题的时间线是空的：写上内容，或者删掉timeline",
+                    en: "this question's timeline is empty: write it, or take out `timeline`",
+                );
+                return Err(self.problem(folder, message));
+            }
+            (kind, _) => kind,
+        };
         let choices = self.choices.take().unwrap_or_default().into_iter();
-        let options = choices
-            .map(|file| file.of_choose(folder, &self.id, timeline.is_some(), self.goal.as_deref()));
+        let options =
+            choices.map(|file| file.of_choose(folder, &self.id, kind, self.goal.as_deref()));
         Ok(Choose {
             kind,
             options: options.collect::<Result<_, _>>()?,

@@ -112,7 +112,7 @@ fn check(props: &QuestionProps, state: &UseStateHandle<AnswerState>) -> Callback
     })
 }
 
-/// A guess that is skipped says nothing about the reader, so it isn't reported.
+/// A prediction that is skipped says nothing about the reader, so it isn't reported.
 fn skip(props: &QuestionProps, state: &UseStateHandle<AnswerState>) -> Callback<MouseEvent> {
     let props = props.clone();
     let state = state.setter();

@@ -1,4 +1,4 @@
-//! What follows a chosen option, in a question, a guess or the review: its belief, one picture, and one link.
+//! What follows a chosen option, in a question, a prediction or the review: its belief, one picture, and one link.
 
 use super::{
     checking::AnswerState,
@@ -16,7 +16,7 @@ use fencelab_lesson::{
 };
 use yew::prelude::*;
 
-/// Why the answer is right or wrong. A guess is explained only after its picture.
+/// Why the answer is right or wrong. A prediction is explained only after its picture.
 pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
     let question = props.question();
     let is_right = question.is_solved_by(answer);
@@ -49,7 +49,7 @@ pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
 }
 
 pub(super) fn below_reason(props: &QuestionProps, state: &AnswerState) -> Option<Html> {
-    // Without JavaScript, the outcome of a guess is folded away.
+    // Without JavaScript, the outcome of a prediction is folded away.
     if props.quiz.is_still && props.question().is_prediction() {
         return Some(html! {
             <details class="fl-outcome">
@@ -67,7 +67,7 @@ pub fn solution(props: &QuestionProps) -> Html {
     let question = props.question();
     html! {
         <div class="fl-solution">
-            if let Some(key) = question.key() {
+            if let Some(key) = question.right_choice() {
                 <p>{ props.words().comes_out }{ "“" }{ options::text(props, key) }{ "”" }</p>
             }
             { paragraph(&question.explain) }
@@ -99,7 +99,7 @@ fn stated_belief<'a>(props: &'a QuestionProps, choice: &Choice<String>) -> Optio
     props.quiz.host.belief(choice.belief.as_ref()?)
 }
 
-/// The picture that's closest to the answer: its own, its belief's, or the question's. That of a guess plays on from the
+/// The picture that's closest to the answer: its own, its belief's, or the question's. That of a prediction plays on from the
 /// question's picture, unless the answer `is_stored` from an earlier visit.
 pub fn picture(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Option<Html> {
     let question = props.question();
@@ -110,7 +110,7 @@ pub fn picture(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Optio
         return Some(timeline(props, &question.id, choose.timeline.as_ref()?, deciding));
     }
 
-    let choice = question.chosen(answer).or_else(|| question.key())?;
+    let choice = question.chosen(answer).or_else(|| question.right_choice())?;
     // A reader's edits are stored under this name.
     let name = if question.is_right(choice) {
         props.picture_name()

@@ -59,7 +59,7 @@ pub trait Host {
         None
     }
 
-    /// The link to the section that explains a belief.
+    /// The address of a page of the course, from its path below the root of a language.
     fn address(&self, _path: &str) -> Option<String> {
         None
     }

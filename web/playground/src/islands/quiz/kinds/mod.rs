@@ -1,4 +1,4 @@
-//! The view of a question, with a module for each kind. It reaches the page only through a [`Host`].
+//! The view of a question, with a module for each kind. All that it needs of its page comes from a [`Host`].
 
 mod change;
 mod checking;

@@ -23,6 +23,7 @@ pub fn parts(
     };
     let input = html! {
         <>
+            // In place of the note on first answers, since an order is solved by trying.
             <span />
             <fieldset class="fl-choices" aria-labelledby={props.stem_id()} disabled={props.quiz.is_still || state.is_checked}>
                 <p class="fl-keep">{ props.words().put_in_order }</p>

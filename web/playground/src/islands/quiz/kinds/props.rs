@@ -20,7 +20,7 @@ pub struct QuizContext {
     pub questions: Vec<Question<String>>,
     /// The tag of a question's title.
     pub heading: &'static str,
-    /// For a guess, the axis of the figure that answers it.
+    /// For a prediction, the axis of the figure that answers it.
     pub axis: FigureAxis,
     /// Whether exercises start with their timeline's text unfolded.
     pub shows_text: bool,

@@ -98,8 +98,8 @@ impl ExerciseState {
         // The end of a pause moves with its start.
         let pause = self.story.handle(HandleId { kind: HandleKind::PauseEnd, line: handle.line });
         let pause = pause.filter(|_| handle.kind == HandleKind::Start);
-        let now =
-            [&value(handle, timeline, lang), colon(lang), &self.story.sentence(lang)].concat();
+        let value = value(handle, timeline, lang);
+        let now = format!("{value}{}{}", colon(lang), self.story.sentence(lang));
         Some(Grip {
             handle,
             bar: pause.map_or(Ms::ZERO, |pause| pause.value),

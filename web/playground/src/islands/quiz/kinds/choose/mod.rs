@@ -15,12 +15,10 @@ use yew::prelude::*;
 /// The facts and the picture. Where each option has its own timeline, the facts that they share.
 /// After the answer, the picture stays only for paper.
 pub fn facts(props: &QuestionProps, choose: &Choose<String>, answer: &Answer) -> Option<Html> {
-    if choose.is_marked() || choose.hides_picture {
-        return None;
-    }
-
     let lang = props.quiz.lang;
     let picture = match choose.kind {
+        _ if choose.hides_picture => return None,
+        ChooseKind::Marked => return None,
         ChooseKind::Answer | ChooseKind::Happened => QuestionPicture::of(choose).view(lang),
         ChooseKind::Schedule => pictures_of_options(props, choose, answer),
         ChooseKind::Predict => {

@@ -39,16 +39,21 @@ impl QuestionPicture {
         Self::new(text, &choose.names, &choose.all_expects(), false)
     }
 
-    /// `claims` are the `expect` lines of all answers. `is_choice` says that it's one of several timelines.
-    pub fn new(text: &str, names: &[(String, String)], claims: &str, is_choice: bool) -> Self {
+    /// `expects` are the lines of all options. `is_one_of_several` is for a schedule, whose options are timelines.
+    pub fn new(
+        text: &str,
+        names: &[(String, String)],
+        expects: &str,
+        is_one_of_several: bool,
+    ) -> Self {
         let story = Story::with_names(text, names);
         let timeline = story.timeline();
         let run = &story.run;
-        let expects = parse(&format!("{text}\n{claims}")).timeline.expects;
-        let claims = expects.iter().skip(timeline.expects.len()).map(|expect| expect.kind);
+        let all = parse(&format!("{text}\n{expects}")).timeline.expects;
+        let claims = all.iter().skip(timeline.expects.len()).map(|expect| expect.kind);
         let moments = [
             deciding::of_claims(timeline, run, claims),
-            deciding::contested(run).filter(|_| is_choice),
+            deciding::contested(run).filter(|_| is_one_of_several),
         ];
         let deciding = moments.into_iter().flatten().min().unwrap_or(EventId(0));
         Self { story, deciding }

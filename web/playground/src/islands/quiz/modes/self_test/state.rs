@@ -6,7 +6,7 @@ use crate::{
 };
 use fencelab_lesson::{
     question::{Answer, Question},
-    record::{StoredAnswer, earlier_beliefs, key, save_earlier_beliefs},
+    record::{StoredAnswer, earlier_beliefs, key, parts_of_pick, save_earlier_beliefs},
     review::{CheckedAnswer, TopicView},
 };
 use wasm_bindgen::JsCast;
@@ -28,8 +28,8 @@ impl TestState {
     pub fn load(data: &QuizData) -> Self {
         let load_answer = |question: &Question<String>| {
             let stored = StoredAnswer::load(&Area::Browser, &data.lesson, &question.id)?;
-            let is_guess = stored.is_guess;
-            Some(Graded::new(question, stored.answer_to(question)?, is_guess))
+            let is_lucky = stored.is_guess;
+            Some(Graded { is_lucky, ..Graded::new(question, stored.answer_to(question)?, false) })
         };
         Self {
             answers: data.quiz.items.iter().map(load_answer).collect(),
@@ -101,7 +101,7 @@ pub fn is_changed_by(event: &Event, data: &QuizData) -> bool {
 }
 
 fn was_picked_in(test: &str, topic: &TopicView) -> bool {
-    let mut options = topic.stated_by.iter().filter_map(|pick| pick.split_once('/'));
+    let mut options = topic.stated_by.iter().filter_map(|pick| parts_of_pick(pick));
     options.any(|(question, option)| {
         StoredAnswer::load(&Area::Browser, test, question)
             .is_some_and(|stored| stored.given == option)
