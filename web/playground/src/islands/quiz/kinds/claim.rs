@@ -7,24 +7,24 @@ use yew::prelude::*;
 
 /// What stands between the question and its options.
 pub(super) fn view(props: &QuestionProps, claim: &Claim<String>) -> Html {
-    // Without `..`, so that a new field has to find its place here.
-    let Claim { says, code: _, colours: _, is_pseudocode: _, figure: _, proof: _, options: _ } =
-        claim;
     html! {
         <>
             { code(props, claim) }
-            <p class="fl-says" id={says_id(props)}>{ with_code(&format!("“{says}”")) }</p>
+            <p class="fl-says" id={says_id(props)}>{ with_code(&format!("“{}”", claim.says)) }</p>
         </>
     }
 }
 
+/// What stands above the colleague's words. A self-test's result shows it, too.
 pub fn code(props: &QuestionProps, claim: &Claim<String>) -> Html {
+    // Without `..`, so that a new field has to find its place in this file.
+    let Claim { code, colours, is_pseudocode, says: _, figure: _, proof: _, options: _ } = claim;
     let words = props.words();
     html! {
-        if !claim.code.is_empty() {
+        if !code.is_empty() {
             <div class="fl-claim-code">
-                <small>{ if claim.is_pseudocode { words.pseudocode } else { words.sql_that_ran } }</small>
-                { listing::whole(&claim.code, &claim.colours) }
+                <small>{ if *is_pseudocode { words.pseudocode } else { words.sql_that_ran } }</small>
+                { listing::whole(code, colours) }
             </div>
         }
     }
