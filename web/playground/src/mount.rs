@@ -86,10 +86,7 @@ where
     Ok(Island(Box::new(start::<C>(element, read(props)?))))
 }
 
-/// Mounts a figure in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
+/// [`mount`] for a figure, whose steps come from the page.
 pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let mut props: FigureProps = read(props)?;
     // An element that isn't laid out has no width.
@@ -133,30 +130,21 @@ fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {
     all.into()
 }
 
-/// Mounts the lab in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
+/// [`mount`] for the lab, which can be given another text.
 pub fn mount_lab(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props: LabProps = read(props)?;
     let app = start::<LabIsland>(element, props.clone());
     Ok(Island(Box::new(Lab { app, props })))
 }
 
-/// Mounts the explorer for a figure in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
+/// [`mount`] for the explorer below a figure, which can be given another text.
 pub fn mount_explorer(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let props: ExplorerData = read(props)?;
     let app = start::<ExplorerIsland>(element, props.clone());
     Ok(Island(Box::new(Explorer { app, props })))
 }
 
-/// Mounts a level in `element` and replaces its content.
-///
-/// # Errors
-/// If `props` lacks a field or has a wrong one: says which.
+/// [`mount`] for a level, which has to be playable.
 pub fn mount_level(element: Element, props: &JsValue) -> Result<Island, JsError> {
     let data: LevelData = read(props)?;
     if !data.can_be_played() {

@@ -22,7 +22,7 @@ use crate::{
     controls::{Slider, steps::StepNumber},
     layout::{Layout, room::Room},
     story::{Reveal, Story},
-    words::diagram_name,
+    words::words,
 };
 use editing::{path, playhead, spot, stops};
 use fencelab::{
@@ -109,7 +109,7 @@ impl<'a> Canvas<'a> {
 
 /// Draws the diagram of a figure or a level.
 pub fn view(canvas: &Canvas) -> Shape {
-    with_names(canvas).word("role", "group").word("aria-label", diagram_name(canvas.lang))
+    with_names(canvas).word("role", "group").word("aria-label", words(canvas.lang).diagram_name)
 }
 
 /// Draws a question's diagram, which a screen reader tells as a whole.
@@ -129,7 +129,7 @@ pub fn editor(canvas: &Canvas) -> Shape {
     let guides = axis::guides(canvas);
     let svg = without_names(canvas)
         .word("role", "group")
-        .word("aria-label", diagram_name(canvas.lang))
+        .word("aria-label", words(canvas.lang).diagram_name)
         .px("data-height-without-track", canvas.layout.height_without_track())
         .with(guides)
         .with(group().class("fl-path-part").with(path::view(canvas)))

@@ -31,6 +31,13 @@ fencelab_lesson::texts! {
         same = { zh: "拖到哪里，结果都一样。", en: "The outcome stays the same." },
         no_better = { zh: "结果不会更好，也不会更坏。", en: "The story ends no better and no worse." },
         watch = { zh: "播放，看每一步。", en: "Play it, and watch each step." },
+        playhead = { zh: "时刻游标", en: "Playhead" },
+        /// Where the playhead is until a reader moves it.
+        at_the_end = { zh: "结束时", en: "the end" },
+        /// What a screen reader calls a picture.
+        diagram_name = { zh: "时空图", en: "Space-time diagram" },
+        /// Must be short: it is shown in the diagram, even on a phone, and in lists.
+        only_a_part = { zh: "内容太多，只显示一部分", en: "Too much to show: this is only a part" },
     }
 
     /// What a list of policies is about.

@@ -2,43 +2,10 @@
 
 use fencelab::{edit::drag::HandleKind, ids::Cast, pick, sim::Place, wording::Lang};
 
-/// What a screen reader calls the playhead.
-#[must_use]
-pub fn playhead(lang: Lang) -> &'static str {
-    pick!(lang, zh: "时刻游标", en: "Playhead")
-}
-
-/// Where the playhead is until a reader moves it.
-#[must_use]
-pub fn at_the_end(lang: Lang) -> &'static str {
-    pick!(lang, zh: "结束时", en: "the end")
-}
-
-/// What a screen reader calls a picture.
-#[must_use]
-pub fn diagram_name(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "时空图",
-        Lang::En => "Space-time diagram",
-    }
-}
-
-/// Must be short: it is shown in the diagram, even on a phone, and in lists.
-#[must_use]
-pub fn only_a_part(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "内容太多，只显示一部分",
-        Lang::En => "Too much to show: this is only a part",
-    }
-}
-
 /// The separator between a name and a statement about it.
 #[must_use]
 pub fn colon(lang: Lang) -> &'static str {
-    match lang {
-        Lang::Zh => "：",
-        Lang::En => ": ",
-    }
+    pick!(lang, zh: "：", en: ": ")
 }
 
 /// The name of a number with a drag handle.

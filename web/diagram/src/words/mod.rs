@@ -6,4 +6,4 @@ mod interface;
 
 pub(crate) use faults::{clock, lock_fault, store_fault};
 pub use figure::{Words, checks, policy, time, to_drag, value, words};
-pub use interface::{at_the_end, colon, diagram_name, handle_name, only_a_part, playhead};
+pub use interface::{colon, handle_name};

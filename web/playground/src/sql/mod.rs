@@ -74,8 +74,3 @@ fn ask(root: &NodeRef, script: &str, act: Callback<CheckAct>) {
     });
     PageEvent::SqlCheck { script: script.to_owned(), hear }.send_from(root);
 }
-
-/// Tells the page that there's something to bring into view, and that no check is running.
-pub fn announce_news(root: &NodeRef) {
-    PageEvent::SqlNews.send_from(root);
-}

@@ -61,6 +61,7 @@ pub enum PageEvent {
         #[serde(with = "preserve")]
         hear: JsValue,
     },
+    /// There's something to bring into view, and no check is running.
     SqlNews,
     SqlDraft {
         #[serde(flatten)]

@@ -1,7 +1,7 @@
 //! Builds lists of views.
 
 use fencelab::wording::Lang;
-use fencelab_diagram::words::only_a_part;
+use fencelab_diagram::words::words;
 use yew::prelude::*;
 
 /// Collects views into one list.
@@ -12,5 +12,5 @@ pub(crate) fn each(items: impl Iterator<Item = Html>) -> Html {
 /// A note that a list is incomplete, if it is.
 pub(crate) fn part(is_part: bool, lang: Lang) -> Html {
     let class = if is_part { "fl-note" } else { "fl-note fl-hidden" };
-    html! { <p {class}>{ only_a_part(lang) }</p> }
+    html! { <p {class}>{ words(lang).only_a_part }</p> }
 }

@@ -23,12 +23,12 @@ pub fn view(canvas: &Canvas) -> Shape {
     let (x, y) = (layout.x(at), layout.height - ROOM_FOR_KNOB);
     let moment = match stand {
         Some(at) => at.to_string(),
-        None => words::at_the_end(canvas.lang).to_owned(),
+        None => words::words(canvas.lang).at_the_end.to_owned(),
     };
     group()
         .word("role", "slider")
         .word("tabindex", "0")
-        .word("aria-label", words::playhead(canvas.lang))
+        .word("aria-label", words::words(canvas.lang).playhead)
         .number("aria-valuemin", 0)
         .number("aria-valuemax", end.0)
         .number("aria-valuenow", at.0)

@@ -7,7 +7,7 @@ use crate::{
         shape::{Shape, group, line, rect, text},
     },
     story::Lane,
-    words::only_a_part,
+    words::words,
 };
 
 /// The distance between two lines of a name.
@@ -39,7 +39,7 @@ pub fn names(canvas: &Canvas) -> Shape {
 }
 
 fn part_notice(canvas: &Canvas) -> Shape {
-    let words = only_a_part(canvas.lang);
+    let words = words(canvas.lang).only_a_part;
     let half = text_width(words, TEXT) / 2.0;
     let x = canvas.layout.first_seen() + 4.0;
     let y = canvas.layout.strips.first().map_or(0.0, |strip| strip.bottom) - 8.0;

@@ -172,7 +172,7 @@ fn use_effects(
             PageEvent::level_answer(lesson, &challenge.id, "challenge", correct).send_to_window();
         }
         if state.has_news {
-            sql::announce_news(&root);
+            PageEvent::SqlNews.send_from(&root);
         }
     });
     *is_saved

@@ -190,7 +190,7 @@ fn use_effects(state: &UseReducerHandle<State>, root: &NodeRef) -> bool {
             PageEvent::SqlDraft { draft: state.draft(), change, is_saved }.send_from(&root);
         }
         if state.has_news {
-            sql::announce_news(&root);
+            PageEvent::SqlNews.send_from(&root);
         }
     });
     *is_safe

@@ -48,7 +48,7 @@ use context::Context;
 use fencelab::store::Policy;
 use fencelab_diagram::{
     layout::{Layout, View},
-    words::diagram_name,
+    words::{self as diagram_words},
 };
 use hooks::{use_panel_of_case, use_play, use_scroll_position, use_wanted_focus};
 use model::Model;
@@ -168,7 +168,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     };
     let picture = html! {
         <div class="fl-view">
-            <figure class="fl-figure" ref={figure} aria-label={diagram_name(context.lang)}>
+            <figure class="fl-figure" ref={figure} aria-label={diagram_words::words(context.lang).diagram_name}>
                 { compare::pinned(&model, &layout, context, &pinned) }
                 { picture::live(&model, &layout, context, &live) }
             </figure>

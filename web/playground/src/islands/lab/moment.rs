@@ -13,7 +13,7 @@ use fencelab::{
 };
 use fencelab_diagram::{
     story::{Lane, lanes_of},
-    words::{at_the_end, only_a_part},
+    words::{self as diagram_words},
 };
 use yew::prelude::*;
 
@@ -31,8 +31,10 @@ fn seen(model: &Model) -> (&[sim::Event], Option<&sim::Event>) {
 pub(super) fn view(parts: &LabView) -> Html {
     let LabView { model, context, .. } = *parts;
     let (before, last) = seen(model);
-    let time =
-        model.stand.map_or_else(|| at_the_end(context.lang).to_owned(), |it| it.at.to_string());
+    let time = model.stand.map_or_else(
+        || diagram_words::words(context.lang).at_the_end.to_owned(),
+        |it| it.at.to_string(),
+    );
     let before = Moment::after(before);
     let mut now = before.clone();
     if let Some(event) = last {
@@ -72,7 +74,7 @@ fn lines(model: &Model, context: &Context, moment: &Moment) -> Vec<String> {
     };
     let mut lines: Vec<String> =
         lanes.into_iter().map(|lane| story.with_uuids(state(lane))).collect();
-    lines.extend(lacks_lanes.then(|| only_a_part(context.lang).to_owned()));
+    lines.extend(lacks_lanes.then(|| diagram_words::words(context.lang).only_a_part.to_owned()));
     lines
 }
 
