@@ -9,7 +9,11 @@ use crate::{
         setting::{facts_of, only_deciding},
     },
 };
-use fencelab::{pick, timeline::parse, wording::Lang};
+use fencelab::{
+    pick,
+    timeline::{ast::Timeline, parse},
+    wording::Lang,
+};
 
 fencelab::words! {
     /// What the options of a question are.
@@ -118,39 +122,48 @@ impl<Text> Choose<Text> {
     }
 }
 
+/// The facts of a question and of each option, in one language.
+struct ListedFacts {
+    shared: String,
+    of_options: Vec<String>,
+}
+
 impl Choose {
     /// Gives the question the facts that all its timelines share and that decide its answer, and each option the rest
     /// of its own. The build does this, so that pages don't have to download the code for it.
     pub fn list_facts(&mut self) {
         let expects = self.all_expects();
         let simplest: Vec<_> = self.timelines().map(|text| only_deciding(text, &expects)).collect();
-        let facts = |text: &String, lang| {
-            facts_of(parse(text).timeline, &names_in(&self.names, lang), lang)
-        };
-        let is_shared =
-            |fact: &String, lang| self.timelines().all(|text| facts(text, lang).contains(fact));
-        let sentences = |facts: Vec<String>, lang: Lang| facts.join(pick!(lang, zh: "", en: " "));
+        let zh = self.facts_in(Lang::Zh, &simplest);
+        let en = self.facts_in(Lang::En, &simplest);
 
-        let shared = Words::of(|lang| {
-            let names = names_in(&self.names, lang);
-            let deciding = simplest.iter().flat_map(|own| facts_of(own.clone(), &names, lang));
-            let deciding: Vec<_> = deciding.collect();
-            let first = self.timelines().take(1).flat_map(|text| facts(text, lang));
-            let told = first.filter(|fact| deciding.contains(fact) && is_shared(fact, lang));
-            sentences(told.collect(), lang)
-        });
-        let of_option = |option: &ChooseOption| {
-            Words::of(|lang| {
-                let own = option.timeline.iter().flat_map(|text| facts(text, lang));
-                sentences(own.filter(|fact| !is_shared(fact, lang)).collect(), lang)
-            })
-        };
-        let of_options: Vec<_> = self.options.iter().map(of_option).collect();
-
-        self.facts = shared;
-        for (option, facts) in self.options.iter_mut().zip(of_options) {
-            option.facts = facts;
+        self.facts = Words { zh: zh.shared, en: en.shared };
+        let of_options = zh.of_options.into_iter().zip(en.of_options);
+        for (option, (zh, en)) in self.options.iter_mut().zip(of_options) {
+            option.facts = Words { zh, en };
         }
+    }
+
+    /// `simplest` has its timelines without the settings that decide nothing.
+    fn facts_in(&self, lang: Lang, simplest: &[Timeline]) -> ListedFacts {
+        let names = names_in(&self.names, lang);
+        let facts = |timeline: Timeline| facts_of(timeline, &names, lang);
+        let gap = pick!(lang, zh: "", en: " ");
+
+        let mut all = self.timelines().map(|text| facts(parse(text).timeline));
+        let mut shared = all.next().unwrap_or_default();
+        for other in all {
+            shared.retain(|fact| other.contains(fact));
+        }
+        let of_options = self.options.iter().map(|option| {
+            let own = option.timeline.iter().flat_map(|text| facts(parse(text).timeline));
+            own.filter(|fact| !shared.contains(fact)).collect::<Vec<_>>().join(gap)
+        });
+        let of_options = of_options.collect();
+
+        let deciding: Vec<_> = simplest.iter().cloned().flat_map(facts).collect();
+        shared.retain(|fact| deciding.contains(fact));
+        ListedFacts { shared: shared.join(gap), of_options }
     }
 
     pub(super) fn in_lang(&self, lang: Lang) -> Choose<String> {

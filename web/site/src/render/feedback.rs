@@ -74,7 +74,7 @@ pub fn figure_name(belief: &Belief) -> Option<String> {
 
 fn belief_view(belief: &Belief, book: &Book, lang: Lang) -> BeliefView {
     BeliefView {
-        belief: belief.belief.in_lang(lang).to_owned(),
+        belief: belief.belief.to_lang(lang),
         answer: belief.answer.as_ref().map_or("", |answer| answer.in_lang(lang)).to_owned(),
         fix: belief.fix.as_ref().map_or("", |fix| fix.in_lang(lang)).to_owned(),
         figure: figure_name(belief),
@@ -87,7 +87,7 @@ fn section(belief: &Belief, book: &Book, lang: Lang) -> Option<Section> {
     let address = belief.address();
     let (path, anchor) = address.split_once('#').unwrap_or((&address, ""));
     let Some((_, page)) = book.prose().find(|(own, _)| own == path) else {
-        let title = belief.topic.as_ref().unwrap_or(&belief.belief).in_lang(lang).to_owned();
+        let title = belief.topic.as_ref().unwrap_or(&belief.belief).to_lang(lang);
         let is_there = book.paths().iter().any(|own| own == path);
         return is_there.then_some(Section { address, title, seconds: 0 });
     };
@@ -104,7 +104,7 @@ fn section(belief: &Belief, book: &Book, lang: Lang) -> Option<Section> {
 pub fn whole_page(page: &Lesson, address: String, book: &Book, lang: Lang) -> Option<Section> {
     (!page.is_self_test).then(|| Section {
         address,
-        title: page.title.in_lang(lang).to_owned(),
+        title: page.title.to_lang(lang),
         seconds: reading_time::of_page(page, book, lang),
     })
 }

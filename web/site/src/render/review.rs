@@ -73,17 +73,14 @@ fn listed(book: &Book, lang: Lang) -> BTreeMap<String, ListedTopic> {
     for Topic { id, name, lesson, .. } in topic::all(book) {
         let path = book.prose().find(|(_, page)| std::ptr::eq(*page, lesson)).map(|(path, _)| path);
         let page = feedback::whole_page(lesson, path.unwrap_or_default(), book, lang);
-        let name = name.in_lang(lang).to_owned();
+        let name = name.to_lang(lang);
         listed.insert(id.to_owned(), ListedTopic { name, page, points: BTreeMap::new() });
     }
 
     for lesson in &book.lessons {
         for point in lesson.interview.iter().flat_map(|interview| &interview.points) {
             if let Some(topic) = listed.get_mut(&point.misconception) {
-                topic.points.insert(
-                    missed_point(&lesson.id, &point.id),
-                    point.text.in_lang(lang).to_owned(),
-                );
+                topic.points.insert(missed_point(&lesson.id, &point.id), point.text.to_lang(lang));
             }
         }
     }
