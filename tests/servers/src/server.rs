@@ -7,8 +7,14 @@ use std::{
     net::TcpListener,
     os::unix::process::CommandExt,
     path::PathBuf,
-    process::{Child, ChildStdout, Command, Stdio},
+    process::{self, Child, ChildStdout, Command, Stdio},
+    sync::atomic::{AtomicU32, Ordering},
 };
+
+/// The servers' ports lie below those that the system hands out by itself. One of those could go to a connection, or to
+/// etcd's listener for its peers, before its server has started.
+const FIRST_PORT: u32 = 20_000;
+const PORT_COUNT: u32 = 12_000;
 
 /// How to run a server. The commands are for `sh`, and can use `$data` (an empty folder), `$port`,
 /// `$peer_port` (another free one) and `$mysql` (the folder with MySQL's programs).
@@ -113,12 +119,17 @@ impl Drop for Server {
     }
 }
 
+/// A port that no other server of this run has had.
 fn free_port() -> u16 {
+    static TRIED: AtomicU32 = AtomicU32::new(0);
+    // Runs that share a machine begin at different ports.
+    let first = process::id() % PORT_COUNT * 500;
     loop {
-        let listener = TcpListener::bind("127.0.0.1:0").expect("some port is free");
-        let port = listener.local_addr().expect("it's bound").port();
+        let offset = (first + TRIED.fetch_add(1, Ordering::Relaxed)) % PORT_COUNT;
+        let port = u16::try_from(FIRST_PORT + offset).expect("it's below 32768");
         // A server that's still filling its data folder doesn't listen yet.
-        if !data(&port.to_string()).exists() {
+        let is_promised = data(&port.to_string()).exists();
+        if !is_promised && TcpListener::bind(("127.0.0.1", port)).is_ok() {
             return port;
         }
     }
